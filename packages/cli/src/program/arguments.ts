@@ -69,7 +69,7 @@ export const factor = (text: string): number => {
 };
 
 export const mode = (): Option =>
-  new Option('--mode <mode>', 'all nodes in this process, or one process a host over NATS and Redis')
+  new Option('--mode <mode>', 'run all hosts in this process, or one process per host over NATS and Redis')
     .choices(['embedded', 'processes']);
 export const redis = (): Option =>
-  new Option('--redis [url]', 'read from Redis: a server that runs, or the project\'s own data');
+  new Option('--redis [url]', 'read from this Redis server; without a URL, from the project\'s own Redis data');

@@ -10,34 +10,34 @@ import { date, redis } from './arguments.js';
 
 export function addTransfer(program: Command, context: CommandContext): void {
   program.command('export').argument('<run>')
-    .description('a recorded run as a file')
+    .description('write a recorded run to a file')
     .addOption(redis())
-    .option('--reel <file>', 'the whole run, to be sent to somebody')
-    .option('--pcapng <file>', 'what crossed the underlay, for Wireshark')
-    .option('--json <file>', 'a line for each record')
+    .option('--reel <file>', 'the whole run as one portable archive')
+    .option('--pcapng <file>', 'a packet capture of the underlay, for Wireshark')
+    .option('--json <file>', 'one JSON object per record')
     .option('--perfetto <file>', 'a trace for ui.perfetto.dev and chrome://tracing')
-    .option('--without-payload', 'leave out what programs said to each other over the network; headers stay')
+    .option('--without-payload', 'omit the payload of packets and keep their headers')
     .option('--device <name...>', 'with --pcapng: frames at these devices, such as host1/docker0, host1/*box or all')
-    .option('--from <moment>')
-    .option('--to <moment>')
+    .option('--from <moment>', 'start at this virtual time')
+    .option('--to <moment>', 'stop at this virtual time')
     .action(async (run: string, options: JournalChoice & ExportForms & ExportChoice) =>
       (await import('../command/transfer.js')).exportCommand(context, run, options));
-  program.command('import').argument('<file>', 'a .reel')
-    .description('takes a recorded run in')
+  program.command('import').argument('<file>', 'a .reel file')
+    .description('add an exported run to the recorded runs')
     .action(async (file: string) => (await import('../command/transfer.js')).importCommand(context, file));
   const ca = program.command('ca')
-    .description('the certificate that images of labs trust; with issue, certificates for servers and clients there')
-    .option('-o, --out <file>', 'write it there')
+    .description('print the CA certificate that images in labs trust')
+    .option('-o, --out <file>', 'write it to this file')
     .action(async (options: { out?: string }) => (await import('../command/ca.js')).caCommand(context, options));
-  ca.command('issue').argument('<name...>', 'such as web.shop, *.shop or 10.0.1.2')
-    .description('writes NAME.crt and NAME.key; the same names give the same files')
-    .option('-o, --out <folder>', 'write them there')
-    .option('--from <date>', 'when it begins to hold, such as 2024-01-01 or 2024-01-01T00:10Z', date)
-    .option('--until <date>', 'when it ends', date)
+  ca.command('issue').argument('<name...>', 'DNS names or addresses, such as web.shop, *.shop or 10.0.1.2')
+    .description('issue a certificate as NAME.crt and NAME.key; the same names give the same files')
+    .option('-o, --out <folder>', 'write the files to this folder')
+    .option('--from <date>', 'start of validity, such as 2024-01-01 or 2024-01-01T00:10Z', date)
+    .option('--until <date>', 'end of validity', date)
     .action(async (names: string[], options: IssueOptions) =>
       (await import('../command/ca.js')).issueCommand(context, names, options));
   program.command('completion')
     .addArgument(program.createArgument('<shell>').choices(['bash', 'zsh', 'fish']))
-    .description('prints completion for a shell')
+    .description('print a shell completion script')
     .action((shell: 'bash' | 'zsh' | 'fish') => context.out(completionScript(program, shell)));
 }
