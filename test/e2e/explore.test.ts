@@ -1,8 +1,9 @@
 // A search lives what its runs have in common once, and the rest of each in a copy of that process, where this is
 // faster and the system can. What it finds is the same as with whole runs, one after the other.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { listSearches } from '../../packages/explore/src/search-record.js';
 import { lastObject, netreel, temporaryFolder } from './command.js';
 
 const folder = temporaryFolder();
@@ -40,7 +41,11 @@ it('a search finds the same in copies of a process as in whole runs', async () =
     join(folder, 'vanish.yaml'), '--runs', '10', '--parallel', parallel, '--json', '--out', join(folder, parallel)],
   { home: join(folder, `home${parallel}`) }))));
   const [whole, copied] = found.map(({ runs, failures }) =>
-    ({ runs, failures: failures.map((each) => ({ ...each, file: '' })) }));
+    ({ runs, failures: failures.map((each) => ({ ...each, file: '', recordedRun: '' })) }));
   expect(whole!.failures.length).toBeGreaterThan(0);
   expect(copied).toEqual(whole);
+  const [search] = listSearches(join(folder, 'home0'));
+  expect(search).toMatchObject({ state: 'finished', runs: 10,
+    findings: whole!.failures.map(({ check, trouble }) => ({ check, trouble })) });
+  expect(existsSync(join(folder, 'home0', 'runs', `${search!.findings[0]!.recordedRun}.reel`))).toBe(true);
 }, 240_000);

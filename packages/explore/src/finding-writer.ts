@@ -1,49 +1,65 @@
-// The folder of scenario files that a search leaves behind, one for each finding.
+// Turns findings into scenario files that reproduce them, and into the records that describe them.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { resolve } from 'node:path';
 import { shareElsewhere } from '@netreel/lab';
 import { quirks } from '@netreel/sim';
+import { type WrittenStep, isSeed } from '@netreel/world';
+import type { FindingRecord } from './search-record.js';
 import type { Finding } from './search.js';
 import { type WrittenScenario, writeScenario } from './written.js';
 
 export class FindingWriter {
-  private readonly files = new Map<Finding, string>();
   private readonly names = new Set<string>();
 
   /** `scenario`: the file that is searched. */
   constructor(private readonly folder: string, private readonly scenario: string,
     private readonly written: WrittenScenario) {}
 
-  keep(finding: Finding): void {
-    const { failure, run, seed, drawn, trial, causes, shrinkRuns } = finding;
-    const path = join(this.folder, `${this.nameOf(finding)}.yaml`);
-    this.files.set(finding, path);
-    mkdirSync(this.folder, { recursive: true });
-    // Its folders are shared as they are when somebody runs it: by then perhaps with the remedy.
-    const { shared: _shared, share, ...file } = this.written.with(trial, seed);
-    const folders = share === undefined ? {} : { share: shareElsewhere(share, this.scenario, path) };
-    writeFileSync(path, writeScenario({ ...file, ...folders }, [
+  write(finding: Finding): FindingRecord {
+    const { failure, run, seed, drawn, trial, causes, after, shrinkRuns } = finding;
+    const name = this.nameOf(finding);
+    const file = resolve(this.folder, `${name}.yaml`);
+    const bugs = causes.map((bug) => ({ name: bug, source: quirks[bug].source, description: quirks[bug].faithful }));
+    // Shared folders are read again when the file is run, so that it can confirm a fix.
+    const { shared: _shared, share, ...content } = this.written.with(trial, seed);
+    const folders = share === undefined ? {} : { share: shareElsewhere(share, this.scenario, file) };
+    const scenario = writeScenario({ ...content, ...folders }, [
       `${failure.check}: ${failure.detail}`.slice(0, 300),
-      ...causes.map((cause) => `Docker's bug ${cause} (${quirks[cause].source}): ${quirks[cause].faithful}.`),
-      `Found by netreel explore ${this.scenario}, run ${run}, where ${drawn} things happened; made small in ${
-        shrinkRuns} runs.`,
-    ]));
+      ...bugs.map((bug) => `Known bug ${bug.name} (${bug.source}): ${bug.description}.`),
+      `Found by netreel explore ${this.scenario} in run ${run}; minimized from ${drawn} steps in ${shrinkRuns} runs.`,
+    ]);
+    mkdirSync(this.folder, { recursive: true });
+    writeFileSync(file, scenario);
+    const schedule = trial.meanwhile.filter((step) => !isSeed(step));
+    return { ...failure, name, bugs, schedule, scheduleLines: schedule.map(lineOf), file, scenario,
+      foundAfterRuns: after, shrinkRuns };
   }
 
-  /** Where it can be run from. */
-  pathOf(finding: Finding): string {
-    return relative(process.cwd(), this.files.get(finding)!);
-  }
-
-  /** The bug's, else what went wrong in few words. */
+  /** The bug's name, else a few words of the failure. */
   private nameOf({ failure, causes }: Finding): string {
     const { check, trouble, isStep = false } = failure;
-    const words = causes.length > 0 ? causes.join(' ') : isStep ? check : `${check} ${trouble}`;
-    const name = words.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '').slice(0, 70);
+    const name = slugOf(causes.length > 0 ? causes.join(' ') : isStep ? check : `${check} ${trouble}`) || 'finding';
     let free = name;
     for (let number = 2; this.names.has(free); number++) free = `${name}-${number}`;
     this.names.add(free);
     return free;
   }
+}
+
+/** Text as a file name; empty if it has no Latin letter or digit. */
+export function slugOf(text: string): string {
+  return text.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '').slice(0, 70);
+}
+
+/** `at 12s    host1: docker restart web`. */
+function lineOf({ at, ...step }: WrittenStep): string {
+  const [[what, value] = ['', '']] = Object.entries(step);
+  return `at ${String(at).padEnd(6)} ${what}: ${unquoted(value)}`;
+}
+
+function unquoted(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(unquoted).join(', ')}]`;
+  if (typeof value !== 'object' || value === null) return String(value);
+  return `{ ${Object.entries(value).map(([key, each]) => `${key}: ${unquoted(each)}`).join(', ')} }`;
 }

@@ -1,7 +1,8 @@
 import { isFixed, quirkNames } from '@netreel/sim';
 import { type Budget, isSeed } from '@netreel/world';
 import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
-import { localPool } from './pool/worker-pool.js';
+import { executeBatch } from './pool/executor.js';
+import { localPool, poolOf } from './pool/worker-pool.js';
 import { likelihoods } from './likelihood.js';
 import { type Finding, Search, SHRINK_RUNS_MAX } from './search.js';
 import { shareOf } from './share.js';
@@ -30,15 +31,25 @@ const source = new ScenarioText('vanish.yaml', text);
 const written = new WrittenScenario(source, scenarioOf(source).lab);
 const budget = readBudget(source, [0, 0]);
 
-async function searched(): Promise<readonly Finding[]> {
-  const search = new Search(written, { pool: localPool(), cache: undefined, isOver: () => false,
+/** Twenty workers that get their batches as JSON; later batches answer sooner. */
+function distantPool(): ReturnType<typeof poolOf> {
+  const asJson = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
+  let batches = 0;
+  return poolOf({ concurrency: 20, batchSize: 3, close: async () => {}, execute: async (batch) => {
+    await new Promise((resolve) => setTimeout(resolve, 5 - batches++ % 5));
+    return asJson(executeBatch(asJson(batch)));
+  } });
+}
+
+async function searched(pool = localPool()): Promise<readonly Finding[]> {
+  const search = new Search(written, { pool, cache: undefined, isOver: () => false,
     isInterrupted: () => false, ran: () => undefined, shrinking: () => undefined });
   const found: Finding[] = [];
   await search.run(budget, { from: 1, count: 4 }, (finding) => found.push(finding));
   return found;
 }
 
-it('a search names the bugs behind what fails, one after the other, and makes each small; twice the same', async () => {
+it('a search names the bug behind each failure and minimizes it, the same on one worker and on twenty', async () => {
   const found = await searched();
   expect(found.map(({ causes }) => causes).sort()).toEqual([['failed-hosts-lose-names'], ['merged-changes-misread']]);
   for (const { trial, drawn, shrinkRuns } of found) {
@@ -46,7 +57,7 @@ it('a search names the bugs behind what fails, one after the other, and makes ea
     expect(trial.meanwhile.filter((step) => !isSeed(step))).toHaveLength(1);
     expect(shrinkRuns).toBeLessThan(SHRINK_RUNS_MAX);
   }
-  expect(await searched()).toEqual(found);
+  expect(await searched(distantPool())).toEqual(found);
   // What is found can be read, and has the one bug that it takes.
   const file = writeScenario(written.with(found[0]!.trial, found[0]!.seed), ['found']);
   expect(file).toMatch(/^# found\n/);

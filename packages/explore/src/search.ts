@@ -7,6 +7,7 @@ import { type Budget, type Shrinking, type Trial, isSeed, shrunk, withFewerBugs 
 import type { WorkerPool } from './pool/worker-pool.js';
 import type { ResultCache } from './result-cache.js';
 import { type RunWishes, ScheduleRunner } from './schedule-runner.js';
+import type { CoverageSummary } from './search-record.js';
 import { type Schedule, Series, SeriesLength } from './series.js';
 import { type Failure, type FailureSignature, type Verdict, isSame } from './verdict.js';
 import type { WrittenScenario } from './written.js';
@@ -64,7 +65,7 @@ interface FailedSchedule extends Schedule {
 
 export class Search {
   /** What has to happen sometimes: whether it did in any run. */
-  readonly coverage = new Map<string, boolean>();
+  private readonly sometimes = new Map<string, boolean>();
   readonly findings: Finding[] = [];
   /** Runs that failed in a way that no known bug explains. */
   readonly unexplained = new Map<FailureSignature, number>();
@@ -80,6 +81,10 @@ export class Search {
     this.bugs = written.trial.bugs.filter((bug) => options.mended?.includes(bug) !== true);
   }
 
+  get coverage(): CoverageSummary {
+    return { eventPairs: 0, tableDifferences: 0, growth: [], sometimes: Object.fromEntries(this.sometimes) };
+  }
+
   /** How the scenario goes without any fault. */
   async undisturbed(): Promise<Verdict> {
     return this.calm = await this.verdictOf(this.written.trial);
@@ -87,7 +92,7 @@ export class Search {
 
   /** Makes the runs of `seeds`; `found` is called with each finding as soon as it is small. */
   async run(budget: Budget, seeds: { readonly from: number; readonly count: number },
-    found: (finding: Finding) => void): Promise<void> {
+    found: (finding: Finding) => unknown): Promise<void> {
     const series = new Series(this.written, budget, this.calm);
     const end = seeds.from + seeds.count;
     for (let from = seeds.from; from < end && !this.host.isOver();) {
@@ -135,7 +140,7 @@ export class Search {
 
   /** Finds out why a run failed, until nothing new is left of it. It may have taken what came before in that life. */
   private async explain({ seed, drawn, alone, together, verdict }: FailedSchedule,
-    found: (finding: Finding) => void): Promise<void> {
+    found: (finding: Finding) => unknown): Promise<void> {
     let failures = together === undefined ? await this.explainTrial(alone, { seed, drawn, verdict }, found)
       : await this.explainTrial(alone, { seed, drawn }, found);
     if (together !== undefined && !this.host.isInterrupted()) {
@@ -148,7 +153,7 @@ export class Search {
 
   /** What is left of its failures. */
   private async explainTrial(trial: Trial, { seed, drawn, verdict }: { readonly seed: number; readonly drawn: number;
-    readonly verdict?: Verdict }, found: (finding: Finding) => void): Promise<readonly Failure[]> {
+    readonly verdict?: Verdict }, found: (finding: Finding) => unknown): Promise<readonly Failure[]> {
     let disturbed = trial;
     let failures = verdict?.failures;
     while (!this.host.isInterrupted()) {
@@ -167,7 +172,7 @@ export class Search {
       if (bugs.length === 0) this.unexplained.set(failure, 0);
       // Without the first of them it does not fail; the others may be behind something else as well.
       else this.bugs = this.bugs.filter((bug) => bug !== bugs[0]);
-      found(finding);
+      await found(finding);
     }
     return failures ?? [];
   }
@@ -226,8 +231,8 @@ export class Search {
   }
 
   private cover(verdict: Verdict): void {
-    for (const name of verdict.missed) if (!this.coverage.has(name)) this.coverage.set(name, false);
-    for (const name of verdict.reached) this.coverage.set(name, true);
+    for (const name of verdict.missed) if (!this.sometimes.has(name)) this.sometimes.set(name, false);
+    for (const name of verdict.reached) this.sometimes.set(name, true);
   }
 
   private async verdictOf(trial: Trial): Promise<Verdict>;

@@ -17,7 +17,7 @@ export { withFreePorts } from './live/outside/free-ports.js';
 export { Outside } from './live/outside/outside.js';
 export type { JoinedMachine } from './live/outside/remote-machines.js';
 export { enter } from './live/outside/enter.js';
-export { isLive, labWords, labsUp, logOf, readState } from './live/state-files.js';
+export { isLive, isProcess, labWords, labsUp, logOf, readState } from './live/state-files.js';
 export type { LabState } from './live/state-files.js';
 export { inventoryOf, readInventory } from './live/inventory.js';
 export type { Inventory } from './live/inventory.js';

@@ -1,12 +1,13 @@
-// netreel explore FILE: lives a scenario again and again with other faults, and shows what fails, as small as it gets.
+// netreel explore FILE: runs a scenario under many fault schedules, and reports each failure in its minimal form.
 
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
+import type { LabSpec } from '@netreel/sim';
 import type { Budget } from '@netreel/world';
-import { fastPool, localPool, FindingWriter, ResultCache, ProgressLine, bar, Search,
-  WrittenScenario } from '@netreel/explore';
+import { fastPool, localPool, FindingWriter, ResultCache, ProgressLine, bar, Search, SearchLog, type WorkerPool,
+  WrittenScenario, slugOf, withRecordedRun } from '@netreel/explore';
 import { EXIT, UserError, ScenarioText, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
 import { buildKey, sharing } from '@netreel/lab';
-import { findingLines } from '../report/findings.js';
+import { coverageLines, findingLines } from '../report/findings.js';
 import type { CommandContext } from './context.js';
 
 export interface ExploreOptions {
@@ -19,6 +20,8 @@ export interface ExploreOptions {
   readonly fixed?: readonly string[];
   /** Failures stay as they were found. */
   readonly shrink: boolean;
+  /** Whether a run of each finding is recorded. */
+  readonly record: boolean;
   /** Where the scenarios go that fail. */
   readonly out?: string;
   readonly json?: boolean;
@@ -28,9 +31,9 @@ export async function exploreCommand(context: CommandContext, file: string, opti
   const source = new ScenarioText(file, readScenarioFile(file, undefined, sharing(context)).text);
   const scenario = scenarioOf(source);
   const written = new WrittenScenario(source, scenario.lab);
-  const slug = scenario.name.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '') || 'scenario';
+  const slug = slugOf(scenario.name) || 'scenario';
   const cache = new ResultCache(join(context.paths.home, 'explore', `${slug}.jsonl`), buildKey());
-  const pool = options.parallel === 0 ? localPool() : fastPool(scenario.lab, options.parallel);
+  const pool = await poolFor(scenario.lab, options);
   const until = options.time === undefined ? Infinity : Date.now() + options.time * 1000;
   let interrupted = false;
   const interrupt = (): void => { interrupted = true; };
@@ -38,35 +41,47 @@ export async function exploreCommand(context: CommandContext, file: string, opti
   const progress = new ProgressLine(context.err, process.stderr.isTTY === true);
   const pace = new Pace();
   const write = options.json === true ? context.err : context.out;
+  const log = new SearchLog(context.paths.home,
+    { name: scenario.name, file, seed: options.seed, runsWanted: options.runs },
+    () => ({ runs: pace.runs, runsPerSecond: Number(pace.rate()), coverage: search.coverage }));
   const search: Search = new Search(written, { pool, cache,
     isOver: () => interrupted || Date.now() > until,
     isInterrupted: () => interrupted,
     ran: () => {
       pace.ran();
+      log.advanced();
       progress.show(() => `${bar(pace.runs / options.runs)} ${pace.runs}/${options.runs} runs, ` +
-        `${pace.rate()} a second, ${search.findings.length} found${coverageOf(search.coverage)}`);
+        `${pace.rate()} a second, ${search.findings.length} found`);
     },
     shrinking: ({ check, trouble }, tries) => {
       pace.rest();
-      progress.show(() => `making a failure small, try ${tries}: ${check}: ${trouble}`);
+      progress.show(() => `minimizing a failure, run ${tries}: ${check}: ${trouble}`);
     } }, { mended: options.fixed ?? [], asFound: !options.shrink });
   try {
     const budget = await budgetFor(search, source);
-    const keeper = new FindingWriter(options.out ?? join(context.paths.home, 'found', slug), file, written);
-    await search.run(budget, { from: options.seed, count: options.runs }, (finding) => {
-      keeper.keep(finding);
+    const writer = new FindingWriter(options.out ?? join(context.paths.home, 'found', slug), file, written);
+    await search.run(budget, { from: options.seed, count: options.runs }, async (finding) => {
       progress.end();
-      write(`${findingLines(finding, keeper.pathOf(finding)).join('\n')}\n\n`);
+      const record = options.record ? await withRecordedRun(context, writer.write(finding)) : writer.write(finding);
+      log.add(record);
+      write(`${findingLines(finding, record).join('\n')}\n\n`);
+      pace.rest();
     });
+    log.write(interrupted ? 'interrupted' : 'finished');
     progress.end();
     for (const line of endingLines(search, pace, interrupted)) write(`${line}\n`);
-    if (options.json === true) context.out(`${JSON.stringify(asJson(search, pace, interrupted, keeper))}\n`);
+    if (options.json === true) context.out(`${JSON.stringify(asJson(search, pace, interrupted, log))}\n`);
     context.exit(interrupted ? EXIT.interrupted : search.findings.length === 0 ? EXIT.held : EXIT.failed);
   } finally {
     process.off('SIGINT', interrupt);
     cache.flush();
     await pool.close();
   }
+}
+
+/** Where the trials run. */
+async function poolFor(lab: LabSpec, { parallel }: ExploreOptions): Promise<WorkerPool> {
+  return parallel === 0 ? localPool() : fastPool(lab, parallel);
 }
 
 /** What the file declares; where it does not say when, faults begin in the first half of the longest wait. */
@@ -110,28 +125,24 @@ class Pace {
   }
 }
 
-/** How much of what has to happen sometimes did. */
-function coverageOf(coverage: ReadonlyMap<string, boolean>): string {
-  return coverage.size === 0 ? '' : `, ${[...coverage.values()].filter(Boolean).length} of ${coverage.size} happened`;
-}
-
 function endingLines({ findings, unexplained, coverage }: Search, pace: Pace, interrupted: boolean): string[] {
-  const lines = [...coverage].filter(([, happened]) => !happened).map(([name]) => `! ${name}: it happened in no run`);
+  const lines = coverageLines(coverage);
   for (const [{ check, trouble }, runs] of unexplained) {
     lines.push(`  ${runs} runs failed like this: ${check}: ${trouble}`);
   }
   const known = findings.flatMap(({ causes }) => causes.slice(0, 1));
   if (known.length > 0) {
-    lines.push(`Known bugs of Docker, each mended for the runs after it was found: ${known.join(', ')}`);
+    lines.push(`Known bugs, each fixed for the runs after it was found: ${known.join(', ')}`);
   }
   return [...lines, `${findings.length === 0 ? '✓ no run failed' : `✗ ${findings.length} found`}: ` +
     `${pace.runs} runs, ${pace.rate()} a second${interrupted ? ', interrupted' : ''}`];
 }
 
-function asJson({ findings, coverage }: Search, pace: Pace, interrupted: boolean, keeper: FindingWriter): unknown {
-  return { runs: pace.runs, runsPerSecond: Number(pace.rate()), interrupted, coverage: Object.fromEntries(coverage),
-    failures: findings.map((finding) => {
-      const { failure, trial, ...rest } = finding;
-      return { ...failure, ...rest, schedule: trial.meanwhile, file: keeper.pathOf(finding) };
+function asJson({ findings, coverage }: Search, pace: Pace, interrupted: boolean, log: SearchLog): unknown {
+  const { sometimes, ...covered } = coverage;
+  return { search: log.id, runs: pace.runs, runsPerSecond: Number(pace.rate()), interrupted, coverage: sometimes,
+    covered, failures: findings.map(({ failure, trial, ...rest }, index) => {
+      const { file, recordedRun } = log.findings[index]!;
+      return { ...failure, ...rest, schedule: trial.meanwhile, file: relative(process.cwd(), file), recordedRun };
     }) };
 }

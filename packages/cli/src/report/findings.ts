@@ -1,42 +1,28 @@
 // What a search found, as lines that a person reads.
 
-import { quirks } from '@netreel/sim';
-import { fileWord, netreelLine } from '@netreel/lab';
-import type { Finding } from '@netreel/explore';
-import { isSeed } from '@netreel/world';
+import { relative } from 'node:path';
+import { fileWord, netreelLine, runWords } from '@netreel/lab';
+import type { CoverageSummary, Finding, FindingRecord } from '@netreel/explore';
 
-/** Things that happened, before the rest is left to the file. */
+/** Further steps are left to the file. */
 const STEPS_MAX = 12;
 
-/** One finding: what fails, why, and what it takes. `path`: of its scenario. */
-export function findingLines(finding: Finding, path: string): string[] {
-  const { failure, causes, trial, drawn, after, run, shrinkRuns } = finding;
-  const happened = trial.meanwhile.filter((step) => !isSeed(step));
-  const left = happened.length;
-  const enough = left === drawn ? 'all of what happened there is needed'
-    : `of ${drawn} things that happened there ${left} ${left === 1 ? 'is' : 'are'} enough`;
+/** One finding: what fails, why, and what it takes. */
+export function findingLines({ drawn, run }: Finding, record: FindingRecord): string[] {
+  const { check, detail, bugs, scheduleLines, shrinkRuns, file, recordedRun } = record;
+  const left = scheduleLines.length;
   return [
-    `✗ ${failure.check}: ${failure.detail.slice(0, 300)}`,
-    ...causes.flatMap((cause) =>
-      [`  because of Docker's bug ${cause}, ${quirks[cause].source}:`, `    ${quirks[cause].faithful}`]),
-    ...(causes.length === 0 ? ['  no known bug of Docker explains it: it fails with all of them mended, too'] : []),
-    `  found after ${after} runs, in run ${run}; ${enough}${
-      shrinkRuns === 0 ? '' : ` (it took ${shrinkRuns} runs to see that)`}:`,
-    ...happened.slice(0, STEPS_MAX).map((step) => `    ${happeningLine(step)}`),
+    `✗ ${check}: ${detail.slice(0, 300)}`,
+    ...bugs.flatMap(({ name, source, description }) => [`  known bug ${name}, ${source}:`, `    ${description}`]),
+    ...(bugs.length === 0 ? ['  no known bug explains it: it also fails with all of them fixed'] : []),
+    `  found in run ${run}${left < drawn ? `; minimized from ${drawn} steps to ${left} in ${shrinkRuns} runs` : ''}:`,
+    ...scheduleLines.slice(0, STEPS_MAX).map((line) => `    ${line}`),
     ...(left > STEPS_MAX ? [`    and ${left - STEPS_MAX} more`] : []),
-    `  ${netreelLine('run', fileWord(path))}`,
+    `  ${netreelLine('run', fileWord(relative(process.cwd(), file)))}`,
+    ...(recordedRun === undefined ? [] : [`  ${netreelLine('console', ...runWords(recordedRun))}`]),
   ];
 }
 
-/** `at 12s  host1: docker restart web`. */
-export function happeningLine({ at, ...step }: Readonly<Record<string, unknown>>): string {
-  const [[what, value] = ['', '']] = Object.entries(step);
-  return `at ${String(at).padEnd(6)} ${what}: ${typeof value === 'string' ? value : plainly(value)}`;
-}
-
-/** As a scenario file has it: without quotes. */
-function plainly(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(plainly).join(', ')}]`;
-  if (typeof value !== 'object' || value === null) return String(value);
-  return `{ ${Object.entries(value).map(([key, each]) => `${key}: ${plainly(each)}`).join(', ')} }`;
+export function coverageLines({ sometimes }: CoverageSummary): string[] {
+  return Object.keys(sometimes).filter((name) => !sometimes[name]).map((name) => `! ${name}: it happened in no run`);
 }

@@ -1,8 +1,8 @@
-// A thread of a search: takes jobs, one at a time, and reports.
+// A thread of a search: takes batches, one at a time, and reports.
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { type HandedFiles, takeFiles } from '@netreel/lab';
-import { type Job, runJob } from '../job.js';
+import { type TrialBatch, executeBatch } from './executor.js';
 
 takeFiles(workerData as HandedFiles);
-parentPort!.on('message', (job: Job) => parentPort!.postMessage(runJob(job)));
+parentPort!.on('message', (batch: TrialBatch) => parentPort!.postMessage(executeBatch(batch)));

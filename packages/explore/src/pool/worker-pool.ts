@@ -1,90 +1,75 @@
-// What makes the runs of a search: threads, one for each core, or this very process.
+// The queue between a search, which asks for single trials, and an executor, which runs batches.
 
-import { availableParallelism } from 'node:os';
-import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
-import { Worker } from 'node:worker_threads';
-import { filesForThreads } from '@netreel/lab';
-import { type Job, type Report, runJob } from '../job.js';
+import type { Job, Report } from '../job.js';
+import { type TrialExecutor, executeBatch } from './executor.js';
+import { threadExecutor } from './thread-executor.js';
 
 export interface WorkerPool {
-  /** How many runs are made at once. */
+  /** Trials that run at once. */
   readonly size: number;
-  /** How many it should have to choose from. */
+  /** Trials that should be queued to keep it busy. */
   readonly waiting: number;
-  /** Undefined for a run that is not wanted any more when its turn has come. */
+  /** Undefined for a trial that is no longer wanted when its turn comes. */
   run(job: Job, isWanted?: () => boolean): Promise<Report | undefined>;
   close(): Promise<void>;
 }
 
-/** One run after the other, in this process. */
-export function localPool(): WorkerPool {
-  return {
-    size: 1,
-    waiting: 1,
-    // Between two runs keys and timers get their turn.
-    run: (job, isWanted) => new Promise((resolve, reject) => {
-      setImmediate(() => {
-        try { resolve(isWanted?.() === false ? undefined : runJob(job)); } catch (error) { reject(error as Error); }
-      });
-    }),
-    close: () => Promise.resolve(),
-  };
-}
-
-interface Waiting {
+interface Request {
   readonly job: Job;
-  readonly isWanted: (() => boolean) | undefined;
+  readonly isWanted: () => boolean;
   readonly resolve: (report: Report | undefined) => void;
-  readonly reject: (error: Error) => void;
+  readonly reject: (error: unknown) => void;
 }
 
-/** A thread for each core, or as many as asked for. */
-export function threadPool(size = availableParallelism()): WorkerPool {
-  const queue: Waiting[] = [];
-  const idle: Worker[] = [];
-  const busy = new Map<Worker, Waiting>();
-  const next = (): void => {
-    while (idle.length > 0 && queue.length > 0) {
-      const waiting = queue.shift()!;
-      if (waiting.isWanted?.() === false) {
-        waiting.resolve(undefined);
-        continue;
+/** Groups the queued trials into batches, spread evenly over the executor's capacity. */
+export function poolOf(executor: TrialExecutor): WorkerPool {
+  const queue: Request[] = [];
+  let running = 0;
+  const size = (): number => Math.max(executor.concurrency, 1);
+  const execute = async (requests: readonly Request[]): Promise<void> => {
+    running++;
+    try {
+      const reports = await executor.execute({ jobs: requests.map(({ job }) => job) });
+      if (reports.length !== requests.length) {
+        throw new Error(`the executor returned ${reports.length} reports for ${requests.length} trials`);
       }
-      const worker = idle.pop()!;
-      busy.set(worker, waiting);
-      worker.postMessage(waiting.job);
+      requests.forEach(({ resolve }, index) => resolve(reports[index]));
+    } catch (error) {
+      for (const { reject } of requests) reject(error);
+    }
+    running--;
+    // Signals and timers get their turn between batches.
+    setImmediate(dispatch);
+  };
+  const dispatch = (): void => {
+    while (queue.length > 0 && running < size()) {
+      const wanted: Request[] = [];
+      for (const request of queue.splice(0, Math.min(executor.batchSize, Math.ceil(queue.length / size())))) {
+        if (request.isWanted()) wanted.push(request);
+        else request.resolve(undefined);
+      }
+      if (wanted.length > 0) void execute(wanted);
     }
   };
-  // Most of what a run does it does a few hundred times: better compiled plainly at once than interpreted for long.
-  setFlagsFromString('--always-sparkplug');
-  const files = filesForThreads();
-  const workers = Array.from({ length: size }, () => {
-    const worker = new Worker(join(__dirname, 'search-thread.js'), { workerData: files });
-    const free = (): Waiting | undefined => {
-      const waiting = busy.get(worker);
-      busy.delete(worker);
-      return waiting;
-    };
-    worker.on('message', (report: Report) => {
-      free()?.resolve(report);
-      idle.push(worker);
-      next();
-    });
-    worker.on('error', (error) => free()?.reject(error as Error));
-    idle.push(worker);
-    return worker;
-  });
   return {
-    size,
-    // Twice as many as there are threads, so that none waits for us.
-    waiting: size * 2,
-    run: (job, isWanted) => new Promise((resolve, reject) => {
-      queue.push({ job, isWanted, resolve, reject });
-      next();
+    get size() { return size(); },
+    get waiting() { return size() * executor.batchSize * 2; },
+    run: (job, isWanted = () => true) => new Promise((resolve, reject) => {
+      if (queue.push({ job, isWanted, resolve, reject }) === 1) setImmediate(dispatch);
     }),
-    close: async () => {
-      await Promise.all(workers.map((worker) => worker.terminate()));
+    close: () => {
+      for (const { resolve } of queue.splice(0)) resolve(undefined);
+      return executor.close();
     },
   };
+}
+
+/** One trial after the other, in this thread. */
+export function localPool(): WorkerPool {
+  return poolOf({ concurrency: 1, batchSize: 1, execute: async (batch) => executeBatch(batch), close: async () => {} });
+}
+
+/** One thread for each core, or `size` threads. */
+export function threadPool(size?: number): WorkerPool {
+  return poolOf(threadExecutor(size));
 }

@@ -99,7 +99,7 @@ function labsIn(paths: Paths): readonly LabState[] {
 }
 
 /** Asks whether there is such a process, and sends nothing. */
-function isProcess(pid: number): boolean {
+export function isProcess(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;

@@ -1,0 +1,53 @@
+// Keeps the record of a running search up to date, and records a run of each finding.
+
+import { randomBytes } from 'node:crypto';
+import { resolve } from 'node:path';
+import { type Paths, runAndRecord, sharing } from '@netreel/lab';
+import { readScenarioFile } from '@netreel/scenario';
+import { type FindingRecord, type SearchRecord, writeSearch } from './search-record.js';
+
+/** Progress is written at most this often. */
+const INTERVAL_MS = 1000;
+
+type Progress = Pick<SearchRecord, 'runs' | 'runsPerSecond' | 'coverage'>;
+
+export class SearchLog {
+  readonly id = randomBytes(6).toString('hex');
+  readonly findings: FindingRecord[] = [];
+  private readonly startedAt = new Date().toISOString();
+  private writtenMs = 0;
+
+  constructor(private readonly home: string,
+    private readonly subject: Pick<SearchRecord, 'name' | 'file' | 'seed' | 'runsWanted'>,
+    private readonly progress: () => Progress) {}
+
+  add(finding: FindingRecord): void {
+    this.findings.push(finding);
+    this.write('running');
+  }
+
+  advanced(): void {
+    if (Date.now() - this.writtenMs >= INTERVAL_MS) this.write('running');
+  }
+
+  write(state: SearchRecord['state']): void {
+    const { id, subject, startedAt, findings } = this;
+    this.writtenMs = Date.now();
+    writeSearch(this.home, { format: 1, id, ...subject, file: resolve(subject.file), state, pid: process.pid, startedAt,
+      updatedAt: new Date().toISOString(), ...this.progress(), findings });
+  }
+}
+
+/** Runs the finding's file as `netreel run` does. A finding that cannot be recorded is still a finding. */
+export async function withRecordedRun(context: { readonly paths: Paths; readonly notice: (text: string) => void },
+  finding: FindingRecord): Promise<FindingRecord> {
+  try {
+    const { scenario, text } = readScenarioFile(finding.file, undefined, sharing({ ...context, notice: () => {} }));
+    const { run, verdict } = await runAndRecord(context, scenario, text, { result: () => {}, notice: () => {} });
+    if (verdict === 'held') context.notice(`${finding.name} did not fail in its recorded run ${run}`);
+    return { ...finding, recordedRun: run };
+  } catch (error) {
+    context.notice(`${finding.name} was not recorded: ${(error as Error).message}`);
+    return finding;
+  }
+}

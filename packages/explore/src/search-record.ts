@@ -1,0 +1,93 @@
+// A search and its findings as data in the home folder: one JSON file, replaced atomically while the search runs.
+
+import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isProcess } from '@netreel/lab';
+import type { WrittenStep } from '@netreel/world';
+import type { Failure } from './verdict.js';
+
+/** Fields are only ever added. */
+export interface SearchRecord {
+  readonly format: 1;
+  /** Lower-case letters, digits and hyphens. */
+  readonly id: string;
+  /** The scenario's name and absolute path. */
+  readonly name: string;
+  readonly file: string;
+  /** `aborted`: an error or a kill ended the process. */
+  readonly state: 'running' | 'finished' | 'interrupted' | 'aborted';
+  readonly pid: number;
+  /** ISO 8601. */
+  readonly startedAt: string;
+  readonly updatedAt: string;
+  readonly seed: number;
+  readonly runs: number;
+  readonly runsWanted: number;
+  readonly runsPerSecond: number;
+  readonly coverage: CoverageSummary;
+  /** In the order of discovery. */
+  readonly findings: readonly FindingRecord[];
+}
+
+export interface CoverageSummary {
+  /** Distinct pairs of consecutive event types on one node. */
+  readonly eventPairs: number;
+  /** Distinct ways in which tables of hosts differed. */
+  readonly tableDifferences: number;
+  /** The sum of both as the search went on. */
+  readonly growth: readonly (readonly [runs: number, covered: number])[];
+  /** Whether each `sometimes` of the scenario happened in any run. */
+  readonly sometimes: Readonly<Record<string, boolean>>;
+}
+
+export interface FindingRecord extends Failure {
+  /** Unique within the search. */
+  readonly name: string;
+  /** The known bugs that the failure needs; empty if it happens with all of them fixed. */
+  readonly bugs: readonly { readonly name: string; readonly source: string; readonly description: string }[];
+  /** The minimal faults and commands, as steps of `meanwhile` and as one line of text each. */
+  readonly schedule: readonly WrittenStep[];
+  readonly scheduleLines: readonly string[];
+  /** The scenario that reproduces it: absolute path, and text, as a later search may overwrite the file. */
+  readonly file: string;
+  readonly scenario: string;
+  /** A recorded run of that scenario. Absent with `--no-record`; the run may have been removed since. */
+  readonly recordedRun?: string;
+  readonly foundAfterRuns: number;
+  readonly shrinkRuns: number;
+}
+
+const folderOf = (home: string): string => join(home, 'explore', 'searches');
+
+export function writeSearch(home: string, record: SearchRecord): void {
+  const file = join(folderOf(home), `${record.id}.json`);
+  mkdirSync(folderOf(home), { recursive: true });
+  writeFileSync(`${file}.new`, `${JSON.stringify(record)}\n`);
+  renameSync(`${file}.new`, file);
+}
+
+/** The readable searches of a home folder, newest first. */
+export function listSearches(home: string): SearchRecord[] {
+  let files: readonly string[];
+  try {
+    files = readdirSync(folderOf(home));
+  } catch {
+    return [];
+  }
+  return files.flatMap((file) => (file.endsWith('.json') ? readSearch(home, file.slice(0, -5)) ?? [] : []))
+    .sort((a, b) => Date.parse(b.startedAt) - Date.parse(a.startedAt));
+}
+
+/** Undefined if there is no readable search of that id. `id` may be any text. */
+export function readSearch(home: string, id: string): SearchRecord | undefined {
+  if (!/^[a-z0-9-]+$/.test(id)) return undefined;
+  try {
+    const record = JSON.parse(readFileSync(join(folderOf(home), `${id}.json`), 'utf8')) as SearchRecord;
+    if (record.format !== 1 || !Array.isArray(record.findings) || !Array.isArray(record.coverage.growth)) {
+      return undefined;
+    }
+    return record.state === 'running' && !isProcess(record.pid) ? { ...record, state: 'aborted' } : record;
+  } catch {
+    return undefined;
+  }
+}
