@@ -63,6 +63,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   'ioredis': { room: 'runtime' },
   'nats': { room: 'runtime' },
   'pino': { room: 'runtime' },
+  'prom-client': { room: 'runtime' },
   // Below Node.js, and each time in one file: copies of processes, network interfaces, and OpenSSL.
   'koffi': { rooms: ['runtime', 'nodejs'], files: ['packages/runtime/src/sleeper/system-calls.ts',
     'packages/runtime/src/tap/system-calls.ts', 'packages/nodejs/src/secure/openssl.ts'] },

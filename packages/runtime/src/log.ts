@@ -5,7 +5,10 @@ import { destination, pino, type Logger } from 'pino';
 export type Log = Logger;
 export type LogLevel = 'silent' | 'error' | 'warn' | 'info' | 'debug';
 
-/** A logger for the part called `name`. Written at once, so that the last line before a crash is there. */
-export function createLog(name: string, level: LogLevel = 'warn'): Log {
-  return pino({ name, level, base: { pid: process.pid } }, destination({ fd: 2, sync: true }));
+/**
+ * A logger for the part called `name`; every line carries `fields`. Lines are written synchronously, so that the last
+ * one before a crash is there.
+ */
+export function createLog(name: string, level: LogLevel = 'warn', fields: Readonly<Record<string, string>> = {}): Log {
+  return pino({ name, level, base: { pid: process.pid, ...fields } }, destination({ fd: 2, sync: true }));
 }

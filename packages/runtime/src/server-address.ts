@@ -24,6 +24,8 @@ export interface ServerAddress {
   readonly database: number;
   /** For people: without user and password. */
   readonly shown: string;
+  /** Set when `places` are Redis Sentinels: the name of the master, and the credentials of the Sentinels themselves. */
+  readonly sentinel?: { readonly master: string; readonly user: string; readonly password: string };
 }
 
 interface Scheme {
@@ -35,6 +37,8 @@ type Schemes = Readonly<Record<string, Scheme>>;
 
 const REDIS: Schemes = { redis: { tls: false, port: 6379 }, rediss: { tls: true, port: 6379 },
   unix: { tls: false, port: 0 } };
+const SENTINEL: Schemes = { 'redis+sentinel': { tls: false, port: 26379 },
+  'rediss+sentinel': { tls: true, port: 26379 } };
 const NATS: Schemes = { nats: { tls: false, port: 4222 }, tls: { tls: true, port: 4222 } };
 
 /** An address that is none; its message repeats nothing that could be a password. */
@@ -42,15 +46,30 @@ export class WrongAddress extends Error {
   override readonly name = 'WrongAddress';
 }
 
-/** `redis://`, `rediss://`, `unix:///path`, or the path of a socket; several are nodes of one cluster, or replicas. */
-export const redisAddress = (text: string): ServerAddress => addressOf(text, REDIS, 'redis://HOST:PORT');
+/**
+ * `redis://`, `rediss://`, `unix:///path`, or the path of a socket; several are nodes of one cluster, or replicas.
+ * `redis+sentinel://` and `rediss+sentinel://` name Sentinels and their master.
+ */
+export const redisAddress = (text: string): ServerAddress =>
+  (/^\s*rediss?\+sentinel:/i.test(text) ? sentinelAddress(text.trim()) : addressOf(text, REDIS, 'redis://HOST:PORT'));
+
+function sentinelAddress(text: string): ServerAddress {
+  const shape = 'redis+sentinel://HOST:PORT,HOST:PORT/MASTER';
+  const [, servers, master, database = '', query = ''] =
+    /^(.+?:\/\/.+?)\/([\w.-]+)(?:\/(\d+))?(?:\?(sentinel(?:Username|Password)=.*))?$/s.exec(text) ?? [];
+  if (servers === undefined || master === undefined) throw new WrongAddress(`expected ${shape}`);
+  const address = addressOf(servers, SENTINEL, shape);
+  const parameters = new URLSearchParams(query.replaceAll('+', '%2B'));
+  return { ...address, database: Number(database), shown: `${address.shown}/${master}`, sentinel: { master,
+    user: parameters.get('sentinelUsername') ?? '', password: parameters.get('sentinelPassword') ?? '' } };
+}
 
 /** `nats://` or `tls://`; several are servers of one cluster. */
 export const natsAddress = (text: string): ServerAddress => addressOf(text, NATS, 'nats://HOST:PORT');
 
 function addressOf(text: string, schemes: Schemes, shape: string): ServerAddress {
   // A comma may stand in a password, but not before the next address.
-  const parts = text.trim().split(/[\s,]+(?=[a-z]+:\/\/)|\s*,\s*(?=[^@]*$)|\s+/i).filter((part) => part !== '');
+  const parts = text.trim().split(/[\s,]+(?=[a-z+]+:\/\/)|\s*,\s*(?=[^@]*$)|\s+/i).filter((part) => part !== '');
   let address: ServerAddress | undefined;
   for (const part of parts) {
     const next = readOne(part, address, schemes, shape);
@@ -116,16 +135,19 @@ function databaseOf(text: string): number {
   return Number(text);
 }
 
-/** Options for TLS: a certificate has to be for one of the servers that were named. */
-export function tlsOptions({ places }: ServerAddress): { readonly servername?: string;
+/**
+ * Options for TLS: a certificate has to be for one of the servers that were named. With `discovers` it may also be for
+ * the server that one of those referred the client to.
+ */
+export function tlsOptions({ places }: ServerAddress, discovers = false): { readonly servername?: string;
   readonly checkServerIdentity: (host: string, certificate: PeerCertificate) => Error | undefined } {
   const names = [...new Set(places.map(({ host }) => host))];
   const [name = ''] = names;
   return {
     // Addresses are no names that a client may ask for (RFC 6066, 3).
-    ...(names.length === 1 && isIP(name) === 0 ? { servername: name } : {}),
-    checkServerIdentity: (_host, certificate) => {
-      const mistakes = names.map((each) => checkServerIdentity(each, certificate));
+    ...(!discovers && names.length === 1 && isIP(name) === 0 ? { servername: name } : {}),
+    checkServerIdentity: (host, certificate) => {
+      const mistakes = (discovers ? [host, ...names] : names).map((each) => checkServerIdentity(each, certificate));
       return mistakes.includes(undefined) ? undefined : mistakes[0];
     },
   };

@@ -17,6 +17,8 @@ export interface ServerOptions {
   readonly fsync?: 'always' | 'everysec';
   /** A port of one's own choice, for a server that comes back; else a free one. */
   readonly port?: number;
+  /** A configuration file; the other options take precedence over it. */
+  readonly configFile?: string;
   /** More of the server's own arguments. */
   readonly extraArguments?: readonly string[];
 }
@@ -100,13 +102,14 @@ export async function startServer(kind: ServerKind, options: ServerOptions): Pro
   return { ok: false, reason: 'failed', message };
 }
 
-function serverArguments(kind: ServerKind, { dataDir, fsync = 'everysec', extraArguments = [] }: ServerOptions,
-  port: number, name: string): string[] {
+function serverArguments(kind: ServerKind, options: ServerOptions, port: number, name: string): string[] {
+  const { dataDir, fsync = 'everysec', configFile, extraArguments = [] } = options;
+  const config = configFile === undefined ? [] : kind === 'redis' ? [configFile] : ['--config', configFile];
   const own = kind === 'redis'
     ? ['--bind', '127.0.0.1', '--port', String(port), '--dir', dataDir, '--appendonly', 'yes', '--appendfsync', fsync,
       '--save', '', '--daemonize', 'no', '--logfile', join(dataDir, 'redis.log')]
     : ['--addr', '127.0.0.1', '--port', String(port), '--name', name, '--log', join(dataDir, 'nats.log')];
-  return [...own, ...extraArguments];
+  return [...config, ...own, ...extraArguments];
 }
 
 /** Servers started by this process: a part of each one's name. */
@@ -169,7 +172,8 @@ function running(kind: ServerKind, child: ChildProcess, port: number, gone: Prom
   };
 }
 
-function freePort(): Promise<number> {
+/** A loopback port that was free a moment ago. */
+export function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const probe = createServer();
     probe.once('error', reject);

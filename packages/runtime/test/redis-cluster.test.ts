@@ -1,23 +1,14 @@
 // A journal spread over a Redis Cluster, also while its slots move.
 
-import { type AddressInfo, createServer } from 'node:net';
 import { Redis } from 'ioredis';
-import { redisJournal } from '../src/index.js';
+import { connectRedis, redisJournal } from '../src/index.js';
+import { freePort } from '../src/servers.js';
 import { journalContract } from './journal-contract.js';
 import { commits, manifest, numbers } from './sample-commits.js';
 import { describeWith, testServer, type TestServer } from './servers-here.js';
 
 const SLOTS = 16_384;
 const KEY = 'netreel:{moved/host1}:commits';
-
-function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const probe = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = probe.address() as AddressInfo;
-      probe.close(() => resolve(port));
-    });
-  });
-}
 
 describeWith('redis', 'the journal in a Redis Cluster', () => {
   let nodes: readonly TestServer[];
@@ -50,6 +41,12 @@ describeWith('redis', 'the journal in a Redis Cluster', () => {
   });
 
   journalContract(async () => redisJournal(url));
+
+  it('is discovered by connectRedis from the address of one node', async () => {
+    const client = await connectRedis(url);
+    for (const key of ['a', 'b', 'c']) expect(await client.incr(key)).toBe(1);
+    client.disconnect();
+  });
 
   it('follows a history whose slot moves to another node, while it is written', async () => {
     const journal = redisJournal(url);

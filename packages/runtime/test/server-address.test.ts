@@ -19,6 +19,10 @@ describe('the address of a Redis', () => {
     ['unix://ann:pass@/run/redis.sock?db=2', { user: 'ann', password: 'pass', database: 2, shown: '/run/redis.sock' }],
     ['redis://ann:pass@a:1, redis://b:2 c:3', { places: [at('a', 1), at('b', 2), at('c', 3)], password: 'pass',
       shown: 'redis://a:1, redis://b:2, redis://c:3' }],
+    ['redis+sentinel://ann:p/w@a,b:2/main', { places: [at('a', 26379), at('b', 2)], password: 'p/w', database: 0,
+      sentinel: { master: 'main', user: '', password: '' } }],
+    ['rediss+sentinel://a/main/2?sentinelPassword=s@c+ret', { tls: true, database: 2, password: '',
+      sentinel: { master: 'main', password: 's@c+ret' }, shown: 'rediss+sentinel://a:26379/main' }],
     ['REDIS://Host ', { places: [at('Host', 6379)] }],
   ])('%s', (text, wanted) => {
     expect(redisAddress(text)).toMatchObject(wanted);
@@ -26,6 +30,7 @@ describe('the address of a Redis', () => {
 
   it.each([
     ['', 'expected redis://HOST:PORT'],
+    ['redis+sentinel://:secret@a', 'expected redis+sentinel://HOST:PORT,HOST:PORT/MASTER'],
     ['host:6379', 'expected redis://HOST:PORT'],
     ['http://ann:secret@host', 'expected redis://HOST:PORT, not http://'],
     ['redis://ann:secret@', 'expected redis://HOST:PORT behind redis://'],

@@ -1,6 +1,6 @@
 // One client of a Redis server or of a Cluster, good until its first trouble.
 
-import type { Redis } from 'ioredis';
+import type { Redis, RedisOptions } from 'ioredis';
 import { type ServerAddress, type ServerPlace, tlsOptions } from '../../server-address.js';
 import { type ServerFacts, factsOf } from './refusal.js';
 
@@ -25,17 +25,16 @@ export class Connection {
   static async toServer(address: ServerAddress, place: ServerPlace, callMs: number): Promise<Connection> {
     // The client is loaded by whoever needs it: most commands read files.
     const { Redis: Client } = await import('ioredis');
-    const { host, port, path } = place;
-    return new Connection(new Client({ ...settings(address, callMs), ...(path === '' ? { host, port } : { path }),
-      db: address.database, lazyConnect: true, enableOfflineQueue: false, retryStrategy: () => null }));
+    return new Connection(new Client({ ...serverOptions(address, place, callMs), ...SINGLE_USE,
+      lazyConnect: true, enableOfflineQueue: false, retryStrategy: () => null, sentinelRetryStrategy: () => null }));
   }
 
   /** To all nodes of the Cluster that the named ones belong to. */
   static async toCluster(address: ServerAddress, callMs: number): Promise<Connection> {
     const { Cluster: Client } = await import('ioredis');
     const cluster = new Client(address.places.map(({ host, port }) => ({ host, port })), {
-      redisOptions: settings(address, callMs), lazyConnect: true, clusterRetryStrategy: () => null,
-      slotsRefreshTimeout: callMs });
+      redisOptions: { ...accessOptions(address, callMs, true), ...SINGLE_USE }, lazyConnect: true,
+      clusterRetryStrategy: () => null, slotsRefreshTimeout: callMs });
     return new Connection(cluster as unknown as RedisClient);
   }
 
@@ -63,14 +62,32 @@ export class Connection {
   }
 }
 
-function settings(address: ServerAddress, callMs: number) {
+/** The journal retries by itself, on a new connection, and reports a server that is still loading. */
+const SINGLE_USE = { enableReadyCheck: false, autoResendUnfulfilledCommands: false, maxRetriesPerRequest: 1 };
+
+/** Options for the server at `place` or, if that is a Sentinel, for the master that it names. */
+export function serverOptions(address: ServerAddress, place: ServerPlace, callMs: number) {
+  const { sentinel, places, database } = address;
+  const access = { ...accessOptions(address, callMs, sentinel !== undefined), db: database };
+  if (sentinel === undefined) {
+    return { ...access, ...(place.path === '' ? { host: place.host, port: place.port } : { path: place.path }) };
+  }
+  return { ...access, name: sentinel.master, sentinelUsername: sentinel.user, sentinelPassword: sentinel.password,
+    sentinels: [place, ...places.filter((other) => other !== place)].map(({ host, port }) => ({ host, port })),
+    sentinelCommandTimeout: callMs,
+    // A demoted master accepts writes until it learns of the failover, and then discards them.
+    failoverDetector: true,
+    ...(access.tls === undefined ? {} : { sentinelTLS: access.tls, enableTLSForSentinelMode: true }),
+  } satisfies RedisOptions;
+}
+
+/** Credentials, TLS and timeouts. `discovers`: the client also connects to servers that the address does not name. */
+export function accessOptions(address: ServerAddress, callMs: number, discovers: boolean) {
   const { user, password, tls } = address;
   return {
     ...(user === '' ? {} : { username: user }), ...(password === '' ? {} : { password }),
-    ...(tls ? { tls: tlsOptions(address) } : {}),
-    // Whether it is loading is asked here, so that it can be said.
-    protocol: 2 as const, enableReadyCheck: false, autoResendUnfulfilledCommands: false, maxRetriesPerRequest: 1,
-    connectTimeout: callMs, disableClientInfo: true,
+    ...(tls ? { tls: tlsOptions(address, discovers) } : {}),
+    protocol: 2 as const, connectTimeout: callMs, disableClientInfo: true,
     // The client's own timer for a polite good-bye; it would keep the process alive after a connection that broke.
     disconnectTimeout: 100,
   };

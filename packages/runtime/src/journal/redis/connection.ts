@@ -2,11 +2,11 @@
 // connection may settle promises with other calls' replies, or never; a new one, and calls that may all be repeated,
 // cannot.
 
-import { type ServerAddress, redisAddress, tlsTrouble } from '../../server-address.js';
+import { type ServerAddress, type ServerPlace, redisAddress, tlsTrouble } from '../../server-address.js';
 import { TimedOut, TimeTried, within, type WallClock } from '../../clock.js';
 import { JournalFault } from '../journal.js';
 import { Connection, type RedisClient } from './client.js';
-import { refusalOf } from './refusal.js';
+import { refusalOf, sentinelRefusal } from './refusal.js';
 
 export interface RedisPatience {
   /** How long a call goes on trying before it gives up. */
@@ -54,6 +54,17 @@ export class RedisConnection {
     if (forgets !== undefined) throw this.refused(forgets);
   }
 
+  /** Finds out whether the address names a Cluster, or else which of its servers accepts writes. */
+  discover(): Promise<ServerPlace | 'cluster'> {
+    return this.call('connecting', async () => {
+      const { facts } = await this.connection();
+      if (this.isCluster) return 'cluster';
+      if (facts?.isReplica === true) throw new Error('it is a replica');
+      const { places } = this.address;
+      return places[(this.dialled - 1) % places.length]!;
+    });
+  }
+
   /**
    * Does `work`, again and again on new connections until it succeeds or patience ends. `work` must be harmless to
    * repeat, also when an earlier attempt was carried out and only its reply was lost.
@@ -94,9 +105,9 @@ export class RedisConnection {
   private judge(what: string, error: unknown, connection: Connection | undefined): string | undefined {
     if (this.closed) throw new JournalFault('unavailable', `${what}: the journal was closed`);
     if (error instanceof JournalFault) throw error;
-    const trouble = tlsTrouble(error);
-    if (trouble !== undefined) throw this.refused(trouble);
     const { message } = error as Error;
+    const trouble = tlsTrouble(error) ?? sentinelRefusal(message);
+    if (trouble !== undefined) throw this.refused(trouble);
     if (!isReply(error)) {
       this.discard(connection);
       return undefined;

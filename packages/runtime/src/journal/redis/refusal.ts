@@ -36,12 +36,23 @@ export function refusalOf(reply: string): Refusal | undefined {
   return found === undefined ? undefined : { passes: found[1], why: found[2] };
 }
 
+/** Why Sentinels named no master. The client reports this in an error of its own, with the last reply at the end. */
+export function sentinelRefusal(message: string): string | undefined {
+  if (!message.startsWith('All sentinels are unreachable')) return undefined;
+  if (/NOAUTH|WRONGPASS|NOPERM/.test(message)) {
+    return 'the Sentinels need their own credentials: append ?sentinelUsername=USER&sentinelPassword=PASSWORD';
+  }
+  if (/No such master/.test(message)) return 'the Sentinels monitor no master of this name: see SENTINEL MASTERS';
+  return /unknown command/.test(message) ? 'it is not a Sentinel: write redis://HOST:PORT' : undefined;
+}
+
 /** The versions that know all that a journal needs: ranges that leave out their first entry came with 6.2. */
 const OLDEST = [6, 2] as const;
 
 /** What a server says of itself. */
 export interface ServerFacts {
   readonly isCluster: boolean;
+  readonly isReplica: boolean;
   /** Why a journal cannot be kept there, if it cannot. */
   readonly unfit: string | undefined;
   /** Why what is kept there may vanish, if it may. */
@@ -58,7 +69,9 @@ export function factsOf(info: string): ServerFacts {
   const policy = facts.get('maxmemory_policy') ?? '';
   return {
     isCluster: facts.get('cluster_enabled') === '1',
-    unfit: isOld ? `it is of version ${version}: name one of ${OLDEST.join('.')} or newer` : undefined,
+    isReplica: facts.get('role') === 'slave',
+    unfit: facts.get('redis_mode') === 'sentinel' ? 'it is a Sentinel: write redis+sentinel://HOST:PORT/MASTER'
+      : isOld ? `it is of version ${version}: name one of ${OLDEST.join('.')} or newer` : undefined,
     // Others evict only what was given a time to live, and nothing here is.
     forgets: policy.startsWith('allkeys-')
       ? `it drops old data when its memory is full (maxmemory-policy ${policy}), and runs would vanish: set noeviction`

@@ -1,0 +1,68 @@
+// The HTTP endpoints of a long-running process: /healthz (liveness), /readyz (readiness) and /metrics (Prometheus).
+
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import type { Counter, CounterConfiguration, Gauge, GaugeConfiguration, Histogram,
+  HistogramConfiguration } from 'prom-client';
+import { WrongAddress } from './server-address.js';
+
+/** The JSON body of /healthz and /readyz. */
+export interface Health {
+  /** False while the process waits for a server or a peer. Restarting it would not help, so only /readyz fails. */
+  readonly ready: boolean;
+  readonly [detail: string]: unknown;
+}
+
+export interface Monitoring {
+  /** `http://HOST:PORT`, with the port that was bound. */
+  readonly url: string;
+  counter<L extends string>(configuration: CounterConfiguration<L>): Counter<L>;
+  gauge<L extends string>(configuration: GaugeConfiguration<L>): Gauge<L>;
+  histogram<L extends string>(configuration: HistogramConfiguration<L>): Histogram<L>;
+  close(): Promise<void>;
+}
+
+interface MonitoringOptions {
+  /** `PORT` for the loopback, or `HOST:PORT`. Port 0 picks a free one. */
+  readonly listen: string;
+  /** Added to every metric. */
+  readonly labels?: Readonly<Record<string, string>>;
+  readonly health: () => Health | Promise<Health>;
+}
+
+/** Starts the server, with Node's standard process metrics. Rejects with `WrongAddress` if it cannot listen. */
+export async function startMonitoring({ listen, labels = {}, health }: MonitoringOptions): Promise<Monitoring> {
+  const [, host = '127.0.0.1', port] = /^(?:(\[[\da-f:.]+\]|[\w.-]+):)?(\d{1,5})$/i.exec(listen) ?? [];
+  if (port === undefined || Number(port) > 65_535) {
+    throw new WrongAddress(`cannot serve metrics at ${JSON.stringify(listen)}: expected PORT or HOST:PORT`);
+  }
+  const prometheus = await import('prom-client');
+  const registry = new prometheus.Registry();
+  registry.setDefaultLabels(labels);
+  const answer = async (path: string): Promise<readonly [status: number, type: string, body: string]> => {
+    if (path === '/metrics') return [200, registry.contentType, await registry.metrics()];
+    if (path !== '/healthz' && path !== '/readyz') return [404, 'text/plain', 'try /healthz, /readyz or /metrics\n'];
+    const state = await health();
+    return [state.ready || path === '/healthz' ? 200 : 503, 'application/json', `${JSON.stringify(state)}\n`];
+  };
+  const server = createServer(({ url = '' }, response) => {
+    void answer(url.split('?')[0]!).catch((error: Error) => [500, 'text/plain', `${error.message}\n`] as const)
+      .then(([status, type, body]) => response.writeHead(status, { 'content-type': type }).end(body));
+  });
+  await once(server.listen(Number(port), host.replace(/[[\]]/g, '')), 'listening').catch((error: Error) => {
+    throw new WrongAddress(`cannot serve metrics at ${listen}: ${error.message}`);
+  });
+  prometheus.collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: 100 });
+  const registers = [registry];
+  return {
+    url: `http://${host}:${(server.address() as AddressInfo).port}`,
+    counter: (configuration) => new prometheus.Counter({ ...configuration, registers }),
+    gauge: (configuration) => new prometheus.Gauge({ ...configuration, registers }),
+    histogram: (configuration) => new prometheus.Histogram({ ...configuration, registers }),
+    close: async () => {
+      server.close().closeAllConnections();
+      await once(server, 'close');
+    },
+  };
+}
