@@ -1,9 +1,7 @@
 // All benches, or some: each repeat in a process of its own, one row of JSON for each variant as it is measured, a
-// table in the end. `pnpm bench [--only NAME] [--quick] [--repeats N] [--record]`; README.md says what the rows mean.
+// table in the end. `pnpm bench [--only NAME] [--quick] [--repeats N]`; README.md says what the rows mean.
 
 import { spawnSync } from 'node:child_process';
-import { appendFileSync } from 'node:fs';
-import { cpus } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { spread } from './measure.mjs';
 
@@ -12,21 +10,18 @@ const CASES = ['start-up', 'udp-bridge', 'udp-tunnel', 'udp-nat', 'tcp-bulk', 't
   'frames', 'journal', 'recorded-run', 'seek', 'windows-nats', 'real-traffic', 'containers', 'swarm-scale',
   'convergence', 'explore', 'node-programs', 'yardstick'];
 const CHILD = fileURLToPath(new URL('child.mjs', import.meta.url));
-const HISTORY = fileURLToPath(new URL('history.jsonl', import.meta.url));
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const REPEAT_LIMIT_MS = 300_000;
 
 function options(words) {
-  const chosen = { only: [], quick: false, record: false, repeats: 3 };
+  const chosen = { only: [], quick: false, repeats: 3 };
   for (let at = 0; at < words.length; at++) {
     const word = words[at];
     if (word === '--quick') chosen.quick = true;
-    else if (word === '--record') chosen.record = true;
     else if (word === '--only' && CASES.includes(words[at + 1])) chosen.only.push(words[++at]);
     else if (word === '--repeats' && Number(words[at + 1]) >= 1) chosen.repeats = Number(words[++at]);
     else if (word !== '--') {
       process.stderr.write(`bench: ${word} ${words[at + 1] ?? ''}\n`
-        + `usage: pnpm bench [--only NAME] [--quick] [--repeats N] [--record]; names: ${CASES.join(', ')}\n`);
+        + `usage: pnpm bench [--only NAME] [--quick] [--repeats N]; names: ${CASES.join(', ')}\n`);
       process.exit(2);
     }
   }
@@ -89,7 +84,7 @@ function table(rows) {
     `${a.padEnd(widths[0])}  ${b.padEnd(widths[1])}  ${c.padStart(widths[2])}  ${d}`).join('\n');
 }
 
-const { only, quick, record, repeats } = options(process.argv.slice(2));
+const { only, quick, repeats } = options(process.argv.slice(2));
 const rows = [];
 for (const name of only.length > 0 ? only : CASES) {
   const { variants, notes = {}, needs = {} } = await import(`./cases/${name}.mjs`);
@@ -109,10 +104,4 @@ for (const name of only.length > 0 ? only : CASES) {
   }
 }
 process.stdout.write(`\n${table(rows)}\n`);
-if (record) {
-  const asked = spawnSync('git', ['rev-parse', '--short', 'HEAD'], { cwd: ROOT, encoding: 'utf8' });
-  const entry = { date: new Date().toISOString(), commit: asked.stdout?.trim() ?? '', node: process.version,
-    processor: cpus()[0]?.model ?? '', quick, rows };
-  appendFileSync(HISTORY, `${JSON.stringify(entry)}\n`);
-}
 if (rows.some((row) => row.failed !== undefined)) process.exitCode = 1;
