@@ -72,7 +72,7 @@ describe('records', () => {
       const other = owner.get(number);
       owner.set(number, type);
       return other === undefined ? []
-        : [`${path}: ${type} has number ${number}, as ${other} has; give it the next free one of its room`];
+        : [`${path}: ${type} has number ${number}, as ${other} has; pnpm proto --next prints a free one`];
     })));
   });
 

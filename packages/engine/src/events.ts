@@ -1,5 +1,4 @@
-// Every change of what one Docker engine keeps. Words as Docker's API and CNM use them. Numbers 150 to 249,
-// of IPv6 1000 to 1009, and 1170 to 1179.
+// Every change of what one Docker engine keeps. Words as Docker's API and CNM use them.
 // Events marked REACT make the host's drivers act: links, addresses and processes follow from them.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';

@@ -1,4 +1,4 @@
-// What comes to a host from outside, what it answers, and what leaves it over the underlay. Numbers 16 to 30.
+// What comes to a host from outside, what it answers, and what leaves it over the underlay.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 

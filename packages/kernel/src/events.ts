@@ -1,5 +1,4 @@
-// Every change of a kernel table. Words as iproute2 prints them. Numbers 40 to 119
-// and 1150 to 1169.
+// Every change of a kernel table. Words as iproute2 prints them.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 

@@ -1,4 +1,4 @@
-// What agents of third parties' network drivers keep on one host. Numbers 2500 to 2519.
+// What agents of third parties' network drivers keep on one host.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 

@@ -1,4 +1,4 @@
-// What agents of third parties' network drivers tell each other. Numbers 2520 to 2529.
+// What agents of third parties' network drivers tell each other.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 

@@ -1,5 +1,4 @@
 // Changes of one host's copy of the eventually consistent half. `node` is a node's index: whom the row is about.
-// Numbers 270 to 276 and 1200 to 1219.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 

@@ -1,5 +1,5 @@
 // What hosts say to each other to know who is alive, who is on which network, and what is where. Each kind is a record
-// of its own, so that a fault rule can single it out. Numbers 310 to 317 and 1210 to 1229.
+// of its own, so that a fault rule can single it out.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 

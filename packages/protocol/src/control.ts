@@ -1,5 +1,5 @@
 // What the conductor and the node processes tell each other. They decide when a window is run, never what happens in
-// it, so nothing of this is history. Numbers 350 to 399 and 1100 to 1109.
+// it, so nothing of this is history.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 import { createCodec, type Codec } from './codec.js';

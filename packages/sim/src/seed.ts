@@ -1,5 +1,5 @@
 // The one input that is for the machine itself, whatever node it is: chance takes another way from a moment on. Forks
-// of a run are made with it. Numbers 125 to 129.
+// of a run are made with it.
 
 import { defineRecords, type RecordOf } from './schema.js';
 

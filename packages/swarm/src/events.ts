@@ -1,5 +1,5 @@
 // Every change of what spans hosts. Store events happen on the overlay node alone; gossip events on each host, about
-// its own copy of the shared tables. Swarm's and NetworkDB's words. Numbers 250 to 299.
+// its own copy of the shared tables. Swarm's and NetworkDB's words.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 import { swarmEvents } from './store/swarm-events.js';

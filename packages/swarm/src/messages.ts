@@ -1,6 +1,5 @@
 // What the nodes of a swarm send each other: bodies of envelopes. Each kind is its own record, so that a fault rule or
-// a bus subject can single it out. The sender is the envelope's source; a message never names it again. Numbers 300 to
-// 349.
+// a bus subject can single it out. The sender is the envelope's source; a message never names it again.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 import { raftMessages } from '@netreel/raft';

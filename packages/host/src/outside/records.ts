@@ -1,4 +1,4 @@
-// What real programs of the user's machine do at the edge of a lab. Numbers 31 to 39, and 1310 to 1311.
+// What real programs of the user's machine do at the edge of a lab.
 
 import { defineRecords, type RecordOf } from '@netreel/sim';
 
