@@ -3,7 +3,7 @@
 
 import { formatTime } from '@netreel/sim';
 
-/** What a line on a host came to. */
+/** The result of a command line. */
 export interface Result {
   /** Exit status: 0 when all went well; -1 when the line did not end in time. */
   readonly exit: number;

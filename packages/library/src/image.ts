@@ -8,22 +8,22 @@ export type CommandWords = string | readonly string[];
 
 /** An image that a lab's hosts have from the start. All may be left out. */
 export interface Image {
-  /** An image that netreel knows, such as `'alpine:3.19'`, or `'scratch'`; `'busybox'` if not said. */
+  /** An image that netreel knows, such as `'alpine:3.19'`, or `'scratch'`; `'busybox'` by default. */
   readonly from?: string;
   /** Programs by name, which lie in `/usr/local/bin`, or by absolute path. */
   readonly programs?: { readonly [name: string]: Program };
   /** Texts by absolute path. A text that begins with `#!` may be run. */
   readonly files?: { readonly [path: string]: string };
-  /** That of the image below if not said. */
+  /** Defaults to that of the base image. */
   readonly entrypoint?: CommandWords;
-  /** The only program, if not said and there is one; else that of the image below. */
+  /** Defaults to the image's only program, else to the command of the base image. */
   readonly command?: CommandWords;
   readonly environment?: { readonly [name: string]: string };
   /** Ports that containers listen at: numbers for TCP, or texts such as `'53/udp'`. */
   readonly expose?: readonly (number | string)[];
   /** A name or number, with a group behind a colon if wanted. */
   readonly user?: string;
-  /** Where its programs begin: an absolute path. */
+  /** The working directory: an absolute path. */
   readonly workdir?: string;
   /** Paths that get a volume of their own in each container. */
   readonly volumes?: readonly string[];
@@ -33,13 +33,13 @@ export interface Image {
   readonly healthcheck?: {
     /** Ends with 0 while the container is healthy. */
     readonly test: CommandWords;
-    /** 30 seconds if not said. */
+    /** 30 seconds by default. */
     readonly interval?: Duration;
-    /** 30 seconds if not said. */
+    /** 30 seconds by default. */
     readonly timeout?: Duration;
     /** How long failures do not count. */
     readonly startPeriod?: Duration;
-    /** Failures in a row until it is unhealthy: 3 if not said. */
+    /** Failures in a row until it is unhealthy: 3 by default. */
     readonly retries?: number;
   };
 }

@@ -15,25 +15,25 @@ import { type RunningTest, runningTest } from './test-runner.js';
 // Some runners give tests globals of their own, and those of older versions of Node lack it.
 (Symbol as { asyncDispose?: symbol }).asyncDispose ??= Symbol.for('nodejs.asyncDispose');
 
-/** What holds until it is lifted. */
+/** An active fault. */
 export interface HeldFault extends AsyncDisposable {
   /** Its name. */
   readonly id: string;
-  /** Ends it. Nothing happens when it is over already. */
+  /** Removes the fault. Does nothing if it has already ended. */
   lift(): Promise<void>;
 }
 
-/** How often, and for how long, something is asked. */
+/** Timeout and interval of a retry loop. */
 export interface Patience {
-  /** Virtual time until it is given up. */
+  /** Timeout, in virtual time. */
   readonly within: Duration;
-  /** Virtual time between two attempts: a second if not said. */
+  /** Virtual time between two attempts: a second by default. */
   readonly every?: Duration;
 }
 
-/** A check that is known by its name. */
+/** The name of a built-in check. */
 export type CheckName = 'tables-agree' | 'unique-addresses' | 'derived-state';
-/** A check of one's own: gets the tables of all nodes, and says what is wrong with them, if anything. */
+/** A custom check: receives the tables of all nodes, and returns a failure message or undefined. */
 export type OwnCheck = (lab: Tables) => string | undefined;
 
 /** How a lab carries out the lines of its hosts. */
@@ -52,7 +52,7 @@ export class Host {
   constructor(readonly name: string, private readonly typist: Typist) {}
 
   /**
-   * Runs a shell line on the host, such as `docker ps -q | wc -l`, and gives what it wrote to standard output. Throws
+   * Runs a shell line on the host, such as `docker ps -q | wc -l`, and returns its standard output. Throws
    * {@link CommandFailed} when it ends with another status than 0, or does not end `within` a span of virtual time.
    */
   run(line: string, { within }: { readonly within?: Duration } = {}): Promise<string> {
@@ -65,15 +65,15 @@ export class Host {
     });
   }
 
-  /** Runs a shell line on the host, and gives its end, whatever it is: for lines that may fail. */
+  /** Runs a shell line on the host, and returns the result for any exit status. */
   try(line: string, { within }: { readonly within?: Duration } = {}): Promise<Result> {
     return this.typist.watched(() => this.typist.type(line, within));
   }
 
   /**
    * The host's Docker socket, as `new Docker(await host.dockerode())` and other clients want it; it is there until the
-   * lab ends. Clients act by the clock on the wall: from now on the lab's time goes on with that clock, too, and runs
-   * ahead of it while somebody waits. Such a lab is recorded like any, but its seed alone does not bring it back.
+   * lab ends. Real clients use the wall clock, so virtual time follows it from now on, and skips
+   * ahead while a call waits. Such a lab is recorded like any other, but its seed alone does not reproduce it.
    */
   async dockerode(): Promise<{ readonly socketPath: string }> {
     return { socketPath: await this.typist.socket() };
@@ -112,7 +112,7 @@ export class Lab implements AsyncDisposable {
         socket: () => this.socketOf(index) }));
   }
 
-  /** Decides all that is drawn by chance. The same test with the same seed has the same history. */
+  /** The seed of all random numbers. The same test with the same seed has the same history. */
   get seed(): number {
     return this.planned.lab.seed;
   }
@@ -140,7 +140,7 @@ export class Lab implements AsyncDisposable {
     await this.pass(nanosecondsOf('wait', time));
   }
 
-  /** Breaks something; all nodes know when the promise is kept. Throws when the words are wrong, with the key. */
+  /** Injects a fault; it is active on all nodes when the promise resolves. Throws for an invalid key or value. */
   async fault(words: Fault): Promise<HeldFault> {
     this.mustLive();
     const { rules, forNs } = readFault(words, `fault-${this.faultCount + 1}`, this.planned.lab);
@@ -162,8 +162,8 @@ export class Lab implements AsyncDisposable {
   }
 
   /**
-   * Asks again and again, a second of virtual time apart, until `ask` neither throws nor gives false; gives what it
-   * gave. Throws what the last attempt threw when the time is over.
+   * Calls `ask` every second of virtual time until it neither throws nor returns false, and returns its result.
+   * On timeout it throws the error of the last attempt.
    */
   eventually<T>(ask: () => T | Promise<T>, patience: Patience): Promise<T> {
     return this.watched(() => this.askAgain(ask, patience));
@@ -184,8 +184,8 @@ export class Lab implements AsyncDisposable {
   }
 
   /**
-   * Gives the lab time to come to a state in which a check holds, lives through all of it, and asks then; without
-   * `within` it asks at once. Throws {@link CheckFailed} when it does not hold.
+   * Advances virtual time by `within`, then evaluates a check; without `within` it evaluates it at
+   * once. Throws {@link CheckFailed} when it does not hold.
    */
   async check(check: CheckName | OwnCheck, { within = 0 }: { readonly within?: Duration } = {}): Promise<void> {
     this.mustLive();

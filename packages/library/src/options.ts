@@ -9,38 +9,38 @@ import { type Duration, nanosecondsOf } from './duration.js';
 import type { Images } from './image.js';
 import { type OwnImages, readImages } from './images.js';
 
-/** What a lab is made of. All may be left out. */
+/** Options of {@link startLab}. */
 export interface LabOptions {
-  /** How many hosts, `host1` and so on, or their names. One if not said. */
+  /** How many hosts, `host1` and so on, or their names. One by default. */
   readonly hosts?: number | readonly string[];
-  /** Decides all that is drawn by chance: a whole number. The environment's `NETREEL_SEED` if not said, else 1. */
+  /** The seed of all random numbers: a whole number. The environment's `NETREEL_SEED` by default, else 1. */
   readonly seed?: number;
-  /** What the recording is called; the running test's name if not said. */
+  /** Name of the recording; the running test's name by default. */
   readonly name?: string;
   /** Files in `/` of every host, texts by path: what `docker build`, `docker compose` and `cat` find. */
   readonly files?: { readonly [path: string]: string };
   /**
    * Folders of this machine that every host has, as they are when the lab starts: for `docker run -v`, `docker build`
-   * and all else. `./shop` lies there under its whole path, and as `/shop`; `{ './shop': '/srv/shop' }` says where.
+   * and all else. `./shop` appears under its absolute path, and as `/shop`; `{ './shop': '/srv/shop' }` says where.
    */
   readonly share?: string | readonly string[] | { readonly [folder: string]: string };
   /** Images of your own by name, which every host has from the start, with programs that the test defines. */
   readonly images?: Images;
   /** The network between the hosts. */
   readonly underlay?: {
-    /** From any node to any other: 200 us if not said. */
+    /** From any node to any other: 200 us by default. */
     readonly latency?: Duration;
-    /** Of each path, in bits a second, such as `'1Gbit'`: 10 Gbit if not said. */
+    /** Of each path, in bits a second, such as `'1Gbit'`: 10 Gbit by default. */
     readonly bandwidth?: string;
-    /** Bytes of the longest IP packet, 576 to 9,000: 1,500 if not said. */
+    /** Bytes of the longest IP packet, 576 to 9,000: 1,500 by default. */
     readonly mtu?: number;
     /** Paths that differ from the others. */
     readonly links?: readonly { readonly between: readonly [string, string]; readonly latency: Duration }[];
   };
-  /** Which known bugs of Docker are there: all if not said. */
+  /** The known Docker bugs to reproduce: those of engine 20.10 by default. */
   readonly behaviour?: 'faithful' | 'fixed' | { readonly fixed: readonly string[] }
     | { readonly faithful: readonly string[] };
-  /** How long a line may take until it is given up: 10 minutes of virtual time if not said. */
+  /** Timeout of a command line: 10 minutes of virtual time by default. */
   readonly within?: Duration;
 }
 

@@ -12,17 +12,17 @@ import type { Tables } from './tables.js';
 /** A host as it stood at a moment of a recorded run. */
 export interface HostThen {
   /**
-   * What a line that only looks, such as `docker ps` or `ip route`, wrote to standard output then. Throws when its exit
+   * Runs a read-only command, such as `docker ps` or `ip route`, and returns its standard output. Throws when its exit
    * status is not 0, and when it would change something or send a packet.
    */
   run(line: string): Promise<string>;
-  /** The same with its end, whatever it is. */
+  /** Like `run`, but returns the result for any exit status. */
   try(line: string): Promise<Result>;
 }
 
 /** A moment of a recorded run. */
 export interface Moment {
-  /** A host by its name; the first if not said. Asking it throws when there is none. */
+  /** A host by its name; the first by default. Its methods throw if it does not exist. */
   host(name?: string): HostThen;
   /** The tables of all nodes then. */
   tables(): Promise<Tables>;
@@ -30,13 +30,13 @@ export interface Moment {
 
 /** A recorded run. */
 export interface RecordedRun {
-  /** A moment: milliseconds since the start, a text such as `'10s'`, or `'end'`. Throws when it is no moment. */
+  /** A moment: milliseconds since the start, a text such as `'10s'`, or `'end'`. Throws if it is invalid. */
   at(moment: Duration | 'end'): Moment;
 }
 
 /**
- * Opens a recorded run: by its name, an unambiguous beginning of it, `'last'`, or the path of a `.reel` file. Whether
- * there is one shows when it is asked something.
+ * Opens a recorded run: by its name, an unambiguous beginning of it, `'last'`, or the path of a `.reel` file. If the
+ * run does not exist, the first query throws.
  */
 export function openRun(run: string): RecordedRun {
   return { at: (moment) => momentIn(run, moment === 'end' ? momentOf(moment) : nanosecondsOf('at', moment)) };

@@ -55,7 +55,7 @@ export interface UdpSocket extends Socket {
   receive(): { readonly source: Address; readonly sourcePort: number; readonly payload: Uint8Array } | undefined;
 }
 
-/** The files that a process sees, as texts by absolute path. What changes them answers why it could not, in words. */
+/** The files that a process sees, as texts by absolute path. Writes return an error message on failure. */
 export interface Files {
   read(path: string): string | undefined;
   write(path: string, content: string): string | undefined;
@@ -84,7 +84,7 @@ export interface Sys {
   cwd: string;
   /** Nanoseconds since the start of the lab. */
   now(): number;
-  /** Chance that follows from the lab's seed: use it in place of `Math.random`. */
+  /** Seeded random numbers: use them in place of `Math.random`. */
   readonly random: { /** A whole number from 0 to `bound` - 1. */ below(bound: number): number };
   readonly files: Files;
 

@@ -5,7 +5,7 @@ import { readScenarioFile } from '@netreel/scenario';
 import { failedChecks } from './failures.js';
 import { keepNewest, nearestPlaces } from './recording.js';
 
-/** What a scenario came to. */
+/** The result of a scenario. */
 export interface ScenarioOutcome {
   /** Name of the recording. */
   readonly run: string;
@@ -18,11 +18,11 @@ export interface ScenarioOutcome {
     readonly at?: number }[];
 }
 
-/** A scenario with a step or check that did not go as it should. Thrown by {@link runScenario}. */
+/** A scenario with a step or check that failed. Thrown by {@link runScenario}. */
 export class ScenarioFailed extends Error {
   override readonly name = 'ScenarioFailed';
 
-  /** `outcome`: all that it came to. */
+  /** `outcome`: the result of the whole run. */
   constructor(readonly file: string, readonly outcome: ScenarioOutcome) {
     super([`${file}: ${outcome.checks.filter(({ held }) => !held).length} of ${outcome.checks.length} checks failed`,
       ...failedChecks(outcome.checks),
@@ -32,7 +32,7 @@ export class ScenarioFailed extends Error {
 }
 
 /**
- * Runs a scenario file to its end, records it, and gives what it came to. `seed` stands in for the file's own. Throws
+ * Runs a scenario file to its end, records it, and returns the result. `seed` overrides the file's own. Throws
  * {@link ScenarioFailed} when a step or a check failed, and a {@link UserError} with line and column when the file is
  * wrong.
  */

@@ -6,18 +6,18 @@ import type { Operation, Signal, Sys } from './program.js';
 /** What a server sends back. */
 export interface Answer {
   readonly reply: string | Uint8Array;
-  /** What of the text is no whole request yet: it comes again with what arrives next. */
+  /** The incomplete rest of the input; it is passed again with the next data. */
   readonly rest: string;
   /** Whether the connection ends with this. */
   readonly close: boolean;
 }
 
-/** A server whose answers are quick to give. */
+/** A TCP server that answers synchronously. */
 export interface Service {
   readonly port: number;
   /** Takes all that has arrived and was not answered yet. */
   readonly answer: (text: string) => Answer;
-  /** What it says when it cannot have the port. */
+  /** Its message when it cannot bind the port. */
   readonly refused?: (reason: string) => string;
 }
 
