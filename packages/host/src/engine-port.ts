@@ -7,6 +7,7 @@ import { isFixed } from '@netreel/sim';
 import type { Dockerd } from './dockerd.js';
 import { HOST_NETNS } from './drivers/bridge.js';
 import { asFound } from './drivers/records.js';
+import { gatewayOf } from './fabric.js';
 import { isFrom } from './fault/match.js';
 import type { FaultRules } from './fault/tables.js';
 import { overlayTasks } from './overlay-tasks.js';
@@ -19,7 +20,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
   return {
     hostName: name,
     apiVersion: lab.apiVersion ?? STANDARD_API,
-    nameServer: lab.underlay.gateway,
+    nameServer: gatewayOf(lab, index),
     now: () => machine.now(),
     schedule: (at, handler, argument) => life.schedule(at, handler, argument),
     cancel: (ticket) => life.cancel(ticket),

@@ -9,17 +9,18 @@ import { type PluginMessage, pluginMessages } from '@netreel/network-plugins';
 import { Processes, type ProcessTable, catalogue } from '@netreel/programs';
 import { MachinePart, type AnyRecord, type Behaviour, type Envelope, type FrameBytes, type Machine, type NodeSpec,
   type SimTime, isFixed } from '@netreel/sim';
-import { Frame, type FramePool, linkLocalOf } from '@netreel/wire';
+import { Frame, type FramePool } from '@netreel/wire';
 import { Calm } from './calm.js';
 import { hostPrograms } from './client/programs.js';
 import { Dockerd } from './dockerd.js';
 import { HOST_NETNS } from './drivers/bridge.js';
-import { made } from './drivers/links.js';
 import { listenAtEngineSocket } from './engine-socket/engine-socket.js';
+import { gatewayOf } from './fabric.js';
 import { Faults } from './fault/faults.js';
 import { InsideFaults } from './fault/inside.js';
 import type { Guests } from './guests.js';
 import { kernelPort } from './kernel-port.js';
+import { Nics } from './nics.js';
 import { OutsideConnections } from './outside/connections.js';
 import type { TellOutside } from './outside/news.js';
 import { OutsidePrograms } from './outside/programs.js';
@@ -57,7 +58,7 @@ export class HostNode implements Behaviour {
   private readonly reach: Reach;
   private readonly spec: NodeSpec;
   private readonly lines: TypedLines;
-  private nic = 0;
+  private readonly nics: Nics;
 
   /** `tables`: what an earlier life of the machine left on its disk, after a {@link evolveHost} of PowerLost. */
   constructor(private readonly machine: Machine, private readonly pool: FramePool,
@@ -73,7 +74,8 @@ export class HostNode implements Behaviour {
         learnsTunnelEnds: !isFixed(lab, 'learned-rows-refuse-static') });
     this.tables = tables ?? emptyHostTables(this.kernel.tables);
     this.faults = faults ?? new Faults(machine, this.tables.faults, () => this.tables.engine.networks.values());
-    this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.kernel.deliver(this.nic, frame));
+    this.nics = new Nics(machine, this.kernel, pool);
+    this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
     this.uplink.isWired = () => this.reach.isWired;
     this.realPrograms = new OutsidePrograms(machine, this.tables.engine, tellOutside);
     this.processes = new Processes(processPort(machine, this.kernel, new Services(() => this.dockerd,
@@ -162,24 +164,18 @@ export class HostNode implements Behaviour {
 
   private bootKernel(): void {
     const { kernel, spec } = this;
-    const { underlay } = this.machine.lab;
+    const gateway = gatewayOf(this.machine.lab, this.machine.index);
     kernel.addNetns(HOST_NETNS);
     const loopback = kernel.linkByName(HOST_NETNS, 'lo')!;
     kernel.setLinkIpv6(loopback, true);
     kernel.setUp(loopback);
-    this.nic = made(kernel.addNic({ netns: HOST_NETNS, name: 'eth0', mac: spec.mac, mtu: underlay.mtu,
-      bitsPerSecond: underlay.bitsPerSecond })).index;
-    // It has been up for long: nobody else has its address.
-    kernel.setLinkIpv6(this.nic, true);
-    kernel.addAddress6(this.nic, linkLocalOf(spec.mac), 64, false, true);
-    kernel.setUp(this.nic);
-    kernel.addAddress(this.nic, spec.address, underlay.prefix);
-    if (underlay.gateway !== 0 && underlay.gateway !== spec.address) {
-      kernel.addRoute({ netns: HOST_NETNS, destination: 0, prefix: 0, gateway: underlay.gateway, link: this.nic });
+    this.nics.boot({ ipv6: true });
+    if (gateway !== 0 && gateway !== spec.address) {
+      kernel.addRoute({ netns: HOST_NETNS, destination: 0, prefix: 0, gateway, link: this.nics.first });
     }
     // As dockerd does when it starts.
     kernel.setForwarding(HOST_NETNS, true);
-    this.reach.begin(kernel.link(this.nic)!);
+    this.reach.begin(kernel.link(this.nics.first)!);
   }
 
   /** Who answers a call that the machine will not answer any more is the machine's power. */
@@ -203,7 +199,7 @@ export class HostNode implements Behaviour {
     const { body } = envelope;
     if (body.type === 'FrameCrossed') {
       const { frame } = body as unknown as { frame: FrameBytes };
-      this.kernel.deliver(this.nic, frame instanceof Frame ? frame : this.pool.adopt(frame));
+      this.nics.receive(frame instanceof Frame ? frame : this.pool.adopt(frame), envelope.source);
     } else if (body.type === 'CalmBroken') {
       this.calm.trouble();
     } else if (!this.reach.takes(body)) {

@@ -38,3 +38,4 @@ export type { HostFileChange } from './client/file-change.js';
 export { isOfSystem } from './client/system-files.js';
 export { dockerWords, flawOfLine, lineWith, lineWithWritten, matchesFiles } from './lines/lines.js';
 export type { ValueOf } from './lines/line-reader.js';
+export { gatewayOf } from './fabric.js';

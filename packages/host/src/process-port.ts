@@ -6,6 +6,7 @@ import type { NetControl, NetView, NodejsRuntime, ProcessPort, RealProgram,
   ServiceControl, WantedProgram } from '@netreel/programs';
 import type { LabSpec, Machine } from '@netreel/sim';
 import { type Ipv6, compareIpv6, formatIpv4 } from '@netreel/wire';
+import { gatewayOf } from './fabric.js';
 import { HOST_NETNS } from './drivers/bridge.js';
 import type { OutsidePrograms } from './outside/programs.js';
 
@@ -94,6 +95,6 @@ export function hostFiles(lab: LabSpec, node: number): readonly (readonly [path:
   return [
     ['/etc/hostname', `${spec.name}\n`],
     ['/etc/hosts', `127.0.0.1\tlocalhost\n${formatIpv4(spec.address)}\t${spec.name}\n`],
-    ['/etc/resolv.conf', `nameserver ${formatIpv4(lab.underlay.gateway)}\n`],
+    ['/etc/resolv.conf', `nameserver ${formatIpv4(gatewayOf(lab, node))}\n`],
   ];
 }

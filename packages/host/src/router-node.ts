@@ -10,6 +10,7 @@ import { made } from './drivers/links.js';
 import { Faults } from './fault/faults.js';
 import { type FaultRules, evolveFaults } from './fault/tables.js';
 import { kernelPort } from './kernel-port.js';
+import { Nics } from './nics.js';
 import { OutsideConnections } from './outside/connections.js';
 import type { TellOutside } from './outside/news.js';
 import { openUserMachine } from './outside/user-machine.js';
@@ -45,13 +46,14 @@ export class RouterNode implements Behaviour {
   /** Connections between the lab and real programs. */
   readonly outside: OutsideConnections;
   private readonly lines: TypedLines;
-  private nic = 0;
+  private readonly nics: Nics;
 
   constructor(private readonly machine: Machine, private readonly pool: FramePool, tellOutside: TellOutside) {
     this.kernel = new Kernel(kernelPort(machine, (frame, waitNs) => this.uplink.frame(frame, waitNs)), pool);
     this.tables = emptyRouterTables(this.kernel.tables);
     this.faults = new Faults(machine, this.tables.faults);
-    this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.kernel.deliver(this.nic, frame));
+    this.nics = new Nics(machine, this.kernel, pool);
+    this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
     this.processes = new Processes(processPort(machine, this.kernel));
     this.outside = new OutsideConnections(this.kernel, tellOutside);
     this.lines = new TypedLines(machine, this.processes, machine.name, this.files());
@@ -60,16 +62,11 @@ export class RouterNode implements Behaviour {
   boot(): void {
     const { kernel, machine } = this;
     const spec = machine.lab.nodes[machine.index]!;
-    const { underlay } = machine.lab;
     made(kernel.addNetns(HOST_NETNS));
     const loopback = kernel.linkByName(HOST_NETNS, 'lo')!;
     made(kernel.setUp(loopback));
     made(kernel.addAddress(loopback, OUTSIDE_ADDRESS, 32));
-    const nic = made(kernel.addNic({ netns: HOST_NETNS, name: 'eth0', mac: spec.mac, mtu: underlay.mtu,
-      bitsPerSecond: underlay.bitsPerSecond }));
-    this.nic = nic.index;
-    made(kernel.setUp(nic));
-    made(kernel.addAddress(nic, spec.address, underlay.prefix));
+    this.nics.boot({ ipv6: false });
     made(kernel.setForwarding(HOST_NETNS, true));
     const socket = kernel.sockets(HOST_NETNS).udp();
     assert(socket.bind(0, DNS_PORT) === undefined, 'the router found its DNS port taken');
@@ -94,10 +91,10 @@ export class RouterNode implements Behaviour {
     if (!this.outside.takes(body)) this.faults.onInput(body);
   }
 
-  onEnvelope({ body }: Envelope): void {
+  onEnvelope({ body, source }: Envelope): void {
     if (body.type !== 'FrameCrossed') return;
     const { frame } = body as unknown as { frame: FrameBytes };
-    this.kernel.deliver(this.nic, frame instanceof Frame ? frame : this.pool.adopt(frame));
+    this.nics.receive(frame instanceof Frame ? frame : this.pool.adopt(frame), source);
   }
 
   private files(): MemoryTree {

@@ -1,25 +1,13 @@
 // Where a node meets the underlay: a switch that knows the MAC of every node's NIC. Frames and control messages leave
 // through the same place, so that one set of fault rules covers both.
 
-import type { AnyRecord, LabSpec, Machine } from '@netreel/sim';
-import { ETHERNET, Frame, type FramePool, type Mac, isGroupMac, read48 } from '@netreel/wire';
+import type { AnyRecord, Machine } from '@netreel/sim';
+import { Frame, type FramePool } from '@netreel/wire';
+import { Fabric, gatewayOf } from './fabric.js';
 import { resetFor, tooBigFor } from './fault/answer.js';
 import type { Fate } from './fault/fate.js';
 import type { Faults } from './fault/faults.js';
 import { Traffic } from './fault/traffic.js';
-
-/** One for all hosts of a process: of five hundred each would know five hundred. */
-const nodesOf = new WeakMap<LabSpec, ReadonlyMap<Mac, number>>();
-
-/** Of nodes with a NIC. */
-function nodesByMac(lab: LabSpec): ReadonlyMap<Mac, number> {
-  let nodes = nodesOf.get(lab);
-  if (nodes === undefined) {
-    nodes = new Map(lab.nodes.flatMap(({ kind, mac }, index) => (kind === 'overlay' ? [] : [[mac, index] as const])));
-    nodesOf.set(lab, nodes);
-  }
-  return nodes;
-}
 
 export class Uplink {
   /** Messages that a fault rule, or a link without a carrier, swallowed here. */
@@ -28,29 +16,26 @@ export class Uplink {
   isWired: () => boolean = () => true;
   /** For onlookers alone: a rule swallowed a frame. */
   onFaulted: ((rule: string, target: number, frame: Frame) => void) | undefined = undefined;
-  private readonly nodeOfMac: ReadonlyMap<Mac, number>;
-  /** Nodes with a NIC on the underlay's wire: hosts and routers. */
-  private readonly wired: readonly number[];
+  private readonly fabric: Fabric;
 
   /** `receive` takes a frame that comes back to this node's NIC: somebody on the way refused what it sent. */
   constructor(private readonly machine: Machine, private readonly pool: FramePool, private readonly faults: Faults,
     private readonly receive: (frame: Frame) => void = (frame) => pool.release(frame)) {
-    this.nodeOfMac = nodesByMac(machine.lab);
-    this.wired = [...this.nodeOfMac.values()].filter((node) => node !== machine.index);
+    this.fabric = Fabric.of(machine.lab);
   }
 
   /** A frame leaves the NIC after `waitNs` in its queue. Owns the frame. */
   frame(frame: Frame, waitNs: number): void {
-    const target = read48(frame.buffer, frame.start + ETHERNET.TARGET);
-    const known = this.nodeOfMac.get(target);
+    const known = this.fabric.targetOf(frame)?.node;
     if (known !== undefined && known !== this.machine.index) {
       this.pass(known, { type: 'FrameCrossed', frame } as AnyRecord, waitNs);
       return;
     }
     // Group addresses, and MACs that no NIC carries itself (a macvlan's), reach everybody, as on a switch that has not
     // learned.
-    if (known === undefined || isGroupMac(target)) {
-      for (const node of this.wired) {
+    if (known === undefined) {
+      for (const node of this.fabric.floodedNodes(this.machine.index, frame)) {
+        if (node === this.machine.index) continue;
         this.pass(node, { type: 'FrameCrossed', frame: this.pool.copy(frame) } as AnyRecord, waitNs);
       }
     }
@@ -90,7 +75,8 @@ export class Uplink {
   private lose(frame: Frame, target: number, fate: Fate, waitNs: number): void {
     this.onFaulted?.(fate.lostTo, target, frame);
     const answer = fate.answer === 'reset' ? resetFor(frame)
-      : fate.answer === 'too-big' ? tooBigFor(frame, this.machine.lab.underlay.gateway, fate.mtu) : undefined;
+      : fate.answer === 'too-big' ? tooBigFor(frame, gatewayOf(this.machine.lab, this.machine.index), fate.mtu)
+        : undefined;
     this.pool.release(frame);
     if (answer === undefined) return;
     const { machine } = this;

@@ -4,6 +4,7 @@
 import { lineWithWritten } from '@netreel/host';
 import { RandomStream } from '@netreel/sim';
 import { draw } from './draw.js';
+import { HOSTS_MAX } from './hosts-max.js';
 import { rangeEnds, readWhole } from './spelling.js';
 import { didYouMean } from './similar.js';
 import { type Place, SourceFile, type Written, type WrittenList, type WrittenMapping, entryOf, plain, sizeOf,
@@ -233,7 +234,7 @@ export function hostNames(hosts: unknown): readonly string[] {
   if (Array.isArray(hosts)) return hosts.map(String);
   if (typeof hosts === 'object') return hosts === null ? [] : Object.keys(hosts);
   const count = readWhole(String(hosts));
-  return Array.from({ length: typeof count === 'number' ? Math.max(0, Math.min(count, 1000)) : 0 },
+  return Array.from({ length: typeof count === 'number' ? Math.max(0, Math.min(count, HOSTS_MAX)) : 0 },
     (_, place) => `host${place + 1}`);
 }
 

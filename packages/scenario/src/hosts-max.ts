@@ -1,2 +1,3 @@
-/** The underlay's addresses of hosts go from 192.168.65.11 to .254. */
-export const HOSTS_MAX = 244;
+export const HOSTS_MAX = 10_000;
+/** With a coordinator every host lists every other one from the start, so memory grows with the square of this. */
+export const COORDINATED_HOSTS_MAX = 2_000;

@@ -1,38 +1,123 @@
-// The nodes and the underlay of a scenario: hosts at 192.168.65.11, .12 … in the order of the file, the router at .1,
-// the overlay coordinator beside them.
+// The nodes and the underlay of a scenario. By default hosts are at 192.168.65.11, .12 … in the order of the file, the
+// router is at .1 and the overlay coordinator at .2.
 
-import { type LabSpec, type NodeSpec, defineLab } from '@netreel/sim';
+import { type InterfaceSpec, type LabSpec, type NodeSpec, type UnderlaySpec, defineLab } from '@netreel/sim';
+import { inSubnet } from '@netreel/wire';
+import { AddressPlan, type Subnet } from './address-plan.js';
+import type { Path } from './checked.js';
+import type { HostShape, WrittenAddress } from './host-shape.js';
+import { COORDINATED_HOSTS_MAX } from './hosts-max.js';
+import type { ScenarioSource } from './position.js';
 import type { ScenarioShape } from './shape.js';
+import { didYouMean } from './similar.js';
 
-/** 192.168.65.0/24 */
-const SUBNET = 0xc0a84100;
-const PREFIX = 24;
-const ROUTER = SUBNET + 1;
-const COORDINATOR = SUBNET + 2;
-const FIRST_HOST = SUBNET + 11;
-/** Of virtual machines: the NICs of hosts are not Docker's to number. */
-const MAC_PREFIX = 0x525400000000;
+const PAIRS_MAX = 100_000;
 
-const macOf = (address: number): number => MAC_PREFIX + (address & 0xffffff);
+/** 52:54:00, the prefix of virtual machines, for addresses in 192.0.0.0/8; unique for every address. */
+const macOf = (address: number): number => 0x5254_0000_0000 + ((address ^ 0xc000_0000) >>> 0);
 
-export function labOf(shape: ScenarioShape, hosts: readonly string[]): LabSpec {
-  const node = (name: string, kind: NodeSpec['kind'], address: number): NodeSpec =>
-    ({ name, kind, address, mac: macOf(address) });
+const interfaceOf = (name: string, address: number, { prefix }: Subnet): InterfaceSpec =>
+  ({ name, address, prefix, mac: macOf(address) });
+
+export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
+  if (shape.coordinator && Object.keys(shape.hosts).length > COORDINATED_HOSTS_MAX) {
+    throw source.error(['hosts'], `more than ${COORDINATED_HOSTS_MAX} hosts need coordinator: false`);
+  }
   return defineLab({
     name: shape.name,
     seed: shape.seed,
     ...(shape.behaviour === undefined ? {} : { fixed: shape.behaviour }),
     ...(shape.gossip === undefined ? {} : { largestSyncBytes: shape.gossip['largest-sync'] }),
     ...(shape.shared === undefined ? {} : { sharedFolders: shape.shared }),
-    nodes: [
-      node('router', 'router', ROUTER),
-      node('overlay', 'overlay', COORDINATOR),
-      ...hosts.map((name, place) => node(name, 'host', FIRST_HOST + place)),
-    ],
-    underlay: {
-      latencyNs: shape.underlay.latency, bitsPerSecond: shape.underlay.bandwidth, mtu: shape.underlay.mtu,
-      subnet: SUBNET, prefix: PREFIX, gateway: ROUTER,
-      pairs: shape.underlay.links.map(({ between, latency }) => ({ between, latencyNs: latency })),
-    },
+    ...new Topology(source, shape).build(),
   });
+}
+
+class Topology {
+  private readonly plan: AddressPlan;
+  /** What `underlay.subnet` declares. */
+  private readonly declared: Subnet | undefined;
+  private readonly networks: ReadonlyMap<string, Subnet>;
+
+  constructor(private readonly source: ScenarioSource, private readonly shape: ScenarioShape) {
+    const { subnet, gateway, networks } = shape.underlay;
+    this.plan = new AddressPlan(source);
+    this.declared = (subnet ?? gateway) === undefined ? undefined : this.plan.declare(['underlay'], subnet, gateway);
+    this.networks = new Map(Object.entries(networks).map(([name, network]) =>
+      [name, this.plan.declare(['underlay', 'networks', name], network.subnet, network.gateway)]));
+  }
+
+  build(): Pick<LabSpec, 'nodes' | 'underlay'> {
+    const { plan, shape } = this;
+    this.reserveWritten();
+    const hosts = Object.entries(shape.hosts).map(([name, host]) => this.host(name, host));
+    const [first, ...others] = plan.subnets as [Subnet, ...Subnet[]];
+    const router = this.node('router', 'router', plan.gatewayOf(first),
+      others.map((subnet, place) => interfaceOf(`eth${place + 1}`, plan.gatewayOf(subnet), subnet)));
+    const coordinator = shape.coordinator
+      ? [this.node('overlay', 'overlay', plan.assignLowest(['hosts'], first, 'the coordinator'), [])] : [];
+    const { latency, bandwidth, mtu } = shape.underlay;
+    return { nodes: [router, ...coordinator, ...hosts],
+      underlay: { latencyNs: latency, bitsPerSecond: bandwidth, mtu, subnet: first.address, prefix: first.prefix,
+        gateway: router.address, pairs: this.pairs(hosts) } };
+  }
+
+  private reserveWritten(): void {
+    const written: { path: Path; given: WrittenAddress; name: string; within?: Subnet | undefined }[] = [];
+    for (const [name, host] of Object.entries(this.shape.hosts)) {
+      if (host.address !== undefined) {
+        written.push({ path: ['hosts', name, 'address'], given: host.address, name, within: this.named(name, host) });
+      }
+      for (const [link, given] of Object.entries(host.interfaces ?? {})) {
+        written.push({ path: ['hosts', name, 'interfaces', link], given, name });
+      }
+    }
+    // A prefix length on one address holds for all addresses in that subnet, wherever it is written.
+    for (const { path, given } of written) if (given.prefix !== undefined) this.plan.subnetOf(path, given);
+    for (const { path, given, name, within } of written) {
+      this.plan.reserve(path, within ?? this.plan.subnetOf(path, given), given.address, name);
+    }
+  }
+
+  private host(name: string, host: HostShape): NodeSpec {
+    const { plan } = this;
+    const path = ['hosts', name];
+    const address = host.address?.address
+      ?? plan.assignHost(path, this.named(name, host) ?? this.declared ?? plan.defaultSubnet(path), name);
+    const interfaces = Object.entries(host.interfaces ?? {})
+      .map(([link, given]) => interfaceOf(link, given.address, plan.subnetOf(path, given)));
+    return this.node(name, 'host', address, interfaces);
+  }
+
+  private node(name: string, kind: NodeSpec['kind'], address: number, interfaces: readonly InterfaceSpec[]): NodeSpec {
+    const subnet = this.plan.subnetOf([], { address });
+    return { name, kind, address, mac: macOf(address),
+      ...(subnet === this.plan.subnets[0] ? {} : { prefix: subnet.prefix, gateway: this.plan.gatewayOf(subnet) }),
+      ...(interfaces.length === 0 ? {} : { interfaces }) };
+  }
+
+  private named(host: string, { network }: HostShape): Subnet | undefined {
+    if (network === undefined) return undefined;
+    const subnet = this.networks.get(network);
+    if (subnet !== undefined) return subnet;
+    throw this.source.error(['hosts', host, 'network'],
+      `underlay.networks has no ${JSON.stringify(network)}${didYouMean(network, [...this.networks.keys()])}`);
+  }
+
+  private pairs(hosts: readonly NodeSpec[]): UnderlaySpec['pairs'] {
+    const members = (name: string): readonly string[] => {
+      if (Object.hasOwn(this.shape.hosts, name)) return [name];
+      const { address, prefix } = this.networks.get(name)!;
+      return hosts.filter((host) => inSubnet(host.address, address, prefix)).map((host) => host.name);
+    };
+    let count = 0;
+    return this.shape.underlay.links.flatMap(({ between, latency }, place) => {
+      const [from, to] = [members(between[0]), members(between[1])];
+      count += from.length * to.length;
+      if (count > PAIRS_MAX) {
+        throw this.source.error(['underlay', 'links', place], `links cover more than ${PAIRS_MAX} pairs of hosts`);
+      }
+      return from.flatMap((a) => to.map((b) => ({ between: [a, b] as const, latencyNs: latency })));
+    });
+  }
 }

@@ -96,7 +96,7 @@ describe('a wrong scenario file is told by line and column', () => {
     ['a bandwidth', 'name: x\nhosts: { h: {} }\nunderlay: { bandwidth: fast }\n',
       /^2 lab\.yaml:3:24: "fast" is no bandwidth/],
     ['no latency at all', 'name: x\nhosts: { h: {} }\nunderlay: { latency: 0 }\n',
-      /^2 lab\.yaml:3:22: an underlay without any latency/],
+      /^2 lab\.yaml:3:22: a latency must be more than 0/],
     ['a regular expression', steps("{ host1: docker ps, expect: { stdout: '/(/' } }"),
       /^2 lab\.yaml:4:43: .* is no regular expression/],
     ['an expectation of a wait', steps('{ wait: 1s, expect: { exit: 0 } }'),

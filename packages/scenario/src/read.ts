@@ -87,9 +87,10 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const shape = shapeOf(source, mistakes);
   // In the order of the file: the first one gets the first address.
   const hosts = Object.keys(shape.hosts);
+  const linkEnds = [...hosts, ...Object.keys(shape.underlay.networks)];
   for (const [place, link] of shape.underlay.links.entries()) {
     link.between.forEach((name, end) => mistakes.attempt(() =>
-      checkHost(source, ['underlay', 'links', place, 'between', end], name, hosts)));
+      checkHost(source, ['underlay', 'links', place, 'between', end], name, linkEnds)));
   }
   const reader = new StepReader(source, knownOf(hosts));
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
@@ -102,7 +103,7 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   mistakes.raise();
   return {
     name: shape.name, ...(shape.files === undefined ? {} : { files: shape.files }),
-    lab: labOf({ ...shape, seed: seed ?? shape.seed }, hosts),
+    lab: labOf(source, { ...shape, seed: seed ?? shape.seed }),
     thinkTimeNs: shape['think-time'],
     stepLimitNs: shape['step-limit'],
     steps, ...(meanwhile === undefined ? {} : { meanwhile }), ...checks!,

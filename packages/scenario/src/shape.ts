@@ -4,11 +4,10 @@ import { rooms } from '@netreel/protocol';
 import { quirkNames } from '@netreel/sim';
 import { LAB_CHECKS } from '@netreel/views';
 import { z } from 'zod';
-import { hostNames } from './expand.js';
 import { exploreShape } from './explore-shape.js';
 import { recordName } from './fault-rules.js';
-import { HOSTS_MAX } from './hosts-max.js';
-import { bandwidth, duration, flag, names, oneOf, size, text, textMatch, whole, word } from './values.js';
+import { hostsShape, underlayShape } from './host-shape.js';
+import { duration, flag, names, oneOf, size, text, textMatch, whole, word } from './values.js';
 import { shareShape, sharedShape } from './share.js';
 import { availabilityShape } from './workload-shape.js';
 
@@ -81,34 +80,16 @@ const behaviour = z.union([
 ], { error: 'behaviour is faithful (with all known bugs of Docker), fixed (without), { fixed: [NAME, …] } or ' +
   `{ faithful: [NAME, …] }; names are ${quirkNames.join(', ')}` });
 
-/** `host1: ~`, or nothing at all behind the colon. */
-const nothing = z.null().or(z.enum(['~', 'null', 'Null', 'NULL']));
-
-const hostName = /^[a-z][a-z0-9-]{0,30}$/;
-
 export const scenarioShape = z.strictObject({
   name: word.describe('What the scenario is about; the name of its file if not said'),
   seed: whole(0).default(1),
   files: z.record(z.string(), text).optional(),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop lies there as /shop'),
   shared: sharedShape.optional().describe('What was read of them, where a recorded run carries its scenario'),
-  hosts: whole(1, HOSTS_MAX).transform((count) => Object.fromEntries(hostNames(count).map((name) => [name, {}])))
-    .or(z.record(z.string(), z.union([nothing, z.strictObject({})])))
-    .or(z.array(word).transform((given) => Object.fromEntries(given.map((name) => [name, {}]))))
-    .refine((hosts) => Object.keys(hosts).length > 0, 'a scenario needs a host, for example hosts: { host1: {} }')
-    .refine((hosts) => Object.keys(hosts).length <= HOSTS_MAX, `the underlay's subnet has room for ${HOSTS_MAX} hosts`)
-    .refine((hosts) => Object.keys(hosts).every((name) => hostName.test(name) && !RESERVED.has(name)),
-      'a host is named by lower-case letters, digits and dashes, and not router or overlay'),
-  underlay: z.strictObject({
-    latency: duration.default(200_000)
-      .refine((ns) => ns > 0, 'an underlay without any latency leaves no room between hosts'),
-    bandwidth: bandwidth.default(10_000_000_000),
-    mtu: whole(576, 9000).default(1500),
-    links: z.array(z.strictObject({
-      between: z.tuple([text, text]),
-      latency: duration.refine((ns) => ns > 0, 'a link without any latency leaves no room between its hosts'),
-    })).default([]),
-  }).prefault({}),
+  hosts: hostsShape,
+  underlay: underlayShape,
+  coordinator: flag.default(true).describe('Whether overlay networks span hosts without a swarm. With false, hosts '
+    + 'share them only after docker swarm join, as real engines do'),
   behaviour: behaviour.optional(),
   gossip: z.strictObject({
     'largest-sync': size.describe('Where Docker refuses a bulk sync (large-syncs-refused): at 20MB, or at this'),
@@ -125,7 +106,5 @@ export const scenarioShape = z.strictObject({
   never: z.array(z.unknown()).default([]),
   sometimes: z.array(z.unknown()).default([]),
 });
-
-export const RESERVED: ReadonlySet<string> = new Set(['router', 'overlay']);
 
 export type ScenarioShape = z.output<typeof scenarioShape>;

@@ -20,9 +20,9 @@ export const RANK = { envelope: 0, input: 1, timer: 2 } as const;
 /** Names one entry for {@link Agenda.cancel}; worthless after the entry has fired. */
 export type Ticket = number;
 
-const SEQUENCE_SPAN = 0x100_0000_0000;
+const SEQUENCE_SPAN = 0x20_0000_0000;
 /** The highest node index the order key has room for. */
-export const MAX_NODES = 2048;
+export const MAX_NODES = 16_384;
 const SLOT_SPAN = 0x400_0000;
 /** A ticket is a whole number below 2^53. */
 const LAST_GENERATION = 0x7ff_ffff;

@@ -13,6 +13,18 @@ export interface NodeSpec {
   readonly address: number;
   /** MAC of `eth0`, 48 bits. */
   readonly mac: number;
+  /** Prefix length and router of `eth0`; absent in the underlay's first subnet. */
+  readonly prefix?: number;
+  readonly gateway?: number;
+  /** NICs besides `eth0`. */
+  readonly interfaces?: readonly InterfaceSpec[];
+}
+
+export interface InterfaceSpec {
+  readonly name: string;
+  readonly address: number;
+  readonly prefix: number;
+  readonly mac: number;
 }
 
 export interface UnderlaySpec {
@@ -20,7 +32,7 @@ export interface UnderlaySpec {
   /** Of every node's NIC; 0 for no limit. */
   readonly bitsPerSecond: number;
   readonly mtu: number;
-  /** The underlay's subnet, and the router in it that hosts use as default gateway and DNS server. */
+  /** The underlay's first subnet, and the router in it that hosts use as default gateway and DNS server. */
   readonly subnet: number;
   readonly prefix: number;
   readonly gateway: number;
@@ -93,11 +105,10 @@ export function defineLab(spec: LabSpec): LabSpec {
 export class Underlay {
   /** How far windows may reach: the smallest delay between two different nodes, or less if the lab says so. */
   readonly lookaheadNs: number;
-  private readonly delays: Float64Array;
-  private readonly count: number;
+  /** A row of delays for each source. Nodes without a pair of their own share one row. */
+  private readonly delays: Float64Array[];
   private static readonly known = new WeakMap<LabSpec, Underlay>();
 
-  /** That of the lab: 500 nodes with a table of 250,000 delays each would be a gigabyte. */
   static of(lab: LabSpec): Underlay {
     let underlay = Underlay.known.get(lab);
     if (underlay === undefined) Underlay.known.set(lab, underlay = new Underlay(lab));
@@ -106,15 +117,16 @@ export class Underlay {
 
   private constructor(readonly lab: LabSpec) {
     const { nodes, underlay } = lab;
-    this.count = nodes.length;
-    this.delays = new Float64Array(this.count * this.count).fill(underlay.latencyNs);
+    const usual = new Float64Array(nodes.length).fill(underlay.latencyNs);
+    this.delays = nodes.map(() => usual);
     const indexes = new Map(nodes.map((node, index) => [node.name, index]));
     for (const { between: [a, b], latencyNs } of underlay.pairs) {
       const from = indexes.get(a);
       const to = indexes.get(b);
       assert(from !== undefined && to !== undefined, `a latency names an unknown node: ${a}, ${b}`);
-      this.delays[from * this.count + to] = latencyNs;
-      this.delays[to * this.count + from] = latencyNs;
+      for (const node of [from, to]) if (this.delays[node] === usual) this.delays[node] = usual.slice();
+      this.delays[from]![to] = latencyNs;
+      this.delays[to]![from] = latencyNs;
     }
     let least = underlay.latencyNs;
     for (const pair of underlay.pairs) if (pair.latencyNs < least) least = pair.latencyNs;
@@ -122,6 +134,6 @@ export class Underlay {
   }
 
   delayNs(source: number, target: number): number {
-    return this.delays[source * this.count + target]!;
+    return this.delays[source]![target]!;
   }
 }

@@ -37,6 +37,7 @@ export interface UpOptions {
 
 /** Another process gets this long to come up. */
 const UP_MS = 60_000;
+const HOSTS_LISTED = 20;
 const LOOK_AGAIN_MS = 20;
 
 export async function upCommand(context: CommandContext, file: string | undefined, options: UpOptions): Promise<void> {
@@ -134,9 +135,10 @@ export async function detach(context: CommandContext): Promise<void> {
 
 async function greeting({ name, hosts, run, pace, control, debugger: inspector }: LabState): Promise<string> {
   const names = Object.keys(hosts);
+  const listed = names.length <= HOSTS_LISTED ? names.join(', ') : `${names[0]} and ${names.length - 1} more`;
   const status = await askControl(control, { do: 'status' });
   const address = status?.ok === true ? (JSON.parse(status.text) as LabStatus).console ?? undefined : undefined;
-  return `${names.length === 1 ? 'host' : 'hosts'} ${names.join(', ')} up at pace ${pace}, recorded as ${run}\n` +
+  return `${names.length === 1 ? 'host' : 'hosts'} ${listed} up at pace ${pace}, recorded as ${run}\n` +
     `  eval "$(${netreelLine('env', ...(name === undefined ? [] : ['--name', name]), names[0]!)})" && docker ps\n` +
       (address === undefined ? '' : `  ${address}  shows the network in a browser\n`) +
       (inspector === undefined ? '' : `  Debugger listening on ${inspector}\n`);

@@ -4,7 +4,7 @@
 import { DockerApi, PatientCall, type ApiAnswer, type ApiRequest } from '@netreel/docker-api';
 import { Engine, usageOf, type EngineEvent, type EnginePort, evolveEngine } from '@netreel/engine';
 import { DockerSocket, HOST_PACKAGES, EMBEDDED_DNS, HOST_NETNS, type HostTables, ProcessDriver, hostPrograms,
-  overlayPeers, overlayTasks } from '@netreel/host';
+  gatewayOf, overlayPeers, overlayTasks } from '@netreel/host';
 import { linkNamed } from '@netreel/kernel';
 import type { ControlTables } from '@netreel/swarm';
 import { liveRecords } from '@netreel/networkdb';
@@ -216,7 +216,7 @@ export class PastHost {
       ...this.time,
       hostName: this.name,
       apiVersion: this.apiVersion,
-      nameServer: this.lab.underlay.gateway,
+      nameServer: gatewayOf(this.lab, this.node),
       random: (purpose) => this.random(purpose),
       newId: (kind, digits = 64) => hexId(this.lab.seed, `${this.name}/past/${this.at}/${kind}/${this.ids++}`, digits),
       emit: (event) => this.emit(event),

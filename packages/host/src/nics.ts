@@ -1,0 +1,59 @@
+// The network interfaces of a host or router: creates them, and hands each arriving frame to the right one.
+
+import type { Kernel } from '@netreel/kernel';
+import type { Machine } from '@netreel/sim';
+import { ETHERNET, type Frame, type FramePool, decrementTtl, linkLocalOf, read48, write48 } from '@netreel/wire';
+import { HOST_NETNS } from './drivers/bridge.js';
+import { made } from './drivers/links.js';
+import { Fabric, type SwitchPort } from './fabric.js';
+
+export class Nics {
+  /** Link index of eth0. */
+  first = 0;
+  private readonly fabric: Fabric;
+  private readonly links = new Map<SwitchPort, number>();
+
+  constructor(private readonly machine: Machine, private readonly kernel: Kernel, private readonly pool: FramePool) {
+    this.fabric = Fabric.of(machine.lab);
+  }
+
+  boot({ ipv6 }: { readonly ipv6: boolean }): void {
+    const { kernel, machine } = this;
+    const { mtu, bitsPerSecond } = machine.lab.underlay;
+    for (const port of this.fabric.ports[machine.index]!) {
+      const link = made(kernel.addNic({ netns: HOST_NETNS, name: port.name, mac: port.mac, mtu, bitsPerSecond })).index;
+      this.links.set(port, link);
+      this.first ||= link;
+      if (ipv6) {
+        // The machine has been up for a long time, so duplicate address detection is over.
+        kernel.setLinkIpv6(link, true);
+        kernel.addAddress6(link, linkLocalOf(port.mac), 64, false, true);
+      }
+      kernel.setUp(link);
+      kernel.addAddress(link, port.address, port.prefix);
+    }
+  }
+
+  /** Takes ownership of the frame. */
+  receive(frame: Frame, sender: number): void {
+    const { fabric, kernel, pool } = this;
+    if (fabric.isFlat) return kernel.deliver(this.first, frame);
+    const target = fabric.targetOf(frame);
+    if (target?.node === this.machine.index) {
+      if (read48(frame.buffer, frame.start + ETHERNET.TARGET) !== target.mac) routeTo(target, frame);
+      return kernel.deliver(this.links.get(target)!, frame);
+    }
+    const segments = fabric.segmentsOf(sender, frame);
+    for (const [{ segment }, link] of this.links) {
+      if (segments.includes(segment)) kernel.deliver(link, pool.copy(frame));
+    }
+    pool.release(frame);
+  }
+}
+
+/** What the hop between two subnets changes in a frame. */
+function routeTo({ mac, segment }: SwitchPort, { buffer, start }: Frame): void {
+  write48(buffer, start + ETHERNET.TARGET, mac);
+  write48(buffer, start + ETHERNET.SOURCE, segment.gatewayMac);
+  decrementTtl(buffer, start + ETHERNET.LENGTH);
+}
