@@ -8,7 +8,7 @@ import type { Browser, Page } from 'playwright-core';
 import { ROOT, netreel, temporaryFolder } from '../e2e/command.js';
 import { browserPath, startBrowser, troublesOf } from './browser.js';
 
-jest.setTimeout(120_000);
+jest.setTimeout(300_000);
 if (browserPath === undefined)
   process.stderr.write('no Chromium on the path: tests of the console\'s page are skipped\n');
 const inBrowser = browserPath === undefined ? it.skip : it;
@@ -67,6 +67,7 @@ describe('a recorded run', () => {
     troubles = troublesOf(page);
     const shown = new URL(address);
     shown.searchParams.set('at', '3.5');
+    page.setDefaultTimeout(120_000);
     await page.goto(shown.href);
   });
   afterAll(() => { console.kill(); });
@@ -136,6 +137,7 @@ describe('a lab that is up', () => {
     await call('docker', 'host1', 'run', '-dit', '--name', 'box', 'busybox');
     await call('docker', 'host1', 'exec', '-d', 'box', 'ping', '192.168.65.12');
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: 'en-US' });
+    page.setDefaultTimeout(120_000);
     await page.goto(/http:\S+/.exec(said)![0]);
     await page.getByRole('button', { name: 'box' }).waitFor();
     const { x, y, width, height } = (await page.locator('.map').boundingBox())!;

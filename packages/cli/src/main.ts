@@ -23,7 +23,7 @@ export async function main(words: readonly string[], root: string): Promise<void
   process.stderr.on('error', () => undefined);
   noteCall({ script: process.argv[1] ?? '', environment: process.env, cwd: process.cwd() });
   const paths = pathsOf(root, process.env, process.cwd());
-  const { NETREEL_LAB: lab = '' } = process.env;
+  const { NETREEL_LAB: lab = '', NETREEL_URL: url = '' } = process.env;
   const isNew = paths.isFound === true && !existsSync(paths.home);
   const first: CommandContext = {
     paths,
@@ -35,6 +35,7 @@ export async function main(words: readonly string[], root: string): Promise<void
     exit: (status) => { process.exitCode = status; },
   };
   try {
+    if (url !== '' && await (await import('./command/remote.js')).remoteCommand(first, url, words)) return;
     checkHome(paths, words[0]);
     const context = lab === '' ? first : { ...first, paths: pathsOfLab(paths, lab) };
     const [command, host, ...line] = words;

@@ -1,6 +1,7 @@
 // What the console's server answers: one set of types for it and for the page. Times are virtual nanoseconds, nodes are
 // indexes into the run's list of nodes.
 
+import type { LabState, LabStatus } from '@netreel/lab';
 import type { ItemChange, Packet, Station } from '@netreel/views';
 
 export type { Packet, Station } from '@netreel/views';
@@ -114,4 +115,16 @@ export interface CaptureFile {
 export interface Printed {
   readonly isOk: boolean;
   readonly text: string;
+}
+
+export interface CommandResult extends Printed {
+  readonly status: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export interface LabInfo extends Pick<LabState, 'run' | 'mode' | 'pace' | 'apiVersion'>,
+  Pick<LabStatus, 'virtualNs' | 'faults' | 'ports'> {
+  readonly name: string | null;
+  readonly hosts: readonly string[];
 }

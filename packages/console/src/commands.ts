@@ -1,34 +1,53 @@
-// Commands of the page: what it shows is what is carried out, as the user would have typed it.
+// Runs netreel commands for API clients, from an allow-list: none of them names a file or another server.
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import type { Paths } from '@netreel/lab';
-import type { Printed } from './api.js';
+import type { CommandResult } from './api.js';
 
-/** Of docker nothing that reads or writes files of this machine. */
 const DOCKER = ['kill', 'pause', 'restart', 'rm', 'service scale', 'service update', 'start', 'stop', 'unpause'];
-const ALLOWED: readonly (readonly string[])[] = [
-  ...['add', 'clear', 'ls', 'rm'].map((word) => ['fault', word]),
-  ['fork'], ['status'],
-];
-const LONGEST_MS = 120_000;
-const PRINTED_MOST = 1024 * 1024;
+/** Commands that act on a live lab, with any options. */
+export const LAB_COMMANDS: readonly string[] = ['status', 'fault', 'step', 'reset', 'down'];
+/** Commands whose first arguments are runs: how many, and the options allowed after them. */
+const RUN_COMMANDS = new Map<string, readonly [runs: number, options: readonly string[]]>([
+  ['fork', [1, ['--at', '--live', '--detach', '-d', '--pace', '--seed', '--add', '--alone', '--json']]],
+  ['likely', [1, ['--check', '--moments', '--futures', '--json']]],
+  ['diff', [2, []]],
+]);
+const TIMEOUT_MS = 600_000;
+const OUTPUT_BYTES_MAX = 16 * 1024 * 1024;
+
+export const ALLOWED_COMMANDS: readonly string[] =
+  [...LAB_COMMANDS, ...RUN_COMMANDS.keys(), ...DOCKER.map((each) => `docker HOST ${each}`)];
 
 export function isAllowed(words: unknown): words is readonly string[] {
-  if (!Array.isArray(words) || !words.every((word) => typeof word === 'string')) return false;
-  const [first, , ...docker] = words as readonly string[];
-  if (first === 'docker') return DOCKER.some((each) => each.split(' ').every((word, place) => docker[place] === word));
-  return ALLOWED.some((each) => each.every((word, place) => words[place] === word));
+  if (!Array.isArray(words) || !words.every((word) => typeof word === 'string' && !word.includes('\0'))) return false;
+  const [command = '', ...rest] = words as readonly string[];
+  if (command === 'docker') {
+    return rest[0]?.startsWith('-') === false
+      && DOCKER.some((each) => each.split(' ').every((word, place) => rest[place + 1] === word));
+  }
+  const rule = RUN_COMMANDS.get(command);
+  if (rule === undefined) return LAB_COMMANDS.includes(command);
+  const [runs, options] = rule;
+  return rest.every((word, place) => (place < runs ? /^\w[\w.-]*$/.test(word) && !word.endsWith('.reel')
+    : !word.startsWith('-') || options.includes(word.split('=')[0]!)));
 }
 
-/** `words`: as behind `netreel`. */
-export function carryOut({ root, home }: Paths, words: readonly string[]): Promise<Printed> {
+/** Whether the command's first argument is a run. */
+export const readsRun = (words: readonly string[]): boolean => RUN_COMMANDS.has(words[0]!);
+
+/** `words` are the arguments of `netreel`; `lab` is the name of the lab that they act on, empty for the unnamed one. */
+export function runCommand({ root, home }: Paths, lab: string, words: readonly string[],
+  signal: AbortSignal): Promise<CommandResult> {
   return new Promise((resolve) => {
     execFile(process.execPath, [...process.execArgv, join(root, 'netreel'), ...words],
-      { timeout: LONGEST_MS, maxBuffer: PRINTED_MOST, env: { ...process.env, NETREEL_HOME: home } },
-      (error, stdout, stderr) => {
-        const text = stdout + stderr;
-        resolve({ isOk: error === null, text: text === '' && error !== null ? error.message : text });
+      { timeout: TIMEOUT_MS, maxBuffer: OUTPUT_BYTES_MAX, signal,
+        env: { ...process.env, NETREEL_HOME: home, NETREEL_LAB: lab, NETREEL_URL: '' } },
+      (error, stdout, written) => {
+        const status = error === null ? 0 : typeof error.code === 'number' ? error.code : undefined;
+        const stderr = status === undefined ? `${written}${error!.message}\n` : written;
+        resolve({ isOk: status === 0, text: stdout + stderr, status: status ?? 1, stdout, stderr });
       });
   });
 }

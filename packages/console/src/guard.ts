@@ -1,25 +1,35 @@
-// Who may ask the console. It listens on the loopback, which every page in the user's browser and every user of this
-// machine can reach: only requests for its own address, from its own page, with its token, are answered.
+// Access checks. Every web page in the user's browser and every local user can reach a loopback port, so a request
+// must name this server as its Host, come from its own origin or from none, and carry the token.
 
-import { randomBytes, timingSafeEqual } from 'node:crypto';
+import { X509Certificate, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
+import { certifies, isLoopback } from '@netreel/lab';
 
 const TOKEN_BYTES = 18;
 
 export class Guard {
-  private readonly hosts: ReadonlySet<string>;
+  private readonly certificate: X509Certificate | undefined;
 
-  constructor(port: number, readonly token: string = randomBytes(TOKEN_BYTES).toString('base64url')) {
-    this.hosts = new Set(['127.0.0.1', 'localhost', '[::1]'].map((name) => `${name}:${port}`));
+  /** `certificatePem`: the server's, if it uses TLS. */
+  constructor(certificatePem: string | undefined, readonly token = randomBytes(TOKEN_BYTES).toString('base64url')) {
+    this.certificate = certificatePem === undefined ? undefined : new X509Certificate(certificatePem);
   }
 
-  /** Against names that were made to lead here, and against pages from elsewhere. */
-  isOwnPage({ host = '', origin }: IncomingHttpHeaders): boolean {
-    return this.hosts.has(host) && (origin === undefined || this.hosts.has(origin.replace(/^http:\/\//, '')));
+  /** Stops DNS rebinding and cross-origin requests. Any port passes, so that forwarded ports work. */
+  isSameOrigin({ host = '', origin }: IncomingHttpHeaders): boolean {
+    const match = /^(?:\[([\da-f:]+)\]|([\w.-]+))(?::\d+)?$/i.exec(host);
+    const name = match?.[1] ?? match?.[2];
+    const { certificate } = this;
+    if (name === undefined || !(certificate === undefined ? isLoopback(name) : certifies(certificate, name))) {
+      return false;
+    }
+    return origin === undefined || origin === `${certificate === undefined ? 'http' : 'https'}://${host}`;
   }
 
-  hasToken(given: string | undefined): boolean {
-    const [ours, theirs] = [Buffer.from(this.token), Buffer.from(given ?? '')];
+  /** Browsers cannot set headers on a WebSocket: they send the token as its second subprotocol. */
+  hasToken(headers: IncomingHttpHeaders): boolean {
+    const given = headers['x-netreel-token'] ?? headers['sec-websocket-protocol']?.split(/, */)[1] ?? '';
+    const [ours, theirs] = [Buffer.from(this.token), Buffer.from(String(given))];
     return ours.length === theirs.length && timingSafeEqual(ours, theirs);
   }
 }

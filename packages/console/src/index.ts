@@ -1,4 +1,5 @@
 export { ConsoleServer } from './server.js';
 export type { ConsoleOptions } from './server.js';
 export type * from './api.js';
-export { PLAIN_ROUTES, RUN_ROUTES } from './routes.js';
+export { LabClient } from './client.js';
+export { LAB_COMMANDS } from './commands.js';

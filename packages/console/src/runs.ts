@@ -6,6 +6,7 @@ import type { Journal } from '@netreel/runtime';
 import { type LabClock, RunFeed } from './feed.js';
 import type { RunList } from './api.js';
 import { ExecutedPackets, LivePackets, type PacketList, type PacketSource } from './packets.js';
+import { HttpError } from './route.js';
 
 /** Further runs make room: the one that was asked for least recently goes. */
 const OPEN_MOST = 4;
@@ -81,6 +82,7 @@ export class ServedRuns {
 
   private async serve(run: string): Promise<ServedRun> {
     const { paths, journal } = this.source;
+    if (run.includes('/')) throw new HttpError(404, `no run ${JSON.stringify(run)}`);
     const lab = labsUp(paths).find((each) => each.run === run);
     const feed = new RunFeed(journal, await openRun(paths, journal, run), lab && clockOf(lab),
       ({ message }) => this.report(`${run}: ${message}`));
@@ -94,9 +96,10 @@ export class ServedRuns {
   }
 }
 
-function clockOf({ control }: LabState): LabClock {
-  return async () => {
-    const answer = await askControl(control, { do: 'status' });
-    return answer?.ok === true ? (JSON.parse(answer.text) as LabStatus).virtualNs : undefined;
-  };
+const clockOf = (lab: LabState): LabClock => async () => (await statusOf(lab))?.virtualNs;
+
+/** Undefined once the lab is down. */
+export async function statusOf({ control }: LabState): Promise<LabStatus | undefined> {
+  const answer = await askControl(control, { do: 'status' });
+  return answer?.ok === true ? JSON.parse(answer.text) as LabStatus : undefined;
 }

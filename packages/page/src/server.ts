@@ -23,5 +23,5 @@ export const askOf = <T>(run: string, question: string, query: Query = {}, body?
 
 export const connect = (path: string, query: Query = {}): WebSocket => {
   const words = new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]));
-  return new WebSocket(`ws://${location.host}/${path}?${words}`, ['netreel', token]);
+  return new WebSocket(`${location.origin.replace('http', 'ws')}/${path}?${words}`, ['netreel', token]);
 };

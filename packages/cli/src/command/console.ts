@@ -2,18 +2,22 @@
 
 import type { Server, Socket } from 'node:net';
 import { ConsoleServer } from '@netreel/console';
-import { CONSOLE_TOKEN, type JournalChoice, type LabState, labsUp, pathsOfLab, withRun } from '@netreel/lab';
+import { CONSOLE_TOKEN, type JournalChoice, type LabState, labsUp, listenAddress, pathsOfLab,
+  withRun } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 
 export interface ConsoleCommandOptions extends JournalChoice {
   readonly port?: number;
+  readonly listen?: string;
+  readonly tls?: string;
   readonly name?: string;
 }
 
 export async function consoleCommand(context: CommandContext, reference: string | undefined,
-  { port = 0, redis, name }: ConsoleCommandOptions): Promise<void> {
+  { port = 0, listen, tls, redis, name = context.paths.lab }: ConsoleCommandOptions): Promise<void> {
   const { notice } = context;
+  const address = listenAddress(listen === undefined ? '--port' : '--listen', listen ?? String(port), tls);
   const token = process.env[CONSOLE_TOKEN];
   const handed = token === undefined ? undefined : new HandedSockets();
   const paths = name === undefined ? context.paths : pathsOfLab(context.paths, name);
@@ -25,11 +29,11 @@ export async function consoleCommand(context: CommandContext, reference: string 
   const tell = live === undefined ? notice : (): void => undefined;
   await withRun(paths, choice, reference ?? live?.run ?? 'last', tell, async (journal, run) => {
     const isFile = reference?.endsWith('.reel') === true || reference?.includes('/') === true;
-    const server = await ConsoleServer.start({ paths, journal, choice, report: notice,
-      listen: handed === undefined ? port : await handed.server, ...(token === undefined ? {} : { token }),
-      ...(isFile ? { reference } : {}) }).catch((error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EADDRINUSE') throw error;
-      throw new UserError(EXIT.unreachable, `port ${port} is taken; without --port a free one is found`);
+    const server = await ConsoleServer.start({ paths, journal, choice, report: notice, address, token,
+      socket: await handed?.server, ...(isFile ? { reference } : {}) }).catch((error: NodeJS.ErrnoException) => {
+      if (error.syscall !== 'listen') throw error;
+      throw new UserError(EXIT.unreachable, error.code === 'EADDRINUSE'
+        ? `port ${address.port} is taken; port 0 picks a free one` : error.message);
     });
     // Whoever gave the socket has told the address.
     if (token === undefined) context.out(`${server.addressFor(reference === undefined ? undefined : run)}\n`);

@@ -1,13 +1,10 @@
 // netreel up, down, reset, step: a lab that lives, and that the docker command reaches.
 
-import { resolve } from 'node:path';
-import { isIP } from 'node:net';
 import { API_VERSION } from '@netreel/docker-api';
-import { readTlsFolder } from '@netreel/docker-socket';
 import { wallClock } from '@netreel/runtime';
 import { netreelLine, askControl, startDetached, findLab, findOwnLab, labWords, labsUp, mustFindLab, type LabState,
   type LabStatus, readState, type LiveOptions, LiveService, liveSharing, programsNamed, shareNamed,
-  testBed } from '@netreel/lab';
+  listenAddress, testBed } from '@netreel/lab';
 import { EXIT, UserError, readScenario, readScenarioFile } from '@netreel/scenario';
 import type { Scenario } from '@netreel/world';
 import type { CommandContext } from './context.js';
@@ -32,6 +29,7 @@ export interface UpOptions {
   readonly share?: readonly string[];
   /** The lab has an address for browsers. */
   readonly console: boolean;
+  readonly consoleListen?: string;
   readonly inspect?: number | true;
 }
 
@@ -86,8 +84,8 @@ function withShared(scenario: Scenario, context: CommandContext, folders: readon
 }
 
 function liveOptions(options: UpOptions): LiveOptions {
-  const { mode, pace, api, tcp, tls, swarm, ports, open = [], real = [], console, inspect } = options;
-  const place = tcp === undefined ? undefined : tcpPlace(tcp, tls);
+  const { mode, pace, api, tcp, tls, swarm, ports, open = [], real = [], console, consoleListen, inspect } = options;
+  const place = tcp === undefined ? undefined : listenAddress('--tcp', tcp, tls);
   if (open.length > 0 && pace === 'max') {
     throw new UserError(EXIT.wrong, '--open needs --pace 1x: at pace max the lab does not wait for real programs');
   }
@@ -99,28 +97,8 @@ function liveOptions(options: UpOptions): LiveOptions {
   }
   return { mode, pace, ...(inspect === undefined ? {} : { inspect }), apiVersion: api,
     outside: { ports, open, real: programsNamed(real) }, console,
+    ...(consoleListen === undefined ? {} : { consoleListen: listenAddress('--console-listen', consoleListen, tls) }),
     ...(swarm === undefined ? {} : { swarm }), ...(place === undefined ? {} : { tcp: place }) };
-}
-
-function tcpPlace(text: string, folder: string | undefined): NonNullable<LiveOptions['tcp']> {
-  const match = /^(?:(.*):)?(\d{1,5})$/.exec(text);
-  const host = match?.[1] ?? '127.0.0.1';
-  const port = Number(match?.[2]);
-  if (match === null || isIP(host) === 0 || port > 65_535) {
-    throw new UserError(EXIT.wrong, `--tcp ${text}: expected [ADDRESS:]PORT`);
-  }
-  const loopback = host === '::1' || host.startsWith('127.');
-  if (!loopback && folder === undefined) {
-    throw new UserError(EXIT.wrong, `${host} can be reached from other machines, and who reaches a Docker socket ` +
-      'may do anything: give --tls a folder with ca.pem, cert.pem and key.pem');
-  }
-  if (folder === undefined) return { host, port };
-  try {
-    readTlsFolder(folder);
-  } catch (error) {
-    throw new UserError(EXIT.wrong, (error as Error).message);
-  }
-  return { host, port, tlsFolder: resolve(folder) };
 }
 
 /** Starts the same command in a process of its own, and stays until all its hosts answer. */

@@ -32,6 +32,8 @@ export function addLive(program: Command, context: CommandContext, behind: reado
       'a folder (repeatable)', words)
     .option('--inspect [port]', 'accept a debugger for Node.js programs (default: port 9229 if it is free)',
       inspectorPort)
+    .addOption(new Option('--console-listen <[address:]port>',
+      'address of the console and the HTTP API (default: a free port on 127.0.0.1)').conflicts('console'))
     .option('--no-console', 'do not serve the browser console')
     .option('--swarm', 'join all hosts into one swarm, also after a reset; the first host is its manager')
     .option('--name <name>', 'name the lab, to run several; other commands select it by --name or NETREEL_LAB')

@@ -54,6 +54,8 @@ export function addReading(program: Command, context: CommandContext, behind: re
   program.command('console').argument('[run]', 'a recorded run (default: the live lab, else the newest run)')
     .description('serve the browser console for a live lab or a recorded run, until Ctrl-C')
     .option('--port <port>', 'port on 127.0.0.1 (default: any free one)', seed)
+    .option('--listen <[address:]port>', 'listen on this address instead')
+    .option('--tls <folder>', 'folder with ca.pem, cert.pem and key.pem; required to listen beyond loopback')
     .option('--name <name>', 'select the lab that was started with this name')
     .addOption(redis())
     .action(async (run: string | undefined, options: ConsoleCommandOptions) =>

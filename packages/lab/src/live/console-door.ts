@@ -6,34 +6,33 @@ import { randomBytes } from 'node:crypto';
 import { type AddressInfo, type Server, type Socket, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Paths } from '../paths.js';
+import { type ListenAddress, originOf } from './listen-address.js';
 
-const LOOPBACK = '127.0.0.1';
 const TOKEN_BYTES = 18;
 /** The console's process finds its token there, not among its arguments, which every user of the machine can read. */
 export const CONSOLE_TOKEN = 'NETREEL_CONSOLE_TOKEN';
 
 export class ConsoleDoor {
+  /** With the token. */
+  readonly address: string;
   private console: ChildProcess | undefined;
 
   private constructor(private readonly paths: Paths, private readonly server: Server, private readonly token: string,
-    private readonly port: number) {
+    private readonly listen: ListenAddress) {
+    this.address = `${originOf(listen)}/#${token}`;
     // Nothing that a browser does, and no lack of open files, may end the lab.
     server.on('error', () => undefined);
     server.on('connection', (socket) => this.handOver(socket));
   }
 
-  static async open(paths: Paths): Promise<ConsoleDoor> {
+  static async open(paths: Paths, listen: ListenAddress = { host: '127.0.0.1', port: 0 }): Promise<ConsoleDoor> {
     const server = createServer({ pauseOnConnect: true });
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject);
-      server.listen(0, LOOPBACK, resolve);
+      server.listen(listen.port, listen.host, resolve);
     });
     return new ConsoleDoor(paths, server, randomBytes(TOKEN_BYTES).toString('base64url'),
-      (server.address() as AddressInfo).port);
-  }
-
-  get address(): string {
-    return `http://${LOOPBACK}:${this.port}/#${this.token}`;
+      { ...listen, port: (server.address() as AddressInfo).port });
   }
 
   close(): void {
@@ -53,7 +52,9 @@ export class ConsoleDoor {
 
   private start(): ChildProcess {
     const { root, home, lab } = this.paths;
-    const words = [join(root, 'netreel'), 'console', ...(lab === undefined ? [] : ['--name', lab])];
+    const { tlsFolder } = this.listen;
+    const words = [join(root, 'netreel'), 'console', ...(lab === undefined ? [] : ['--name', lab]),
+      ...(tlsFolder === undefined ? [] : ['--tls', tlsFolder])];
     const started = spawn(process.execPath, [...process.execArgv, ...words], {
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
       env: { ...process.env, NETREEL_HOME: home, [CONSOLE_TOKEN]: this.token } });

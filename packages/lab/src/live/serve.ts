@@ -5,6 +5,7 @@ import type { Server } from 'node:net';
 import { join } from 'node:path';
 import { DockerSocket, type EngineDoor, placeOf } from '@netreel/docker-socket';
 import { LiveLoop, wallClock } from '@netreel/runtime';
+import { EXIT, UserError } from '@netreel/scenario';
 import { type LabSpec, MICROSECOND } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 import type { Paths } from '../paths.js';
@@ -19,6 +20,7 @@ import { LAB_ENDS } from './find.js';
 import { formSwarm } from './form-swarm.js';
 import type { LabMaker, LiveLab } from './lab.js';
 import type { LabPast } from './past.js';
+import type { ListenAddress } from './listen-address.js';
 import { LivePackets } from './live-packets.js';
 import { type OutsideOptions, meetOutside } from './outside/meet.js';
 import { withFreePorts } from './outside/free-ports.js';
@@ -38,11 +40,13 @@ export interface LiveOptions {
   readonly inspect?: number | true;
   /** The lab has an address for browsers. */
   readonly console?: boolean;
+  /** Where the console listens; a free loopback port if absent. */
+  readonly consoleListen?: ListenAddress;
   /**
    * TCP beside the unix sockets: the first host listens here, each further one at the next port. `tlsFolder` has
    * ca.pem, cert.pem and key.pem.
    */
-  readonly tcp?: { readonly host: string; readonly port: number; readonly tlsFolder?: string };
+  readonly tcp?: ListenAddress;
 }
 
 /** Beside real programs: a frame crosses a bridge in 20 us. */
@@ -206,7 +210,9 @@ export class LiveService {
     const hosts = Object.fromEntries([...addresses].map(([name, [first]]) => [name, first!]));
     this.state = this.stateOf({ hosts, control, folder });
     if (this.options.console === true) {
-      this.console = await ConsoleDoor.open(this.paths).catch(({ message }: Error) => {
+      const { consoleListen } = this.options;
+      this.console = await ConsoleDoor.open(this.paths, consoleListen).catch(({ message }: Error) => {
+        if (consoleListen !== undefined) throw new UserError(EXIT.unreachable, `--console-listen: ${message}`);
         this.notice(`no console: ${message}`);
         return undefined;
       });

@@ -1,0 +1,32 @@
+// Lab commands when NETREEL_URL is set: they act on that lab, through its HTTP API.
+
+import { LAB_COMMANDS, LabClient } from '@netreel/console';
+import { runRemote } from '@netreel/lab';
+import { EXIT, UserError } from '@netreel/scenario';
+import type { CommandContext } from './context.js';
+
+const LOCAL_ONLY = ['env', 'attach', 'join'];
+
+/** False for a command line that does not concern a live lab: it runs locally. */
+export async function remoteCommand(context: CommandContext, url: string, words: readonly string[]): Promise<boolean> {
+  const [command = '', host = '--help', ...line] = words;
+  if ((command === 'docker' ? [host] : words).some((word) => word === '--help' || word === '-h')) return false;
+  if (LOCAL_ONLY.includes(command)) {
+    throw new UserError(EXIT.wrong, `${command} needs a lab on this machine; unset NETREEL_URL`);
+  }
+  if (command !== 'docker' && !LAB_COMMANDS.includes(command)) return false;
+  const client = new LabClient(url, process.env['NETREEL_CERT_PATH'] || process.env['DOCKER_CERT_PATH'] || undefined);
+  const { hosts, apiVersion } = await client.lab();
+  if (command === 'docker') {
+    if (!hosts.includes(host)) {
+      throw new UserError(EXIT.missing, `no host ${host} in this lab; there are ${hosts.join(', ')}`);
+    }
+    context.exit(await client.withDockerSocket(host, (socket) => runRemote(socket, apiVersion, line)));
+  } else {
+    const { stdout, stderr, status } = await client.command(words);
+    context.out(stdout);
+    context.err(stderr);
+    context.exit(status);
+  }
+  return true;
+}

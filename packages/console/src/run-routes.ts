@@ -1,0 +1,147 @@
+// Routes that read a run, recorded or live.
+
+import { QUIET_KINDS, RECORD_KINDS } from '@netreel/views';
+import type { WebSocket } from 'ws';
+import type { EventLines, Flows, Packets } from './api.js';
+import { captureOf } from './capture.js';
+import { causesFor, linesAround } from './lines.js';
+import type { PacketList } from './packets.js';
+import { type ApiRequest, HttpError, type Parameters, type Route } from './route.js';
+import type { ServedRun } from './runs.js';
+import { TABLES, shellAt, tableAt } from './tables.js';
+
+const LINES_MAX = 500;
+const PACKETS_MAX = 2_000;
+const PARTS_MAX = 4_000;
+/** How far the packets of a live lab may lag behind its clock. */
+const PACKET_LAG_NS = 2_000_000_000;
+/** A client with more unsent updates is disconnected, and starts over. */
+const UNSENT_BYTES_MAX = 64 * 1024 * 1024;
+
+const SPAN = { from: 'start of the span (default 0)', to: 'end of the span (default: the end of the run)' };
+const LINE = '{ at, node, sequence, kind, text }';
+const listed = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
+
+const ofRun = (answer: (run: ServedRun, request: ApiRequest) => object | Promise<object>) =>
+  async (request: ApiRequest): Promise<object> =>
+    answer(await request.runs.get(request.parameters.text('RUN')), request);
+
+export const RUN_ROUTES: readonly Route[] = [
+  { method: 'GET', path: '/api/runs', about: 'Recorded runs, oldest first, and live labs.',
+    returns: '`{ runs: [{ run, createdAt, verdict }], live: [{ run, name, hosts }] }`',
+    answer: ({ runs }) => runs.list() },
+  { method: 'WebSocket', path: '/follow/RUN', about: 'The map and the faults of a run, and then each change to them.',
+    returns: '`{ run, nodes, checks }` once, then `{ end, records, changes, faults, isRead, isLive }` for each update',
+    connect: follow },
+  { method: 'GET', path: '/api/runs/RUN/density', about: 'Record counts over time.',
+    takes: { ...SPAN, parts: `number of equal buckets (default 600, at most ${PARTS_MAX})` },
+    returns: 'a list of counts for each lane of the timeline',
+    answer: ofRun((run, { parameters }) => run.feed.picture.density.read(...spanOf(run, parameters),
+      Math.max(1, parameters.number('parts', 600, PARTS_MAX)))) },
+  { method: 'GET', path: '/api/runs/RUN/events', about: 'Records around a moment, one line of text each.',
+    takes: { at: 'the moment', before: `lines up to it (default 100, at most ${LINES_MAX})`, after: 'lines after it',
+      kinds: `comma-separated, of ${listed(RECORD_KINDS)} (default: all but ${listed(QUIET_KINDS)})`,
+      text: 'only lines that contain it, ignoring case', node: 'only this node' },
+    returns: `\`{ lines: [${LINE}], isFirst, isLast }\``, answer: ofRun(eventsAround) },
+  { method: 'GET', path: '/api/runs/RUN/causes', about: 'The causes of a record, back to a command or a fault.',
+    takes: { node: 'the record\'s node', sequence: 'its number on that node' },
+    returns: `\`[${LINE}]\`, the record itself first`,
+    answer: ofRun((run, { parameters }) =>
+      causesFor(run.opened, nodeOf(run, parameters), parameters.number('sequence', 0))) },
+  { method: 'GET', path: '/api/runs/RUN/flows', about: 'Packet counts by sender, receiver and reason of loss.',
+    takes: SPAN, returns: '`{ flows: [{ from, to, count, lost }], knownUntil, trouble }`',
+    answer: ofRun(flowsBetween) },
+  { method: 'GET', path: '/api/runs/RUN/packets',
+    about: 'Packets with their hops. A recorded run is re-executed for them: ask again while `knownUntil` is before ' +
+      '`to` and `trouble` is empty.',
+    takes: { ...SPAN, text: 'only packets whose tcpdump line contains it', lost: '`1`: only lost packets',
+      most: `keep the last so many (default 400, at most ${PACKETS_MAX})` },
+    returns: '`{ packets: [{ at, from, to, text, lost, hops, cause }], isCut, knownUntil, trouble }`',
+    answer: ofRun(packetsBetween) },
+  { method: 'GET', path: '/api/runs/RUN/capture', about: 'The frames that crossed the underlay, as pcapng.',
+    takes: SPAN, returns: '`{ name, base64 }`',
+    answer: ofRun(async (run, { source, parameters }) => {
+      const found = await captureOf(run, source, ...spanOf(run, parameters));
+      if (found !== undefined) return found;
+      throw new HttpError(413, 'the capture is too large: choose a shorter span, or use netreel export --pcapng');
+    }) },
+  { method: 'GET', path: '/api/runs/RUN/table', about: 'A table of a host or a container at a moment.',
+    takes: { at: 'the moment', host: 'a host\'s name', container: 'a container on it (default: the host itself)',
+      name: listed(TABLES) },
+    returns: '`{ isOk, text }`',
+    answer: ofRun(async ({ opened }, { parameters }) => {
+      const name = parameters.text('name');
+      const found = await tableAt(opened, parameters.number('at', 0), parameters.text('host'),
+        parameters.text('container'), name);
+      if (found === undefined) throw new HttpError(404, `no table ${name}; there are ${TABLES.join(', ')}`);
+      return found;
+    }) },
+  { method: 'POST', path: '/api/runs/RUN/shell',
+    about: 'What a read-only command would have printed on a simulated host at a moment.',
+    takes: { at: 'the moment', host: 'a host\'s name', line: 'such as `docker ps`' }, returns: '`{ isOk, text }`',
+    answer: ofRun(({ opened }, { body: { at, host, line } }) => {
+      if (typeof at !== 'number' || typeof host !== 'string' || typeof line !== 'string') {
+        throw new HttpError(400, 'expected { "at": nanoseconds, "host": name, "line": text }');
+      }
+      return shellAt(opened, at, host, line);
+    }) },
+];
+
+async function follow(socket: WebSocket, { runs, source, parameters, signal }: ApiRequest): Promise<void> {
+  const { feed, opened: { manifest: { run }, lab } } = await runs.get(parameters.text('RUN'));
+  const summary = await source.journal.summary(run) as { readonly checks?: readonly object[] } | undefined;
+  if (signal.aborted) return;
+  socket.send(JSON.stringify({ run, nodes: lab.nodes.map(({ name, kind }) => ({ name, kind })),
+    checks: summary?.checks ?? [] }));
+  socket.on('close', feed.follow((growth) => {
+    if (socket.bufferedAmount > UNSENT_BYTES_MAX) socket.close(1013, 'too slow');
+    else socket.send(JSON.stringify(growth));
+  }));
+}
+
+function eventsAround(run: ServedRun, { parameters, source }: ApiRequest): Promise<EventLines> {
+  const kinds = parameters.get('kinds')?.split(',') ?? RECORD_KINDS.filter((kind) => !QUIET_KINDS.includes(kind));
+  return linesAround(source.journal, run.opened, run.feed.picture.density, { at: parameters.number('at', 0),
+    before: parameters.number('before', 100, LINES_MAX), after: parameters.number('after', 100, LINES_MAX),
+    kinds: new Set(kinds), text: parameters.text('text'),
+    ...(parameters.text('node') === '' ? {} : { node: nodeOf(run, parameters) }) });
+}
+
+async function flowsBetween(run: ServedRun, { parameters }: ApiRequest): Promise<Flows> {
+  const packets = await run.packets();
+  const { knownUntil, trouble } = packets;
+  const [from, to] = packetSpanOf(run, packets, parameters);
+  const known = packets.flowsBetween(from, to);
+  // What is not known yet, or no longer, is told from the frames that crossed the underlay.
+  const flows = known.length > 0 || knownUntil >= to ? known : run.feed.picture.crossings.between(from, to);
+  return { flows, knownUntil: finite(knownUntil), trouble };
+}
+
+async function packetsBetween(run: ServedRun, { parameters }: ApiRequest): Promise<Packets> {
+  const packets = await run.packets();
+  const text = parameters.text('text').toLowerCase();
+  const isLost = parameters.text('lost') === '1';
+  const found = packets.between(...packetSpanOf(run, packets, parameters),
+    Math.max(1, parameters.number('most', 400, PACKETS_MAX)),
+    (packet) => (!isLost || packet.lost !== '') && packet.text.toLowerCase().includes(text));
+  return { ...found, knownUntil: finite(found.knownUntil) };
+}
+
+function nodeOf({ opened: { lab } }: ServedRun, parameters: Parameters): number {
+  const node = parameters.number('node', 0);
+  if (node < lab.nodes.length) return node;
+  throw new HttpError(404, `no node ${node}: the run has ${lab.nodes.length}`);
+}
+
+const spanOf = ({ feed }: ServedRun, parameters: Parameters): [from: number, to: number] =>
+  [parameters.number('from', 0), parameters.number('to', feed.picture.end)];
+
+/** A span at the very end of a live run moves back to the newest packets that are known. */
+function packetSpanOf(run: ServedRun, { knownUntil }: PacketList, parameters: Parameters): [from: number, to: number] {
+  const [from, to] = spanOf(run, parameters);
+  const lagNs = to - knownUntil;
+  return run.feed.isLive && lagNs > 0 && lagNs < PACKET_LAG_NS ? [from - lagNs, to - lagNs] : [from, to];
+}
+
+/** JSON has no infinity. */
+const finite = (at: number): number => Math.min(at, Number.MAX_SAFE_INTEGER);

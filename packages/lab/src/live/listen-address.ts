@@ -1,0 +1,71 @@
+// TCP addresses that a lab listens on. Beyond loopback they require TLS with client certificates.
+
+import { X509Certificate } from 'node:crypto';
+import { isIP } from 'node:net';
+import { resolve } from 'node:path';
+import { createSecureContext } from 'node:tls';
+import { readTlsFolder } from '@netreel/docker-socket';
+import { EXIT, UserError } from '@netreel/scenario';
+
+export interface ListenAddress {
+  readonly host: string;
+  readonly port: number;
+  /** Holds ca.pem, cert.pem and key.pem. */
+  readonly tlsFolder?: string;
+}
+
+export const isLoopback = (host: string): boolean =>
+  host === 'localhost' || host === '::1' || host === '[::1]' || (isIP(host) === 4 && host.startsWith('127.'));
+
+/** Parses the `[ADDRESS:]PORT` given to `option`. */
+export function listenAddress(option: string, text: string, tlsFolder: string | undefined): ListenAddress {
+  const match = /^(?:\[?(.*?)\]?:)?(\d{1,5})$/.exec(text);
+  const host = match?.[1] ?? '127.0.0.1';
+  const port = Number(match?.[2]);
+  if (match === null || isIP(host) === 0 || port > 65_535) {
+    throw new UserError(EXIT.wrong, `${option} ${text}: expected [ADDRESS:]PORT`);
+  }
+  if (tlsFolder !== undefined) {
+    checkedTlsFiles(tlsFolder);
+    return { host, port, tlsFolder: resolve(tlsFolder) };
+  }
+  if (isLoopback(host)) return { host, port };
+  throw new UserError(EXIT.wrong, `${host} can be reached from other machines, and a client has full control of ` +
+    'the lab: give --tls a folder with ca.pem, cert.pem and key.pem');
+}
+
+/** Reads ca.pem, cert.pem and key.pem, and checks that they parse and that the key belongs to the certificate. */
+export function checkedTlsFiles(folder: string): ReturnType<typeof readTlsFolder> {
+  const attempt = <T>(prefix: string, work: () => T): T => {
+    try {
+      return work();
+    } catch (error) {
+      const { reason, message } = error as Error & { readonly reason?: string };
+      throw new UserError(EXIT.wrong, `${prefix}${reason ?? message}`);
+    }
+  };
+  const files = attempt('', () => readTlsFolder(folder));
+  attempt(`${folder}: ca.pem is not a certificate: `, () => new X509Certificate(files.ca));
+  attempt(`${folder}: cert.pem is not a certificate: `, () => new X509Certificate(files.cert));
+  // An empty key would be taken for "no key".
+  attempt(`${folder}: key.pem is not the key of cert.pem: `, () =>
+    createSecureContext({ ...files, key: Buffer.from(files.key) }));
+  return files;
+}
+
+/** Whether a certificate is valid for a DNS name or an IP address. */
+export function certifies(certificate: X509Certificate, host: string): boolean {
+  return (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host)) !== undefined;
+}
+
+/** The origin that clients use. With TLS its host is one that the certificate is valid for. */
+export function originOf({ host, port, tlsFolder }: ListenAddress): string {
+  const name = tlsFolder === undefined ? host : certifiedName(host, tlsFolder);
+  return `${tlsFolder === undefined ? 'http' : 'https'}://${isIP(name) === 6 ? `[${name}]` : name}:${port}`;
+}
+
+function certifiedName(host: string, folder: string): string {
+  const certificate = new X509Certificate(readTlsFolder(folder).cert);
+  if (certifies(certificate, host)) return host;
+  return /(?:DNS|IP Address):([\w.:-]+)/.exec(certificate.subjectAltName ?? '')?.[1] ?? host;
+}
