@@ -23,6 +23,7 @@ import * as ipv6Quote from './ipv6-quote.js';
 import * as ndp from './ndp.js';
 import * as reassembly from './reassembly.js';
 import * as tcp from './tcp.js';
+import * as tcpOptions from './tcp-options.js';
 import * as tcpTrain from './tcp-train.js';
 import * as udp from './udp.js';
 import * as vxlan from './vxlan.js';
@@ -84,11 +85,13 @@ export const {
 } = udp;
 export type { UdpPacket, UdpAddresses } from './udp.js';
 export const {
-  TCP, TCP_FLAG, TCP_OPTION, checkTcp, checkTcpLength, tcpHeaderBytes, tcpChecksum, decodeTcp, encodeTcp,
+  TCP, TCP_FLAG, checkTcp, checkTcpLength, tcpHeaderBytes, tcpChecksum, decodeTcp, encodeTcp,
   writeTcpHeader, formatTcp,
 } = tcp;
 export import TcpOptionValues = tcp.TcpOptionValues;
-export type { TcpPacket, TcpAddresses, TcpOption, SackBlock } from './tcp.js';
+export type { TcpPacket, TcpAddresses } from './tcp.js';
+export const { tcpOptionBytes, writeTcpOptions } = tcpOptions;
+export type { TcpOption, SackBlock } from './tcp-options.js';
 export const { cutTrain } = tcpTrain;
 export import TcpTrain = tcpTrain.TcpTrain;
 export const {

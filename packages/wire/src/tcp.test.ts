@@ -2,9 +2,9 @@ import * as vectors from '../test/vectors.js';
 import { Generator } from '../test/generator.js';
 import { write16 } from './bytes.js';
 import {
-  TCP, TCP_FLAG, TcpOptionValues, checkTcp, decodeTcp, encodeTcp, formatTcp, tcpHeaderBytes, type TcpOption,
-  type TcpPacket,
+  TCP, TCP_FLAG, TcpOptionValues, checkTcp, decodeTcp, encodeTcp, formatTcp, tcpHeaderBytes, type TcpPacket,
 } from './tcp.js';
+import type { TcpOption } from './tcp-options.js';
 
 const addresses = { source: 0x0a000002, target: 0x0a000003 };
 const back = { source: 0x0a000003, target: 0x0a000002 };

@@ -1,4 +1,4 @@
-// TCP segments. RFC 9293 section 3.1; options: section 3.2 (MSS), RFC 7323 (window scale, timestamps), RFC 2018 (SACK).
+// TCP segments. RFC 9293 section 3.1.
 
 import { read16, read32, write16, write32 } from './bytes.js';
 import { internetChecksum, pseudoHeaderSum } from './checksum.js';
@@ -6,6 +6,7 @@ import { decoded, flawed } from './flaw.js';
 import type { Decoded, Flaw } from './flaw.js';
 import { PROTOCOL } from './ipv4.js';
 import type { Address } from './ipv6-address.js';
+import { type TcpOption, formatTcpOption, readTcpOptions, tcpOptionBytes, writeTcpOptions } from './tcp-options.js';
 
 export const TCP = {
   SOURCE_PORT: 0, TARGET_PORT: 2, SEQUENCE: 4, ACKNOWLEDGMENT: 8, DATA_OFFSET: 12, FLAGS: 13, WINDOW: 14, CHECKSUM: 16,
@@ -14,24 +15,6 @@ export const TCP = {
 
 /** The bits at `TCP.FLAGS`. */
 export const TCP_FLAG = { fin: 1, syn: 2, rst: 4, psh: 8, ack: 16, urg: 32, ece: 64, cwr: 128 } as const;
-
-/** Kinds from IANA "TCP Option Kind Numbers". */
-export const TCP_OPTION = { end: 0, nop: 1, mss: 2, windowScale: 3, sackPermitted: 4, sack: 5, timestamps: 8 } as const;
-
-const OPTIONS_BYTES_MAX = 40;
-
-/** Bytes from `left` up to, but without, `right` have arrived. */
-export interface SackBlock { readonly left: number; readonly right: number }
-
-/** One option, as it stands in the header. */
-export type TcpOption =
-  | { readonly kind: 'nop' }
-  | { readonly kind: 'mss'; readonly sizeBytes: number }
-  | { readonly kind: 'windowScale'; readonly shift: number }
-  | { readonly kind: 'sackPermitted' }
-  | { readonly kind: 'sack'; readonly blocks: readonly SackBlock[] }
-  | { readonly kind: 'timestamps'; readonly value: number; readonly echo: number }
-  | { readonly kind: 'unknown'; readonly number: number; readonly data: Uint8Array };
 
 export interface TcpPacket {
   readonly sourcePort: number;
@@ -86,8 +69,8 @@ export function decodeTcp(
     : checkTcp(buffer, start, end, addresses.source, addresses.target);
   if (flaw !== undefined) return flawed(flaw);
   const payloadAt = start + tcpHeaderBytes(buffer, start);
-  const options = decodeOptions(buffer, start + TCP.LENGTH, payloadAt);
-  if (options === undefined) return flawed('bad-length');
+  const options: TcpOption[] = [];
+  if (!readTcpOptions(buffer, start + TCP.LENGTH, payloadAt, options)) return flawed('bad-length');
   return decoded({
     sourcePort: read16(buffer, start + TCP.SOURCE_PORT),
     targetPort: read16(buffer, start + TCP.TARGET_PORT),
@@ -99,42 +82,6 @@ export function decodeTcp(
     options,
     payload: buffer.subarray(payloadAt, end),
   });
-}
-
-function decodeOptions(buffer: Uint8Array, start: number, end: number): TcpOption[] | undefined {
-  const options: TcpOption[] = [];
-  for (let at = start; at < end;) {
-    const kind = buffer[at]!;
-    if (kind === TCP_OPTION.end) break;
-    if (kind === TCP_OPTION.nop) {
-      options.push({ kind: 'nop' });
-      at++;
-      continue;
-    }
-    const length = at + 1 < end ? buffer[at + 1]! : 0;
-    if (length < 2 || at + length > end) return undefined;
-    options.push(decodeOption(buffer, at, kind, length));
-    at += length;
-  }
-  return options;
-}
-
-/** An option of a known kind but a strange length is as unknown as one of a strange kind. */
-function decodeOption(buffer: Uint8Array, at: number, kind: number, length: number): TcpOption {
-  if (kind === TCP_OPTION.mss && length === 4) return { kind: 'mss', sizeBytes: read16(buffer, at + 2) };
-  if (kind === TCP_OPTION.windowScale && length === 3) return { kind: 'windowScale', shift: buffer[at + 2]! };
-  if (kind === TCP_OPTION.sackPermitted && length === 2) return { kind: 'sackPermitted' };
-  if (kind === TCP_OPTION.timestamps && length === 10) {
-    return { kind: 'timestamps', value: read32(buffer, at + 2), echo: read32(buffer, at + 6) };
-  }
-  if (kind === TCP_OPTION.sack && length > 2 && (length - 2) % 8 === 0) {
-    const blocks: SackBlock[] = [];
-    for (let block = at + 2; block < at + length; block += 8) {
-      blocks.push({ left: read32(buffer, block), right: read32(buffer, block + 4) });
-    }
-    return { kind: 'sack', blocks };
-  }
-  return { kind: 'unknown', number: kind, data: buffer.slice(at + 2, at + length) };
 }
 
 /** What a stack wants of the options of a segment: one object, filled again for each. */
@@ -159,59 +106,40 @@ export class TcpOptionValues {
     this.sackPermitted = false;
     this.sackEdgeCount = 0;
     this.stamped = false;
-    const end = start + tcpHeaderBytes(buffer, start);
-    // RFC 7323 appendix A: nearly every segment looks like this.
-    if (end === start + TCP.LENGTH + 12 && read32(buffer, start + TCP.LENGTH) === STAMP_ALONE) {
-      this.takeStamp(buffer, start + TCP.LENGTH + 2);
-      return;
-    }
-    for (let at = start + TCP.LENGTH; at < end;) {
-      const kind = buffer[at]!;
-      if (kind === TCP_OPTION.end) return;
-      if (kind === TCP_OPTION.nop) {
-        at++;
-        continue;
-      }
-      const length = at + 1 < end ? buffer[at + 1]! : 0;
-      if (length < 2 || at + length > end) return;
-      this.take(buffer, at, kind, length);
-      at += length;
-    }
+    const options: TcpOption[] = [];
+    readTcpOptions(buffer, start + TCP.LENGTH, start + tcpHeaderBytes(buffer, start), options);
+    for (const option of options) this.take(option);
   }
 
-  private takeStamp(buffer: Uint8Array, at: number): void {
-    this.stamped = true;
-    this.stamp = read32(buffer, at + 2);
-    this.stampEcho = read32(buffer, at + 6);
-  }
-
-  private take(buffer: Uint8Array, at: number, kind: number, length: number): void {
-    if (kind === TCP_OPTION.mss && length === 4) this.mss = read16(buffer, at + 2);
-    else if (kind === TCP_OPTION.windowScale && length === 3) this.windowScale = buffer[at + 2]!;
-    else if (kind === TCP_OPTION.sackPermitted && length === 2) this.sackPermitted = true;
-    else if (kind === TCP_OPTION.timestamps && length === 10) this.takeStamp(buffer, at);
-    else if (kind === TCP_OPTION.sack && (length - 2) % 8 === 0) {
-      for (let edge = at + 2; edge < at + length && this.sackEdgeCount < this.sackEdges.length; edge += 4) {
-        this.sackEdges[this.sackEdgeCount++] = read32(buffer, edge);
-      }
+  private take(option: TcpOption): void {
+    switch (option.kind) {
+      case 'nop': case 'unknown': break;
+      case 'timestamps':
+        this.stamped = true;
+        this.stamp = option.value;
+        this.stampEcho = option.echo;
+        break;
+      case 'mss': this.mss = option.sizeBytes; break;
+      case 'windowScale': this.windowScale = option.shift; break;
+      case 'sackPermitted': this.sackPermitted = true; break;
+      case 'sack':
+        // A header has room for four blocks.
+        for (const { left, right } of option.blocks) {
+          this.sackEdges[this.sackEdgeCount++] = left;
+          this.sackEdges[this.sackEdgeCount++] = right;
+        }
     }
   }
 }
 
-/** Two nops, then a timestamp option's kind and length. */
-const STAMP_ALONE = 0x0101_080a;
-
 /** A new array with header, options and payload. Without addresses its checksum is 0. */
 export function encodeTcp(packet: TcpPacket, addresses?: TcpAddresses): Uint8Array {
-  const optionsBytes = optionsLength(packet.options);
-  if (optionsBytes > OPTIONS_BYTES_MAX) throw new Error(`TCP options of ${optionsBytes} bytes`);
-  const headerBytes = TCP.LENGTH + optionsBytes;
+  const headerBytes = TCP.LENGTH + tcpOptionBytes(packet.options);
   const bytes = new Uint8Array(headerBytes + packet.payload.length);
   writeTcpHeader(bytes, 0, packet.sourcePort, packet.targetPort, packet.sequence, packet.acknowledgment, headerBytes,
     packet.flags, packet.window);
   write16(bytes, TCP.URGENT, packet.urgent);
-  let at: number = TCP.LENGTH;
-  for (const option of packet.options) at = encodeOption(bytes, at, option);
+  writeTcpOptions(bytes, TCP.LENGTH, packet.options);
   bytes.set(packet.payload, headerBytes);
   if (addresses !== undefined) {
     write16(bytes, TCP.CHECKSUM, tcpChecksum(bytes, 0, bytes.length, addresses.source, addresses.target));
@@ -234,51 +162,6 @@ export function writeTcpHeader(
   write32(buffer, offset + TCP.CHECKSUM, 0);
 }
 
-function optionLength(option: TcpOption): number {
-  switch (option.kind) {
-    case 'nop': return 1;
-    case 'mss': return 4;
-    case 'windowScale': return 3;
-    case 'sackPermitted': return 2;
-    case 'sack': return 2 + 8 * option.blocks.length;
-    case 'timestamps': return 10;
-    case 'unknown': return 2 + option.data.length;
-  }
-}
-
-/** Filled up to whole words: the data offset counts words. */
-function optionsLength(options: readonly TcpOption[]): number {
-  let bytes = 0;
-  for (const option of options) bytes += optionLength(option);
-  return (bytes + 3) & ~3;
-}
-
-function encodeOption(bytes: Uint8Array, at: number, option: TcpOption): number {
-  if (option.kind === 'nop') {
-    bytes[at] = TCP_OPTION.nop;
-    return at + 1;
-  }
-  bytes[at] = option.kind === 'unknown' ? option.number : TCP_OPTION[option.kind];
-  bytes[at + 1] = optionLength(option);
-  switch (option.kind) {
-    case 'mss': write16(bytes, at + 2, option.sizeBytes); break;
-    case 'windowScale': bytes[at + 2] = option.shift; break;
-    case 'sackPermitted': break;
-    case 'sack':
-      option.blocks.forEach(({ left, right }, place) => {
-        write32(bytes, at + 2 + 8 * place, left);
-        write32(bytes, at + 6 + 8 * place, right);
-      });
-      break;
-    case 'timestamps':
-      write32(bytes, at + 2, option.value);
-      write32(bytes, at + 6, option.echo);
-      break;
-    case 'unknown': bytes.set(option.data, at + 2);
-  }
-  return at + optionLength(option);
-}
-
 const FLAG_LETTERS = [
   [TCP_FLAG.fin, 'F'], [TCP_FLAG.syn, 'S'], [TCP_FLAG.rst, 'R'], [TCP_FLAG.psh, 'P'], [TCP_FLAG.ack, '.'],
   [TCP_FLAG.urg, 'U'], [TCP_FLAG.ece, 'E'], [TCP_FLAG.cwr, 'W'],
@@ -294,19 +177,6 @@ export function formatTcp(packet: TcpPacket): string {
   if ((flags & TCP_FLAG.ack) !== 0) text += `, ack ${packet.acknowledgment}`;
   text += `, win ${packet.window}`;
   if ((flags & TCP_FLAG.urg) !== 0) text += `, urg ${packet.urgent}`;
-  if (packet.options.length > 0) text += `, options [${packet.options.map(formatOption).join(',')}]`;
+  if (packet.options.length > 0) text += `, options [${packet.options.map(formatTcpOption).join(',')}]`;
   return `${text}, length ${payload.length}`;
-}
-
-function formatOption(option: TcpOption): string {
-  switch (option.kind) {
-    case 'nop': return 'nop';
-    case 'mss': return `mss ${option.sizeBytes}`;
-    case 'windowScale': return `wscale ${option.shift}`;
-    case 'sackPermitted': return 'sackOK';
-    case 'sack': return `sack ${option.blocks.length} ` +
-      option.blocks.map(({ left, right }) => `{${left}:${right}}`).join('');
-    case 'timestamps': return `TS val ${option.value} ecr ${option.echo}`;
-    case 'unknown': return `unknown-${option.number}`;
-  }
 }

@@ -1,7 +1,8 @@
-// Options of a header, written in the order and with the padding of Linux. RFC 9293 section 3.2, RFC 7323, RFC 2018.
+// Which options a segment carries, in the order and with the padding of Linux. RFC 9293 3.2, RFC 7323, RFC 2018.
 
-import { TCP_OPTION, write16, write32 } from '@netreel/wire';
+import type { SackBlock, TcpOption } from '@netreel/wire';
 import type { Connection } from './connection.js';
+import { stampNow } from './timestamps.js';
 
 /** What a SYN offers; -1 for what it does not. */
 export interface SynOffer {
@@ -11,64 +12,56 @@ export interface SynOffer {
   readonly echo: number;
 }
 
-const NOP_NOP = (TCP_OPTION.nop << 8) | TCP_OPTION.nop;
+/** RFC 7323 appendix A: two nops, then the option. */
+export const STAMP_BYTES = 12;
+const SACK_BLOCKS_MAX = 4;
+/** RFC 2018 section 3: with timestamps one block fewer fits. */
+const SACK_BLOCKS_WITH_STAMP = 3;
+const NOP: TcpOption = { kind: 'nop' };
 
-export function synOptionBytes({ shift, stamp, sack }: SynOffer): number {
-  // SACK takes the place of the two nops before a timestamp.
-  return 4 + (stamp >= 0 ? 12 : sack ? 4 : 0) + (shift >= 0 ? 4 : 0);
+export function synOptions(mss: number, { sack, shift, stamp, echo }: SynOffer): readonly TcpOption[] {
+  const options: TcpOption[] = [{ kind: 'mss', sizeBytes: mss }];
+  // SACK-permitted and timestamps fill whole words together; either alone needs padding.
+  if (sack !== (stamp >= 0)) options.push(NOP, NOP);
+  if (sack) options.push({ kind: 'sackPermitted' });
+  if (stamp >= 0) options.push({ kind: 'timestamps', value: stamp, echo });
+  if (shift >= 0) options.push(NOP, { kind: 'windowScale', shift });
+  return options;
 }
 
-export function writeSynOptions(buffer: Uint8Array, from: number, mss: number, offer: SynOffer): void {
-  let at = from;
-  buffer[at] = TCP_OPTION.mss;
-  buffer[at + 1] = 4;
-  write16(buffer, at + 2, mss);
-  at += 4;
-  if (offer.stamp >= 0) {
-    writeStamp(buffer, at, offer.stamp, offer.echo);
-    if (offer.sack) write16(buffer, at, (TCP_OPTION.sackPermitted << 8) | 2);
-    at += 12;
-  } else if (offer.sack) {
-    write16(buffer, at, NOP_NOP);
-    write16(buffer, at + 2, (TCP_OPTION.sackPermitted << 8) | 2);
-    at += 4;
-  }
-  if (offer.shift < 0) return;
-  write16(buffer, at, (TCP_OPTION.nop << 8) | TCP_OPTION.windowScale);
-  write16(buffer, at + 2, (3 << 8) | offer.shift);
+/** A padded timestamp; nothing for a `stamp` of -1. */
+export function stampOptions(stamp: number, echo: number): TcpOption[] {
+  return stamp < 0 ? [] : [NOP, NOP, { kind: 'timestamps', value: stamp, echo }];
 }
 
-/** Twelve bytes. */
-export function writeStamp(buffer: Uint8Array, at: number, stamp: number, echo: number): void {
-  write16(buffer, at, NOP_NOP);
-  write16(buffer, at + 2, (TCP_OPTION.timestamps << 8) | 10);
-  write32(buffer, at + 4, stamp);
-  write32(buffer, at + 8, echo);
+/** The options of the connection's next segment. A duplicate is reported once. */
+export function takeOptions(connection: Connection): readonly TcpOption[] {
+  const options = stampOptions(connection.stamps ? stampNow(connection) : -1, connection.recentStamp);
+  const count = sackBlockCount(connection);
+  if (count > 0) options.push(NOP, NOP, { kind: 'sack', blocks: takeSackBlocks(connection, count) });
+  return options;
+}
+
+/** The bytes that {@link takeOptions} will need. */
+export function optionBytes(connection: Connection): number {
+  const count = sackBlockCount(connection);
+  return (connection.stamps ? STAMP_BYTES : 0) + (count === 0 ? 0 : 4 + 8 * count);
+}
+
+function sackBlockCount(connection: Connection): number {
+  if (!connection.sack) return 0;
+  const count = connection.outOfOrder.count + (connection.twiceLeft === connection.twiceRight ? 0 : 1);
+  return Math.min(count, connection.stamps ? SACK_BLOCKS_WITH_STAMP : SACK_BLOCKS_MAX);
 }
 
 /** RFC 2018 section 4: what arrived last comes first; before it, what arrived twice (RFC 2883). */
-export function writeSack(connection: Connection, buffer: Uint8Array, at: number, end: number): void {
-  const { outOfOrder } = connection;
-  write16(buffer, at, NOP_NOP);
-  buffer[at + 2] = TCP_OPTION.sack;
-  buffer[at + 3] = end - at - 2;
-  let block = at + 4;
-  if (connection.twiceLeft !== connection.twiceRight) {
-    write32(buffer, block, connection.twiceLeft);
-    write32(buffer, block + 4, connection.twiceRight);
-    connection.twiceLeft = connection.twiceRight;
-    block += 8;
-  }
+function takeSackBlocks(connection: Connection, count: number): readonly SackBlock[] {
+  const { outOfOrder, twiceLeft, twiceRight } = connection;
+  const blocks = twiceLeft === twiceRight ? [] : [{ left: twiceLeft, right: twiceRight }];
+  connection.twiceLeft = twiceRight;
+  const blockAt = (index: number): SackBlock => ({ left: outOfOrder.left[index]!, right: outOfOrder.right[index]! });
   const latest = outOfOrder.indexOf(connection.latestSack);
-  let next = 0;
-  for (let first = latest >= 0; block < end; block += 8) {
-    let index = latest;
-    if (!first) {
-      if (next === latest) next++;
-      index = next++;
-    }
-    first = false;
-    write32(buffer, block, outOfOrder.left[index]!);
-    write32(buffer, block + 4, outOfOrder.right[index]!);
-  }
+  if (latest >= 0) blocks.push(blockAt(latest));
+  for (let index = 0; blocks.length < count; index++) if (index !== latest) blocks.push(blockAt(index));
+  return blocks;
 }

@@ -3,12 +3,13 @@
 import { TCP_FLAG } from '@netreel/wire';
 import { restartWindow } from './congestion.js';
 import type { Connection } from './connection.js';
+import { optionBytes } from './options.js';
 import type { SentSegment } from './scoreboard.js';
 import { after, before, distance, plus } from './sequence.js';
 import { maySend } from './state.js';
 import { armTailProbe } from './tail-probe.js';
 import { stampNow } from './timestamps.js';
-import { optionBytes, transmit } from './transmit.js';
+import { transmit } from './transmit.js';
 
 /** Sends what the windows allow. */
 export function pushOut(connection: Connection): void {

@@ -9,7 +9,7 @@ import { KEEPALIVE_TIMES, startKeepalive, stopKeepalive } from './keepalive.js';
 import { announceRoom } from './receive.js';
 import { pushOut } from './send.js';
 import type { Tcp } from './tcp.js';
-import { optionBytes } from './transmit.js';
+import { optionBytes } from './options.js';
 
 const PORT_MAX = 65535;
 const NOTHING = new Uint8Array(0);

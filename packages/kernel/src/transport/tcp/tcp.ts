@@ -28,7 +28,7 @@ import { pushOut, resendLost } from './send.js';
 import { before } from './sequence.js';
 import { maySend } from './state.js';
 import { BoundTcpSocket } from './socket.js';
-import { optionBytes } from './transmit.js';
+import { optionBytes } from './options.js';
 
 const PORT_MAX = 65535;
 

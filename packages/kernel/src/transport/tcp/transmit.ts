@@ -1,23 +1,19 @@
 // One segment goes out: header, options, checksum. RFC 9293 section 3.1, RFC 2018 section 4 (SACK blocks), RFC 7323.
 
 import {
-  PROTOCOL, TCP, TCP_FLAG, tcpChecksum, write16, writeTcpHeader, type Address, type Frame,
+  PROTOCOL, TCP, TCP_FLAG, tcpChecksum, tcpOptionBytes, write16, writeTcpHeader, writeTcpOptions,
+  type Address, type Frame, type TcpOption,
 } from '@netreel/wire';
 import { layerOf, type NetworkLayer } from '../../network/layer.js';
 import { DEFAULT_TTL } from '../../network/packet.js';
 import { WINDOW_SHIFT, type Connection, type TcpSide } from './connection.js';
-import { type SynOffer, synOptionBytes, writeSack, writeStamp, writeSynOptions } from './options.js';
+import { STAMP_BYTES, type SynOffer, stampOptions, synOptions, takeOptions } from './options.js';
 import type { Segment } from './segment.js';
 import { distance, plus } from './sequence.js';
 import { stampNow } from './timestamps.js';
 
 /** SYNs are not scaled (RFC 7323 section 2.2). */
 const UNSCALED_MOST = 0xffff;
-/** RFC 7323 appendix A: two nops, then the option. */
-const STAMP_BYTES = 12;
-const SACK_BLOCKS_MAX = 4;
-/** RFC 2018 section 3: with timestamps one block fewer fits. */
-const SACK_BLOCKS_WITH_STAMP = 3;
 
 /** Whose segment it is. */
 export interface SegmentEnds {
@@ -27,19 +23,6 @@ export interface SegmentEnds {
 /** Those of whoever gets `segment`. */
 export function endsOf({ source, sourcePort, target, targetPort }: Segment): SegmentEnds {
   return { local: target, localPort: targetPort, remote: source, remotePort: sourcePort };
-}
-
-/** Bytes that options take in the next header. */
-export function optionBytes(connection: Connection): number {
-  return (connection.stamps ? STAMP_BYTES : 0) + (connection.sack ? sackBytes(connection) : 0);
-}
-
-function sackBytes(connection: Connection): number {
-  const twice = connection.twiceLeft === connection.twiceRight ? 0 : 1;
-  const count = connection.outOfOrder.count + twice;
-  if (count === 0) return 0;
-  const most = connection.stamps ? SACK_BLOCKS_WITH_STAMP : SACK_BLOCKS_MAX;
-  return 4 + 8 * (count < most ? count : most);
 }
 
 /** An acknowledgment without data. */
@@ -82,12 +65,8 @@ export function transmitSyn(side: TcpSide, ends: SegmentEnds, sequence: number, 
   const layer = layerOf(side.layers, ends.remote);
   const window = promised > 0 ? promised
     : firstWindow(side, ends.remote, (flags & TCP_FLAG.ack) !== 0 && offer.stamp >= 0);
-  const bytes = synOptionBytes(offer);
-  const frame = layer.packet(TCP.LENGTH + bytes);
-  const at = frame.start + layer.headerBytes;
-  writeTcpHeader(frame.buffer, at, ends.localPort, ends.remotePort, sequence, acknowledgment, TCP.LENGTH + bytes, flags,
-    window);
-  writeSynOptions(frame.buffer, at + TCP.LENGTH, ownMss(side, ends.remote), offer);
+  const frame = newSegment(layer, ends, sequence, acknowledgment, flags, window,
+    synOptions(ownMss(side, ends.remote), offer), 0);
   finish(side, layer, frame, ends.local, ends.remote);
   return window;
 }
@@ -95,15 +74,10 @@ export function transmitSyn(side: TcpSide, ends: SegmentEnds, sequence: number, 
 /** A segment with `count` bytes from `sequence` on. It acknowledges all that has arrived. */
 export function transmit(connection: Connection, sequence: number, count: number, flags: number): void {
   const { side, layer, acknowledging } = connection;
-  const options = optionBytes(connection);
-  const frame = layer.packet(TCP.LENGTH + options + count);
-  const { buffer } = frame;
-  const at = frame.start + layer.headerBytes;
-  writeTcpHeader(buffer, at, connection.localPort, connection.remotePort, sequence, connection.rcvNxt,
-    TCP.LENGTH + options, flags, announceWindow(connection));
-  if (options > 0) writeOptions(connection, buffer, at + TCP.LENGTH, options);
+  const frame = newSegment(layer, connection, sequence, connection.rcvNxt, flags, announceWindow(connection),
+    takeOptions(connection), count);
   if (count > 0) {
-    connection.sendRing.copy(distance(sequence, connection.ringStart), count, buffer, at + TCP.LENGTH + options);
+    connection.sendRing.copy(distance(sequence, connection.ringStart), count, frame.buffer, frame.end - count);
     acknowledging.dataSent(side.core.port.now());
   }
   connection.acknowledgedTo = connection.rcvNxt;
@@ -122,12 +96,7 @@ export function transmitReset(side: TcpSide, ends: SegmentEnds, sequence: number
 export function transmitBare(side: TcpSide, ends: SegmentEnds, sequence: number, acknowledgment: number, flags: number,
   window: number, stamp: number, echo: number): void {
   const layer = layerOf(side.layers, ends.remote);
-  const options = stamp < 0 ? 0 : STAMP_BYTES;
-  const frame = layer.packet(TCP.LENGTH + options);
-  const at = frame.start + layer.headerBytes;
-  writeTcpHeader(frame.buffer, at, ends.localPort, ends.remotePort, sequence, acknowledgment, TCP.LENGTH + options,
-    flags, window);
-  if (options > 0) writeStamp(frame.buffer, at + TCP.LENGTH, stamp, echo);
+  const frame = newSegment(layer, ends, sequence, acknowledgment, flags, window, stampOptions(stamp, echo), 0);
   finish(side, layer, frame, ends.local, ends.remote);
 }
 
@@ -143,13 +112,16 @@ function announceWindow(connection: Connection): number {
   return window;
 }
 
-function writeOptions(connection: Connection, buffer: Uint8Array, from: number, bytes: number): void {
-  let at = from;
-  if (connection.stamps) {
-    writeStamp(buffer, at, stampNow(connection), connection.recentStamp);
-    at += STAMP_BYTES;
-  }
-  if (at < from + bytes) writeSack(connection, buffer, at, from + bytes);
+/** A packet with its TCP header written, and room for `payloadBytes` at its end. */
+function newSegment(layer: NetworkLayer, ends: SegmentEnds, sequence: number, acknowledgment: number, flags: number,
+  window: number, options: readonly TcpOption[], payloadBytes: number): Frame {
+  const headerBytes = TCP.LENGTH + tcpOptionBytes(options);
+  const frame = layer.packet(headerBytes + payloadBytes);
+  const at = frame.start + layer.headerBytes;
+  writeTcpHeader(frame.buffer, at, ends.localPort, ends.remotePort, sequence, acknowledgment, headerBytes, flags,
+    window);
+  writeTcpOptions(frame.buffer, at + TCP.LENGTH, options);
+  return frame;
 }
 
 function finish(side: TcpSide, layer: NetworkLayer, frame: Frame, source: Address, target: Address): void {
