@@ -1,7 +1,7 @@
 // What crossed the underlay in a span, as a capture file for Wireshark.
 
-import { recordsInOrder } from '@netreel/lab';
-import { capturedFrames, captureHead } from '@netreel/views';
+import { recordsInOrder, withPayloads } from '@netreel/lab';
+import { capturedFrames, captureHead, isFrame } from '@netreel/views';
 import type { CaptureFile } from './api.js';
 import type { RunSource, ServedRun } from './runs.js';
 
@@ -13,7 +13,8 @@ export async function captureOf({ opened: { manifest: { run }, lab } }: ServedRu
   upTo: number): Promise<CaptureFile | undefined> {
   const blocks = [...captureHead(lab)];
   let sizeBytes = 0;
-  for await (const batch of recordsInOrder(journal, run, lab, { from, upTo })) {
+  const records = recordsInOrder(journal, run, lab, { from, upTo });
+  for await (const batch of withPayloads(journal, run, records, { wanted: isFrame })) {
     for (const block of capturedFrames(lab, batch)) {
       blocks.push(block);
       sizeBytes += block.length;

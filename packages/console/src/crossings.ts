@@ -30,7 +30,7 @@ export class Crossings {
   }
 
   take(node: number, record: HistoryRecord): void {
-    if (record.kind !== 'envelope') return;
+    if (record.kind !== 'envelope' || record.omitted !== undefined) return;
     const { frame } = record.body as unknown as { readonly frame?: FrameBytes };
     const mark = frame && markOf(frame.buffer, frame.start, frame.end);
     if (mark === undefined || mark.source === 0) return;

@@ -47,7 +47,7 @@ export const hostEvents = defineRecords({
 /** Bodies of envelopes. */
 export const underlayMessages = defineRecords({
   /** An Ethernet frame on the underlay's wire. */
-  FrameCrossed: { number: 30, fields: { frame: 'frame' } },
+  FrameCrossed: { number: 30, fields: { frame: 'frame' }, payload: 'frame' },
   /** Something happened that others may notice by silence alone: periodic messages are sent in full for a while. */
   CalmBroken: { number: 1230, fields: {} },
 });

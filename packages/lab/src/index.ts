@@ -72,3 +72,4 @@ export { type Sharer, presentFolders, shareElsewhere, liveSharing, shareNamed, s
 export { mustBeHome, mustBeOwn, mustBeReadable, mustBeWritable, mustTakeRuns, pathError,
   writeUserFile } from './user-file.js';
 export { CODE_VERSION } from './version.js';
+export { withPayloads } from './reexecute/restore-payloads.js';

@@ -33,8 +33,8 @@ export const gossipMessages = defineRecords({
    * know different things.
    */
   TableSyncAsked: { number: 1223, fields: { sync: 'int', networks: 'texts', digests: 'ints' } },
-  TableSyncAnswered: { number: 1224, fields: { sync: 'int', tables: 'json' } },
-  TableSyncReturned: { number: 1225, fields: { tables: 'json' } },
+  TableSyncAnswered: { number: 1224, fields: { sync: 'int', tables: 'json' }, payload: 'tables' },
+  TableSyncReturned: { number: 1225, fields: { tables: 'json' }, payload: 'tables' },
   /**
    * As many as a packet holds: `nodes[0]` is on `networks[0]` from now on, its tunnel ending at `vteps[0]`, or is not
    * any more (`joined[0]` 1 or 0); and so on.

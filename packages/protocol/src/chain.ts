@@ -3,6 +3,9 @@
 
 import { createHash, hash } from 'node:crypto';
 import { assert } from '@netreel/sim';
+import { linkedBytes } from './commit-layout.js';
+
+export { linkedBytes };
 
 /** SHA-256 as 64 hexadecimal digits. */
 export type ChainHash = string;
@@ -12,9 +15,10 @@ export function genesisHash(node: string): ChainHash {
   return createHash('sha256').update(`netreel/v1/${node}`).digest('hex');
 }
 
-/** The link of the commit `bytes` whose predecessor has the link `previous`. */
-export function chainHash(previous: ChainHash, bytes: Uint8Array): ChainHash {
+/** The link of the encoded `commit` whose predecessor has the link `previous`. */
+export function chainHash(previous: ChainHash, commit: Uint8Array): ChainHash {
   assert(previous.length === 64, 'a link of a chain has 64 hexadecimal digits');
+  const bytes = linkedBytes(commit);
   const sizeBytes = LINK_BYTES + bytes.length;
   if (sizeBytes > together.length) return createHash('sha256').update(previous, 'hex').update(bytes).digest('hex');
   together.write(previous, 'hex');

@@ -14,7 +14,8 @@ export type Decoded<K extends string, V> =
   ({ readonly ok: true } & { readonly [P in K]: V }) | { readonly ok: false; readonly flaw: string };
 
 export interface Codec {
-  encodeCommit(commit: Commit): Uint8Array;
+  /** With its payloads, unless `payloads` is false. The link is the same either way. */
+  encodeCommit(commit: Commit, payloads?: boolean): Uint8Array;
   /** Where many are written at once. */
   commitPack(): CommitPack;
   decodeCommit(bytes: Uint8Array): Decoded<'commit', Commit>;
@@ -50,9 +51,14 @@ export class Bodies {
     return this.byType.get(type)?.shape;
   }
 
+  compiled({ type }: AnyRecord): CompiledRecord {
+    const record = this.byType.get(type);
+    if (record === undefined) throw new BrokenAssertion(`no table describes a record ${type}`);
+    return record;
+  }
+
   write(writer: Writer, body: AnyRecord): void {
-    const record = this.byType.get(body.type);
-    if (record === undefined) throw new BrokenAssertion(`no table describes a record ${body.type}`);
+    const record = this.compiled(body);
     writer.uint32(record.tag).fork();
     record.write(writer, body);
     writer.ldelim();
@@ -85,7 +91,7 @@ export function createCodec(tables: readonly RecordTable[]): Codec {
     return record;
   };
   return {
-    encodeCommit: (commit) => written(() => writeCommit(writer, commit, bodies)),
+    encodeCommit: (commit, payloads = true) => written(() => writeCommit(writer, commit, bodies, payloads)),
     commitPack: () => new CommitPack(bodies),
     decodeCommit: (bytes) => attempt('commit', bytes, (reader) => readCommit(reader, bodies)),
     encodeEnvelopes: (batch) => written(() => writeEnvelopes(writer, batch, bodies, 0, batch.envelopes.length)),

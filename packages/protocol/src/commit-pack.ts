@@ -27,9 +27,11 @@ export class CommitPack {
     return this.places.length === 0;
   }
 
-  add(commit: Commit): void {
-    writeCommit(this.writer, commit, this.bodies);
+  /** Returns how many bytes of payloads were written. */
+  add(commit: Commit, payloads = true): number {
+    const payloadBytes = writeCommit(this.writer, commit, this.bodies, payloads);
     this.places.push(commit.number, commit.from, this.writer.pos);
+    return payloadBytes;
   }
 
   /** What was added since the last time. */

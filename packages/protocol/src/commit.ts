@@ -1,14 +1,20 @@
 // message Commit: all records of one node in one window. Moments inside it are written as distances, which are short:
 // a record's `at` counts from the window's start, an arrival from `at`, and sequences follow from the first one.
 
-import { assert, BrokenAssertion, type Commit, type HistoryRecord } from '@netreel/sim';
+import {
+  assert, BrokenAssertion, isOmitted, type Commit, type EnvelopeRecord, type FrameBytes, type HistoryRecord,
+} from '@netreel/sim';
 import type { Reader } from 'protobufjs/minimal.js';
 import type { Bodies } from './codec.js';
+import { COMMIT } from './commit-layout.js';
 import { Flaw, readEnd, readInteger, writeInteger } from './fields.js';
+import { digestOf, payloadOf, withPayload, withPlaceholder } from './payload.js';
 import type { Writer } from './writer.js';
 
-const COMMIT = { node: 10, number: 16, from: 24, until: 32, firstSequence: 40, record: 50 } as const;
-const RECORD = { atAfterFrom: 8, causeNode: 16, causeSequence: 24, kind: 32, target: 40, arrivesAfterAt: 48 } as const;
+const RECORD = {
+  atAfterFrom: 8, causeNode: 16, causeSequence: 24, kind: 32, target: 40, arrivesAfterAt: 48, payloadSize: 56,
+  payloadDigest: 69,
+} as const;
 const KIND = { event: 0, input: 1, envelope: 2 } as const;
 
 function write(writer: Writer, tag: number, value: number, where: string): void {
@@ -17,10 +23,11 @@ function write(writer: Writer, tag: number, value: number, where: string): void 
   writeInteger(writer, value, where);
 }
 
-/** Writes `commit`, its fields in ascending order. */
-export function writeCommit(writer: Writer, commit: Commit, bodies: Bodies): void {
+/** Writes `commit`, its fields in ascending order. Returns how many bytes of payloads it wrote. */
+export function writeCommit(writer: Writer, commit: Commit, bodies: Bodies, keepPayloads: boolean): number {
+  const payloads: FrameBytes[] | undefined = keepPayloads ? [] : undefined;
   const { records, from } = commit;
-  assert(records.length > 0, `commit ${commit.number} of ${commit.node} is empty`);
+  if (records.length === 0) assert(false, `commit ${commit.number} of ${commit.node} is empty`);
   const firstSequence = records[0]!.sequence;
   if (commit.node !== '') writer.uint32(COMMIT.node).string(commit.node);
   write(writer, COMMIT.number, commit.number, 'commit.number');
@@ -33,23 +40,53 @@ export function writeCommit(writer: Writer, commit: Commit, bodies: Bodies): voi
       throw new BrokenAssertion(`${commit.node}: record ${record.sequence} does not follow its predecessor`);
     }
     writer.uint32(COMMIT.record).fork();
-    writeRecord(writer, record, from, bodies);
+    write(writer, RECORD.atAfterFrom, record.at - from, 'record.at');
+    write(writer, RECORD.causeNode, record.causeNode, 'record.causeNode');
+    write(writer, RECORD.causeSequence, record.causeSequence, 'record.causeSequence');
+    if (record.kind === 'envelope') {
+      writeEnvelope(writer, record, bodies, payloads);
+    } else {
+      if (record.kind === 'input') writer.uint32(RECORD.kind).uint32(KIND.input);
+      bodies.write(writer, record.body);
+    }
     writer.ldelim();
   }
+  return payloads === undefined || payloads.length === 0 ? 0 : writePayloads(writer, payloads);
 }
 
-function writeRecord(writer: Writer, record: HistoryRecord, from: number, bodies: Bodies): void {
-  write(writer, RECORD.atAfterFrom, record.at - from, 'record.at');
-  write(writer, RECORD.causeNode, record.causeNode, 'record.causeNode');
-  write(writer, RECORD.causeSequence, record.causeSequence, 'record.causeSequence');
-  if (record.kind === 'envelope') {
-    writer.uint32(RECORD.kind).uint32(KIND.envelope);
-    write(writer, RECORD.target, record.target, 'record.target');
-    write(writer, RECORD.arrivesAfterAt, record.arrivesAt - record.at, 'record.arrivesAt');
-  } else if (record.kind === 'input') {
-    writer.uint32(RECORD.kind).uint32(KIND.input);
+/** Adds the envelope's payload, if it has one, to `payloads`. */
+function writeEnvelope(writer: Writer, record: EnvelopeRecord, bodies: Bodies, payloads?: FrameBytes[]): void {
+  const { body, omitted } = record;
+  writer.uint32(RECORD.kind).uint32(KIND.envelope);
+  write(writer, RECORD.target, record.target, 'record.target');
+  write(writer, RECORD.arrivesAfterAt, record.arrivesAt - record.at, 'record.arrivesAt');
+  const compiled = bodies.compiled(body);
+  if (omitted !== undefined) {
+    writeDigest(writer, omitted.sizeBytes, omitted.digest);
+  } else {
+    const payload = payloadOf(body, compiled.shape);
+    if (payload === undefined) return bodies.write(writer, body);
+    payloads?.push(payload);
+    writeDigest(writer, payload.end - payload.start, digestOf(payload));
   }
-  bodies.write(writer, record.body);
+  writer.uint32(compiled.tag).fork();
+  compiled.writeWithoutPayload(writer, body);
+  writer.ldelim();
+}
+
+function writeDigest(writer: Writer, sizeBytes: number, digest: number): void {
+  writer.uint32(RECORD.payloadSize).uint32(sizeBytes);
+  if (digest !== 0) writer.uint32(RECORD.payloadDigest).fixed32(digest);
+}
+
+function writePayloads(writer: Writer, payloads: readonly FrameBytes[]): number {
+  const sizeBytes = payloads.reduce((sum, { start, end }) => sum + end - start, 0);
+  let place = writer.uint32(COMMIT.payloads).room(sizeBytes);
+  for (const { buffer, start, end } of payloads) {
+    writer.buffer.set(buffer.subarray(start, end), place);
+    place += end - start;
+  }
+  return sizeBytes;
 }
 
 /** Reads a commit; throws Flaw. */
@@ -69,11 +106,29 @@ export function readCommit(reader: Reader, bodies: Bodies): Commit {
       case COMMIT.until: until = readInteger(reader); break;
       case COMMIT.firstSequence: firstSequence = readInteger(reader); break;
       case COMMIT.record: records.push(readRecord(reader, firstSequence + records.length, from, bodies)); break;
+      case COMMIT.payloads: readPayloads(reader, records, bodies); break;
       default: throw new Flaw(`a commit has no field ${tag >>> 3}: written by a newer version?`);
     }
   }
   if (records.length === 0) throw new Flaw('a commit without records');
   return { node, number, from, until, records };
+}
+
+/** Gives `records` their payloads. The link does not cover these, so each is checked against its digest. */
+function readPayloads(reader: Reader, records: HistoryRecord[], bodies: Bodies): void {
+  const end = readEnd(reader);
+  records.forEach((record, index) => {
+    if (!isOmitted(record)) return;
+    const { kind, sequence, at, causeNode, causeSequence, target, arrivesAt, body, omitted } = record;
+    const payload = { buffer: reader.buf, start: reader.pos, end: reader.pos + omitted.sizeBytes };
+    if (payload.end > end || digestOf(payload) !== omitted.digest) {
+      throw new Flaw(`the payload of record ${sequence} does not match its digest`);
+    }
+    reader.pos = payload.end;
+    records[index] = { kind, sequence, at, causeNode, causeSequence, target, arrivesAt,
+      body: withPayload(body, bodies.compiled(body).shape, payload) };
+  });
+  if (reader.pos !== reader.len) throw new Flaw(`${reader.len - reader.pos} bytes after the last payload`);
 }
 
 function readRecord(reader: Reader, sequence: number, from: number, bodies: Bodies): HistoryRecord {
@@ -84,6 +139,8 @@ function readRecord(reader: Reader, sequence: number, from: number, bodies: Bodi
   let kind = 0;
   let target = 0;
   let arrivesAfterAt = 0;
+  let sizeBytes = 0;
+  let digest = 0;
   let body;
   while (reader.pos < end) {
     const tag = reader.uint32();
@@ -94,6 +151,8 @@ function readRecord(reader: Reader, sequence: number, from: number, bodies: Bodi
       case RECORD.kind: kind = readInteger(reader); break;
       case RECORD.target: target = readInteger(reader); break;
       case RECORD.arrivesAfterAt: arrivesAfterAt = readInteger(reader); break;
+      case RECORD.payloadSize: sizeBytes = readInteger(reader); break;
+      case RECORD.payloadDigest: digest = reader.fixed32(); break;
       default: body = bodies.read(reader, tag);
     }
   }
@@ -104,7 +163,10 @@ function readRecord(reader: Reader, sequence: number, from: number, bodies: Bodi
   switch (kind) {
     case KIND.event: return { kind: 'event', sequence, at, causeNode, causeSequence, body };
     case KIND.input: return { kind: 'input', sequence, at, causeNode, causeSequence, body };
-    case KIND.envelope: return { kind: 'envelope', sequence, at, causeNode, causeSequence, target, arrivesAt, body };
+    case KIND.envelope:
+      if (sizeBytes === 0) return { kind: 'envelope', sequence, at, causeNode, causeSequence, target, arrivesAt, body };
+      return { kind: 'envelope', sequence, at, causeNode, causeSequence, target, arrivesAt,
+        body: withPlaceholder(body, bodies.compiled(body).shape, sizeBytes), omitted: { sizeBytes, digest } };
     default: throw new Flaw(`record ${sequence} is of unknown kind ${kind}`);
   }
 }

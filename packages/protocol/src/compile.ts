@@ -13,6 +13,8 @@ export interface CompiledRecord {
   /** Tag of this record's place in the `oneof`. */
   readonly tag: number;
   write(writer: Writer, body: AnyRecord): void;
+  /** Writes all fields but the shape's payload. */
+  writeWithoutPayload(writer: Writer, body: AnyRecord): void;
   /** Reads the fields up to byte `end`. */
   read(reader: Reader, end: number): AnyRecord;
 }
@@ -40,16 +42,19 @@ export function compileRecord(type: string, shape: RecordShape): CompiledRecord 
     assert(/^[a-z][A-Za-z0-9]*$/.test(name) && name !== 'type', `${type} has a field that cannot be written: ${name}`);
   }
   assert(/^[A-Z][A-Za-z0-9]+$/.test(type), `not a record's name: ${type}`);
+  const writer = (skipped?: string): CompiledRecord['write'] =>
+    evaluate(writerSource(type, fields, skipped)) as CompiledRecord['write'];
+  const write = writer();
   return {
     type, shape, tag: shape.number * 8 + 2,
-    write: evaluate(writerSource(type, fields)) as CompiledRecord['write'],
+    write, writeWithoutPayload: shape.payload === undefined ? write : writer(shape.payload),
     read: evaluate(readerSource(type, fields)) as CompiledRecord['read'],
   };
 }
 
-function writerSource(type: string, fields: readonly (readonly [string, FieldKind])[]): string {
-  const lines = fields.map(([name, kind], index) =>
-    `  write.${kind}(writer, ${tagOf(index + 1, kind)}, body.${name}, '${type}.${name}');`);
+function writerSource(type: string, fields: readonly (readonly [string, FieldKind])[], skipped?: string): string {
+  const lines = fields.map(([name, kind], index) => (name === skipped ? ''
+    : `  write.${kind}(writer, ${tagOf(index + 1, kind)}, body.${name}, '${type}.${name}');`));
   return `(writer, body) => {\n${lines.join('\n')}\n}`;
 }
 

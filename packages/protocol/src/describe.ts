@@ -1,7 +1,8 @@
 // Records for people: one line each, every field as its kind is usually written, and JSON for programs.
 
 import {
-  formatTime, type AnyRecord, type FieldKind, type FrameBytes, type HistoryRecord, type Json, type RecordShape,
+  formatTime, isOmitted, type AnyRecord, type FieldKind, type FrameBytes, type HistoryRecord, type Json,
+  type RecordShape,
 } from '@netreel/sim';
 
 /** Where a record's shape comes from: any Codec. */
@@ -73,6 +74,9 @@ export function describeRecord(record: HistoryRecord, shapes: Shapes, names: Nod
   if (record.kind === 'input') line += 'input ';
   if (record.kind === 'envelope') line += `to ${node(record.target)} at ${formatTime(record.arrivesAt)} `;
   line += describeBody(record.body, shapes);
+  if (isOmitted(record)) {
+    line += ` digest=${record.omitted.digest.toString(16).padStart(8, '0')}`;
+  }
   if (record.kind === 'input' || record.causeSequence === 0) return line;
   return `${line} <- ${node(record.causeNode)}/${record.causeSequence}`;
 }
@@ -109,5 +113,6 @@ export function recordToJson(record: HistoryRecord, shapes: Shapes,
     cause: { node: node(record.causeNode), sequence: record.causeSequence },
     ...(record.kind === 'envelope' ? { target: node(record.target), arrivesAt: record.arrivesAt } : {}),
     body: bodyToJson(record.body, shapes),
+    ...(isOmitted(record) ? { omitted: record.omitted } : {}),
   };
 }

@@ -6,7 +6,7 @@ export { rooms, historyCodec } from './rooms.js';
 export type { Room } from './rooms.js';
 export { controlMessages, controlCodec } from './control.js';
 export type { ClientOrder, ControlMessage } from './control.js';
-export { chainHash, genesisHash, historyHash } from './chain.js';
+export { chainHash, genesisHash, historyHash, linkedBytes } from './chain.js';
 export type { ChainHash } from './chain.js';
 export { describeBody, describeRecord, bodyToJson, recordToJson } from './describe.js';
 export type { NodeNames, Shapes } from './describe.js';
@@ -14,4 +14,4 @@ export { bundleFlaw, bundleHead, contentHash } from './bundle.js';
 // Bundles that this process holds, for all who live or read runs.
 export { isKept, keepBundle, keptBundle, keptBundles, listingOf, type Listed } from '@netreel/engine';
 export { protoFiles } from './proto-text.js';
-export { SCHEMA_GENERATION, readsSchema, schemaVersion } from './version.js';
+export { SCHEMA_GENERATIONS, readsSchema, schemaVersion } from './version.js';

@@ -23,7 +23,8 @@ function messageText(type: string, shape: RecordShape): string {
   const fields = Object.entries(shape.fields);
   if (fields.length === 0) return `message ${type} {}\n`;
   const lines = fields.map(([name, kind], index) => {
-    const note = NOTES.has(kind) ? `  // ${NOTES.get(kind)!}` : '';
+    const notes = [NOTES.get(kind), name === shape.payload ? 'payload' : undefined].filter(Boolean);
+    const note = notes.length > 0 ? `  // ${notes.join('; ')}` : '';
     return `  ${PROTO_TYPES[kind]} ${snakeCase(name)} = ${index + 1};${note}\n`;
   });
   return `message ${type} {\n${lines.join('')}}\n`;
@@ -55,6 +56,7 @@ message Commit {
   uint64 until = 4;
   uint64 first_sequence = 5;  // of the first record; the others follow without gaps
   repeated Record record = 6;
+  bytes payloads = 7;  // of all records, concatenated; may be absent, and no link covers it
 }
 
 message Record {
@@ -64,6 +66,8 @@ message Record {
   Kind kind = 4;
   uint64 target = 5;  // of an envelope: index of the receiving node
   uint64 arrives_after_at = 6;
+  uint64 payload_size = 7;  // if not 0, the body lacks its payload field: see Commit.payloads
+  fixed32 payload_digest = 8;  // XXH32, seed 0
 ${oneofText(rooms)}}
 
 enum Kind {

@@ -84,6 +84,7 @@ describe('the schema, read by a protobuf parser that knows no table', () => {
     const read = plain(commitType, commitType.decode(bytes));
     expect(read).toMatchObject({ node: 'host1', number: '7', from: '5000000', until: '5200000', first_sequence: '41' });
     expect(read.record).toHaveLength(commit.records.length);
+    let payloads = Buffer.from(String(read.payloads), 'base64');
     commit.records.forEach((record, index) => {
       const seen = read.record[index];
       expect(seen.kind).toBe(`KIND_${record.kind.toUpperCase()}`);
@@ -94,7 +95,11 @@ describe('the schema, read by a protobuf parser that knows no table', () => {
           String(record.arrivesAt - record.at)]);
       }
       const wanted = foreignBody(record.body);
-      const kinds = historyCodec.shape(record.body.type)!.fields;
+      const { fields: kinds, payload = '' } = historyCodec.shape(record.body.type)!;
+      if (seen.payload_size !== '0') {
+        seen[snakeCase(record.body.type)][payload] = payloads.toString('utf8', 0, Number(seen.payload_size));
+        payloads = payloads.subarray(Number(seen.payload_size));
+      }
       expect(withHex(seen[snakeCase(record.body.type)], wanted, kinds)).toEqual(wanted);
     });
   });

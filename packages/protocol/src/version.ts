@@ -6,18 +6,19 @@ import { controlMessages } from './control.js';
 import { protoFiles } from './proto-text.js';
 import { rooms } from './rooms.js';
 
-export const SCHEMA_GENERATION = 'v1';
+/** The history formats that this code reads. It writes the last one. */
+export const SCHEMA_GENERATIONS: readonly string[] = ['v1', 'v2'];
 
-/** `v1-` and eight digits that depend on every table. */
+/** `v2-` and eight digits that depend on every table. */
 export function schemaVersion(): string {
   const hash = createHash('sha256');
   // What the conductor says is no history.
   const files = [...protoFiles(rooms, controlMessages)].filter(([name]) => !name.endsWith('control.proto'));
   for (const [name, text] of files.sort(([a], [b]) => (a < b ? -1 : 1))) hash.update(name).update(text);
-  return `${SCHEMA_GENERATION}-${hash.digest('hex').slice(0, 8)}`;
+  return `${SCHEMA_GENERATIONS.at(-1)!}-${hash.digest('hex').slice(0, 8)}`;
 }
 
 /** Whether this code can read what was written with `version`. */
 export function readsSchema(version: string): boolean {
-  return version.split('-')[0] === SCHEMA_GENERATION;
+  return SCHEMA_GENERATIONS.includes(version.split('-')[0]!);
 }

@@ -15,6 +15,7 @@ import * as numberMap from './number-map.js';
 import * as pattern from './pattern.js';
 import * as quirk from './quirks.js';
 import * as random from './random.js';
+import * as record from './record.js';
 import * as rowMap from './row-map.js';
 import * as schema from './schema.js';
 import * as seed from './seed.js';
@@ -41,6 +42,7 @@ export type { Handler, Ticket } from './agenda.js';
 export const { defineRecords, FIRST_RECORD_NUMBER } = schema;
 export type { Json, FrameBytes, FieldValues, FieldKind, RecordShape, RecordTable, RecordOf, AnyRecord }
   from './schema.js';
+export const { isOmitted } = record;
 export type { Cause, RecordHead, InputRecord, EventRecord, EnvelopeRecord, HistoryRecord, Envelope, Commit }
   from './record.js';
 export const { contained, failureText, reportFailure, whileListening } = containment;

@@ -38,9 +38,19 @@ export interface EnvelopeRecord extends RecordHead {
   readonly target: number;
   readonly arrivesAt: SimTime;
   readonly body: AnyRecord;
+  /**
+   * Set when the record was read from a commit without payloads. The body's payload field is then null, or a frame of
+   * the right length over an empty buffer.
+   */
+  readonly omitted?: { readonly sizeBytes: number; readonly digest: number };
 }
 
 export type HistoryRecord = InputRecord | EventRecord | EnvelopeRecord;
+
+/** Whether a record was read without its payload. */
+export function isOmitted(record: HistoryRecord): record is Required<EnvelopeRecord> {
+  return record.kind === 'envelope' && record.omitted !== undefined;
+}
 
 /** An envelope on its way: what the sender recorded, and who the sender is. */
 export interface Envelope {

@@ -45,6 +45,8 @@ export type FieldKind = keyof FieldValues;
 export interface RecordShape {
   readonly number: number;
   readonly fields: Readonly<Record<string, FieldKind>>;
+  /** Of a message: its bulky `frame` or `json` field. A history may hold only the size and the digest of that. */
+  readonly payload?: string;
 }
 
 export type RecordTable = Readonly<Record<string, RecordShape>>;

@@ -13,7 +13,7 @@ export { uniqueAddresses } from './unique-addresses.js';
 export { askDocker, askShell } from './ask.js';
 export { PastHost } from './past/past-host.js';
 export type { LineResult } from './past/past-host.js';
-export { captureHead, capturedFrames } from './capture/underlay.js';
+export { captureHead, capturedFrames, isFrame } from './capture/underlay.js';
 export { withoutPayload } from './capture/without-payload.js';
 export { DeviceCapture } from './capture/device-capture.js';
 export type { CapturedDevice } from './capture/device-capture.js';

@@ -29,8 +29,12 @@ export class Frame {
    * would find nothing. Whoever changes one sets this false. Bytes that came from elsewhere start with false.
    */
   summed = false;
+  /** `buffer` again, for access to whole words. */
+  readonly view: DataView;
 
-  constructor(readonly buffer: Uint8Array) {}
+  constructor(readonly buffer: Uint8Array) {
+    this.view = new DataView(buffer.buffer, buffer.byteOffset, buffer.length);
+  }
 
   get length(): number {
     return this.end - this.start;

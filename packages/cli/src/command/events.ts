@@ -4,7 +4,8 @@ import { describeRecord, historyCodec, recordToJson, rooms } from '@netreel/prot
 import type { LabSpec } from '@netreel/sim';
 import { EXIT, UserError, recordName, didYouMean } from '@netreel/scenario';
 import { isLive, manifestOf, mustBeNode, recordsInOrder, mustHaveReached, spanOf, type JournalChoice,
-  withRun } from '@netreel/lab';
+  withPayloads, withRun } from '@netreel/lab';
+import type { Placed } from '@netreel/views';
 import type { CommandContext } from './context.js';
 
 export async function eventsCommand(context: CommandContext, reference: string,
@@ -17,11 +18,14 @@ export async function eventsCommand(context: CommandContext, reference: string,
     const names = lab.nodes.map((node) => node.name);
     if (options.node !== undefined) mustBeNode(names, options.node);
     if (!isLive(context.paths, run)) await mustHaveReached(journal, run, lab, from);
-    for await (const batch of recordsInOrder(journal, run, lab, { from, upTo })) {
+    const wanted = ({ node, record }: Placed): boolean => (options.node === undefined || names[node] === options.node)
+      && (type === undefined || record.body.type === type);
+    const stored = recordsInOrder(journal, run, lab, { from, upTo });
+    const batches = options.json === true ? withPayloads(journal, run, stored, { wanted, notice: context.notice })
+      : stored;
+    for await (const batch of batches) {
       let lines = '';
-      for (const { node, record } of batch) {
-        if (options.node !== undefined && names[node] !== options.node) continue;
-        if (type !== undefined && record.body.type !== type) continue;
+      for (const { node, record } of batch.filter(wanted)) {
         lines += options.json === true
           ? `${JSON.stringify({ node: names[node], ...recordToJson(record, historyCodec, names) })}\n`
           : `${names[node]!.padEnd(8)} ${describeRecord(record, historyCodec, names)}\n`;

@@ -2,15 +2,15 @@
 
 import { closeSync, existsSync, openSync, rmSync, writeSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { historyCodec, recordToJson } from '@netreel/protocol';
+import { historyCodec, recordToJson, schemaVersion } from '@netreel/protocol';
 import { type CopyChanges, type Journal, copyRun, recordedWindows, fileJournal, reelFile } from '@netreel/runtime';
 import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
-import { PerfettoTrace, Timeline, type Placed, captureHead, capturedFrames,
+import { PerfettoTrace, Timeline, type Placed, captureHead, capturedFrames, isFrame,
   withoutPayload } from '@netreel/views';
 import { EXIT, UserError } from '@netreel/scenario';
 import { manifestOf, recordsInOrder, mustHaveReached, spanOf, captureDevices, readReplayPlan, type JournalChoice,
   type Outcome,
-  withRun,
+  withPayloads, withRun,
   mustBeReadable, mustBeWritable, pathError } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 
@@ -53,7 +53,9 @@ export async function exportCommand(context: CommandContext, reference: string,
     switch (form) {
       case 'reel': await exportReel(journal, run, file, isBare); break;
       case 'pcapng': await exportCapture(journal, run, file, span, isBare, options.device); break;
-      case 'json': await writeChunks(file, jsonLines(await labOf(journal, run), journal, run, span, isBare)); break;
+      case 'json':
+        await writeChunks(file, jsonLines(await labOf(journal, run), journal, run, span, isBare, context.notice));
+        break;
       case 'perfetto': await writeChunks(file, perfettoTrace(await labOf(journal, run), journal, run, span)); break;
     }
     if (!isBare && form !== 'perfetto') await tellOfPayload(context, journal, run, file);
@@ -74,19 +76,20 @@ async function labOf(journal: Journal, run: string): Promise<LabSpec> {
   return (await manifestOf(journal, run)).lab as unknown as LabSpec;
 }
 
-const WITHOUT_PAYLOAD: CopyChanges = {
-  manifest: { withoutPayload: true },
+/** Commits are encoded again, so the copy has today's format. */
+const bareCopy = (): CopyChanges => ({
+  manifest: { withoutPayload: true, schemaVersion: schemaVersion() },
   commit: (bytes) => {
     const decoded = historyCodec.decodeCommit(bytes);
     if (!decoded.ok) throw new UserError(EXIT.damaged, decoded.flaw);
     return historyCodec.encodeCommit({ ...decoded.commit, records: decoded.commit.records.map(withoutPayload) });
   },
-};
+});
 
 async function exportReel(journal: Journal, run: string, file: string, isBare: boolean): Promise<void> {
   const reel = reelFile(resolve(file), { packed: true });
   try {
-    await copyRun(journal, reel, run, run, true, isBare ? WITHOUT_PAYLOAD : undefined);
+    await copyRun(journal, reel, run, run, true, isBare ? bareCopy() : undefined);
     await reel.close();
   } catch (error) {
     throw unfinished(file, error);
@@ -112,7 +115,7 @@ async function exportCapture(journal: Journal, run: string, file: string, span: 
 async function* underlayCapture(lab: LabSpec, journal: Journal, run: string, span: ExportSpan,
   isBare: boolean): AsyncGenerator<Uint8Array> {
   yield* captureHead(lab);
-  for await (const batch of recordsInOrder(journal, run, lab, span)) {
+  for await (const batch of withPayloads(journal, run, recordsInOrder(journal, run, lab, span), { wanted: isFrame })) {
     yield* capturedFrames(lab, isBare ? bare(batch) : batch);
   }
 }
@@ -121,9 +124,9 @@ const bare = (batch: readonly Placed[]): readonly Placed[] =>
   batch.map((placed) => ({ ...placed, record: withoutPayload(placed.record) }));
 
 async function* jsonLines(lab: LabSpec, journal: Journal, run: string, span: ExportSpan,
-  isBare: boolean): AsyncGenerator<Uint8Array> {
+  isBare: boolean, notice: CommandContext['notice']): AsyncGenerator<Uint8Array> {
   const names = lab.nodes.map((node) => node.name);
-  for await (const batch of recordsInOrder(journal, run, lab, span)) {
+  for await (const batch of withPayloads(journal, run, recordsInOrder(journal, run, lab, span), { notice })) {
     yield Buffer.from((isBare ? bare(batch) : batch).map(({ node, record }) =>
       `${JSON.stringify({ node: names[node], ...recordToJson(record, historyCodec, names) })}\n`).join(''));
   }

@@ -71,7 +71,7 @@ export function sharedPast(plan: ReplayPlan, fork: RunFork): (commit: Commit, no
   const links = plan.lab.nodes.map(({ name }) => genesisHash(name));
   return (commit, node) => {
     if (commit.until > fork.at) return;
-    links[node] = chainHash(links[node]!, historyCodec.encodeCommit(commit));
+    links[node] = chainHash(links[node]!, historyCodec.encodeCommit(commit, false));
     if (plan.links[node]![commit.number - 1] === links[node]) return;
     const { run, codeVersion, nodeVersion } = plan.manifest;
     throw new UserError(EXIT.failed, `the past of ${run} comes out differently on ${commit.node} at ` +

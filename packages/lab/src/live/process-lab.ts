@@ -5,13 +5,14 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OutsideNews } from '@netreel/host';
 import { controlCodec, genesisHash, historyHash } from '@netreel/protocol';
-import { type Bus, type ClientNews, Conductor, type Journal, type MORE, type RunManifest, copyRun,
+import { type Bus, type ClientNews, Conductor, type Journal, type MORE, type RunManifest,
   fileJournal, natsBus, recordOf } from '@netreel/runtime';
 import { type AnyRecord, type Json, type LabSpec, type SimTime, Underlay } from '@netreel/sim';
 import { LiveOperator } from '@netreel/world';
 import type { Paths } from '../paths.js';
 import { createRun, namedAsIn } from '../record/manifest.js';
 import type { Outcome } from '../record/outcome.js';
+import { archiveRun } from '../record/payload-budget.js';
 import { type NodeGroup, RunServers, groupsOf, journalOf } from '../record/processes.js';
 import { ServiceProcess, serviceFile } from '../record/service-process.js';
 import type { Closed, LabMaker, LiveLab } from './lab.js';
@@ -61,7 +62,7 @@ export class ProcessLabs implements LabMaker {
   async finish(run: string, outcome: Outcome | undefined): Promise<void> {
     if (outcome !== undefined) await this.journal.finish(run, outcome as never);
     const files = fileJournal(this.paths.runs, { report: this.notice });
-    await copyRun(this.journal, files, run);
+    await archiveRun(this.journal, files, run);
     await files.close();
   }
 

@@ -1,6 +1,6 @@
 // What a recorded run was made of, for every command that reads one.
 
-import { SCHEMA_GENERATION, readsSchema } from '@netreel/protocol';
+import { SCHEMA_GENERATIONS, readsSchema } from '@netreel/protocol';
 import type { Journal, RunManifest } from '@netreel/runtime';
 import { netreelLine } from '../invocation.js';
 import { EXIT, UserError } from '@netreel/scenario';
@@ -13,7 +13,7 @@ export async function manifestOf(journal: Journal, run: string): Promise<RunMani
   if (readsSchema(manifest.schemaVersion)) return manifest;
   throw new UserError(EXIT.damaged,
     `run ${run} was recorded with schema ${manifest.schemaVersion} by netreel ${manifest.codeVersion}; ` +
-      `this one reads ${SCHEMA_GENERATION}`);
+      `this one reads ${SCHEMA_GENERATIONS.join(' and ')}`);
 }
 
 export function mustBeNode(names: readonly string[], name: string): void {

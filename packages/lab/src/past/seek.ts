@@ -70,7 +70,8 @@ export class Seeker {
       const walk = this.walkFrom(marks[place]!, wanted);
       if (walk === undefined) continue;
       const passed = new Set<string>();
-      for await (const stored of this.commits(walk, wanted, end?.offset ?? NEVER)) {
+      // A mark inside a compressed entry points at its start: that entry is read too.
+      for await (const stored of this.commits(walk, wanted, end === undefined ? NEVER : end.offset + 1)) {
         if (walk.records > limit) return undefined;
         if (walk.has(this.names.indexOf(stored.node), stored)) continue;
         if (stored.from > at) {

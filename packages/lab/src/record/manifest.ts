@@ -8,10 +8,13 @@ import type { Json } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 import { ownCommit } from '../commit.js';
 import { CODE_VERSION } from '../version.js';
+import { payloadBudget } from './payload-budget.js';
 
 /** Makes the run in the journal, named after the scenario and the moment. */
 export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, scenario: Pick<Scenario, 'name' | 'lab'>,
   text: string, mode: string, now: Date, forks?: readonly RunFork[]): Promise<RunManifest> {
+  // A wrong setting is reported before the run exists.
+  payloadBudget(scenario.lab);
   const slug = scenario.name.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '').slice(0, 40) || 'run';
   const stamp = now.toISOString().replace(/[-:]/g, '').replace('T', '-').slice(0, 15);
   const commit = ownCommit();

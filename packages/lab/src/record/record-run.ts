@@ -1,6 +1,6 @@
 // A scenario from its first step to its verdict, recorded: in this process, or over one process for each node.
 
-import { copyRun, fileJournal, type RunManifest, threadedJournal } from '@netreel/runtime';
+import { fileJournal, type RunManifest, threadedJournal } from '@netreel/runtime';
 import type { Scenario, StepResult } from '@netreel/world';
 import type { Paths } from '../paths.js';
 import { withCauses } from './causes.js';
@@ -9,6 +9,7 @@ import { historyIn } from './histories.js';
 import { evaluate } from './evaluate.js';
 import { createRun, namedAsIn } from './manifest.js';
 import type { Outcome } from './outcome.js';
+import { archiveRun } from './payload-budget.js';
 import { type LabProcesses, RunServers, conductProcesses, journalOf } from './processes.js';
 
 export interface RecordingContext {
@@ -63,7 +64,7 @@ export async function conductAndRecord(context: RecordingContext, scenario: Scen
     const outcome = outcomeOf(manifest, 'processes', checks, { ...conducted, history, wallMs });
     await journal.finish(manifest.run, outcome as never);
     const files = fileJournal(context.paths.runs, { report: context.notice });
-    await copyRun(journal, files, manifest.run);
+    await archiveRun(journal, files, manifest.run);
     await files.close();
     return outcome;
   } finally {

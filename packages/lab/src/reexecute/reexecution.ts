@@ -5,7 +5,7 @@ import { NodeMaker } from '@netreel/host';
 import { type Debugging, nodejsRepeating } from '@netreel/nodejs';
 import { chainHash, genesisHash, historyCodec } from '@netreel/protocol';
 import { type Commit, type SimTime, formatTime } from '@netreel/sim';
-import { RecordedOperator, World } from '@netreel/world';
+import { type CommitSink, RecordedOperator, World } from '@netreel/world';
 import { netreelLine, runWords } from '../invocation.js';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { ReplayPlan } from './recorded-inputs.js';
@@ -16,6 +16,8 @@ export interface ReexecutionOptions {
   readonly debugging?: Debugging;
   /** Called at the first difference from what was recorded, which otherwise ends the execution. */
   readonly onDifference?: (at: SimTime) => void;
+  /** Sees each commit after it was compared. */
+  readonly sink?: CommitSink;
 }
 
 export class Reexecution {
@@ -55,7 +57,7 @@ export class Reexecution {
   }
 
   private compare(commit: Commit, node: number): void {
-    const link = chainHash(this.links[node]!, historyCodec.encodeCommit(commit));
+    const link = chainHash(this.links[node]!, historyCodec.encodeCommit(commit, false));
     this.links[node] = link;
     const recorded = this.plan.links[node]![this.numbers[node]!++];
     if (recorded !== undefined && recorded !== link && this.isSame) {
@@ -63,6 +65,7 @@ export class Reexecution {
       if (this.options.onDifference !== undefined) this.options.onDifference(commit.from);
       else this.refuse(commit);
     }
+    this.options.sink?.(commit, node);
   }
 
   private refuse(commit: Commit): never {

@@ -6,7 +6,7 @@ import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
 import { describeRecord, genesisHash, historyCodec, historyHash } from '@netreel/protocol';
 import { type DifferingProgram, type Journal, ProgramComparison, type RecordedCommit, type RecordedWindow, bringFiles,
   recordedWindows } from '@netreel/runtime';
-import { type Commit, type HistoryRecord, type LabSpec, SECOND, type SimTime } from '@netreel/sim';
+import { type Commit, type HistoryRecord, type LabSpec, SECOND, type SimTime, isOmitted } from '@netreel/sim';
 import { LiveOperator, type Order, World } from '@netreel/world';
 import { manifestOf } from '../past/manifest.js';
 import { mustHavePrograms } from './recorded-inputs.js';
@@ -146,14 +146,27 @@ class Verifier {
     if (recorded === undefined && !this.complete) return;
     this.commits++;
     this.records += again.records.length;
-    if (recorded !== undefined
-      && Buffer.compare(historyCodec.encodeCommit(again), recorded.stored.bytes) === 0) return;
+    if (recorded !== undefined && isSame(recorded, again)) return;
     this.differ(node, recorded?.commit, again);
   }
 
   private differ(node: number, recorded: Commit | undefined, again: Commit | undefined): void {
-    this.differences.push(firstDifference(this.names, node, recorded, again));
+    this.differences.push(firstDifference(this.names, node, recorded && withDigests(recorded),
+      again && withDigests(again)));
   }
+}
+
+/** Payloads are compared byte for byte where they were kept, and by their digests otherwise. */
+function isSame({ commit, stored }: RecordedCommit, again: Commit): boolean {
+  const bytes = historyCodec.encodeCommit(again, !commit.records.some(isOmitted));
+  // A commit of format 1 is equal once it is written in today's format.
+  return Buffer.compare(bytes, stored.bytes) === 0 || Buffer.compare(bytes, historyCodec.encodeCommit(commit)) === 0;
+}
+
+/** With digests in place of payloads, so that the lines of two records differ if their payloads do. */
+function withDigests(commit: Commit): Commit {
+  const decoded = historyCodec.decodeCommit(historyCodec.encodeCommit(commit, false));
+  return decoded.ok ? decoded.commit : commit;
 }
 
 function inputsOf(window: RecordedWindow): readonly Order[] {

@@ -10,6 +10,8 @@ export function* captureHead(lab: LabSpec): Generator<Uint8Array> {
   for (const { name } of lab.nodes) yield interfaceBlock({ name: `${name}-eth0` });
 }
 
+export const isFrame = ({ record }: Placed): boolean => record.body.type === 'FrameCrossed';
+
 /** A block for each frame among the records that was sent over the underlay. */
 export function* capturedFrames(lab: LabSpec, records: Iterable<Placed>): Generator<Uint8Array> {
   for (const { node, record } of records) {

@@ -1,7 +1,7 @@
 // Records without what programs said to each other over the network: headers stay, what follows them is zeros of the
 // same length.
 
-import type { AnyRecord, FrameBytes, HistoryRecord } from '@netreel/sim';
+import { type AnyRecord, type FrameBytes, type HistoryRecord, isOmitted } from '@netreel/sim';
 import { ETHERNET, ETHERTYPE, IPV4, IPV4_FRAGMENT, PROTOCOL, TCP, UDP, VXLAN, VXLAN_PORT, read16 } from '@netreel/wire';
 
 /** Inputs that hold what a real program sent. */
@@ -12,7 +12,7 @@ export const isRealPayload = ({ body }: HistoryRecord): boolean => SENT.has(body
 
 export function withoutPayload<R extends HistoryRecord>(record: R): R {
   const { body } = record;
-  if (body.type === 'FrameCrossed') {
+  if (body.type === 'FrameCrossed' && !isOmitted(record)) {
     const { frame } = body as unknown as { readonly frame: FrameBytes };
     const buffer = headersOf(frame.buffer.subarray(frame.start, frame.end));
     return { ...record, body: { ...body, frame: { buffer, start: 0, end: buffer.length } } as AnyRecord };

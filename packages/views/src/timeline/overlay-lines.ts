@@ -116,7 +116,7 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   StateSyncReturned: () => 'tells who is alive and on which network,',
   TableSyncAsked: () => 'compares what is on the networks of both,',
   TableSyncAnswered: ({ tables }) =>
-    ((tables as readonly Json[]).length === 0 ? 'knows the same,' : 'tells all it knows,'),
+    ((tables as readonly Json[] | null)?.length === 0 ? 'knows the same,' : 'tells all it knows,'),
   TableSyncReturned: () => 'tells all it knows,',
   StoreAsked: ({ operation, request }) => `asks the store, request ${Number(request)}: ${String(operation)}`,
   StoreAnswered: ({ request, body }) =>

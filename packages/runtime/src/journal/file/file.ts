@@ -13,6 +13,7 @@ import type { Bundles } from '../bundles/bundles.js';
 import { DiskBundles } from '../bundles/disk.js';
 import { ChainReader } from '../reading.js';
 import { ChainedWriter, type CommitStore } from '../writer.js';
+import { Compressor } from './compressor.js';
 import { encodeBundle, encodeCommit, encodeJson, encodePacked, ENTRY, fileHead } from './format.js';
 import { Reel, readManifest } from './reel.js';
 import { findSummary, scanReel } from './scan.js';
@@ -240,6 +241,7 @@ class FileJournal implements Journal {
   }
 
   private store(reel: Reel, node: string): CommitStore {
+    const compressor = new Compressor(node);
     return {
       last: async () => { reel.refresh(); return reel.history(node).last(); },
       chainAt: async (number) => { reel.refresh(); return reel.history(node).chainAt(number); },
@@ -248,7 +250,8 @@ class FileJournal implements Journal {
         const result = reel.history(node).compare(epoch, base, commits);
         if (result.kind === 'appended') {
           const entries = commits.slice(result.present).map((commit) => encodeCommit(node, commit));
-          reel.append(this.packed ? [encodePacked(entries)] : entries, this.durable);
+          reel.append(this.packed ? [encodePacked(entries)] : compressor.compress(entries, reel.sizeBytes),
+            this.durable);
         }
         return result;
       },

@@ -1,17 +1,21 @@
 // The bytes of a `.reel` file: magic and version, then entries. Each entry has a head with its length and two check
 // sums: one of the head itself, so that a damaged length is not taken for a torn end, and one of what follows.
 
-import { crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, constants, crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { StoredCommit } from '../journal.js';
 
 export const MAGIC = Buffer.from('NETREEL\n', 'latin1');
-export const VERSION = 1;
+/** The format that is written. All earlier ones are read. */
+export const VERSION = 2;
 export const FILE_HEAD_BYTES = MAGIC.length + 4;
 /** length (4), kind (1), check sum of the payload (4), check sum of these nine bytes (4). */
 export const ENTRY_HEAD_BYTES = 13;
 
-/** `packed` holds other entries, compressed: a file for the road. */
-export const ENTRY = { manifest: 1, commit: 2, fence: 3, summary: 4, packed: 5, files: 6 } as const;
+/** `packed` (in exported files) and `batch` (in long runs) hold other entries, compressed. */
+export const ENTRY = { manifest: 1, commit: 2, fence: 3, summary: 4, packed: 5, files: 6, batch: 7 } as const;
+
+/** The most that a batch holds when unpacked. */
+export const BATCH_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Before the bytes of a commit: number (8), from (8), link (32), length of the node's name (1) and the name. */
 const COMMIT_HEAD_BYTES = 49;
@@ -52,6 +56,18 @@ export function encodePacked(entries: readonly Buffer[]): Buffer {
   return encodeEntry(ENTRY.packed, deflateRawSync(Buffer.concat(entries)));
 }
 
+/** Commit entries of one node as one entry. The name stays readable, so readers of other nodes can skip it. */
+export function encodeBatch(node: string, entries: readonly Buffer[]): Buffer {
+  return encodeEntry(ENTRY.batch, Uint8Array.of(node.length), Buffer.from(node, 'latin1'),
+    brotliCompressSync(Buffer.concat(entries), { params: { [constants.BROTLI_PARAM_QUALITY]: 0 } }));
+}
+
+export function nodeOfBatch(payload: Buffer): string {
+  return payload.toString('latin1', 1, 1 + (payload[0] ?? 0));
+}
+
+export const holdsEntries = (kind: number): boolean => kind === ENTRY.packed || kind === ENTRY.batch;
+
 /** Before a piece of a bundle: its digest (32), and how many bytes follow in later pieces (8). */
 const PIECE_HEAD_BYTES = 40;
 const PIECE_BYTES = 8 * 1024 * 1024;
@@ -74,10 +90,12 @@ export function decodePiece(payload: Buffer): { readonly digest: string; readonl
     bytes: payload.subarray(PIECE_HEAD_BYTES) };
 }
 
-/** The entries in a packed one, one behind the other; undefined when they cannot be unpacked. */
-export function unpack(payload: Buffer): Buffer | undefined {
+/** The entries in a packed entry or a batch, one behind the other; undefined when they cannot be unpacked. */
+export function unpack(kind: number, payload: Buffer): Buffer | undefined {
   try {
-    return inflateRawSync(payload);
+    if (kind === ENTRY.packed) return inflateRawSync(payload);
+    return brotliDecompressSync(payload.subarray(1 + nodeOfBatch(payload).length),
+      { maxOutputLength: BATCH_BYTES_MAX });
   } catch {
     return undefined;
   }

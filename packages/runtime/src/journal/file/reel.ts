@@ -7,7 +7,7 @@ import { crc32 } from 'node:zlib';
 import { JournalFault, type RunManifest, type StoredLink } from '../journal.js';
 import {
   decodeCommit, decodeHead, decodePiece, ENTRY, ENTRY_HEAD_BYTES, FILE_HEAD_BYTES, MAGIC, unpack, VERSION,
-  type EntryHead,
+  holdsEntries, type EntryHead,
 } from './format.js';
 import { MarkedHistory } from './marked-history.js';
 
@@ -22,6 +22,7 @@ export interface PlacedLink extends StoredLink, PlacedBytes {}
 
 /** A packed entry's payload. */
 interface Pack {
+  readonly kind: number;
   readonly offset: number;
   readonly sizeBytes: number;
 }
@@ -49,6 +50,11 @@ export class Reel {
   constructor(readonly path: string, private readonly writing: boolean,
     private readonly report: (notice: string) => void, private readonly salvage?: (damage: string) => void) {
     this.file = openSync(path, writing ? 'r+' : 'r');
+  }
+
+  /** Where the last whole entry ends. */
+  get sizeBytes(): number {
+    return this.readBytes;
   }
 
   /** The history of a node; an empty one, not yet in the file, if it has none. */
@@ -136,7 +142,7 @@ export class Reel {
   bytesOf({ offset, sizeBytes, pack }: PlacedBytes): Buffer {
     if (pack === undefined) return this.read(offset, sizeBytes);
     if (this.unpacked?.pack.offset !== pack.offset) {
-      const bytes = unpack(this.read(pack.offset, pack.sizeBytes));
+      const bytes = unpack(pack.kind, this.read(pack.offset, pack.sizeBytes));
       if (bytes === undefined) this.fault(pack.offset, 'packed entries');
       this.unpacked = { pack, bytes };
     }
@@ -181,9 +187,9 @@ export class Reel {
     const head = this.read(0, FILE_HEAD_BYTES);
     if (!head.subarray(0, MAGIC.length).equals(MAGIC)) this.fault(0, 'a .reel file, which starts with "NETREEL"');
     const version = head.readUInt32LE(MAGIC.length);
-    if (version !== VERSION) {
+    if (version < 1 || version > VERSION) {
       throw new JournalFault('version',
-        `${this.path}: offset ${MAGIC.length}: format version ${version}, expected ${VERSION}`);
+        `${this.path}: offset ${MAGIC.length}: format version ${version}, expected 1 to ${VERSION}`);
     }
     this.readBytes = FILE_HEAD_BYTES;
   }
@@ -205,7 +211,7 @@ export class Reel {
       if (end === size) return undefined;
       this.fault(start, `${head.sizeBytes} bytes with check sum ${head.payloadSum}, found ${crc32(payload)}`);
     }
-    if (head.kind === ENTRY.packed) this.takePacked(payload, { offset: start, sizeBytes: head.sizeBytes });
+    if (holdsEntries(head.kind)) this.takePacked(payload, { ...head, offset: start });
     else this.take(head.kind, payload, start, undefined);
     return end;
   }
@@ -227,7 +233,7 @@ export class Reel {
   }
 
   private takePacked(payload: Buffer, pack: Pack): void {
-    const bytes = unpack(payload);
+    const bytes = unpack(pack.kind, payload);
     if (bytes === undefined) this.fault(pack.offset, 'packed entries');
     for (let place = 0; place < bytes.length;) {
       const head = place + ENTRY_HEAD_BYTES > bytes.length ? undefined
@@ -257,7 +263,7 @@ export class Reel {
         this.bundles.set(piece.digest, { pieces, leftBytes: piece.leftBytes });
         break;
       }
-      default: this.fault(offset, `an entry of kind 1 to 6, found ${kind}`);
+      default: this.fault(offset, `an entry of kind 1 to ${ENTRY.batch}, found ${kind}`);
     }
   }
 
@@ -294,7 +300,7 @@ export class Reel {
 
 /** Whether the payload that a head announces is there and fits its check sum. */
 function isWhole({ kind, sizeBytes, payloadSum }: EntryHead, rest: Buffer): boolean {
-  return kind >= ENTRY.manifest && kind <= ENTRY.files && sizeBytes <= rest.length
+  return kind >= ENTRY.manifest && kind <= ENTRY.batch && sizeBytes <= rest.length
     && crc32(rest.subarray(0, sizeBytes)) === payloadSum;
 }
 

@@ -6,7 +6,8 @@ import { crc32 } from 'node:zlib';
 import type { Json } from '@netreel/sim';
 import { JournalFault, type PlacedCommit } from '../journal.js';
 import {
-  decodeCommit, decodeHead, ENTRY, ENTRY_HEAD_BYTES, FILE_HEAD_BYTES, unpack, type CommitHead, type EntryHead,
+  decodeCommit, decodeHead, ENTRY, ENTRY_HEAD_BYTES, FILE_HEAD_BYTES, holdsEntries, nodeOfBatch, unpack,
+  type CommitHead, type EntryHead,
 } from './format.js';
 
 const BLOCK_BYTES = 1024 * 1024;
@@ -36,10 +37,11 @@ export function* scanReel(path: string, from: number, until: number,
       }
       const start = at + ENTRY_HEAD_BYTES;
       offset = start + head.sizeBytes;
-      if (head.kind === ENTRY.packed) {
+      if (holdsEntries(head.kind)) {
         const payload = blocks.at(start, head.sizeBytes);
         if (payload === undefined) return;
-        yield* packedCommits(checked(path, start, head, payload), path, at, offset, wanted);
+        if (head.kind === ENTRY.batch && !wanted(nodeOfBatch(payload))) continue;
+        yield* packedCommits(unpack(head.kind, checked(path, start, head, payload)), path, at, offset, wanted);
       }
       if (head.kind !== ENTRY.commit) continue;
       const some = blocks.at(start, Math.min(head.sizeBytes, COMMIT_HEAD_BYTES_MAX));
@@ -108,9 +110,8 @@ function searchSummary(path: string): Json | undefined {
   }
 }
 
-function* packedCommits(payload: Buffer, path: string, at: number, end: number,
+function* packedCommits(bytes: Buffer | undefined, path: string, at: number, end: number,
   wanted: (node: string) => boolean): Generator<PlacedCommit> {
-  const bytes = unpack(payload);
   if (bytes === undefined) throw new JournalFault('damaged', `${path}: offset ${at}: expected packed entries`);
   for (let place = 0; place < bytes.length;) {
     const head = decodeHead(bytes.subarray(place, place + ENTRY_HEAD_BYTES));

@@ -3,7 +3,8 @@
 // fences old writers.
 
 /**
- * KEYS: stream, head. ARGV: epoch, number and link of the predecessor, then from, number, link, bytes of each commit.
+ * KEYS: stream, head. ARGV: epoch, number and link of the predecessor, then from, number, link, bytes, payloads of each
+ * commit.
  * Answers {'appended', present} {'identical'} {'fenced', epoch} {'regressed'} {'diverged', number, stored link}.
  */
 export const APPEND = `
@@ -20,14 +21,15 @@ while place <= #ARGV and tonumber(ARGV[place + 1]) <= last do
   local entry = redis.call('XRANGE', stream, id, id)[1]
   local link = entry and entry[2][2] or ''
   if link ~= ARGV[place + 2] then return {'diverged', tonumber(ARGV[place + 1]), link} end
-  place, present = place + 4, present + 1
+  place, present = place + 5, present + 1
 end
 if place > #ARGV then return {'identical'} end
 while place <= #ARGV do
-  redis.call('XADD', stream, ARGV[place] .. '-' .. ARGV[place + 1], 'link', ARGV[place + 2], 'commit', ARGV[place + 3])
-  place = place + 4
+  redis.call('XADD', stream, ARGV[place] .. '-' .. ARGV[place + 1], 'link', ARGV[place + 2], 'commit', ARGV[place + 3],
+    'payloads', ARGV[place + 4])
+  place = place + 5
 end
-redis.call('HSET', head, 'epoch', epoch, 'from', ARGV[#ARGV - 3], 'number', ARGV[#ARGV - 2], 'link', ARGV[#ARGV - 1])
+redis.call('HSET', head, 'epoch', epoch, 'from', ARGV[#ARGV - 4], 'number', ARGV[#ARGV - 3], 'link', ARGV[#ARGV - 2])
 return {'appended', present}
 `;
 

@@ -1,7 +1,7 @@
 // One node's history in Redis: a stream of commits and a hash that holds its end and its fence. Both keys carry the
 // same hash tag, so that a cluster keeps them together and spreads nodes.
 
-import { genesisHash, type ChainHash } from '@netreel/protocol/chain';
+import { genesisHash, linkedBytes, type ChainHash } from '@netreel/protocol/chain';
 import {
   entryId, JournalFault, type AppendResult, type LastCommit, type Position, type ReadOptions, type StoredCommit,
 } from '../journal.js';
@@ -70,7 +70,9 @@ export class RedisNodeStore implements CommitStore {
     const args: (string | number | Buffer)[] =
       [this.keys.commits, this.keys.head, epoch, base.number, Buffer.from(base.chain, 'hex')];
     for (const { from, number, chain, bytes } of commits) {
-      args.push(from, number, Buffer.from(chain, 'hex'), asBuffer(bytes));
+      // Two fields, so that other programs can check the link over `commit` as it stands.
+      const linked = linkedBytes(bytes);
+      args.push(from, number, Buffer.from(chain, 'hex'), asBuffer(linked), asBuffer(bytes).subarray(linked.length));
     }
     return this.connection.call(`appending to ${this.name}`, async (redis) => {
       const [kind, first, second] = await scripted(redis).netreelAppendBuffer(...args);
@@ -133,12 +135,12 @@ export class RedisNodeStore implements CommitStore {
   private commitOf(id: Buffer, fields: readonly Buffer[]): StoredCommit {
     const text = id.toString('latin1');
     const cut = text.indexOf('-');
-    const [, link, , bytes] = fields;
+    const [, link, , bytes, , payloads] = fields;
     if (link === undefined || bytes === undefined) {
       throw new JournalFault('damaged', `${this.name}: entry ${text} holds no commit`);
     }
     return { from: Number(text.slice(0, cut)), number: Number(text.slice(cut + 1)), chain: link.toString('hex'),
-      bytes };
+      bytes: payloads === undefined || payloads.length === 0 ? bytes : Buffer.concat([bytes, payloads]) };
   }
 
   private async locate(number: number): Promise<{ readonly id: string; readonly chain: ChainHash } | undefined> {

@@ -1,0 +1,32 @@
+// How many bytes of payloads (frames, bulk syncs) a recorded run keeps. Later commits hold only their digests, and
+// readers restore the bytes by re-execution. The history hash does not depend on the budget.
+
+import { linkedBytes } from '@netreel/protocol';
+import { type Journal, copyRun } from '@netreel/runtime';
+import { EXIT, UserError } from '@netreel/scenario';
+import type { LabSpec } from '@netreel/sim';
+import { manifestOf } from '../past/manifest.js';
+
+const DEFAULT_MB = 8;
+
+/** In bytes. The commit that exceeds it is the last one with payloads. */
+export function payloadBudget({ ownPrograms = [] }: LabSpec): number {
+  const setting = process.env['NETREEL_PAYLOAD_MB'] ?? '';
+  // No other process can re-execute a run whose programs a test defined.
+  if (setting === '') return ownPrograms.length > 0 ? Infinity : DEFAULT_MB * 1e6;
+  if (setting === 'all') return Infinity;
+  if (/^\d+(\.\d+)?$/.test(setting)) return Number(setting) * 1e6;
+  throw new UserError(EXIT.wrong,
+    `NETREEL_PAYLOAD_MB must be a number of megabytes or "all", not ${JSON.stringify(setting)}`);
+}
+
+/** Copies a finished run out of Redis, within the budget. Redis has all payloads: processes recover from them. */
+export async function archiveRun(source: Journal, target: Journal, run: string): Promise<void> {
+  let leftBytes = payloadBudget((await manifestOf(source, run)).lab as unknown as LabSpec);
+  await copyRun(source, target, run, run, true, { manifest: {}, commit: (bytes) => {
+    const linked = linkedBytes(bytes);
+    if (leftBytes <= 0) return linked;
+    leftBytes -= bytes.length - linked.length;
+    return bytes;
+  } });
+}

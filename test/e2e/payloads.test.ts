@@ -1,0 +1,61 @@
+// A run that holds only the digests of its frames answers as one that holds the frames.
+
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Ended, lastObject, netreel, temporaryFolder } from './command.js';
+
+const SCENARIO = `name: payloads
+hosts: [host1, host2]
+steps:
+  - host1: docker network create -d overlay --attachable ov
+  - host1: docker run -d --name web --network ov nginx
+  - host2: docker run --network ov busybox ping -c 3 -s 60000 web
+`;
+
+jest.setTimeout(300_000);
+const home = temporaryFolder();
+const file = (name: string): string => join(home, name);
+const type = (...words: string[]): Promise<Ended> => netreel(words, { home });
+const record = (megabytes: string): Promise<Ended> =>
+  netreel(['run', file('lab.yaml'), '--json'], { home, environment: { NETREEL_PAYLOAD_MB: megabytes } });
+let whole: { run: string; history: string };
+let partial: typeof whole;
+
+beforeAll(async () => {
+  writeFileSync(file('lab.yaml'), SCENARIO);
+  whole = lastObject(await record('all'));
+  partial = lastObject(await record('0.01'));
+});
+
+it('has the same history in a smaller file, and is verified', async () => {
+  const sizeOf = ({ run }: typeof whole): number => statSync(file(`runs/${run}.reel`)).size;
+  expect(partial.history).toBe(whole.history);
+  expect(sizeOf(partial)).toBeLessThan(sizeOf(whole) - 250_000);
+  expect(await type('verify', partial.run)).toMatchObject({ status: 0 });
+});
+
+it('gives the same capture', async () => {
+  for (const { run } of [whole, partial]) await type('export', run, '--pcapng', file(run));
+  expect(readFileSync(file(partial.run)).equals(readFileSync(file(whole.run)))).toBe(true);
+});
+
+it('gives the same events as JSON', async () => {
+  const expected = await type('events', whole.run, '--json', '--node', 'host1');
+  expect(expected.stdout).toMatch(/"frame":"[0-9a-f]{2000}/);
+  expect(await type('events', partial.run, '--json', '--node', 'host1')).toEqual(expected);
+});
+
+it('says why frames are missing where it cannot be re-executed', async () => {
+  await type('export', partial.run, '--reel', file('bare.reel'), '--without-payload');
+  const stderr = expect.stringMatching(/stored as digests.*exported without payloads/) as unknown;
+  const capture = await type('export', file('bare.reel'), '--pcapng', file('none'));
+  expect([capture.status === 0, capture.stderr]).toEqual([false, stderr]);
+  const events = await type('events', file('bare.reel'), '--json');
+  expect([events.status, events.stderr]).toEqual([0, stderr]);
+  expect(events.stdout).toContain('"omitted":{"sizeBytes":');
+});
+
+it('a budget that is no number is refused', async () => {
+  const { status, stderr } = await record('8MB');
+  expect([status, stderr]).toEqual([2, expect.stringContaining('NETREEL_PAYLOAD_MB must be a number')]);
+});
