@@ -538,6 +538,9 @@ importers:
       '@netreel/docker-cli':
         specifier: workspace:*
         version: link:../docker-cli
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../engine
       '@netreel/host':
         specifier: workspace:*
         version: link:../host

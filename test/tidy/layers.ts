@@ -32,7 +32,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'nodejs': [...PURE_BASE, 'kernel', 'programs', 'postgres', 'python'],
   'docker-socket': ['sim', 'docker-api'],
   'runtime': ['sim', 'world', 'protocol'],
-  'scenario': [...PURE_BASE, 'patterns', 'docker-cli', 'host', 'world', 'views', 'protocol'],
+  'scenario': [...PURE_BASE, 'patterns', 'engine', 'docker-cli', 'host', 'world', 'views', 'protocol'],
   'lab': [...PURE_BASE, 'patterns', 'docker-api', 'docker-cli', 'host', 'world', 'views', 'protocol', 'docker-socket',
     'runtime', 'scenario', 'nodejs'],
   'library': ['sim', 'programs', 'engine', 'docker-socket', 'host', 'nodejs', 'world', 'views', 'runtime', 'scenario',

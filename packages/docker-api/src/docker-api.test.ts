@@ -21,8 +21,7 @@ describe('statuses of refusals', () => {
     ['GET', '/containers/json?filters=%7B%22nosuch%22%3A%5B%221%22%5D%7D', null, 400, 'Invalid filter \'nosuch\''],
     ['GET', '/exec/nosuch/json', null, 404, 'No such exec instance: nosuch'],
     ['POST', '/images/create?fromImage=nosuch&tag=latest', null, 404,
-      'pull access denied for nosuch, repository does not exist or may ' +
-      'require \'docker login\': denied: requested access to the resource is denied'],
+      expect.stringMatching(/^pull access denied for nosuch, repository does not exist .* is denied .*--images any/)],
     ['GET', '/services', null, 503,
       'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect this node ' +
       'to swarm and try again.'],

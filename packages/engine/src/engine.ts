@@ -43,6 +43,8 @@ import { tellNotices, postNotice, watchNotices, type NoticeSpan } from './notice
 import type { EnginePort, OverlayNetwork, ProcessTarget } from './port.js';
 import { fromStore, isRefusal, type Refusal } from './refusal.js';
 import type { ContainerRow, EngineTables, ExecRow, NetworkRow, NoticeRow, OutputRow } from './tables.js';
+import { type StandInPlan, standInPlan } from './container/stand-in.js';
+import { replaceFirstImages } from './image/pull.js';
 
 /** What a process is started with. */
 export interface ProcessSettings {
@@ -75,6 +77,7 @@ export class Engine {
   boot(): void {
     for (const event of defaultNetworks(this.core)) this.core.emit(event);
     this.files.boot();
+    replaceFirstImages(this.core);
   }
 
   /** After a restart: what an earlier life left behind is put in order; the containers that are to run again. */
@@ -327,6 +330,16 @@ export class Engine {
     const { cmd, tty, attachStdin } = extra.spec;
     const workingDir = extra.spec.workingDir === '' ? row.spec.workingDir : extra.spec.workingDir;
     return { argv: cmd, env, workingDir, hostname, tty, openStdin: attachStdin, identity };
+  }
+
+  standInPlan(row: ContainerRow): StandInPlan {
+    return standInPlan(this.core, row);
+  }
+
+  /** A stand-in answered a process of its own container, which may be a health check. */
+  standInAnswered(container: string): void {
+    const checks = this.core.healthChecks.get(container);
+    if (checks !== undefined) checks.metStandIn = true;
   }
 
   /** A process has ended; `exec` is '' for the container's own. */

@@ -53,7 +53,7 @@ export function evolveFiles(tables: EngineTables, event: FilesEvent, at: SimTime
     case 'ImageTagged': return tagged(tables, event.name, event.id, at);
     case 'ImageRemoved': return imageRemoved(tables, event.id);
     case 'LayerStored': {
-      const tree = event.tree === '' ? treeOf(event.entries) : changedTree(tables, event.tree, event.below);
+      const tree = event.tree === '' ? layerTree(event.entries) : changedTree(tables, event.tree, event.below);
       if (event.tree.startsWith(STEP_TREE)) tables.trees.delete(event.tree);
       tables.layers.set(event.digest, { tree, sizeBytes: sizeOf(tree) });
       return;
@@ -104,7 +104,8 @@ function imageRemoved(tables: EngineTables, id: string): void {
   }
 }
 
-function treeOf(entries: Json): FolderNode {
+/** The tree that the entries of a layer make. */
+export function layerTree(entries: Json): FolderNode {
   const tree = folderNode(0o755, 0);
   for (const { path, kind, mode, content, at } of entries as unknown as readonly LayerEntry[]) {
     if (kind === 'whiteout') remove(tree, path, true, at);

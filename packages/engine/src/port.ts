@@ -1,7 +1,7 @@
 // What an engine asks of the host around it. Everything else it does by events: the host's drivers react to those
 // marked REACT in events.ts, in the call of emit, before emit returns.
 
-import type { Handler, Json, Operation, QuirkName, RandomStream, SimTime, Ticket } from '@netreel/sim';
+import type { Handler, Json, Operation, LabImages, QuirkName, RandomStream, SimTime, Ticket } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
 import type { EngineEvent } from './events.js';
 import type { HeldFolder } from './file/host-tree.js';
@@ -46,6 +46,8 @@ export interface EnginePort {
   readonly realPrograms?: readonly string[] | undefined;
   /** Folders of the machine that the lab runs on, as they are given to all hosts; absent for none. */
   readonly sharedFolders?: readonly HeldFolder[] | undefined;
+  /** Images beside those of the built-in catalogue. */
+  readonly images?: LabImages | undefined;
   /** What runs in a container, and what its interfaces carried. */
   usage(container: string): ContainerUsage;
   /** Asks the running processes of a container (or one exec) to end; the host calls Engine.processEnded when it has. */

@@ -39,7 +39,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     hasProgram: (container, program, path, cwd) => canRun(program,
       { files: dockerd.engine.files.of(container)!, path, cwd, packages: [] }, programs),
     hostFiles: hostFiles(lab, index), sharedFolders: lab.sharedFolders,
-    realPrograms: lab.realPrograms,
+    realPrograms: lab.realPrograms, images: lab.images,
     signal: (target, signal) => dockerd.processDriver.signal(target, signal),
     input: (target, text) => dockerd.processDriver.input(target, text),
     endInput: (target) => dockerd.processDriver.endInput(target),

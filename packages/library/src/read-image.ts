@@ -1,9 +1,10 @@
 // Images of a test, checked key by key; a mistake is told under its key.
 
 import { type ArchivedImage, DEFAULT_PATH, type ImageConfig, PLAIN_CONFIG, fullReference, referenceFlaw,
-  registryImage } from '@netreel/engine';
+  describedConfig, exposedPort, registryImage } from '@netreel/engine';
 import { type Program as RealProgram, executableText } from '@netreel/programs';
 import { EXIT, UserError, didYouMean } from '@netreel/scenario';
+import type { ImageDescription } from '@netreel/sim';
 import { nanosecondsOf } from './duration.js';
 import type { CommandWords, Image } from './image.js';
 import { ownProgram } from './own-program.js';
@@ -38,7 +39,7 @@ const FORMS: { readonly [key in keyof Image]-?: Form } = {
     : 'expected programs by name, { name: function* (sys, argv) { … } }'),
   files: (value) => texts(value) ?? (Object.keys(value as object).every((path) => path.startsWith('/')) ? undefined
     : 'expected absolute paths'),
-  expose: (value) => (Array.isArray(value) && value.every((port) => portOf(port) !== undefined) ? undefined
+  expose: (value) => (Array.isArray(value) && value.every((port) => exposedPort(port) !== undefined) ? undefined
     : 'expected a list of ports, such as [80, \'53/udp\']'),
   healthcheck: (value) => (isTable(value) ? words((value as { test?: unknown }).test)?.replace(/^/, 'test: ')
     : 'expected { test: \'command\' }'),
@@ -84,28 +85,17 @@ export function readImage(name: string, given: Image | Program): ReadImage {
 
 const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1).replace(/:.*$/, '');
 
+/** `only`: the image's single program, which replaces entrypoint and command of the base. */
 function configOf(name: string, below: ImageConfig, image: Image, only: readonly string[] | undefined): ImageConfig {
-  const { entrypoint, command, environment = {}, expose = [], user, workdir, volumes = [], labels = {}, stopSignal,
-    healthcheck } = image;
-  const own = new Set(Object.keys(environment));
-  const names = (list: readonly string[]): { readonly [name: string]: object } =>
-    Object.fromEntries(list.map((each) => [each, {}]));
-  // An entrypoint of its own takes the command of the image below away, and so does a program.
-  const cmd = command !== undefined ? wordsOf(command) : only ?? (entrypoint === undefined ? below.Cmd : null);
-  return { ...below, Cmd: cmd,
-    Entrypoint: entrypoint !== undefined ? wordsOf(entrypoint) : only === undefined ? below.Entrypoint : null,
-    Env: [...(below.Env ?? []).filter((entry) => !own.has(entry.slice(0, entry.indexOf('=')))),
-      ...Object.entries(environment).map(([key, value]) => `${key}=${value}`)],
-    ...(expose.length === 0 ? {} : { ExposedPorts: { ...below.ExposedPorts, ...names(expose.map((port) =>
-      portOf(port)!)) } as never }),
-    ...(volumes.length === 0 ? {} : { Volumes: { ...below.Volumes, ...names(volumes) } as never }),
-    ...(user === undefined ? {} : { User: user }), ...(workdir === undefined ? {} : { WorkingDir: workdir }),
-    ...(stopSignal === undefined ? {} : { StopSignal: stopSignal }),
-    Labels: Object.keys(labels).length === 0 ? below.Labels : { ...below.Labels, ...labels },
-    ...(healthcheck === undefined ? {} : { Healthcheck: healthOf(name, healthcheck) }) };
+  const { entrypoint = only && [], command = only, expose = [], healthcheck, ...rest } = image;
+  return describedConfig(below, { ...rest, expose: expose.map((port) => exposedPort(port)!),
+    ...(entrypoint === undefined ? {} : { entrypoint: wordsOf(entrypoint) }),
+    ...(command === undefined ? {} : { command: wordsOf(command) }),
+    ...(healthcheck === undefined ? {} : { healthcheck: healthOf(name, healthcheck) }) });
 }
 
-function healthOf(name: string, healthcheck: NonNullable<Image['healthcheck']>): { readonly [key: string]: never } {
+function healthOf(name: string, healthcheck: NonNullable<Image['healthcheck']>):
+  NonNullable<ImageDescription['healthcheck']> {
   const key = Object.keys(healthcheck).find((each) => !HEALTH_KEYS.includes(each));
   if (key !== undefined) {
     throw wrong(`${name}.healthcheck.${key}`, `a health check has no such key${didYouMean(key, HEALTH_KEYS)}`);
@@ -115,17 +105,10 @@ function healthOf(name: string, healthcheck: NonNullable<Image['healthcheck']>):
     throw wrong(`${name}.healthcheck.retries`, `expected a whole number from 1 on, not ${JSON.stringify(retries)}`);
   }
   const spans = Object.entries({ interval, timeout, startPeriod }).filter(([, span]) => span !== undefined)
-    .map(([each, span]) => [each.charAt(0).toUpperCase() + each.slice(1),
-      nanosecondsOf(`images.${name}.healthcheck.${each}`, span!)]);
-  return { Test: typeof test === 'string' ? ['CMD-SHELL', test] : ['CMD', ...test], ...Object.fromEntries(spans),
-    ...(retries === undefined ? {} : { Retries: retries }) } as never;
+    .map(([each, span]) => [`${each}Ns`, nanosecondsOf(`images.${name}.healthcheck.${each}`, span!)]);
+  return { test: typeof test === 'string' ? ['CMD-SHELL', test] : ['CMD', ...test], ...Object.fromEntries(spans),
+    ...(retries === undefined ? {} : { retries }) };
 }
 
 const wordsOf = (given: CommandWords): readonly string[] =>
   (typeof given === 'string' ? ['/bin/sh', '-c', given] : given);
-
-/** `80/tcp` of 80 and of `'80'`; undefined when it is no port. */
-function portOf(given: unknown): string | undefined {
-  const [, number, protocol = 'tcp'] = /^(\d{1,5})(?:\/(tcp|udp|sctp))?$/.exec(String(given)) ?? [];
-  return Number(number) > 0 && Number(number) <= 65_535 ? `${Number(number)}/${protocol}` : undefined;
-}

@@ -23,6 +23,20 @@ export interface Confines {
   readonly settings: ReadonlyMap<string, string>;
   /** Paths that have something mounted on them. */
   readonly mounts: readonly { readonly target: string; readonly readOnly: boolean }[];
+  readonly standIn?: () => StandInContext;
+}
+
+/** What the engine tells a stand-in about its container. */
+export interface StandInContext {
+  readonly image: string;
+  /** Whether it exits at once instead of serving. */
+  readonly isJob: boolean;
+  /** Such as `80/tcp`. */
+  readonly ports: readonly string[];
+  /** Further ports, which it skips silently if they are taken. */
+  readonly guessedPorts: readonly string[];
+  /** Reports that it has answered a process of its own container. */
+  answered(): void;
 }
 
 /** The numbers in a list such as `0,2-3`. */

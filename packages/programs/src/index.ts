@@ -38,5 +38,5 @@ export type { LoadRecord, Percentile } from './program/load/record.js';
 export { httpDate } from './calendar.js';
 export { Pipe } from './pipe.js';
 export type { UnixListener } from './unix.js';
-export type { Confines } from './confines.js';
+export type { Confines, StandInContext } from './confines.js';
 export type { ResourceLimit } from './resource-limits.js';

@@ -1,7 +1,7 @@
 // What a name runs. In a container programs are files of its tree, so that removing, copying or installing a file
 // changes what can be run; a host that has no such files runs everything that there is.
 
-import type { Operation } from '@netreel/sim';
+import { type Operation, STAND_IN_FILE } from '@netreel/sim';
 import { catalogue, packages, programNamed } from './catalogue.js';
 import type { FileTree, Program, Sys } from './contract.js';
 import { absolutePath } from './files.js';
@@ -65,7 +65,8 @@ export function programAt(programs: ReadonlyMap<string, Program>, name: string, 
   const last = image === undefined ? undefined : searches.get(image);
   if (last?.name === name && last.path === path && last.cwd === cwd && last.programs === programs) return last.program;
   const file = locate(name, place);
-  const program = file === undefined ? undefined : programOf(programs, file, place);
+  const program = (file === undefined ? undefined : programOf(programs, file, place))
+    ?? (name === '' || files.stat(STAND_IN_FILE) === undefined ? undefined : programs.get('stand-in'));
   if (image !== undefined && program !== undefined) searches.set(image, { programs, name, path, cwd, program });
   return program;
 }

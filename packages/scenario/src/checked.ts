@@ -7,7 +7,7 @@ import { didYouMean } from './similar.js';
 
 export type Path = readonly PropertyKey[];
 
-export function checked<T extends z.ZodType>(source: ScenarioSource, path: Path, shape: T,
+export function checked<T extends z.ZodType>(source: Pick<ScenarioSource, 'error'>, path: Path, shape: T,
   value: unknown): z.output<T> {
   const read = shape.safeParse(value);
   if (read.success) return read.data;

@@ -10,6 +10,7 @@ export { HOSTS_MAX } from './hosts-max.js';
 export { ownCheck } from './own-check.js';
 export { ScenarioData, ScenarioText } from './position.js';
 export { knownOf, readBudget, readScenario, readScenarioFile, readShared, scenarioOf } from './read.js';
+export { withImageOptions } from './read-images.js';
 export { scenarioSchema } from './schema.js';
 export { type ShareFolders, type WantedFolder, shareShape } from './share.js';
 export { didYouMean } from './similar.js';

@@ -14,6 +14,7 @@ import { Mistakes } from './mistakes.js';
 import type { SharedFolder } from '@netreel/sim';
 import { INCLUDED, type ScenarioSource, ScenarioText } from './position.js';
 import { readAlways, readAvailability, readChecks, readHappening } from './read-check.js';
+import { readImages } from './read-images.js';
 import { StepReader } from './read-step.js';
 import { type ScenarioShape, scenarioShape } from './shape.js';
 import type { ShareFolders } from './share.js';
@@ -99,11 +100,13 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const meanwhile = shape.meanwhile === undefined ? undefined
     : read('meanwhile', shape.meanwhile, 'readMeanwhile').sort((a, b) => a.at! - b.at!);
   const checks = mistakes.attempt(() => checksOf(source, shape, steps, reader.workloads));
+  const images = mistakes.attempt(() => (shape.images === undefined ? {}
+    : { images: readImages(source, shape.images) }));
   mistakes.attempt(() => checkTotals(source, steps));
   mistakes.raise();
   return {
     name: shape.name, ...(shape.files === undefined ? {} : { files: shape.files }),
-    lab: labOf(source, { ...shape, seed: seed ?? shape.seed }),
+    lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images },
     thinkTimeNs: shape['think-time'],
     stepLimitNs: shape['step-limit'],
     steps, ...(meanwhile === undefined ? {} : { meanwhile }), ...checks!,

@@ -8,6 +8,7 @@ import { exploreShape } from './explore-shape.js';
 import { recordName } from './fault-rules.js';
 import { hostsShape, underlayShape } from './host-shape.js';
 import { duration, flag, names, oneOf, size, text, textMatch, whole, word } from './values.js';
+import { imagesShape } from './image-shape.js';
 import { shareShape, sharedShape } from './share.js';
 import { availabilityShape } from './workload-shape.js';
 
@@ -84,6 +85,8 @@ export const scenarioShape = z.strictObject({
   name: word.describe('What the scenario is about; the name of its file if not said'),
   seed: whole(0).default(1),
   files: z.record(z.string(), text).optional(),
+  images: imagesShape.optional()
+    .describe('Images beside the catalogue: any (stand-ins for unknown names), a file, descriptions, or a list'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop lies there as /shop'),
   shared: sharedShape.optional().describe('What was read of them, where a recorded run carries its scenario'),
   hosts: hostsShape,

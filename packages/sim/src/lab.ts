@@ -3,6 +3,7 @@
 
 import { assert } from './assert.js';
 import { MAX_NODES } from './agenda.js';
+import type { LabImages } from './lab-images.js';
 
 export type NodeKind = 'host' | 'overlay' | 'router';
 
@@ -72,6 +73,8 @@ export interface LabSpec {
    * absent. With less a small lab meets what a large cluster does.
    */
   readonly largestSyncBytes?: number;
+  /** Images beside those of the built-in catalogue. */
+  readonly images?: LabImages;
   /** What all hosts have of the machine that the lab runs on. */
   readonly sharedFolders?: readonly SharedFolder[];
   /** Ports of the loopback of the user's machine that programs of the lab reach, at host.docker.internal. */

@@ -5,7 +5,7 @@ import { wallClock } from '@netreel/runtime';
 import { netreelLine, askControl, startDetached, findLab, findOwnLab, labWords, labsUp, mustFindLab, type LabState,
   type LabStatus, readState, type LiveOptions, LiveService, liveSharing, programsNamed, shareNamed,
   listenAddress, testBed } from '@netreel/lab';
-import { EXIT, UserError, readScenario, readScenarioFile } from '@netreel/scenario';
+import { EXIT, UserError, readScenario, readScenarioFile, withImageOptions } from '@netreel/scenario';
 import type { Scenario } from '@netreel/world';
 import type { CommandContext } from './context.js';
 
@@ -27,6 +27,8 @@ export interface UpOptions {
   readonly real?: readonly string[];
   /** Folders of this machine that the hosts have. */
   readonly share?: readonly string[];
+  /** `any`, or files that describe images. */
+  readonly images?: readonly string[];
   /** The lab has an address for browsers. */
   readonly console: boolean;
   readonly consoleListen?: string;
@@ -47,6 +49,7 @@ export async function upCommand(context: CommandContext, file: string | undefine
   const { scenario: read, text } = labFor(context, file, options);
   // The age of the engines and the ports that they reach are part of the lab: the run replays with them.
   const scenario = { ...read, lab: { ...read.lab, ...(options.api === API_VERSION ? {} : { apiVersion: options.api }),
+    ...(options.images === undefined ? {} : { images: withImageOptions(read.lab.images, options.images) }),
     ...(options.open === undefined ? {} : { userPorts: options.open }) } };
   if (scenario.steps.length > 0) {
     context.notice(`the ${scenario.steps.length} steps of ${file} are not taken: a live lab waits for yours`);

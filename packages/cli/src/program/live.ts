@@ -9,7 +9,7 @@ import type { JoinOptions } from '../command/join.js';
 import type { UpOptions } from '../command/up.js';
 import { apiVersion, hostCount, inspectorPort, port, seed, userPort } from './arguments.js';
 
-export function addLive(program: Command, context: CommandContext, behind: readonly string[]): void {
+function addUp(program: Command, context: CommandContext): void {
   program.command('up').argument('[file]', 'a scenario: its hosts and its underlay')
     .description('start a live lab, with a Docker socket for each host')
     .option('--hosts <number>', 'number of hosts when no file is given: host1, host2 and so on', hostCount)
@@ -25,6 +25,8 @@ export function addLive(program: Command, context: CommandContext, behind: reado
     .option('--tls <folder>', 'folder with ca.pem, cert.pem and key.pem; required to listen beyond loopback')
     .option('--share <folder>', 'give every host a snapshot of this folder under the same path, for docker run -v ' +
       '(repeatable)', (folder: string, before: readonly string[] = []) => [...before, folder])
+    .option('--images <any|file>', 'any: run a stand-in for every unknown image; or a file that describes images, ' +
+      'such as the output of docker image inspect; repeatable', words)
     .option('--no-ports', 'do not open published ports on this machine\'s loopback')
     .option('--open <port>', 'let containers reach this port of this machine at host.docker.internal (repeatable)',
       userPort)
@@ -39,6 +41,10 @@ export function addLive(program: Command, context: CommandContext, behind: reado
     .option('--name <name>', 'name the lab, to run several; other commands select it by --name or NETREEL_LAB')
     .action(async (file: string | undefined, options: UpOptions & NamedLab) =>
       (await import('../command/up.js')).upCommand(forLab(context, options), file, options));
+}
+
+export function addLive(program: Command, context: CommandContext, behind: readonly string[]): void {
+  addUp(program, context);
   program.command('env').argument('[host]', 'a host of the lab (default: the first)')
     .description('print the environment that points docker at a host: eval "$(netreel env host1)"')
     .option('-u, --unset', 'print the commands that restore the environment')

@@ -4,6 +4,7 @@ import type { Operation } from '@netreel/sim';
 import { createContainer } from '../container/create.js';
 import { shortId } from '../container/lookup.js';
 import { removeContainer } from '../container/remove.js';
+import { STAND_IN_LABEL } from '../container/stand-in.js';
 import { startContainer } from '../container/start.js';
 import { waitContainer } from '../container/wait.js';
 import { containerTree } from '../file/spaces.js';
@@ -62,7 +63,8 @@ function containerFor({ request }: Build, { config }: StageState, image: ImageRo
   return {
     name: '', image: image.id, hostname: '', domainname: '', user: config.User, attachStdin: false, attachStdout: true,
     attachStderr: true, tty: false, openStdin: false, stdinOnce: false, env: args, cmd: command, entrypoint: [''],
-    workingDir: config.WorkingDir, labels: {}, volumes: [], exposedPorts: [], stopSignal: '', stopTimeout: -1,
+    workingDir: config.WorkingDir, labels: { [STAND_IN_LABEL]: 'job' }, volumes: [], exposedPorts: [],
+    stopSignal: '', stopTimeout: -1,
     macAddress: '', networks: new Map(), healthcheck: { ...NO_CHECK, test: ['NONE'] },
     host: { networkMode: request.networkMode === '' ? 'default' : request.networkMode, autoRemove: false,
       restartPolicy: { name: '', maximumRetryCount: 0 }, dns: [], dnsSearch: [], dnsOptions: [], extraHosts: [],

@@ -1,6 +1,7 @@
 // Who a process is: `--user` and `--group-add`, looked up in the container's own /etc/passwd and /etc/group, passwd(5),
 // group(5).
 
+import { STAND_IN_FILE } from '@netreel/sim';
 import type { EngineCore } from '../core.js';
 import { containerSpace } from '../file/spaces.js';
 import type { ContainerRow } from '../tables.js';
@@ -15,6 +16,8 @@ export interface Identity {
 
 /** Who a container's process is when nobody says anything: no lookup is needed. */
 const ROOT: Identity = { uid: 0, gid: 0, groups: [0], home: '/root' };
+/** The accounts of the real image are unknown to a stand-in, which gives every name this id. */
+const STAND_IN_ID = 999;
 const LAST_ID = 0x7fff_ffff;
 const OUT_OF_RANGE = 'uids and gids must be in range 0-2147483647';
 
@@ -33,15 +36,16 @@ export function identityOf(core: EngineCore, row: ContainerRow, user: string): I
   const groups = entriesOf(files.read('/etc/group'));
   const [userText = '', groupText = ''] = user.split(':');
   const known = found(entriesOf(files.read('/etc/passwd')), userText === '' ? '0' : userText);
-  const uid = known?.id ?? numberOf(userText);
+  const unlisted = files.stat(STAND_IN_FILE) === undefined ? undefined : STAND_IN_ID;
+  const uid = known?.id ?? numberOf(userText) ?? unlisted;
   if (uid === undefined) return `unable to find user ${userText}: no matching entries in passwd file`;
   const group = groupText === '' ? undefined : found(groups, groupText);
-  const gid = groupText === '' ? Number(known?.fields[3] ?? 0) : group?.id ?? numberOf(groupText);
+  const gid = groupText === '' ? Number(known?.fields[3] ?? 0) : group?.id ?? numberOf(groupText) ?? unlisted;
   if (gid === undefined) return `unable to find group ${groupText}: no matching entries in group file`;
   if (!isInRange(uid) || !isInRange(gid)) return OUT_OF_RANGE;
   const member = groupText === '' && known !== undefined
     ? groups.filter(({ fields }) => (fields[3] ?? '').split(',').includes(known.name)).map(({ id }) => id) : [];
-  const extra = more.map((text) => found(groups, text)?.id ?? numberOf(text));
+  const extra = more.map((text) => found(groups, text)?.id ?? numberOf(text) ?? unlisted);
   const missing = extra.indexOf(undefined);
   if (missing >= 0) return `Unable to find group ${more[missing]!}: no matching entries in group file`;
   return { uid, gid, groups: [...new Set([gid, ...member, ...extra as readonly number[]])],

@@ -14,6 +14,8 @@ const START_INTERVAL_NS = 5 * SECOND;
 const TIMEOUT_NS = 30 * SECOND;
 const RETRIES = 3;
 const OUTPUT_MAX = 4096;
+/** A stand-in cannot give the answer that a check expects of the real program, so reaching it is enough. */
+const PASSED_BY_STAND_IN: Outcome = { exitCode: 0, output: 'netreel: a stand-in answered this check\n' };
 
 /** What Docker refuses of a health check. */
 export function checkHealth(spec: HealthSpec | null): Refusal | undefined {
@@ -30,6 +32,8 @@ export interface Checks {
   live: boolean;
   /** Of the sleep until the next one. */
   ticket: Ticket | undefined;
+  /** Whether a stand-in has answered the current check. */
+  metStandIn: boolean;
 }
 
 /** The container runs from now on: its checks begin. */
@@ -37,7 +41,7 @@ export function beginChecks(core: EngineCore, row: ContainerRow): void {
   endChecks(core, row.id);
   const probe = probeOf(row.spec.healthcheck);
   if (probe === undefined || row.status !== 'running') return;
-  const checks: Checks = { live: true, ticket: undefined };
+  const checks: Checks = { live: true, ticket: undefined, metStandIn: false };
   core.healthChecks.set(row.id, checks);
   startOperation(keepChecking(core, row, probe, checks), () => undefined);
 }
@@ -60,8 +64,9 @@ function* keepChecking(core: EngineCore, row: ContainerRow, probe: readonly stri
     });
     checks.ticket = undefined;
     const startedAt = core.port.now();
+    checks.metStandIn = false;
     const result = yield* contained(row, check(core, row, spec, probe));
-    if (checks.live) tell(core, row, { startedAt, ...result });
+    if (checks.live) tell(core, row, { startedAt, ...(checks.metStandIn ? PASSED_BY_STAND_IN : result) });
   }
 }
 

@@ -2,12 +2,12 @@
 
 import { treeDigest } from '../file/tree-digest.js';
 import type { EngineCore } from '../core.js';
-import type { HealthSpec } from '../health/spec.js';
 import type { ContainerRow } from '../tables.js';
 import { rfc3339 } from '../time.js';
 import { changedTree } from './changed-tree.js';
+import { healthConfig } from './describe.js';
 import { configId } from './identity.js';
-import type { HistoryLine, ImageConfig, ImageRow } from './row.js';
+import { type HistoryLine, type ImageConfig, type ImageRow, nameSet } from './row.js';
 
 /** What a new image is to be, beside what it is made from. */
 export interface NewImage {
@@ -51,24 +51,13 @@ function storeLayer(core: EngineCore, tree: string, below: readonly string[]): s
 
 /** A container's settings as an image keeps them. */
 export function configOfContainer({ spec }: ContainerRow): ImageConfig {
-  const names = (list: readonly string[]): { readonly [name: string]: Record<string, never> } =>
-    Object.fromEntries(list.map((name) => [name, {}]));
   return {
     Hostname: spec.hostname, User: spec.user,
-    ...(spec.exposedPorts.length === 0 ? {} : { ExposedPorts: names(spec.exposedPorts) }), Env: spec.env,
+    ...(spec.exposedPorts.length === 0 ? {} : { ExposedPorts: nameSet(spec.exposedPorts) }), Env: spec.env,
     Cmd: spec.cmd.length === 0 ? null : spec.cmd, Image: spec.image,
-    Volumes: spec.volumes.length === 0 ? null : names(spec.volumes), WorkingDir: spec.workingDir,
+    Volumes: spec.volumes.length === 0 ? null : nameSet(spec.volumes), WorkingDir: spec.workingDir,
     Entrypoint: spec.entrypoint, OnBuild: null, Labels: spec.labels,
-    ...(spec.stopSignal === '' ? {} : { StopSignal: spec.stopSignal }), ...checkOf(spec.healthcheck),
+    ...(spec.stopSignal === '' ? {} : { StopSignal: spec.stopSignal }),
+    ...(spec.healthcheck === null ? {} : { Healthcheck: healthConfig(spec.healthcheck) }),
   };
-}
-
-/** A check as images have it, without what is Docker's own. */
-function checkOf(check: HealthSpec | null): Pick<ImageConfig, 'Healthcheck'> {
-  if (check === null) return {};
-  const { test, intervalNs, timeoutNs, startPeriodNs, startIntervalNs = 0, retries } = check;
-  const numbers = { Interval: intervalNs, Timeout: timeoutNs, StartPeriod: startPeriodNs,
-    StartInterval: startIntervalNs, Retries: retries };
-  return { Healthcheck: { Test: test, ...Object.fromEntries(Object.entries(numbers).filter(([, value]) =>
-    value !== 0)) } };
 }

@@ -60,7 +60,8 @@ export class Images {
   }
 
   named(row: ImageRow, name: string): undefined | Refusal {
-    const flaw = referenceFlaw(name);
+    const flaw = referenceFlaw(name)
+      ?? (name.includes('@') ? 'refusing to create a tag with a digest reference' : undefined);
     if (flaw !== undefined) return refuse('InvalidParameter', flaw);
     this.core.emit({ type: 'ImageTagged', name: fullReference(name), id: row.id });
     return undefined;

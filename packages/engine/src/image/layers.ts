@@ -53,7 +53,8 @@ class DataLayer implements Layer {
   }
 }
 
-const layerDigest = (tree: FolderNode): string => digestOf(writeArchive(entriesOf(tree)));
+/** The digest of a layer's archive. */
+export const layerDigest = (tree: FolderNode): string => digestOf(writeArchive(entriesOf(tree)));
 
 /** The digests of all layers, by their names. */
 export function layerDigests(): { readonly [name: string]: string } {

@@ -3,13 +3,15 @@
 import type { Operation } from '@netreel/sim';
 import type { EngineCore } from '../core.js';
 import { refuse, type Refusal } from '../refusal.js';
+import { catalogueImage, descriptionOf, remoteImage } from './catalogue.js';
+import type { RemoteImage } from './describe.js';
 import { chainIds, shortImageId } from './identifiers.js';
 import { configDocument } from './identity.js';
 import { digestOfText } from './layers.js';
-import { fullReference, splitReference } from './reference.js';
-import { registryImage, registryImages } from './registry.js';
+import { fullReference, parseReference } from './reference.js';
+import { firstImages } from './registry.js';
 import type { ImageRow } from './row.js';
-import { layerOf } from './store.js';
+import { findImage, layerOf } from './store.js';
 
 const NS_PER_BYTE = 20;
 
@@ -17,29 +19,50 @@ type Tell = (line: { readonly [key: string]: string | Record<string, number> }) 
 
 export function* pullImage(core: EngineCore, reference: string, tell: Tell): Operation<undefined | Refusal> {
   const full = fullReference(reference);
-  const { repository, tag } = splitReference(full);
-  const image = registryImage(full);
-  if (image === undefined) {
-    const known = registryImages().some(({ tags }) =>
-      tags.some((name) => splitReference(name).repository === repository));
-    return refuse('NotFound', known ? `manifest for ${full} not found: manifest unknown: manifest unknown`
-      : `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: `
-        + 'requested access to the resource is denied');
-  }
-  tell({ status: `Pulling from ${repository.includes('/') ? repository : `library/${repository}`}`, id: tag });
-  const present = core.tables.images.get(image.id);
-  if (present === undefined) yield* fetchLayers(core, image, tell);
-  const digest = digestOfText(`manifest of ${configDocument(image)}`);
+  const { repository, tag, digest: pinned } = parseReference(reference);
+  const image = remoteImage(reference, core.port.images);
+  if (image === undefined) return refuse('NotFound', notFound(full, repository));
+  const { row } = image;
+  tell({ status: `Pulling from ${repository.includes('/') ? repository : `library/${repository}`}`,
+    id: pinned ?? tag });
+  if (!core.tables.images.has(row.id)) yield* fetchLayers(core, row, tell);
+  const digest = pinned ?? digestOfText(`manifest of ${configDocument(row)}`);
   tell({ status: `Digest: ${digest}` });
-  const upToDate = core.tables.images.get(image.id)?.tags.includes(full) === true;
-  if (!core.tables.images.has(image.id)) core.emit({ type: 'ImageStored', image: image.id });
-  if (!upToDate) core.emit({ type: 'ImageTagged', name: full, id: image.id });
-  const named = `${repository}@${digest}`;
-  if (core.tables.images.get(image.id)?.digests.includes(named) === false) {
-    core.emit({ type: 'ImageTagged', name: named, id: image.id });
-  }
+  const upToDate = findImage(core.tables, full)?.id === row.id;
+  install(core, image, [full, `${repository}@${digest}`]);
   tell({ status: `Status: ${upToDate ? 'Image is up to date' : 'Downloaded newer image'} for ${full}` });
   return undefined;
+}
+
+/** Replaces the images that an engine starts with where the lab describes them: no client would pull those. */
+export function replaceFirstImages(core: EngineCore): void {
+  const { images } = core.port;
+  if (images === undefined) return;
+  for (const name of firstImages().flatMap(({ tags }) => tags)) {
+    if (descriptionOf(name, images) !== undefined) install(core, remoteImage(name, images)!, [name]);
+  }
+}
+
+function install(core: EngineCore, { row, ownLayers }: RemoteImage, names: readonly string[]): void {
+  const { tables } = core;
+  for (const { digest, entries } of ownLayers) {
+    if (!tables.layers.has(digest)) core.emit({ type: 'LayerStored', digest, tree: '', below: [], entries });
+  }
+  // Only built-in rows come with tags, and every release knows those by their id.
+  if (!tables.images.has(row.id)) core.emit({ type: 'ImageStored', image: row.tags.length > 0 ? row.id : row });
+  for (const name of names) {
+    if (findImage(tables, name)?.id !== row.id) core.emit({ type: 'ImageTagged', name, id: row.id });
+  }
+}
+
+/** Docker's text, which clients look for, then the choices. */
+function notFound(full: string, repository: string): string {
+  const docker = catalogueImage(`${repository}:latest`, false) === undefined
+    ? `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: `
+      + 'requested access to the resource is denied'
+    : `manifest for ${full} not found: manifest unknown: manifest unknown`;
+  return `${docker} (netreel: ${full} is not in the catalogue, which docs/images.md lists. \`netreel up --images any\` `
+    + 'runs a stand-in for every unknown image, and `--images FILE` adds your own; in a scenario the key is `images:`)';
 }
 
 function* fetchLayers(core: EngineCore, image: ImageRow, tell: Tell): Operation<void> {

@@ -3,10 +3,13 @@
 /** `busybox` is `busybox:latest`. */
 export function fullReference(reference: string): string {
   const bare = familiarName(reference);
-  return bare.includes('@') || bare.lastIndexOf(':') > bare.lastIndexOf('/') ? bare : `${bare}:latest`;
+  // A digest makes the tag before it irrelevant.
+  if (bare.includes('@')) return bare.replace(/:[^:/@]*@/, '@');
+  return bare.lastIndexOf(':') > bare.lastIndexOf('/') ? bare : `${bare}:latest`;
 }
 
-function familiarName(reference: string): string {
+/** Without the name of Docker Hub. */
+export function familiarName(reference: string): string {
   return reference.replace(/^(docker\.io|index\.docker\.io)\//, '').replace(/^library\//, '');
 }
 
@@ -16,14 +19,23 @@ export function splitReference(full: string): { readonly repository: string; rea
   return { repository: full.slice(0, colon), tag: full.slice(colon + 1) };
 }
 
+/** The parts of `NAME[:TAG][@DIGEST]`. */
+export function parseReference(reference: string):
+  { readonly repository: string; readonly tag: string; readonly digest: string | undefined } {
+  const at = reference.indexOf('@');
+  return { ...splitReference(fullReference(at < 0 ? reference : reference.slice(0, at))),
+    digest: at < 0 ? undefined : reference.slice(at + 1) };
+}
+
 const COMPONENT = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
 const REPOSITORY = new RegExp(`^(?:[a-zA-Z0-9.-]+(?::\\d+)?/)?${COMPONENT}(?:/${COMPONENT})*$`);
+const DIGEST = /^sha256:[0-9a-f]{64}$/;
 const TAG = /^\w[\w.-]{0,127}$/;
 
 /** What Docker says of a name that is none; undefined when it is one. */
 export function referenceFlaw(reference: string): string | undefined {
-  const { repository, tag } = splitReference(fullReference(reference));
-  if (REPOSITORY.test(repository) && TAG.test(tag)) return undefined;
+  const { repository, tag, digest } = parseReference(reference);
+  if (REPOSITORY.test(repository) && TAG.test(tag) && (digest === undefined || DIGEST.test(digest))) return undefined;
   return repository.toLowerCase() !== repository
     ? `invalid reference format: repository name must be lowercase` : 'invalid reference format';
 }

@@ -3,7 +3,7 @@
 import data from './data/images.json';
 import { configId } from './identity.js';
 import { registryLayer } from './layers.js';
-import { PLAIN_CONFIG, type HistoryLine, type ImageConfig, type ImageRow } from './row.js';
+import { PLAIN_CONFIG, type HistoryLine, type ImageConfig, type ImageRow, nameSet } from './row.js';
 
 interface ImageData {
   readonly tags: readonly string[];
@@ -37,6 +37,12 @@ export function registryImage(full: string): ImageRow | undefined {
   return image === undefined ? undefined : rowOf(image);
 }
 
+/** The tags of a repository, without those of the small images that every engine starts with. */
+export function pullableTags(repository: string): readonly string[] {
+  return DATA.flatMap(({ tags, present }) => (present === true ? [] : tags))
+    .filter((name) => name.startsWith(`${repository}:`)).map((name) => name.slice(repository.length + 1));
+}
+
 /** All images of the registry. */
 export function registryImages(): readonly ImageRow[] {
   return DATA.map(rowOf);
@@ -65,9 +71,7 @@ function rowMade(image: ImageData): ImageRow {
 
 function configOf({ path = DEFAULT_PATH, env = [], cmd = [], entrypoint, expose = [], volumes = [], workdir = '',
   stopSignal }: ImageData): ImageConfig {
-  const names = (list: readonly string[]): { readonly [name: string]: Record<string, never> } =>
-    Object.fromEntries(list.map((name) => [name, {}]));
-  return { ...PLAIN_CONFIG, ...(expose.length === 0 ? {} : { ExposedPorts: names(expose) }), Env: [path, ...env],
-    Cmd: cmd, Volumes: volumes.length === 0 ? null : names(volumes), WorkingDir: workdir,
+  return { ...PLAIN_CONFIG, ...(expose.length === 0 ? {} : { ExposedPorts: nameSet(expose) }), Env: [path, ...env],
+    Cmd: cmd, Volumes: volumes.length === 0 ? null : nameSet(volumes), WorkingDir: workdir,
     Entrypoint: entrypoint ?? null, ...(stopSignal === undefined ? {} : { StopSignal: stopSignal }) };
 }

@@ -70,3 +70,14 @@ export function keysOf(names: Names | null | undefined): string[] {
 export function labelsOf(config: ImageConfig): { readonly [name: string]: string } {
   return Object.fromEntries(keysOf(config.Labels).map((name) => [name, String(config.Labels?.[name] ?? '')]));
 }
+
+/** A list of ports or volumes in the form that a configuration has. */
+export function nameSet(list: readonly string[]): Names {
+  return Object.fromEntries(list.map((name) => [name, {}]));
+}
+
+/** `80/tcp` for 80; undefined for what is not a port. */
+export function exposedPort(given: unknown): string | undefined {
+  const [, number, protocol = 'tcp'] = /^(\d{1,5})(?:\/(tcp|udp|sctp))?$/.exec(String(given)) ?? [];
+  return Number(number) > 0 && Number(number) <= 65_535 ? `${Number(number)}/${protocol}` : undefined;
+}

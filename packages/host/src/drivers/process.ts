@@ -2,7 +2,8 @@
 
 import { type ContainerRow, type Engine, type EngineEvent, type EngineTables, type HostSettings, type ProcessTarget,
   isContainerMode } from '@netreel/engine';
-import type { ProcessIo, ProcessOrigin, ProcessSpec, ProcessTable, ProgramMark, Signal } from '@netreel/programs';
+import type { ProcessIo, ProcessOrigin, ProcessSpec, ProcessTable, ProgramMark, Signal,
+  StandInContext } from '@netreel/programs';
 import { TextMap, assert } from '@netreel/sim';
 import { confinesOf } from './confines.js';
 
@@ -113,8 +114,15 @@ export class ProcessDriver implements ProcessOrigin {
       init: exec === '' && !hasInit(row.spec.host), stdin: openStdin ? 'open' : 'closed', tty,
       pidns: container, credentials: { uid: identity.uid, gid: identity.gid,
         groups: identity.groups, rawSockets: identity.uid === 0 && mayUseRawSockets(row.spec.host) },
-      confines: () => confinesOf(row), privileged: mayChangeNetwork(row.spec.host),
+      confines: () => ({ ...confinesOf(row), standIn: () => this.standInContext(row, exec) }),
+      privileged: mayChangeNetwork(row.spec.host),
       ...(workingDir === '' ? {} : { workdir: workingDir }), ...limitsOf(row.spec.host) };
+  }
+
+  /** Only the container's own command becomes a server, never an exec. */
+  private standInContext(row: ContainerRow, exec: string): StandInContext {
+    const plan = this.engine.standInPlan(row);
+    return { ...plan, isJob: plan.isJob || exec !== '', answered: () => this.engine.standInAnswered(row.id) };
   }
 
   spec(container: string): ProcessSpec {

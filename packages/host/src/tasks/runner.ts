@@ -79,7 +79,10 @@ export class TaskRunner implements EndWatcher {
     if (this.isUnwanted()) return this.say('shutdown', 'shutdown');
     this.say('preparing', 'preparing');
     yield* this.port.pause(PREPARE_NS);
-    const created = yield* engine.createContainer(taskContainer(first, hostname));
+    const request = taskContainer(first, hostname);
+    // As in Docker, a failed pull shows only as the missing image that the next step reports.
+    if (isRefusal(engine.images.find(request.image))) yield* engine.images.pull(request.image, () => undefined);
+    const created = yield* engine.createContainer(request);
     if (isRefusal(created)) return this.say('rejected', 'preparing', created.message);
     this.container = created.id;
     const files = givenFiles(first);

@@ -14,6 +14,7 @@ import { mysqladmin, mysqld } from '../service/mysql.js';
 import { redisCli } from '../redis/redis-cli.js';
 import { redisServer } from '../redis/redis-server.js';
 import { pgIsReady, postgres, postgresClient } from '../service/postgres.js';
+import { standIn } from '../stand-in/stand-in.js';
 import { nc } from './nc.js';
 import { ncOpenbsd } from './nc-openbsd.js';
 import { telnet } from './telnet.js';
@@ -26,7 +27,7 @@ export const streamPrograms: readonly (readonly [string, Program])[] = [
   ['postgres', postgres],
   ...['psql', 'createdb', 'dropdb'].map((name) => [name, postgresClient(name)] as const),
   ['redis-cli', redisCli], ['redis-server', redisServer], ['telnet', telnet],
-  ['wget', wget],
+  ['stand-in', standIn], ['wget', wget],
 ];
 
 export const streamPackages: ReadonlyMap<string, ReadonlyMap<string, Program>> = new Map([

@@ -1,0 +1,76 @@
+// What the stand-in of a container has to do, inferred from the settings of the container and of its project.
+
+import { STAND_IN_FILE } from '@netreel/sim';
+import type { EngineCore } from '../core.js';
+import { containerSpace } from '../file/spaces.js';
+import type { ContainerRow } from '../tables.js';
+import { commandLine } from './environment.js';
+
+export interface StandInPlan {
+  readonly image: string;
+  /** Whether it exits at once instead of serving. */
+  readonly isJob: boolean;
+  /** Exposed, published or described, such as `80/tcp`. */
+  readonly ports: readonly string[];
+  /** Ports that the container's settings, or those of its project, only mention. */
+  readonly guessedPorts: readonly string[];
+}
+
+/** The label that overrides the inference: `job` or `server`. */
+export const STAND_IN_LABEL = 'netreel.stand-in';
+
+const COMPOSE = 'com.docker.compose';
+const LOCAL_ADDRESS = /(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\]|(?:^|[\s=])(?=:))[: /](\d{2,5})\b/g;
+const PORT_OPTION = /(?:^|\s)(?:--port[= ]|(?:HTTP_|SERVER_|APP_)?PORT=)(\d{2,5})\b/g;
+const LOCAL_URL = /(?:^|\s|http:\/\/)(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?:[/"']|$| \D)/;
+const PEER_ADDRESS = /(?<![\w.-])([\w.-]+):(\d{2,5})\b/g;
+
+export function standInPlan(core: EngineCore, row: ContainerRow): StandInPlan {
+  const { spec } = row;
+  const project = projectOf(row);
+  const peers = project === undefined ? []
+    : [...core.tables.containers.values()].filter((other) => projectOf(other) === project);
+  const described = (containerSpace(core, row).read(STAND_IN_FILE) ?? '').split('\n');
+  const ingress = [...row.attachments.values()].flatMap(({ task }) => task?.ports ?? [])
+    .map((port) => port.replace(/^(\w+)\/\d+:(\d+)$/, '$2/$1'));
+  const ports = validPorts([...spec.exposedPorts, ...Object.keys(spec.host.portBindings), ...ingress, ...described]);
+  const mentioned = [...ownPorts(row), ...portsUsedBy(peers, row)].map((port) => `${port}/tcp`);
+  return { image: spec.image, isJob: isJob(row, peers), ports,
+    guessedPorts: validPorts(mentioned).filter((port) => !ports.includes(port)) };
+}
+
+function validPorts(ports: readonly string[]): readonly string[] {
+  return [...new Set(ports)].filter((port) => /^[1-9]\d*\/(?:tcp|udp)$/.test(port) && parseInt(port, 10) <= 0xffff);
+}
+
+function projectOf({ spec: { labels } }: ContainerRow): string | undefined {
+  return labels[`${COMPOSE}.project`] ?? labels['com.docker.stack.namespace'];
+}
+
+/** Compose 2 creates all containers before it starts one, and labels each with what it waits for. */
+function isJob({ spec: { labels } }: ContainerRow, peers: readonly ContainerRow[]): boolean {
+  if (labels[STAND_IN_LABEL] !== undefined) return labels[STAND_IN_LABEL] === 'job';
+  const awaited = `${labels[`${COMPOSE}.service`]}:service_completed_successfully`;
+  return labels[`${COMPOSE}.oneoff`] === 'True' || peers.some(({ spec }) =>
+    (spec.labels[`${COMPOSE}.depends_on`] ?? '').split(',').some((each) => each.startsWith(awaited)));
+}
+
+/** From the command line, the health check, variables such as PORT, and labels for reverse proxies. */
+function ownPorts({ spec }: ContainerRow): readonly string[] {
+  const command = commandLine(spec).join(' ');
+  const check = (spec.healthcheck?.test ?? []).join(' ');
+  const found = [...`${command} ${check}`.matchAll(LOCAL_ADDRESS),
+    ...[command, ...spec.env].join(' ').matchAll(PORT_OPTION)];
+  const routed = Object.keys(spec.labels).filter((name) => name.startsWith('traefik.') && name.endsWith('.port'));
+  return [...found.map(([, port]) => port!), ...routed.map((name) => spec.labels[name]!),
+    ...(/curl|wget/.test(check) && LOCAL_URL.test(check) ? ['80'] : [])];
+}
+
+/** From addresses such as `http://api:3000` in the variables and command lines of the project. */
+function portsUsedBy(peers: readonly ContainerRow[], row: ContainerRow): readonly string[] {
+  const names = new Set([row.name, ...[...row.attachments.values()].flatMap(({ aliases, task }) =>
+    [...aliases, ...task?.names ?? [], ...task?.vipNames ?? []])]);
+  const texts = new Set(peers.flatMap(({ spec }) => [...spec.env, ...commandLine(spec)]));
+  return [...[...texts].join(' ').matchAll(PEER_ADDRESS)].filter(([, name]) => names.has(name!))
+    .map(([, , port]) => port!);
+}

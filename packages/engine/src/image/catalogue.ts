@@ -1,0 +1,65 @@
+// Which image a name stands for: one that the lab describes, one with simulated programs, or a stand-in.
+
+import type { ImageDescription, LabImages } from '@netreel/sim';
+import data from './data/stand-ins.json';
+import { type RemoteImage, describedImage } from './describe.js';
+import { parseReference } from './reference.js';
+import { pullableTags, registryImage } from './registry.js';
+import { isUsualTag, nearestTag } from './tags.js';
+
+/** One repository of `stand-ins.json`. */
+export interface CatalogueEntry extends ImageDescription {
+  readonly names: readonly string[];
+  /** The GitHub repository whose Dockerfile the metadata was read from. */
+  readonly source: string;
+  /** The first variant whose regular expression matches the tag replaces the keys that it has. */
+  readonly variants?: readonly (ImageDescription & { readonly tags: string })[];
+}
+
+export const STAND_INS = data as unknown as readonly CatalogueEntry[];
+
+/** The value of `from` for an image without simulated servers. */
+const STAND_IN = 'stand-in';
+/** Registries that carry images of Docker Hub under the same names. */
+const MIRROR = /^(?:public\.ecr\.aws\/docker|mirror\.gcr\.io|registry(?:-1\.docker\.io|\.hub\.docker\.com))\//;
+
+/** What a pull of `reference` gets in a lab with these images. */
+export function remoteImage(reference: string, images: LabImages | undefined): RemoteImage | undefined {
+  const { repository, tag } = parseReference(reference);
+  const name = `${repository}:${tag}`;
+  const description = descriptionOf(reference, images);
+  if (description === undefined && images?.any !== true) return catalogueImage(name, false);
+  const base = catalogueImage(description?.from ?? name, true);
+  if (description === undefined && base !== undefined) return base;
+  return describedImage(name, base ?? plainStandIn(), description ?? {});
+}
+
+/** What a lab says about an image. A description of the tag precedes one of the whole repository. */
+export function descriptionOf(reference: string, images: LabImages | undefined): ImageDescription | undefined {
+  const { repository, tag } = parseReference(reference);
+  const described = images?.described ?? {};
+  const key = [`${repository}:${tag}`, repository].find((each) => Object.hasOwn(described, each));
+  return key === undefined ? undefined : described[key];
+}
+
+/** An image of the built-in catalogue. `anyTag`: also under a tag that looks like a typing error. */
+export function catalogueImage(reference: string, anyTag: boolean): RemoteImage | undefined {
+  if (reference === STAND_IN) return plainStandIn();
+  const { repository, tag } = parseReference(reference.replace(MIRROR, ''));
+  const name = `${repository}:${tag}`;
+  const listed = builtIn(name);
+  if (listed !== undefined || !(anyTag || isUsualTag(tag))) return listed;
+  const nearest = nearestTag(tag, pullableTags(repository));
+  if (nearest !== undefined) return describedImage(name, builtIn(`${repository}:${nearest}`)!, {});
+  const entry = STAND_INS.find(({ names }) => names.includes(repository));
+  if (entry === undefined) return undefined;
+  const description = { ...entry, ...entry.variants?.find(({ tags }) => new RegExp(tags).test(tag)) };
+  return describedImage(name, catalogueImage(description.from ?? STAND_IN, true)!, description);
+}
+
+function builtIn(name: string): RemoteImage | undefined {
+  const row = registryImage(name);
+  return row === undefined ? undefined : { row, ownLayers: [] };
+}
+
+const plainStandIn = (): RemoteImage => builtIn('netreel/stand-in:latest')!;

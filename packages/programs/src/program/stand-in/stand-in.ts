@@ -1,0 +1,33 @@
+// Runs in place of every program that a stand-in image lacks.
+
+import type { Operation } from '@netreel/sim';
+import type { Sys } from '../../contract.js';
+import { servePorts } from './server.js';
+
+/** Programs that start the command behind their options; those of `USER_SWITCH` take a user first. */
+const LAUNCHER = /^(?:tini|dumb-init|docker-init|nohup|setsid)$|entrypoint/;
+const USER_SWITCH = /^(?:gosu|su-exec|setuidgid)$/;
+/** Tools that start scripts run before their server. */
+const SET_UP = new Set(['addgroup', 'adduser', 'groupadd', 'groupmod', 'useradd', 'usermod', 'chpasswd', 'install',
+  'update-ca-certificates', 'openssl', 'ssh-keygen', 'git', 'tar', 'unzip', 'rsync', 'jq', 'crontab', 'composer']);
+const QUESTION = /^(?:--?version|version|--help)$/;
+
+export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
+  const name = argv[0]!.slice(argv[0]!.lastIndexOf('/') + 1);
+  const launched = launchedBy(name, argv.slice(1));
+  if (launched.length > 0) return yield* sys.exec(launched);
+  const context = sys.seen().confines?.standIn?.();
+  if (context === undefined || context.isJob || SET_UP.has(name) || argv.some((word) => QUESTION.test(word))) {
+    context?.answered();
+    sys.stderr(`netreel: ${name} is not simulated; its stand-in does nothing and exits with 0\n`);
+    return 0;
+  }
+  return yield* servePorts(sys, context);
+}
+
+function launchedBy(name: string, words: readonly string[]): readonly string[] {
+  if (USER_SWITCH.test(name)) return words.slice(1);
+  if (!LAUNCHER.test(name)) return [];
+  if (words[0]?.startsWith('-') !== true) return words;
+  return words.includes('--') ? words.slice(words.indexOf('--') + 1) : [];
+}

@@ -1,0 +1,67 @@
+// How scenarios and image files describe images.
+
+import { catalogueImage, exposedPort } from '@netreel/engine';
+import type { ImageDescription } from '@netreel/sim';
+import { z } from 'zod';
+import { withoutUndefined } from './checked.js';
+import { duration, text, whole, word } from './values.js';
+
+/** A text is the shell form of a Dockerfile, a list the exec form. */
+const command = z.array(text).or(word.transform((line) => ['/bin/sh', '-c', line]));
+const path = word.refine((given) => given.startsWith('/'), 'expected an absolute path');
+const ports = z.array(text.refine((port) => exposedPort(port) !== undefined, 'expected a port, such as 80 or 53/udp')
+  .transform((port) => exposedPort(port)!));
+
+/** `NAME=value` entries as a mapping. */
+function pairsOf(entries: readonly string[]): Record<string, string> {
+  return Object.fromEntries(entries.map((entry) => [entry.split('=')[0]!, entry.split('=').slice(1).join('=')]));
+}
+
+const pairs = z.record(z.string(), text).or(z.array(word).transform(pairsOf));
+
+const healthcheck = z.strictObject({
+  test: z.array(text).min(1).transform((words) => (/^(CMD|CMD-SHELL|NONE)$/.test(words[0]!) ? words
+    : ['CMD', ...words])).or(word.transform((line) => ['CMD-SHELL', line])),
+  interval: duration.optional(), timeout: duration.optional(), 'start-period': duration.optional(),
+  retries: whole(0).optional(),
+}).transform((check) => withoutUndefined({ test: check.test, intervalNs: check.interval, timeoutNs: check.timeout,
+  startPeriodNs: check['start-period'], retries: check.retries }));
+
+const imageShape = z.strictObject({
+  from: word.refine((name) => catalogueImage(name, true) !== undefined,
+    'expected an image of the catalogue, such as alpine:3.19, or stand-in').optional(),
+  entrypoint: command.optional(), command: command.optional(), environment: pairs.optional(),
+  expose: ports.optional(), listen: ports.optional(), user: text.optional(), workdir: path.optional(),
+  volumes: z.array(path).optional(), labels: pairs.optional(), healthcheck: healthcheck.optional(),
+  'stop-signal': word.refine((name) => /^[A-Z\d+-]+$/.test(name), 'expected a signal, such as SIGQUIT').optional(),
+  files: z.record(z.string(), text).refine((files) => Object.keys(files).every((name) => /^\/.*[^/]$/.test(name)),
+    'expected absolute paths of files, such as /etc/app.conf').optional(),
+}).transform(({ 'stop-signal': stopSignal, ...rest }): ImageDescription => withoutUndefined({ ...rest, stopSignal }));
+
+/** Descriptions by image name. */
+export const describedShape = z.record(z.string(), imageShape.nullable());
+
+const source = word.or(describedShape);
+
+/** The key `images`: the word `any`, an image file, descriptions, or a list of these. */
+export const imagesShape = z.union([word, describedShape, z.array(source)]);
+
+const words = z.array(text).nullish().transform((list) => list ?? []);
+const names = z.record(z.string(), z.unknown()).nullish().transform((set) => Object.keys(set ?? {}));
+const count = whole(0).optional();
+
+const config = z.object({
+  Entrypoint: words, Cmd: words, Env: words, ExposedPorts: names, Volumes: names, User: text.optional(),
+  WorkingDir: text.optional(), StopSignal: text.optional(), Labels: z.record(z.string(), text).nullish(),
+  Healthcheck: z.object({ Test: words, Interval: count, Timeout: count, StartPeriod: count, Retries: count })
+    .transform((check) => withoutUndefined({ test: check.Test, intervalNs: check.Interval, timeoutNs: check.Timeout,
+      startPeriodNs: check.StartPeriod, retries: check.Retries })).nullish(),
+}).transform((given): ImageDescription => withoutUndefined({ entrypoint: given.Entrypoint, command: given.Cmd,
+  environment: pairsOf(given.Env), expose: given.ExposedPorts, volumes: given.Volumes, user: given.User,
+  workdir: given.WorkingDir, stopSignal: given.StopSignal, labels: given.Labels ?? undefined,
+  healthcheck: given.Healthcheck ?? undefined }));
+
+/** The output of `docker image inspect`. */
+export const inspectedShape = z.array(z.object({ RepoTags: z.array(word), Config: config }))
+  .transform((images) => Object.fromEntries(images.flatMap(({ RepoTags, Config }) =>
+    RepoTags.map((tag) => [tag, Config] as const))));

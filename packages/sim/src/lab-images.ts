@@ -1,0 +1,39 @@
+// Images that a lab adds to the built-in catalogue.
+
+/** An image's metadata. An absent key keeps the value of the base image. */
+export interface ImageDescription {
+  /** The base: an image of the catalogue, or `stand-in`. By default the catalogue's image of the same name, if any. */
+  readonly from?: string;
+  readonly entrypoint?: readonly string[];
+  readonly command?: readonly string[];
+  readonly environment?: { readonly [name: string]: string };
+  /** Such as `80/tcp`. */
+  readonly expose?: readonly string[];
+  /** Ports that a stand-in listens on although the image does not expose them. */
+  readonly listen?: readonly string[];
+  readonly user?: string;
+  readonly workdir?: string;
+  readonly volumes?: readonly string[];
+  readonly labels?: { readonly [name: string]: string };
+  readonly stopSignal?: string;
+  readonly healthcheck?: {
+    /** Starts with `CMD`, `CMD-SHELL` or `NONE`. */
+    readonly test: readonly string[];
+    readonly intervalNs?: number;
+    readonly timeoutNs?: number;
+    readonly startPeriodNs?: number;
+    readonly retries?: number;
+  };
+  /** Contents by absolute path. A file that starts with `#!` is executable. */
+  readonly files?: { readonly [path: string]: string };
+}
+
+export interface LabImages {
+  /** Whether an unknown name is pulled as a stand-in. */
+  readonly any: boolean;
+  /** By `NAME:TAG`, or by `NAME` for all of its tags. */
+  readonly described: { readonly [name: string]: ImageDescription };
+}
+
+/** Marks an image as a stand-in. It lists the ports of {@link ImageDescription.listen}, one a line. */
+export const STAND_IN_FILE = '/etc/netreel/stand-in';

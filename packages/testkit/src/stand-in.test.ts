@@ -1,0 +1,70 @@
+import { type LabImages, SECOND } from '@netreel/sim';
+import { TestLab, labOf } from './lab.js';
+
+function start(images?: LabImages) {
+  const lab = new TestLab({ ...labOf(1, 1, false), ...(images === undefined ? {} : { images }) });
+  const run = (line: string): string => {
+    const { stdout, stderr } = lab.command('host1', line, 120 * SECOND)!;
+    return stdout + stderr;
+  };
+  return { lab, run };
+}
+
+describe('with images: any', () => {
+  const { lab, run } = start({ any: true, described: {} });
+  run('docker network create net');
+
+  test('an unknown image listens on its ports, says so once, and stops on SIGTERM', () => {
+    run('docker run -d --name app -u app -p 8080:3000 --expose 53/udp -e PORT=81 corp.example/app:7 --verbose');
+    expect(JSON.parse(run('curl -s localhost:8080/x'))).toMatchObject({ standIn: 'corp.example/app:7', port: 3000 });
+    expect(run('docker exec app sh -c "echo hello | nc -w 1 localhost 81"')).toBe('hello\n');
+    expect(run('docker logs app'))
+      .toBe('netreel: corp.example/app:7 is not simulated; a stand-in listens on 53/udp, 3000/tcp, 81/tcp\n');
+    expect(run('docker stop app; docker wait app')).toBe('app\n0\n');
+  });
+
+  test.each([
+    ['/opt/check --quick', 'healthy'], ['appctl status | grep running', 'healthy'],
+    ['curl -s localhost:9200/health | grep green', 'healthy'], ['wget -qO- http://localhost/', 'healthy'],
+    ['test -f /ready', 'unhealthy'], ['curl -f http://other:80', 'unhealthy'],
+  ])('the health check `%s` ends as %s', (check, status) => {
+    run(`docker run -d --name checked --health-interval 1s --health-cmd '${check}' app`);
+    lab.wait(5 * SECOND);
+    expect(run('docker inspect -f {{.State.Health.Status}} checked; docker rm -f checked'))
+      .toBe(`${status}\nchecked\n`);
+  });
+
+  test('a job exits, and simulated programs run as usual', () => {
+    run('docker pull tool');
+    expect(run('docker run -l netreel.stand-in=job tool sh -c "migrate && echo done"')).toMatch(/^done\n.*migrate/);
+    expect(run('docker run tool tini -- gosu app echo hello')).toBe('hello\n');
+  });
+
+  test('a task pulls its image, also by digest, and listens behind the routing mesh', () => {
+    run(`docker swarm init; docker service create -q --name web -p 81:8000 corp/web:1@sha256:${'ab'.repeat(32)}`);
+    expect(run('curl -s 192.168.65.11:81')).toContain('"port":8000');
+  });
+});
+
+test('a described image has its metadata and files, under all tags or one', () => {
+  const { run } = start({ any: false, described: {
+    'corp/api': { entrypoint: ['/api'], expose: ['80/tcp'], listen: ['90/tcp'], user: 'api', volumes: ['/data'] },
+    'corp/api:old': { from: 'alpine:3.19', command: ['/srv/old/run'],
+      files: { '/srv/old/run': '#!/bin/sh\necho old' } },
+    'redis:latest': { environment: { MODE: 'test' } } } });
+  run('docker run -d --name api corp/api:2');
+  expect(run('docker inspect -f "{{.Path}} {{.Config.User}} {{.Config.ExposedPorts}} {{len .Mounts}}" api'))
+    .toBe('/api api map[80/tcp:{}] 1\n');
+  expect(run('docker logs api')).toContain('80/tcp, 90/tcp');
+  expect(run('docker run --rm -u 5 corp/api:old')).toMatch(/^old\n/);
+  expect(run('docker save -o /a.tar corp/api:old; docker rmi -f corp/api:old; docker load -i /a.tar'))
+    .toContain('Loaded image: corp/api:old');
+  expect(run('docker run redis printenv MODE')).toBe('test\n');
+  expect(run('docker run corp/other')).toMatch(/pull access denied.*--images any/);
+});
+
+test('an unlisted version of a simulated image runs the nearest one; a mistyped tag is refused', () => {
+  const { run } = start();
+  expect(run('docker run redis:5.0.3-alpine3.9 sh -c "which apk; printenv REDIS_VERSION"')).toMatch(/^.sbin.apk\n6/);
+  expect(run('docker pull redis:lastest')).toContain('manifest unknown');
+});
