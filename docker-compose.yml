@@ -1,14 +1,20 @@
-# One run over processes, each in its own container: three hosts, what spans them, the conductor; NATS between them, Redis
-# keeps the history. `docker compose up` plays tour.yaml to its end; the history stays in the volume.
-#   NETREEL_RUN   name of the run (default compose); a name that was played already is checked against its history
-name: netreel
+# One run with each process in its own container: three hosts, the overlay and the conductor, over NATS and Redis.
+#   docker compose up               runs tour.yaml to its verdict; the history stays in the volume
+#   docker compose run netreel ls   any netreel command, on that history
+# NETREEL_RUN names the run (default: compose). A finished run is not repeated: give each run a new name.
 
-x-process: &process
+x-container: &container
   image: netreel:0.1.0
-  build: { context: ., dockerfile: deploy/containers/Containerfile }
+  pull_policy: never
   read_only: true
+  tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
+
+x-build: &build { context: ., dockerfile: deploy/containers/Containerfile }
+
+x-process: &process
+  <<: *container
   restart: on-failure
   depends_on:
     prepare: { condition: service_completed_successfully }
@@ -18,6 +24,8 @@ x-environment: &environment
   NETREEL_RUN: ${NETREEL_RUN:-compose}
   NETREEL_REDIS: redis://redis:6379
   NETREEL_NATS: nats://nats:4222
+  NETREEL_PATIENCE: forever
+  NETREEL_METRICS: 0.0.0.0:9464
   NETREEL_LOG: info
 
 services:
@@ -32,37 +40,49 @@ services:
     image: docker.io/library/nats:2.15-alpine
     restart: unless-stopped
 
-  # Tells the journal what the run is made of; the others read it there.
+  # Builds the image, and stores the scenario in Redis for the others.
   prepare:
-    <<: *process
-    command: ["node", "deploy/prepare-run.mjs", "${NETREEL_RUN:-compose}", "tour.yaml"]
+    <<: *container
+    build: *build
+    command: ["netreel", "cluster", "prepare", "${NETREEL_RUN:-compose}", "tour.yaml"]
     environment: { NETREEL_REDIS: "redis://redis:6379" }
     depends_on: { redis: { condition: service_healthy } }
 
   host1:
     <<: *process
-    command: ["node", "services/host-agent/dist/main.js"]
+    command: ["netreel", "cluster", "host-agent"]
     environment: { <<: *environment, NETREEL_NODES: host1 }
 
   host2:
     <<: *process
-    command: ["node", "services/host-agent/dist/main.js"]
+    command: ["netreel", "cluster", "host-agent"]
     environment: { <<: *environment, NETREEL_NODES: host2 }
 
   host3:
     <<: *process
-    command: ["node", "services/host-agent/dist/main.js"]
+    command: ["netreel", "cluster", "host-agent"]
     environment: { <<: *environment, NETREEL_NODES: host3 }
 
   overlay:
     <<: *process
-    command: ["node", "services/overlay/dist/main.js"]
+    command: ["netreel", "cluster", "overlay"]
     environment: { <<: *environment, NETREEL_NODES: "overlay,router" }
 
   conductor:
     <<: *process
-    command: ["node", "services/conductor/dist/main.js"]
+    command: ["netreel", "cluster", "conductor"]
     environment: { <<: *environment }
+    # Bounded, because Docker also restarts after status 1, a failed check.
+    restart: on-failure:5
+
+  netreel:
+    <<: *container
+    build: *build
+    profiles: [tools]
+    entrypoint: ["netreel"]
+    command: ["--help"]
+    environment: { NETREEL_JOURNAL: "redis://redis:6379" }
+    depends_on: { redis: { condition: service_healthy } }
 
 volumes:
   history: {}

@@ -672,12 +672,18 @@ importers:
 
   services/conductor:
     dependencies:
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../../packages/lab
       '@netreel/runtime':
         specifier: workspace:*
         version: link:../../packages/runtime
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../../packages/scenario
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../../packages/sim
       '@netreel/world':
         specifier: workspace:*
         version: link:../../packages/world

@@ -3,6 +3,7 @@
 import { mkdirSync, readdirSync, statSync, truncateSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { type LabProcesses, type ProcessRunOptions, type RecordedRun, conductProcesses, createRun, readRun,
   runEmbedded } from '@netreel/lab';
 import { readScenarioFile } from '@netreel/scenario';
@@ -10,9 +11,19 @@ import { type RunningServer, type ServerKind, findServer, memoryJournal, redisJo
   startServer } from '@netreel/runtime';
 import type { StepResult } from '@netreel/world';
 import { ROOT } from './command.js';
+import { Relay } from './relay.js';
 
 // Processes start slowly where many do at once.
-jest.setTimeout(120_000);
+jest.setTimeout(600_000);
+
+/** Polls until `holds`. It gives up shortly before the test does, so that a failure points here and nothing polls on. */
+export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
+  const deadlineMs = performance.now() + 400_000;
+  for (let pauseMs = 5; !await holds(); pauseMs = Math.min(2 * pauseMs, 100)) {
+    if (performance.now() > deadlineMs) throw new Error(`never came true: ${String(holds)}`);
+    await sleep(pauseMs);
+  }
+}
 
 /** Tests that need both servers; skipped, with a note, on a machine without them. */
 export const describeWithServers: jest.Describe = hasServers() ? describe : describe.skip;
@@ -25,12 +36,12 @@ function hasServers(): boolean {
   return missing.length === 0;
 }
 
-/** Redis, which answers once its disk has what it was told if `fsync` says nothing else, and NATS. */
+/** A Redis and a NATS server. */
 export class Cluster {
   private constructor(private readonly folder: string, private readonly servers: Map<ServerKind, RunningServer>,
     private readonly fsync: 'always' | 'everysec') {}
 
-  static async start(folder: string, fsync: 'always' | 'everysec' = 'always'): Promise<Cluster> {
+  static async start(folder: string, fsync: 'always' | 'everysec' = 'everysec'): Promise<Cluster> {
     const cluster = new Cluster(folder, new Map(), fsync);
     for (const kind of ['redis', 'nats'] as const) await cluster.begin(kind);
     return cluster;
@@ -40,12 +51,9 @@ export class Cluster {
     return this.servers.get(kind)!.url;
   }
 
-  /** Kills a server as a power cut would; it comes back on its port, with its data, after a while. */
-  async powerCut(kind: ServerKind, awayMs: number): Promise<void> {
-    const { port } = this.servers.get(kind)!;
-    await this.servers.get(kind)!.kill();
-    await new Promise((resolve) => { setTimeout(resolve, awayMs); });
-    await this.begin(kind, port);
+  /** Starts a server that was killed again, on its port and with its data. */
+  restart(kind: ServerKind): Promise<void> {
+    return this.begin(kind, this.server(kind).port);
   }
 
   server(kind: ServerKind): RunningServer {
@@ -103,8 +111,8 @@ export function tellRedis({ port }: Pick<RunningServer, 'port'>, command: string
 export interface Disturbance {
   /** What its processes take for Redis; the cluster's if not given. */
   readonly redisUrl?: string;
-  /** Told of every step that ended, and of the processes as they are. */
-  readonly onStep?: (index: number, lab: LabProcesses) => void;
+  /** Called after every step. The bus is held until it settles, so the run cannot outpace a slow test. */
+  readonly onStep?: (index: number, lab: LabProcesses) => unknown;
   readonly onNotice?: (notice: string) => void;
   readonly groups?: NonNullable<ProcessRunOptions['groups']>;
   readonly failAt?: NonNullable<ProcessRunOptions['failAt']>;
@@ -116,6 +124,9 @@ export async function runProcesses(file: string, folder: string, cluster: Cluste
   disturbance: Disturbance = {}): Promise<Processed> {
   const { scenario, text } = readScenarioFile(file);
   const journal = redisJournal(disturbance.redisUrl ?? cluster.url('redis'));
+  const relay = disturbance.onStep === undefined ? undefined : await Relay.start(cluster.server('nats').port);
+  const natsUrl = relay === undefined ? cluster.url('nats') : `nats://127.0.0.1:${relay.port}`;
+  const actions: unknown[] = [];
   try {
     const manifest = await createRun(journal, scenario, text, 'processes', new Date());
     const results: StepResult[] = [];
@@ -123,23 +134,25 @@ export async function runProcesses(file: string, folder: string, cluster: Cluste
     let lab: LabProcesses | undefined;
     const { groups, failAt, sleepersMs } = disturbance;
     const conducted = await conductProcesses({
-      scenario, manifest, redisUrl: disturbance.redisUrl ?? cluster.url('redis'), natsUrl: cluster.url('nats'),
+      scenario, manifest, redisUrl: disturbance.redisUrl ?? cluster.url('redis'), natsUrl,
         ...(groups === undefined ? {} : { groups }), ...(failAt === undefined ? {} : { failAt }),
         ...(sleepersMs === undefined ? {} : { sleepersMs }),
       paths: { root: ROOT, home: folder, runs: join(folder, 'runs'), redis: join(folder, 'redis'),
         seek: join(folder, 'seek') },
       onResult: (result) => {
         results.push(result);
-        disturbance.onStep?.(result.index, lab!);
+        actions.push(relay?.holdDuring(() => disturbance.onStep!(result.index, lab!)));
       },
       onNotice: (notice) => {
         notices.push(notice);
         disturbance.onNotice?.(notice);
       },
     }, (processes) => { lab = processes; });
+    await Promise.all(actions);
     const run = await readRun(journal, manifest.run);
     return { run, results, notices, ending: conducted.ending, commits: run.histories.map((commits) => commits.length) };
   } finally {
+    relay?.close();
     await journal.close();
   }
 }
@@ -147,6 +160,7 @@ export async function runProcesses(file: string, folder: string, cluster: Cluste
 export interface Golden {
   readonly history: string;
   readonly commits: readonly number[];
+  readonly records: number;
   readonly steps: number;
 }
 
@@ -155,7 +169,10 @@ export async function golden(file: string): Promise<Golden> {
   const { scenario, text } = readScenarioFile(file);
   const journal = memoryJournal();
   const { run } = await createRun(journal, scenario, text, 'embedded', new Date());
-  await runEmbedded(scenario, run, journal, () => undefined);
+  const { records } = await runEmbedded(scenario, run, journal, () => undefined);
   const { history, histories } = await readRun(journal, run);
-  return { history, commits: histories.map((commits) => commits.length), steps: scenario.steps.length };
+  return { history, commits: histories.map((commits) => commits.length), records, steps: scenario.steps.length };
 }
+
+/** As `sleepersMs`: more work than any process does in a test, so none leaves a copy that remembers its state. */
+export const NO_COPIES = 1e9;

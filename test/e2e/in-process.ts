@@ -13,6 +13,9 @@ export interface InProcess {
   /** By node. */
   readonly commits: readonly number[];
   readonly ending: string;
+  readonly windows: number;
+  readonly grants: number;
+  readonly records: number;
   /** How often a node fetched from a journal what the bus had lost. */
   readonly repairs: number;
   /** How often the conductor said a grant again. */
@@ -45,7 +48,7 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
     for (let life = 0; ; life++) {
       const maker = new NodeMaker();
       try {
-        const { repairs } = await runNodes({ run, lab, nodes: [node], name: node, bus: busOf(node),
+        const { repairs } = await runNodes({ run, lab, nodes: [node], bus: busOf(node),
           codec: historyCodec as Codec,
           journal: journalOf(node, life), factory: { become: (machine) => { maker.become(machine); },
             release: (envelope) => maker.release(envelope) } });
@@ -56,7 +59,7 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
       }
     }
   };
-  const conductor = new Conductor({ run, lab, bus: busOf('conductor'), codec: controlCodec, repeatMs: 20 });
+  const conductor = new Conductor({ run, lab, bus: busOf('conductor'), codec: controlCodec, repeatMs: 5 });
   const operator = new ScenarioOperator(scenario);
   const gathered = conductor.takeUp(operator, journal);
   const lives = lab.nodes.map((node) => live(node.name));
@@ -74,5 +77,6 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
     chains.set(name, last.chain);
     commits.push(last.number);
   }
-  return { history: historyHash(chains), commits, ending, repairs, repeats: conductor.repeats, crashes };
+  const { windows, grants, records, repeats } = conductor;
+  return { history: historyHash(chains), commits, ending, windows, grants, records, repairs, repeats, crashes };
 }

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { LabProcesses } from '@netreel/lab';
 import { SCENARIOS, TOUR, temporaryFolder } from './command.js';
-import { Cluster, type Golden, describeWithServers, golden, runProcesses } from './cluster.js';
+import { Cluster, type Golden, describeWithServers, golden, runProcesses, until } from './cluster.js';
 
 describeWithServers('kill -9', () => {
   const folder = temporaryFolder();
@@ -15,28 +15,30 @@ describeWithServers('kill -9', () => {
   });
   afterAll(() => cluster.stop());
 
-  const kill = (lab: LabProcesses, name: string): void => {
-    const { pid } = lab.byName.get(name)!;
-    if (pid !== undefined) process.kill(pid, 'SIGKILL');
+  /** Returns once the process has a successor, so that the next kill has a target. */
+  const kill = async (lab: LabProcesses, name: string): Promise<void> => {
+    const service = lab.byName.get(name)!;
+    const { pid } = service;
+    process.kill(pid!, 'SIGKILL');
+    await until(() => service.pid !== pid);
   };
 
   it.each([
-    ['a host', { 4: 'host1', 20: 'host1', 36: 'host2' }],
-    ['the overlay', { 2: 'overlay', 30: 'overlay', 38: 'overlay' }],
-    ['the conductor', { 3: 'conductor', 35: 'conductor' }],
+    ['hosts, overlay and conductor, each several times', { 2: 'overlay', 3: 'conductor', 4: 'host1', 20: 'host1',
+      30: 'overlay', 35: 'conductor', 36: 'host2', 38: 'overlay' }],
     ['one after the other', { 10: 'host2', 31: 'host1', 32: 'overlay', 34: 'conductor', 40: 'host3' }],
   ] as const)('of %s: the run holds, with the same history', async (_whom, kills: Readonly<Record<number, string>>) => {
     const killed: string[] = [];
     const { run, ending, results, notices, commits } = await runProcesses(TOUR, folder, cluster, {
-      onStep: (index, lab) => {
+      onStep: async (index, lab) => {
         const name = kills[index];
         if (name === undefined) return;
         killed.push(name);
-        kill(lab, name);
+        await kill(lab, name);
       },
     });
     expect(killed).toEqual(Object.values(kills));
-    expect(notices.filter((notice) => notice.includes('SIGKILL')).length).toBeGreaterThanOrEqual(1);
+    expect(notices.filter((notice) => notice.includes('SIGKILL'))).toHaveLength(killed.length);
     expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
     expect(results.length).toBe(expected.steps);
     expect(results.flatMap((result) => result.complaints)).toEqual([]);
@@ -46,9 +48,9 @@ describeWithServers('kill -9', () => {
     const file = join(SCENARIOS, 'shell-lines.yaml');
     const lines = await golden(file);
     const { run, ending, results, commits } = await runProcesses(file, folder, cluster, {
-      onStep: (index, lab) => {
-        if (index === 5 || index === 10) kill(lab, 'conductor');
-        if (index === 8) kill(lab, 'host1');
+      onStep: async (index, lab) => {
+        if (index === 5 || index === 10) await kill(lab, 'conductor');
+        if (index === 8) await kill(lab, 'host1');
       },
     });
     expect([ending, run.history, commits]).toEqual(['done', lines.history, lines.commits]);
@@ -57,7 +59,7 @@ describeWithServers('kill -9', () => {
 
   it('of everybody at once: the run holds, with the same history', async () => {
     const { run, ending, commits } = await runProcesses(TOUR, folder, cluster, {
-      onStep: (index, lab) => { if (index === 33) for (const name of lab.byName.keys()) kill(lab, name); },
+      onStep: (index, lab) => index === 33 && Promise.all([...lab.byName.keys()].map((name) => kill(lab, name))),
     });
     expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
   });

@@ -35,7 +35,7 @@ async function untilStill(host: string): Promise<void> {
 }
 
 describeWithServers('a lab that is up over processes', () => {
-  beforeAll(async () => { await call('ls'); }, 120_000);
+  beforeAll(async () => { await call('ls'); });
   afterAll(async () => { await call('down'); });
 
   it('has an engine in each host\'s process', async () => {
@@ -44,7 +44,7 @@ describeWithServers('a lab that is up over processes', () => {
     expect(await docker('host1', 'run -d --name web -p 80:80 nginx')).toMatchObject({ status: 0 });
     expect((await docker('host2', 'run --rm busybox wget -qO- 192.168.65.11')).stdout).toMatch(/Welcome to nginx/);
     expect(await docker('host2', 'run --rm busybox sleep 600')).toMatchObject({ status: 0 });
-  }, 60_000);
+  });
 
   it('keeps its containers when such a process is killed and comes back', async () => {
     const killed = agentOf('host1');
@@ -52,13 +52,13 @@ describeWithServers('a lab that is up over processes', () => {
     expect((await untilBack('host1', 'ps --format {{.Names}}')).stdout).toBe('web\n');
     expect(agentOf('host1')).not.toBe(killed);
     expect(await docker('host1', 'run -i --rm busybox cat', 'still here\n')).toMatchObject({ stdout: 'still here\n' });
-  }, 60_000);
+  });
 
   it('leaves a history that one process lives again, and nothing else', async () => {
     expect((await call('down')).stdout).toMatch(/ is down; its history is kept\n$/);
     expect((await call('verify', 'last')).stdout).toMatch(/every one equal/);
     expect(readdirSync(home).sort()).toEqual(['redis', 'runs']);
-  }, 60_000);
+  });
 
   it('comes down though a host hangs, and keeps all but the window that this one did not live', async () => {
     await call('up', '--hosts', '2', '--mode', 'processes', '--pace', 'max', '--detach');
@@ -68,5 +68,5 @@ describeWithServers('a lab that is up over processes', () => {
     expect((await call('down')).stdout).toMatch(/ is down; its history is kept\n$/);
     expect((await asked).status).not.toBe(0);
     expect((await call('verify', 'last')).stdout).toMatch(/every one equal/);
-  }, 120_000);
+  });
 });

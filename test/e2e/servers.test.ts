@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import type { ServerKind } from '@netreel/runtime';
 import { TOUR, temporaryFolder } from './command.js';
-import { Cluster, type Golden, describeWithServers, golden, runProcesses } from './cluster.js';
+import { Cluster, type Golden, NO_COPIES, describeWithServers, golden, runProcesses, until } from './cluster.js';
 
 describeWithServers('a power cut of', () => {
 
@@ -11,48 +11,47 @@ describeWithServers('a power cut of', () => {
   let cluster: Cluster;
   let expected: Golden;
   beforeAll(async () => {
-    cluster = await Cluster.start(folder);
+    cluster = await Cluster.start(folder, 'always');
     expected = await golden(TOUR);
   });
   afterAll(() => cluster.stop());
 
-  it.each([
-    ['NATS, for a moment', 'nats', 5, 100],
-    ['NATS, for two seconds', 'nats', 35, 2_000],
-    ['Redis, for a moment', 'redis', 12, 100],
-    ['Redis, for two seconds', 'redis', 35, 2_000],
-  ] as const)('%s: the same history', async (_what, kind: ServerKind, step, awayMs) => {
+  it('NATS and Redis in turn, briefly and until the run says that it waits: the same history', async () => {
+    const cuts = new Map<number, readonly [ServerKind, RegExp?]>([[5, ['nats']], [12, ['redis']],
+      [30, ['redis', /^the run waits: Redis at/]], [33, ['nats']], [35, ['nats', /^the run waits: no .*(NATS|answer)/]],
+      [37, ['redis']]]);
+    let notices: string[] = [];
     let back: Promise<void> | undefined;
     const { run, ending, results, commits } = await runProcesses(TOUR, folder, cluster, {
-      onStep: (index) => { if (index === step) back = cluster.powerCut(kind, awayMs); },
-    });
-    await back;
-    expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
-    expect(results.flatMap((result) => result.complaints)).toEqual([]);
-  });
-
-  it('NATS and Redis, one after the other: the same history', async () => {
-    const back: Promise<void>[] = [];
-    const { run, ending, commits } = await runProcesses(TOUR, folder, cluster, {
-      onStep: (index) => {
-        if (index === 8) back.push(cluster.powerCut('redis', 300));
-        if (index === 33) back.push(cluster.powerCut('nats', 300));
-        if (index === 37) back.push(cluster.powerCut('redis', 300));
+      onNotice: (notice) => notices.push(notice),
+      onStep: async (index) => {
+        const [kind, awaited] = cuts.get(index) ?? [];
+        if (kind === undefined) return;
+        cuts.delete(index);
+        await back;
+        notices = [];
+        await cluster.kill(kind);
+        back = until(() => awaited === undefined || notices.some((notice) => awaited.test(notice)))
+          .then(() => cluster.restart(kind));
       },
     });
-    await Promise.all(back);
-    expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
+    await back;
+    expect([cuts.size, ending, run.history, commits]).toEqual([0, 'done', expected.history, expected.commits]);
+    expect(results.flatMap((result) => result.complaints)).toEqual([]);
   });
 
   it('NATS, for good: one line that says so', async () => {
     const alone = await Cluster.start(join(folder, 'alone'));
     const run = runProcesses(TOUR, join(folder, 'alone'), alone, {
-      onStep: (index, lab) => {
-        if (index !== 33) return;
-        void alone.kill('nats');
+      sleepersMs: NO_COPIES,
+      onStep: async (index, lab) => {
+        if (index !== 3) return;
+        await alone.kill('nats');
+        // For the one process that starts from here on.
+        process.env['NETREEL_PATIENCE'] = '200ms';
         process.kill(lab.byName.get('host2')!.pid!, 'SIGKILL');
       },
-    });
+    }).finally(() => { delete process.env['NETREEL_PATIENCE']; });
     const line = /^netreel host-agent: no answer from NATS at nats:.*$/;
     await expect(run).rejects.toMatchObject({ exit: 5, message: expect.stringMatching(line) as string });
     await alone.stop();

@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import type { LabProcesses } from '@netreel/lab';
-import { Cluster, describeWithServers, golden, runProcesses } from './cluster.js';
+import { Cluster, describeWithServers, golden, runProcesses, until } from './cluster.js';
 import { ROOT, temporaryFolder } from './command.js';
 
 const FILE = join(ROOT, 'test', 'scenarios', 'bridges.yaml');
@@ -13,10 +13,6 @@ const GROUPS = [{ name: 'all', service: 'host-agent', nodes: ['host1', 'overlay'
 /** After whose end the process dies. */
 const DEADLY_STEPS = [6, 8, 10, 12];
 
-const until = async (holds: () => boolean): Promise<void> => {
-  while (!holds()) await new Promise((resolve) => { setTimeout(resolve, 5); });
-};
-
 describeWithServers('kill -9 of a process that left copies of itself behind', () => {
   const folder = temporaryFolder();
   let cluster: Cluster;
@@ -25,22 +21,18 @@ describeWithServers('kill -9 of a process that left copies of itself behind', ()
 
   it('a copy goes on, then a copy of the copy, and so on; the history is the same', async () => {
     const expected = await golden(FILE);
-    let deaths = Promise.resolve();
     const heirs: string[] = [];
     /** The run stands still until a copy sleeps, and until it goes on: how long that takes depends on the machine. */
     const die = async ({ byName }: LabProcesses): Promise<void> => {
-      const [all, conductor] = [byName.get('all')!, byName.get('conductor')!.pid!];
+      const all = byName.get('all')!;
       const { length } = heirs;
-      process.kill(conductor, 'SIGSTOP');
       await until(() => all.sleeping.length > 0);
       process.kill(all.pid!, 'SIGKILL');
       await until(() => heirs.length > length);
-      process.kill(conductor, 'SIGCONT');
     };
     const { run, ending, commits } = await runProcesses(FILE, folder, cluster, { groups: GROUPS, sleepersMs: 20,
       onNotice: (notice) => { if (notice.includes('a copy of it goes on')) heirs.push(notice); },
-      onStep: (index, lab) => { if (DEADLY_STEPS.includes(index)) deaths = deaths.then(() => die(lab)); } });
-    await deaths;
+      onStep: (index, lab) => DEADLY_STEPS.includes(index) && die(lab) });
     expect(heirs).toHaveLength(DEADLY_STEPS.length);
     expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
   });

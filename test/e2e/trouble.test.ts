@@ -3,13 +3,15 @@
 
 import { spawn } from 'node:child_process';
 import { chmodSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, type Socket, connect, createServer } from 'node:net';
+import { once } from 'node:events';
 import { join } from 'node:path';
 import type { LabProcesses } from '@netreel/lab';
-import { findServer, startServer } from '@netreel/runtime';
-import { Cluster, type Disturbance, type Golden, type Processed, describeWithServers, golden, runProcesses,
-  tellRedis } from './cluster.js';
+import { controlCodec } from '@netreel/protocol';
+import { findServer, natsBus, startServer } from '@netreel/runtime';
+import { Cluster, type Disturbance, type Golden, NO_COPIES, type Processed, describeWithServers, golden, runProcesses,
+  tellRedis, until } from './cluster.js';
 import { ROOT, temporaryFolder } from './command.js';
+import { Relay } from './relay.js';
 
 const TEXT = `name: trouble
 hosts: { host1: {}, host2: {} }
@@ -26,12 +28,9 @@ steps:
 /** The step after whose end trouble begins, and that after which there is enough of it to lose. */
 const EARLY = 2;
 const LATE = 5;
-/** More work than any process does here: none leaves a copy, which would remember what it did. */
-const NO_COPIES = 1e9;
 
 /** A run also tells when it stands still for a moment: on a busy machine it does so wherever something is disturbed. */
 const isOfNote = (notice: string): boolean => !/^the run (waits|goes on)/.test(notice);
-const pause = (ms: number): Promise<void> => new Promise((resolve) => { setTimeout(resolve, ms); });
 const signal = (lab: LabProcesses, name: string, what: NodeJS.Signals): void => {
   process.kill(lab.byName.get(name)!.pid!, what);
 };
@@ -53,17 +52,14 @@ describeWithServers('a run', () => {
   function hearing(): { readonly onNotice: (notice: string) => void; readonly heard: (what: RegExp) => Promise<void> } {
     const told: string[] = [];
     return { onNotice: (notice) => told.push(notice),
-      heard: async (what) => { while (!told.some((notice) => what.test(notice))) await pause(20); } };
+      heard: (what) => until(() => told.some((notice) => what.test(notice))) };
   }
 
-  /** Runs with something done once after a step, and waits for the end of both. */
-  async function disturbed(after: number, act: (lab: LabProcesses) => Promise<unknown>, more: Disturbance = {},
+  /** Runs with actions after steps, by index. The run stands still during each. */
+  async function disturbed(actions: Readonly<Record<number, (lab: LabProcesses) => unknown>>, more: Disturbance = {},
     where = cluster): Promise<Processed> {
-    const acts: Promise<unknown>[] = [];
-    const processed = await runProcesses(file, folder, where, { ...more,
-      onStep: (index, lab) => { if (index === after) acts.push(act(lab)); } });
-    await Promise.all(acts);
-    expect(acts).toHaveLength(1);
+    const processed = await runProcesses(file, folder, where,
+      { ...more, onStep: (index, lab) => actions[index]?.(lab) });
     const { run, ending, commits, results } = processed;
     expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
     expect(results).toHaveLength(expected.steps);
@@ -72,13 +68,11 @@ describeWithServers('a run', () => {
 
   it('whose Redis has no memory left waits until there is some', async () => {
     const { onNotice, heard } = hearing();
-    const { notices } = await disturbed(EARLY, async () => {
-      await tellRedis(cluster.server('redis'), 'CONFIG SET maxmemory 1');
-      await heard(/^the run waits/);
-      await tellRedis(cluster.server('redis'), 'CONFIG SET maxmemory 0');
-    }, { onNotice });
-    expect(notices).toEqual([expect.stringMatching(/^the run waits: Redis at .*: its memory is full/),
-      'the run goes on']);
+    const limit = (bytes: number): Promise<string> =>
+      tellRedis(cluster.server('redis'), `CONFIG SET maxmemory ${bytes}`);
+    const [{ notices }] = await Promise.all([disturbed({ [EARLY]: () => limit(1) }, { onNotice }),
+      heard(/^the run waits: Redis at .*: its memory is full/).then(() => limit(0))]);
+    expect([notices.filter(isOfNote), notices.at(-1)]).toEqual([[], 'the run goes on']);
   });
 
   it('whose disk is full waits until there is room', async () => {
@@ -96,116 +90,82 @@ describeWithServers('a run', () => {
       spawn('prlimit', ['--pid', String(small.server('redis').pid), `--fsize=${size}:`]).once('exit', resolve);
     });
     const { onNotice, heard } = hearing();
-    const { notices } = await disturbed(EARLY, async () => {
-      await limit('2000');
-      await heard(/^the run waits/);
-      await limit('unlimited');
-    }, { onNotice }, small);
-    expect(notices).toEqual([expect.stringMatching(/^the run waits: Redis at .*: it cannot write to its disk/),
-      'the run goes on']);
+    const [{ notices }] = await Promise.all([disturbed({ [EARLY]: () => limit('2000') }, { onNotice }, small),
+      heard(/^the run waits: Redis at .*: it cannot write to its disk/).then(() => limit('unlimited'))]);
+    expect([notices.filter(isOfNote), notices.at(-1)]).toEqual([[], 'the run goes on']);
     await small.stop();
   });
 
   it('whose Redis forgot its last second gives it again', async () => {
-    const { notices } = await disturbed(LATE, () => cluster.loseTail(6_000));
+    const { notices } = await disturbed({ [LATE]: () => cluster.loseTail(6_000) });
     expect(notices.filter(isOfNote)).toEqual([]);
   });
 
   it('whose Redis and hosts forgot is lived again from its orders, and says so', async () => {
-    const { notices } = await disturbed(LATE, async (lab) => {
+    const { notices } = await disturbed({ [LATE]: async (lab) => {
       // Nobody can give again what only the dead remember.
       const kept = cluster.loseTail(20_000);
       for (const name of ['host1', 'host2', 'overlay']) signal(lab, name, 'SIGKILL');
       await kept;
-    }, { sleepersMs: NO_COPIES });
+    } }, { sleepersMs: NO_COPIES });
     expect(notices.join('\n')).toMatch(/lost .* the run is executed again from its inputs/);
   });
 
   it('goes on with a replica that lagged behind', async () => {
     const { port } = cluster.server('redis');
+    await tellRedis({ port }, 'CONFIG SET repl-diskless-sync-delay 0');
     const started = await startServer('redis', { dataDir: join(folder, 'replica'),
       extraArguments: ['--replicaof', '127.0.0.1', String(port)] });
     if (!started.ok) throw new Error(started.message);
     const replica = started.server;
-    const road = await Road.open(port);
-    while (!(await tellRedis(replica, 'INFO replication')).includes('master_link_status:up')) await pause(50);
-    await disturbed(EARLY, async () => {
-      // It hears no more of its master, while that one still takes orders; then it is the master.
-      await tellRedis(replica, 'REPLICAOF NO ONE');
-      await pause(200);
-      road.leadTo(replica.port);
-    }, { redisUrl: `redis://127.0.0.1:${road.port}` });
-    road.close();
+    const relay = await Relay.start(port);
+    await until(async () => (await tellRedis(replica, 'INFO replication')).includes('master_link_status:up'));
+    await disturbed({
+      // The replica misses two steps, and then becomes the master.
+      [EARLY]: async () => {
+        await tellRedis({ port }, 'SET replicated yes');
+        await until(async () => (await tellRedis(replica, 'GET replicated')).includes('yes'));
+        await tellRedis(replica, 'REPLICAOF NO ONE');
+      },
+      [EARLY + 2]: () => relay.switchTo(replica.port),
+    }, { redisUrl: `redis://127.0.0.1:${relay.port}` });
+    relay.close();
     await replica.stop();
   });
 
   it('does not heed a process that was replaced while it slept', async () => {
-    const gone: Promise<unknown>[] = [];
+    let successorExit: Promise<unknown[]> | undefined;
     const { onNotice, heard } = hearing();
-    const { run, ending, notices } = await runProcesses(file, folder, cluster, { onNotice, onStep: (index, lab) => {
-      // Steps end again once the other one lives in its place: then it wakes, and has tried before the run goes on.
-      if (index === EARLY + 1) {
-        signal(lab, 'conductor', 'SIGSTOP');
+    const { notices } = await disturbed({
+      [EARLY]: (lab) => {
+        signal(lab, 'host1', 'SIGSTOP');
+        successorExit = once(spawn(process.execPath, [join(ROOT, 'dist', 'host-agent.js')], {
+          env: { ...process.env, ...lab.byName.get('host1')!.settings(), NETREEL_SLEEPERS: '' },
+          stdio: ['pipe', 'ignore', 'ignore'] }), 'exit');
+      },
+      // This step needed the successor. The old process finds the same grants in its socket, and tries to append.
+      [EARLY + 1]: (lab) => {
         signal(lab, 'host1', 'SIGCONT');
-        gone.push(heard(/another process lives host1/).then(() => signal(lab, 'conductor', 'SIGCONT')));
-      }
-      if (index !== EARLY) return;
-      signal(lab, 'host1', 'SIGSTOP');
-      const other = spawn(process.execPath, [join(ROOT, 'dist', 'host-agent.js')],
-        { env: { ...process.env, ...lab.byName.get('host1')!.settings() }, stdio: ['pipe', 'ignore', 'ignore'] });
-      gone.push(new Promise((resolve) => { other.once('exit', resolve); }));
-    } });
-    expect([ending, run.history]).toEqual(['done', expected.history]);
-    expect(notices.filter(isOfNote)).toEqual(['netreel host-agent: another process lives host1 now; this one ends']);
-    expect(await Promise.all(gone)).toEqual([0, undefined]);
+        return heard(/taken over host1/);
+      },
+    }, { onNotice });
+    expect(notices.filter(isOfNote)).toEqual(['netreel host-agent: another process has taken over host1']);
+    expect(await successorExit).toEqual([0, null]);
   });
 
   it('waits for a host that sleeps, and for a conductor that died it does not begin anew', async () => {
-    const { notices } = await disturbed(LATE, async (lab) => {
+    const bus = await natsBus(cluster.url('nats'));
+    const { notices } = await disturbed({ [LATE]: async (lab) => {
       signal(lab, 'host2', 'SIGSTOP');
       signal(lab, 'conductor', 'SIGKILL');
-      await pause(2_000);
-      signal(lab, 'host2', 'SIGCONT');
-    });
+      // The host wakes once the new conductor has had to ask again.
+      let asked = 0;
+      bus.subscribe('netreel.*.control.host2', (_subject, bytes) => {
+        const decoded = controlCodec.decodeRecord(bytes);
+        if (decoded.ok && decoded.record.type === 'Locate' && ++asked === 2) signal(lab, 'host2', 'SIGCONT');
+      });
+      await bus.reached();
+    } }).finally(() => bus.close());
     expect(notices.filter(isOfNote)).toEqual([expect.stringMatching(/^conductor died \(SIGKILL\)/)]);
   });
 });
-
-/** A port that leads to one server or another: what stands before a store that fails over. */
-class Road {
-  private readonly travellers = new Set<Socket>();
-  private readonly server = createServer((near) => {
-    const far = connect(this.target, '127.0.0.1');
-    for (const end of [near, far]) {
-      this.travellers.add(end);
-      end.on('error', () => undefined).on('close', () => {
-        near.destroy();
-        far.destroy();
-        this.travellers.delete(end);
-      });
-    }
-    near.pipe(far).pipe(near);
-  });
-
-  private constructor(private target: number) {}
-
-  static async open(target: number): Promise<Road> {
-    const road = new Road(target);
-    await new Promise<void>((resolve) => { road.server.listen(0, '127.0.0.1', resolve); });
-    return road;
-  }
-
-  get port(): number {
-    return (this.server.address() as AddressInfo).port;
-  }
-
-  leadTo(target: number): void {
-    this.target = target;
-    for (const end of this.travellers) end.destroy();
-  }
-
-  close(): void {
-    this.leadTo(0);
-    this.server.close();
-  }
-}

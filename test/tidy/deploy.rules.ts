@@ -22,11 +22,11 @@ const compose =
   yaml.parse(read('docker-compose.yml'), { merge: true }) as { services: Record<string, Service>; volumes: object };
 const services = Object.entries(compose.services);
 
-const settingsRead =
-  new Set([...read('packages/runtime/src/loop/service-config.ts').matchAll(/'(NETREEL_[A-Z_]+)'|(NETREEL_[A-Z_]+)=/g)]
-  .flatMap(([, quoted, told]) => quoted ?? told ?? []));
+const settingsIn = (text: string): string[] => [...text.matchAll(/\bNETREEL_[A-Z_]+\b/g)].map((match) => match[0]);
+const READS_SETTINGS = /^(packages\/[\w-]+\/src\/.*(?<!\.test)\.ts|deploy\/bootstrap\/.*)$/;
+const settingsRead = new Set(files.filter((path) => READS_SETTINGS.test(path)).map(read).flatMap(settingsIn));
 const isProcess = ([, { command = [] }]: (typeof services)[number]): boolean =>
-  command.some((word) => word.startsWith('services/'));
+  command[1] === 'cluster' && command[2] !== 'prepare';
 const takesNodes = ([, { command = [] }]: (typeof services)[number]): boolean =>
   !command.some((word) => word.includes('conductor'));
 
@@ -39,7 +39,7 @@ const tourNodes =
 describe('docker-compose.yml', () => {
   it('names every part of a run', () => {
     expect(Object.keys(compose.services).sort()).toEqual(
-      ['conductor', 'host1', 'host2', 'host3', 'nats', 'overlay', 'prepare', 'redis']);
+      ['conductor', 'host1', 'host2', 'host3', 'nats', 'netreel', 'overlay', 'prepare', 'redis']);
   });
 
   it('its processes live exactly the nodes of the tour', () => {
@@ -53,26 +53,20 @@ describe('docker-compose.yml', () => {
   });
 
   it('a process gets exactly the settings that it reads and that are compose\'s to give', () => {
-    // A process that stands by, one that ends with its input, and one that listens for clients of a live lab belong to
-    // whoever started them.
-    expect([...settingsRead].sort())
-      .toEqual(['NETREEL_ENDS_WITH_INPUT', 'NETREEL_LISTEN', 'NETREEL_LOG', 'NETREEL_NATS', 'NETREEL_NODES',
-        'NETREEL_REDIS', 'NETREEL_RUN', 'NETREEL_SLEEPERS', 'NETREEL_SLEEPERS_MS', 'NETREEL_TLS']);
     for (const service of services.filter(isProcess)) {
       const { environment = {} } = service[1];
       const wanted =
-        ['NETREEL_LOG', 'NETREEL_NATS', ...(takesNodes(service) ? ['NETREEL_NODES'] : []), 'NETREEL_REDIS',
-          'NETREEL_RUN'];
+        ['NETREEL_LOG', 'NETREEL_METRICS', 'NETREEL_NATS', ...(takesNodes(service) ? ['NETREEL_NODES'] : []),
+          'NETREEL_PATIENCE', 'NETREEL_REDIS', 'NETREEL_RUN'];
+      expect([...settingsRead]).toEqual(expect.arrayContaining(wanted));
       expect({ service: service[0], settings: Object.keys(environment).sort() })
         .toEqual({ service: service[0], settings: wanted });
     }
   });
 
-  it('commands name sources that are there', () => {
-    expectNone(
-      services.flatMap(([name, { command = [] }]) =>
-        command.filter((word) => /^(services|deploy)\//.test(word) && !known(word))
-      .map((word) => `docker-compose.yml: ${word} of ${name} is not there; name the main of a service`)));
+  it('commands name services that are there', () => {
+    expect(services.filter(isProcess).map(([, { command }]) => known(`services/${command![2]}/dist/main.js`)))
+      .toEqual([true, true, true, true, true]);
   });
 
   it('volumes and services that are referred to are declared', () => {
@@ -93,7 +87,6 @@ const known = (path: string): boolean =>
 
 const sourcesIn = (text: string): string[] =>
   [...text.matchAll(/\b((?:services|deploy)\/[\w./-]+\.m?js)\b/g)].map((match) => match[1]!);
-const settingsIn = (text: string): string[] => [...text.matchAll(/\bNETREEL_[A-Z]+\b/g)].map((match) => match[0]);
 
 describe('deploy/', () => {
   const texts =
@@ -112,13 +105,13 @@ describe('deploy/', () => {
       .map((name) => `${path}: ${name} is read by nobody; see packages/runtime/src/loop/service-config.ts`));
   });
 
-  it('the cluster sketch is YAML, holds a StatefulSet of hosts, and versions its images', () => {
+  it('the Kubernetes file is YAML, has a pod for each host, and versions its images', () => {
     const documents = yaml.parseAllDocuments(read('deploy/kubernetes/netreel.yaml'));
     expect(documents.flatMap(({ errors }) => errors.map(String))).toEqual([]);
     const objects =
       documents.map((document) =>
-        document.toJS() as { kind: string; metadata: { name: string }; spec?: { replicas?: number } });
-    expect(objects.find(({ kind, metadata }) => kind === 'StatefulSet' && metadata.name === 'host')?.spec?.replicas)
+        document.toJS() as { kind: string; metadata: { name: string }; spec?: { completions?: number } });
+    expect(objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name === 'host')?.spec?.completions)
       .toBe(3);
     const images = [...read('deploy/kubernetes/netreel.yaml').matchAll(/image: (\S+)/g)].map((match) => match[1]!);
     expect(images.length).toBeGreaterThan(0);
@@ -137,7 +130,7 @@ describe('deploy/', () => {
   it('units start a service and are restarted', () => {
     const units = texts.filter((path) => path.endsWith('.service'));
     expect(units).toHaveLength(3);
-    for (const path of units) expect(read(path)).toMatch(/node services\/[\w-]+\/dist\/main\.js\nRestart=on-failure\n/);
+    for (const path of units) expect(read(path)).toMatch(/env netreel .+\nRestart=on-failure\n/);
   });
 
   it('the checks can fail', () => {

@@ -44,7 +44,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'cli': [...PURE_BASE, 'engine', 'docker-api', 'docker-socket', 'host', 'world', 'views', 'protocol', 'runtime',
     'scenario', 'lab', 'explore', 'console'],
   'testkit': [...PURE_BASE, 'kernel', 'programs', 'engine', 'docker-api', 'host', 'nodejs', 'world', 'views'],
-  'conductor': ['sim', 'world', 'protocol', 'runtime', 'scenario'],
+  'conductor': ['sim', 'world', 'protocol', 'runtime', 'scenario', 'lab'],
   'host-agent': ['sim', 'host', 'nodejs', 'world', 'protocol', 'docker-socket', 'runtime'],
   'overlay-service': ['sim', 'host', 'world', 'protocol', 'runtime'],
 };

@@ -52,12 +52,14 @@ export { folderBytes, pruneFiles, removeRun, storedRuns } from './record/stored-
 export type { StoredRun } from './record/stored-runs.js';
 export { evaluate, evaluateSteps, questionsOf } from './record/evaluate.js';
 export type { Evaluation } from './record/evaluate.js';
-export { createRun } from './record/manifest.js';
+export { createRun, newManifest } from './record/manifest.js';
+export { isOutcome } from './record/outcome.js';
 export type { CheckOutcome, Outcome } from './record/outcome.js';
 export { RunServers, conductProcesses, journalOf } from './record/processes.js';
-export type { LabProcesses, NodeGroup, ProcessRunOptions } from './record/processes.js';
+export type { Conducted, LabProcesses, NodeGroup, ProcessRunOptions } from './record/processes.js';
+export { serviceFile } from './record/service-process.js';
 export { Recorder } from './record/record.js';
-export { conductAndRecord, runAndRecord, outcomeOf } from './record/record-run.js';
+export { concludeRun, conductAndRecord, runAndRecord, outcomeOf } from './record/record-run.js';
 export type { RunObserver } from './record/record-run.js';
 export { captureDevices } from './reexecute/capturing.js';
 export { TracingObserver, namesOf } from './reexecute/packet-observer.js';

@@ -5,33 +5,33 @@ import { defineRecords, type RecordOf } from '@netreel/sim';
 import { createCodec, type Codec } from './codec.js';
 
 export const controlMessages = defineRecords({
-  /**
-   * Node process: "I am up and live these nodes"; repeated until the conductor speaks. `commits`: how many of each are
-   * durable.
-   */
-  Hello: { number: 350, fields: { process: 'text', nodes: 'texts', commits: 'ints' } },
+  /** Node: its process is up on `machine`; repeated until the conductor speaks. The subject names the node. */
+  Hello: { number: 350, fields: { machine: 'text' } },
   /**
    * Conductor: run [from, until). `window`: numbers grow over all that conductors ever say, so that an old one is not
    * heeded. `expected`: how many envelopes each source (by index) has sent this node so far, all of which must be there
    * before the window starts. `inputs`: what is admitted from outside, each `{ at, body }`; a body
    * {@link ClientOrder} stands for one that the node's own process holds. `commits`: how many the node has told of.
    * `senders`: how many commits of each source hold what is expected of it, so that nobody reads more of them.
+   * `horizon`: nothing else is due before it, so the node may go on with further windows that end by then.
    */
   Grant: {
     number: 353,
     fields: { node: 'text', window: 'int', from: 'ns', until: 'ns', expected: 'ints', inputs: 'json', commits: 'int',
-      senders: 'ints' },
+      senders: 'ints', horizon: 'ns' },
   },
   /**
    * Node: the window was run and its commit (`commits` so far, the last with link `chain`) is durable. `sent`:
    * envelopes to each target so far; `arrivals`: when the first one of this window reaches each target, 0 for none.
    * `waits`: whom the clients of the node's own process keep waiting, as in {@link Asked}; `told`: one was answered.
-   * `outside`: what leaves the node for real programs of the user's machine, or null.
+   * `outside`: what leaves the node for real programs of the user's machine, or null. `windows`: how many it ran; the
+   * last one ended at `until`.
    */
   Done: {
     number: 354,
     fields: { node: 'text', window: 'int', nextAt: 'ns', sent: 'ints', records: 'int', commits: 'int', chain: 'text',
-      answers: 'json', arrivals: 'ints', frames: 'int', waits: 'text', told: 'flag', outside: 'json' },
+      answers: 'json', arrivals: 'ints', frames: 'int', waits: 'text', told: 'flag', outside: 'json', windows: 'int',
+      until: 'ns' },
   },
   /**
    * Conductor: where are you? The node first lives what its journal holds, and has its journal hold what it lived.
@@ -43,7 +43,7 @@ export const controlMessages = defineRecords({
   Located: {
     number: 356,
     fields: { node: 'text', window: 'int', from: 'ns', until: 'ns', nextAt: 'ns', sent: 'ints', commits: 'int',
-      chain: 'text' },
+      chain: 'text', machine: 'text' },
   },
   /** Node: its history ends with `commits`, before what the conductor was told of: a store lost the rest. */
   Lost: { number: 357, fields: { node: 'text', window: 'int', commits: 'int' } },
@@ -54,8 +54,8 @@ export const controlMessages = defineRecords({
   Asked: { number: 1100, fields: { node: 'text', life: 'int', count: 'int', waits: 'text' } },
   /** Conductor: the run is over, for `reason`. */
   Stop: { number: 358, fields: { reason: 'text' } },
-  /** Process: its journal cannot be written for now, and why; an empty reason: it can again. */
-  Waits: { number: 359, fields: { process: 'text', reason: 'text' } },
+  /** Node: it is alive but cannot answer yet, and why; both fields are empty if it is only busy. */
+  Waits: { number: 359, fields: { cause: 'text', reason: 'text' } },
 });
 
 /**

@@ -45,7 +45,7 @@ export interface ServerProgram {
   readonly environment: Readonly<Record<string, string>>;
 }
 
-const START_MS = 10_000;
+const START_MS = 60_000;
 const STOP_MS = 5_000;
 const ATTEMPTS = 4;
 /** The project's folder of unpacked servers, seen from the bundle, or from this package's `src` or `dist`. */
@@ -146,7 +146,7 @@ async function startOn(kind: ServerKind, program: ServerProgram, options: Server
  * On Linux the kernel itself ends a server whose starter is gone, however it went (prctl(2), PR_SET_PDEATHSIG); setpriv
  * of util-linux asks for it and becomes the server.
  */
-function endsWithParent(): readonly string[] {
+export function endsWithParent(): readonly string[] {
   if (process.platform !== 'linux') return [];
   const setpriv = ['/usr/bin/setpriv', '/bin/setpriv'].find(runnable);
   return setpriv === undefined ? [] : [setpriv, '--pdeathsig', 'KILL', '--'];

@@ -5,8 +5,8 @@ import { allControl, controlSubject, envelopesFor, envelopeSubject, type Bus } f
 const text = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
 const bytes = (words: string): Uint8Array => new TextEncoder().encode(words);
 
-export async function until(holds: () => boolean, ms = 5_000): Promise<void> {
-  const end = performance.now() + ms;
+export async function until(holds: () => boolean): Promise<void> {
+  const end = performance.now() + 120_000;
   while (!holds()) {
     if (performance.now() > end) throw new Error('waited in vain');
     await new Promise((resolve) => { setTimeout(resolve, 5); });

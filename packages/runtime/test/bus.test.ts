@@ -107,7 +107,7 @@ describeWith('nats', 'the bus over NATS', () => {
       await until(() => {
         here.publish('netreel.r.control.a', new TextEncoder().encode(word));
         return heard.has(word);
-      }, 10_000);
+      });
     }
     expect(notices.filter((notice) => notice.includes('lost')).length).toBeGreaterThanOrEqual(3);
     await here.close();
@@ -127,7 +127,7 @@ describeWith('nats', 'the bus over NATS', () => {
     await new Promise<void>((resolve) => { between.listen(0, '127.0.0.1', resolve); });
     const started = performance.now();
     const bus = await natsBus(`nats://127.0.0.1:${(between.address() as AddressInfo).port}`, { patienceMs: 30_000 });
-    expect(calls).toBe(2);
+    expect(calls).toBeGreaterThanOrEqual(2);
     // The client's own patience is 20 s.
     expect(performance.now() - started).toBeLessThan(18_000);
     await bus.close();

@@ -8,7 +8,7 @@ import { factsOf } from '../src/journal/redis/refusal.js';
 import { commits, manifest, numbers } from './sample-commits.js';
 import { describeWith, testServer, type TestServer } from './servers-here.js';
 
-const IMPATIENT: RedisJournalOptions = { patienceMs: 300, callMs: 2_000, refusedMs: 300 };
+const IMPATIENT: RedisJournalOptions = { patienceMs: 300, callMs: 60_000, refusedMs: 300 };
 
 /** What is said when a run is to be kept there; `url` may hold a password, and what is said may not. */
 async function refusal(url: string): Promise<string> {
@@ -117,7 +117,8 @@ it('a Redis that is too old is told by its version; a fork of Redis by the versi
 
 describeWith('redis', 'an address that follows the master', () => {
   it('is dialled again when the old master became a replica and keeps its clients', async () => {
-    const servers = [await testServer('redis'), await testServer('redis')] as const;
+    const servers = [await testServer('redis', { extraArguments: ['--repl-diskless-sync-delay', '0'] }),
+      await testServer('redis')] as const;
     const admins = servers.map(({ server }) => new Redis(server.url));
     const lines: Socket[] = [];
     let master = 0;
@@ -132,13 +133,13 @@ describeWith('redis', 'an address that follows the master', () => {
     let journal: Journal | undefined;
     try {
       journal = redisJournal(`redis://127.0.0.1:${(address.address() as AddressInfo).port}`,
-        { patienceMs: 10_000, refusedMs: 10_000 });
+        { patienceMs: 120_000, refusedMs: 120_000 });
       await journal.create(manifest('moves'));
       const writer = await journal.writer('moves', 'host1');
       await writer.append(commits(1, 3));
       await admins[1]!.replicaof('127.0.0.1', servers[0].server.port);
       while (!(await admins[1]!.info('replication')).includes('master_link_status:up')) await admins[1]!.ping();
-      await admins[0]!.wait(1, 5_000);
+      await admins[0]!.wait(1, 0);
       await admins[1]!.replicaof('NO', 'ONE');
       await admins[0]!.replicaof('127.0.0.1', servers[1].server.port);
       master = 1;

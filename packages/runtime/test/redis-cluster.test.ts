@@ -34,7 +34,7 @@ describeWith('redis', 'the journal in a Redis Cluster', () => {
         await new Promise((resolve) => { setTimeout(resolve, 50); });
       }
     }
-  }, 60_000);
+  });
   afterAll(async () => {
     for (const admin of admins) admin.disconnect();
     for (const node of nodes) await node.end();

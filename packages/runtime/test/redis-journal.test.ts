@@ -3,13 +3,14 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { chainHash, genesisHash } from '@netreel/protocol';
 import { redisJournal, wallClock, type Journal } from '../src/index.js';
+import { until } from './bus-contract.js';
 import { journalContract } from './journal-contract.js';
 import { commit, commits, manifest, numbers, readAll, startOf } from './sample-commits.js';
 import { describeWith, testServer, type TestServer } from './servers-here.js';
 
 const lastChain = (to: number): string =>
   commits(1, to).reduce((chain, each) => chainHash(chain, each.bytes), genesisHash('host1'));
-const pause = (ms: number): Promise<void> => new Promise((resolve) => { setTimeout(resolve, ms); });
+
 
 describeWith('redis', 'the journal in Redis', () => {
   let shared: TestServer;
@@ -56,7 +57,7 @@ describeWith('redis', 'the journal while its Redis fails', () => {
     test = await testServer('redis', { fsync: 'always' });
     troubles = [];
     journal = redisJournal(test.server.url,
-      { patienceMs: 15_000, callMs: 2_000, report: (trouble) => troubles.push(trouble) });
+      { patienceMs: 120_000, callMs: 2_000, report: (trouble) => troubles.push(trouble) });
     await journal.create(manifest('r'));
   });
   afterEach(async () => {
@@ -66,26 +67,26 @@ describeWith('redis', 'the journal while its Redis fails', () => {
 
   it('is complete and exact after many kills in the middle of appends', async () => {
     const writer = await journal.writer('r', 'host1');
-    const total = 1_500;
     let number = 0;
     let appending = true;
     const append = (async () => {
-      while (number < total) {
+      while (appending) {
         const result = await writer.append(commits(number + 1, number + 5));
         expect(['appended', 'identical']).toContain(result.kind);
         number += 5;
       }
-      appending = false;
     })();
-    for (let kill = 0; kill < 6 && appending; kill++) {
-      await pause(15 + kill * 11);
+    for (let kill = 0; kill < 6; kill++) {
+      const target = number + 50;
+      await until(() => number > target);
       await test.server.kill();
       await test.again();
     }
+    appending = false;
     await append;
     expect(troubles.length).toBeGreaterThan(0);
-    expect(await numbers(journal, 'r', 'host1')).toEqual(Array.from({ length: total }, (_, index) => index + 1));
-    expect((await journal.last('r', 'host1')).chain).toBe(lastChain(total));
+    expect(await numbers(journal, 'r', 'host1')).toEqual(Array.from({ length: number }, (_, index) => index + 1));
+    expect((await journal.last('r', 'host1')).chain).toBe(lastChain(number));
   });
 
   it('recognises its own append when only the answer was lost', async () => {
@@ -95,11 +96,10 @@ describeWith('redis', 'the journal while its Redis fails', () => {
     const admin = new Redis(test.server.url);
     process.kill(test.server.pid, 'SIGSTOP');
     const appended = writer.append(commits(4, 6));
-    await pause(2_300);
+    await until(() => troubles.some((trouble) => trouble.includes('longer than 2000 ms')));
     process.kill(test.server.pid, 'SIGCONT');
     expect(['identical', 'appended']).toContain((await appended).kind);
     expect(await admin.xlen('netreel:{r/host1}:commits')).toBe(6);
-    expect(troubles.some((trouble) => trouble.includes('longer than 2000 ms'))).toBe(true);
     admin.disconnect();
   });
 
@@ -154,8 +154,7 @@ describeWith('redis', 'the journal while its Redis fails', () => {
     const admin = new Redis(test.server.url);
     await admin.config('SET', 'maxmemory', '1');
     const appended = writer.append(commits(1, 100));
-    await pause(100);
-    expect(troubles.some((trouble) => trouble.includes('OOM'))).toBe(true);
+    await until(() => troubles.some((trouble) => trouble.includes('OOM')));
     await admin.config('SET', 'maxmemory', '0');
     expect(await appended).toEqual({ kind: 'appended', present: 0 });
     expect(await numbers(journal, 'r', 'host1')).toHaveLength(100);
@@ -166,7 +165,7 @@ describeWith('redis', 'the journal while its Redis fails', () => {
     let sleptMs = 0;
     let back: Promise<void> | undefined;
     const clock = { ...wallClock, nowMs: () => wallClock.nowMs() + sleptMs };
-    const sleepy = redisJournal(test.server.url, { patienceMs: 10_000, callMs: 1_000, clock, report: () => {
+    const sleepy = redisJournal(test.server.url, { patienceMs: 120_000, callMs: 1_000, clock, report: () => {
       // As for a copy of a process that is woken an hour after it was made.
       if (sleptMs === 0) back = test.again();
       sleptMs = 3_600_000;

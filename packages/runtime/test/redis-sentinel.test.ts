@@ -25,7 +25,7 @@ describeWith('redis', 'Redis behind a Sentinel', () => {
     writeFileSync(configFile, `sentinel monitor main 127.0.0.1 ${master.server.port} 1\n`);
     sentinel = await testServer('redis', { configFile, extraArguments: ['--appendonly', 'no', '--sentinel'] });
     admin = new Redis(sentinel.server.url);
-  }, 120_000);
+  });
   afterAll(async () => {
     admin.disconnect();
     for (const each of [sentinel, replica, master]) await each.end();
@@ -63,5 +63,5 @@ describeWith('redis', 'Redis behind a Sentinel', () => {
     expect(await client.incr('count')).toBe(2);
     client.disconnect();
     await journal.close();
-  }, 120_000);
+  });
 });

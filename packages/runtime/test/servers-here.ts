@@ -5,6 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findServer, startServer, type RunningServer, type ServerKind, type ServerOptions } from '../src/index.js';
 
+// Tests wait for conditions, so this only bounds a failure.
+jest.setTimeout(180_000);
+
 export interface TestServer {
   server: RunningServer;
   readonly dataDir: string;

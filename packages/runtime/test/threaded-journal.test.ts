@@ -28,7 +28,7 @@ const large = (number: number): CommitBytes => ({ ...commit(number), bytes: Buff
 
 /** Appends until the thread writes: it opens a writer of its own, which fences the first. */
 async function writeUntilMoved(writer: NodeWriter, next = 1): Promise<number> {
-  const deadline = performance.now() + 20_000;
+  const deadline = performance.now() + 120_000;
   let number = next;
   while (writer.epoch === 1) {
     if (performance.now() > deadline) throw new Error(`no thread after ${number} commits`);

@@ -1,24 +1,32 @@
 // Runs a scenario over node processes: reads it from the run's manifest, carries its commands out, grants windows.
-// Prints a JSON line for every step that ended, for whatever the run waits for, and one for the end.
+// Prints a JSON line for every step that ended, for whatever the run waits for, for the end and for the verdict.
 
+import { isOutcome } from '@netreel/lab';
+import { HistoryDiffers, SERVICE_EXIT, serveConductor } from '@netreel/runtime';
 import { readScenario } from '@netreel/scenario';
-import { serveConductor } from '@netreel/runtime';
 import { ScenarioOperator } from '@netreel/world';
 import { loadConfig } from './config.js';
 
 const print = (line: object): void => { process.stdout.write(`${JSON.stringify(line)}\n`); };
 
 void serveConductor(loadConfig, {
-  waits: (reason) => print({ waits: reason ?? '' }),
-  anew: (reason) => print({ anew: reason }),
-}, (manifest) => {
-  const scenario = readScenario('scenario', manifest.scenario, manifest.seed);
-  return { lab: scenario.lab, operator: () => {
-    const operator = new ScenarioOperator(scenario);
-    operator.onResult = ({ step: _step, ...result }) => print({ result });
+  operator: (manifest) => {
+    const operator = new ScenarioOperator(readScenario('scenario', manifest.scenario, manifest.seed));
+    operator.onResult = (result) => print({ result: { ...result, step: undefined } });
     return operator;
-  } };
-}, (operator, ending, { until, windows, records, frames, repeats }) => {
-  operator.abandon(until);
-  print({ ended: { ending, until, windows, records, frames, repeats } });
+  },
+  onWait: (wait) => print({ waits: wait?.reason ?? '', cause: wait?.cause }),
+  onRestart: (reason) => print({ anew: reason }),
+  conclude: async (context, operator, ending, { until, windows, grants, records, frames, repeats }) => {
+    operator.abandon(until);
+    const ended = { ending, until, windows, grants, records, frames, repeats };
+    print({ ended });
+    if (!context.config.givesVerdict) return undefined;
+    return (await import('./verdict.js')).storeVerdict(context, operator, ended);
+  },
+  report: (summary) => {
+    if (!isOutcome(summary)) throw new HistoryDiffers('the run is over, but its summary in the journal is damaged');
+    print(summary);
+    return summary.verdict === 'held' ? SERVICE_EXIT.ended : SERVICE_EXIT.failed;
+  },
 });

@@ -11,14 +11,16 @@ import { DockerClients } from './docker-clients.js';
 const cutOffs = new CutOffs();
 const nodejs = nodejsRepeating(cutOffs);
 const maker = new NodeMaker({ nodejs });
-maker.onFailure = failureLog();
 const outside = new OutsideQueue();
 maker.onOutside = (node, news) => outside.add(node, news);
 
-void serveNodes('host-agent', loadConfig, {
-  become: (machine) => { maker.become(machine); },
-  release: (envelope) => maker.release(envelope),
-  learn: (commit) => cutOffs.learn(commit),
-  outside,
-  hasThreads: () => nodejs.hasThreads?.() === true,
+void serveNodes('host-agent', loadConfig, (log) => {
+  maker.onFailure = failureLog((text) => log.error(text));
+  return {
+    become: (machine) => { maker.become(machine); },
+    release: (envelope) => maker.release(envelope),
+    learn: (commit) => cutOffs.learn(commit),
+    outside,
+    hasThreads: () => nodejs.hasThreads?.() === true,
+  };
 }, historyCodec, (node, lab, config) => new DockerClients(node, lab, config, maker));

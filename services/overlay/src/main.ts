@@ -6,12 +6,14 @@ import { OutsideQueue, failureLog, serveNodes } from '@netreel/runtime';
 import { loadConfig } from './config.js';
 
 const maker = new NodeMaker();
-maker.onFailure = failureLog();
 const outside = new OutsideQueue();
 maker.onOutside = (node, news) => outside.add(node, news);
 
-void serveNodes('overlay', loadConfig, {
-  become: (machine) => { maker.become(machine); },
-  release: (envelope) => maker.release(envelope),
-  outside,
+void serveNodes('overlay', loadConfig, (log) => {
+  maker.onFailure = failureLog((text) => log.error(text));
+  return {
+    become: (machine) => { maker.become(machine); },
+    release: (envelope) => maker.release(envelope),
+    outside,
+  };
 }, historyCodec);

@@ -2,7 +2,7 @@
 // before it is told.
 
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -12,16 +12,24 @@ import { LATENCY_NS, littleLab } from '../lab/little-node.mjs';
 import { NOBODY } from '../lab/nobody.mjs';
 import { measureAsync } from '../measure.mjs';
 
-const NODES = { '2 node processes': 2, '4 node processes': 4, '8 node processes': 8 };
+const ALONE = '4 node processes, one busy';
+const NODES = { '2 node processes': 2, '4 node processes': 4, '8 node processes': 8, [ALONE]: 4 };
 const NODE_PROCESS = fileURLToPath(new URL('../lab/node-process.mjs', import.meta.url));
 
 export const variants = Object.keys(NODES);
 export const notes = Object.fromEntries(variants.map((variant) =>
-  [variant,
-    'every node appends a commit of one event and one envelope in each window; servers, nodes and conductor share'
-    + ' the machine']));
+  [variant, `${variant === ALONE ? 'one node commits one event' : 'every node commits one event and one envelope'} in `
+    + 'each window; servers, nodes and conductor share the machine']));
 
-async function conduct(count, servers, quick) {
+/** CPU time of all threads of these processes, from the Linux scheduler; NaN on other systems. */
+function cpuUsOf(pids) {
+  if (!existsSync('/proc/self/schedstat')) return NaN;
+  return pids.flatMap((pid) => readdirSync(`/proc/${pid}/task`).map((task) => `/proc/${pid}/task/${task}/schedstat`))
+    .reduce((sum, file) => sum + parseInt(readFileSync(file, 'latin1')) / 1000, 0);
+}
+
+async function conduct(variant, servers, quick) {
+  const count = NODES[variant];
   const journal = redisJournal(servers.redis.url);
   const lab = littleLab(count);
   await journal.create(
@@ -29,7 +37,7 @@ async function conduct(count, servers, quick) {
     nodeVersion: process.version, lab, scenario: '', seed: 7, mode: 'processes' });
   const bus = await natsBus(servers.nats.url);
   const children = lab.nodes.map(({ name }) => spawn(process.execPath,
-    [NODE_PROCESS, servers.redis.url, servers.nats.url, String(count), name],
+    [NODE_PROCESS, servers.redis.url, servers.nats.url, String(count), name, variant === ALONE ? 'alone' : 'ring'],
       { stdio: ['pipe', 'ignore', 'inherit'] }));
   const ends = children.map((child) => new Promise((resolve) => { child.once('exit', resolve); }));
   const conductor = new Conductor({ run: 'bench', lab, bus, codec: controlCodec });
@@ -37,14 +45,17 @@ async function conduct(count, servers, quick) {
   const warmUp = quick ? 100 : 400;
   const windows = quick ? 300 : 1_500;
   await conductor.conduct(NOBODY, warmUp * LATENCY_NS);
-  const before = conductor.windows;
+  const pids = [process, servers.redis, servers.nats, ...children].map(({ pid }) => pid);
+  const before = { windows: conductor.windows, grants: conductor.grants, cpuUs: cpuUsOf(pids) };
   const { wallUs } = await measureAsync(() => conductor.conduct(NOBODY, (warmUp + windows) * LATENCY_NS));
-  const lived = conductor.windows - before;
+  const lived = conductor.windows - before.windows;
+  const cpuUsPerWindow = (cpuUsOf(pids) - before.cpuUs) / lived;
   await conductor.stop('the bench is over');
   await Promise.all(ends);
   await bus.close();
   await journal.close();
-  return { windowsPerSecond: lived / wallUs * 1e6, wallUsPerWindow: wallUs / lived, repeatedGrants: conductor.repeats };
+  return { windowsPerSecond: lived / wallUs * 1e6, wallUsPerWindow: wallUs / lived, cpuUsPerWindow,
+    windowsPerGrant: lived / (conductor.grants - before.grants), repeatedGrants: conductor.repeats };
 }
 
 export async function run(variant, { quick }) {
@@ -58,7 +69,7 @@ export async function run(variant, { quick }) {
       servers[kind] = started.server;
       running.push(started.server);
     }
-    return await conduct(NODES[variant], servers, quick);
+    return await conduct(variant, servers, quick);
   } finally {
     for (const server of running) await server.stop();
     rmSync(dataDir, { recursive: true, force: true });

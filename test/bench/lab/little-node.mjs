@@ -15,14 +15,15 @@ export function littleLab(count) {
 }
 
 class LittleNode {
-  constructor(machine) {
+  constructor(machine, alone) {
+    this.alone = alone;
     this.machine = machine;
     this.learned = 0;
     this.frame = { buffer: new Uint8Array(FRAME_BYTES).fill(7), start: 0, end: FRAME_BYTES };
   }
 
   boot() {
-    this.fire();
+    if (!this.alone || this.machine.index === 0) this.fire();
   }
 
   onInput() {}
@@ -37,9 +38,14 @@ class LittleNode {
     const { machine } = this;
     const { length } = machine.lab.nodes;
     machine.emit({ type: 'FdbLearned', bridge: 3, mac: 0x0242_ac11_0000 + (this.learned & 0xffff), port: 5 });
-    if (length > 1) machine.send((machine.index + 1) % length, { type: 'FrameCrossed', frame: this.frame });
+    if (length > 1 && !this.alone) {
+      machine.send((machine.index + 1) % length, { type: 'FrameCrossed', frame: this.frame });
+    }
     machine.schedule(machine.now() + LATENCY_NS, this, undefined);
   }
 }
 
 export const littleFactory = { become: (machine) => machine.become(new LittleNode(machine)), release: () => undefined };
+
+/** Only the first node is busy, and it sends nothing. */
+export const loneFactory = { ...littleFactory, become: (machine) => machine.become(new LittleNode(machine, true)) };

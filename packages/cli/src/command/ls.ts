@@ -1,7 +1,7 @@
 // netreel ls: the runs that were recorded.
 
 import { formatTime } from '@netreel/sim';
-import { findLab, labsUp, type JournalChoice, withJournal, type Outcome } from '@netreel/lab';
+import { findLab, isOutcome, labsUp, type JournalChoice, withJournal, type Outcome } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 import { columns } from './table.js';
 
@@ -14,12 +14,14 @@ export async function listCommand(context: CommandContext, options: JournalChoic
     // What a killed lab left behind is told of.
     await findLab(context.paths, context.notice);
     const live = new Set(labsUp(context.paths).map((lab) => lab.run));
+    const damaged = new Set<string>();
     const verdictOf = (run: string, outcome: Outcome | undefined): string =>
-      outcome?.verdict ?? (live.has(run) ? 'live' : 'unfinished');
+      outcome?.verdict ?? (live.has(run) ? 'live' : damaged.has(run) ? 'damaged' : 'unfinished');
     for (const manifest of await journal.runs()) {
       // A lab that is up has not ended, and what it wrote in weeks takes long to look through.
       const outcome = live.has(manifest.run) ? undefined : await journal.summary(manifest.run);
-      rows.push({ manifest, outcome: outcome as unknown as Outcome | undefined });
+      if (outcome !== undefined && !isOutcome(outcome)) damaged.add(manifest.run);
+      rows.push({ manifest, outcome: isOutcome(outcome) ? outcome : undefined });
     }
     if (options.json === true) {
       context.out(`${JSON.stringify(rows.map(({ manifest, outcome }) => ({

@@ -72,4 +72,5 @@ export const mode = (): Option =>
   new Option('--mode <mode>', 'run all hosts in this process, or one process per host over NATS and Redis')
     .choices(['embedded', 'processes']);
 export const redis = (): Option =>
-  new Option('--redis [url]', 'read from this Redis server; without a URL, from the project\'s own Redis data');
+  new Option('--redis [url]', 'read from this Redis server; without a URL, from the project\'s own Redis data')
+    .env('NETREEL_JOURNAL');

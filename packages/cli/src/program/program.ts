@@ -3,6 +3,7 @@
 import { Command } from 'commander';
 import type { CommandContext } from '../command/context.js';
 import { netreelLine, CODE_VERSION } from '@netreel/lab';
+import { addCluster } from './cluster.js';
 import { addLive } from './live.js';
 import { addReading } from './reading.js';
 import { addRuns } from './runs.js';
@@ -23,6 +24,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
     .showHelpAfterError(`(${netreelLine('--help')} shows what there is)`);
   addLive(program, context, behind);
   addRuns(program, context);
+  addCluster(program, context);
   addReading(program, context, behind);
   addTransfer(program, context);
   for (const command of program.commands) command.helpGroup(groupOf(command.name()));
@@ -36,7 +38,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'The lab:': ['up', 'status', 'env', 'docker', 'attach', 'join', 'fault', 'step', 'reset', 'down'],
   'Scenarios:': ['run', 'check', 'explore', 'schema', 'tour'],
   'Files:': ['export', 'import', 'ca'],
-  [OTHER]: ['completion'],
+  [OTHER]: ['cluster', 'completion'],
 };
 
 /** Where `--help` lists a command: what is in no other group is about recorded runs. */

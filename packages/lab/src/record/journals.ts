@@ -28,7 +28,7 @@ export async function withJournal<T>(paths: Paths, choice: JournalChoice, notice
   const running = choice.redis === true ? redisOfLab(paths) : choice.redis;
   const started = running === undefined ? await startServer('redis', { dataDir: paths.redis }) : undefined;
   if (started?.ok === false) throw new UserError(EXIT.unreachable, started.message);
-  const journal = openRedis(running ?? started!.server.url);
+  const journal = openRedis(running ?? started!.server.url, notice);
   try {
     return await work(journal);
   } finally {
@@ -40,11 +40,11 @@ export async function withJournal<T>(paths: Paths, choice: JournalChoice, notice
 /** Commands that look back do not wait for a server that is busy; they say so. */
 const PATIENCE_MS = 5_000;
 
-function openRedis(url: string): Journal {
+function openRedis(url: string, skipped: (notice: string) => void): Journal {
   // What was typed stands in the list of processes, and may hold a password. Linux shows the title instead.
-  if (url.includes('@')) process.title = 'netreel';
+  if (/@|Password=/.test(url)) process.title = 'netreel';
   try {
-    return redisJournal(url, { patienceMs: PATIENCE_MS, refusedMs: PATIENCE_MS });
+    return redisJournal(url, { patienceMs: PATIENCE_MS, refusedMs: PATIENCE_MS, skipped });
   } catch (error) {
     if (error instanceof WrongAddress) throw new UserError(EXIT.wrong, `--redis: ${error.message}`);
     throw error;
@@ -78,7 +78,9 @@ export async function withRun<T>(paths: Paths, choice: JournalChoice, reference:
   const { redis } = choice;
   return withJournal(paths, choice, notice, async (journal) => {
     const run = await runNamed(journal, reference);
-    if (redis !== undefined) noteReference(run, [run, '--redis', ...(redis === true ? [] : [redis])]);
+    if (redis !== undefined && redis !== process.env['NETREEL_JOURNAL']) {
+      noteReference(run, [run, '--redis', ...(redis === true ? [] : [redis])]);
+    }
     return work(journal, run);
   });
 }

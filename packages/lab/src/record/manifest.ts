@@ -17,15 +17,9 @@ export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, sc
   payloadBudget(scenario.lab);
   const slug = scenario.name.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '').slice(0, 40) || 'run';
   const stamp = now.toISOString().replace(/[-:]/g, '').replace('T', '-').slice(0, 15);
-  const commit = ownCommit();
   for (let attempt = 1; ; attempt++) {
-    const manifest: RunManifest = {
-      run: `${slug}-${stamp}${attempt === 1 ? '' : `-${attempt}`}`, name: scenario.name, createdAt: now.toISOString(),
-        codeVersion: CODE_VERSION, build: buildHash(), ...(commit === undefined ? {} : { commit }),
-      schemaVersion: schemaVersion(), nodeVersion: process.version, lab: scenario.lab as unknown as Json,
-        scenario: text,
-      seed: scenario.lab.seed, mode, ...(forks === undefined ? {} : { forks }),
-    };
+    const run = `${slug}-${stamp}${attempt === 1 ? '' : `-${attempt}`}`;
+    const manifest = { ...newManifest(run, scenario, text, mode, now), ...(forks === undefined ? {} : { forks }) };
     try {
       await journal.create(manifest);
       await keepFiles(journal, manifest);
@@ -34,6 +28,15 @@ export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, sc
       if (!(error instanceof JournalFault) || error.code !== 'exists' || attempt === 100) throw error;
     }
   }
+}
+
+/** Describes a run that this build is about to record. */
+export function newManifest(run: string, { name, lab }: Pick<Scenario, 'name' | 'lab'>, text: string, mode: string,
+  now: Date): RunManifest {
+  const commit = ownCommit();
+  return { run, name, createdAt: now.toISOString(), codeVersion: CODE_VERSION, build: buildHash(),
+    ...(commit === undefined ? {} : { commit }), schemaVersion: schemaVersion(), nodeVersion: process.version,
+    lab: lab as unknown as Json, scenario: text, seed: lab.seed, mode };
 }
 
 /** `journal` for a run that is copied into `folder` in the end: a name that is taken there is taken from the start. */

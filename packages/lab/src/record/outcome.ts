@@ -29,6 +29,13 @@ export interface Outcome {
   readonly realBytes?: number;
 }
 
+/** Whether a stored summary is whole. A shared journal may hold anything. */
+export function isOutcome(summary: unknown): summary is Outcome {
+  const { verdict, virtualNs, events, history, checks } = (summary ?? {}) as Partial<Outcome>;
+  return (verdict === 'held' || verdict === 'failed') && typeof virtualNs === 'number' && typeof events === 'number'
+    && typeof history === 'string' && Array.isArray(checks);
+}
+
 /** One line that names a step: its title, or its command. */
 export function nameOf(result: StepResult): string {
   const { step } = result;

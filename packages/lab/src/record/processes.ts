@@ -4,12 +4,14 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Journal, type RunManifest, type RunningServer, keepServer, redisJournal } from '@netreel/runtime';
+import { type Journal, type RunManifest, type RunningServer, type WaitCause, keepServer,
+  redisJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 import type { Ending, Scenario, StepResult } from '@netreel/world';
 import { EXIT, UserError } from '@netreel/scenario';
 import { socketFolder } from '../live/state-files.js';
 import type { Paths } from '../paths.js';
+import { AgentTemplate } from './agent-template.js';
 import { ServiceProcess, serviceFile } from './service-process.js';
 
 /** What the conductor told of the end. */
@@ -17,6 +19,8 @@ export interface Conducted {
   readonly ending: Ending;
   readonly until: number;
   readonly windows: number;
+  /** Round trips between conductor and nodes. */
+  readonly grants: number;
   readonly records: number;
   readonly frames: number;
   /** Grants said again. */
@@ -87,6 +91,7 @@ interface Said {
   readonly result?: Omit<StepResult, 'step'>;
   readonly ended?: Conducted;
   readonly waits?: string;
+  readonly cause?: WaitCause;
   readonly anew?: string;
 }
 
@@ -95,8 +100,10 @@ class ProcessRun {
   /** Steps whose end was told already: after a new conductor the first ones come once more. */
   private readonly told = new Set<number>();
   private conducted: Conducted | undefined;
+  private template: AgentTemplate | undefined;
   private over = false;
-  private saidWaits = false;
+  /** The cause of the wait that was announced last. */
+  private announced: WaitCause | undefined;
   private toSay: NodeJS.Timeout | undefined;
   private settle: (conducted: Conducted | UserError) => void = () => undefined;
   private readonly interrupted = (): void => {
@@ -114,10 +121,15 @@ class ProcessRun {
     return new Promise((resolve, reject) => {
       this.settle = (result) => { if (result instanceof UserError) reject(result); else resolve(result); };
       for (const signal of INTERRUPTIONS) process.once(signal, this.interrupted);
-      (this.options.groups ?? groupsOf(this.options.scenario.lab)).forEach(({ name, service, nodes }, index) => {
+      const { scenario, paths, failAt, groups = groupsOf(scenario.lab) } = this.options;
+      if (groups.filter(({ service }) => service === 'host-agent').length >= FORKED_FROM && failAt === undefined) {
+        this.template = new AgentTemplate(serviceFile(paths, 'host-agent'), join(this.sleepers, 't.sock'));
+      }
+      groups.forEach(({ name, service, nodes }, index) => {
         this.start(name, service, { NETREEL_NODES: nodes.join(',') }, join(this.sleepers, `${index}.sock`));
       });
-      this.start('conductor', 'conductor', {});
+      this.start('conductor', 'conductor',
+        { NETREEL_VERDICT: '0', NETREEL_PATIENCE: process.env['NETREEL_PATIENCE'] || HUNG_AFTER });
       watch({ byName: this.byName });
     });
   }
@@ -142,7 +154,8 @@ class ProcessRun {
       },
     }, sleepers);
     this.byName.set(name, child);
-    child.start();
+    if (this.template !== undefined && service === 'host-agent') void child.startFrom(this.template);
+    else child.start();
   }
 
   private heard(line: string): void {
@@ -154,27 +167,28 @@ class ProcessRun {
         JSON.stringify(line.slice(0, 80))}; something else writes to its standard output`));
       return;
     }
-    const { result, ended, waits, anew } = said;
-    if (waits !== undefined) this.waits(waits);
+    const { result, ended, waits, cause, anew } = said;
+    if (waits !== undefined) this.waits(waits, cause);
     if (anew !== undefined) this.options.onNotice(`${anew}; the run is executed again from its inputs`);
     if (ended !== undefined) this.conducted = ended;
     if (result === undefined || this.told.has(result.index)) return;
     this.told.add(result.index);
-    this.options.onResult({ ...result, step: this.options.scenario.steps[result.index]! });
+    const { steps, meanwhile = [] } = this.options.scenario;
+    this.options.onResult({ ...result, step: steps[result.index] ?? meanwhile[result.index - steps.length]! });
   }
 
   /** One line when the run comes to a stand, one when it goes on; none for one too short to notice. */
-  private waits(reason: string): void {
+  private waits(reason: string, cause: WaitCause | undefined): void {
     clearTimeout(this.toSay);
     this.toSay = undefined;
-    if (reason !== '') {
-      if (this.saidWaits) return;
+    if (cause !== undefined) {
+      if (this.announced === cause) return;
       this.toSay = setTimeout(() => {
-        this.saidWaits = true;
+        this.announced = cause;
         this.options.onNotice(`the run waits: ${reason}`);
-      }, UNNOTICED_MS);
-    } else if (this.saidWaits) {
-      this.saidWaits = false;
+      }, cause === 'node' ? SLOW_NODE_MS : UNNOTICED_MS);
+    } else if (this.announced !== undefined) {
+      this.announced = undefined;
       this.options.onNotice('the run goes on');
     }
   }
@@ -184,6 +198,7 @@ class ProcessRun {
     this.over = true;
     clearTimeout(this.toSay);
     for (const signal of INTERRUPTIONS) process.removeListener(signal, this.interrupted);
+    this.template?.close();
     void Promise.all([...this.byName.values()].map((each) => each.stop())).then(() => {
       rmSync(this.sleepers, { recursive: true, force: true });
       this.settle(result);
@@ -191,7 +206,12 @@ class ProcessRun {
   }
 }
 
+/** Fewer agents start about as fast side by side. */
+const FORKED_FROM = 6;
 const UNNOTICED_MS = 300;
+/** The death of a local process is reported separately, so a silent one is starting or busy. */
+const SLOW_NODE_MS = 30_000;
+const HUNG_AFTER = '10m';
 const INTERRUPTIONS = ['SIGINT', 'SIGTERM'] as const;
 
 /** A process for each host, and one for what spans hosts. */

@@ -1,6 +1,6 @@
 // A scenario from its first step to its verdict, recorded: in this process, or over one process for each node.
 
-import { fileJournal, type RunManifest, threadedJournal } from '@netreel/runtime';
+import { fileJournal, type Journal, type RunManifest, threadedJournal } from '@netreel/runtime';
 import type { Scenario, StepResult } from '@netreel/world';
 import type { Paths } from '../paths.js';
 import { withCauses } from './causes.js';
@@ -10,7 +10,7 @@ import { evaluate } from './evaluate.js';
 import { createRun, namedAsIn } from './manifest.js';
 import type { Outcome } from './outcome.js';
 import { archiveRun } from './payload-budget.js';
-import { type LabProcesses, RunServers, conductProcesses, journalOf } from './processes.js';
+import { type Conducted, type LabProcesses, RunServers, conductProcesses, journalOf } from './processes.js';
 
 export interface RecordingContext {
   readonly paths: Paths;
@@ -57,12 +57,8 @@ export async function conductAndRecord(context: RecordingContext, scenario: Scen
     };
     const conducted = await conductProcesses({ scenario, manifest, paths: context.paths, onResult,
       redisUrl: servers.redis.url, natsUrl: servers.nats.url, onNotice: (notice) => observer.notice(notice) }, watch);
-    const wallMs = Date.now() - startedMs;
-    const history = await historyIn(journal, manifest);
-    const checks = await withCauses(context.paths, journal, manifest.run,
-      await evaluate(scenario, results, conducted.ending, conducted.until, journal, manifest.run));
-    const outcome = outcomeOf(manifest, 'processes', checks, { ...conducted, history, wallMs });
-    await journal.finish(manifest.run, outcome as never);
+    const outcome = await concludeRun(context.paths, journal, manifest, scenario, results,
+      { ...conducted, wallMs: Date.now() - startedMs });
     const files = fileJournal(context.paths.runs, { report: context.notice });
     await archiveRun(journal, files, manifest.run);
     await files.close();
@@ -71,6 +67,17 @@ export async function conductAndRecord(context: RecordingContext, scenario: Scen
     await journal.close();
     await servers.stop();
   }
+}
+
+/** Evaluates the checks of a run over processes and stores its outcome. */
+export async function concludeRun(paths: Paths, journal: Journal, manifest: RunManifest, scenario: Scenario,
+  results: readonly StepResult[], conducted: Conducted & { readonly wallMs: number }): Promise<Outcome> {
+  const history = await historyIn(journal, manifest);
+  const checks = await withCauses(paths, journal, manifest.run,
+    await evaluate(scenario, results, conducted.ending, conducted.until, journal, manifest.run));
+  const outcome = outcomeOf(manifest, 'processes', checks, { ...conducted, history });
+  await journal.finish(manifest.run, outcome as never);
+  return outcome;
 }
 
 /** How a run ended, from what its checks came to. */

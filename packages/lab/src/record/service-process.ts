@@ -1,11 +1,12 @@
 // One process of a run: started, listened to, ended by its id. When it dies, the newest copy that it left behind goes
 // on in its place; where there is none, it is started again.
 
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { FAILURE_MARK, bundle, SERVICE_EXIT, Waker, type Woken } from '@netreel/runtime';
 import type { Paths } from '../paths.js';
+import type { AgentTemplate } from './agent-template.js';
 import { eachWholeLine } from './whole-lines.js';
 
 export interface ServiceEvents {
@@ -28,9 +29,17 @@ export function serviceFile(paths: Paths, service: string): string {
   return isPlain ? join(paths.root, 'services', service, 'dist', 'main.js') : file;
 }
 
+/** A process that `forks` must not rely on V8's background threads, which a copy lacks. */
+export function spawnService(file: string, settings: Readonly<Record<string, string>>, forks: boolean):
+  ChildProcessWithoutNullStreams {
+  return spawn(process.execPath, ['--enable-source-maps', ...(forks ? ['--single-threaded'] : []), file],
+    { env: { ...process.env, ...settings } });
+}
+
 /** A process that fails by itself again and again is given up; one that is killed has more patience. */
 const FAILURES_MAX = 20;
 const KILLS_MAX = 2_000;
+const RESTARTED: readonly number[] = [SERVICE_EXIT.failed, SERVICE_EXIT.crashed, SERVICE_EXIT.terminated];
 const STOP_MS = 5_000;
 /** What a process that failed said last is read by then. */
 const LAST_WORDS_MS = 200;
@@ -62,33 +71,31 @@ export class ServiceProcess {
 
   /** What it is told by its environment. */
   settings(): Readonly<Record<string, string>> {
-    return { ...this.environment(), NETREEL_ENDS_WITH_INPUT: '1',
+    return { ...this.environment(), NETREEL_ENDS_WITH_INPUT: '1', NETREEL_METRICS: '', NETREEL_LOG: 'error',
       ...(this.waker === undefined ? {} : { NETREEL_SLEEPERS: this.waker.path }) };
   }
 
   start(): void {
-    // What can be copied has one thread that matters.
-    const flags = this.waker === undefined ? [] : ['--single-threaded'];
-    const child = spawn(process.execPath, ['--enable-source-maps', ...flags, this.file], {
-      stdio: ['pipe', 'pipe', 'pipe'], env: { ...process.env, ...this.settings() },
-    });
+    const child = spawnService(this.file, this.settings(), this.waker !== undefined);
     this.child = child;
     this.standby = undefined;
     this.lastWords = '';
     // Its standard input is our hand on it: it ends when we do, however we end.
     child.stdin!.on('error', () => undefined);
     eachWholeLine(child.stdout!, (line) => { if (this.child === child) this.events.line(line); });
-    child.stderr!.on('data', (chunk: Buffer) => {
-      const text = chunk.toString();
-      if (text.startsWith(FAILURE_MARK)) process.stderr.write(text);
-      else this.lastWords = (this.lastWords + text).slice(-2_000);
-    });
+    eachWholeLine(child.stderr!, (line) => this.logged(line));
     child.on('error', (error) => { this.lastWords = error.message; });
     // Its output stays open as long as copies of it run.
     const read = new Promise<void>((resolve) => { child.on('close', resolve); });
     child.on('exit', (code, signal) => {
       void Promise.race([read, lastWords(signal)]).then(() => { if (this.child === child) this.ended(code, signal); });
     });
+  }
+
+  /** Starts it as a fork of `template`, or the usual way if that fails. */
+  async startFrom(template: AgentTemplate): Promise<void> {
+    const forked = await template.fork(this.settings(), (line) => this.logged(line));
+    if (!this.stopping) this.continueWith(forked);
   }
 
   /** Ends it; by force when it does not go. */
@@ -109,6 +116,19 @@ export class ServiceProcess {
     });
   }
 
+  /** A line of the JSON log, or plain text from Node itself. */
+  private logged(line: string): void {
+    let text = line;
+    try {
+      const { name, msg } = JSON.parse(line) as { name: string; msg: string };
+      if (msg.startsWith(FAILURE_MARK)) return void process.stderr.write(msg);
+      text = `netreel ${name}: ${msg}`;
+    } catch {
+      // Kept as it is.
+    }
+    this.lastWords = `${this.lastWords}${text}\n`.slice(-2_000);
+  }
+
   private ended(code: number | null, signal: NodeJS.Signals | null): void {
     if (this.stopping) return;
     if (code === SERVICE_EXIT.ended) {
@@ -120,7 +140,7 @@ export class ServiceProcess {
       this.events.notice(words);
       return;
     }
-    if (signal === null && code !== null && code !== SERVICE_EXIT.failed) {
+    if (signal === null && code !== null && !RESTARTED.includes(code)) {
       this.events.gaveUp(words === '' ? `${this.name} ended with status ${code}` : words);
       return;
     }
@@ -139,6 +159,10 @@ export class ServiceProcess {
     if (this.stopping) return;
     this.events.notice(`${death}; ${standby === undefined ? 'it is started again and recovers from the journal'
       : 'a copy of it goes on'}`);
+    this.continueWith(standby);
+  }
+
+  private continueWith(standby: Woken | undefined): void {
     if (standby === undefined) {
       this.start();
       return;

@@ -29,7 +29,7 @@ export interface NatsBusOptions {
   readonly patienceMs?: number;
   /** Told when the connection is lost, is back, or the server complains. */
   readonly report?: (notice: string) => void;
-  /** Told when the connection is lost, and when it is back. */
+  /** Told when the connection is lost or cannot be made, and when it is up. */
   readonly connected?: (is: boolean) => void;
   /** Told when the server forbids what a run needs: nothing will come of it until somebody changes a setting. */
   readonly refused?: (error: BusRefused) => void;
@@ -52,7 +52,8 @@ export async function natsBus(url: string, options: NatsBusOptions = {}): Promis
     // Where nobody asked for TLS, a server may: the client goes along, and does not know whose certificate it wants.
     if (address.tls || tlsTrouble(error) === undefined) throw error;
     return dial(true);
-  }));
+  }), () => options.connected?.(false));
+  options.connected?.(true);
   const tooOld = versionRefusal(address, connection.info);
   if (tooOld !== undefined) {
     await connection.close();
@@ -75,11 +76,12 @@ function accessOptions(address: ServerAddress, tls: boolean): ConnectionOptions 
 }
 
 /** What is said of a server that is away. */
-export const noAnswer = ({ shown }: ServerAddress, error: unknown): BusUnreachable =>
+const noAnswer = ({ shown }: ServerAddress, error: unknown): BusUnreachable =>
   new BusUnreachable(`no answer from NATS at ${shown}: ${(error as Error).message}`);
 
 /** A server that is just being started, or started again, is waited for. */
-async function reach<T>(address: ServerAddress, patienceMs: number, attempt: () => Promise<T>): Promise<T> {
+async function reach<T>(address: ServerAddress, patienceMs: number, attempt: () => Promise<T>,
+  retries?: () => void): Promise<T> {
   const tried = new TimeTried(wallClock, FLUSH_MS + FIRST_WAIT_MS);
   for (;;) {
     try {
@@ -88,6 +90,7 @@ async function reach<T>(address: ServerAddress, patienceMs: number, attempt: () 
       const refusal = natsRefusal(address, error);
       if (refusal !== undefined) throw refusal;
       if (tried.ms() + FIRST_WAIT_MS > patienceMs) throw noAnswer(address, error);
+      retries?.();
       await wallClock.sleep(FIRST_WAIT_MS);
     }
   }

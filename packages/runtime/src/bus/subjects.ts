@@ -1,6 +1,5 @@
 // Who is spoken to, as subjects. The run's id stands in every one, so that runs on one server do not hear each other; a
-// server's permissions can be cut along them: a node publishes `netreel.RUN.node.*.SELF.*` and hears
-// `netreel.RUN.node.SELF.>`.
+// subject also names its sender, so that a server's permissions can keep an agent from speaking for another.
 
 import { assert } from '@netreel/sim';
 
@@ -19,9 +18,41 @@ export function envelopesFor(run: string, target: string): string {
   return `netreel.${word(run)}.node.${word(target)}.>`;
 }
 
-/** Control messages to `receiver`: a node, or `conductor`. */
+/** Control messages from the conductor to a node. */
 export function controlSubject(run: string, receiver: string): string {
   return `netreel.${word(run)}.control.${word(receiver)}`;
+}
+
+/** Control messages from `node` to the conductor. */
+export function reportSubject(run: string, node: string): string {
+  return `netreel.${word(run)}.control.conductor.${word(node)}`;
+}
+
+/** All control messages to the conductor. */
+export function allReports(run: string): string {
+  return `netreel.${word(run)}.control.conductor.*`;
+}
+
+/** The node that sent on an envelope subject or a report subject. */
+export function senderOf(subject: string): string {
+  return subject.split('.')[4] ?? '';
+}
+
+export interface SubjectRights {
+  readonly publish: readonly string[];
+  readonly subscribe: readonly string[];
+}
+
+/** What the conductor of any run needs. */
+export const CONDUCTOR_SUBJECTS: SubjectRights =
+  { publish: ['netreel.*.control.*'], subscribe: ['netreel.*.control.conductor.*'] };
+
+/** What the agent of `nodes` needs, in any run. */
+export function agentSubjects(nodes: readonly string[]): SubjectRights {
+  return {
+    publish: nodes.flatMap((node) => [`netreel.*.node.*.${node}.*`, `netreel.*.control.conductor.${node}`]),
+    subscribe: nodes.flatMap((node) => [`netreel.*.node.${node}.>`, `netreel.*.control.${node}`]),
+  };
 }
 
 /** All control messages of a run. */

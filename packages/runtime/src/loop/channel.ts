@@ -10,6 +10,7 @@ export class Channels {
   readonly received: number[];
   /** Batches that wait for those before them, by source. */
   private readonly early: Map<number, EnvelopeBatch>[];
+  private onTaken: (() => void) | undefined;
 
   constructor(nodeCount: number, private readonly accept: (envelope: Envelope) => void) {
     this.received = new Array<number>(nodeCount).fill(0);
@@ -28,17 +29,24 @@ export class Channels {
     for (let index = have - before; index < envelopes.length; index++) this.accept(envelopes[index]!);
     this.received[source] = before + envelopes.length;
     this.takeEarly(source);
+    this.onTaken?.();
     return true;
   }
 
   /** Whether everything the others had sent by then is here; `expected` counts by source. */
   complete(expected: readonly number[]): boolean {
-    return this.missing(expected) === -1;
+    return expected.every((count, source) => this.received[source]! >= count);
   }
 
-  /** A source that something is missing from; -1 for none. */
-  missing(expected: readonly number[]): number {
-    return expected.findIndex((count, source) => this.received[source]! < count);
+  /** Resolves as soon as `expected` is complete, and after `limitMs` at the latest. */
+  async waitFor(expected: readonly number[], limitMs: number): Promise<void> {
+    let timer: NodeJS.Timeout | undefined;
+    await new Promise<void>((resolve) => {
+      timer = setTimeout(resolve, limitMs);
+      this.onTaken = () => { if (this.complete(expected)) resolve(); };
+    });
+    clearTimeout(timer);
+    this.onTaken = undefined;
   }
 
   private takeEarly(source: number): void {

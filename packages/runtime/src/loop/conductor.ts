@@ -29,6 +29,8 @@ export type ClientNews =
 
 export class Conductor {
   windows = 0;
+  /** Round trips to the nodes; each covers one window or more. */
+  grants = 0;
   records = 0;
   frames = 0;
   until: SimTime = 0;
@@ -98,13 +100,16 @@ export class Conductor {
     const operator = new DatedOperator(this.options.lab, given);
     for (;;) {
       if (operator.done()) return 'done';
-      const ending = await this.step(operator, limitAt);
+      const ending = await this.step(operator, limitAt, true);
       if (ending !== undefined) return ending;
     }
   }
 
-  /** Grants one window, and waits until all have lived it; undefined when there was one. */
-  async step(operator: Operator, limitAt: SimTime = NEVER): Promise<Ending | undefined> {
+  /**
+   * Grants one window, and waits until all have lived it; undefined when there was one. `runsAhead` lets a node that is
+   * busy alone go on with further windows. It is safe only if the operator gets no orders from outside meanwhile.
+   */
+  async step(operator: Operator, limitAt: SimTime = NEVER, runsAhead = false): Promise<Ending | undefined> {
     const outsideAt = operator.nextAt();
     const wakeAt = operator.wakeAt();
     if (wakeAt < limitAt && wakeAt < outsideAt && wakeAt < this.planner.earliest()) {
@@ -117,10 +122,10 @@ export class Conductor {
     if (window === undefined) return 'stuck';
     const orders = operator.take(window.until);
     for (const order of orders) this.planner.expects(order.node, order.at);
-    await this.grant(window, orders, operator);
-    operator.windowEnded(window.until);
-    this.until = window.until;
-    this.options.onWindow?.(window.until);
+    const quietUntil = runsAhead && !operator.done() ? Math.min(operator.nextAt(), operator.wakeAt(), limitAt) : 0;
+    this.until = await this.grant(window, orders, operator, quietUntil);
+    operator.windowEnded(this.until);
+    this.options.onWindow?.(this.until);
     return undefined;
   }
 
@@ -169,15 +174,18 @@ export class Conductor {
     return nodes.map(({ name }) => notLost<Located>(answers.get(name)!));
   }
 
-  private async grant(window: Window, orders: readonly Order[], operator: Operator): Promise<void> {
+  /** The operator has nothing to do before `quietUntil`. Returns the end of the last window that was executed. */
+  private async grant(window: Window, orders: readonly Order[], operator: Operator, quietUntil: SimTime):
+    Promise<SimTime> {
     const { nodes } = this.options.lab;
-    this.windows++;
     const taking = nodes.flatMap(({ name }, index) =>
       (this.planner.takesPart(index, window) ? [{ name, index }] : []));
+    const horizon = taking.length !== 1 ? 0 : nodes.reduce((least, _, index) =>
+      (index === taking[0]!.index ? least : Math.min(least, this.planner.dueOf(index))), quietUntil);
     const senders = nodes.map(({ name }) => this.chains.get(name)?.commits ?? 0);
     const answers = await this.orders.give((number) => taking.map(({ name, index }) => ({ type: 'Grant', node: name,
       window: number, from: window.from, until: window.until, expected: this.sent.map((row) => row[index]!),
-      commits: senders[index]!, senders,
+      commits: senders[index]!, senders, horizon,
       inputs: orders.filter((order) => order.node === index)
         .map(({ at, body }) => ({ at, body: jsonOf(body) })) as unknown as Json })));
     const dones = taking.map(({ name, index }) => ({ index, done: notLost<Done>(answers.get(name)!) }));
@@ -197,6 +205,9 @@ export class Conductor {
         this.options.onClients?.({ kind: 'outside', node: index, news: outside as readonly Json[] });
       }
     }
+    this.grants++;
+    this.windows += dones[0]?.done.windows ?? 1;
+    return dones[0]?.done.until ?? window.until;
   }
 }
 

@@ -4,13 +4,15 @@
 import { type Codec, type ControlMessage, controlCodec } from '@netreel/protocol';
 import type { LabSpec } from '@netreel/sim';
 import type { Bus, Subscription } from '../bus/bus.js';
-import { controlSubject, envelopesFor } from '../bus/subjects.js';
+import { controlSubject, envelopesFor, senderOf } from '../bus/subjects.js';
 import type { Journal } from '../journal/journal.js';
 import type { NodeClients } from '../live/client-side.js';
 import type { Sleepers } from '../sleeper/sleepers.js';
 import { failPoint, passFailPoints } from './fail-points.js';
 import type { NodeFactory } from './node-runner.js';
 import { Seat } from './seat.js';
+import type { Progress } from './service-metrics.js';
+import type { Waits } from './waits.js';
 
 export interface NodeProcessOptions {
   readonly run: string;
@@ -20,8 +22,9 @@ export interface NodeProcessOptions {
   readonly codec: Codec;
   readonly journal: Journal;
   readonly bus: Bus;
-  /** Name of this process in what it tells others. */
-  readonly name: string;
+  /** Kept up to date for the log and the metrics. */
+  readonly waits?: Waits;
+  readonly progress?: Progress;
   /** Copies that this process leaves behind, for the case that it dies. */
   readonly sleepers?: Sleepers | undefined;
   /** Who serves clients of a node from this process; nobody if not given. */
@@ -29,7 +32,7 @@ export interface NodeProcessOptions {
 }
 
 const HELLO_EVERY_MS = 500;
-const HELLOS_A_LOOK = 10;
+const NO_CONDUCTOR = { cause: 'conductor', reason: 'no order from a conductor yet' } as const;
 /** A store that came back without its last entries is noticed after that long by nodes that have nothing to append. */
 const WHOLE_EVERY_MS = 2_000;
 
@@ -49,22 +52,23 @@ export async function runNodes(options: NodeProcessOptions): Promise<{ readonly 
   for (const node of nodes) seats.push(await Seat.take(options, node, rest));
   return new Promise((resolve, reject) => {
     const subscriptions: Subscription[] = [];
-    let hellos = 0;
+    const fail = (error: Error): void => end(() => reject(error));
+    const finish = (): void =>
+      end(() => resolve({ repairs: seats.reduce((sum, { runner }) => sum + runner.repairs, 0) }));
     const hello = (): void => {
       if (seats.some((seat) => seat.hasHeard)) return;
-      // Whoever comes when all is over has nobody to say so.
-      if (++hellos % HELLOS_A_LOOK === 0) {
-        journal.summary(run).then((summary) => {
-          if (summary !== undefined) end(() => resolve({ repairs: 0 }));
-        }, (error: Error) => end(() => reject(error)));
-      }
-      const message: ControlMessage = { type: 'Hello', process: options.name, nodes,
-        commits: seats.map(({ runner }) => runner.commitCount) };
-      bus.publish(controlSubject(run, 'conductor'), controlCodec.encodeRecord(message));
+      options.waits?.set('conductor', NO_CONDUCTOR);
+      for (const seat of seats) seat.hello();
     };
-    const timers = [setInterval(hello, HELLO_EVERY_MS), setInterval(() => {
-      for (const seat of seats) seat.keepWhole().catch((error: Error) => end(() => reject(error)));
-    }, WHOLE_EVERY_MS)];
+    let checking: Promise<void> | undefined;
+    const checkJournal = async (): Promise<void> => {
+      // The conductor's Stop may be lost like any message.
+      if (await journal.summary(run) !== undefined) return finish();
+      await Promise.all(seats.map((seat) => seat.keepWhole()));
+      checking = undefined;
+    };
+    const timers = [setInterval(hello, HELLO_EVERY_MS),
+      setInterval(() => { checking ??= checkJournal().catch(fail); }, WHOLE_EVERY_MS)];
     const end = (settle: () => void): void => {
       for (const timer of timers) clearInterval(timer);
       for (const subscription of subscriptions) subscription.unsubscribe();
@@ -72,25 +76,26 @@ export async function runNodes(options: NodeProcessOptions): Promise<{ readonly 
     };
     woken = () => {
       passFailPoints();
-      Promise.all(seats.map((seat) => seat.awake())).then(() => bus.reached()).then(hello)
-        .catch((error: Error) => end(() => reject(error)));
+      Promise.all(seats.map((seat) => seat.awake())).then(() => bus.reached()).then(hello).catch(fail);
     };
     const listen = async (): Promise<void> => {
       for (const seat of seats) {
-        subscriptions.push(await bus.subscribe(envelopesFor(run, seat.node), (_subject, bytes) => seat.took(bytes)));
+        subscriptions.push(await bus.subscribe(envelopesFor(run, seat.node),
+          (subject, bytes) => seat.took(senderOf(subject), bytes)));
         subscriptions.push(await bus.subscribe(controlSubject(run, seat.node), (_subject, bytes) => {
           const decoded = controlCodec.decodeRecord(bytes);
           if (!decoded.ok) return;
           const message = decoded.record as ControlMessage;
           if (message.type === 'Stop') {
-            end(() => resolve({ repairs: seats.reduce((sum, { runner }) => sum + runner.repairs, 0) }));
+            finish();
           } else if (message.type === 'Grant' || message.type === 'Locate') {
-            seat.heard(message).catch((error: Error) => end(() => reject(error)));
+            options.waits?.set('conductor', undefined);
+            seat.heard(message).catch(fail);
           }
         }));
       }
       hello();
     };
-    listen().catch((error) => end(() => reject(error)));
+    listen().catch(fail);
   });
 }

@@ -1,10 +1,12 @@
 // One node in a process: takes grants, lives windows, appends to the journal, and only then tells anybody. What it
 // publishes may be lost: the journal has it.
 
+import { hostname } from 'node:os';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Codec, type ControlMessage, type EnvelopeBatch, chainHash, genesisHash } from '@netreel/protocol';
-import { type Commit, type Envelope, type HistoryRecord, type Json, type LabSpec, Machine, type SimTime,
+import { type Commit, type Envelope, type Json, type LabSpec, Machine, type SimTime,
   assert, formatTime } from '@netreel/sim';
-import { isAnswer } from '@netreel/world/operator';
+import { wallClock } from '../clock.js';
 import type { Journal, NodeWriter, StoredCommit } from '../journal/journal.js';
 import { recordOf } from '../live/bytes-in-json.js';
 import type { ClientSide, GrantedInput } from '../live/client-side.js';
@@ -15,6 +17,8 @@ import { JournalOutbox } from './outbox.js';
 import { RecentCommits } from './recent-commits.js';
 import { differingProgram } from './differing-program.js';
 import { HistoryDiffers, Replaced, TailLost } from './trouble.js';
+import type { WaitListener } from './waits.js';
+import { WindowReport } from './window-report.js';
 
 export type Grant = Extract<ControlMessage, { type: 'Grant' }>;
 export type Done = Extract<ControlMessage, { type: 'Done' }>;
@@ -44,8 +48,8 @@ export interface NodeRunnerOptions {
   readonly anew?: boolean;
   /** Publishes a batch towards its target. */
   readonly publish: (batch: EnvelopeBatch) => void;
-  /** Told, again and again, what keeps the node from answering; undefined once nothing does. */
-  readonly waits?: (reason: string | undefined) => void;
+  /** Told, again and again, what keeps the node from answering; undefined while it is only busy. */
+  readonly waits?: WaitListener;
   /** Called between two pieces of a past that is lived again: a good moment for other things. */
   readonly rest?: () => Promise<void>;
 }
@@ -55,15 +59,14 @@ export class NodeRunner {
   readonly channels: Channels;
   private readonly outbox: JournalOutbox;
   private readonly sent: number[];
-  private arrivals: number[];
-  private answers: HistoryRecord[] = [];
+  /** Envelopes that wait until their windows are stored. */
+  private readonly unpublished = new Map<number, EnvelopeBatch & { readonly envelopes: Envelope[] }>();
   /** The last window that was lived. */
-  private last = { from: 0, until: 0 };
+  private last = new WindowReport(0, 0);
   private commits = 0;
   private chain: string;
-  private lastRecords = 0;
-  private lastFrames = 0;
-  private done: Done | undefined;
+  /** The last commit that was handed to the journal or read from it. */
+  private stored = 0;
   private readonly recent = new RecentCommits();
   /** Clients that this process serves; without any, answers go to the conductor. */
   private clients: ClientSide | undefined;
@@ -82,7 +85,6 @@ export class NodeRunner {
     options.factory.become(this.machine);
     this.channels = new Channels(lab.nodes.length, (envelope) => this.machine.accept(envelope));
     this.sent = new Array<number>(lab.nodes.length).fill(0);
-    this.arrivals = new Array<number>(lab.nodes.length).fill(0);
     this.chain = genesisHash(node);
     this.caughtUp = options.anew === true;
     this.outbox = new JournalOutbox(options.journal, options.run, lab, index, options.codec);
@@ -90,10 +92,6 @@ export class NodeRunner {
 
   get node(): string {
     return this.options.node;
-  }
-
-  get commitCount(): number {
-    return this.commits;
   }
 
   /** Lives a recorded commit again and compares it. */
@@ -112,8 +110,7 @@ export class NodeRunner {
     const envelopes = this.machine.takeEnvelopes();
     this.settle(again!, bytes, envelopes);
     for (const envelope of envelopes) this.options.factory.release(envelope);
-    this.recent.add({ number: commit.number, from: commit.from, bytes: stored });
-    this.last = { from: commit.from, until: commit.until };
+    this.stored = commit.number;
   }
 
   /**
@@ -158,51 +155,91 @@ export class NodeRunner {
     this.caughtUp = true;
     const { waits, node, rest } = this.options;
     while (await this.follow(upTo)) {
-      waits?.(`${node} lives again what is recorded, ${formatTime(this.last.until)} so far`);
+      waits?.({ cause: 'recovery', reason: `${node} re-executes its history, ${formatTime(this.last.until)} so far` });
       await rest?.();
     }
     waits?.(undefined);
   }
 
-  /** Lives a window, once; a grant that comes again gets the same answer. Undefined when it was overtaken. */
+  /** Executes and stores the granted windows. Undefined if a newer order came first. */
   async grant(grant: Grant): Promise<Done | Lost | undefined> {
-    if (this.done !== undefined && grant.window === this.done.window) return this.done;
+    // A stale grant may have reached this process first, and ended its recovery early.
+    if (grant.commits > this.commits) this.mayBeBehind();
     await this.catchUp(grant.from);
     if (grant.commits > this.commits) {
       return { type: 'Lost', node: this.node, window: grant.window, commits: this.commits };
     }
+    if (!await this.fill(grant.expected, grant.window)) return undefined;
     const { last } = this;
     if (grant.from < last.until) {
-      // Lived already, by this process or the one before; whoever granted it did not hear of it.
+      // Executed already, by this process or the one before, but the answer did not reach this conductor.
       assert(last.from === grant.from && last.until === grant.until,
         `${this.node} is granted ${grant.from}, but lived until ${last.until}`);
-      return this.answer(grant.window);
+    } else {
+      this.outbox.passOver(grant.senders, grant.expected);
+      const granted = (grant.inputs as unknown as readonly GrantedInput[])
+        .map(({ at, body }): GrantedInput => ({ at, body: recordOf(body) }));
+      for (const { at, body } of this.clients?.inputsOf(granted) ?? granted) this.machine.admit(at, body);
+      this.execute(grant.from, grant.until, grant.window);
     }
-    if (!await this.fill(grant.expected, grant.window)) return undefined;
-    this.outbox.passOver(grant.senders, grant.expected);
-    const granted = (grant.inputs as unknown as readonly GrantedInput[])
-      .map(({ at, body }): GrantedInput => ({ at, body: recordOf(body) }));
-    for (const { at, body } of this.clients?.inputsOf(granted) ?? granted) this.machine.admit(at, body);
-    this.machine.run(grant.until);
-    this.last = { from: grant.from, until: grant.until };
-    const commit = this.machine.takeCommit(grant.from, grant.until);
+    const report = grant.horizon > grant.until ? await this.runAhead(grant) : this.last;
+    await this.store();
+    return this.answer(grant.window, report);
+  }
+
+  /** Publishes the envelopes of the grant that was just answered. */
+  publishStored(): void {
+    for (const batch of this.unpublished.values()) {
+      this.options.publish(batch);
+      failPoint();
+      for (const envelope of batch.envelopes) this.options.factory.release(envelope);
+    }
+    this.unpublished.clear();
+  }
+
+  /**
+   * Executes the windows that the planner would grant to this node alone, while the journal stores earlier ones. Where
+   * it stops follows from the grant and the history, so a process that recovers in the middle gives the same answer.
+   */
+  private async runAhead(grant: Grant): Promise<WindowReport> {
+    const report = new WindowReport(grant.from, grant.until, 0).add(this.last);
+    let storing: Promise<void> | undefined;
+    let storeAtMs = wallClock.nowMs() + STORE_EVERY_MS;
+    for (;;) {
+      const from = this.machine.nextAt();
+      const until = from + (grant.until - grant.from);
+      if (until > grant.horizon || !report.mayExtendTo(until)) break;
+      const isRecorded = this.options.anew !== true && this.writer.last.number > this.commits;
+      if (!isRecorded || !await this.follow(from)) this.execute(from, until, grant.window);
+      report.add(this.last);
+      if (wallClock.nowMs() < storeAtMs) continue;
+      await storing;
+      storing = this.store();
+      // A failure is thrown where the promise is awaited.
+      storing.catch(() => undefined);
+      this.options.waits?.(undefined);
+      await nextTurn();
+      storeAtMs = wallClock.nowMs() + STORE_EVERY_MS;
+    }
+    await storing;
+    return report;
+  }
+
+  private execute(from: SimTime, until: SimTime, window: number): void {
+    this.machine.run(until);
+    const commit = this.machine.takeCommit(from, until);
+    if (commit === undefined) {
+      this.last = new WindowReport(from, until);
+      return;
+    }
     const envelopes = this.machine.takeEnvelopes();
-    this.arrivals.fill(0);
-    this.answers = [];
-    this.lastRecords = 0;
-    this.lastFrames = 0;
-    if (commit !== undefined) {
-      const bytes = this.options.codec.encodeCommit(commit);
-      const batches = this.batches(grant.window, envelopes);
-      this.settle(commit, bytes, envelopes);
-      await this.append(commit, bytes);
-      for (const batch of batches) {
-        this.options.publish(batch);
-        failPoint();
-      }
-      for (const envelope of envelopes) this.options.factory.release(envelope);
+    for (const envelope of envelopes) {
+      const { source, target } = envelope;
+      const batch = this.unpublished.get(target);
+      if (batch !== undefined) batch.envelopes.push(envelope);
+      else this.unpublished.set(target, { source, target, window, before: this.sent[target]!, envelopes: [envelope] });
     }
-    return this.answer(grant.window);
+    this.settle(commit, this.options.codec.encodeCommit(commit), envelopes);
   }
 
   /** How far this node is, once it has lived all that is recorded, and all that it lived is recorded. */
@@ -217,8 +254,9 @@ export class NodeRunner {
         return { type: 'Lost', node: this.node, window, commits: this.commits };
       }
     }
-    return { type: 'Located', node: this.node, window, ...this.last, nextAt: this.machine.nextAt(),
-      sent: [...this.sent], commits: this.commits, chain: this.chain };
+    return { type: 'Located', node: this.node, window, from: this.last.from, until: this.last.until,
+      nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.chain,
+      machine: hostname() };
   }
 
   /** Looks whether the journal still has all that was appended, and appends what it lost. */
@@ -228,10 +266,12 @@ export class NodeRunner {
     if (stored.number < this.commits) await this.appendAgain(stored.number);
   }
 
-  private async append({ number, from }: Commit, bytes: Uint8Array): Promise<void> {
-    this.recent.add({ number, from, bytes });
+  private async store(): Promise<void> {
+    const { stored } = this;
+    if (stored === this.commits) return;
+    this.stored = this.commits;
     failPoint();
-    await this.appendAgain(number - 1);
+    await this.appendAgain(stored);
     failPoint();
   }
 
@@ -245,7 +285,7 @@ export class NodeRunner {
       switch (result.kind) {
         case 'appended': case 'identical': return;
         case 'regressed': case 'hole': after = result.last.number; break;
-        case 'fenced': throw new Replaced(`another process lives ${this.node} now; this one ends`);
+        case 'fenced': throw new Replaced(`another process has taken over ${this.node}`);
         case 'diverged': throw new HistoryDiffers(`commit ${result.number} of ${this.node} is recorded with other ` +
           'bytes: another build wrote it, or something is not deterministic');
       }
@@ -257,59 +297,43 @@ export class NodeRunner {
    * newer order came meanwhile.
    */
   private async fill(expected: readonly number[], window: number): Promise<boolean> {
-    for (let patience = 0; !this.channels.complete(expected); patience++) {
+    const { channels } = this;
+    while (!channels.complete(expected)) {
       if (this.newest > window) return false;
-      if (patience < 10) {
-        await new Promise((resolve) => { setTimeout(resolve, patience < 5 ? 1 : 5); });
-        continue;
+      await channels.waitFor(expected, REPAIR_AFTER_MS);
+      for (const [source, count] of expected.entries()) {
+        if (channels.received[source]! >= count) continue;
+        this.repairs++;
+        await this.outbox.fetch(source, channels);
       }
-      const source = this.channels.missing(expected);
-      this.repairs++;
-      await this.outbox.fetch(source, this.channels);
     }
     return true;
-  }
-
-  private batches(window: number, envelopes: readonly Envelope[]): EnvelopeBatch[] {
-    const source = this.machine.index;
-    const byTarget = new Map<number, Envelope[]>();
-    for (const envelope of envelopes) {
-      const list = byTarget.get(envelope.target);
-      if (list === undefined) byTarget.set(envelope.target, [envelope]);
-      else list.push(envelope);
-    }
-    return [...byTarget].map(([target, list]) =>
-      ({ source, target, window, before: this.sent[target]!, envelopes: list }));
   }
 
   /** Counts what a commit brought, live or recovered. */
   private settle(commit: Commit, bytes: Uint8Array, envelopes: readonly Envelope[]): void {
     this.commits = commit.number;
     this.chain = chainHash(this.chain, bytes);
-    this.arrivals.fill(0);
-    this.lastRecords = commit.records.length;
-    this.lastFrames = 0;
-    for (const { target, arrivesAt, body } of envelopes) {
-      this.sent[target]!++;
-      if (body.type === 'FrameCrossed') this.lastFrames++;
-      if (this.arrivals[target] === 0 || arrivesAt < this.arrivals[target]!) this.arrivals[target] = arrivesAt;
-    }
-    this.answers = commit.records.filter(isAnswer);
+    this.recent.add({ number: commit.number, from: commit.from, bytes });
+    for (const { target } of envelopes) this.sent[target]!++;
+    this.last = WindowReport.of(commit, envelopes, bytes.length);
   }
 
-  private answer(window: number): Done {
+  private answer(window: number, { until, windows, records, frames, answers, arrivals }: WindowReport): Done {
     // Told to clients here, they need go no further.
-    const { waits, told } = this.clients?.tell(this.answers) ?? { waits: '', told: false };
-    if (told) this.answers = [];
-    this.done = { type: 'Done', node: this.node, window, nextAt: this.machine.nextAt(), sent: [...this.sent],
-      records: this.lastRecords,
-      commits: this.commits, chain: this.chain, answers: this.answers as unknown as Json, arrivals: [...this.arrivals],
-      frames: this.lastFrames, waits, told,
+    const { waits, told } = this.clients?.tell(answers) ?? { waits: '', told: false };
+    return { type: 'Done', node: this.node, window, until, windows, records, frames, waits, told,
+      nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.chain,
+      answers: told ? [] : answers as unknown as Json,
+      arrivals: this.sent.map((_, target) => arrivals.get(target) ?? 0),
       outside: this.options.factory.outside?.take(this.machine.index) ?? null };
-    return this.done;
   }
 }
 
+/** An envelope that is this much later than its grant counts as lost. */
+const REPAIR_AFTER_MS = 10;
+/** How often a node that runs ahead hands its commits to the journal and shows that it is alive. */
+const STORE_EVERY_MS = 10;
 /** So many commits are read before they are lived. */
 const FOLLOWED_TOGETHER = 1_000;
 

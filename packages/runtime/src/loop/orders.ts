@@ -3,8 +3,11 @@
 
 import { type Codec, type ControlMessage } from '@netreel/protocol';
 import type { Bus, Subscription } from '../bus/bus.js';
-import { controlSubject } from '../bus/subjects.js';
+import { allReports, controlSubject, senderOf } from '../bus/subjects.js';
 import { TimeTried, wallClock } from '../clock.js';
+import { Roster } from './roster.js';
+import { Replaced } from './trouble.js';
+import { WAIT_CAUSES, type WaitListener } from './waits.js';
 
 export type NodeOrder = Extract<ControlMessage, { type: 'Grant' | 'Locate' }>;
 export type NodeAnswer = Extract<ControlMessage, { type: 'Done' | 'Located' | 'Lost' }>;
@@ -17,10 +20,10 @@ export interface OrdersOptions {
   readonly epoch?: number;
   /** An order without an answer is repeated after this long, then ever less often. Milliseconds. */
   readonly repeatMs?: number;
-  /** A node that has not answered for this long is given up. Milliseconds. */
+  /** A node that has not answered for this long is given up; never if not given. Milliseconds. */
   readonly patienceMs?: number;
-  /** Told what a process of nodes waits for; undefined once it goes on. */
-  readonly onWait?: (reason: string | undefined) => void;
+  /** Told which nodes keep the run waiting, and why. */
+  readonly onWait?: WaitListener;
   /** Told what clients of node processes have ordered. */
   readonly onAsked?: (asked: Asked) => void;
 }
@@ -31,9 +34,9 @@ export type Asked = Extract<ControlMessage, { type: 'Asked' }>;
 interface Waiting {
   readonly window: number;
   readonly answers: Map<string, NodeAnswer>;
-  readonly wake: () => void;
-  /** Says the order of a node again. */
-  readonly repeat: (node: string) => void;
+  /** Encoded orders that have no answer yet, by node. */
+  readonly pending: Map<string, Uint8Array>;
+  wake?: () => void;
 }
 
 /** A node process stayed silent for too long. */
@@ -42,6 +45,8 @@ export class NodeSilent extends Error {
 }
 
 const LONGEST_PAUSE_MS = 2_000;
+/** Shorter silences are ordinary work. */
+const REPORT_AFTER_MS = 500;
 /** More orders than one conductor ever gives. */
 const ORDERS_APART = 2 ** 36;
 
@@ -51,11 +56,11 @@ export class Orders {
   private number: number;
   private waiting: Waiting | undefined;
   private subscription: Subscription | undefined;
-  /** Processes whose journal cannot be written for now. */
-  private readonly troubled = new Set<string>();
+  private readonly roster = new Roster();
   /** How long nodes were waited for since one of them was heard. */
   private waited = this.newWait();
-  private abandoned = false;
+  /** Why this conductor can give no more orders. */
+  private failure: Error | undefined;
 
   constructor(private readonly options: OrdersOptions) {
     this.number = (options.epoch ?? 1) * ORDERS_APART;
@@ -63,48 +68,44 @@ export class Orders {
 
   async listen(): Promise<void> {
     const { bus, run, codec } = this.options;
-    this.subscription ??= await bus.subscribe(controlSubject(run, 'conductor'), (_subject, bytes) => {
+    this.subscription ??= await bus.subscribe(allReports(run), (subject, bytes) => {
       const decoded = codec.decodeRecord(bytes);
-      if (decoded.ok) this.heard(decoded.record as ControlMessage);
+      if (decoded.ok) this.heard(senderOf(subject), decoded.record as ControlMessage);
     });
   }
 
   /** Gives each node its order; the answers by node. `make` gets the number that they all carry. */
   async give(make: (window: number) => readonly NodeOrder[]): Promise<ReadonlyMap<string, NodeAnswer>> {
-    const { codec, repeatMs = 200 } = this.options;
+    const { codec, repeatMs = 200, patienceMs = Infinity, onWait } = this.options;
     const window = ++this.number;
-    const answers = new Map<string, NodeAnswer>();
-    const encoded = make(window).map((order) => ({ node: order.node, bytes: codec.encodeRecord(order) }));
-    const say = (wanted: (node: string) => boolean): void => {
-      for (const { node, bytes } of encoded) if (wanted(node) && !answers.has(node)) this.publish(node, bytes);
-    };
-    this.bePatient();
-    for (let pauseMs = repeatMs; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
-      say(() => true);
+    const pending = new Map(make(window).map((order) => [order.node, codec.encodeRecord(order)]));
+    const waiting: Waiting = { window, answers: new Map(), pending };
+    this.waiting = waiting;
+    this.waited = this.newWait();
+    for (let pauseMs = repeatMs, totalMs = 0; pending.size > 0; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+      if (this.failure !== undefined) throw this.failure;
+      if (this.waited.ms() > patienceMs) {
+        throw new NodeSilent(`${this.roster.describe([...pending.keys()])} did not answer for ${patienceMs / 1000} s`);
+      }
+      if (totalMs >= REPORT_AFTER_MS) onWait?.(this.roster.waitFor([...pending.keys()]));
+      if (totalMs > 0) this.repeats++;
+      totalMs += pauseMs;
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, pauseMs);
-        this.waiting = { window, answers, repeat: (name) => say((node) => node === name), wake: () => {
-          if (answers.size < encoded.length && !this.abandoned) return;
+        waiting.wake = () => {
           clearTimeout(timer);
           resolve();
-        } };
-        this.waiting.wake();
+        };
+        for (const [node, bytes] of pending) this.publish(node, bytes);
       });
-      this.waiting = undefined;
-      if (answers.size === encoded.length) return answers;
-      if (this.abandoned) throw new NodeSilent('nobody waits for an answer any more');
-      const silent = encoded.filter(({ node }) => !answers.has(node)).map(({ node }) => node);
-      if (this.waited.ms() > this.patienceMs) {
-        throw new NodeSilent(`${silent.join(', ')} did not answer for ${Math.round(this.patienceMs / 1000)} s`);
-      }
-      this.repeats++;
     }
+    onWait?.(undefined);
+    return waiting.answers;
   }
 
   /** Whoever waits for a node waits no longer: what was ordered last may be lived by some and not by others. */
   abandon(): void {
-    this.abandoned = true;
-    this.waiting?.wake();
+    this.fail(new NodeSilent('the wait for an answer was abandoned'));
   }
 
   /** Tells every node that the run is over. */
@@ -116,12 +117,9 @@ export class Orders {
     this.subscription?.unsubscribe();
   }
 
-  private get patienceMs(): number {
-    return this.options.patienceMs ?? 30_000;
-  }
-
-  private bePatient(): void {
-    this.waited = this.newWait();
+  private fail(error: Error): void {
+    this.failure = error;
+    this.waiting?.wake?.();
   }
 
   private newWait(): TimeTried {
@@ -132,29 +130,35 @@ export class Orders {
     this.options.bus.publish(controlSubject(this.options.run, node), bytes);
   }
 
-  private heard(message: ControlMessage): void {
-    const { waiting } = this;
-    if (message.type === 'Hello') {
-      // A process that came, or came back, has not heard what it is to do.
-      for (const node of message.nodes) waiting?.repeat(node);
-    } else if (message.type === 'Asked') {
+  /** `node` comes from the subject, which the server can vouch for. */
+  private heard(node: string, message: ControlMessage): void {
+    if ('node' in message && message.node !== node) return;
+    if ('machine' in message) this.roster.runsOn(node, message.machine);
+    const order = this.waiting?.pending.get(node);
+    if (message.type === 'Asked') {
       this.options.onAsked?.(message);
-    } else if (message.type === 'Waits') {
-      this.waits(message.process, message.reason);
-    } else if ((message.type === 'Done' || message.type === 'Located' || message.type === 'Lost')
-      && message.window === waiting?.window) {
-      waiting.answers.set(message.node, message);
-      waiting.wake();
+    } else if (message.type === 'Hello' && order !== undefined) {
+      // A process that has just started has missed its order.
+      this.publish(node, order);
+    } else if (message.type === 'Waits' && order !== undefined) {
+      const cause = WAIT_CAUSES.find((each) => each === message.cause);
+      this.roster.delayed(node, cause === undefined ? undefined : { cause, reason: message.reason });
+      this.waited = this.newWait();
+    } else if (message.type === 'Done' || message.type === 'Located' || message.type === 'Lost') {
+      this.answered(message);
     }
   }
 
-  /** Whoever says why it waits is not silent. */
-  private waits(process: string, reason: string): void {
-    this.bePatient();
-    const { size } = this.troubled;
-    if (reason === '') this.troubled.delete(process);
-    else this.troubled.add(process);
-    if (size === 0 && reason !== '') this.options.onWait?.(reason);
-    if (size > 0 && this.troubled.size === 0) this.options.onWait?.(undefined);
+  private answered(answer: NodeAnswer): void {
+    const { waiting } = this;
+    if (answer.window > this.number) {
+      this.fail(Math.floor(answer.window / ORDERS_APART) > (this.options.epoch ?? 1)
+        ? new Replaced('another conductor has taken over the run')
+        : new Error('the journal lost the epoch of the previous conductor; a restart takes a new one'));
+    } else if (answer.window === waiting?.window && waiting.pending.delete(answer.node)) {
+      waiting.answers.set(answer.node, answer);
+      this.roster.answered(answer.node);
+      if (waiting.pending.size === 0) waiting.wake?.();
+    }
   }
 }

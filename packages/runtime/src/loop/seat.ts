@@ -1,14 +1,18 @@
 // One node of a process, and what its conductor says to it: one order at a time, each answered as often as it comes.
 
+import { hostname } from 'node:os';
 import { type ControlMessage, type EnvelopeBatch, controlCodec } from '@netreel/protocol';
-import { controlSubject, envelopeSubject } from '../bus/subjects.js';
+import { envelopeSubject, reportSubject } from '../bus/subjects.js';
 import type { NodeWriter } from '../journal/journal.js';
 import { ClientSide } from '../live/client-side.js';
 import { failPoint } from './fail-points.js';
 import type { NodeProcessOptions } from './node-process.js';
 import { NodeRunner } from './node-runner.js';
+import type { NodeOrder } from './orders.js';
+import type { Wait } from './waits.js';
 
-export type NodeOrder = Extract<ControlMessage, { type: 'Grant' | 'Locate' }>;
+export const waitsMessage = (wait: Wait | undefined): ControlMessage =>
+  ({ type: 'Waits', cause: wait?.cause ?? '', reason: wait?.reason ?? '' });
 
 /** NATS carries a mebibyte at most; batches stay well below. */
 const MESSAGE_BYTES_MAX = 256 * 1024;
@@ -37,20 +41,35 @@ export class Seat {
     return seat;
   }
 
-  took(bytes: Uint8Array): void {
-    const decoded = this.options.codec.decodeEnvelopes(bytes);
-    if (decoded.ok) this.runner.channels.take(decoded.batch);
+  hello(): void {
+    this.say({ type: 'Hello', machine: hostname() });
   }
 
-  /** Carries an order out and says so; an order of a conductor that was replaced is not heeded. */
+  /** `sender` comes from the subject, which the server can vouch for. */
+  took(sender: string, bytes: Uint8Array): void {
+    const { codec, lab } = this.options;
+    const decoded = codec.decodeEnvelopes(bytes);
+    if (!decoded.ok) return;
+    const { batch } = decoded;
+    if (lab.nodes[batch.source]?.name === sender && lab.nodes[batch.target]?.name === this.node) {
+      this.runner.channels.take(batch);
+    }
+  }
+
+  /** Carries an order out and says so. A conductor that was replaced gets the answer to its successor instead. */
   heard(message: NodeOrder): Promise<void> {
     this.hasHeard = true;
     if (message.window > this.runner.newest) this.runner.newest = message.window;
     return this.next(async () => {
-      if (message.window < this.window) return;
+      if (message.window < this.window) {
+        if (this.answer !== undefined) this.say(this.answer);
+        return;
+      }
       if (message.window > this.window || this.answer === undefined) this.answer = await this.carryOut(message);
       this.window = message.window;
       if (this.answer === undefined) return;
+      // In one tick, so that envelopes and answer leave in one write.
+      this.runner.publishStored();
       failPoint();
       this.say(this.answer);
       failPoint();
@@ -100,11 +119,20 @@ export class Seat {
   /** To the conductor. */
   private say(message: ControlMessage): void {
     const { bus, run } = this.options;
-    bus.publish(controlSubject(run, 'conductor'), controlCodec.encodeRecord(message));
+    bus.publish(reportSubject(run, this.node), controlCodec.encodeRecord(message));
   }
 
   private async carryOut(message: NodeOrder): Promise<ControlMessage | undefined> {
-    if (message.type === 'Grant') return this.runner.grant(message);
+    if (message.type === 'Grant') {
+      const answer = await this.runner.grant(message);
+      const { progress } = this.options;
+      if (progress !== undefined && answer?.type === 'Done') {
+        progress.grants++;
+        progress.windows += answer.windows;
+        progress.until = answer.until;
+      }
+      return answer;
+    }
     if (message.anew) {
       const { newest } = this.runner;
       this.runner = this.newRunner(true);
@@ -117,7 +145,10 @@ export class Seat {
     const { run, lab, factory, codec, journal } = this.options;
     const runner = new NodeRunner({ run, lab, node: this.node, factory, codec, journal, anew, rest: this.rest,
       publish: (batch) => publishBatch(this.options, batch),
-      waits: (reason = '') => this.say({ type: 'Waits', process: this.node, reason }) }, this.writer);
+      waits: (wait) => {
+        this.options.waits?.set(`node ${this.node}`, wait);
+        this.say(waitsMessage(wait));
+      } }, this.writer);
     if (this.clients !== undefined) runner.goOn(this.writer, this.clients);
     return runner;
   }

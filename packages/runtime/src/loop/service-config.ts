@@ -1,5 +1,6 @@
 // What a process of a run is told by its environment: one documented object, every mistake named at once.
 
+import { MILLISECOND, parseDuration } from '@netreel/sim';
 import type { LogLevel } from '../log.js';
 import { WrongAddress, natsAddress, redisAddress } from '../server-address.js';
 
@@ -31,6 +32,17 @@ export interface ServiceConfig {
   readonly sleepersMs: number;
   /** NETREEL_LOG: debug, info, warn, error or silent (default warn). */
   readonly logLevel: LogLevel;
+  /** NETREEL_PATIENCE: how long to wait for a node or a server, as a duration or `forever`. */
+  readonly patienceMs: number | undefined;
+  /** NETREEL_METRICS: `PORT` or `HOST:PORT` of /healthz, /readyz and /metrics; empty for none. */
+  readonly metricsAt: string;
+  /** NETREEL_VERDICT=0: the conductor leaves checks and summary to the process that started it. */
+  readonly givesVerdict: boolean;
+}
+
+/** A setting is missing or wrong, so a restart does not help. */
+export class WrongSetting extends Error {
+  override readonly name = 'WrongSetting';
 }
 
 const LEVELS: readonly string[] = ['debug', 'info', 'warn', 'error', 'silent'];
@@ -68,9 +80,15 @@ export function readServiceConfig(environment: Readonly<Record<string, string | 
   const level = environment['NETREEL_LOG'] ?? 'warn';
   if (!LEVELS.includes(level)) mistakes.push(
     `NETREEL_LOG should be one of ${LEVELS.join(', ')}, is ${JSON.stringify(level)}`);
-  if (mistakes.length > 0) throw new Error(`settings are missing: ${mistakes.join('; ')}`);
+  const patience = environment['NETREEL_PATIENCE'] ?? '';
+  const patienceNs = patience === 'forever' ? Infinity : parseDuration(patience);
+  if (patience !== '' && !patienceNs) mistakes.push(
+    `NETREEL_PATIENCE should be a duration such as 90s or 2h, or forever, is ${JSON.stringify(patience)}`);
+  if (mistakes.length > 0) throw new WrongSetting(`settings are missing: ${mistakes.join('; ')}`);
   const listen = (environment['NETREEL_LISTEN'] ?? '').split(',').filter((address) => address !== '');
   return { run, redisUrl, natsUrl, nodes, listen, tlsFolder: environment['NETREEL_TLS'] ?? '',
+    patienceMs: patienceNs === undefined ? undefined : patienceNs / MILLISECOND,
+    metricsAt: environment['NETREEL_METRICS'] ?? '', givesVerdict: environment['NETREEL_VERDICT'] !== '0',
     endsWithInput: environment['NETREEL_ENDS_WITH_INPUT'] === '1',
     sleepersAt: environment['NETREEL_SLEEPERS'] ?? '',
     sleepersMs: Number(environment['NETREEL_SLEEPERS_MS'] ?? 1_000), logLevel: level as LogLevel };

@@ -9,12 +9,11 @@ import { duplicate } from './duplicate.js';
 /** What a sleeper tells whoever may wake it, as a line of JSON; when it ends by itself, it tells its status. */
 export type SleeperNews = { readonly sleeps: number } | { readonly awake: true } | { readonly ended: number };
 
-/** What wakes it. When the line is closed instead, it ends. */
-export const WAKE = 'wake\n';
+/** The line of this process to its `Waker`, if it is a copy. */
+let currentLifeline: Socket | undefined;
 
 export class Sleepers {
   private workedMs = 0;
-  private lifeline: Socket | undefined;
 
   private constructor(private readonly system: SystemCalls, private readonly path: string,
     private readonly workMs: number) {}
@@ -42,20 +41,25 @@ export class Sleepers {
     this.workedMs = workedMs();
     system.forgetChildren();
     if (!duplicate(system)) return false;
-    let line = this.sleep();
+    let call = this.sleep();
     // One stays asleep here: whoever wakes up may die as quickly as the one before.
-    while (duplicate(system)) line = this.sleep();
-    this.wakeUp(line);
+    while (duplicate(system)) call = this.sleep();
+    Object.assign(process.env, call.settings);
+    this.wakeUp(call.line);
     return true;
   }
 
-  /** Waits, and does nothing else, until woken; ends when nobody is there any more who could wake it. */
-  private sleep(): number {
+  /** Blocks until a JSON line with settings wakes it; exits if the line is closed instead. */
+  private sleep(): { readonly line: number; readonly settings: object } {
     const { system } = this;
     try {
       const line = system.connect(this.path);
       tell(line, { sleeps: system.processId() });
-      if (readSync(line, Buffer.alloc(WAKE.length)) > 0) return line;
+      const bytes = Buffer.alloc(64 * 1024);
+      for (let size = 0, read; (read = readSync(line, bytes.subarray(size))) > 0;) {
+        const text = bytes.toString('utf8', 0, size += read);
+        if (text.endsWith('\n')) return { line, settings: JSON.parse(text) as object };
+      }
     } catch {
       // Whoever listened is gone.
     }
@@ -66,6 +70,7 @@ export class Sleepers {
   private wakeUp(line: number): void {
     const { system } = this;
     this.workedMs = workedMs();
+    Object.defineProperty(process, 'pid', { value: system.processId() });
     tell(line, { awake: true });
     // Node would wait for threads that are not here.
     (process as unknown as { reallyExit: (status: number) => void }).reallyExit = (status) => {
@@ -80,8 +85,8 @@ export class Sleepers {
     // From here on this line is what its standard input was: when it ends, so does the process. Those of the processes
     // that it was copied from ended long ago.
     const lifeline = new Socket({ fd: line });
-    this.lifeline = lifeline;
-    lifeline.on('error', () => undefined).on('close', () => { if (this.lifeline === lifeline) process.exit(0); })
+    currentLifeline = lifeline;
+    lifeline.on('error', () => undefined).on('close', () => { if (currentLifeline === lifeline) process.exit(0); })
       .resume();
   }
 }

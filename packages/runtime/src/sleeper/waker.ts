@@ -3,7 +3,7 @@
 import { rmSync } from 'node:fs';
 import { type Server, type Socket, createServer } from 'node:net';
 import { createInterface } from 'node:readline';
-import { type SleeperNews, WAKE } from './sleepers.js';
+import type { SleeperNews } from './sleepers.js';
 
 /** A copy that was woken, and lives. */
 export interface Woken {
@@ -15,7 +15,7 @@ export interface Woken {
 /** The newest, and one in case that it does not wake up or dies as well. */
 const KEPT = 2;
 /** A machine that is very busy takes a while. */
-const WAKES_WITHIN_MS = 3_000;
+const WAKES_WITHIN_MS = 15_000;
 
 class Sleeper implements Woken {
   pid = 0;
@@ -41,6 +41,7 @@ export class Waker {
   private asleep: Sleeper[] = [];
   private readonly lines = new Set<Socket>();
   private readonly server: Server;
+  private onSleeper: (() => void) | undefined;
 
   /** `path`: a socket that processes are told as NETREEL_SLEEPERS. */
   constructor(readonly path: string) {
@@ -60,13 +61,22 @@ export class Waker {
     return this.asleep.map(({ pid }) => pid);
   }
 
-  /** The newest copy that wakes up; undefined when there is none. */
-  async wake(): Promise<Woken | undefined> {
+  /** Resolves when a copy is asleep, or when none has come in time. */
+  async nextSleeper(): Promise<void> {
+    if (this.asleep.length > 0) return;
+    await new Promise<void>((resolve) => {
+      this.onSleeper = resolve;
+      setTimeout(resolve, WAKES_WITHIN_MS).unref();
+    });
+  }
+
+  /** The newest copy that wakes up, with `settings` added to its environment; undefined when there is none. */
+  async wake(settings: Readonly<Record<string, string>> = {}): Promise<Woken | undefined> {
     for (;;) {
       const sleeper = this.asleep.pop();
       if (sleeper === undefined) return undefined;
       const wakes = new Promise<true>((resolve) => { sleeper.awake = () => resolve(true); });
-      sleeper.line.write(WAKE);
+      sleeper.line.write(`${JSON.stringify(settings)}\n`);
       let timer: NodeJS.Timeout | undefined;
       const late = new Promise<false>((resolve) => { timer = setTimeout(() => resolve(false), WAKES_WITHIN_MS); });
       const isAwake = await Promise.race([wakes, late, sleeper.ended.then(() => false)]);
@@ -84,6 +94,7 @@ export class Waker {
 
   private keep(sleeper: Sleeper): void {
     this.asleep.push(sleeper);
+    this.onSleeper?.();
     while (this.asleep.length > KEPT) this.asleep.shift()!.line.destroy();
   }
 }

@@ -8,17 +8,14 @@ import { type ServerFacts, factsOf } from './refusal.js';
 export type RedisClient = Redis;
 
 export class Connection {
-  /** Rejects when the connection ends, so that no call waits for a reply that cannot come. */
-  readonly lost: Promise<never>;
   facts: ServerFacts | undefined;
-  private isLost = false;
+  private lost: Error | undefined;
+  /** Rejects the calls in flight. Racing each against one long-lived promise would retain all their replies. */
+  private readonly calls = new Set<(error: Error) => void>();
 
   private constructor(readonly redis: RedisClient) {
-    this.lost = new Promise((_, reject) => {
-      redis.on('error', (error: Error) => this.lose(reject, error));
-      redis.on('close', () => this.lose(reject, new Error('connection closed')));
-    });
-    this.lost.catch(() => undefined);
+    redis.on('error', (error: Error) => this.lose(error));
+    redis.on('close', () => this.lose(new Error('connection closed')));
   }
 
   /** To one of the servers that the address names. */
@@ -39,26 +36,35 @@ export class Connection {
   }
 
   get usable(): boolean {
-    return !this.isLost;
+    return this.lost === undefined;
+  }
+
+  /** `call`, or a rejection when the connection ends: its reply cannot come then. */
+  guard<T>(call: Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      this.calls.add(reject);
+      void call.then(resolve, reject).then(() => this.calls.delete(reject));
+      if (this.lost !== undefined) reject(this.lost);
+    });
   }
 
   /** Connects, and asks the server what it is; an access rule may forbid the question. */
   async open(): Promise<void> {
-    await Promise.race([this.redis.connect(), this.lost]);
+    await this.guard(this.redis.connect());
     const info = this.redis.info().catch((error: Error) => {
       if (/^NOPERM|^ERR unknown command/.test(error.message)) return '';
       throw error;
     });
-    this.facts = factsOf(await Promise.race([info, this.lost]));
+    this.facts = factsOf(await this.guard(info));
   }
 
   end(): void {
     this.redis.disconnect();
   }
 
-  private lose(reject: (error: Error) => void, error: Error): void {
-    this.isLost = true;
-    reject(error);
+  private lose(error: Error): void {
+    this.lost ??= error;
+    for (const reject of this.calls) reject(this.lost);
   }
 }
 

@@ -78,7 +78,7 @@ export class RedisConnection {
         let connection: Connection | undefined;
         try {
           connection = await this.connection();
-          return await within(patience.callMs, what, Promise.race([work(connection.redis), connection.lost]));
+          return await within(patience.callMs, what, connection.guard(work(connection.redis)));
         } catch (error) {
           const why = this.judge(what, error, connection);
           const message = error instanceof Error ? error.message : String(error);

@@ -18,19 +18,22 @@ const nodesKey = (run: string): string => `netreel:nodes:{${run}}`;
 
 export interface RedisJournalOptions extends Partial<RedisPatience>, Partial<RedisListeners> {
   readonly clock?: WallClock;
+  /** Told of each entry that a listing skips because it is damaged. */
+  readonly skipped?: (notice: string) => void;
 }
 
 /** A journal in the Redis server at `url` (`redis://…`). Connects at the first call. */
 export function redisJournal(url: string, options: RedisJournalOptions = {}): Journal {
   const { patienceMs = 30_000, callMs = 5_000, refusedMs = 20 * patienceMs, clock = wallClock } = options;
   const { report = () => undefined, waits = () => undefined } = options;
-  return new RedisJournal(new RedisConnection(url, { patienceMs, callMs, refusedMs }, clock, { report, waits }));
+  return new RedisJournal(new RedisConnection(url, { patienceMs, callMs, refusedMs }, clock, { report, waits }),
+    options.skipped);
 }
 
 class RedisJournal implements Journal {
   readonly bundles: RedisBundles;
 
-  constructor(private readonly connection: RedisConnection) {
+  constructor(private readonly connection: RedisConnection, private readonly skipped?: (notice: string) => void) {
     this.bundles = new RedisBundles(connection);
   }
 
@@ -47,13 +50,20 @@ class RedisJournal implements Journal {
   }
 
   async runs(): Promise<readonly RunManifest[]> {
-    const all = await this.connection.call('listing runs', (redis) => redis.hvals(RUNS));
-    return all.map((text) => JSON.parse(text) as RunManifest).sort(oldestFirst);
+    const all = await this.connection.call('listing runs', (redis) => redis.hgetall(RUNS));
+    return Object.entries(all).flatMap(([run, text]) => {
+      const manifest = readManifest(run, text);
+      if (manifest === undefined) this.skipped?.(damagedManifest(run));
+      return manifest ?? [];
+    }).sort(oldestFirst);
   }
 
   async manifest(run: string): Promise<RunManifest | undefined> {
     const text = await this.connection.call(`reading ${run}`, (redis) => redis.hget(RUNS, run));
-    return text === null ? undefined : JSON.parse(text) as RunManifest;
+    if (text === null) return undefined;
+    const manifest = readManifest(run, text);
+    if (manifest === undefined) throw new JournalFault('damaged', damagedManifest(run));
+    return manifest;
   }
 
   async finish(run: string, summary: Json): Promise<void> {
@@ -63,7 +73,7 @@ class RedisJournal implements Journal {
 
   async summary(run: string): Promise<Json | undefined> {
     const text = await this.connection.call(`reading ${run}`, (redis) => redis.hget(SUMMARIES, run));
-    return text === null ? undefined : JSON.parse(text) as Json;
+    return text === null ? undefined : parsed(text);
   }
 
   async writer(run: string, node: string): Promise<NodeWriter> {
@@ -122,3 +132,23 @@ class RedisJournal implements Journal {
     if (there === 0) throw new JournalFault('missing', `there is no run ${run}`);
   }
 }
+
+/** Text that is not JSON is returned as a string, which fails the reader's check of its shape. */
+function parsed(text: string): Json {
+  try {
+    return JSON.parse(text) as Json;
+  } catch {
+    return text;
+  }
+}
+
+function readManifest(run: string, text: string): RunManifest | undefined {
+  const manifest = parsed(text) as Partial<RunManifest> | null;
+  if (manifest?.run !== run) return undefined;
+  const { name, createdAt, mode, scenario, seed, lab } = manifest;
+  const isWhole = [name, createdAt, mode, scenario].every((field) => typeof field === 'string')
+    && typeof seed === 'number' && typeof lab === 'object' && lab !== null;
+  return isWhole ? manifest as RunManifest : undefined;
+}
+
+const damagedManifest = (run: string): string => `the entry ${JSON.stringify(run)} in ${RUNS} is damaged`;

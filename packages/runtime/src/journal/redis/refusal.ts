@@ -25,7 +25,8 @@ const REPLIES: readonly Explained[] = [
   [/^DENIED\b.*protected mode/s, false,
     'it is in protected mode and answers only its own machine: give it a password (requirepass) and name it here'],
   [/^NOPERM\b|can't run this command|^ERR .*\bACL\b/, false,
-    'its access rules (ACL) forbid this user what a run needs: allow it ~netreel:* and +@all -@admin -@dangerous'],
+    'its access rules (ACL) forbid this user what was asked: use the account of this node or role, or allow it ' +
+    '~netreel:* and +@all -@admin -@dangerous'],
   [/^ERR unknown command/i, false, 'it lacks a command that a run needs: name a Redis of 6.2 or newer with all'],
   [/^ERR .*(DB index|SELECT is not allowed)/, false, 'it has no such database: leave out what stands behind the port'],
   [/^ERR max number of clients/, true, 'it has as many clients as it takes: end some, or raise its maxclients'],
