@@ -16,7 +16,7 @@ import { Relay } from './relay.js';
 // Processes start slowly where many do at once.
 jest.setTimeout(600_000);
 
-/** Polls until `holds`. It gives up shortly before the test does, so that a failure points here and nothing polls on. */
+/** Polls until `holds`. Gives up before the test does, so that nothing polls on after a failure. */
 export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
   const deadlineMs = performance.now() + 400_000;
   for (let pauseMs = 5; !await holds(); pauseMs = Math.min(2 * pauseMs, 100)) {

@@ -129,7 +129,8 @@ async function failPoints(untilMs) {
       await conductProcesses({ scenario, manifest, redisUrl: servers.url('redis'), natsUrl: servers.url('nats'),
         paths: { root, home: folder, runs: join(folder, 'runs'), redis: join(folder, 'redis'),
           seek: join(folder, 'seek') },
-        failAt: { process, point }, onResult: () => undefined, onNotice: () => { died = true; } });
+        failAt: { process, point }, onResult: () => undefined,
+        onNotice: (notice) => { died ||= notice.includes('SIGKILL'); } });
       const history = await historyIn(journal, manifest);
       if (history !== expected) problem(`${process} killed at point ${point}: ${history}, expected ${expected}`);
       if (died) points++;

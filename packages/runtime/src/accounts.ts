@@ -47,7 +47,7 @@ const ROLES: readonly Account[] = [
 
 /** What clients may ask a Sentinel: where the master is, and when that changes. */
 const DISCOVERY: Account = { name: 'discovery',
-  rules: '&+switch-master +ping +client|setinfo +subscribe +sentinel|get-master-addr-by-name +sentinel|sentinels' };
+  rules: '&+switch-master +ping +subscribe +sentinel|get-master-addr-by-name +sentinel|sentinels' };
 
 /** The contents of all files, by name. Throws `WrongSetting` or `WrongAddress`. */
 export function accountFiles(plan: AccountsPlan): ReadonlyMap<string, string> {
