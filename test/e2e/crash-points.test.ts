@@ -14,8 +14,7 @@ const ROUGH = join(SCENARIOS, 'rough-overlay.yaml');
 async function liveWith(file: string, node: string, points: readonly CrashPoint[], lossy = false): Promise<InProcess> {
   const bus = memoryBus();
   const journal = memoryJournal();
-  const counter = { appends: 0 };
-  const crashing = crashingJournal(journal, points, counter);
+  const crashing = crashingJournal(journal, points);
   let participants = 0;
   return runInProcess(file, 'crash', {
     journal,
@@ -33,9 +32,9 @@ describe.each(['host1', 'overlay', 'router'])('%s', (node) => {
     // Every append of the router, which has few; a spread over those of the others.
     const count = expected.commits[index]!;
     const step = Math.max(1, Math.floor(count / 12));
-    for (let append = 1; append <= count; append += step) {
-      const lived = await liveWith(ROUGH, node, [{ append, where }]);
-      expect({ append, ...lived }).toMatchObject({ append, ending: 'done', history: expected.history,
+    for (let commit = 1; commit <= count; commit += step) {
+      const lived = await liveWith(ROUGH, node, [{ commit, where }]);
+      expect({ commit, ...lived }).toMatchObject({ commit, ending: 'done', history: expected.history,
         commits: expected.commits, crashes: 1 });
     }
   });
@@ -44,7 +43,7 @@ describe.each(['host1', 'overlay', 'router'])('%s', (node) => {
 it('a node that crashes again and again, on a bus that loses messages, gets there', async () => {
   const expected = await golden(TOUR);
   const points = Array.from({ length: 40 }, (_, place): CrashPoint =>
-    ({ append: 3 + place * 4, where: place % 2 === 0 ? 'before' : 'after' }));
+    ({ commit: 3 + place * 4, where: place % 2 === 0 ? 'before' : 'after' }));
   const lived = await liveWith(TOUR, 'host1', points, true);
   expect(lived).toMatchObject({ ending: 'done', history: expected.history, commits: expected.commits });
   expect(lived.crashes).toBeGreaterThan(20);

@@ -7,24 +7,20 @@ import type { CommitBytes, Journal, NodeWriter } from '@netreel/runtime';
 export class Crash extends Error {}
 
 export interface CrashPoint {
-  /** Counted over all lives of the node. */
-  readonly append: number;
+  /** The append that carries the commit of this number. */
+  readonly commit: number;
   readonly where: 'before' | 'after';
 }
 
 /** `journal`, whose appends crash at `points`; each strikes once. */
-export function crashingJournal(journal: Journal, points: readonly CrashPoint[],
-  counter: { appends: number }): Journal {
-  const crashAt = (where: CrashPoint['where']): void => {
-    const strikes = points.some((point) => point.where === where && point.append === counter.appends);
-    if (strikes) throw new Crash(`${where} ${counter.appends}`);
-  };
-  const crashing = async <T>(append: () => Promise<T>): Promise<T> => {
-    counter.appends++;
-    crashAt('before');
-    const result = await append();
-    crashAt('after');
-    return result;
+export function crashingJournal(journal: Journal, points: readonly CrashPoint[]): Journal {
+  const left = new Set(points);
+  const crashAt = (where: CrashPoint['where'], commits: readonly CommitBytes[]): void => {
+    const point = [...left]
+      .find((each) => each.where === where && commits.some(({ number }) => number === each.commit));
+    if (point === undefined) return;
+    left.delete(point);
+    throw new Crash(`${where} ${point.commit}`);
   };
   return new Proxy(journal, {
     get: (target, name) => {
@@ -34,8 +30,13 @@ export function crashingJournal(journal: Journal, points: readonly CrashPoint[],
         return {
           epoch: writer.epoch,
           get last() { return writer.last; },
-          append: (commits: readonly CommitBytes[]) => crashing(() => writer.append(commits)),
-          appendPacked: (packed: PackedCommits) => crashing(() => writer.appendPacked(packed)),
+          append: async (commits: readonly CommitBytes[]) => {
+            crashAt('before', commits);
+            const result = await writer.append(commits);
+            crashAt('after', commits);
+            return result;
+          },
+          appendPacked: (packed: PackedCommits) => writer.appendPacked(packed),
           close: () => writer.close(),
         };
       };

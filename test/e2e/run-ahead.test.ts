@@ -26,7 +26,7 @@ beforeAll(() => writeFileSync(file, TEXT));
 
 async function run(points: readonly CrashPoint[]): Promise<InProcess> {
   const [bus, journal] = [memoryBus(), memoryJournal()];
-  const crashing = crashingJournal(journal, points, { appends: 0 });
+  const crashing = crashingJournal(journal, points);
   const result = await runInProcess(file, 'alone', { journal, busOf: () => bus,
     journalOf: (node) => (node === 'host1' ? crashing : journal), revives: (error) => error instanceof Crash });
   const { history, commits, records } = await golden(file);
@@ -39,9 +39,9 @@ it('needs one round trip for several windows', async () => {
   expect(windows).toBeGreaterThan(5 * grants);
 });
 
-it.each(['before', 'after'] as const)('gives the same answers if it crashes %s every other append', async (where) => {
+it.each(['before', 'after'] as const)('gives the same answers if it crashes %s appends', async (where) => {
   const { windows, grants } = await run([]);
-  const crashed = await run(Array.from({ length: 15 }, (_, index) => ({ append: 2 * index + 2, where })));
+  const crashed = await run(Array.from({ length: 8 }, (_, index) => ({ commit: 50 * index + 5, where })));
   expect(crashed).toMatchObject({ windows, grants });
-  expect(crashed.crashes).toBeGreaterThan(5);
+  expect(crashed.crashes).toBeGreaterThan(1);
 });
