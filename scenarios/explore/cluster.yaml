@@ -4,6 +4,7 @@
 name: plain cluster
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: faithful
+gossip: { largest-sync: 10kB }   # Docker's limit is 20 MB, which only a cluster 2,000 times as large reaches
 steps:
   - host1: docker swarm init
   - host1: docker swarm join-token -q manager
@@ -23,7 +24,14 @@ always:
   - unique-addresses
   - tables-agree: { within: 60s }
   - derived-state: { within: 60s }
+  - plugins-agree: { within: 60s }
+  - containers-start: { within: 25s }
+  - unique-names
+  - no-leaks
+  - deletes-stick
+  - stable-membership
 explore:
+  drivers: [bridge, overlay, weave, flannel, cilium]
   faults: [1, 8]
   between: [10s, 60s]
   lasting: [1s, 40s]

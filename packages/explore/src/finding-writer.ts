@@ -27,7 +27,7 @@ export class FindingWriter {
     const scenario = writeScenario({ ...content, ...folders }, [
       `${failure.check}: ${failure.detail}`.slice(0, 300),
       ...bugs.map((bug) => `Known bug ${bug.name} (${bug.source}): ${bug.description}.`),
-      `Found by netreel explore ${this.scenario} in run ${run}; minimized from ${drawn} steps in ${shrinkRuns} runs.`,
+      `Found by netreel explore ${this.scenario} in run ${run}; shrunk from ${drawn} steps in ${shrinkRuns} runs.`,
     ]);
     mkdirSync(this.folder, { recursive: true });
     writeFileSync(file, scenario);

@@ -19,14 +19,16 @@ export interface Job {
   readonly stretches?: readonly Stretch[];
   /** Where programs end that a limit of the machine has ended before. */
   readonly cutOffs?: CutOffRows;
+  /** The verdict lists what runs at the end. */
+  readonly inventory?: true;
 }
 
 /** How it went; or why this is no scenario, as the simpler form of a fault may be none. */
 export type Report = Verdict | { readonly refused: string };
 
-export function runJob({ scenario, files, branch, until, stretches, cutOffs }: Job): Report {
+export function runJob({ scenario, files, ...options }: Job): Report {
   try {
-    return runTrial(scenarioOf(new ScenarioData(scenario, files)), { branch, until, stretches, cutOffs });
+    return runTrial(scenarioOf(new ScenarioData(scenario, files)), options);
   } catch (error) {
     if (error instanceof UserError) return { refused: error.message };
     throw error;

@@ -13,6 +13,7 @@ export interface RunWishes {
   readonly until?: FailureSignature;
   /** It is a life with several schedules. */
   readonly stretches?: readonly Stretch[];
+  readonly inventory?: true;
   /** Whether it is still of interest when its turn has come. */
   readonly isWanted?: () => boolean;
 }
@@ -31,10 +32,9 @@ export class ScheduleRunner {
     return this.pool.waiting;
   }
 
-  async run(trial: Trial, { until, isWanted, stretches = [] }: RunWishes = {}): Promise<Report | undefined> {
+  async run(trial: Trial, { isWanted, stretches = [], ...wishes }: RunWishes = {}): Promise<Report | undefined> {
     const job: Job = { scenario: this.written.with(trial, this.written.seed), files: this.written.files,
-      ...(until === undefined ? {} : { until }),
-      ...(stretches.length === 0 ? {} : { stretches }) };
+      ...wishes, ...(stretches.length === 0 ? {} : { stretches }) };
     const key = ResultCache.keyOf(job);
     const known = this.cache?.recall(key);
     if (known !== undefined) return known;

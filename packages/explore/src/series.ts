@@ -3,8 +3,8 @@
 // seed.
 
 import { SECOND, type SimTime, parseDuration, writeDuration } from '@netreel/sim';
-import { type Budget, type Cluster, type Trial, type WrittenStep, clusterAfter, drawSchedule, inOrderOfTime, momentOf,
-  pinned, repairs } from '@netreel/world';
+import { type Budget, type Cluster, type Plan, type Trial, type WrittenStep, clusterAfter, drawPlan, inOrderOfTime,
+  momentOf, pinned, repairs, scheduleOf } from '@netreel/world';
 import type { Stretch } from './stretches.js';
 import type { Verdict } from './verdict.js';
 import type { WrittenScenario } from './written.js';
@@ -12,6 +12,7 @@ import type { WrittenScenario } from './written.js';
 /** One schedule of a life. */
 export interface Schedule {
   readonly seed: number;
+  readonly plan: Plan;
   /** How much was drawn. */
   readonly drawn: number;
   /** The run that has it alone. */
@@ -46,7 +47,7 @@ export class Series {
     const isRoomy = isLast && from <= budget.between[0] && budget.between[1] < to && meanwhile.length === 0
       && !written.asksInTheEnd;
     // A fault may be longer than the scenario's own wait.
-    const healedAt = Math.max(to, budget.between[1] + budget.lastingNs[1] + SECOND);
+    const healedAt = Math.max(to, budget.between[1] + budget.lastingNs[1] + written.settlingNs);
     this.waitsAt = from;
     this.lengthNs = isRoomy ? inSeconds(healedAt - budget.between[0]) + REPAIR_NS : undefined;
   }
@@ -57,14 +58,16 @@ export class Series {
   }
 
   /** A life with the schedules of these seeds. */
-  life(bugs: readonly string[], from: number, until: number): SeriesLife {
+  life(bugs: readonly string[], from: number, until: number,
+    planOf = (seed: number): Plan => drawPlan(this.budget, seed)): SeriesLife {
     const { budget, lengthNs = 0 } = this;
     const schedules: Schedule[] = [];
     const stretches: Stretch[] = [];
     const all: WrittenStep[] = [];
     let cluster: Cluster = budget.cluster;
     for (let seed = from; seed < until; seed++) {
-      const drawn = drawSchedule({ ...budget, cluster }, seed);
+      const plan = planOf(seed);
+      const drawn = scheduleOf({ ...budget, cluster }, plan);
       const first = drawn.length === 0 ? budget.between[0] : momentOf(drawn[0]!);
       const own = [pinned({ seed }, first), ...drawn];
       const laterNs = schedules.length * lengthNs;
@@ -75,7 +78,7 @@ export class Series {
       all.push(...repaired);
       const alone = this.trial(bugs, own, 1);
       const isAlone = all.length === own.length;
-      schedules.push({ seed, drawn: drawn.length, alone,
+      schedules.push({ seed, plan, drawn: drawn.length, alone,
         together: isAlone ? undefined : this.trial(bugs, all, schedules.length + 1) });
       stretches.push({ until, running: cluster.containers.map(({ host, name }) => [host, name]) });
     }

@@ -3,10 +3,12 @@
 import { NodeMaker } from '@netreel/host';
 import { type CutOffRows, CutOffs, nodejs, nodejsRepeating } from '@netreel/nodejs';
 import { type AnyRecord, BrokenAssertion, type SimTime, Underlay } from '@netreel/sim';
-import { Judge, type LabFold, isWatched, liveLab } from '@netreel/views';
+import { Judge, type LabFold, liveLab } from '@netreel/views';
 import { type Ending, ForkedOperator, type Operator, type Scenario, ScenarioOperator, type Step, World,
   isAnswerEvent } from '@netreel/world';
 import { questionsOf } from '@netreel/lab';
+import { CoverageProbe, type Features } from './coverage/probe.js';
+import { inventoryOf } from './inventory.js';
 import { type Stretch, Stretches } from './stretches.js';
 import { type FailureSignature, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
 
@@ -23,6 +25,7 @@ export interface TrialOptions {
   readonly stretches?: readonly Stretch[] | undefined;
   /** Programs that a limit of the machine ended in the run whose past this one repeats. */
   readonly cutOffs?: CutOffRows | undefined;
+  readonly inventory?: true;
 }
 
 /**
@@ -32,9 +35,11 @@ export interface TrialOptions {
 const kept: { world?: World } = {};
 
 /** Simulates a scenario to its end. The same scenario has the same verdict, always. */
-export function runTrial(scenario: Scenario, { branch, until, stretches, cutOffs }: TrialOptions = {}):
+export function runTrial(scenario: Scenario, { branch, until, stretches, cutOffs, inventory }: TrialOptions = {}):
 Verdict {
-  return new Life(scenario, branch, cutOffs).finish(until, stretches);
+  const life = new Life(scenario, branch, cutOffs);
+  const verdict = life.finish(until, stretches);
+  return inventory === true ? { ...verdict, inventory: inventoryOf(life.fold) } : verdict;
 }
 
 /** A scenario on its way. It may be lived up to a moment before anybody knows what happens meanwhile. */
@@ -46,7 +51,9 @@ export class Life {
   private readonly driver: Operator;
   private readonly world: World;
   private readonly judge: Judge;
-  private readonly fold: LabFold;
+  readonly fold: LabFold;
+  /** Present from the first disturbance on: the set-up covers the same in every run. */
+  private probe: CoverageProbe | undefined;
   private readonly lookaheadNs: number;
 
   constructor(given: Scenario, branch?: Branch, cutOffs?: CutOffRows) {
@@ -59,8 +66,14 @@ export class Life {
     const asksForRecords = (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.world = new World(scenario.lab, {
       become: (machine) => maker.become(machine),
-      recording: asksForRecords || ((event: AnyRecord) => isAnswerEvent(event) || isWatched(event)),
-      sink: (commit, node) => { for (const record of commit.records) judge.see({ node, record }); },
+      recording: asksForRecords || ((event) => this.probe !== undefined || isAnswerEvent(event) || judge.watches(event)),
+      sink: ({ records }, node) => {
+        for (const record of records) {
+          judge.see({ node, record });
+          if (record.kind === 'event') this.probe?.event(node, record.body.type);
+        }
+      },
+      onMessage: (record, node) => { if (!asksForRecords && judge.watches(record.body)) judge.see({ node, record }); },
     });
     this.lookaheadNs = Underlay.of(scenario.lab).lookaheadNs;
     const { always, never, sometimes } = questionsOf(scenario, [], 0);
@@ -88,10 +101,16 @@ export class Life {
     const { scenario, operator, world, judge } = this;
     const stretches = parts === undefined ? undefined : new Stretches(parts, judge, this.fold);
     let ending: Ending | undefined;
+    const features: Features[] = [];
+    const probedFrom = (until === undefined ? this.meanwhile[0]?.at : undefined) ?? Infinity;
     try {
       while (ending === undefined) {
-        if (stretches?.isOver(this.nextAt()) === true) break;
+        const next = this.nextAt();
+        if (stretches?.isOver(next) === true) break;
+        if (next + this.lookaheadNs > probedFrom) this.probe ??= new CoverageProbe(this.fold);
+        if (this.probe !== undefined && features.length + 1 < (stretches?.begun ?? 1)) features.push(this.probe.take());
         ending = this.step();
+        this.probe?.windowEnded(world.until);
         if (until !== undefined && judge.violations().some(({ name, detail }) =>
           isSame(until, { check: name, trouble: kindOf(detail) }))) break;
       }
@@ -99,18 +118,21 @@ export class Life {
       if (!(error instanceof BrokenAssertion)) throw error;
       // The search has found a mistake of the simulation itself.
       return { failures: [{ check: 'netreel', trouble: kindOf(error.message), detail: error.message, at: world.until }],
-        reached: [], missed: [], virtualNs: world.until, quiet: [0, 0] };
+        reached: [], missed: [], virtualNs: world.until, quiet: [0, 0],
+        lived: { schedules: stretches?.begun ?? 1, isWhole: false } };
     }
     operator.abandon(world.until);
     kept.world = world;
+    if (this.probe !== undefined) features.push(this.probe.take());
     for (const moment of questionsOf(scenario, [], world.until).moments) judge.add(moment);
     if (stretches === undefined) {
-      return verdictOf(scenario, operator.results, ending ?? 'done', judge.end(world.until), world.until);
+      return { ...verdictOf(scenario, operator.results, ending ?? 'done', judge.end(world.until), world.until),
+        features };
     }
     if (ending !== undefined) stretches.isOver(world.until);
     const { begun: schedules, isWhole } = stretches;
     return { ...verdictOf({ ...scenario, steps: [], meanwhile: [] }, [], 'done', judge.end(world.until), world.until),
-      lived: { schedules, isWhole } };
+      features, lived: { schedules, isWhole } };
   }
 
   private nextAt(): SimTime {

@@ -4,6 +4,8 @@ import type { SimTime } from '@netreel/sim';
 import type { Judgement } from '@netreel/views';
 import type { Ending, Scenario, StepResult } from '@netreel/world';
 import { evaluateSteps } from '@netreel/lab';
+import type { Features } from './coverage/probe.js';
+import type { Inventory } from './inventory.js';
 
 /** By what one kind of failure is told from another. */
 export interface FailureSignature {
@@ -17,6 +19,8 @@ export interface Failure extends FailureSignature {
   readonly detail: string;
   /** Since when. */
   readonly at: SimTime;
+  /** When the check held again, if it did before the run ended. */
+  readonly recoveredAt?: SimTime;
   /** It is a step that failed, and not a check of the lab. */
   readonly isStep?: true;
 }
@@ -32,6 +36,9 @@ export interface Verdict {
   readonly quiet: readonly [SimTime, SimTime];
   /** Of a life with several schedules: how many it had, and whether the lab was as before after the last. */
   readonly lived?: { readonly schedules: number; readonly isWhole: boolean };
+  /** What each schedule covered. */
+  readonly features?: readonly Features[];
+  readonly inventory?: Inventory;
 }
 
 export function isSame(one: FailureSignature, other: FailureSignature): boolean {
@@ -45,7 +52,8 @@ export function verdictOf(scenario: Scenario, results: readonly StepResult[], en
     .map(({ name, detail, at = until }): Failure =>
       ({ check: name, trouble: troubleOf(name, detail, results), detail, at, isStep: true }));
   const lab = judgements.filter((each) => !each.held && !isSometimes(each))
-    .map(({ name, detail, at = until }): Failure => ({ check: name, trouble: kindOf(detail), detail, at }));
+    .map(({ name, detail, at = until, recoveredAt }): Failure =>
+      ({ check: name, trouble: kindOf(detail), detail, at, ...(recoveredAt === undefined ? {} : { recoveredAt }) }));
   // Steps are numbered: another number is the same step once others are taken away.
   const failures = [...lab, ...steps].map((each) => ({ ...each, check: each.check.replace(/^step \d+: /, '') }));
   const coverage = judgements.filter(isSometimes);

@@ -1,14 +1,23 @@
 // A scenario file as something that a search may change, and the file that comes of it.
 
-import { type Json, type LabSpec, type QuirkName, isFixed, quirkNames } from '@netreel/sim';
+import { type Json, type LabSpec, type QuirkName, SECOND, isFixed, quirkNames } from '@netreel/sim';
 import type { Trial } from '@netreel/world';
 import { Document, isCollection, isSeq, visit } from 'yaml';
 import { hostNames, type ScenarioText } from '@netreel/scenario';
 
 type File = { readonly [key: string]: Json };
 
+/** Four rounds of bulk sync. */
+const CONVERGENCE_SECONDS = 120;
+const DEFAULT_CHECKS: readonly Json[] = [
+  ...['tables-agree', 'derived-state', 'plugins-agree'].map((name) => ({ [name]: { within: `${CONVERGENCE_SECONDS}s` } })),
+  { 'containers-start': { within: '25s' } }, 'unique-addresses', 'unique-names', 'no-leaks', 'deletes-stick',
+  'stable-membership'];
+
 export class WrittenScenario {
-  private readonly file: File;
+  private file: File;
+  /** The least time that a trial goes on after its last fault. */
+  settlingNs = SECOND;
   /** Files that it names, by path, once it was read. */
   readonly files: Readonly<Record<string, string>>;
 
@@ -27,6 +36,16 @@ export class WrittenScenario {
   /** Whether something is asked of a run as a whole, or once it is over. */
   get asksInTheEnd(): boolean {
     return ['eventually', 'never', 'availability'].some((key) => this.file[key] !== undefined);
+  }
+
+  /** Adds all built-in checks if the scenario has none and ends with a wait. Returns whether it did. */
+  ensureChecks(): boolean {
+    const { steps, meanwhile } = this.trial;
+    if (this.file['always'] !== undefined || this.asksInTheEnd || steps.at(-1)?.['wait'] === undefined
+      || meanwhile.length > 0) return false;
+    this.file = { ...this.file, always: DEFAULT_CHECKS };
+    this.settlingNs = CONVERGENCE_SECONDS * SECOND;
+    return true;
   }
 
   /** The part that may be changed, as the file has it. */

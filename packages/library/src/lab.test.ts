@@ -161,7 +161,8 @@ describe('what fails', () => {
       fault({ delay: -1 }), fault({ loss: '1%', for: '5' }), check('constructor'),
       startLab({ hosts: 0 }), startLab({ host: 2 } as never), startLab({ underlay: { latency: 0 } })))
       .toEqual(['fault.loss', 'fault.los', 'fault.partition.0.0', 'fault.delay', 'fault.for',
-        'no check "constructor"; there are unique-addresses, tables-agree, derived-state, or a function of your own',
+        'no check "constructor"; there are unique-addresses, tables-agree, derived-state, plugins-agree, ' +
+          'containers-start, unique-names, no-leaks, or a function of your own',
         'hosts', 'host', 'underlay.latency']);
   });
 });

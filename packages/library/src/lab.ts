@@ -32,7 +32,8 @@ export interface Patience {
 }
 
 /** The name of a built-in check. */
-export type CheckName = 'tables-agree' | 'unique-addresses' | 'derived-state';
+export type CheckName = 'tables-agree' | 'unique-addresses' | 'derived-state' | 'plugins-agree' | 'containers-start'
+  | 'unique-names' | 'no-leaks';
 /** A custom check: receives the tables of all nodes, and returns a failure message or undefined. */
 export type OwnCheck = (lab: Tables) => string | undefined;
 

@@ -1,6 +1,6 @@
 // What a search may do to a scenario: the key `explore` of its file.
 
-import { FAULT_KINDS, OPERATION_KINDS } from '@netreel/world';
+import { DRIVERS, FAULT_KINDS, OPERATION_KINDS } from '@netreel/world';
 import { z } from 'zod';
 import { duration, names, oneOf, whole } from './values.js';
 
@@ -19,6 +19,8 @@ export const exploreShape = z.strictObject({
   kinds: z.array(oneOf(FAULT_KINDS)).default([...FAULT_KINDS]).describe('Kinds of faults; all if not said'),
   operations: z.array(oneOf(OPERATION_KINDS)).default([...OPERATION_KINDS])
     .describe('What people do to the containers and services of the scenario; all if not said'),
+  drivers: z.array(oneOf(DRIVERS)).optional()
+    .describe('Drivers of the networks that operations create (default: bridge and those of the scenario)'),
   steps: z.array(z.record(z.string(), z.unknown())).default([])
     .describe('What else may happen: steps, such as host1: docker restart web'),
 });

@@ -1,5 +1,6 @@
 // Checks of the whole lab as a scenario names them.
 
+import { HISTORY_CHECKS } from '@netreel/views';
 import type { AlwaysCheck, Availability, Happening, NamedCheck, Step } from '@netreel/world';
 import { EXIT } from './user-error.js';
 import { type Path, checked } from './checked.js';
@@ -14,6 +15,8 @@ const AGREEMENT_NS = 10_000_000_000;
 
 /** Checks by name, and those of the user's own by `FILE.ts#NAME`. */
 export function readChecks(source: ScenarioSource, path: Path, names: readonly string[]): NamedCheck[] {
+  const historical = names.find((name) => Object.hasOwn(HISTORY_CHECKS, name));
+  if (historical !== undefined) throw source.error(path, `${historical} follows a whole run: list it under always`);
   return names.map((name, place) => readNamed(source, [...path, place], name));
 }
 

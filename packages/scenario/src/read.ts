@@ -2,7 +2,7 @@
 
 import { dirname, join } from 'node:path';
 import { MESSAGE_KINDS } from '@netreel/host';
-import { type Budget, type Scenario, type Step, type WrittenStep, clusterOf, kindsFor } from '@netreel/world';
+import { type Budget, DRIVERS, type Scenario, type Step, type WrittenStep, clusterOf, kindsFor } from '@netreel/world';
 import { stringify } from 'yaml';
 import { ownCheck } from './own-check.js';
 import { type Path, checked } from './checked.js';
@@ -152,7 +152,10 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
   }
   const reader = new StepReader(source, knownOf(hosts));
   explore.steps.forEach((step, place) => reader.read(['explore', 'steps', place], step));
+  const cluster = clusterOf(hosts, shape.steps as readonly WrittenStep[]);
+  const drivers = explore.drivers
+    ?? DRIVERS.filter((each) => each === 'bridge' || cluster.networks.some(({ driver }) => driver === each));
   return { count: explore.faults, between: explore.between ?? between, lastingNs: explore.lasting,
     hosts: explore.hosts ?? hosts, kinds: explore.kinds, operations: explore.operations,
-    cluster: clusterOf(hosts, shape.steps as readonly WrittenStep[]), steps: explore.steps as readonly WrittenStep[] };
+    cluster, drivers, steps: explore.steps as readonly WrittenStep[] };
 }

@@ -2,7 +2,7 @@
 
 import { rooms } from '@netreel/protocol';
 import { quirkNames } from '@netreel/sim';
-import { LAB_CHECKS } from '@netreel/views';
+import { HISTORY_CHECKS, LAB_CHECKS } from '@netreel/views';
 import { z } from 'zod';
 import { exploreShape } from './explore-shape.js';
 import { recordName } from './fault-rules.js';
@@ -40,7 +40,7 @@ export const lines = { duration, names, seed: whole(0), steps, word };
 /** Types of all records. */
 const EVENTS: ReadonlySet<string> = new Set(rooms.flatMap(({ table }) => Object.keys(table)));
 
-const KNOWN = Object.keys(LAB_CHECKS);
+const KNOWN = Object.keys({ ...LAB_CHECKS, ...HISTORY_CHECKS });
 /** A check of the lab: one of ours, or `FILE.ts#NAME`. */
 const checkName = z.string().refine((name) => KNOWN.includes(name) || /\.[mc]?[jt]s(#\w+)?$/.test(name),
   `known checks are ${KNOWN.join(', ')}, or your own by file and name, such as checks.ts#sound`);

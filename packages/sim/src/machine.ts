@@ -297,7 +297,7 @@ export class Machine {
   }
 
   /** The envelopes sent since the last call, in order. */
-  takeEnvelopes(): readonly Envelope[] {
+  takeEnvelopes(): readonly SentEnvelope[] {
     if (this.sent.length === 0) return NOTHING;
     const sent = this.sent;
     this.sent = [];
@@ -350,7 +350,7 @@ export class Machine {
   }
 }
 
-const NOTHING: readonly Envelope[] = [];
+const NOTHING: readonly SentEnvelope[] = [];
 
 interface Overdue {
   readonly handler: Handler<never>;

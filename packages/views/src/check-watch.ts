@@ -9,6 +9,8 @@ export interface Violation {
   readonly at: SimTime;
   readonly detail: string;
   readonly cause: Placed;
+  /** When the check held again, if it has. */
+  readonly recoveredAt?: SimTime;
 }
 
 /** A check that is asked again after every window in which a table changed. */
@@ -19,6 +21,10 @@ export interface LabCheck {
    * unless this is 0.
    */
   readonly withinNs: number;
+  /** The record types that can change its answer. By default those of gossip, endpoints, tunnels and faults. */
+  readonly watches?: RegExp;
+  /** Gets the watched records of each node in order. It must not read tables, which may be ahead of the record. */
+  see?(placed: Placed): void;
   /**
    * What is wrong now; undefined when all is well. Begins with a few words and a colon that stay the same for the same
    * kind of trouble.
@@ -29,55 +35,88 @@ export interface LabCheck {
 /** Gossip, endpoints (not what is only wished of them), addresses that managers gave, tunnel rows, and faults. */
 const WATCHED = new RegExp('^(Peer|Network|Member|Table|Tombstones|GossipCluster|Endpoint(?!Configured)' +
   '|Fdb(Added|Deleted)|Neighbour|OldNames|StoreAddress|StoreTaskRemoved|Fault(Added|Removed))');
-const watchedTypes = new Map<string, boolean>();
 
-/** Whether an event changes a table that checks look at. */
-export function isWatched({ type }: AnyRecord): boolean {
-  let watched = watchedTypes.get(type);
-  if (watched === undefined) watchedTypes.set(type, watched = WATCHED.test(type));
-  return watched;
+/** A check, the nodes that changed since it was last asked, and the last event that changed one. */
+interface Watcher {
+  readonly check: LabCheck;
+  readonly changed: Set<number>;
+  last?: Placed;
 }
+
+const UNWATCHED: readonly Watcher[] = [];
 
 export class CheckWatch {
   /** The first violation of each check that has one. */
   readonly found = new Map<LabCheck, Violation>();
   /** What is wrong now, and since when something is. */
   private readonly pending = new Map<LabCheck, { readonly since: SimTime; readonly violation: Violation }>();
-  /** Nodes whose tables changed since the checks were asked. */
-  private readonly changed = new Set<number>();
-  private last: Placed | undefined;
+  private readonly watchers: readonly Watcher[];
+  private readonly watchersByType = new Map<string, readonly Watcher[]>();
+  private hasChanged = false;
   /** When the faults that end by themselves are over, by rule. */
   private readonly faultsEnd = new Map<string, SimTime>();
   private quietAt: SimTime = 0;
 
-  constructor(private readonly fold: LabFold, private readonly checks: readonly LabCheck[]) {}
-
-  /** An event has changed the tables. */
-  see(placed: Placed): void {
-    const { kind, body, at } = placed.record;
-    if (kind !== 'event' || !isWatched(body)) return;
-    if (body.type === 'FaultAdded') this.faultAdded((body as unknown as { rule: FaultSpan }).rule, at);
-    if (body.type === 'FaultRemoved') this.faultRemoved((body as unknown as { id: string }).id, at);
-    this.last = placed;
-    this.changed.add(placed.node);
+  constructor(private readonly fold: LabFold, private readonly checks: readonly LabCheck[]) {
+    this.watchers = checks.map((check) => ({ check, changed: new Set() }));
   }
 
-  /** All nodes have lived until `until`. */
-  windowEnded(until: SimTime): void {
-    if (this.changed.size === 0) return;
-    for (const check of this.checks) {
-      if (this.found.has(check)) continue;
-      this.overdue(check, until);
-      const detail = complaintOf(check, this.fold, this.changed);
-      const pending = this.pending.get(check);
-      if (detail === undefined) this.pending.delete(check);
-      else if (pending === undefined || kindOf(pending.violation.detail) !== kindOf(detail)) {
-        // One trouble may turn into another: the last is told, as the lab had time to mend the first.
-        const { at } = this.last!.record;
-        this.pending.set(check, { since: pending?.since ?? at, violation: { at, detail, cause: this.last! } });
-      }
+  /** Whether `see` needs records of this type. The default ones also name the cause for checks at one moment. */
+  watches({ type }: AnyRecord): boolean {
+    return this.watchersOf(type) !== UNWATCHED;
+  }
+
+  see(placed: Placed): void {
+    const { kind, body, at } = placed.record;
+    const watchers = this.watchersOf(body.type);
+    if (watchers === UNWATCHED) return;
+    if (body.type === 'FaultAdded') this.faultAdded((body as unknown as { rule: FaultSpan }).rule, at);
+    if (body.type === 'FaultRemoved') this.faultRemoved((body as unknown as { id: string }).id, at);
+    for (const watcher of watchers) {
+      watcher.check.see?.(placed);
+      if (kind !== 'event') continue;
+      watcher.last = placed;
+      watcher.changed.add(placed.node);
+      this.hasChanged = true;
     }
-    this.changed.clear();
+  }
+
+  /** All nodes have run until `until`. */
+  windowEnded(until: SimTime): void {
+    if (!this.hasChanged) return;
+    this.hasChanged = false;
+    for (const watcher of this.watchers) {
+      this.overdue(watcher.check, until);
+      if (watcher.changed.size === 0) continue;
+      this.ask(watcher);
+      watcher.changed.clear();
+    }
+  }
+
+  /** A violated check is asked on until it holds again: that tells slow convergence from lasting damage. */
+  private ask({ check, changed, last }: Watcher): void {
+    const violation = this.found.get(check);
+    if (violation?.recoveredAt !== undefined) return;
+    const detail = complaintOf(check, this.fold, changed);
+    const pending = this.pending.get(check);
+    const { at } = last!.record;
+    if (violation !== undefined) {
+      if (detail === undefined && check.see === undefined) this.found.set(check, { ...violation, recoveredAt: at });
+    } else if (detail === undefined) this.pending.delete(check);
+    else if (pending === undefined || kindOf(pending.violation.detail) !== kindOf(detail)) {
+      // One trouble may turn into another: the last is reported, as the lab had time to repair the first.
+      this.pending.set(check, { since: pending?.since ?? at, violation: { at, detail, cause: last! } });
+    }
+  }
+
+  private watchersOf(type: string): readonly Watcher[] {
+    let watchers = this.watchersByType.get(type);
+    if (watchers === undefined) {
+      watchers = this.watchers.filter(({ check }) => (check.watches ?? WATCHED).test(type));
+      if (watchers.length === 0 && !WATCHED.test(type)) watchers = UNWATCHED;
+      this.watchersByType.set(type, watchers);
+    }
+    return watchers;
   }
 
   /** Whether all checks hold at this moment, as far as they are asked. */

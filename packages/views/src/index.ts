@@ -1,11 +1,12 @@
 export { LabFold, applyRecord, emptyNodeTables, foldLab, inOrder, liveLab,
   revivedTables } from './lab-fold.js';
 export type { NodeTables, Placed } from './lab-fold.js';
-export { CheckWatch, checkHistory, isWatched } from './check-watch.js';
+export { CheckWatch, checkHistory } from './check-watch.js';
 export type { LabCheck, Violation } from './check-watch.js';
 export { PERCENTILES, complaintAboutLoad, readLoad, readableLoad } from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
-export { LAB_CHECKS } from './lab-checks.js';
+export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
+export { tableDifferences } from './table-differences.js';
 export { Judge, judgeHistory } from './judge.js';
 export type { CheckAtMoment, Judgement, Occurrence, Questions } from './judge.js';
 export { describeViolation, tablesAgree } from './oracles.js';

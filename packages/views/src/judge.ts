@@ -1,7 +1,7 @@
 // What a scenario asks of a whole lab, answered from its history: what must hold always, at certain moments and in the
 // end, what must never happen and what has to.
 
-import { type Commit, type LabSpec, type SimTime, formatTime } from '@netreel/sim';
+import { type AnyRecord, type Commit, type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import { CheckWatch, complaintOf, type LabCheck, type Violation } from './check-watch.js';
 import { LabFold, type Placed, inOrder } from './lab-fold.js';
 
@@ -34,6 +34,7 @@ export interface Judgement {
   readonly held: boolean;
   readonly detail: string;
   readonly at?: SimTime;
+  readonly recoveredAt?: SimTime;
   /** The record after which it did not hold, or that must not have been. */
   readonly cause?: Placed;
 }
@@ -64,6 +65,11 @@ export class Judge {
     while (this.moments.length > 0 && this.moments[0]!.at < at) this.ask(this.moments.shift()!);
   }
 
+  /** Whether `see` needs records of this type for the checks. */
+  watches(body: AnyRecord): boolean {
+    return this.watch.watches(body);
+  }
+
   /** A record was applied to the tables. */
   see(placed: Placed): void {
     if (placed.record.kind === 'event') this.last = placed;
@@ -92,7 +98,8 @@ export class Judge {
 
   /** What must hold always, and did not so far. */
   violations(): readonly Judgement[] {
-    return [...this.watch.found].map(([{ name }, violation]) => this.judged(name, violation));
+    return this.watch.found.size === 0 ? []
+      : [...this.watch.found].map(([{ name }, violation]) => this.judged(name, violation));
   }
 
   /** The lab was lived until `endsAt`: what came out, in the order of the questions. */
@@ -115,7 +122,7 @@ export class Judge {
   private judged(name: string, violation: Violation | undefined): Judgement {
     if (violation === undefined) return { name, held: true, detail: '' };
     const { at, cause } = violation;
-    return { name, held: false, at, cause,
+    return { name, held: false, ...violation,
       detail: `${violation.detail} (since ${formatTime(at)}, after ${this.nameOf(cause)})` };
   }
 

@@ -1,7 +1,7 @@
 // A whole lab in one process: every node, the underlay between them, one window after the other. Windows are the same
 // that a conductor grants to processes, so that commits, and not only states, are equal byte for byte.
 
-import { type Commit, type LabSpec, Machine, NEVER, type Recording, type SimTime, Underlay, assert,
+import { type Commit, type HistoryRecord, type LabSpec, Machine, NEVER, type Recording, type SimTime, Underlay, assert,
   inCalendarOf } from '@netreel/sim';
 import { type Operator, isAnswer } from './operator.js';
 import { WindowPlanner } from './window.js';
@@ -20,6 +20,8 @@ export interface WorldOptions {
   /** What commits hold; everything if not given. */
   readonly recording?: Recording;
   readonly sink?: CommitSink;
+  /** Gets every envelope that is no frame, whether it is recorded or not. */
+  readonly onMessage?: (record: HistoryRecord, node: number) => void;
   /** Windows shorter than the lookahead: they cost time and change no record. */
   readonly windowNs?: number;
 }
@@ -98,6 +100,7 @@ export class World {
     }
     for (const envelope of machine.takeEnvelopes()) {
       if (envelope.body.type === 'FrameCrossed') this.frameCount++;
+      else this.options.onMessage?.(envelope, node);
       const target = this.machines[envelope.target]!;
       target.accept(envelope);
       this.planner.expects(envelope.target, envelope.arrivesAt);

@@ -7,7 +7,7 @@ import { fastPool, localPool, FindingWriter, ResultCache, ProgressLine, bar, Sea
   WrittenScenario, slugOf, withRecordedRun } from '@netreel/explore';
 import { EXIT, UserError, ScenarioText, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
 import { buildKey, sharing } from '@netreel/lab';
-import { coverageLines, findingLines } from '../report/findings.js';
+import { coverageLines, coverageWords, findingLines } from '../report/findings.js';
 import type { CommandContext } from './context.js';
 
 export interface ExploreOptions {
@@ -20,6 +20,8 @@ export interface ExploreOptions {
   readonly fixed?: readonly string[];
   /** Failures stay as they were found. */
   readonly shrink: boolean;
+  /** Whether coverage guides the schedules. */
+  readonly guidance: boolean;
   /** Whether a run of each finding is recorded. */
   readonly record: boolean;
   /** Where the scenarios go that fail. */
@@ -31,6 +33,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
   const source = new ScenarioText(file, readScenarioFile(file, undefined, sharing(context)).text);
   const scenario = scenarioOf(source);
   const written = new WrittenScenario(source, scenario.lab);
+  if (written.ensureChecks()) context.notice(`${file} lists no checks under always: using all built-in checks`);
   const slug = slugOf(scenario.name) || 'scenario';
   const cache = new ResultCache(join(context.paths.home, 'explore', `${slug}.jsonl`), buildKey());
   const pool = await poolFor(scenario.lab, options);
@@ -51,12 +54,12 @@ export async function exploreCommand(context: CommandContext, file: string, opti
       pace.ran();
       log.advanced();
       progress.show(() => `${bar(pace.runs / options.runs)} ${pace.runs}/${options.runs} runs, ` +
-        `${pace.rate()} a second, ${search.findings.length} found`);
+        `${pace.rate()} a second, ${search.findings.length} found, ${coverageWords(search.coverage)}`);
     },
     shrinking: ({ check, trouble }, tries) => {
       pace.rest();
-      progress.show(() => `minimizing a failure, run ${tries}: ${check}: ${trouble}`);
-    } }, { mended: options.fixed ?? [], asFound: !options.shrink });
+      progress.show(() => `shrinking a failure, run ${tries}: ${check}: ${trouble}`);
+    } }, { mended: options.fixed ?? [], asFound: !options.shrink, unguided: !options.guidance });
   try {
     const budget = await budgetFor(search, source);
     const writer = new FindingWriter(options.out ?? join(context.paths.home, 'found', slug), file, written);

@@ -53,6 +53,7 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--seed <number>', 'seed of the first run; later runs count up from it', seed, 1)
     .addOption(new Option('--fixed <name...>', 'known Docker bugs to switch off in every run').choices(quirkNames))
     .option('--no-shrink', 'report failures without shrinking them')
+    .option('--no-guidance', 'draw every schedule at random, without coverage feedback')
     .option('--no-record', 'do not record a run of each finding')
     .option('--out <folder>', 'write the failing scenarios here')
     .option('--json', 'print the result as one JSON object on the last line')

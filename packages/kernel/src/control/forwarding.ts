@@ -16,7 +16,7 @@ export function addNeighbour(kernel: Kernel, link: LinkReference, address: Ipv4,
   const held = row.neighbours.get(address);
   // A row that only waits for an answer holds nothing that could be overwritten.
   if (held !== undefined && !replace && held.state !== 'INCOMPLETE' && held.state !== 'FAILED') return FILE_EXISTS;
-  if (held === undefined && !kernel.neighbourRoom.take(true)) return NO_BUFFER_SPACE;
+  if (held === undefined && !kernel.neighbourRoom.take(true, kernel.neighboursMost)) return NO_BUFFER_SPACE;
   kernel.port.emit({ type: 'NeighbourChanged', link: row.index, address, mac, state: 'PERMANENT' });
   announce(kernel, row);
   return undefined;

@@ -27,9 +27,10 @@ export class NeighbourRoom {
   constructor(private readonly tables: KernelTables, private readonly countsPermanent: boolean,
     private readonly now: () => SimTime, private readonly keepers: () => Iterable<NeighbourKeeper>) {}
 
-  /** Whether there is room for one more, after old rows have made way. */
-  take(permanent: boolean): boolean {
+  /** Whether there is room for one more, after old rows have made way. `limit`: gc_thresh3, if a fault lowers it. */
+  take(permanent: boolean, limit = MOST): boolean {
     if (permanent && !this.countsPermanent) return true;
+    if (limit < MOST && this.count() >= limit) return false;
     if (this.estimate < MANY) {
       this.estimate++;
       return true;

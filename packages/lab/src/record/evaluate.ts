@@ -3,8 +3,8 @@
 
 import { type Journal, recordedWindows } from '@netreel/runtime';
 import type { Commit, LabSpec, SimTime } from '@netreel/sim';
-import { type CheckAtMoment, Judge, type Judgement, LAB_CHECKS, type LabCheck, LabFold, type Occurrence,
-  type Questions, inOrder } from '@netreel/views';
+import { type CheckAtMoment, HISTORY_CHECKS, Judge, type Judgement, LAB_CHECKS, type LabCheck, LabFold,
+  type Occurrence, type Questions, inOrder } from '@netreel/views';
 import type { AlwaysCheck, Ending, Happening, NamedCheck, Scenario, StepResult } from '@netreel/world';
 import { NO_PACKET_WITHOUT_REASON, evaluatePackets } from '../reexecute/unaccounted-packets.js';
 import { evaluateAvailability } from './evaluate-availability.js';
@@ -90,7 +90,7 @@ function momentOf(name: string, at: SimTime, check: NamedCheck): CheckAtMoment {
 /** The check that a name of a scenario stands for. */
 export function checkOf(check: NamedCheck | AlwaysCheck, withinNs: number): LabCheck {
   if (check.source !== undefined) return ownCheck(check.name, check.source, withinNs);
-  return LAB_CHECKS[check.name]!(withinNs);
+  return HISTORY_CHECKS[check.name]?.() ?? LAB_CHECKS[check.name]!(withinNs);
 }
 
 function occurrenceOf(word: string, { record, nodes, about, times }: Happening): Occurrence {

@@ -1,14 +1,13 @@
 // The faults that a search draws from, in the words of scenario files.
 
 import type { Json, RandomStream } from '@netreel/sim';
+import { pick } from './choice.js';
 
 type WrittenFault = { readonly [key: string]: Json };
 type Draw = (stream: RandomStream, hosts: readonly string[], victim: string) => WrittenFault;
 
 /** All hosts but these. */
 const others = (hosts: readonly string[], but: string): string[] => hosts.filter((host) => host !== but);
-
-const pick = <T>(stream: RandomStream, items: readonly T[]): T => items[stream.below(items.length)]!;
 
 const SHARES = ['5%', '10%', '20%', '40%', '80%'] as const;
 
@@ -55,6 +54,7 @@ const kinds = {
   'power-loss': (_stream, _hosts, victim) => ({ 'power-loss': [victim] }),
   'kill-engine': (_stream, _hosts, victim) => ({ 'kill-engine': [victim] }),
   'pause': (_stream, _hosts, victim) => ({ pause: [victim] }),
+  'neighbour-limit': (stream, _hosts, victim) => ({ neighbours: 1 << stream.below(6), from: [victim] }),
 } satisfies Readonly<Record<string, Draw>>;
 
 export type FaultKind = keyof typeof kinds;

@@ -1,7 +1,7 @@
 // What people do once the faults of a schedule are over, so that the next one finds the lab as it has to be: hosts that
 // were without power have stopped containers, and what was typed at them has not been done.
 
-import type { Cluster } from './operations.js';
+import type { Cluster } from './cluster.js';
 import type { WrittenStep } from './happening.js';
 
 /** Faults that end what runs on their host. */
@@ -17,9 +17,9 @@ export function repairs(drawn: readonly WrittenStep[], after: Cluster): readonly
     const gone = [...new Set(typed.flatMap((line) => /^docker rm -f (\S+)$/.exec(line)?.[1] ?? []))]
       .filter((name) => own.every((each) => each.name !== name));
     const missing = own.filter(({ name }) => victims.includes(host)
-      || typed.some((line) => line.split(/[ =]/).includes(name)));
+      || typed.some((line) => line.startsWith('systemctl stop docker') || line.split(/[ =]/).includes(name)));
     const lines = [...gone.map((name) => `docker rm -f ${name}`),
-      ...missing.map(({ name, line }) => `docker start ${name} || ${line}`)];
+      ...missing.map(({ name, line }) => `docker start ${name}${line === '' ? '' : ` || ${line}`}`)];
     return lines.length === 0 ? [] : [{ [host]: lines.join('; ') }];
   });
 }

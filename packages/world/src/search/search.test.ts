@@ -1,8 +1,10 @@
 import { SECOND, parseDuration } from '@netreel/sim';
-import { type Budget, drawSchedule } from './draw.js';
+import { clusterOf } from './cluster.js';
+import { drawSchedule } from './draw.js';
 import { type Trial, type WrittenStep, momentOf } from './happening.js';
 import { FAULT_KINDS } from './kinds.js';
-import { clusterOf, OPERATION_KINDS } from './operations.js';
+import { OPERATION_KINDS } from './operations.js';
+import { type Budget, drawPlan, mutatePlan } from './plan.js';
 import { shrunk, withFewerBugs } from './shrink.js';
 import { simplerForms } from './simpler.js';
 
@@ -11,7 +13,7 @@ const steps: WrittenStep[] = [{ host1: 'docker run -d --name web --network ov ng
   { host3: 'docker run -d --name=db redis' }, { wait: '60s' }];
 const budget: Budget = { count: [40, 40], between: [10 * SECOND, 40 * SECOND], lastingNs: [SECOND, 20 * SECOND], hosts,
   kinds: FAULT_KINDS, steps: [{ host1: 'docker restart web' }],
-  operations: [], cluster: clusterOf(hosts, steps) };
+  operations: [], drivers: [], cluster: clusterOf(hosts, steps) };
 
 /** Shrinks `trial` while `fails` says so; counts how often it was asked. */
 function shrink(trial: Trial, fails: (trial: Trial) => boolean): { readonly least: Trial; readonly runs: number } {
@@ -66,18 +68,33 @@ describe('a drawn schedule', () => {
   });
 });
 
+it('mutations keep most of their parent and stay within the budget', () => {
+  const narrow: Budget = { ...budget, count: [5, 7] };
+  let parent = drawPlan(narrow, 1);
+  const sizes = new Set<number>();
+  for (let seed = 2; seed < 200; seed++) {
+    const child = mutatePlan(narrow, parent, drawPlan(narrow, seed), seed);
+    expect(child.filter((action) => !parent.includes(action)).length).toBeLessThanOrEqual(3);
+    expect(child.filter(({ at }) => at < 10 * SECOND || at > 40 * SECOND)).toEqual([]);
+    sizes.add(child.length);
+    parent = child;
+  }
+  expect([...sizes].sort()).toEqual([5, 6, 7]);
+});
+
 describe('operations', () => {
   const drawn = (operations: Budget['operations']): readonly WrittenStep[] => Array.from({ length: 30 }, (_, seed) =>
     drawSchedule({ ...budget, steps: [], kinds: [], operations }, seed)).flat();
 
   it('happen to what the steps of the scenario make, by the lines that made it', () => {
-    expect(clusterOf(hosts, steps)).toEqual({ hosts, services: [], containers: [
+    expect(clusterOf(hosts, steps)).toEqual({ hosts, services: [], networks: [], containers: [
       { host: 'host1', name: 'web', line: steps[0]!['host1'], networks: ['ov'] },
       { host: 'host3', name: 'db', line: steps[1]!['host3'], networks: [] }] });
     const moves = drawn(['move']);
     expect(moves).toContainEqual(expect.objectContaining({ host1: 'docker rm -f web' }));
     expect(moves).toContainEqual(expect.objectContaining({ host2: steps[0]!['host1'] }));
-    expect(moves.some((step) => step['host1'] === steps[0]!['host1'])).toBe(false);
+    // A later operation finds the container where an earlier one has put it.
+    expect(moves).toContainEqual(expect.objectContaining({ host2: 'docker rm -f web' }));
   });
 
   it('leave out what there is nothing for', () => {

@@ -1,0 +1,78 @@
+// Works on one failure: finds the known bugs that it needs, then the smallest trial that still has it.
+
+import { type Shrinking, type Trial, isSeed, shrunk, withFewerBugs } from '@netreel/world';
+import type { ScheduleRunner } from './schedule-runner.js';
+import type { Failure } from './verdict.js';
+
+/** The most runs spent on one failure. */
+export const SHRINK_RUNS_MAX = 600;
+/** Switching a bug on or off also changes timing. This many other seeds tell that from a cause. */
+const OTHER_SEEDS = 4;
+const SEED_STEP = 1_000_003;
+
+export interface ShrinkHost {
+  /** Whether the user has interrupted the search: failures stay as they are. */
+  isInterrupted(): boolean;
+  /** Progress: `tries` runs have been spent on this failure. */
+  shrinking(failure: Failure, tries: number): void;
+}
+
+export class Shrinker {
+  /** Counted as if they ran one after the other, so the same for any number of workers. */
+  runs = 0;
+
+  constructor(private readonly runner: ScheduleRunner, private readonly failure: Failure,
+    private readonly host: ShrinkHost) {}
+
+  /** The failing trial with only the bugs that the failure needs, possibly under another seed. */
+  async attribute(trial: Trial): Promise<Trial> {
+    if (trial.bugs.length === 0) return trial;
+    const fixed = { ...trial, bugs: [] };
+    const without = await this.firstFailing([fixed, ...reseeded(fixed)]);
+    if (without !== undefined) return without;
+    const least = await this.follow(withFewerBugs(trial), this.fails);
+    if (least.bugs.length === 1) return least;
+    const singles = reseeded(least).flatMap((each) => least.bugs.map((bug) => ({ ...each, bugs: [bug] })));
+    return await this.firstFailing(singles) ?? least;
+  }
+
+  /** Whether it also fails under another seed. */
+  async isRepeatable(trial: Trial): Promise<boolean> {
+    return await this.firstFailing(reseeded(trial)) !== undefined;
+  }
+
+  /** A candidate has to pass with its bugs fixed; otherwise shrinking could slip to another cause. */
+  shrink(trial: Trial): Promise<Trial> {
+    return this.follow(shrunk(trial, this.failure.isStep === true), async (candidate) => await this.fails(candidate)
+      && (trial.bugs.length === 0 || !await this.fails({ ...candidate, bugs: [] })));
+  }
+
+  private readonly fails = (trial: Trial): Promise<boolean> => this.runner.fails(trial, this.failure);
+
+  private async follow(shrinking: Shrinking<Trial>, test: typeof this.fails): Promise<Trial> {
+    let step = shrinking.next();
+    while (step.done !== true) {
+      const failing = await this.firstFailing(step.value, test);
+      step = shrinking.next(failing === undefined ? -1 : step.value.indexOf(failing));
+    }
+    return step.value;
+  }
+
+  /** Tries as many at once as there are workers. The first in order counts, not the first to finish. */
+  private async firstFailing(candidates: readonly Trial[], test = this.fails): Promise<Trial | undefined> {
+    for (let from = 0; from < candidates.length && this.runs < SHRINK_RUNS_MAX && !this.host.isInterrupted();) {
+      const some = candidates.slice(from, from + Math.min(this.runner.atOnce, SHRINK_RUNS_MAX - this.runs));
+      const first = (await Promise.all(some.map(test))).indexOf(true);
+      this.runs += first >= 0 ? first + 1 : some.length;
+      this.host.shrinking(this.failure, this.runs);
+      if (first >= 0) return some[first];
+      from += some.length;
+    }
+    return undefined;
+  }
+}
+
+function reseeded(trial: Trial): Trial[] {
+  return Array.from({ length: OTHER_SEEDS }, (_, index) => ({ ...trial, meanwhile: trial.meanwhile.map((step) =>
+    (isSeed(step) ? { ...step, seed: Number(step['seed']) + (index + 1) * SEED_STEP } : step)) }));
+}

@@ -1,0 +1,79 @@
+// Operations on networks, engines and the agents of network plugins.
+
+import { type RandomStream, SECOND } from '@netreel/sim';
+import { pause, pick } from './choice.js';
+import { IDLE, type Operation, type Scope, type Typed, freshName, on } from './operation.js';
+
+interface Plugin {
+  readonly unit: string;
+  readonly tunnel: string;
+  /** The command that makes the agent forget its state, if it has one. */
+  readonly reset?: string;
+}
+
+const PLUGINS: Readonly<Record<string, Plugin>> = {
+  cilium: { unit: 'cilium', tunnel: 'cilium_vxlan' },
+  flannel: { unit: 'flanneld', tunnel: 'flannel.1' },
+  weave: { unit: 'weave', tunnel: 'vxlan-6784', reset: 'weave reset' },
+};
+
+export const DRIVERS: readonly string[] = ['bridge', 'overlay', ...Object.keys(PLUGINS)];
+
+/** An operation touches at most this many hosts in turn. */
+const ROLLING_HOSTS_MAX = 5;
+/** A new network and its containers are up after this. */
+const SET_UP_NS = 4 * SECOND;
+/** Locally administered, unicast. */
+const MAC_PREFIX = '5e:00:00:00:00';
+
+/** A network with a few containers. A plugin has one network, which every host creates. */
+function deployment(stream: RandomStream, driver: string, { cluster }: Scope): readonly Typed[] {
+  const { hosts, networks } = cluster;
+  const isPlugin = driver in PLUGINS;
+  const known = networks.find((each) => each.driver === driver);
+  const name = isPlugin ? known?.name ?? `${driver}-net` : freshName(stream, 'net');
+  const home = (driver === 'overlay' ? known?.host : undefined) ?? pick(stream, hosts);
+  const creators = !isPlugin ? [home] : known === undefined ? hosts : [];
+  const create = `docker network create -d ${driver}${driver === 'overlay' ? ' --attachable' : ''} ${name}`;
+  return [...creators.map((host): Typed => [0, host, create]),
+    ...Array.from({ length: 1 + stream.below(4) }, (): Typed => [pause(stream, 4),
+      driver === 'bridge' || stream.chance(1, 2) ? home : pick(stream, hosts),
+      `docker run -d --name ${freshName(stream, 'box')} ${pick(stream, ['', '--restart always '])}--network ${name} ${
+        IDLE}`])];
+}
+
+/** The command on one host, or on several in turn as in a rolling upgrade. */
+function maintenance(stream: RandomStream, { hosts }: Scope, line: () => string): readonly Typed[] {
+  const gapNs = pause(stream, 5);
+  return stream.shuffled(hosts).slice(0, stream.chance(1, 3) ? ROLLING_HOSTS_MAX : 1)
+    .map((host, index) => [index * gapNs, host, line()]);
+}
+
+/** One command line, so that shrinking cannot leave the unit stopped. */
+const outage = (stream: RandomStream, stop: string, unit: string): string =>
+  `${stop}; sleep ${pause(stream, 6) / SECOND}; systemctl start ${unit}`;
+
+/** Deploys the plugin first if the cluster does not use it yet. */
+function onPlugin(line: (stream: RandomStream, plugin: Plugin) => string,
+  isSuited: (plugin: Plugin) => boolean = () => true): Operation {
+  const suited = ({ drivers }: Scope): string[] => drivers.filter((each) => each in PLUGINS && isSuited(PLUGINS[each]!));
+  return on(suited, (stream, driver, scope) => {
+    const typed = maintenance(stream, scope, () => line(stream, PLUGINS[driver]!));
+    if (scope.cluster.networks.some((each) => each.driver === driver)) return typed;
+    return [...deployment(stream, driver, scope),
+      ...typed.map(([afterNs, ...command]): Typed => [SET_UP_NS + afterNs, ...command])];
+  });
+}
+
+export const hostOperations = {
+  'another-network': on(({ drivers }) => drivers, deployment),
+  'restart-engine': {
+    isPossible: () => true,
+    draw: (stream, scope) => maintenance(stream, scope, () => outage(stream, 'systemctl stop docker', 'docker')),
+  },
+  'restart-agent': onPlugin((stream, { unit }) => outage(stream, `systemctl stop ${unit}`, unit)),
+  'reset-agent': onPlugin((_stream, { reset, unit }) => `${reset}; systemctl start ${unit}`,
+    ({ reset }) => reset !== undefined),
+  'change-mac': onPlugin((stream, { tunnel }) =>
+    `ip link set dev ${tunnel} address ${MAC_PREFIX}:${(16 + stream.below(240)).toString(16)}`),
+} satisfies Readonly<Record<string, Operation>>;

@@ -1,0 +1,38 @@
+// What an operation is: a generator of the commands that an operator might type at a running cluster.
+
+import type { RandomStream } from '@netreel/sim';
+import type { Cluster } from './cluster.js';
+
+/** A command, and how long after the start of its operation it is typed. */
+export type Typed = readonly [afterNs: number, host: string, line: string];
+
+/** What operations may touch. */
+export interface Scope {
+  readonly cluster: Cluster;
+  /** Hosts whose daemons may be disturbed. */
+  readonly hosts: readonly string[];
+  /** Drivers of networks that may be created. */
+  readonly drivers: readonly string[];
+}
+
+export interface Operation {
+  isPossible(scope: Scope): boolean;
+  draw(stream: RandomStream, scope: Scope): readonly Typed[];
+}
+
+/** An operation on one of `subjects`. The newest is preferred, so that operations build on each other. */
+export function on<T>(subjects: (scope: Scope) => readonly T[],
+  draw: (stream: RandomStream, subject: T, scope: Scope) => readonly Typed[]): Operation {
+  return {
+    isPossible: (scope) => subjects(scope).length > 0,
+    draw(stream, scope) {
+      const all = subjects(scope);
+      return draw(stream, all.at(stream.chance(1, 4) ? -1 : stream.below(all.length))!, scope);
+    },
+  };
+}
+
+/** Image and command of a container that only has to exist. */
+export const IDLE = 'busybox sleep 1000000';
+
+export const freshName = (stream: RandomStream, stem: string): string => `${stem}-${100 + stream.below(900)}`;
