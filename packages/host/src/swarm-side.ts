@@ -125,6 +125,11 @@ export function timeOf(machine: MachinePort): Pick<MachinePort, 'now' | 'schedul
 }
 
 /** Indexes of the lab's nodes of a kind. */
-export function nodesOfKind(lab: LabSpec, kind: NodeKind): number[] {
-  return lab.nodes.flatMap((node, index) => (node.kind === kind ? [index] : []));
+export function nodesOfKind(lab: LabSpec, kind: NodeKind): readonly number[] {
+  let byKind = nodesByKind.get(lab);
+  if (byKind === undefined) nodesByKind.set(lab, byKind = {});
+  return byKind[kind] ??= lab.nodes.flatMap((node, index) => (node.kind === kind ? [index] : []));
 }
+
+/** Every host asks, and keeps the answer. */
+const nodesByKind = new WeakMap<LabSpec, { [kind in NodeKind]?: readonly number[] }>();

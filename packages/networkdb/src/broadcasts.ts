@@ -72,12 +72,14 @@ export class Broadcasts<N> {
     const taken: N[] = [];
     const sent: number[] = [];
     let room = roomBytes;
-    for (const [times, bucket] of this.buckets.entries()) {
-      if (this.leastBytes + overheadBytes > room) break;
-      const tooLarge: N[] = [];
-      while (bucket.length > 0 && room > overheadBytes) {
+    // Usually nothing is superseded, which saves a lookup for each message.
+    const hasSuperseded = this.buckets.reduce((sum, { length }) => sum + length, 0) > this.length;
+    const tooLarge: N[] = [];
+    for (let times = 0; times < this.buckets.length && this.leastBytes + overheadBytes <= room; times++) {
+      const bucket = this.buckets[times]!;
+      while (bucket.length > 0 && this.leastBytes + overheadBytes <= room) {
         const next = bucket.pop()!;
-        if (!this.isLatest(next)) continue;
+        if (hasSuperseded && !this.isLatest(next)) continue;
         const sizeBytes = reading.sizeOf(next);
         if (sizeBytes + overheadBytes > room) {
           tooLarge.push(next);

@@ -9,38 +9,52 @@ import {
   type TableName,
 } from './tables.js';
 
-/** More than a lab may have. */
-const NODES = 4096;
+/** Spreads the keys of shared rows; a collision only costs sharing. */
+const NODES = 16_384;
 const joined = new SharedRows<number, PeerRow>();
 const present = new SharedRows<number, MemberRow>();
+const firstMembers = new WeakMap<readonly number[], ReadonlyMap<number, MemberRow>>();
 
 export function evolveGossip(tables: GossipTables, event: GossipEvent): void {
   if ('lamport' in event && event.lamport > tables.clock) tables.clock = event.lamport;
   switch (event.type) {
     case 'GossipClusterEntered':
       tables.bootstrap = event.bootstrap;
-      for (const node of event.members) {
-        const row: MemberRow = { node, state: 'alive', incarnation: event.incarnation, since: 0 };
-        tables.members.set(node, present.same(node, row));
-      }
-      return;
+      return enter(tables, event.members, event.incarnation);
     case 'GossipClusterLeft':
-      tables.members.clear();
+      ownMembers(tables).clear();
       tables.bootstrap = [];
       return;
     case 'MemberStateChanged': {
       const { node, state, incarnation, since } = event;
-      tables.members.set(node, { node, state: state as MemberState, incarnation, since });
+      ownMembers(tables).set(node, { node, state: state as MemberState, incarnation, since });
       return;
     }
     case 'MemberForgotten':
-      tables.members.delete(event.node);
+      ownMembers(tables).delete(event.node);
       return dropMember(tables, event.node);
     case 'MemberRowsDropped':
       return dropMember(tables, event.node);
     default:
       evolveNetwork(tables, event);
   }
+}
+
+function enter(tables: GossipTables, nodes: readonly number[], incarnation: number): void {
+  let members = firstMembers.get(nodes);
+  if (members === undefined || members.get(nodes[0]!)?.incarnation !== incarnation) {
+    members = new Map(nodes.map((node) => [node, present.same(node, { node, state: 'alive', incarnation, since: 0 })]));
+    firstMembers.set(nodes, members);
+  }
+  tables.members = tables.members.size === 0 ? members : new Map([...tables.members, ...members]);
+  tables.sharesMembers = true;
+}
+
+/** Copy on write. */
+function ownMembers(tables: GossipTables): Map<number, MemberRow> {
+  if (tables.sharesMembers) tables.members = new Map(tables.members);
+  tables.sharesMembers = false;
+  return tables.members as Map<number, MemberRow>;
 }
 
 type NetworkEvent = Extract<GossipEvent, { network: string }>;

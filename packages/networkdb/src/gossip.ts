@@ -202,7 +202,7 @@ export class Gossip {
   /** What was put together from the tables is not to outlive them. */
   private forgetDerived(event: GossipEvent): void {
     if (event.type === 'TableEntriesWritten') return;
-    this.entries.entriesLeft();
+    if (event.type !== 'NetworkPeerJoined') this.entries.entriesLeft();
     if (event.type === 'TombstonesReaped') return;
     this.exchange.stateChanged();
     if ('network' in event) {
@@ -222,6 +222,6 @@ export class Gossip {
     this.prober.updateTimer();
     this.exchange.updateTimers();
     this.spread.updateTimers();
-    if (this.memberList.size > 1 && !this.sync.isCertain()) this.repair.start();
+    if (!this.repair.isRunning && this.memberList.size > 1 && !this.sync.isCertain()) this.repair.start();
   }
 }

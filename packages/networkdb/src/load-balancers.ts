@@ -51,7 +51,7 @@ export interface LoadBalancer {
   /** The firewall mark of what comes for it, its own on this host. */
   readonly mark: number;
   /** What was said last of each endpoint that has a part in it, in the order in which they came. */
-  backends: readonly ServiceRecord[];
+  readonly backends: ServiceRecord[];
 }
 
 export class LoadBalancers {
@@ -81,11 +81,11 @@ export class LoadBalancers {
     const announced = this.records.get(endpoint)?.value;
     const before = announced === undefined ? undefined : this.balancers.get(keyOf(announced))!;
     const after = record === undefined ? undefined : this.balancerOf(record);
-    if (announced !== undefined) before!.backends = without(before!.backends, announced);
+    if (announced !== undefined) before!.backends.splice(before!.backends.indexOf(announced), 1);
     if (saying === undefined || record === undefined || after === undefined) {
       this.records.delete(endpoint);
     } else {
-      after.backends = after.backends.concat(record);
+      after.backends.push(record);
       this.records.set(endpoint, saying);
     }
     if (before?.backends.length === 0) this.balancers.delete(keyOf(before));
@@ -104,12 +104,6 @@ export class LoadBalancers {
   }
 }
 
-/** One of them less: records of two endpoints may be the same one. */
-function without(backends: readonly ServiceRecord[], record: ServiceRecord): readonly ServiceRecord[] {
-  const place = backends.indexOf(record);
-  return backends.filter((_, other) => other !== place);
-}
-
 /** Balancers that an endpoint had a part in and has one in now, which may be the same; one without backends is over. */
 export interface BalancerChange {
   readonly before: LoadBalancer | undefined;
@@ -119,13 +113,15 @@ export interface BalancerChange {
 }
 
 function keyOf({ service, ports }: { readonly service: string; readonly ports: readonly string[] }): string {
-  return `${service} ${ports.join()}`;
+  return ports.length === 0 ? service : `${service} ${ports.join()}`;
 }
 
 /** The weight of a real server: undefined when no task has the address, 0 when all that have it are about to stop. */
 export function weightOf(balancer: LoadBalancer, address: Ipv4): number | undefined {
   let weight: number | undefined;
-  for (const backend of balancer.backends) {
+  // Usually it is the newest.
+  for (let index = balancer.backends.length - 1; index >= 0; index--) {
+    const backend = balancer.backends[index]!;
     if (backend.address !== address) continue;
     if (!backend.disabled) return 1;
     weight = 0;

@@ -19,6 +19,10 @@ export class PeriodicTimer {
     this.phaseNs = host.random('gossip/phase').below(periodNs / MICROSECOND) * MICROSECOND;
   }
 
+  get isRunning(): boolean {
+    return this.ticket !== undefined;
+  }
+
   start(): void {
     if (this.ticket !== undefined) return;
     const { host, periodNs, phaseNs } = this;

@@ -1,7 +1,7 @@
 // Broadcasts that were sent equally often, the newest last. A host has thousands for minutes, and a list that is pushed
 // to keeps room for half as many more: this one for an eighth.
 
-const ROOM = 4;
+const ROOM = 16;
 
 export class RetransmitBucket<N> {
   length = 0;
@@ -16,7 +16,7 @@ export class RetransmitBucket<N> {
     if (this.length === 0) return undefined;
     const broadcast = this.queue[--this.length];
     this.queue[this.length] = undefined;
-    if (this.length < this.queue.length >> 1) this.resize();
+    if (this.length + ROOM < this.queue.length >> 1) this.resize();
     return broadcast;
   }
 

@@ -1,7 +1,7 @@
 // Packets with broadcasts, every 200 ms to three random hosts: about hosts and their networks to any host, about the
 // tables of a network to those on it. 1400 bytes are as much as one holds.
 
-import { MILLISECOND, type Json } from '@netreel/sim';
+import { MILLISECOND, type Json, type RandomStream } from '@netreel/sim';
 import { PeriodicTimer } from './periodic-timer.js';
 import type { Broadcast, Broadcasts } from './broadcasts.js';
 import type { MemberList } from './members/member-list.js';
@@ -19,6 +19,8 @@ const MESSAGE_HEAD_BYTES = 2;
 export class Spread {
   private readonly timer: PeriodicTimer;
   private readonly entries: PeriodicTimer;
+  private newsTargets: RandomStream | undefined;
+  private entryTargets: RandomStream | undefined;
 
   constructor(private readonly host: GossipHost,
     private readonly broadcasts: Broadcasts<Broadcast<AttachmentBroadcast>>, private readonly members: MemberList,
@@ -30,6 +32,7 @@ export class Spread {
   /** Something may wait to be told. */
   updateTimers(): void {
     if (this.broadcasts.length > 0) this.timer.start();
+    if (this.entries.isRunning) return;
     if (this.attachments.own().some((network) => this.tableEntries.isWaiting(network))) this.entries.start();
   }
 
@@ -40,7 +43,7 @@ export class Spread {
 
   private sendBroadcasts(): void {
     const { host, broadcasts } = this;
-    for (const node of sample(this.members.listeners(), GOSSIP_TO, host.random('gossip/news'))) {
+    for (const node of sample(this.members.listeners(), GOSSIP_TO, this.newsTargets ??= host.random('gossip/news'))) {
       // Each message counts once for each host that it goes to.
       const attachments: AttachmentRecord[] = [];
       for (const { message } of broadcasts.take(PACKET_BYTES, MESSAGE_HEAD_BYTES, this.members.size)) {
@@ -59,7 +62,7 @@ export class Spread {
       const others = this.attachments.partners(network);
       // One packet counts once, however many hosts it goes to.
       const entries = this.tableEntries.packet(network, PACKET_BYTES, MESSAGE_HEAD_BYTES, others.length + 1);
-      for (const node of sample(others, GOSSIP_TO, host.random('gossip/entries'))) {
+      for (const node of sample(others, GOSSIP_TO, this.entryTargets ??= host.random('gossip/entries'))) {
         host.send(node, { type: 'TableEntriesSent', network, entries: entries as unknown as Json });
       }
       this.tableEntries.turned(network);

@@ -88,7 +88,9 @@ export interface GossipNetworkRow {
 
 export interface GossipTables {
   /** Hosts that gossip, this one included; empty while this one does not. */
-  readonly members: Map<number, MemberRow>;
+  members: ReadonlyMap<number, MemberRow>;
+  /** Hosts that start with the same members share one map, until each changes its own. */
+  sharesMembers: boolean;
   /** The hosts to ask when no other one is known. */
   bootstrap: readonly number[];
   readonly networks: Map<string, GossipNetworkRow>;
@@ -97,7 +99,7 @@ export interface GossipTables {
 }
 
 export function emptyGossipTables(): GossipTables {
-  return { members: new Map(), bootstrap: [], networks: new Map(), clock: 0 };
+  return { members: new Map(), sharesMembers: false, bootstrap: [], networks: new Map(), clock: 0 };
 }
 
 /** What hosts know of networks that they are not on, which are most: nothing but who is. */

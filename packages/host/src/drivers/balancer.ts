@@ -185,12 +185,12 @@ export class BalancerDriver {
     const { kernel } = this;
     const service = { mark: balancer.mark };
     const weight = weightOf(balancer, address);
+    // Most servers are new; the kernel refuses one that is not.
+    if (weight !== undefined && kernel.addRealServer(netns, service, { address, weight }) === undefined) return;
     const held = serviceRow(kernel, netns, balancer.mark)?.servers.find((server) => server.address === address);
     if (weight === undefined) {
       if (held !== undefined) made(kernel.deleteRealServer(netns, service, { address }));
-    } else if (held === undefined) {
-      made(kernel.addRealServer(netns, service, { address, weight }));
-    } else if (held.weight !== weight) {
+    } else if (held?.weight !== weight) {
       made(kernel.editRealServer(netns, service, { address, weight }));
     }
   }

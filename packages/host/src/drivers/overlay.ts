@@ -29,6 +29,8 @@ export class OverlayDriver {
   private readonly endpoints = new Map<string, Set<string>>();
   /** Where addresses are, by network: what its tunnel device was told last follows from it. */
   private readonly places = new Map<string, VtepIndex>();
+  /** The index of each network's tunnel device. */
+  private readonly tunnels = new Map<string, number>();
   private readonly closing = new Set<string>();
 
   constructor(private readonly kernel: Kernel, private readonly bridge: BridgeDriver, private readonly gossip: Gossip,
@@ -70,6 +72,7 @@ export class OverlayDriver {
     if (here.size > 0) return;
     this.endpoints.delete(network.id);
     this.places.delete(network.id);
+    this.tunnels.delete(network.id);
     if ('encrypted' in network.options) this.encryption.peersChanged(network.id, []);
     this.gossip.leaveNetwork(network.id);
     const close = (): void => {
@@ -114,7 +117,7 @@ export class OverlayDriver {
   /** Brings the two rows of an address in line with where it is. */
   private program(network: NetworkRow, address: number): void {
     const { kernel } = this;
-    const link = linkOf(kernel, sandboxOf(network), 'vxlan0');
+    const link = this.tunnels.get(network.id)!;
     const row = kernel.tables.links.get(link)!;
     const place = this.places.get(network.id)!.at(address);
     const wanted = place === undefined || place.node === this.self ? undefined : place.value;
@@ -155,6 +158,7 @@ export class OverlayDriver {
       port: VXLAN_PORT, mtu, proxy: true, encrypted }));
     made(kernel.setMaster(vxlan, bridge));
     made(kernel.setUp(vxlan));
+    this.tunnels.set(network.id, vxlan.index);
     this.gossip.joinNetwork(network.id, this.vtep);
     this.revise(network);
   }

@@ -19,8 +19,8 @@ interface ServiceName {
 interface Service {
   /** Records of its tasks. */
   tasks: number;
-  /** By {@link keyOf}. */
-  readonly names: Map<string, ServiceName>;
+  /** A handful: the service's name and aliases. */
+  readonly names: ServiceName[];
 }
 
 export class ServiceNames {
@@ -64,7 +64,7 @@ export class ServiceNames {
     if (this.oddCount === 0) return [];
     const found: (readonly [string, ServiceName])[] = [];
     for (const [service, { names }] of this.services) {
-      for (const [key, each] of names) if (isOdd(each)) found.push([`${service}/${key}`, each]);
+      for (const each of names) if (isOdd(each)) found.push([`${service}/${each.name}/${each.vip}`, each]);
     }
     return found.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, { name, vip, isTold }]) => (isTold
       ? { name, names: [name], address: vip, vip: 0, vipNames: [] }
@@ -74,12 +74,11 @@ export class ServiceNames {
   private add(record: RecordValue): void {
     const id = serviceOf(record);
     let service = this.services.get(id);
-    if (service === undefined) this.services.set(id, service = { tasks: 0, names: new Map() });
+    if (service === undefined) this.services.set(id, service = { tasks: 0, names: [] });
     const isFirst = service.tasks++ === 0;
     for (const name of record.vip === 0 ? [] : record.vipNames) {
-      const key = keyOf(name, record.vip);
-      let known = service.names.get(key);
-      if (known === undefined) service.names.set(key, known = { name, vip: record.vip, isTold: false, said: 0 });
+      let known = findName(service, name, record.vip);
+      if (known === undefined) service.names.push(known = { name, vip: record.vip, isTold: false, said: 0 });
       this.set(known, known.isTold || isFirst, known.said + 1);
     }
   }
@@ -89,12 +88,11 @@ export class ServiceNames {
     const service = this.services.get(id)!;
     const isLast = --service.tasks === 0;
     for (const name of record.vip === 0 ? [] : record.vipNames) {
-      const key = keyOf(name, record.vip);
-      const known = service.names.get(key)!;
+      const known = findName(service, name, record.vip)!;
       this.set(known, known.isTold && !isLast, known.said - 1);
-      if (!known.isTold && known.said === 0) service.names.delete(key);
+      if (!known.isTold && known.said === 0) service.names.splice(service.names.indexOf(known), 1);
     }
-    if (isLast && service.names.size === 0) this.services.delete(id);
+    if (isLast && service.names.length === 0) this.services.delete(id);
   }
 
   private set(name: ServiceName, isTold: boolean, said: number): void {
@@ -114,6 +112,6 @@ function serviceOf(record: RecordValue): string {
   return (record['service'] as string | undefined) ?? '';
 }
 
-function keyOf(name: string, vip: Ipv4): string {
-  return `${name}/${vip}`;
+function findName({ names }: Service, name: string, vip: Ipv4): ServiceName | undefined {
+  return names.find((each) => each.vip === vip && each.name === name);
 }

@@ -73,7 +73,8 @@ export class MemberList {
 
   /** Hosts that broadcasts go to. */
   listeners(): readonly number[] {
-    if (this.others('dead').length === 0) return this.others('alive', 'suspect');
+    const { alive, suspect, dead } = this.states();
+    if (dead.length === 0) return suspect.length === 0 ? alive : this.others('alive', 'suspect');
     const latest = this.host.now() - GOSSIP_TO_THE_DEAD_NS;
     return this.others('alive', 'suspect', 'dead').filter((node) => {
       const { state, since } = this.tables.members.get(node)!;

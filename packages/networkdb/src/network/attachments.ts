@@ -1,7 +1,7 @@
 // Who is on which network. Only a host itself says so; the others pass it on. Entries of a host count only while it is
 // known to be on their network.
 
-import { SharedRows, counterFloor } from '@netreel/sim';
+import { counterFloor } from '@netreel/sim';
 import type { Broadcast, Broadcasts } from '../broadcasts.js';
 import type { GossipMessage } from '../messages.js';
 import type { GossipHost } from '../host.js';
@@ -22,9 +22,8 @@ type AttachmentsSent = Extract<GossipMessage, { type: 'NetworkAttachmentsSent' }
 /** What packets to any host carry. */
 export type AttachmentBroadcast = GossipMessage | AttachmentRecord;
 
-/** Every host passes on what it hears of all others: the same to all. */
-const messages = new SharedRows<string, AttachmentRecord>();
-const waiting = new SharedRows<string, Broadcast<AttachmentBroadcast>>();
+/** Hosts of one process share the row of an attachment, and through it the broadcast. */
+const broadcasts = new WeakMap<PeerRow, Broadcast<AttachmentRecord>>();
 
 export class Attachments {
   private readonly floor: number;
@@ -141,10 +140,14 @@ export class Attachments {
 
   private broadcast(attachment: SentAttachment): void {
     const { network, node, vtep, lamport, joined } = attachment;
-    // Joined, as a chain of four pieces is twice as large, and in a large cluster a thousand wait on each host.
-    const name = ['attachment', network, node].join('/');
-    const message = messages.same(name, { network, node, vtep, lamport, joined });
-    this.queue.add(waiting.same(name, { name, sizeBytes: BROADCAST_BYTES, message }));
+    const row = this.tables.networks.get(network)!.peers.get(node)!;
+    let broadcast = broadcasts.get(row);
+    if (broadcast?.message.network !== network) {
+      // `join` makes a flat string; the queue hashes the end of it.
+      broadcasts.set(row, broadcast = { name: ['attachment', network, node].join('/'), sizeBytes: BROADCAST_BYTES,
+        message: { network, node, vtep, lamport, joined } });
+    }
+    this.queue.add(broadcast);
   }
 }
 

@@ -14,17 +14,18 @@ export interface Requirements {
   readonly hostPorts: readonly string[];
   readonly hasPlugins: boolean;
   readonly hasPlatform: boolean;
-  /** Nodes that do not meet the constraints. */
-  readonly unfit: ReadonlySet<SwarmNodeRow>;
+  /** Nodes that meet the constraints. */
+  readonly eligible: ReadonlySet<SwarmNodeRow>;
 }
 
-export function requirementsOf(task: TaskRow, nodes: Iterable<SwarmNodeRow>): Requirements {
+/** `known`: eligible nodes by constraints, which many services have in common. */
+export function requirementsOf(task: TaskRow, nodes: Iterable<SwarmNodeRow>,
+  known = new Map<string, ReadonlySet<SwarmNodeRow>>()): Requirements {
   const placement = placementOf(task.spec);
-  const unfit = new Set<SwarmNodeRow>();
-  if (placement.constraints.length > 0) {
-    for (const node of nodes) if (!meetsAll(node, placement.constraints)) unfit.add(node);
-  }
-  return { placement, reserved: reservationOf(task.spec), hostPorts: hostPortsOf(task), unfit,
+  const key = JSON.stringify(placement.constraints);
+  const eligible = known.get(key) ?? new Set([...nodes].filter((node) => meetsAll(node, placement.constraints)));
+  known.set(key, eligible);
+  return { placement, reserved: reservationOf(task.spec), hostPorts: hostPortsOf(task), eligible,
     hasPlugins: hasPlugins(task.spec), hasPlatform: hasPlatform(task.spec) };
 }
 
@@ -52,14 +53,14 @@ function hasPlatform(template: JsonTable): boolean {
 /** The first thing that keeps `task` off `node`; undefined when it may run there. */
 export function obstacleTo(task: TaskRow, node: SwarmNodeRow, load: NodeLoad,
   required: Requirements): Filter | undefined {
-  const { placement, reserved, hostPorts, unfit } = required;
+  const { placement, reserved, hostPorts, eligible } = required;
   if (node.state !== 'ready' || node.spec.Availability !== 'active') return 'ready';
   // No node of a lab says that it has any.
   if (reserved.generic) return 'resources';
   if (load.nanoCpus + reserved.nanoCpus > NANO_CPUS) return 'resources';
   if (load.memoryBytes + reserved.memoryBytes > MEMORY_BYTES) return 'resources';
   if (!required.hasPlugins) return 'plugins';
-  if (unfit.has(node)) return 'constraints';
+  if (!eligible.has(node)) return 'constraints';
   if (!required.hasPlatform) return 'platforms';
   if (hostPorts.some((port) => load.hostPorts.has(port))) return 'ports';
   const own = load.services.get(task.service) ?? 0;

@@ -50,14 +50,15 @@ export class Scheduler implements LeaderController {
     const planned = this.loads.plan();
     // Tasks of one service have one template, and need the same.
     const requirements = new Map<TaskRow['spec'], Requirements>();
+    const eligible = new Map<string, Requirements['eligible']>();
     for (const id of this.waiting) {
       const task = tables.tasks.get(id);
       if (task === undefined || !isUnassigned(task)) {
         this.waiting.delete(id);
         continue;
       }
-      let required = requirements.get(task.spec);
-      if (required === undefined) requirements.set(task.spec, required = requirementsOf(task, tables.nodes.values()));
+      const required = requirements.get(task.spec) ?? requirementsOf(task, tables.nodes.values(), eligible);
+      requirements.set(task.spec, required);
       // A task of a global service belongs to its node.
       const isPreassigned = task.node !== '';
       const chosen = this.choose(task, required, planned);
@@ -78,10 +79,22 @@ export class Scheduler implements LeaderController {
 
   /** A node, or why there is none. */
   private choose(task: TaskRow, required: Requirements, planned: NodeLoads): SwarmNodeRow | string {
+    const { nodes } = this.host.tables;
+    const among = (some: Iterable<SwarmNodeRow>): SwarmNodeRow | string => this.best(some, task, required, planned);
+    if (task.node !== '') return among(nodes.has(task.node) ? [nodes.get(task.node)!] : []);
+    // Nodes outside the constraints count only for preferences, and in the explanation of a failure.
+    if (required.placement.spreadOver.length === 0 && required.eligible.size < nodes.size) {
+      const chosen = among(required.eligible);
+      if (typeof chosen !== 'string') return chosen;
+    }
+    return among(nodes.values());
+  }
+
+  private best(nodes: Iterable<SwarmNodeRow>, task: TaskRow, required: Requirements, planned: NodeLoads):
+  SwarmNodeRow | string {
     const counts = new Map<Filter, number>();
     const candidates: Candidate[] = [];
-    for (const node of this.host.tables.nodes.values()) {
-      if (task.node !== '' && task.node !== node.id) continue;
+    for (const node of nodes) {
       const load = planned.of(node.id);
       const obstacle = obstacleTo(task, node, load, required);
       candidates.push({ node, load, fits: obstacle === undefined });
@@ -121,7 +134,7 @@ function preferred(candidates: readonly Candidate[], descriptors: readonly strin
     const groups = new Map<string, Candidate[]>();
     for (const each of left) {
       const value = each.node.spec.Labels[label] ?? '';
-      groups.set(value, [...groups.get(value) ?? [], each]);
+      if (groups.get(value)?.push(each) === undefined) groups.set(value, [each]);
     }
     const tasks = (group: readonly Candidate[]): number =>
       group.reduce((sum, { load }) => sum + (load.services.get(service) ?? 0), 0);
