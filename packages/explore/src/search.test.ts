@@ -2,9 +2,9 @@ import { isFixed, quirkNames } from '@netreel/sim';
 import { type Budget, isSeed } from '@netreel/world';
 import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
 import { executeBatch } from './pool/executor.js';
-import { localPool, poolOf } from './pool/worker-pool.js';
+import { type WorkerPool, localPool, poolOf } from './pool/worker-pool.js';
 import { likelihoods } from './likelihood.js';
-import { type Finding, Search } from './search.js';
+import { type Finding, Search, type SearchHost } from './search.js';
 import { SHRINK_RUNS_MAX } from './shrinker.js';
 import { shareOf } from './share.js';
 import { WrittenScenario, writeScenario } from './written.js';
@@ -32,8 +32,11 @@ const source = new ScenarioText('vanish.yaml', text);
 const written = new WrittenScenario(source, scenarioOf(source).lab);
 const budget = readBudget(source, [0, 0]);
 
+const hostWith = (pool: WorkerPool): SearchHost => ({ pool, cache: undefined, isOver: () => false,
+  isInterrupted: () => false, ran: () => undefined, shrinking: () => undefined });
+
 /** Twenty workers that get their batches as JSON; later batches answer sooner. */
-function distantPool(): ReturnType<typeof poolOf> {
+function distantPool(): WorkerPool {
   const asJson = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
   let batches = 0;
   return poolOf({ concurrency: 20, batchSize: 3, close: async () => {}, execute: async (batch) => {
@@ -43,8 +46,7 @@ function distantPool(): ReturnType<typeof poolOf> {
 }
 
 async function searched(pool = localPool()): Promise<readonly Finding[]> {
-  const search = new Search(written, { pool, cache: undefined, isOver: () => false,
-    isInterrupted: () => false, ran: () => undefined, shrinking: () => undefined });
+  const search = new Search(written, hostWith(pool));
   const found: Finding[] = [];
   await search.run(budget, { from: 1, count: 4 }, (finding) => found.push(finding));
   return found;
@@ -70,13 +72,41 @@ it('a search names the bug behind each failure and minimizes it, the same on one
 it('a search of one host has the faults that one host can have', async () => {
   const steps = 'name: alone\nhosts: 1\nsteps:\n  - host1: docker run -d --name web nginx\n  - wait: 30s\n';
   const alone = new ScenarioText('alone.yaml', steps);
-  const search = new Search(new WrittenScenario(alone, scenarioOf(alone).lab), { pool: localPool(), cache: undefined,
-    isOver: () => false, isInterrupted: () => false, ran: () => undefined, shrinking: () => undefined });
+  const search = new Search(new WrittenScenario(alone, scenarioOf(alone).lab), hostWith(localPool()));
   await search.run(readBudget(alone, [5e9, 10e9]), { from: 1, count: 20 }, () => undefined);
   expect(search.findings).toEqual([]);
   const cut = new ScenarioText('cut.yaml', `${steps}explore: { kinds: [partition] }\n`);
   expect(() => readBudget(cut, [0, 0])).toThrow(/cut\.yaml:6:\d+.* partition: needs two hosts/);
 });
+
+it('a scenario without checks gets the built-in ones, and operations reach containers that no line names', async () => {
+  const bare = new ScenarioText('bare.yaml', `
+hosts: 1
+behaviour: { faithful: [sandboxes-close-late] }
+steps:
+  - host1: docker network create -d overlay --attachable ov
+  - host1: docker run -d --network ov nginx
+  - wait: 30s
+explore: { kinds: [], operations: [stop], faults: 1 }`);
+  const scenario = new WrittenScenario(bare, scenarioOf(bare).lab);
+  expect([scenario.ensureChecks(), written.ensureChecks()]).toEqual([true, false]);
+  const search = new Search(scenario, hostWith(localPool()), { asFound: true });
+  await search.undisturbed();
+  await search.run(readBudget(bare, [5e9, 10e9]), { from: 1, count: 10 }, () => undefined);
+  expect(search.findings).toMatchObject([{ causes: ['sandboxes-close-late'], failure: { check: 'containers-start' } }]);
+}, 60_000);
+
+it('coverage over two generations is the same on one worker and on twenty', async () => {
+  const pair = new ScenarioText('pair.yaml', text.replace(/^always.*\n/m, '').replace('faults: 6', 'faults: 2'));
+  const covered = async (pool: WorkerPool): Promise<Search['coverage']> => {
+    const search = new Search(new WrittenScenario(pair, scenarioOf(pair).lab), hostWith(pool));
+    await search.run(readBudget(pair, [0, 0]), { from: 1, count: 28 }, () => undefined);
+    return search.coverage;
+  };
+  const alone = await covered(localPool());
+  expect(Math.min(alone.eventPairs, alone.tableDifferences)).toBeGreaterThan(0);
+  expect(await covered(distantPool())).toEqual(alone);
+}, 240_000);
 
 it('the share of failing futures rises where the failure is made', async () => {
   const cut = new ScenarioText('cut.yaml', text.replace('explore:', 'meanwhile: [{ at: 20s, ' +

@@ -59,12 +59,22 @@ interface Outcome {
   readonly verdict: Verdict;
 }
 
+/** A failure whose trial has only the bugs that it needs. */
+interface Suspect extends Pick<Finding, 'failure' | 'run' | 'trial'> {
+  readonly shrinker: Shrinker;
+}
+
 type Found = (finding: Finding) => unknown;
 
 export class Search {
   readonly findings: Finding[] = [];
   /** Failures that no known bug explains, and how many runs had each. */
   readonly unexplained = new Map<FailureSignature, number>();
+  /**
+   * Failures that need several bugs. Usually one is the cause and is soon found alone, while the others only shift the
+   * timing. So a combination is reported when it recurs, or at the end if none of its bugs was found.
+   */
+  private readonly combinations = new Map<string, Suspect>();
   private readonly corpus = new Corpus();
   private readonly length = new SeriesLength();
   private readonly runner: ScheduleRunner;
@@ -112,6 +122,9 @@ export class Search {
       for (const each of failed) await this.explain(each, found);
       if (series.isPossible) length.adapt();
       from = until;
+    }
+    for (const suspect of this.combinations.values()) {
+      if (suspect.trial.bugs.every((bug) => this.bugs.includes(bug))) await this.report(suspect, found);
     }
   }
 
@@ -170,27 +183,36 @@ export class Search {
       const failure = failures.shift();
       if (failure === undefined) break;
       seen.push(failure);
-      const finding = this.isOpen(failure) ? await this.findingOf(trial, failure, run) : undefined;
-      if (finding === undefined) continue;
-      const [cause] = finding.causes;
-      if (cause === undefined) this.unexplained.set(failure, 0);
-      // Fixing one is enough to end this failure; the others may cause more.
-      else this.bugs = this.bugs.filter((bug) => bug !== cause);
-      this.findings.push(finding);
-      await found(finding);
+      const suspect = this.isOpen(failure) ? await this.attribute(trial, failure, run) : undefined;
+      if (suspect !== undefined) await this.report(suspect, found);
     }
     return seen;
   }
 
-  /** Undefined if it is another case of a failure that was reported. */
-  private async findingOf(failing: Trial, failure: Failure, run: number): Promise<Finding | undefined> {
+  /** Undefined if there is nothing to report yet. */
+  private async attribute(failing: Trial, failure: Failure, run: number): Promise<Suspect | undefined> {
     const shrinker = new Shrinker(this.runner, failure, this.host);
-    let trial = await shrinker.attribute(failing);
-    if (this.isReported(failure) && (trial.bugs.length === 0 || !await shrinker.isRepeatable(trial))) return undefined;
-    if (this.options.asFound !== true) trial = await shrinker.shrink(trial);
-    return { failure: (await this.failuresOf(trial)).find((each) => isSame(each, failure)) ?? failure, run, trial,
-      seed: this.written.seed, drawn: failing.meanwhile.filter((step) => !isSeed(step)).length, after: this.runs,
-      causes: trial.bugs as readonly QuirkName[], shrinkRuns: shrinker.runs };
+    const trial = await shrinker.attribute(failing);
+    const { bugs } = trial;
+    // An interrupted attribution has not ruled out all innocent bugs.
+    if (bugs.length > 0 && this.host.isInterrupted()) return undefined;
+    if (this.isReported(failure) && (bugs.length === 0 || !await shrinker.isRepeatable(trial))) return undefined;
+    const suspect = { failure, run, trial, shrinker };
+    if (bugs.length < 2 || this.combinations.has(bugs.join())) return suspect;
+    this.combinations.set(bugs.join(), suspect);
+    return undefined;
+  }
+
+  private async report({ failure, run, trial: failing, shrinker }: Suspect, found: Found): Promise<void> {
+    const trial = this.options.asFound === true ? failing : await shrinker.shrink(failing);
+    const finding: Finding = { failure: (await this.failuresOf(trial)).find((each) => isSame(each, failure)) ?? failure,
+      run, trial, seed: this.written.seed, drawn: failing.meanwhile.filter((step) => !isSeed(step)).length,
+      after: this.runs, causes: trial.bugs as readonly QuirkName[], shrinkRuns: shrinker.runs };
+    if (trial.bugs.length === 0) this.unexplained.set(failure, 0);
+    // Fixing one is enough to end this failure; the others may cause more.
+    else this.bugs = this.bugs.filter((bug) => bug !== trial.bugs[0]);
+    this.findings.push(finding);
+    await found(finding);
   }
 
   private isReported(failure: Failure): boolean {

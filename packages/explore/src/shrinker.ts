@@ -30,10 +30,7 @@ export class Shrinker {
     const fixed = { ...trial, bugs: [] };
     const without = await this.firstFailing([fixed, ...reseeded(fixed)]);
     if (without !== undefined) return without;
-    const least = await this.follow(withFewerBugs(trial), this.fails);
-    if (least.bugs.length === 1) return least;
-    const singles = reseeded(least).flatMap((each) => least.bugs.map((bug) => ({ ...each, bugs: [bug] })));
-    return await this.firstFailing(singles) ?? least;
+    return this.follow(withFewerBugs(trial), this.fails);
   }
 
   /** Whether it also fails under another seed. */

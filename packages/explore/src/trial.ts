@@ -66,7 +66,8 @@ export class Life {
     const asksForRecords = (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.world = new World(scenario.lab, {
       become: (machine) => maker.become(machine),
-      recording: asksForRecords || ((event) => this.probe !== undefined || isAnswerEvent(event) || judge.watches(event)),
+      recording: asksForRecords
+        || ((event) => this.probe !== undefined || isAnswerEvent(event) || judge.watches(event)),
       sink: ({ records }, node) => {
         for (const record of records) {
           judge.see({ node, record });

@@ -10,7 +10,8 @@ type File = { readonly [key: string]: Json };
 /** Four rounds of bulk sync. */
 const CONVERGENCE_SECONDS = 120;
 const DEFAULT_CHECKS: readonly Json[] = [
-  ...['tables-agree', 'derived-state', 'plugins-agree'].map((name) => ({ [name]: { within: `${CONVERGENCE_SECONDS}s` } })),
+  ...['tables-agree', 'derived-state', 'plugins-agree']
+    .map((name) => ({ [name]: { within: `${CONVERGENCE_SECONDS}s` } })),
   { 'containers-start': { within: '25s' } }, 'unique-addresses', 'unique-names', 'no-leaks', 'deletes-stick',
   'stable-membership'];
 

@@ -18,149 +18,148 @@ export interface Quirk {
 export const quirks = {
   'addresses-unmapped-by-key': {
     source: 'cilium/cilium#19958', usual: false,
-    faithful: 'Cilium takes the address that an endpoint had out of its map, whoever has it by now',
-    fixed: 'it does so if the address is still that endpoint\'s',
+    faithful: 'Cilium deletes an endpoint\'s former address from its map even if another endpoint has it by now',
+    fixed: 'it deletes the address only if it still belongs to that endpoint',
   },
   'attachments-told-once': {
     source: 'moby/moby#53437', usual: false,
-    faithful: 'that a host is on a network is told by news alone, which may miss somebody: he refuses all entries of '
-      + 'that host, however often a sync brings them',
-    fixed: 'syncs tell who is on a network, too',
+    faithful: 'a host\'s joining a network spreads only by broadcast; a peer that misses it rejects all entries of '
+      + 'that host, also in bulk syncs',
+    fixed: 'syncs also carry which hosts are on a network',
   },
   'early-health-unheard': {
     source: 'moby/moby#34596', usual: false,
-    faithful: 'who waits for a task to be healthy listens a moment after its start: of one that is healthy at once he '
-      + 'never hears, and it never has a name',
-    fixed: 'he looks, too',
+    faithful: 'the engine subscribes to health events just after a task starts; a task that is healthy at once never '
+      + 'gets its DNS names',
+    fixed: 'the engine also reads the current health status',
   },
   'failed-hosts-lose-names': {
     source: 'moby/moby#53141', usual: false,
-    faithful: 'what a failed host wrote is dropped; when it comes back its addresses are known again, its names are '
-      + 'not until somebody publishes them anew',
-    fixed: 'it is hidden until the host comes back',
+    faithful: 'the entries of a failed host are dropped; when it returns its addresses are restored, but its names '
+      + 'are not until they are published again',
+    fixed: 'the entries are hidden until the host returns',
   },
   'flows-outlive-containers': {
     source: 'moby/moby#8795', usual: false,
-    faithful: 'what belongs to a flow of UDP goes on to a container that is gone, for as long as somebody sends',
-    fixed: 'the kernel forgets the flows of a container that goes',
+    faithful: 'a tracked UDP flow keeps going to a removed container for as long as the client sends',
+    fixed: 'a container\'s flows are deleted with it',
   },
   'forged-tombstones': {
     source: 'moby/moby#47728', usual: true,
-    faithful: 'when a host leaves a network the others mark its entries as deleted at the time at which it wrote them: '
-      + 'one that it wrote since, and that came before the leave, stays deleted for them',
-    fixed: 'they drop its entries and leave no trace',
+    faithful: 'when a host leaves a network, its peers turn its entries into tombstones of the same version; an entry '
+      + 'from after it rejoined that overtook the leave stays deleted',
+    fixed: 'peers drop the entries without tombstones',
   },
   'half-started-ports-stay': {
     source: 'moby/libnetwork#1790', usual: false,
-    faithful: 'ports of a container that was about to start when its host lost its power are nobody\'s, and taken for '
-      + 'ever',
-    fixed: 'they are free again when the engine is there again',
+    faithful: 'the host ports of a container that was starting during a power loss stay allocated permanently',
+    fixed: 'the engine releases them when it starts',
   },
   'islands': {
     source: 'moby/libnetwork#2134', usual: false,
-    faithful: 'hosts that forgot each other never look for each other again',
-    fixed: 'a host that knows nobody of its bootstrap list any more turns to it every minute',
+    faithful: 'hosts that have forgotten each other never reconnect',
+    fixed: 'a host that knows no member of its bootstrap list retries the list every minute',
   },
   'large-syncs-refused': {
     source: 'moby/moby#52661', usual: true,
-    faithful: 'a sync of more than 20 MB fails: what news missed stays missing',
+    faithful: 'a bulk sync of more than 20 MB fails, so missed broadcasts are not repaired',
     fixed: 'there is no limit',
   },
   'learned-rows-refuse-static': {
     source: 'moby/moby#52661', usual: false,
-    faithful: 'tunnel devices learn from frames where a MAC is; while such a row is there the driver cannot write its '
-      + 'own, and after five minutes of silence there is none at all',
-    fixed: 'only the driver writes rows',
+    faithful: 'VXLAN devices learn MACs from traffic; a learned row blocks the driver\'s static row, and expires '
+      + 'after five minutes of silence',
+    fixed: 'only the driver writes forwarding rows',
   },
   'leaves-race-entries': {
     source: 'moby/moby#49932', usual: true,
-    faithful: 'whether the owner of an entry is on the network is asked first, the entry written later: if it left in '
-      + 'between, the entry stays, and spreads by syncs',
-    fixed: 'both are one step',
+    faithful: 'checking that an entry\'s owner is on the network and writing the entry are two steps; if the owner '
+      + 'leaves in between, the entry stays and spreads by syncs',
+    fixed: 'check and write are atomic',
   },
   'merged-changes-misread': {
     source: 'moby/moby#50393', usual: false,
-    faithful: 'a container that is renamed is deleted and created anew for other hosts; where both come as one change '
-      + 'they see the creation alone, and keep the old name',
-    fixed: 'they take away what it was before they add what it is',
+    faithful: 'a rename is gossiped as a deletion and a creation; a host that receives them merged sees only the '
+      + 'creation, and keeps the old name',
+    fixed: 'hosts remove the previous value before they add the new one',
   },
   'names-checked-early': {
     source: 'moby/moby#20648', usual: false,
-    faithful: 'whether the name of a new network is free is asked 20 ms before it is there: who asks meanwhile gets '
-      + 'it, too',
-    fixed: 'both are one step',
+    faithful: 'a network\'s name is checked 20 ms before the network exists; a concurrent request gets the same name',
+    fixed: 'check and creation are atomic',
   },
   'names-of-an-earlier-life': {
     source: 'weaveworks/weave#1867', usual: false,
-    faithful: 'nobody contradicts what others still know of a Weave router that was started again: names of '
-      + 'containers that went meanwhile stay',
-    fixed: 'it denies what it does not know of itself',
+    faithful: 'a restarted Weave router does not refute what its peers remember of it, so names of containers that '
+      + 'have gone stay',
+    fixed: 'the router deletes entries of its own that it does not know',
   },
   'old-service-names-stay': {
     source: 'moby/moby#38575', usual: true,
-    faithful: 'names of a virtual address come to DNS with the first task of a service and go with its last, as those '
-      + 'two are called: an alias that a service of several tasks gave up stays, for ever, and a new one is not found',
-    fixed: 'a name is known as long as a task is called so',
+    faithful: 'a service\'s DNS names are added with its first task and removed with its last; an alias that is '
+      + 'dropped in between stays, and a new one does not resolve',
+    fixed: 'a name resolves as long as a task has it',
   },
   'permanent-neighbours-count': {
     source: 'moby/libnetwork#1522', usual: false,
-    faithful: 'as until Linux 5.0, neighbours that the overlay driver writes take room in the one table of a host, '
-      + 'which holds 1,024: beyond that peers cannot be reached from there',
-    fixed: 'such neighbours take no room',
+    faithful: 'as before Linux 5.0, the overlay driver\'s permanent neighbours count towards the host\'s limit of '
+      + '1,024; further peers are unreachable',
+    fixed: 'permanent neighbours do not count',
   },
   'probes-by-datagram-alone': {
     source: 'moby/moby#33721', usual: false,
-    faithful: 'a host that datagrams do not reach is suspected although it answers over TCP: it comes and goes',
+    faithful: 'a host that UDP does not reach is suspected although it answers over TCP, so its membership flaps',
     fixed: 'an answer over TCP counts',
   },
   'ranges-left-to-the-dead': {
     source: 'weaveworks/weave#1593', usual: false,
-    faithful: 'a Weave router that is reset leaves its addresses to one that has some itself, or else to nobody',
-    fixed: 'any that it reaches will do',
+    faithful: 'a Weave router that is reset hands its address ranges only to a peer that already owns some; without '
+      + 'one they are lost',
+    fixed: 'any reachable peer can inherit them',
   },
   'reused-addresses-stay-behind': {
     source: 'moby/moby#50236', usual: false,
-    faithful: 'who hears that an address is on another host before he hears that it left the first goes on sending '
-      + 'there',
-    fixed: 'the later word holds',
+    faithful: 'a host that learns an address\'s new location before the deletion of the old one keeps sending to the '
+      + 'old host',
+    fixed: 'the newer entry wins',
   },
   'sandboxes-close-late': {
     source: 'moby/moby#28559', usual: false,
-    faithful: 'the tunnel device of an overlay goes a moment after its last container of a host: who comes in between '
-      + 'cannot start',
-    fixed: 'a newcomer finds it gone',
+    faithful: 'an overlay\'s VXLAN device is deleted a moment after the host\'s last container leaves; a container '
+      + 'that joins in between fails to start',
+    fixed: 'the device is gone before the next container joins',
   },
   'service-addresses-untold': {
     source: 'moby/swarmkit#2468', usual: false,
-    faithful: 'a new leader does not know which virtual addresses services have, and gives them out again',
-    fixed: 'it knows all that are taken',
+    faithful: 'a new leader does not restore the virtual addresses of services, and allocates them again',
+    fixed: 'it restores all allocated addresses',
   },
   'stopping-tasks-let-in': {
     source: 'moby/moby#30321', usual: false,
-    faithful: 'a host that hears of a task for the first time when that is about to stop sends requests there',
-    fixed: 'nothing new goes to a task that is about to stop, whenever a host heard of it',
+    faithful: 'a host that first learns of a task while it is stopping sends requests to it',
+    fixed: 'a stopping task gets no new connections',
   },
   'sync-answers-mixed-up': {
     source: 'moby/moby#51701', usual: false,
-    faithful: 'a container starts once its host has compared tables with another one on the network; of two questions '
-      + 'to one host only the later one is answered, and the other container waits for 30 s',
-    fixed: 'each question has its answer',
+    faithful: 'a container\'s start waits for a bulk sync; of two concurrent syncs with one peer only the later '
+      + 'completes, and the other container waits for 30 s',
+    fixed: 'each sync gets its own answer',
   },
   'tunnel-ends-told-once': {
     source: 'flannel-io/flannel#1795', usual: false,
-    faithful: 'flannel tells the others the MAC of its tunnel device when it has made it: of a later one they never '
-      + 'hear',
-    fixed: 'it tells them again',
+    faithful: 'flannel publishes the MAC of its VXLAN device only when it creates the device; peers never learn a '
+      + 'later one',
+    fixed: 'it publishes every change',
   },
   'tunnel-ids-anew': {
     source: 'moby/swarmkit#1773', usual: false,
-    faithful: 'a new leader gives every network another VXLAN id: hosts that come to it later do not hear the others',
-    fixed: 'ids stay',
+    faithful: 'a new leader gives every network a new VXLAN id; hosts that join later cannot reach the others',
+    fixed: 'ids are kept',
   },
   'unknown-deletes-forgotten': {
     source: 'moby/moby#49932', usual: true,
-    faithful: 'the deletion of a row that a host does not know leaves no trace there, so that an older creation that '
-      + 'comes later is believed',
+    faithful: 'the deletion of an unknown entry leaves no tombstone, so an older creation that arrives later is '
+      + 'accepted',
     fixed: 'such a deletion leaves a tombstone',
   },
 } as const satisfies Readonly<Record<string, Quirk>>;

@@ -9,15 +9,18 @@ import { Search, WrittenScenario, fastPool } from '../../../packages/explore/dis
 import { runJob } from '../../../packages/explore/dist/job.js';
 import { pathsOf, sharing } from '../../../packages/lab/dist/index.js';
 import { ScenarioText, readBudget, readScenarioFile, scenarioOf } from '../../../packages/scenario/dist/index.js';
+import { quirkNames } from '../../../packages/sim/dist/index.js';
 import { measure, measureAsync, spread } from '../measure.mjs';
 
 const SEARCH = 'runs on all cores';
+const FIXED = 'runs on all cores, known bugs fixed';
 const SERVICES = 'runs of services on all cores';
 const WAIT = 'wait of 16 minutes';
-export const variants = [SEARCH, SERVICES, WAIT];
+export const variants = [SEARCH, FIXED, SERVICES, WAIT];
 export const notes = {
   [SEARCH]: '5 hosts, 50 containers, 60 s of virtual time, each run with other faults and operations; three checks '
     + 'after every change; setting up included',
+  [FIXED]: 'the same without known bugs, so that up to eight schedules share a lab',
   [SERVICES]: 'examples/shop: three services of Node.js, a PostgreSQL and a customer on three hosts, each run with '
     + 'another partition',
   [WAIT]: 'a swarm of two hosts, a service, an open connection that nobody uses: what 16 minutes of waiting add to '
@@ -34,11 +37,13 @@ function read(path, home) {
 const written = (name) => read(fileURLToPath(new URL(`../lab/${name}.yaml`, import.meta.url)), tmpdir());
 
 /** Runs a second, as a search makes them; what fails is not looked into. */
-async function searched({ source, lab, scenario }, warm, count) {
+async function searched({ source, lab, scenario }, warm, count, mended = []) {
   const budget = readBudget(source, [0, 0]);
   const pool = fastPool(lab);
   const search = new Search(scenario, { pool, cache: undefined, isOver: () => false, isInterrupted: () => true,
-    ran: () => undefined, shrinking: () => undefined });
+    ran: () => undefined, shrinking: () => undefined }, { mended });
+  // Tells the search whether schedules can share a lab.
+  await search.undisturbed();
   const runs = (from, many) => search.run(budget, { from, count: many }, () => undefined);
   // There is code to compile first, and both ways to run are timed.
   await runs(1, warm);
@@ -79,6 +84,7 @@ function waited(quick) {
 }
 
 export async function run(variant, { quick }) {
+  if (variant === FIXED) return searched(written('five-hosts'), quick ? 20 : 500, quick ? 20 : 1600, quirkNames);
   if (variant === SEARCH) return searched(written('five-hosts'), quick ? 20 : 60, quick ? 20 : 200);
   return variant === SERVICES ? services(quick) : waited(quick);
 }

@@ -1,6 +1,7 @@
 // Services on many hosts: how long their tasks take to come up, what one keeps in memory on all hosts together, and how
 // long a minute of the lab's time takes afterwards.
 
+import { totalmem } from 'node:os';
 import { SwarmLab } from '../lab/swarm.mjs';
 import { measure } from '../measure.mjs';
 
@@ -14,6 +15,7 @@ const PATIENCE_SECONDS = 600;
 const sizes = {
   deployed: { full: { hosts: 500, networks: 100, tasks: 100_000 }, quick: { hosts: 20, networks: 4, tasks: 800 } },
   redeployed: { full: { hosts: 25, networks: 1, tasks: 10_000 }, quick: { hosts: 5, networks: 1, tasks: 200 } },
+  million: { full: { hosts: 10_000, networks: 1000, tasks: 1_000_000 }, quick: { hosts: 20, networks: 2, tasks: 400 } },
 };
 
 export const variants = Object.keys(sizes);
@@ -21,8 +23,11 @@ export const notes = {
   deployed: '500 hosts, 100 overlays on 10 hosts each, 1,000 services of 100 tasks; recording off',
   redeployed: '25 hosts, one overlay, 100 services of 100 tasks, all replaced at once by `service update --force`; '
     + 'recording off',
+  million: '10,000 hosts, 1,000 overlays on 10 hosts each, 10,000 services of 100 tasks, from boot until all run; '
+    + 'recording off',
 };
-export const needs = { limitMs: 3_600_000, heapMb: 6000 };
+export const needs = { limitMs: 3_600_000, heapMb: 19_000 };
+const MILLION_NEEDS_BYTES = 20e9;
 
 function heapBytes() {
   // Array buffers of what was collected are freed by the next collection.
@@ -41,7 +46,8 @@ function servicesOf(lab, { hosts, networks, tasks }) {
     { version: String(version) }]));
   const specs = [];
   for (let network = 0; network < networks; network++) {
-    const id = lab.createNetwork(`net${network}`, `10.${network + 1}.0.0/16`);
+    const id = lab.createNetwork(`net${network}`, networks < 255 ? `10.${network + 1}.0.0/16`
+      : `10.${1 + (network >> 4)}.${(network & 15) << 4}.0/20`);
     for (let service = 0; service < tasks / networks / A_SERVICE; service++) {
       specs.push(SwarmLab.service(`web${network}-${service}`, id, A_SERVICE,
         { constraints: [`node.labels.pool==${network % pools}`] }));
@@ -85,16 +91,32 @@ function minuteOf(lab) {
   return { ...measure(() => lab.wait(MINUTE)), unheard: unheardPercent(lab) };
 }
 
+function deploy(lab, specs, tasks) {
+  lab.all(specs.map((spec) => [0, 'POST', '/services/create', spec]));
+  untilAllRun(lab, tasks);
+}
+
+/** From boot until all tasks run. The gossip after that grows with the square of the hosts and is left out. */
+export function started(size) {
+  const { result: lab, cpuUs, wallUs } = measure(() => {
+    const made = new SwarmLab(size.hosts);
+    deploy(made, servicesOf(made, size), size.tasks);
+    return made;
+  });
+  return { cpuSeconds: cpuUs / 1e6, wallSeconds: wallUs / 1e6, heapMb: heapBytes() / 1e6,
+    virtualSeconds: lab.now / 1e9 };
+}
+
 export function run(variant, { quick }) {
   const size = sizes[variant][quick ? 'quick' : 'full'];
+  if (variant === 'million') {
+    return quick || totalmem() >= MILLION_NEEDS_BYTES ? started(size) : { skipped: 'needs 20 GB of memory' };
+  }
   const { tasks } = size;
   const lab = new SwarmLab(size.hosts);
   const specs = servicesOf(lab, size);
   const before = heapBytes();
-  const deployed = measure(() => {
-    lab.all(specs.map((spec) => [0, 'POST', '/services/create', spec]));
-    untilAllRun(lab, tasks);
-  });
+  const deployed = measure(() => deploy(lab, specs, tasks));
   const figures = (taken, first, second) => ({ tasksPerCpuSecond: tasks / taken.cpuUs * 1e6,
     cpuSecondsFirstMinute: first.cpuUs / 1e6, wallSecondsFirstMinute: first.wallUs / 1e6,
     cpuSecondsNextMinute: second.cpuUs / 1e6, wallSecondsNextMinute: second.wallUs / 1e6,

@@ -67,7 +67,8 @@ export function stableMembership(): LabCheck {
       const extend = (ends: Map<number, SimTime>, until: SimTime): void => {
         ends.set(node, Math.max(until, ends.get(node) ?? 0));
       };
-      const isRecent = (ends: Map<number, SimTime>): boolean => record.at - SUSPICION_NS < (ends.get(node) ?? -Infinity);
+      const isRecent = (ends: Map<number, SimTime>): boolean =>
+        record.at - SUSPICION_NS < (ends.get(node) ?? -Infinity);
       if (body.type === 'FaultAdded') {
         const { traffic, until } = ruleOf(body.rule);
         extend(traffic.protocol === 'udp' ? udpUntil : otherUntil, until);

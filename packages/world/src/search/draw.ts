@@ -1,7 +1,7 @@
 // Turns a plan into a schedule: the faults and commands of one run, as steps of a scenario's `meanwhile`.
 
-import { RandomStream, writeDuration } from '@netreel/sim';
-import { GRAIN_NS, clamped, inGrains, lengthOf, pause, pick } from './choice.js';
+import { RandomStream, SECOND, writeDuration } from '@netreel/sim';
+import { GRAIN_NS, type Range, clamped, inGrains, lengthOf, pause, pick } from './choice.js';
 import { clusterAfter, hostOf } from './cluster.js';
 import { type WrittenStep, inOrderOfTime, momentOf, pinned } from './happening.js';
 import { type FaultKind, drawFault } from './kinds.js';
@@ -9,7 +9,7 @@ import { OPERATIONS } from './operations.js';
 import { type Action, type Budget, type Plan, drawPlan } from './plan.js';
 
 /** One operation in this many is typed by two clients at once. */
-const RACING_ONE_IN = 8;
+const RACING_ONE_IN = 5;
 
 /** A random schedule, in order of time. */
 export function drawSchedule(budget: Budget, seed: number): WrittenStep[] {
@@ -37,19 +37,20 @@ function commandsOf(action: Action, budget: Budget): WrittenStep[] {
   return [...racing, ...typed].map(([afterNs, host, line]) => pinned({ [host]: line }, action.at + afterNs));
 }
 
-/** A fault does most while something changes, so two in three are aimed at a command. */
+/** A fault does most while something changes, so three in four are aimed at a command. */
 function faultOf({ fault, victims, at, seed }: Extract<Action, { fault: FaultKind }>, budget: Budget,
   commands: readonly WrittenStep[]): WrittenStep {
   const stream = new RandomStream(seed, 'explore/fault');
   const lengthNs = lengthOf(stream, budget.lastingNs);
-  const step = (from: number, hosts: readonly string[]): WrittenStep =>
-    pinned({ fault: { ...drawFault(fault, stream, budget.cluster.hosts, hosts), for: writeDuration(lengthNs) } }, from);
-  if (stream.chance(1, 3) || commands.length === 0) return step(at, victims);
+  const step = (from: number, hosts: readonly string[], ns: number): WrittenStep =>
+    pinned({ fault: { ...drawFault(fault, stream, budget.cluster.hosts, hosts), for: writeDuration(ns) } }, from);
+  if (stream.chance(1, 4) || commands.length === 0) return step(at, victims, lengthNs);
   const command = pick(stream, commands);
   const host = hostOf(command, budget.cluster) ?? '';
-  // It strikes in the middle of the command, soon after it, covers it, or ends around it.
-  const offsetNs = pick(stream, [GRAIN_NS, pause(stream, 7), -inGrains(stream, [0, lengthNs]),
-    pause(stream, 4) - lengthNs]);
+  // It strikes in the middle of the command, soon after it, covers it, covers only it, or ends just after it.
+  const [offsetNs, ns] = pick<Range>(stream, [[GRAIN_NS, lengthNs], [pause(stream, 7), lengthNs],
+    [-inGrains(stream, [0, lengthNs]), lengthNs], [0, Math.min(lengthNs, clamped(SECOND, budget.lastingNs))],
+    [pause(stream, 4) - lengthNs, lengthNs]]);
   return step(clamped(momentOf(command) + offsetNs, budget.between),
-    stream.chance(1, 3) && budget.hosts.includes(host) ? [host] : victims);
+    stream.chance(1, 2) && budget.hosts.includes(host) ? [host] : victims, ns);
 }

@@ -56,7 +56,8 @@ const outage = (stream: RandomStream, stop: string, unit: string): string =>
 /** Deploys the plugin first if the cluster does not use it yet. */
 function onPlugin(line: (stream: RandomStream, plugin: Plugin) => string,
   isSuited: (plugin: Plugin) => boolean = () => true): Operation {
-  const suited = ({ drivers }: Scope): string[] => drivers.filter((each) => each in PLUGINS && isSuited(PLUGINS[each]!));
+  const suited = ({ drivers }: Scope): string[] =>
+    drivers.filter((each) => each in PLUGINS && isSuited(PLUGINS[each]!));
   return on(suited, (stream, driver, scope) => {
     const typed = maintenance(stream, scope, () => line(stream, PLUGINS[driver]!));
     if (scope.cluster.networks.some((each) => each.driver === driver)) return typed;

@@ -1,7 +1,7 @@
 // The faults that a search draws from, in the words of scenario files.
 
 import type { Json, RandomStream } from '@netreel/sim';
-import { pick } from './choice.js';
+import { pick, someOf } from './choice.js';
 
 type WrittenFault = { readonly [key: string]: Json };
 type Draw = (stream: RandomStream, hosts: readonly string[], victim: string) => WrittenFault;
@@ -24,10 +24,11 @@ const NEWS = [['TableEntriesSent'], ['NetworkAttachmentsSent'],
   ['TableSyncAsked', 'TableSyncAnswered', 'TableSyncReturned', 'StateSyncAsked', 'StateSyncAnswered',
     'StateSyncReturned']] as const;
 
-/** Some of it, never none. */
-function someNews(stream: RandomStream): string[] {
-  const wanted = 1 + stream.below((1 << NEWS.length) - 1);
-  return NEWS.filter((_, place) => (wanted & (1 << place)) !== 0).flat();
+/** Some kinds of gossip, to the victim, from it, or on one of its paths. */
+function someNews(stream: RandomStream, hosts: readonly string[], victim: string): WrittenFault {
+  const paths: readonly WrittenFault[] = [{ to: [victim] }, { from: [victim] }, { from: [victim] },
+    { from: [victim], to: [pick(stream, others(hosts, victim))] }];
+  return { kind: someOf<readonly string[]>(stream, NEWS).flat(), ...pick(stream, paths) };
 }
 
 /** By the name that a budget calls them. */
@@ -39,13 +40,12 @@ const kinds = {
   'data-cut': (stream, hosts, victim) => ({ partition: sides(stream, hosts, victim), plane: 'data' }),
   'loss': (stream, _hosts, victim) => ({ loss: pick(stream, SHARES), from: [victim] }),
   'udp-loss': (stream, _hosts, victim) => ({ loss: pick(stream, SHARES), protocol: 'udp', from: [victim] }),
-  'lost-news': (stream, hosts, victim) => ({ drop: stream.chance(1, 2) ? 'all' : 1 + stream.below(5),
-    kind: someNews(stream), ...(stream.chance(1, 2) ? { from: [victim], to: [pick(stream, others(hosts, victim))] }
-      : { to: [victim] }) }),
-  'late-news': (stream, _hosts, victim) => ({ delay: pick(stream, ['500ms', '2s', '5s', '10s']), kind: someNews(stream),
-    to: [victim] }),
-  'mixed-news': (stream, _hosts, victim) => ({ reorder: pick(stream, ['50%', '80%']), by: pick(stream, ['1s', '5s']),
-    kind: someNews(stream), to: [victim] }),
+  'lost-news': (stream, hosts, victim) => ({ drop: stream.chance(3, 4) ? 'all' : 1 + stream.below(5),
+    ...someNews(stream, hosts, victim) }),
+  'late-news': (stream, hosts, victim) => ({ delay: pick(stream, ['500ms', '2s', '5s', '10s']),
+    ...someNews(stream, hosts, victim) }),
+  'mixed-news': (stream, hosts, victim) => ({ reorder: pick(stream, ['50%', '80%']), by: pick(stream, ['1s', '5s']),
+    ...someNews(stream, hosts, victim) }),
   'delay': (stream, _hosts, victim) => ({ delay: pick(stream, ['20ms', '200ms', '1s', '3s']), from: [victim] }),
   'reorder': (stream, _hosts, victim) => ({ reorder: pick(stream, SHARES), by: pick(stream, ['10ms', '500ms', '2s']),
     from: [victim] }),

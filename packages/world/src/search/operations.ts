@@ -11,7 +11,8 @@ const services = ({ cluster }: Scope): readonly Subject[] => cluster.services;
 const recreatable = (subjects: typeof containers) => (scope: Scope): readonly Subject[] =>
   subjects(scope).filter(({ line }) => line !== '');
 
-const networkFlag = ({ networks: [network] }: Subject): string => (network === undefined ? '' : `--network ${network} `);
+const networkFlag = ({ networks: [network] }: Subject): string =>
+  (network === undefined ? '' : `--network ${network} `);
 
 function otherHost(stream: RandomStream, host: string, { cluster }: Scope): string {
   const others = cluster.hosts.filter((each) => each !== host);
@@ -29,7 +30,8 @@ const onService = (line: (stream: RandomStream, service: Subject) => string, sub
 const onNode = (change: string, back: string): Operation => on(services, (stream, service, scope) => {
   const node = pick(stream, scope.cluster.hosts);
   const client = clientOf(stream, service, scope);
-  return [[0, client, `docker node ${change} ${node}`], [pause(stream) + SECOND, client, `docker node ${back} ${node}`]];
+  return [[0, client, `docker node ${change} ${node}`],
+    [pause(stream) + SECOND, client, `docker node ${back} ${node}`]];
 });
 
 /** Only the first probe follows the interval, as with `--health-start-interval`: short intervals stay cheap. */

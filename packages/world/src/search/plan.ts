@@ -30,14 +30,20 @@ export type Plan = readonly Action[];
 
 const SEEDS = 0x1_0000_0000;
 
+/** These have many variants, and their effect depends on the order of messages: they are drawn three times as often. */
+const FAVOURED: ReadonlySet<string> = new Set<FaultKind | OperationKind>(
+  ['lost-news', 'late-news', 'mixed-news', 'replace', 'move', 'come-and-go']);
+const weighted = <T extends string>(kinds: readonly T[]): T[] =>
+  kinds.flatMap((kind) => (FAVOURED.has(kind) ? [kind, kind, kind] : [kind]));
+
 /** Each plan keeps to a random subset of kinds and hosts (swarm testing): narrow plans find more than broad ones. */
 export function drawPlan(budget: Budget, seed: number): Plan {
   const stream = new RandomStream(seed, 'explore/schedule');
   const victims = someOf(stream, budget.hosts);
   const faults = someOf(stream, kindsFor(budget.kinds, budget.cluster.hosts.length));
   const operations = someOf(stream, budget.operations.filter((kind) => OPERATIONS[kind].isPossible(budget)));
-  const groups: Choice[][] = [faults.map((fault) => ({ fault, victims })),
-    [...operations.map((operation) => ({ operation })), ...budget.steps.map((step) => ({ step }))],
+  const groups: Choice[][] = [weighted(faults).map((fault) => ({ fault, victims })),
+    [...weighted(operations).map((operation) => ({ operation })), ...budget.steps.map((step) => ({ step }))],
   ].filter((group) => group.length > 0);
   const moment = momentsOf(stream, budget.between);
   return Array.from({ length: groups.length === 0 ? 0 : between(stream, budget.count) },

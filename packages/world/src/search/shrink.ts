@@ -2,8 +2,8 @@
 // debugging, after Zeller), fewer steps and hosts around them, then simpler ones. It runs nothing itself: it yields
 // candidates, best first, and is told the place of the first that failed the same way.
 
-import type { Json } from '@netreel/sim';
-import { type Trial, type WrittenStep, inOrderOfTime, isSeed } from './happening.js';
+import { type Json, MINUTE, type SimTime } from '@netreel/sim';
+import { type Trial, type WrittenStep, inOrderOfTime, isSeed, momentOf, pinned } from './happening.js';
 import { simplerForms } from './simpler.js';
 
 /** Candidates out; in comes the place of the first that still fails, or -1. */
@@ -22,6 +22,7 @@ export function* withFewerBugs(trial: Trial): Shrinking<Trial> {
 export function* shrunk(trial: Trial, keepsSteps = false): Shrinking<Trial> {
   let best = yield* withFewerBugs(trial);
   best = yield* withFewer(best, 'meanwhile');
+  best = yield* withShorterGaps(best, momentOf(trial.meanwhile[0] ?? {}));
   if (!keepsSteps) {
     best = yield* withFewer(best, 'steps');
     best = yield* withFewerHosts(best);
@@ -64,6 +65,20 @@ function* fewest<T>(all: readonly T[], having: (items: readonly T[]) => Trial): 
 function split<T>(items: readonly T[], pieces: number): T[][] {
   return Array.from({ length: pieces }, (_, piece) =>
     items.slice(Math.floor((piece * items.length) / pieces), Math.floor(((piece + 1) * items.length) / pieces)));
+}
+
+/** Steps that are left of several schedules lie minutes apart. Whole minutes go, which keeps timers in phase. */
+function* withShorterGaps(trial: Trial, from: SimTime): Shrinking<Trial> {
+  let best = trial;
+  for (let index = 0; index < best.meanwhile.length; index++) {
+    const { meanwhile } = best;
+    const earliest = index === 0 ? from : momentOf(meanwhile[index - 1]!);
+    const savedNs = Math.floor((momentOf(meanwhile[index]!) - earliest) / MINUTE) * MINUTE;
+    const closer = { ...best,
+      meanwhile: meanwhile.map((step, each) => (each < index ? step : pinned(step, momentOf(step) - savedNs))) };
+    if (savedNs > 0 && (yield [closer]) === 0) best = closer;
+  }
+  return best;
 }
 
 function* withFewerHosts(trial: Trial): Shrinking<Trial> {
