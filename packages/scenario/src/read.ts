@@ -3,6 +3,7 @@
 import { dirname, join } from 'node:path';
 import { MESSAGE_KINDS } from '@netreel/host';
 import { type Budget, DRIVERS, type Scenario, type Step, type WrittenStep, clusterOf, kindsFor } from '@netreel/world';
+import { formatIpv4 } from '@netreel/wire';
 import { stringify } from 'yaml';
 import { ownCheck } from './own-check.js';
 import { type Path, checked } from './checked.js';
@@ -155,7 +156,9 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
   const cluster = clusterOf(hosts, shape.steps as readonly WrittenStep[]);
   const drivers = explore.drivers
     ?? DRIVERS.filter((each) => each === 'bridge' || cluster.networks.some(({ driver }) => driver === each));
+  const addresses = Object.fromEntries(scenarioOf(source).lab.nodes
+    .map((node) => [node.name, formatIpv4(node.address)]));
   return { count: explore.faults, between: explore.between ?? between, lastingNs: explore.lasting,
     hosts: explore.hosts ?? hosts, kinds: explore.kinds, operations: explore.operations,
-    cluster, drivers, steps: explore.steps as readonly WrittenStep[] };
+    cluster, drivers, addresses, steps: explore.steps as readonly WrittenStep[] };
 }

@@ -11,6 +11,8 @@ export interface Scope {
   readonly cluster: Cluster;
   /** Hosts whose daemons may be disturbed. */
   readonly hosts: readonly string[];
+  /** The address of each host. */
+  readonly addresses: Readonly<Record<string, string>>;
   /** Drivers of networks that may be created. */
   readonly drivers: readonly string[];
 }

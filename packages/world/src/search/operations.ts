@@ -60,7 +60,7 @@ const operations = {
     const { host } = neighbour;
     const port = 20_000 + stream.below(1000);
     const protocol = pick(stream, ['tcp', 'udp']);
-    const send = `echo hello | nc ${protocol === 'udp' ? '-u -p 4000 ' : ''}-w 1 ${host} ${port}`;
+    const send = `echo hello | nc ${protocol === 'udp' ? '-u -p 4000 ' : ''}-w 1 ${scope.addresses[host]} ${port}`;
     return [[0, host, `docker run -d --name port-${port} ${networkFlag(neighbour)}-p ${port}:80/${protocol} nginx`],
       [SECOND, otherHost(stream, host, scope),
         `docker run -d --rm alpine sh -c 'apk add netcat-openbsd; for i in $(seq 6); do ${send}; sleep 15; done'`]];

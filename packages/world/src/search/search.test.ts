@@ -13,7 +13,7 @@ const steps: WrittenStep[] = [{ host1: 'docker run -d --name web --network ov ng
   { host3: 'docker run -d --name=db redis' }, { wait: '60s' }];
 const budget: Budget = { count: [40, 40], between: [10 * SECOND, 40 * SECOND], lastingNs: [SECOND, 20 * SECOND], hosts,
   kinds: FAULT_KINDS, steps: [{ host1: 'docker restart web' }],
-  operations: [], drivers: [], cluster: clusterOf(hosts, steps) };
+  operations: [], drivers: [], addresses: {}, cluster: clusterOf(hosts, steps) };
 
 /** Shrinks `trial` while `fails` says so; counts how often it was asked. */
 function shrink(trial: Trial, fails: (trial: Trial) => boolean): { readonly least: Trial; readonly runs: number } {
