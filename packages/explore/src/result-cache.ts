@@ -6,18 +6,24 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { dirname } from 'node:path';
 import type { Job, Report } from './job.js';
 
+/** The file is read as a whole. A full one takes no more, and the next search empties it. */
+const BYTES_MAX = 200e6;
+
 export class ResultCache {
   private readonly reports = new Map<string, Report>();
   private pending = '';
+  private sizeBytes = 0;
 
   /** `build`: of the code that ran the trials. */
   constructor(private readonly file: string, build: string) {
     const [first = '', ...lines] = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
-    if (first !== build) {
+    const sizeBytes = lines.reduce((sum, { length }) => sum + length + 1, 0);
+    if (first !== build || sizeBytes >= BYTES_MAX) {
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, `${build}\n`);
       return;
     }
+    this.sizeBytes = sizeBytes;
     for (const line of lines) {
       // The last line may have been cut short when the machine went down.
       if (line.endsWith(']')) this.reports.set(...JSON.parse(line) as [string, Report]);
@@ -36,6 +42,7 @@ export class ResultCache {
   }
 
   keep(key: string, report: Report): void {
+    if (this.sizeBytes >= BYTES_MAX) return;
     this.reports.set(key, report);
     this.pending += `${JSON.stringify([key, report])}\n`;
     if (this.pending.length > 10_000) this.flush();
@@ -43,6 +50,7 @@ export class ResultCache {
 
   flush(): void {
     appendFileSync(this.file, this.pending);
+    this.sizeBytes += this.pending.length;
     this.pending = '';
   }
 }

@@ -74,7 +74,8 @@ export class Series {
       all.push(...own.map((step) => pinned(step, momentOf(step) + laterNs)));
       const until = budget.between[0] + laterNs + lengthNs;
       cluster = clusterAfter(cluster, drawn);
-      const repaired = this.isPossible ? repairs(drawn, cluster).map((step) => pinned(step, until - REPAIR_NS)) : [];
+      const repairedAt = Math.max(until - REPAIR_NS, momentOf(all.at(-1)!) + SECOND);
+      const repaired = this.isPossible ? repairs(drawn, cluster).map((step) => pinned(step, repairedAt)) : [];
       all.push(...repaired);
       const alone = this.trial(bugs, own, 1);
       const isAlone = all.length === own.length;

@@ -23,8 +23,8 @@ export async function likelyCommand(context: CommandContext, reference: string, 
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const { manifest, cutOffs } = await readReplayPlan(journal, run);
     if (manifest.scenario === '' || manifest.mode === 'live' || manifest.forks !== undefined) {
-      throw new UserError(EXIT.wrong, `${run} is no run of a scenario alone: ` +
-        'there is nothing to live other futures of');
+      throw new UserError(EXIT.wrong, `${run} is a live or forked run: ` +
+        'likely needs a run of a scenario file');
     }
     const outcome = await journal.summary(run) as unknown as Outcome | undefined;
     const check = options.check ?? outcome?.checks.find(({ held }) => !held)?.name;
@@ -52,7 +52,7 @@ export async function likelyCommand(context: CommandContext, reference: string, 
         });
       progress.end();
       const write = options.json === true ? context.err : context.out;
-      write(`How likely ${check} was to fail, by the moment from which on everything could have come differently:\n\n` +
+      write(`How likely ${check} was to fail, by the moment at which the futures branch off:\n\n` +
         `${likelihoodLines(points).join('\n')}\n`);
       const rise = steepest(points);
       if (rise !== undefined) {

@@ -19,10 +19,13 @@ export function drawSchedule(budget: Budget, seed: number): WrittenStep[] {
 export function scheduleOf(budget: Budget, plan: Plan): WrittenStep[] {
   const commands: WrittenStep[] = [];
   let { cluster } = budget;
+  /** Drawn, but later than the current action. */
+  let pending: WrittenStep[] = [];
   for (const action of [...plan].sort((a, b) => a.at - b.at)) {
+    cluster = clusterAfter(cluster, pending.filter((step) => momentOf(step) <= action.at));
     const steps = commandsOf(action, { ...budget, cluster });
     commands.push(...steps);
-    cluster = clusterAfter(cluster, steps);
+    pending = inOrderOfTime([...pending.filter((step) => momentOf(step) > action.at), ...steps]);
   }
   const faults = plan.flatMap((action) => ('fault' in action ? [faultOf(action, budget, commands)] : []));
   return inOrderOfTime([...faults, ...commands]);

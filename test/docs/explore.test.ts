@@ -1,0 +1,19 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { FAULT_KINDS, OPERATION_KINDS } from '@netreel/world';
+import { blocksOf, code, pageText } from './markdown.js';
+import { terminal } from './terminal.js';
+
+const PAGE = 'docs/explore.md';
+const reader = terminal();
+
+it('the walk finds a bug, and the file that it writes fails again', async () => {
+  writeFileSync(join(reader.folder, 'cluster.yaml'), blocksOf(PAGE, 'yaml cluster.yaml')[0]!);
+  const output = await reader.type(blocksOf(PAGE, 'sh').join(''));
+  expect(output).toMatch(/known bug old-service-names-stay[^]*Coverage: [1-9][^]*found something/);
+  expect(output).toMatch(/found something[^]*✗ derived-state[^]*still fails[^]*100 %/);
+}, 600_000);
+
+it('the page lists every fault and operation', () => {
+  expect([...FAULT_KINDS, ...OPERATION_KINDS].filter((kind) => !pageText(PAGE).includes(code(kind)))).toEqual([]);
+});
