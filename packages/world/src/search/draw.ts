@@ -4,7 +4,7 @@ import { RandomStream, SECOND, writeDuration } from '@netreel/sim';
 import { GRAIN_NS, type Range, clamped, inGrains, lengthOf, pause, pick } from './choice.js';
 import { clusterAfter, hostOf } from './cluster.js';
 import { type WrittenStep, inOrderOfTime, momentOf, pinned } from './happening.js';
-import { type FaultKind, drawFault } from './kinds.js';
+import { type FaultKind, drawFault, newsKinds } from './kinds.js';
 import { OPERATIONS } from './operations.js';
 import { type Action, type Budget, type Plan, drawPlan } from './plan.js';
 
@@ -17,18 +17,18 @@ export function drawSchedule(budget: Budget, seed: number): WrittenStep[] {
 }
 
 export function scheduleOf(budget: Budget, plan: Plan): WrittenStep[] {
-  const commands: WrittenStep[] = [];
+  const operations: WrittenStep[][] = [];
   let { cluster } = budget;
   /** Drawn, but later than the current action. */
   let pending: WrittenStep[] = [];
   for (const action of [...plan].sort((a, b) => a.at - b.at)) {
     cluster = clusterAfter(cluster, pending.filter((step) => momentOf(step) <= action.at));
     const steps = commandsOf(action, { ...budget, cluster });
-    commands.push(...steps);
+    operations.push(steps);
     pending = inOrderOfTime([...pending.filter((step) => momentOf(step) > action.at), ...steps]);
   }
-  const faults = plan.flatMap((action) => ('fault' in action ? [faultOf(action, budget, commands)] : []));
-  return inOrderOfTime([...faults, ...commands]);
+  const faults = plan.flatMap((action) => ('fault' in action ? [faultOf(action, budget, operations)] : []));
+  return inOrderOfTime([...faults, ...operations.flat()]);
 }
 
 function commandsOf(action: Action, budget: Budget): WrittenStep[] {
@@ -42,12 +42,15 @@ function commandsOf(action: Action, budget: Budget): WrittenStep[] {
 
 /** A fault does most while something changes, so three in four are aimed at a command. */
 function faultOf({ fault, victims, at, seed }: Extract<Action, { fault: FaultKind }>, budget: Budget,
-  commands: readonly WrittenStep[]): WrittenStep {
+  operations: readonly (readonly WrittenStep[])[]): WrittenStep {
   const stream = new RandomStream(seed, 'explore/fault');
   const lengthNs = lengthOf(stream, budget.lastingNs);
   const step = (from: number, hosts: readonly string[], ns: number): WrittenStep =>
     pinned({ fault: { ...drawFault(fault, stream, budget.cluster.hosts, hosts), for: writeDuration(ns) } }, from);
+  const commands = operations.flat();
   if (stream.chance(1, 4) || commands.length === 0) return step(at, victims, lengthNs);
+  const reordering = fault === 'late-news' ? overtaking(stream, budget, operations) : undefined;
+  if (reordering !== undefined) return reordering;
   const command = pick(stream, commands);
   const host = hostOf(command, budget.cluster) ?? '';
   // It strikes in the middle of the command, soon after it, covers it, covers only it, or ends just after it.
@@ -56,4 +59,20 @@ function faultOf({ fault, victims, at, seed }: Extract<Action, { fault: FaultKin
     [pause(stream, 4) - lengthNs, lengthNs]]);
   return step(clamped(momentOf(command) + offsetNs, budget.between),
     stream.chance(1, 2) && budget.hosts.includes(host) ? [host] : victims, ns);
+}
+
+/** Delays the gossip about an operation's first command until its last command has overtaken it. */
+function overtaking(stream: RandomStream, budget: Budget, operations: readonly (readonly WrittenStep[])[]):
+WrittenStep | undefined {
+  const spans = operations.filter(({ length }) => length > 1)
+    .map((steps) => ({ host: hostOf(steps[0]!, budget.cluster)!, from: momentOf(steps[0]!),
+      to: momentOf(steps.at(-1)!) }))
+    .filter(({ host, from, to }) => from < to && budget.hosts.includes(host));
+  if (spans.length === 0) return undefined;
+  const { host, from, to } = pick(stream, spans);
+  // If the fault also covers the last command, only the other kinds of gossip overtake.
+  const until = to + stream.below(2) * 2 * SECOND;
+  const lengthNs = clamped(until - from, budget.lastingNs);
+  return pinned({ fault: { delay: writeDuration(to - from + 2 * SECOND), kind: newsKinds(stream), from: [host],
+    for: writeDuration(lengthNs) } }, clamped(Math.min(from, until - lengthNs), budget.between));
 }

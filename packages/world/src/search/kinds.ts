@@ -1,7 +1,7 @@
 // The faults that a search draws from, in the words of scenario files.
 
 import type { Json, RandomStream } from '@netreel/sim';
-import { pick, someOf } from './choice.js';
+import { pick } from './choice.js';
 
 type WrittenFault = { readonly [key: string]: Json };
 type Draw = (stream: RandomStream, hosts: readonly string[], victim: string) => WrittenFault;
@@ -24,11 +24,17 @@ const NEWS = [['TableEntriesSent'], ['NetworkAttachmentsSent'],
   ['TableSyncAsked', 'TableSyncAnswered', 'TableSyncReturned', 'StateSyncAsked', 'StateSyncAnswered',
     'StateSyncReturned']] as const;
 
+/** The message types of some kinds of gossip, never none. */
+export function newsKinds(stream: RandomStream): string[] {
+  const wanted = 1 + stream.below((1 << NEWS.length) - 1);
+  return NEWS.filter((_, place) => (wanted & (1 << place)) !== 0).flat();
+}
+
 /** Some kinds of gossip, to the victim, from it, or on one of its paths. */
 function someNews(stream: RandomStream, hosts: readonly string[], victim: string): WrittenFault {
   const paths: readonly WrittenFault[] = [{ to: [victim] }, { from: [victim] }, { from: [victim] },
     { from: [victim], to: [pick(stream, others(hosts, victim))] }];
-  return { kind: someOf<readonly string[]>(stream, NEWS).flat(), ...pick(stream, paths) };
+  return { kind: newsKinds(stream), ...pick(stream, paths) };
 }
 
 /** By the name that a budget calls them. */

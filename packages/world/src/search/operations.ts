@@ -63,7 +63,8 @@ const operations = {
     const send = `echo hello | nc ${protocol === 'udp' ? '-u -p 4000 ' : ''}-w 1 ${scope.addresses[host]} ${port}`;
     return [[0, host, `docker run -d --name port-${port} ${networkFlag(neighbour)}-p ${port}:80/${protocol} nginx`],
       [SECOND, otherHost(stream, host, scope),
-        `docker run -d --rm alpine sh -c 'apk add netcat-openbsd; for i in $(seq 6); do ${send}; sleep 15; done'`]];
+        `docker run -d --rm alpine sh -c 'apk add netcat-openbsd; for i in $(seq 6); do ${send}; sleep 15; done'`],
+      [2 * SECOND + pause(stream, 7), host, `docker ${pick(stream, ['rm -f', 'restart -t 1'])} port-${port}`]];
   }),
   'scale': onService((stream, { name }) => `docker service scale -d ${name}=${pick(stream, [0, 1, 2, 3, 4, 6, 12])}`),
   'roll': onService((_stream, { name }) => `docker service update -d --force ${name}`),

@@ -30,11 +30,11 @@ export type Plan = readonly Action[];
 
 const SEEDS = 0x1_0000_0000;
 
-/** These have many variants, and their effect depends on the order of messages: they are drawn three times as often. */
-const FAVOURED: ReadonlySet<string> = new Set<FaultKind | OperationKind>(
-  ['lost-news', 'late-news', 'mixed-news', 'replace', 'move', 'come-and-go']);
-const weighted = <T extends string>(kinds: readonly T[]): T[] =>
-  kinds.flatMap((kind) => (FAVOURED.has(kind) ? [kind, kind, kind] : [kind]));
+/** Kinds whose effect depends on the order of messages need more tries. All others have the weight 1. */
+const WEIGHTS: { readonly [kind in FaultKind | OperationKind]?: number } =
+  { 'late-news': 6, 'lost-news': 2, 'mixed-news': 2, 'pause': 4, 'replace': 3, 'move': 4, 'come-and-go': 3 };
+const weighted = <T extends FaultKind | OperationKind>(kinds: readonly T[]): T[] =>
+  kinds.flatMap((kind) => new Array<T>(WEIGHTS[kind] ?? 1).fill(kind));
 
 /** Each plan keeps to a random subset of kinds and hosts (swarm testing): narrow plans find more than broad ones. */
 export function drawPlan(budget: Budget, seed: number): Plan {
