@@ -4,7 +4,7 @@
 
 import type { QuirkName } from '@netreel/sim';
 import { type Budget, type Plan, type Trial, drawPlan, isSeed } from '@netreel/world';
-import { Corpus } from './coverage/corpus.js';
+import { Corpus } from './guidance/corpus.js';
 import { withInventory } from './inventory.js';
 import type { WorkerPool } from './pool/worker-pool.js';
 import type { ResultCache } from './result-cache.js';

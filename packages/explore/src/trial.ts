@@ -7,7 +7,7 @@ import { Judge, type LabFold, liveLab } from '@netreel/views';
 import { type Ending, ForkedOperator, type Operator, type Scenario, ScenarioOperator, type Step, World,
   isAnswerEvent } from '@netreel/world';
 import { questionsOf } from '@netreel/lab';
-import { CoverageProbe, type Features } from './coverage/probe.js';
+import { CoverageProbe, type Features } from './guidance/probe.js';
 import { inventoryOf } from './inventory.js';
 import { type Stretch, Stretches } from './stretches.js';
 import { type FailureSignature, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';

@@ -4,7 +4,7 @@ import type { SimTime } from '@netreel/sim';
 import type { Judgement } from '@netreel/views';
 import type { Ending, Scenario, StepResult } from '@netreel/world';
 import { evaluateSteps } from '@netreel/lab';
-import type { Features } from './coverage/probe.js';
+import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';
 
 /** By what one kind of failure is told from another. */
