@@ -111,9 +111,15 @@ importers:
 
   packages/console:
     dependencies:
+      '@netreel/docker-api':
+        specifier: workspace:*
+        version: link:../docker-api
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../docker-socket
+      '@netreel/explore':
+        specifier: workspace:*
+        version: link:../explore
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
@@ -138,6 +144,9 @@ importers:
       ws:
         specifier: 8.23.4
         version: 8.23.4
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
     devDependencies:
       '@types/ws':
         specifier: 8.18.2

@@ -18,6 +18,7 @@ const STARTED = {
   main: 'packages/cli/src/main.ts',
   thread: 'packages/runtime/src/journal/thread/thread.ts',
   'inspector-thread': 'packages/lab/src/debug/inspector-thread.ts',
+  'index-thread': 'packages/lab/src/past/index/index-thread.ts',
   keeper: 'packages/lab/src/live/outside/keeper.ts',
   'search-thread': 'packages/explore/src/pool/search-thread.ts',
   'search-process': 'packages/explore/src/pool/search-process.ts',

@@ -8,9 +8,11 @@ const source = join(root, 'packages', 'page', 'src');
 
 /** `build` is esbuild's. */
 export async function bundlePage(build, folder) {
-  await build({ entryPoints: { page: join(source, 'page.tsx') }, outdir: folder, bundle: true, splitting: true,
-    format: 'esm', chunkNames: '[name]-[hash]', minify: true, target: 'es2022', jsx: 'automatic',
-    jsxImportSource: 'preact',
-    legalComments: 'eof', logLevel: 'error' });
-  copyFileSync(join(source, 'index.html'), join(folder, 'index.html'));
+  const options = { outdir: folder, bundle: true, minify: true, target: 'es2022', jsx: 'automatic',
+    jsxImportSource: 'preact', legalComments: 'eof', logLevel: 'error' };
+  await build({ ...options, entryPoints: [join(source, 'page.tsx')], splitting: true, format: 'esm',
+    chunkNames: '[name]-[hash]' });
+  // One script that HTML reports carry inline.
+  await build({ ...options, entryPoints: [join(source, 'report.tsx')], format: 'iife', loader: { '.css': 'text' } });
+  for (const name of ['index.html', 'theme.css']) copyFileSync(join(source, name), join(folder, name));
 }

@@ -1,6 +1,7 @@
 // A real browser of this machine, if it has one: found on the path, never downloaded.
 
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { type Browser, type Page, chromium } from 'playwright-core';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
@@ -24,4 +25,14 @@ export function troublesOf(page: Page): readonly string[] {
   page.on('pageerror', ({ message }) => troubles.push(message));
   page.on('console', (said) => { if (said.type() === 'error') troubles.push(said.text()); });
   return troubles;
+}
+
+/** What axe-core finds in the page as it is. */
+export async function violationsOf(page: Page): Promise<unknown> {
+  // As a script of the page it would be refused by its security policy.
+  if (await page.evaluate('typeof axe') === 'undefined') {
+    await page.evaluate(`${readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')}; 0`);
+  }
+  return page.evaluate(`axe.run({ resultTypes: ['violations'], preload: false }).then(({ violations }) =>
+    violations.map(({ id, nodes }) => id + ': ' + nodes[0].html.slice(0, 120)))`);
 }

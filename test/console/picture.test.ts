@@ -54,7 +54,7 @@ describe('the map', () => {
   const room = { width: 900, height: 500 };
 
   it('has a place for all that was ever there, so that nothing moves with the moment', () => {
-    const { cards, detail } = layoutOf(NODES, busyHistory(20), false, room);
+    const { cards, detail } = layoutOf(NODES, [busyHistory(20)], false, room);
     expect(detail).toBe('full');
     expect(cards.map(({ name }) => name)).toEqual(['host1', 'host2', 'host10']);
     expect([...cards[0]!.sections[0]!.places.keys()].sort()).toEqual(['web.0', 'web.1', 'web.2', 'web.3', 'web.4']);
@@ -62,7 +62,7 @@ describe('the map', () => {
 
   it('stands in rows when there are many hosts, none upon another', () => {
     const nodes = Array.from({ length: 300 }, (_, node) => ({ name: `host${node}`, kind: 'host' }));
-    const { cards, detail, width, height } = layoutOf(nodes, new RunHistory(), false, room);
+    const { cards, detail, width, height } = layoutOf(nodes, [new RunHistory()], false, room);
     expect(detail).toBe('tiles');
     expect(new Set(cards.map(({ x, y }) => `${x} ${y}`)).size).toBe(300);
     expect(width / height).toBeGreaterThan(1);

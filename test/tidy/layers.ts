@@ -38,7 +38,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'library': ['sim', 'programs', 'engine', 'docker-socket', 'host', 'nodejs', 'world', 'views', 'runtime', 'scenario',
     'lab'],
   'explore': ['sim', 'host', 'nodejs', 'world', 'views', 'scenario', 'lab', 'runtime'],
-  'console': [...PURE_BASE, 'host', 'views', 'docker-socket', 'runtime', 'scenario', 'lab'],
+  'console': [...PURE_BASE, 'docker-api', 'host', 'views', 'docker-socket', 'runtime', 'scenario', 'lab', 'explore'],
   // Runs in browsers, and knows the answers of the console by their types alone.
   'page': ['console', 'views'],
   'cli': [...PURE_BASE, 'engine', 'docker-api', 'docker-socket', 'host', 'world', 'views', 'protocol', 'runtime',
@@ -82,7 +82,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   '@types/ws': { rooms: ['console', 'lab'] },
   'sucrase': { room: 'scenario' },
   // Scenarios are read there, compose files by docker's own command line.
-  'yaml': { rooms: ['scenario', 'explore', 'cli', 'docker-cli'] },
+  'yaml': { rooms: ['console', 'scenario', 'explore', 'cli', 'docker-cli'] },
   'zod': { rooms: ['scenario', 'cli'] },
 };
 

@@ -1,12 +1,16 @@
 // What the console's server answers: one set of types for it and for the page. Times are virtual nanoseconds, nodes are
 // indexes into the run's list of nodes.
 
-import type { LabState, LabStatus } from '@netreel/lab';
-import type { ItemChange, Packet, Station } from '@netreel/views';
+import type { SearchRecord } from '@netreel/explore';
+import type { Density, EventLine, FaultSpan, LabState, LabStatus, PictureChange } from '@netreel/lab';
+import type { Packet, Station } from '@netreel/views';
 
+export type { FindingRecord, Likelihood, SearchRecord } from '@netreel/explore';
+export type { Density, EventLine, EventLines, FaultSpan, PictureChange, PictureItem } from '@netreel/lab';
 export type { Packet, Station } from '@netreel/views';
 
 export interface RunList {
+  /** The lab that this console belongs to comes first. */
   readonly live: readonly { readonly run: string; readonly name: string | null; readonly hosts: readonly string[] }[];
   /** Oldest first. */
   readonly runs: readonly ListedRun[];
@@ -19,30 +23,13 @@ export interface ListedRun {
   readonly verdict: string;
 }
 
-/** What a host looks like from a moment on. */
-export interface PictureChange {
-  readonly at: number;
-  readonly node: number;
-  readonly changes: readonly ItemChange[];
-}
-
-export interface FaultSpan {
-  /** `fault-1`, as `netreel fault rm` knows it. */
-  readonly name: string;
-  readonly from: number;
-  /** Null as long as it holds. */
-  readonly until: number | null;
-  /** `loss 30%`, `partition`. */
-  readonly kind: string;
-  /** `host2`, `host1 | host2, host3`. */
-  readonly where: string;
-  /** Hosts that it strikes; empty for all. */
-  readonly hosts: readonly string[];
-}
-
 /** What came since the last look; the first look has everything so far. */
 export interface Growth {
   readonly end: number;
+  /** The latest moment at which the run can be forked. */
+  readonly lastWindow: number;
+  /** Why the run could not be read to its end; else empty. */
+  readonly trouble: string;
   readonly records: number;
   readonly changes: readonly PictureChange[];
   /** All of them, when one has changed. */
@@ -58,27 +45,6 @@ export interface RunHead {
   readonly nodes: readonly { readonly name: string; readonly kind: string }[];
   readonly checks: readonly { readonly name: string; readonly held: boolean; readonly at?: number;
     readonly detail: string }[];
-}
-
-/** By lane: how many records fall into each of the equal parts of a span. */
-export type Density = Readonly<Record<string, readonly number[]>>;
-
-export interface EventLine {
-  readonly at: number;
-  readonly node: number;
-  readonly sequence: number;
-  readonly kind: string;
-  readonly text: string;
-  /** Where a message goes. */
-  readonly target?: number;
-}
-
-/** Lines on both sides of a moment. */
-export interface EventLines {
-  readonly lines: readonly EventLine[];
-  /** Nothing that was asked for is before the first line, or behind the last. */
-  readonly isFirst: boolean;
-  readonly isLast: boolean;
 }
 
 /** Packets of one kind between two places. */
@@ -127,4 +93,38 @@ export interface LabInfo extends Pick<LabState, 'run' | 'mode' | 'pace' | 'apiVe
   Pick<LabStatus, 'virtualNs' | 'faults' | 'ports'> {
   readonly name: string | null;
   readonly hosts: readonly string[];
+}
+
+export interface Namespace {
+  readonly id: string;
+  /** `the host`, a container's name, `network front`, `balancer of front`. */
+  readonly owner: string;
+}
+
+export interface Difference {
+  /** Null if the histories are equal. `sequence` is null where this run has no record at that moment. */
+  readonly first: { readonly at: number; readonly node: number; readonly sequence: number | null } | null;
+}
+
+export interface ExportedScenario {
+  readonly text: string;
+  /** What was done in the run and cannot be written as a step. */
+  readonly warnings: readonly string[];
+}
+
+/** A run as an HTML report holds it, in place of a server. */
+export interface RunSnapshot {
+  readonly head: RunHead;
+  readonly growth: Growth;
+  readonly density: Density;
+  readonly lines: readonly EventLine[];
+  /** Flows in short spans that end at `at`. */
+  readonly traffic: readonly { readonly at: number; readonly flows: readonly Flow[] }[];
+  /** The report has no traffic after this moment. */
+  readonly trafficUntil: number;
+}
+
+export interface ReportData {
+  readonly runs: readonly RunSnapshot[];
+  readonly searches: readonly SearchRecord[];
 }

@@ -1,97 +1,101 @@
-// One run as the page follows it. A recorded run is read from its beginning and a live one as it grows: to the page
-// both are a picture that becomes longer.
+// Pushes a run to its followers as the index grows. Recorded and live runs take the same path.
 
-import { type Journal, wallClock } from '@netreel/runtime';
-import { type OpenedRun, followRecords, recordsInOrder } from '@netreel/lab';
-import type { Placed } from '@netreel/views';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import type { RunIndex } from '@netreel/lab';
 import type { Growth } from './api.js';
-import { RunPicture } from './picture.js';
 
 type Listener = (growth: Growth) => void;
 
-/** The page hears of what was read no more often than that. */
-const TELL_EVERY_MS = 200;
+const PUSH_EVERY_MS = 200;
 
-/** What time it is in the lab that writes the run; undefined once it is down. */
+/** The virtual time of the lab that records the run; undefined once it no longer does. */
 export type LabClock = () => Promise<number | undefined>;
 
 export class RunFeed {
-  readonly picture: RunPicture;
-  isRead = false;
-  /** Kept once the first part of the run has been read. */
-  readonly begun: Promise<void>;
-  private readonly listeners = new Map<Listener, { changes: number; faults: number }>();
-  private toldMs = 0;
-  private hasBegun!: () => void;
-
   isLive: boolean;
+  private isRead = false;
+  private isClosed = false;
+  private trouble = '';
+  private pushedMs = 0;
+  private reading: Promise<void> | undefined;
+  private readonly listeners = new Map<Listener, { changes: number; faults: number }>();
 
-  /** `clock`: of the lab that writes this run, if it is up. */
-  constructor(private readonly journal: Journal, readonly opened: OpenedRun, clock: LabClock | undefined,
-    private readonly failed: (error: Error) => void) {
+  /** `now`: a moment that the run is known to have reached, as time passes in a quiet lab without a record. */
+  constructor(readonly index: RunIndex, private now: number, private readonly clock?: LabClock) {
     this.isLive = clock !== undefined;
-    this.picture = new RunPicture(opened.lab);
-    this.begun = new Promise((resolve) => { this.hasBegun = resolve; });
-    void this.read();
-    if (clock !== undefined) void this.keepTime(clock);
+    void this.poll();
   }
 
-  /** Tells all there is, and from then on what comes; the answer ends that. */
+  get end(): number {
+    return Math.max(this.now, this.index.state.end);
+  }
+
+  get isFollowed(): boolean {
+    return this.listeners.size > 0;
+  }
+
+  /** Pushes all there is, and then what comes, until the returned function is called. */
   follow(listener: Listener): () => void {
     this.listeners.set(listener, { changes: 0, faults: -1 });
-    this.tell(listener);
+    this.push(listener);
     return () => { this.listeners.delete(listener); };
   }
 
+  /** Reads what has been recorded by now. */
+  update(): Promise<void> {
+    this.reading ??= this.read().finally(() => { this.reading = undefined; });
+    return this.reading;
+  }
+
+  close(): void {
+    this.isClosed = true;
+  }
+
+  /** Everything, or what a listener has not seen. */
+  growth(seen = { changes: 0, faults: -1 }): Growth {
+    const { overview: { faults }, state: { overview: { changes }, records, lastWindow } } = this.index;
+    const { end, isRead, isLive, trouble } = this;
+    return { end, lastWindow, records, isRead, isLive, trouble, changes: changes.slice(seen.changes),
+      ...(seen.faults === faults.version ? {} : { faults: faults.spans }) };
+  }
+
+  private async poll(): Promise<void> {
+    await this.update();
+    while (this.isLive && !this.isClosed) {
+      await sleep(PUSH_EVERY_MS);
+      if (this.isFollowed) await this.update();
+    }
+  }
+
   private async read(): Promise<void> {
-    const { manifest: { run }, lab } = this.opened;
-    const batches = this.isLive
-      ? followRecords(this.journal, run, lab, { offset: 0, numbers: lab.nodes.map(() => 0) })
-      : recordsInOrder(this.journal, run, lab);
+    if (this.isRead) return;
     try {
-      for await (const batch of batches) await this.take(batch);
+      const now = await this.clock?.();
+      await this.index.advance(async () => {
+        if (performance.now() - this.pushedMs > 2 * PUSH_EVERY_MS) this.pushAll();
+        await nextTurn();
+        return !this.isClosed;
+      });
+      this.isLive = now !== undefined;
+      this.now = now ?? this.now;
+      if (!this.isLive) this.index.save();
     } catch (error) {
-      this.failed(error as Error);
+      this.isLive = false;
+      this.trouble = (error as Error).message;
     }
-    this.picture.settle();
-    this.isRead = true;
-    this.isLive = false;
-    this.hasBegun();
-    this.tellAll();
+    this.isRead = !this.isLive;
+    this.pushAll();
   }
 
-  /** In a quiet lab time goes by without a record. */
-  private async keepTime(clock: LabClock): Promise<void> {
-    while (this.isLive) {
-      await wallClock.sleep(TELL_EVERY_MS);
-      const now = this.listeners.size === 0 ? undefined : await clock();
-      if (now === undefined || now <= this.picture.end) continue;
-      this.picture.end = now;
-      this.tellAll();
-    }
+  private pushAll(): void {
+    this.pushedMs = performance.now();
+    for (const listener of this.listeners.keys()) this.push(listener);
   }
 
-  private async take(batch: readonly Placed[]): Promise<void> {
-    for (const placed of batch) this.picture.take(placed);
-    const now = performance.now();
-    if (!this.isLive && now - this.toldMs < TELL_EVERY_MS) return;
-    this.toldMs = now;
-    if (this.isLive) this.picture.settle();
-    this.hasBegun();
-    this.tellAll();
-    // Questions of the page come between two parts.
-    await new Promise((resolve) => { setImmediate(resolve); });
-  }
-
-  private tellAll(): void {
-    for (const listener of this.listeners.keys()) this.tell(listener);
-  }
-
-  private tell(listener: Listener): void {
-    const told = this.listeners.get(listener)!;
-    const { changes, faults, end, records } = this.picture;
-    listener({ end, records, isRead: this.isRead, isLive: this.isLive, changes: changes.slice(told.changes),
-      ...(told.faults === faults.version ? {} : { faults: faults.spans }) });
-    Object.assign(told, { changes: changes.length, faults: faults.version });
+  private push(listener: Listener): void {
+    const { overview } = this.index;
+    const growth = this.growth(this.listeners.get(listener));
+    this.listeners.set(listener, { changes: overview.state.changes.length, faults: overview.faults.version });
+    listener(growth);
   }
 }

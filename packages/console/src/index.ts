@@ -3,3 +3,5 @@ export type { ConsoleOptions } from './server.js';
 export type * from './api.js';
 export { LabClient } from './client.js';
 export { LAB_COMMANDS } from './commands.js';
+export { exportScenario } from './export/scenario.js';
+export { type EmbeddedConsole, embeddedConsole } from './snapshot.js';

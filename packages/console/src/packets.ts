@@ -6,13 +6,14 @@ import { Worker } from 'node:worker_threads';
 import { type LabState, type LivePacketNews, askControl } from '@netreel/lab';
 import type { Flow, Packet, Packets } from './api.js';
 import { flowsBetween } from './flows.js';
-import type { PacketNews, PacketOrder } from './packet-thread.js';
+import type { PacketOrder } from './packet-thread.js';
 import { placeAfter } from './sorted.js';
+import { PACKETS_MAX, type PacketNews } from './trace-packets.js';
 
 export interface PacketSource {
   readonly list: PacketList;
-  /** To be called before the list is asked. */
-  update(): Promise<void>;
+  /** To be called before the list is asked about a span that starts at `from`. */
+  update(from: number): Promise<void>;
   close(): void;
 }
 
@@ -21,6 +22,10 @@ export class PacketList {
   /** Why there are none, or no more. */
   trouble = '';
   private packets: Packet[] = [];
+
+  get size(): number {
+    return this.packets.length;
+  }
 
   add(packets: readonly Packet[], knownUntil: number): void {
     for (const packet of packets) this.packets.push(packet);
@@ -43,22 +48,35 @@ export class PacketList {
   }
 }
 
-export class ExecutedPackets implements PacketSource {
-  readonly list = new PacketList();
-  private readonly thread: Worker;
+/** A trace that starts in the middle of a run starts so long before the moment that was asked for. */
+const LEAD_NS = 250_000_000;
 
-  constructor(order: PacketOrder) {
-    this.thread = new Worker(join(__dirname, 'packet-thread.js'), { workerData: order });
-    this.thread.on('message', ({ packets, knownUntil, trouble }: PacketNews) => {
-      this.list.add(packets, knownUntil);
-      this.list.trouble = trouble ?? '';
-    });
-    this.thread.on('error', ({ message }: Error) => { this.list.trouble = message; });
-    this.thread.unref();
+/** Holds a window of the run's packets, and re-executes the run when a moment outside of it is wanted. */
+export class ExecutedPackets implements PacketSource {
+  list!: PacketList;
+  private thread!: Worker;
+  private from = 0;
+
+  constructor(private readonly order: Omit<PacketOrder, 'from'>) {
+    this.start();
   }
 
-  async update(): Promise<void> {
-    // The thread tells by itself.
+  async update(from: number): Promise<void> {
+    const { size, knownUntil } = this.list;
+    if (from >= this.from && (size < PACKETS_MAX || from < knownUntil)) return;
+    // The last window tells how much time a full one covers.
+    const leadNs = size < PACKETS_MAX || knownUntil === Infinity ? LEAD_NS : (knownUntil - this.from) / 4;
+    this.from = Math.max(0, Math.floor(from - leadNs));
+    this.close();
+    this.start();
+  }
+
+  private start(): void {
+    const list = this.list = new PacketList();
+    this.thread = new Worker(join(__dirname, 'packet-thread.js'), { workerData: { ...this.order, from: this.from } });
+    this.thread.on('message', ({ packets, knownUntil }: PacketNews) => list.add(packets, knownUntil));
+    this.thread.on('error', ({ message }: Error) => { list.trouble = message; });
+    this.thread.unref();
   }
 
   close(): void {

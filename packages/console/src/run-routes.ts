@@ -1,14 +1,16 @@
 // Routes that read a run, recorded or live.
 
-import { QUIET_KINDS, RECORD_KINDS } from '@netreel/views';
+import { partingsOf } from '@netreel/lab';
+import { QUIET_KINDS, RECORD_KINDS, earliest } from '@netreel/views';
 import type { WebSocket } from 'ws';
-import type { EventLines, Flows, Packets } from './api.js';
+import type { Difference, EventLines, Flows, Packets } from './api.js';
 import { captureOf } from './capture.js';
-import { causesFor, linesAround } from './lines.js';
+import { causesFor } from './causes.js';
+import { exportScenario } from './export/scenario.js';
 import type { PacketList } from './packets.js';
 import { type ApiRequest, HttpError, type Parameters, type Route } from './route.js';
 import type { ServedRun } from './runs.js';
-import { TABLES, shellAt, tableAt } from './tables.js';
+import { TABLES, namespacesAt, shellAt, tableAt } from './tables.js';
 
 const LINES_MAX = 500;
 const PACKETS_MAX = 2_000;
@@ -23,31 +25,37 @@ const LINE = '{ at, node, sequence, kind, text }';
 const listed = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
 const ofRun = (answer: (run: ServedRun, request: ApiRequest) => object | Promise<object>) =>
-  async (request: ApiRequest): Promise<object> =>
-    answer(await request.runs.get(request.parameters.text('RUN')), request);
+  async (request: ApiRequest): Promise<object> => {
+    const run = await request.runs.get(request.parameters.text('RUN'));
+    // A follower is told when there is more; any other client expects all that is recorded.
+    if (!run.feed.isFollowed) await run.feed.update();
+    return answer(run, request);
+  };
 
 export const RUN_ROUTES: readonly Route[] = [
   { method: 'GET', path: '/api/runs', about: 'Recorded runs, oldest first, and live labs.',
     returns: '`{ runs: [{ run, createdAt, verdict }], live: [{ run, name, hosts }] }`',
     answer: ({ runs }) => runs.list() },
   { method: 'WebSocket', path: '/follow/RUN', about: 'The map and the faults of a run, and then each change to them.',
-    returns: '`{ run, nodes, checks }` once, then `{ end, records, changes, faults, isRead, isLive }` for each update',
+    returns: '`{ run, nodes, checks }` once, then ' +
+      '`{ end, lastWindow, records, changes, faults, isRead, isLive, trouble }` for each update',
     connect: follow },
   { method: 'GET', path: '/api/runs/RUN/density', about: 'Record counts over time.',
     takes: { ...SPAN, parts: `number of equal buckets (default 600, at most ${PARTS_MAX})` },
     returns: 'a list of counts for each lane of the timeline',
-    answer: ofRun((run, { parameters }) => run.feed.picture.density.read(...spanOf(run, parameters),
+    answer: ofRun((run, { parameters }) => run.feed.index.overview.density.read(...spanOf(run, parameters),
       Math.max(1, parameters.number('parts', 600, PARTS_MAX)))) },
   { method: 'GET', path: '/api/runs/RUN/events', about: 'Records around a moment, one line of text each.',
     takes: { at: 'the moment', before: `lines up to it (default 100, at most ${LINES_MAX})`, after: 'lines after it',
       kinds: `comma-separated, of ${listed(RECORD_KINDS)} (default: all but ${listed(QUIET_KINDS)})`,
       text: 'only lines that contain it, ignoring case', node: 'only this node' },
-    returns: `\`{ lines: [${LINE}], isFirst, isLast }\``, answer: ofRun(eventsAround) },
+    returns: `\`{ lines: [${LINE}], isFirst, isLast, from, to }\`; \`from\` and \`to\` bound what was searched`,
+    answer: ofRun(eventsAround) },
   { method: 'GET', path: '/api/runs/RUN/causes', about: 'The causes of a record, back to a command or a fault.',
     takes: { node: 'the record\'s node', sequence: 'its number on that node' },
     returns: `\`[${LINE}]\`, the record itself first`,
     answer: ofRun((run, { parameters }) =>
-      causesFor(run.opened, nodeOf(run, parameters), parameters.number('sequence', 0))) },
+      causesFor(run.opened, run.feed.index, nodeOf(run, parameters), parameters.number('sequence', 0))) },
   { method: 'GET', path: '/api/runs/RUN/flows', about: 'Packet counts by sender, receiver and reason of loss.',
     takes: SPAN, returns: '`{ flows: [{ from, to, count, lost }], knownUntil, trouble }`',
     answer: ofRun(flowsBetween) },
@@ -65,17 +73,28 @@ export const RUN_ROUTES: readonly Route[] = [
       if (found !== undefined) return found;
       throw new HttpError(413, 'the capture is too large: choose a shorter span, or use netreel export --pcapng');
     }) },
-  { method: 'GET', path: '/api/runs/RUN/table', about: 'A table of a host or a container at a moment.',
+  { method: 'GET', path: '/api/runs/RUN/table', about: 'A table of a host, a container or a namespace at a moment.',
     takes: { at: 'the moment', host: 'a host\'s name', container: 'a container on it (default: the host itself)',
-      name: listed(TABLES) },
+      namespace: 'the `id` of any network namespace on it', name: listed(TABLES) },
     returns: '`{ isOk, text }`',
     answer: ofRun(async ({ opened }, { parameters }) => {
       const name = parameters.text('name');
-      const found = await tableAt(opened, parameters.number('at', 0), parameters.text('host'),
-        parameters.text('container'), name);
+      const found = await tableAt(opened, parameters.number('at', 0), name, { host: parameters.text('host'),
+        container: parameters.text('container'), namespace: parameters.text('namespace') });
       if (found === undefined) throw new HttpError(404, `no table ${name}; there are ${TABLES.join(', ')}`);
       return found;
     }) },
+  { method: 'GET', path: '/api/runs/RUN/namespaces', about: 'The network namespaces of a host at a moment.',
+    takes: { at: 'the moment', host: 'a host\'s name' }, returns: '`[{ id, owner }]`',
+    answer: ofRun(({ opened }, { parameters }) =>
+      namespacesAt(opened, parameters.number('at', 0), parameters.text('host'))) },
+  { method: 'GET', path: '/api/runs/RUN/difference', about: 'Where the histories of two runs first differ.',
+    takes: { other: 'a run with the same nodes' },
+    returns: '`{ first: { at, node, sequence } }`; `first` is null for equal histories', answer: ofRun(difference) },
+  { method: 'GET', path: '/api/runs/RUN/scenario', about: 'The commands and faults of a run, as a scenario file.',
+    takes: { to: SPAN.to }, returns: '`{ text, warnings }`',
+    answer: ofRun((run, { source, parameters }) =>
+      exportScenario(source.journal, run.head.run, spanOf(run, parameters)[1])) },
   { method: 'POST', path: '/api/runs/RUN/shell',
     about: 'What a read-only command would have printed on a simulated host at a moment.',
     takes: { at: 'the moment', host: 'a host\'s name', line: 'such as `docker ps`' }, returns: '`{ isOk, text }`',
@@ -87,38 +106,47 @@ export const RUN_ROUTES: readonly Route[] = [
     }) },
 ];
 
-async function follow(socket: WebSocket, { runs, source, parameters, signal }: ApiRequest): Promise<void> {
-  const { feed, opened: { manifest: { run }, lab } } = await runs.get(parameters.text('RUN'));
-  const summary = await source.journal.summary(run) as { readonly checks?: readonly object[] } | undefined;
+async function difference({ opened }: ServedRun, { runs, parameters }: ApiRequest): Promise<Difference> {
+  const other = await runs.get(parameters.text('other'));
+  const { partings } = await partingsOf(opened.seeker, other.opened.seeker);
+  const parting = earliest(partings.filter((each) => each !== undefined));
+  if (parting === undefined) return { first: null };
+  const { at, node, first } = parting;
+  return { first: { at, node, sequence: first?.at === at ? first.sequence : null } };
+}
+
+async function follow(socket: WebSocket, { runs, parameters, signal }: ApiRequest): Promise<void> {
+  const run = await runs.get(parameters.text('RUN'));
   if (signal.aborted) return;
-  socket.send(JSON.stringify({ run, nodes: lab.nodes.map(({ name, kind }) => ({ name, kind })),
-    checks: summary?.checks ?? [] }));
-  socket.on('close', feed.follow((growth) => {
+  socket.send(JSON.stringify(run.head));
+  socket.on('close', run.feed.follow((growth) => {
+    // A lab traces packets only as long as it is asked, and a page in the background hardly asks.
+    if (growth.isLive) run.packets(growth.end).catch(() => undefined);
     if (socket.bufferedAmount > UNSENT_BYTES_MAX) socket.close(1013, 'too slow');
     else socket.send(JSON.stringify(growth));
   }));
 }
 
-function eventsAround(run: ServedRun, { parameters, source }: ApiRequest): Promise<EventLines> {
+function eventsAround(run: ServedRun, { parameters }: ApiRequest): Promise<EventLines> {
   const kinds = parameters.get('kinds')?.split(',') ?? RECORD_KINDS.filter((kind) => !QUIET_KINDS.includes(kind));
-  return linesAround(source.journal, run.opened, run.feed.picture.density, { at: parameters.number('at', 0),
+  return run.lines.around({ at: parameters.number('at', 0),
     before: parameters.number('before', 100, LINES_MAX), after: parameters.number('after', 100, LINES_MAX),
     kinds: new Set(kinds), text: parameters.text('text'),
     ...(parameters.text('node') === '' ? {} : { node: nodeOf(run, parameters) }) });
 }
 
 async function flowsBetween(run: ServedRun, { parameters }: ApiRequest): Promise<Flows> {
-  const packets = await run.packets();
+  const packets = await run.packets(parameters.number('from', 0));
   const { knownUntil, trouble } = packets;
   const [from, to] = packetSpanOf(run, packets, parameters);
   const known = packets.flowsBetween(from, to);
   // What is not known yet, or no longer, is told from the frames that crossed the underlay.
-  const flows = known.length > 0 || knownUntil >= to ? known : run.feed.picture.crossings.between(from, to);
+  const flows = known.length > 0 || knownUntil >= to ? known : run.crossings.between(from, to);
   return { flows, knownUntil: finite(knownUntil), trouble };
 }
 
 async function packetsBetween(run: ServedRun, { parameters }: ApiRequest): Promise<Packets> {
-  const packets = await run.packets();
+  const packets = await run.packets(parameters.number('from', 0));
   const text = parameters.text('text').toLowerCase();
   const isLost = parameters.text('lost') === '1';
   const found = packets.between(...packetSpanOf(run, packets, parameters),
@@ -134,7 +162,7 @@ function nodeOf({ opened: { lab } }: ServedRun, parameters: Parameters): number 
 }
 
 const spanOf = ({ feed }: ServedRun, parameters: Parameters): [from: number, to: number] =>
-  [parameters.number('from', 0), parameters.number('to', feed.picture.end)];
+  [parameters.number('from', 0), parameters.number('to', feed.end)];
 
 /** A span at the very end of a live run moves back to the newest packets that are known. */
 function packetSpanOf(run: ServedRun, { knownUntil }: PacketList, parameters: Parameters): [from: number, to: number] {

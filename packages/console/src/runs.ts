@@ -1,14 +1,15 @@
 // The runs that pages have opened, each with what was read of it.
 
-import { type JournalChoice, type LabState, type LabStatus, type Paths, askControl, labsUp,
-  openRun } from '@netreel/lab';
+import { type JournalChoice, type LabState, type LabStatus, LineSearch, type OpenedRun, type Outcome, type Paths,
+  RunIndex, askControl, labsUp, openRun } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
 import { type LabClock, RunFeed } from './feed.js';
-import type { RunList } from './api.js';
+import type { RunHead, RunList } from './api.js';
+import { Crossings } from './crossings.js';
 import { ExecutedPackets, LivePackets, type PacketList, type PacketSource } from './packets.js';
 import { HttpError } from './route.js';
 
-/** Further runs make room: the one that was asked for least recently goes. */
+/** Beyond so many, the least recently used runs that no client follows are closed. */
 const OPEN_MOST = 4;
 
 export interface RunSource {
@@ -20,24 +21,38 @@ export interface RunSource {
 }
 
 export class ServedRun {
+  readonly lines: LineSearch;
+  readonly crossings = new Crossings();
   private source: PacketSource | undefined;
   private isOfLive = false;
 
-  constructor(readonly feed: RunFeed, private readonly from: RunSource) {}
-
-  get opened(): RunFeed['opened'] {
-    return this.feed.opened;
+  private constructor(readonly opened: OpenedRun, readonly head: RunHead, readonly feed: RunFeed,
+    private readonly from: RunSource) {
+    this.lines = new LineSearch(feed.index);
+    feed.index.onRecord = (placed, kind) => this.crossings.take(placed, kind);
   }
 
-  async packets(): Promise<PacketList> {
+  static async open(source: RunSource, run: string): Promise<ServedRun> {
+    const { paths, journal } = source;
+    if (run.includes('/')) throw new HttpError(404, `no run ${JSON.stringify(run)}`);
+    const opened = await openRun(paths, journal, run);
+    const lab = labsUp(paths).find((each) => each.run === run);
+    const outcome = lab === undefined ? await journal.summary(run) as Partial<Outcome> | undefined : undefined;
+    const nodes = opened.lab.nodes.map(({ name, kind }) => ({ name, kind }));
+    return new ServedRun(opened, { run, nodes, checks: outcome?.checks ?? [] },
+      new RunFeed(await RunIndex.open(opened.seeker), outcome?.virtualNs ?? 0, lab && clockOf(lab)), source);
+  }
+
+  /** `from`: the start of the span that will be asked for. */
+  async packets(from: number): Promise<PacketList> {
     // Once its lab is down, a run can be executed again.
-    if (this.isOfLive && !this.feed.isLive) this.close();
-    this.source ??= this.open();
-    await this.source.update();
+    if (this.isOfLive && !this.feed.isLive) this.source = undefined;
+    this.source ??= this.packetSource();
+    await this.source.update(from);
     return this.source.list;
   }
 
-  private open(): PacketSource {
+  private packetSource(): PacketSource {
     const { paths, choice, reference = this.opened.manifest.run } = this.from;
     const lab = labsUp(paths).find(({ run }) => run === this.opened.manifest.run);
     this.isOfLive = lab !== undefined;
@@ -46,7 +61,7 @@ export class ServedRun {
 
   close(): void {
     this.source?.close();
-    this.source = undefined;
+    this.feed.close();
   }
 }
 
@@ -54,40 +69,33 @@ export class ServedRuns {
   /** The one that was asked for last stands last. */
   private readonly open = new Map<string, Promise<ServedRun>>();
 
-  constructor(private readonly source: RunSource, private readonly report: (text: string) => void) {}
+  constructor(private readonly source: RunSource) {}
 
   async list(): Promise<RunList> {
     const { journal, paths } = this.source;
+    const labs = [...labsUp(paths)].sort((a, b) => Number(b.name === paths.lab) - Number(a.name === paths.lab));
     const runs = await Promise.all((await journal.runs()).map(async ({ run, createdAt }) => {
-      const summary = await journal.summary(run) as { readonly verdict?: string } | undefined;
+      const summary = labs.some((lab) => lab.run === run) ? undefined
+        : await journal.summary(run) as { readonly verdict?: string } | undefined;
       return { run, createdAt, verdict: summary?.verdict ?? 'unfinished' };
     }));
-    return { runs, live: labsUp(paths).map(({ run, name, hosts }) =>
+    return { runs, live: labs.map(({ run, name, hosts }) =>
       ({ run, name: name ?? null, hosts: Object.keys(hosts) })) };
   }
 
   get(run: string): Promise<ServedRun> {
-    const served = this.open.get(run) ?? this.serve(run);
+    const served = this.open.get(run) ?? ServedRun.open(this.source, run);
     this.open.delete(run);
     this.open.set(run, served);
     served.catch(() => this.open.delete(run));
-    const [oldest] = this.open.keys();
-    if (this.open.size > OPEN_MOST) this.close(oldest!);
+    for (const [name, old] of [...this.open].slice(0, -OPEN_MOST)) {
+      old.then(({ feed }) => { if (!feed.isFollowed) this.close(name); }, () => undefined);
+    }
     return served;
   }
 
   closeAll(): void {
     for (const run of [...this.open.keys()]) this.close(run);
-  }
-
-  private async serve(run: string): Promise<ServedRun> {
-    const { paths, journal } = this.source;
-    if (run.includes('/')) throw new HttpError(404, `no run ${JSON.stringify(run)}`);
-    const lab = labsUp(paths).find((each) => each.run === run);
-    const feed = new RunFeed(journal, await openRun(paths, journal, run), lab && clockOf(lab),
-      ({ message }) => this.report(`${run}: ${message}`));
-    await feed.begun;
-    return new ServedRun(feed, this.source);
   }
 
   private close(run: string): void {
@@ -96,7 +104,9 @@ export class ServedRuns {
   }
 }
 
-const clockOf = (lab: LabState): LabClock => async () => (await statusOf(lab))?.virtualNs;
+/** After `reset` the same lab records another run. */
+const clockOf = (lab: LabState): LabClock => async () =>
+  ((await askControl(lab.control, { do: 'state' }))?.text === lab.run ? (await statusOf(lab))?.virtualNs : undefined);
 
 /** Undefined once the lab is down. */
 export async function statusOf({ control }: LabState): Promise<LabStatus | undefined> {

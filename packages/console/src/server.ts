@@ -53,7 +53,7 @@ export class ConsoleServer {
   private constructor(private readonly options: ConsoleOptions) {
     const { tlsFolder } = options.address;
     const tls = tlsFolder === undefined ? undefined : checkedTlsFiles(tlsFolder);
-    this.runs = new ServedRuns(options, options.report);
+    this.runs = new ServedRuns(options);
     this.files = new PageFiles(join(options.paths.root, 'dist', 'console'));
     this.guard = new Guard(tls?.cert, options.token);
     this.server = tls === undefined ? createServer()

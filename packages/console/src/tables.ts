@@ -1,20 +1,28 @@
 // Tables of a host or a container at any moment, as text: lines in a fixed order, so that two moments can be compared.
 
-import type { HostTables } from '@netreel/host';
+import { HOST_NETNS, type HostTables, balancerSandboxOf, sandboxOf } from '@netreel/host';
 import { type OpenedRun, pastHost, shellWord } from '@netreel/lab';
-import { askShell } from '@netreel/views';
+import { EXIT, UserError } from '@netreel/scenario';
+import { type LabFold, Names, askShell, balancedServices } from '@netreel/views';
 import { formatIpv4, formatMac } from '@netreel/wire';
-import type { Printed } from './api.js';
+import type { Namespace, Printed } from './api.js';
 
-/** What a host prints, or a container that is asked by `docker exec`. */
+export interface TablePlace {
+  readonly host: string;
+  /** Both are empty for the host itself. */
+  readonly container: string;
+  readonly namespace: string;
+}
+
+/** The host's programs print these inside the namespace, so an image need not have them. */
 const COMMANDS: Readonly<Record<string, string>> = {
   addresses: 'ip -o addr',
   routes: 'ip route',
   neighbours: 'ip neigh',
   forwarding: 'bridge fdb',
   nat: 'iptables -t nat -S',
+  filter: 'iptables -S',
   sockets: 'ss -tuna',
-  resolver: 'cat /etc/resolv.conf',
 };
 
 type Rows = readonly (readonly string[])[];
@@ -27,6 +35,9 @@ const FOLDED: Readonly<Record<string, (tables: HostTables, names: readonly strin
       return [...base.remotes].flatMap(([mac, ends]) =>
         ends.map((end) => [network, mac === 0 ? 'all others' : formatMac(mac), 'at', formatIpv4(end)]));
     }),
+  balancers: (tables) => balancedServices(tables).flatMap(({ networkId, name, address, servers }) =>
+    servers.map((server) =>
+      [nameOf(tables.engine, networkId), name, address, '->', formatIpv4(server.address), `weight ${server.weight}`])),
   gossip: ({ gossip, engine }, names) => [
     ...[...gossip.members.values()].map(({ node, state, incarnation }) =>
       ['member', names[node]!, state, `incarnation ${incarnation}`]),
@@ -39,29 +50,47 @@ const FOLDED: Readonly<Record<string, (tables: HostTables, names: readonly strin
         ...value.vipNames.map((name) => [nameOf(engine, id), name, `${formatIpv4(value.vip)} (virtual)`])]))),
 };
 
-export const TABLES: readonly string[] = [...Object.keys(COMMANDS), ...Object.keys(FOLDED)];
+export const TABLES: readonly string[] = [...Object.keys(COMMANDS), 'resolver', ...Object.keys(FOLDED)];
 
 const nameOf = ({ networks }: HostTables['engine'], id: string): string => networks.get(id)?.name ?? id.slice(0, 12);
 
 /** Undefined where there is no such table. */
-export async function tableAt(opened: OpenedRun, at: number, host: string, container: string,
-  table: string): Promise<Printed | undefined> {
-  const command = COMMANDS[table];
-  if (command !== undefined) {
-    return shellAt(opened, at, host, container === '' ? command : `docker exec ${shellWord(container)} ${command}`);
+export async function tableAt(opened: OpenedRun, at: number, table: string,
+  { host, container, namespace }: TablePlace): Promise<Printed | undefined> {
+  if (!TABLES.includes(table)) return undefined;
+  if (table === 'resolver') {
+    const prefix = container === '' ? '' : `docker exec ${shellWord(container)} `;
+    return shellAt(opened, at, host, `${prefix}cat /etc/resolv.conf`);
   }
-  const fold = Object.hasOwn(FOLDED, table) ? FOLDED[table] : undefined;
-  if (fold === undefined) return undefined;
-  const names = opened.lab.nodes.map(({ name }) => name);
-  // For its refusal of names that no host has.
-  await pastHost(opened, at, host);
-  const tables = (await opened.seeker.tablesAt(at, [names.indexOf(host)])).fold.host(host)!;
-  return { isOk: true, text: aligned(fold(tables, names)) };
+  const { tables } = await hostAt(opened, at, host);
+  const rows = FOLDED[table]?.(tables, opened.lab.nodes.map(({ name }) => name));
+  if (rows !== undefined) return { isOk: true, text: aligned(rows) };
+  const netns = container === '' ? namespace || HOST_NETNS
+    : [...tables.engine.containers.values()].find(({ name, id }) => name === container || id === container)?.netns;
+  return netns !== undefined && tables.kernel.netns.has(netns) ? shellAt(opened, at, host, COMMANDS[table]!, netns)
+    : { isOk: false, text: `${container || namespace || host} has no network namespace at this moment` };
+}
+
+export async function namespacesAt(opened: OpenedRun, at: number, host: string): Promise<Namespace[]> {
+  const { fold, node, tables } = await hostAt(opened, at, host);
+  const names = new Names(fold, node);
+  const ofNetworks = new Map([...tables.engine.networks.values()].flatMap((network) =>
+    [[sandboxOf(network), `network ${network.name}`], [balancerSandboxOf(network), `balancer of ${network.name}`]]));
+  return [...tables.kernel.netns.keys()].map((id) => ({ id, owner: ofNetworks.get(id) ?? names.place(id) }));
+}
+
+async function hostAt({ lab, seeker }: OpenedRun, at: number, host: string):
+Promise<{ readonly fold: LabFold; readonly node: number; readonly tables: HostTables }> {
+  const node = lab.nodes.findIndex(({ name, kind }) => name === host && kind === 'host');
+  if (node < 0) throw new UserError(EXIT.missing, `no host ${JSON.stringify(host)} in run ${seeker.run}`);
+  const { fold } = await seeker.tablesAt(at, [node]);
+  return { fold, node, tables: fold.host(host)! };
 }
 
 /** What a line that is typed on a host would have printed then; `docker` is among its programs. */
-export async function shellAt(opened: OpenedRun, at: number, host: string, line: string): Promise<Printed> {
-  const { exit, stdout, stderr } = askShell(await pastHost(opened, at, host), line);
+export async function shellAt(opened: OpenedRun, at: number, host: string, line: string,
+  netns?: string): Promise<Printed> {
+  const { exit, stdout, stderr } = askShell(await pastHost(opened, at, host), line, netns);
   return { isOk: exit === 0, text: stdout + stderr };
 }
 

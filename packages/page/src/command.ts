@@ -1,9 +1,11 @@
 // The command that the last gesture stands for. It is shown before anything is done, to be copied or run.
 
-import { computed, signal } from '@preact/signals';
-import type { Printed } from '@netreel/console';
-import { ask } from './server.js';
-import { open, refreshRuns, run } from './state.js';
+import { batch, computed, signal } from '@preact/signals';
+import type { ExportedScenario, Printed } from '@netreel/console';
+import { ask, askOf, backend } from './backend.js';
+import { download } from './download.js';
+import { at, open, refreshRuns, run, runName, runs } from './state.js';
+import { typed } from './words.js';
 
 /** As behind `netreel`. */
 export const command = signal<readonly string[] | undefined>(undefined);
@@ -13,25 +15,46 @@ export const isCutting = signal(false);
 /** Hosts on both sides of it. */
 export const sides = signal<readonly (readonly string[])[] | undefined>(undefined);
 
-export const written = (words: readonly string[]): string => `netreel ${words.map(quoted).join(' ')}`;
+/** The lab that the command acts on, or starts; empty for the unnamed one. */
+export const commandLab = signal('');
+export const isRunning = signal(false);
+
+export const written = (words: readonly string[], lab = ''): string =>
+  `${lab === '' ? '' : `NETREEL_LAB=${lab} `}netreel ${words.map(quoted).join(' ')}`;
 const quoted = (word: string): string =>
   (/^[\w./:%=@,+-]+$/.test(word) ? word : `'${word.replaceAll('\'', '\'\\\'\'')}'`);
 
 /** A recorded run stays as it is: only a fork of it can be started from here. */
-export const canRun = computed(() => command.value !== undefined
-  && (run.value?.isLive === true || command.value[0] === 'fork'));
+export const canRun = computed(() => command.value !== undefined && !backend.isReport
+  && (run.value?.isLive === true || ['fork', 'export'].includes(command.value[0]!)));
 
-export function propose(words: readonly string[]): void {
+export function propose(words: readonly string[] | undefined,
+  lab = runs.value.live.find((each) => each.run === runName.value)?.name ?? ''): void {
   sides.value = undefined;
   printed.value = undefined;
   command.value = words;
+  commandLab.value = lab;
+}
+
+/** The fork gets a name of its own where other labs are up. */
+export function proposeFork(): void {
+  const taken = runs.value.live.map(({ name }) => name ?? '');
+  const free = ['', ...taken.map((_, place) => `fork${place + 1}`)].find((name) => !taken.includes(name));
+  const moment = Math.max(1, Math.min(at.value, run.value!.lastWindow));
+  propose(['fork', runName.value!, '--at', typed(moment), '--live', '--detach'], free);
+}
+
+export function saveScenario(): void {
+  propose(['export', runName.value!, '--scenario', `${runName.value!}.yaml`], '');
+  void carryOut();
 }
 
 export function partition(parted: readonly (readonly string[])[] | undefined): void {
-  sides.value = parted;
-  printed.value = undefined;
-  command.value = parted === undefined ? undefined
-    : ['fault', 'add', '--partition', parted.map((names) => names.join(', ')).join(' | '), '--for', '10s'];
+  batch(() => {
+    propose(parted
+      && ['fault', 'add', '--partition', parted.map((names) => names.join(', ')).join(' | '), '--for', '10s']);
+    sides.value = parted;
+  });
 }
 
 export function dismiss(): void {
@@ -41,15 +64,28 @@ export function dismiss(): void {
 
 export async function carryOut(): Promise<void> {
   const words = command.value!;
-  printed.value = { isOk: true, text: '…' };
-  try {
-    const answer = await ask<Printed>('command', {}, { words });
-    printed.value = answer;
-    sides.value = undefined;
-    if (words[0] !== 'fork' || !answer.isOk) return;
-    const { live } = await refreshRuns();
-    if (live[0] !== undefined) open(live[0].run);
-  } catch (error) {
-    printed.value = { isOk: false, text: (error as Error).message };
-  }
+  isRunning.value = true;
+  printed.value = await (words[0] === 'export' ? exported(words) : ran(words, commandLab.value))
+    .catch(({ message }: Error) => ({ isOk: false, text: message }));
+  isRunning.value = false;
+  sides.value = undefined;
+}
+
+/** The server writes no files for its clients: the browser saves this one. */
+async function exported([, name, , file]: readonly string[]): Promise<Printed> {
+  const { text, warnings } = await askOf<ExportedScenario>(name!, 'scenario');
+  download(file!, text);
+  return { isOk: true, text: [...warnings, file].join('\n') };
+}
+
+async function ran(words: readonly string[], lab: string): Promise<Printed> {
+  const answer = await ask<Printed>('command', {}, { words, lab });
+  if (words[0] !== 'fork' || !answer.isOk) return answer;
+  const listed = await refreshRuns();
+  const fork = listed.live.find(({ name }) => (name ?? '') === lab)?.run;
+  // The console of a .reel file or of a Redis does not have the new run: the fork's own console does.
+  const address = /http:\S+/.exec(answer.text)?.[0];
+  if (listed.runs.some((each) => each.run === fork)) open(fork!);
+  else if (address !== undefined && location.protocol === 'http:') location.assign(address);
+  return answer;
 }

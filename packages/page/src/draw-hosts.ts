@@ -1,10 +1,12 @@
 // Hosts with their networks and containers, as they are at a moment. Drawn when that picture changes.
 
 import { type Colours, FONT, NUMBERS, type View, begin, outline, tint, write } from './drawing.js';
-import type { HostView, NetworkView } from './host-history.js';
+import type { HostView } from './host-history.js';
 import type { Box, Card, Layout, Section } from './layout.js';
-import { APART, networkKey, placeName } from './run-history.js';
+import { type Occupant, occupantsOf, stateText } from './occupants.js';
+import { APART } from './run-history.js';
 import type { Selection } from './state.js';
+import { t } from './words.js';
 
 export interface Picture {
   readonly layout: Layout;
@@ -19,18 +21,28 @@ export interface Picture {
   readonly sides?: readonly (readonly string[])[] | undefined;
 }
 
-/** What is shown of a container. */
-interface Guest {
-  readonly status: string;
-  readonly address: string;
-}
-
 const FAR: Readonly<Record<Layout['detail'], number>> = { full: 0.5, names: 0.62, tiles: Infinity };
 
-export function drawHosts(context: CanvasRenderingContext2D, view: View, colours: Colours, picture: Picture): void {
-  begin(context, view);
+/** Around a card, for its outline. */
+const CARD_MARGIN = 3.5;
+
+/** `drawn`: what the canvas shows, in the same view and colours. Of many hosts only those that differ are drawn. */
+export function drawHosts(context: CanvasRenderingContext2D, view: View, colours: Colours, picture: Picture,
+  drawn?: Picture): void {
   const { layout } = picture;
   const isNear = view.scale > FAR[layout.detail];
+  const painter = new HostPainter(context, view, colours, picture, isNear);
+  const keys = Object.keys(picture) as (keyof Picture)[];
+  if (!isNear && drawn !== undefined && keys.every((key) => key === 'hosts' || picture[key] === drawn[key])) {
+    for (const card of layout.cards) {
+      if (picture.hosts.get(card.node) === drawn.hosts.get(card.node)) continue;
+      context.clearRect(card.x - CARD_MARGIN, card.y - CARD_MARGIN, card.width + 2 * CARD_MARGIN,
+        card.height + 2 * CARD_MARGIN);
+      painter.draw(card);
+    }
+    return;
+  }
+  begin(context, view);
   if (isNear) {
     for (const band of layout.bands) {
       context.fillStyle = tint(band.hue, colours, 0.1);
@@ -38,7 +50,6 @@ export function drawHosts(context: CanvasRenderingContext2D, view: View, colours
       context.fill();
     }
   }
-  const painter = new HostPainter(context, view, colours, picture, isNear);
   const { width, height } = context.canvas;
   const ratio = devicePixelRatio;
   for (const card of layout.cards) {
@@ -69,10 +80,10 @@ class HostPainter {
     const side = sides?.findIndex((names) => names.includes(card.name)) ?? -1;
     context.fillStyle = c.panel;
     context.globalAlpha = this.isNear ? 0.55 : isOff ? 0.3 : 1;
-    outline(context, card, 10);
+    outline(context, card, this.isNear ? 10 : 6);
     context.fill();
     context.globalAlpha = 1;
-    const width = isChosen && selected.container === '' ? 2.5 : fault === undefined ? 1 : 1.8;
+    const width = isChosen && selected.container === '' ? 2.5 : fault === undefined || !this.isNear ? 1 : 1.8;
     context.lineWidth = width / Math.min(1, view.scale);
     context.strokeStyle = side === 1 ? c.bad : side === 0 || isChosen ? c.accent : isOff ? c.bad
       : fault === undefined ? c.line : c.warn;
@@ -88,7 +99,7 @@ class HostPainter {
       { text: card.name, font: `600 14px ${FONT}`, colour: isOff ? c.muted : c.text });
     write(context, card.x + 20 + width, card.y + 16.5, { font: `12px ${FONT}`, width: card.width - width - 34,
       colour: isOff ? c.bad : fault === undefined ? c.muted : c.warn,
-      text: fault ?? (isOff ? 'no power' : layout.detail === 'full' ? host?.address ?? '' : '') });
+      text: fault ?? (isOff ? t('noPower') : layout.detail === 'full' ? host?.address ?? '' : '') });
   }
 
   /** From far away a host is its name, as large as its place allows, and the colours of its networks. */
@@ -106,29 +117,31 @@ class HostPainter {
     const { network, hue } = section;
     if (this.isNear && layout.detail === 'full') {
       const width = write(context, section.x + 8, section.y + 10.5,
-        { text: network.name || 'no network', font: `600 11.5px ${FONT}`, colour: tint(hue, c, 1) });
+        { text: network.name || t('noNetwork'), font: `600 11.5px ${FONT}`, colour: tint(hue, c, 1) });
       write(context, section.x + 15 + width, section.y + 11, { font: `11px ${FONT}`, colour: c.muted,
         text: network.driver === APART ? '' : `${network.driver} ${network.subnet}`,
         width: section.width - width - 24 });
     }
-    const now = guestsOf(host, network.key);
-    const then = before === undefined ? undefined : guestsOf(before.get(card.node), network.key);
+    const now = occupantsOf(host, network.key);
+    const then = before === undefined ? undefined : occupantsOf(before.get(card.node), network.key);
     for (const [name, place] of section.places) {
       this.place(card, section, name, place, now.get(name), then === undefined ? 'same' : then.get(name));
     }
   }
 
-  private place(card: Card, { hue }: Section, name: string, place: Box, guest: Guest | undefined,
-    before: Guest | undefined | 'same'): void {
+  private place(card: Card, { hue }: Section, name: string, place: Box, guest: Occupant | undefined,
+    before: Occupant | undefined | 'same'): void {
     const { context, colours: c, picture: { selected, search, hosts }, view } = this;
     const isUp = guest?.status === 'running' && hosts.get(card.node)?.hasPower !== false;
     const isHidden = search !== '' && !name.includes(search) && !card.name.includes(search);
     const isChosen = selected?.node === card.node && selected.container === name;
-    const differs = before !== 'same' && (before?.status !== guest?.status || before?.address !== guest?.address);
+    const differs = before !== 'same' && stateText(before) !== stateText(guest);
     context.globalAlpha = isHidden ? 0.15 : 1;
-    outline(context, place, this.isNear ? 5 : 3);
+    const isService = guest?.backends !== undefined;
+    outline(context, place, isService ? place.height / 2 : this.isNear ? 5 : 3);
     if (isUp) {
-      context.fillStyle = this.isNear ? c.panel : tint(hue, c, 0.85);
+      context.fillStyle = isService ? tint(hue, c, this.isNear ? 0.16 : 0.4)
+        : this.isNear ? c.panel : tint(hue, c, 0.85);
       context.fill();
     }
     if (this.isNear || isChosen || differs) {
@@ -142,24 +155,20 @@ class HostPainter {
     context.globalAlpha = 1;
   }
 
-  private label(name: string, place: Box, { address, status }: Guest, isUp: boolean): void {
+  private label(name: string, place: Box, guest: Occupant, isUp: boolean): void {
+    const { address, status, ports, backends, isReal } = guest;
     const { context, colours: c } = this;
     const middle = place.y + place.height / 2 + 0.5;
     context.font = `11px ${NUMBERS}`;
     const room = place.width > 150 && address !== '' ? context.measureText(address).width + 14 : 0;
     if (room > 0) write(context, place.x + place.width - room + 6, middle,
       { text: address, font: `11px ${NUMBERS}`, colour: c.muted });
-    write(context, place.x + 8, middle, { text: status === 'running' ? name : `${name} (${status})`,
-      font: `12.5px ${FONT}`, colour: isUp ? c.text : c.muted, width: place.width - room - 12 });
+    const left = place.width - room - 12;
+    const used = write(context, place.x + 8, middle, { text: name, colour: isUp ? c.text : c.muted, width: left,
+      font: `${backends === undefined ? 400 : 600} 12.5px ${FONT}` });
+    const notes = [status === 'running' ? '' : status, backends === undefined ? '' : `×${backends}`, ports,
+      isReal === true ? t('real') : ''];
+    write(context, place.x + 14 + used, middle, { text: notes.filter((note) => note !== '').join('  '),
+      font: `600 11px ${FONT}`, colour: backends === 0 ? c.bad : isUp ? c.accent : c.muted, width: left - used - 4 });
   }
-}
-
-/** Containers of a network by the names of their places. */
-function guestsOf(host: HostView | undefined, key: string): ReadonlyMap<string, Guest> {
-  if (key === APART) {
-    return new Map((host?.apart ?? []).map(({ container, status }) => [placeName(container), { status, address: '' }]));
-  }
-  const network = host?.networks.find((each: NetworkView) => networkKey(each) === key);
-  return new Map((network?.endpoints ?? []).map(({ container, status, address }) =>
-    [placeName(container), { status, address }]));
 }

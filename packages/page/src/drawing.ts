@@ -70,8 +70,9 @@ export function write(context: CanvasRenderingContext2D, x: number, y: number,
 }
 
 function fitted(context: CanvasRenderingContext2D, text: string, width: number): string {
-  if (context.measureText(text).width <= width) return text;
-  let end = text.length - 1;
+  const whole = context.measureText(text).width;
+  if (whole <= width) return text;
+  let end = Math.min(text.length - 1, Math.ceil(text.length * width / whole) + 2);
   while (end > 1 && context.measureText(`${text.slice(0, end)}…`).width > width) end--;
   return end <= 1 ? '' : `${text.slice(0, end)}…`;
 }

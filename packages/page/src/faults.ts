@@ -1,21 +1,45 @@
 // Faults at a moment, and losses in words.
 
-import { faults } from './state.js';
+import { computed } from '@preact/signals';
+import type { FaultSpan } from '@netreel/console';
+import { at, faults } from './state.js';
 
-/** What strikes each host at a moment, in a few words; '' is for all hosts. */
-export function faultsOn(moment: number): ReadonlyMap<string, string> {
+const NAMED_MAX = 4;
+
+export const faultsAt = (spans: readonly FaultSpan[], moment: number): FaultSpan[] =>
+  spans.filter(({ from, until }) => from <= moment && (until === null || moment < until));
+
+/** A text, so that what depends on it is not computed again with each frame. */
+const activeKey = computed(() => faultsAt(faults.value, at.value).map(({ name, from }) => `${name} ${from}`).join());
+
+export const activeFaults = computed(() => {
+  void activeKey.value;
+  return faultsAt(faults.value, at.peek());
+});
+
+/** What strikes each host at the moment, in a few words; '' is for all hosts. */
+export const faultsByHost = computed<ReadonlyMap<string, string>>(() => {
   const found = new Map<string, string>();
-  for (const { from, until, kind, hosts } of faults.value) {
-    if (from > moment || (until !== null && until <= moment)) continue;
+  for (const { kind, hosts } of activeFaults.value) {
     for (const host of hosts.length === 0 ? [''] : hosts) {
       found.set(host, found.has(host) ? `${found.get(host)!}, ${kind}` : kind);
     }
   }
   return found;
+});
+
+/** `partition host1 | host2, host3 +997`. */
+export const faultText = ({ kind, where }: FaultSpan): string =>
+  `${kind} ${where.replace(/[\w.-]+(, [\w.-]+)+/g, abridged)}`;
+
+function abridged(list: string): string {
+  const names = list.split(', ');
+  return names.length <= NAMED_MAX ? list : `${names.slice(0, 2).join(', ')} +${names.length - 2}`;
 }
 
 /** Why a packet was lost: a fault by what it does, the kernel's reasons by their names. */
 export function lossText(reason: string): string {
   const name = /^fault ([^/]+)/.exec(reason)?.[1];
-  return faults.value.findLast((fault) => fault.name === name)?.kind ?? reason.replaceAll('-', ' ');
+  return faults.value.findLast((fault) => fault.name === name && fault.from <= at.peek())?.kind
+    ?? reason.replaceAll('-', ' ');
 }

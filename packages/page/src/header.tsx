@@ -1,9 +1,14 @@
 // Which run, which moment, and what is done with it as a whole.
 
-import { dismiss, isCutting, propose } from './command.js';
-import { SPEEDS, speed, step, toggle } from './player.js';
-import { at, compared, follow, following, isDark, open, playing, run, runs } from './state.js';
-import { language, seconds, t, typed } from './words.js';
+import { computed } from '@preact/signals';
+import { backend } from './backend.js';
+import { dismiss, isCutting, proposeFork, saveScenario } from './command.js';
+import { isComparing, toggleComparison } from './comparison.js';
+import { eventGroups } from './events.js';
+import { SPEEDS, speed, step, stepKind, toggle } from './player.js';
+import { at, follow, following, isDark, open, playing, refreshRuns, run, runName, runs,
+  showTrouble } from './state.js';
+import { language, seconds, t } from './words.js';
 
 const ICONS = {
   earlier: 'M3 3h2v10H3zM13 3v10L6 8z',
@@ -29,26 +34,22 @@ export function toggleCut(): void {
   else isCutting.value = true;
 }
 
-export function toggleComparison(): void {
-  compared.value = compared.value === undefined ? at.value : undefined;
-}
+const mode = computed(() =>
+  (run.value?.isLive === true ? 'live' : run.value?.isRead === false ? 'reading' : 'recorded'));
 
 export function Header() {
-  const shown = run.value;
-  const isLive = shown?.isLive === true;
+  const isEmpty = runName.value === undefined;
   return <header>
-    <h1>Netreel</h1>
+    {!backend.isReport && <h1>Netreel</h1>}
     <RunChoice />
-    <span class={isLive ? 'mode live' : 'mode'}>
-      {isLive ? t('live') : shown?.isRead === false ? t('reading') : t('recorded')}</span>
+    {mode.value !== 'live' ? <span class="mode">{t(mode.value)}</span>
+      : <button class="chip" aria-pressed={following.value} onClick={follow}>● {t('live')}</button>}
     <Player />
-    {isLive && <button aria-pressed={following.value} onClick={follow}>{t('live')}</button>}
-    <button aria-pressed={compared.value !== undefined} title="M" onClick={toggleComparison}>
-      {compared.value === undefined ? t('compare') : t('endComparison')}</button>
-    <button aria-pressed={isCutting.value} title="C" onClick={toggleCut}><Icon name="cut" /> {t('cut')}</button>
-    <button disabled={shown === undefined || isLive} onClick={() =>
-      propose(['fork', shown!.run, '--at', typed(at.value), '--live', '--detach'])}>
-      <Icon name="fork" /> {t('fork')}</button>
+    <button aria-pressed={isComparing.value} title="M" onClick={toggleComparison}>{t('compare')}</button>
+    {!backend.isReport && <>
+      <button aria-pressed={isCutting.value} title="C" onClick={toggleCut}><Icon name="cut" /> {t('cut')}</button>
+      <button disabled={isEmpty} onClick={proposeFork}><Icon name="fork" /> {t('fork')}</button>
+      <button disabled={isEmpty} title={t('exportHint')} onClick={saveScenario}>{t('export')}</button></>}
     <span class="space" />
     <button lang={language.value === 'en' ? 'ko' : 'en'} onClick={() => {
       language.value = language.value === 'en' ? 'ko' : 'en';
@@ -64,7 +65,7 @@ export function Header() {
 function RunChoice() {
   const { live, runs: recorded } = runs.value;
   const isLive = new Set(live.map((lab) => lab.run));
-  return <select aria-label={t('runs')} value={run.value?.run ?? ''}
+  return <select aria-label={t('runs')} value={runName.value ?? ''} onFocus={() => refreshRuns().catch(showTrouble)}
     onChange={(event) => open(event.currentTarget.value)}>
     {[...recorded].reverse().map(({ run: name, verdict }) =>
       <option key={name} value={name}>{isLive.has(name) ? '● ' : verdict === 'failed' ? '✗ ' : ''}{name}</option>)}
@@ -78,6 +79,11 @@ function Player() {
     <button class="main" aria-label={playing.value ? t('pause') : t('play')} title="Space" onClick={toggle}>
       <Icon name={playing.value ? 'pause' : 'play'} /></button>
     <button aria-label={t('later')} title={`${t('later')} (→)`} onClick={() => step(1)}><Icon name="later" /></button>
+    <select aria-label={t('stepTo')} title={t('stepTo')} value={stepKind.value}
+      onChange={(event) => { stepKind.value = event.currentTarget.value; }}>
+      <option value="">{t('map')}</option>
+      {eventGroups().map(([group, kinds]) => <optgroup key={group} label={t(group)}>
+        {kinds.map((kind) => <option key={kind} value={kind}>{kind}</option>)}</optgroup>)}</select>
     <select aria-label={t('speed')} value={speed.value}
       onChange={(event) => { speed.value = Number(event.currentTarget.value); }}>
       {SPEEDS.map((value) => <option key={value} value={value}>{value}×</option>)}</select>

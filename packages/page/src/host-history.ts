@@ -1,8 +1,8 @@
 // What a host looked like at any moment, from the changes that were told. Asked twice about the same picture it answers
 // with the same object, so that nothing is drawn again for it.
 
-import type { PictureChange } from '@netreel/console';
-import type { MapItem } from '@netreel/views';
+import type { PictureChange, PictureItem } from '@netreel/console';
+import type { MapItem, ServiceItem } from '@netreel/views';
 
 export type HostItem = Extract<MapItem, { readonly kind: 'host' }>;
 export type NetworkItem = Extract<MapItem, { readonly kind: 'network' }>;
@@ -11,6 +11,7 @@ export type ApartItem = Extract<MapItem, { readonly kind: 'apart' }>;
 
 export interface NetworkView extends NetworkItem {
   readonly endpoints: readonly EndpointItem[];
+  readonly services: readonly ServiceItem[];
 }
 
 export interface HostView extends Omit<HostItem, 'kind'> {
@@ -19,7 +20,7 @@ export interface HostView extends Omit<HostItem, 'kind'> {
   readonly apart: readonly ApartItem[];
 }
 
-type Items = Map<number, MapItem>;
+type Items = Map<number, PictureItem>;
 
 /** So many changes are played at most to reach a moment. */
 const BETWEEN_KEPT = 64;
@@ -39,9 +40,11 @@ export class HostHistory {
     apply(this.last, change);
   }
 
-  /** The item of a key as it is after the last change. */
-  item(key: number): MapItem | undefined {
-    return this.last.get(key);
+  /** A network as it is after the last change, by its key or its id. */
+  network(key: number | string): NetworkItem | undefined {
+    const item = typeof key === 'number' ? this.last.get(key)
+      : [...this.last.values()].find((each) => each.kind === 'network' && each.id === key);
+    return item?.kind === 'network' ? item : undefined;
   }
 
   /** Undefined before anything was seen of the host. */
@@ -70,12 +73,15 @@ function apply(items: Items, { changes }: PictureChange): void {
 
 function viewOf(items: Items): HostView | undefined {
   const sorted = [...items].sort(([one], [other]) => one - other);
-  const networks = new Map<number, NetworkItem & { endpoints: EndpointItem[] }>();
+  const networks = new Map<number, NetworkView & { endpoints: EndpointItem[] }>();
+  const services = [...items.values()].filter((item) => item.kind === 'service');
   const apart: ApartItem[] = [];
   let host: HostItem | undefined;
   for (const [key, item] of sorted) {
     if (item.kind === 'host') host = item;
-    if (item.kind === 'network') networks.set(key, { ...item, endpoints: [] });
+    if (item.kind === 'network') {
+      networks.set(key, { ...item, endpoints: [], services: services.filter((each) => each.networkId === item.id) });
+    }
     if (item.kind === 'apart') apart.push(item);
   }
   for (const [, item] of sorted) if (item.kind === 'endpoint') networks.get(item.network)?.endpoints.push(item);

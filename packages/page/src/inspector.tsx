@@ -1,67 +1,76 @@
 // What is selected, what can be done to it, and the command that does it.
 
+import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { Station } from '@netreel/console';
-import { canRun, carryOut, command, isCutting, printed, propose, written } from './command.js';
-import { lossText } from './faults.js';
+import { backend } from './backend.js';
+import { canRun, carryOut, command, commandLab, dismiss, isCutting, isRunning, printed, propose, proposeFork,
+  written } from './command.js';
+import { Comparison, isComparing } from './comparison.js';
+import { activeFaults, faultText, lossText } from './faults.js';
 import type { HostView } from './host-history.js';
-import { placeName } from './run-history.js';
-import { at, faults, flows, go, hosts, losses, nameOf, run, selected } from './state.js';
-import { t, typed } from './words.js';
+import { isRealImage } from './occupants.js';
+import { placeName, serviceOf } from './run-history.js';
+import { Scale, ServicePanel } from './service-panel.js';
+import { at, flows, following, go, hosts, losses, nameOf, run, selected } from './state.js';
+import { t } from './words.js';
 
 const LOSSES_SHOWN = 8;
-/** Longer lists make no command that anybody reads. */
-const NAMED_MOST = 40;
+
+const selectedHost = computed(() => (selected.value === undefined ? undefined : hosts.value.get(selected.value.node)));
+const noLossText = computed(() => losses.value.trouble
+  || t(losses.value.knownUntil < at.value && run.value?.isLive !== true ? 'executing' : 'nothingLost'));
 
 export function Inspector() {
-  const chosen = selected.value;
-  const host = chosen === undefined ? undefined : hosts.value.get(chosen.node);
-  return <aside class="inspector" aria-label={t('commandLine')}>
-    {host === undefined ? <Now /> : chosen!.container === '' ? <HostPanel host={host} />
-      : <ContainerPanel host={host} place={chosen!.container} />}
+  const [host, place = ''] = [selectedHost.value, selected.value?.container];
+  const [service, key] = [serviceOf(place), `${host?.name}/${place}`];
+  return <section class="inspector" aria-label={t('details')} tabIndex={0}>
+    {isComparing.value && <Comparison />}
+    {host === undefined ? <Now /> : place === '' ? <HostPanel host={host} />
+      : service === undefined ? <ContainerPanel key={key} host={host} place={place} />
+        : <ServicePanel key={key} host={host} name={service} />}
     {isCutting.value && <p class="hint">{t('drawLine')}</p>}
     {command.value !== undefined && <CommandPanel words={command.value} />}
-  </aside>;
+  </section>;
 }
 
 /** The moment as a whole, before anything is selected. */
 function Now() {
-  const holding = faults.value.filter(({ from, until }) => from <= at.value && (until === null || at.value < until));
+  const holding = activeFaults.value;
   const lost = flows.value.filter(({ from, to, lost: reason }) => reason !== '' && from.join('/') !== to.join('/'))
     .sort((one, other) => other.count - one.count);
   const failed = run.value?.checks.filter(({ held }) => !held) ?? [];
-  const none = losses.value.trouble !== '' ? losses.value.trouble
-    : losses.value.knownUntil < at.value && run.value?.isLive !== true ? t('executing') : t('nothingLost');
   return <>
     {failed.length > 0 && <><h2 class="bad">{t('failedChecks')}</h2><ul>{failed.map(({ name, detail, at: moment }) =>
       <li key={name}><button class="plain" onClick={() => { if (moment !== undefined) go(moment); }}>{name}</button>
         <small>{detail}</small></li>)}</ul></>}
     <h2>{t('faults')}</h2>
     {holding.length === 0 ? <p class="hint">{t('noFaults')}</p>
-      : <ul class="warn">{holding.map(({ name, kind, where }) => <li key={name}>{kind} {where}</li>)}</ul>}
+      : <ul class="warn">{holding.map((fault) => <li key={fault.name}>{faultText(fault)}{' '}
+        {following.value && <Act label={t('lift')} words={['fault', 'rm', fault.name]} />}</li>)}</ul>}
     <h2>{t('lost')}</h2>
-    {lost.length === 0 ? <p class="hint">{none}</p>
+    {lost.length === 0 ? <p class="hint">{noLossText.value}</p>
       : <ul>{lost.slice(0, LOSSES_SHOWN).map(({ from, to, lost: reason, count }) => <li key={`${from}${to}${reason}`}>
         <b class="bad">{count} ×</b> {stationName(from)} → {stationName(to)}{' '}
         <small>{lossText(reason)}</small></li>)}</ul>}
-    <p class="hint">{t('chooseOnMap')}</p>
+    {!backend.isReport && <p class="hint">{t('chooseOnMap')}</p>}
   </>;
 }
 
 const stationName = ([node, container]: Station): string => (container === '' ? nameOf(node) : placeName(container));
 
 const Act = ({ label, words }: { readonly label: string; readonly words: readonly string[] }) =>
-  <button onClick={() => propose(words)}>{label}</button>;
+  (backend.isReport ? null : <button onClick={() => propose(words)}>{label}</button>);
 
 function HostPanel({ host }: { readonly host: HostView }) {
   const { name } = host;
-  const others = run.value!.nodes.filter((node) => node.kind === 'host' && node.name !== name).slice(0, NAMED_MOST);
+  const others = run.value!.nodes.filter((node) => node.kind === 'host' && node.name !== name);
   const fault = (...words: string[]): string[] => ['fault', 'add', ...words];
   const networks = host.networks.filter(({ endpoints }) => endpoints.length > 0);
   return <>
     <h2>{name}<small>{host.address}</small></h2>
     <dl>
-      <Fact name={t('status')}>{host.hasPower ? 'up' : t('noPower')}</Fact>
+      <Fact name={t('status')}>{t(host.hasPower ? 'up' : 'noPower')}</Fact>
       {host.faults.length > 0 && <Fact name={t('faults')}>
         <span class="warn">{host.faults.map((text) => <div key={text}>{text}</div>)}</span></Fact>}
       <Fact name={t('network')}>
@@ -90,7 +99,8 @@ function ContainerPanel({ host, place }: { readonly host: HostView; readonly pla
     <h2>{place}<small>{host.name}</small></h2>
     <dl>
       <Fact name={t('status')}>{found?.status ?? '–'}</Fact>
-      <Fact name={t('image')}>{found?.image ?? '–'}</Fact>
+      <Fact name={t('image')}>{found?.image ?? '–'}{' '}
+        {isRealImage(found?.image ?? '') && <small>{t('real')}</small>}</Fact>
       {rows.map((row) => <Fact key={row.interface} name={row.interface}>
         {row.address} <small>{row.networkName}</small></Fact>)}
       {ports.length > 0 && <Fact name={t('ports')}>{ports.join(', ')}</Fact>}
@@ -98,9 +108,12 @@ function ContainerPanel({ host, place }: { readonly host: HostView; readonly pla
     <div class="acts">
       <Act label={t('kill')} words={docker('kill')} />
       <Act label={t('restart')} words={docker('restart')} />
-      <Act label={t('pauseContainer')} words={docker(found?.status === 'paused' ? 'unpause' : 'pause')} />
+      <Act label={t(found?.status === 'paused' ? 'resume' : 'pauseContainer')}
+        words={docker(found?.status === 'paused' ? 'unpause' : 'pause')} />
       <Act label={t('loss')} words={['fault', 'add', '--loss', '30%', '--container', name, '--for', '10s']} />
+      <Act label={t('delay')} words={['fault', 'add', '--delay', '50ms', '--container', name, '--for', '10s']} />
     </div>
+    {name !== place && <Scale host={host} name={place.replace(/\.\d+$/, '')} />}
   </>;
 }
 
@@ -108,16 +121,18 @@ const Fact = ({ name, children }: { readonly name: string; readonly children: Co
   <><dt>{name}</dt><dd>{children}</dd></>;
 
 function CommandPanel({ words }: { readonly words: readonly string[] }) {
-  const fork = ['fork', run.value!.run, '--at', typed(at.value), '--live', '--detach'];
+  const line = written(words, commandLab.value);
   return <div class="command">
-    <code>{written(words)}</code>
+    <code tabIndex={0}>{line}</code>
     {!canRun.value && <p>{t('forkFirst')}</p>}
     <div class="acts">
-      <button onClick={() => void navigator.clipboard.writeText(written(words))}>{t('copy')}</button>
-      {canRun.value ? <button class="main" onClick={() => void carryOut()}>{t('run')}</button>
-        : <button onClick={() => propose(fork)}>{t('fork')}</button>}
+      {canRun.value
+        ? <button class="main" disabled={isRunning.value} onClick={() => void carryOut()}>{t('run')}</button>
+        : <button onClick={proposeFork}>{t('fork')}</button>}
+      <button onClick={() => void navigator.clipboard.writeText(line)}>{t('copy')}</button>
+      <button aria-label={t('close')} onClick={dismiss}>✕</button>
     </div>
     {printed.value !== undefined
-      && <pre class={printed.value.isOk ? '' : 'bad'} role="status">{printed.value.text}</pre>}
+      && <pre class={printed.value.isOk ? '' : 'bad'} role="status" tabIndex={0}>{printed.value.text}</pre>}
   </div>;
 }

@@ -2,7 +2,7 @@
 // with all that is known of them, more in a grid with names, very many as tiles with the colours of their networks.
 
 import type { RunHead } from '@netreel/console';
-import { APART, type EverNetwork, type RunHistory } from './run-history.js';
+import { APART, type EverNetwork, type RunHistory, serviceOf } from './run-history.js';
 
 export interface Box {
   readonly x: number;
@@ -52,7 +52,7 @@ interface Sizes {
 }
 
 const SIZES: Readonly<Record<Detail, Sizes>> = {
-  full: { width: 250, head: 30, gap: 44, inset: 8, sectionHead: 20, sectionGap: 8, place: 22, placeGap: 4, rows: 8,
+  full: { width: 270, head: 30, gap: 44, inset: 8, sectionHead: 20, sectionGap: 8, place: 22, placeGap: 4, rows: 8,
     foot: 6 },
   names: { width: 150, head: 26, gap: 14, inset: 5, sectionHead: 0, sectionGap: 0, place: 19, placeGap: 3, rows: 5,
     foot: 0 },
@@ -60,25 +60,31 @@ const SIZES: Readonly<Record<Detail, Sizes>> = {
     foot: 0 },
 };
 /** Below a single row of hosts runs the underlay. */
-export const UNDERLAY_HEIGHT = 110;
+export const UNDERLAY_HEIGHT = 80;
 const FULL_MOST = 6;
 const NAMES_MOST = 70;
 const WIDTH_FOR_FULL = 160;
 const INNER = new Set(['docker_gwbridge', 'ingress', 'none', 'host']);
 const HUES = [212, 152, 32, 280, 350, 185, 95, 320];
-const byName = new Intl.Collator('en', { numeric: true });
+export const byName = new Intl.Collator('en', { numeric: true });
 
 interface Room {
   readonly width: number;
   readonly height: number;
 }
 
-export function layoutOf(nodes: RunHead['nodes'], { ever }: RunHistory, showsInner: boolean, room: Room): Layout {
-  const hosts = nodes.flatMap(({ kind, name }, node) => (kind === 'host' ? [{ node, name }] : []))
+export const hostsInOrder = (nodes: RunHead['nodes']): { readonly node: number; readonly name: string }[] =>
+  nodes.flatMap(({ kind, name }, node) => (kind === 'host' ? [{ node, name }] : []))
     .sort((one, other) => byName.compare(one.name, other.name));
+
+/** `histories`: of the shown run, and of one that it is compared with. */
+export function layoutOf(nodes: RunHead['nodes'], histories: readonly RunHistory[], showsInner: boolean,
+  room: Room): Layout {
+  const hosts = hostsInOrder(nodes);
+  const ever = new Map(hosts.map(({ node }) => [node, placesOn(node, histories, showsInner)]));
   const detail = hosts.length <= FULL_MOST && room.width / hosts.length > WIDTH_FOR_FULL ? 'full'
     : hosts.length <= NAMES_MOST ? 'names' : 'tiles';
-  const networks = shownNetworks(ever, showsInner);
+  const networks = shownNetworks(ever);
   const arranged = new Arrangement(SIZES[detail], networks, ever);
   const columns = detail === 'full' ? hosts.length : columnsFor(hosts.length, arranged, room);
   const cards: Card[] = [];
@@ -95,13 +101,27 @@ export function layoutOf(nodes: RunHead['nodes'], { ever }: RunHistory, showsInn
     height: y - gap + (detail === 'full' ? UNDERLAY_HEIGHT : 0) };
 }
 
+/** Services stand first. Of Docker's own networks only what is found nowhere else is shown, unless all is wanted. */
+function placesOn(node: number, histories: readonly RunHistory[], showsInner: boolean): Map<string, EverNetwork> {
+  const all = histories.flatMap(({ ever }) => [...ever.get(node)?.values() ?? []]);
+  const elsewhere = new Set(all.flatMap(({ name, containers }) => (INNER.has(name) ? [] : [...containers])));
+  const isService = (place: string): number => Number(serviceOf(place) !== undefined);
+  const found = new Map<string, EverNetwork>();
+  for (const network of all) {
+    const isWhole = showsInner || !INNER.has(network.name);
+    const places = [...found.get(network.key)?.containers ?? [], ...network.containers]
+      .filter((place) => isWhole || (network.name !== 'docker_gwbridge' && (isService(place) || !elsewhere.has(place))))
+      .sort((one, other) => isService(other) - isService(one));
+    if (isWhole || places.length > 0) found.set(network.key, { ...network, containers: new Set(places) });
+  }
+  return found;
+}
+
 /** Keys of networks in the order in which they are drawn: what spans hosts first, at the same height on all of them. */
-function shownNetworks(ever: RunHistory['ever'], showsInner: boolean): readonly EverNetwork[] {
+function shownNetworks(ever: RunHistory['ever']): readonly EverNetwork[] {
   const found = new Map<string, EverNetwork>();
   for (const networks of ever.values()) {
-    for (const network of networks.values()) {
-      if (showsInner || !INNER.has(network.name)) found.set(network.key, found.get(network.key) ?? network);
-    }
+    for (const network of networks.values()) found.set(network.key, found.get(network.key) ?? network);
   }
   const rank = ({ driver }: EverNetwork): number => (driver === 'overlay' ? 0 : driver === APART ? 2 : 1);
   return [...found.values()].sort((one, other) => rank(one) - rank(other));
@@ -134,7 +154,7 @@ class Arrangement {
       let top = y + sizes.head;
       for (const network of this.networks) {
         const own = this.ever.get(node)?.get(network.key);
-        const sectionHeight = network.driver === 'overlay' ? shared.get(network.key)!
+        const sectionHeight = network.driver === 'overlay' && !isEven ? shared.get(network.key)!
           : this.sectionHeight(node, network);
         if (sectionHeight === 0) continue;
         if (own !== undefined) sections.push(this.section(own, network, x, top, sectionHeight));

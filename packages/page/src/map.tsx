@@ -1,16 +1,18 @@
 // The map: what stands still on one canvas, traffic on another above it.
 
-import { effect, untracked } from '@preact/signals';
+import { computed, effect, untracked } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import { backend } from './backend.js';
 import { isCutting, partition, sides } from './command.js';
+import { baseline } from './comparison.js';
 import { type Colours, type View, coloursOf } from './drawing.js';
-import { drawHosts } from './draw-hosts.js';
-import { faultsOn, lossText } from './faults.js';
+import { type Picture, drawHosts } from './draw-hosts.js';
+import { activeFaults, faultsByHost, lossText } from './faults.js';
 import { type Box, type Layout, layoutOf } from './layout.js';
-import { type Selection, at, compared, everSeen, faults, flows, hosts, hostsAt, isDark, playing, run, search, selected,
+import { type Selection, flows, hosts, isDark, otherRun, playing, run, search, selected,
   showsInner } from './state.js';
 import { Traffic } from './traffic.js';
-import { t } from './words.js';
+import { language, t } from './words.js';
 
 const MARGIN = 16;
 const LARGEST = 1.3;
@@ -22,6 +24,13 @@ interface Stroke {
   readonly to: readonly [x: number, y: number];
 }
 
+/** Changes when something is there that never was: places are worked out anew. */
+const layoutKey = computed(() =>
+  [run.value, otherRun.value].map((each) => `${each?.run} ${each?.history.everVersion}`).join());
+
+const summary = computed(() => `${t('hosts')}: ${hosts.value.size}, ${t('faults')}: ${activeFaults.value.length}, ` +
+  `${t('lost')}: ${flows.value.reduce((sum, flow) => sum + (flow.lost === '' ? 0 : flow.count), 0)}`);
+
 export function MapView() {
   const box = useRef<HTMLElement>(null);
   const still = useRef<HTMLCanvasElement>(null);
@@ -30,11 +39,8 @@ export function MapView() {
     const drawn = new DrawnMap(box.current!, still.current!, moving.current!);
     return () => drawn.end();
   }, []);
-  const struck = [...hosts.value.values()].filter((host) => host.faults.length > 0 || !host.hasPower).length;
-  const lost = flows.value.reduce((sum, flow) => sum + (flow.lost === '' ? 0 : flow.count), 0);
-  const summary = `${hosts.value.size} hosts, ${t('faults')}: ${struck}, ${t('lost')}: ${lost}`;
   return <section class={isCutting.value ? 'map cutting' : 'map'} ref={box} aria-label={t('map')}>
-    <canvas ref={still} role="img" aria-label={summary} />
+    <canvas ref={still} role="img" aria-label={summary.value} />
     <canvas ref={moving} aria-hidden="true" />
   </section>;
 }
@@ -44,6 +50,7 @@ class DrawnMap {
   private readonly ground: CanvasRenderingContext2D;
   private readonly air: CanvasRenderingContext2D;
   private layout: Layout | undefined;
+  private drawn: Picture | undefined;
   private view: View = { scale: 1, x: 0, y: 0 };
   private colours: Colours;
   /** Until the user moves the map it fills its place. */
@@ -60,10 +67,10 @@ class DrawnMap {
     this.size.observe(box);
     this.listen();
     this.effects = [
-      effect(() => { void everSeen.value; void showsInner.value; untracked(() => this.arrange()); }),
+      effect(() => { void [layoutKey.value, showsInner.value, language.value]; untracked(() => this.arrange()); }),
       effect(() => { void isDark.value; queueMicrotask(() => { this.colours = coloursOf(box); this.draw(); }); }),
       effect(() => {
-        for (const each of [hosts, selected, search, compared, sides, faults]) void each.value;
+        for (const each of [hosts, selected, search, baseline, sides, faultsByHost]) void each.value;
         untracked(() => this.drawStill());
       }),
       effect(() => { void flows.value; void selected.value; untracked(() => this.setTraffic()); }),
@@ -84,7 +91,8 @@ class DrawnMap {
       canvas.height = height * devicePixelRatio;
     }
     if (run.value === undefined || width === 0) return;
-    this.layout = layoutOf(run.value.nodes, everSeen.value.history, showsInner.value, { width, height });
+    const histories = [run.value, otherRun.value].flatMap((each) => each?.history ?? []);
+    this.layout = layoutOf(run.value.nodes, histories, showsInner.value, { width, height });
     if (this.isFitted) this.fit();
     this.setTraffic();
     this.draw();
@@ -105,16 +113,17 @@ class DrawnMap {
   }
 
   private draw(): void {
+    this.drawn = undefined;
     this.drawStill();
     this.drawAir();
   }
 
   private drawStill(): void {
     if (this.layout === undefined) return;
-    drawHosts(this.ground, this.view, this.colours, { layout: this.layout, hosts: hosts.value,
-      search: search.value.trim(),
-      before: compared.value === undefined ? undefined : hostsAt(compared.value), selected: selected.value,
-      faults: faultsOn(at.value), sides: sides.value });
+    const picture = { layout: this.layout, hosts: hosts.value, search: search.value.trim(), before: baseline.value,
+      selected: selected.value, faults: faultsByHost.value, sides: sides.value };
+    drawHosts(this.ground, this.view, this.colours, picture, this.drawn);
+    this.drawn = picture;
   }
 
   private drawAir(nowMs = 0): void {
@@ -141,6 +150,8 @@ class DrawnMap {
   private listen(): void {
     const { moving } = this;
     moving.addEventListener('wheel', (event) => {
+      // In a report the wheel scrolls the page.
+      if (backend.isReport && !event.ctrlKey) return;
       event.preventDefault();
       this.zoom(Math.exp(-event.deltaY * 0.0016), this.pointOf(event));
     }, { passive: false });

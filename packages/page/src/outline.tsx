@@ -1,21 +1,36 @@
 // The picture as a list: what a screen reader reads, and what a keyboard walks through.
 
+import { computed } from '@preact/signals';
 import type { HostView } from './host-history.js';
-import { placeName } from './run-history.js';
-import { hosts, search, selected, showsInner } from './state.js';
+import { byName, hostsInOrder } from './layout.js';
+import { allOccupants } from './occupants.js';
+import { serviceOf } from './run-history.js';
+import { hosts, run, search, selected, showsInner } from './state.js';
 import { t } from './words.js';
 
 /** With more hosts only the selected one shows its containers. */
 const OPEN_MOST = 12;
-const byName = new Intl.Collator('en', { numeric: true });
+/** Further hosts are found by the filter. */
+const LISTED_MAX = 100;
+
+const nodes = computed(() => run.value?.nodes ?? []);
+const order = computed(() => hostsInOrder(nodes.value));
+
+const matches = (host: HostView, wanted: string): boolean =>
+  host.name.includes(wanted) || [...allOccupants(host).keys()].some((name) => name.includes(wanted));
 
 export function Outline() {
-  const sorted = [...hosts.value].sort(([, one], [, other]) => byName.compare(one.name, other.name));
+  const [shown, wanted, chosen] = [hosts.value, search.value.trim(), selected.value?.node];
+  const found = order.value.filter(({ node }) => shown.has(node) && matches(shown.get(node)!, wanted));
+  const listed = found.filter(({ node }, place) => place < LISTED_MAX || node === chosen);
   return <nav class="outline" aria-label={t('outline')} onKeyDown={walk}>
     <input type="search" placeholder={t('filter')} aria-label={t('filter')} value={search.value}
       onInput={(event) => { search.value = event.currentTarget.value; }} />
-    <ul>{sorted.map(([node, host]) =>
-      <HostEntry key={node} node={node} host={host} isMany={sorted.length > OPEN_MOST} />)}</ul>
+    <ul>
+      {listed.map(({ node }) =>
+        <HostEntry key={node} node={node} host={shown.get(node)!} isMany={order.value.length > OPEN_MOST} />)}
+      {found.length > listed.length && <li class="hint">+ {found.length - listed.length}. {t('useFilter')}</li>}
+    </ul>
     <label><input type="checkbox" checked={showsInner.value}
       onChange={(event) => { showsInner.value = event.currentTarget.checked; }} /> {t('inner')}</label>
   </nav>;
@@ -29,30 +44,31 @@ interface HostEntryProps {
 
 function HostEntry({ node, host, isMany }: HostEntryProps) {
   const wanted = search.value.trim();
-  const guests = new Map([...host.networks.flatMap(({ endpoints }) => endpoints), ...host.apart]
-    .map(({ container, status }) => [placeName(container), status]));
-  const shown = [...guests].filter(([name]) => wanted === '' || host.name.includes(wanted) || name.includes(wanted));
-  if (wanted !== '' && shown.length === 0 && !host.name.includes(wanted)) return null;
+  const guests = allOccupants(host);
+  const shown = [...guests].filter(([name]) => host.name.includes(wanted) || name.includes(wanted))
+    .sort(([one], [other]) => byName.compare(one, other));
   const isHere = selected.value?.node === node;
   const isOpen = !isMany || isHere || wanted !== '';
   const light = !host.hasPower ? 'bad' : host.faults.length > 0 ? 'warn' : 'good';
   return <li>
     <button class="host" aria-current={isHere && selected.value?.container === ''} aria-expanded={isOpen}
       onClick={() => { selected.value = { node, container: '' }; }}>
-      <i class={light} />{host.name}<small>{guests.size}</small></button>
-    {isOpen && <ul>{shown.map(([name, status]) => <li key={name}>
+      <i class={light} />{host.name}{light !== 'good' && <span class="unseen">{t('faults')}</span>}
+      <small>{[...guests.keys()].filter((name) => serviceOf(name) === undefined).length}</small></button>
+    {isOpen && <ul>{shown.map(([name, { status, isReal }]) => <li key={name}>
       <button aria-current={isHere && selected.value?.container === name}
         onClick={() => { selected.value = { node, container: name }; }}>
-        {name}<small>{status === 'running' ? '' : status}</small></button></li>)}</ul>}
+        {name}<small>{status !== 'running' ? status : isReal === true ? t('real') : ''}</small></button></li>)}</ul>}
   </li>;
 }
 
-function walk(event: KeyboardEvent): void {
+/** Moves the focus through the buttons of a list with the arrow keys. */
+export function walk(event: KeyboardEvent): void {
   const way = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
   if (way === 0) return;
   event.preventDefault();
   event.stopPropagation();
   const all = [...(event.currentTarget as HTMLElement).querySelectorAll('button')];
-  const place = all.indexOf(document.activeElement as HTMLButtonElement) + way;
+  const place = all.indexOf(event.target as HTMLButtonElement) + way;
   all[Math.max(0, Math.min(all.length - 1, place))]?.focus();
 }

@@ -1,26 +1,25 @@
 // Packets before the moment as a sequence chart: a column for each place, an arrow for each packet, a cross where one
 // was lost.
 
-import { effect, signal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { signal } from '@preact/signals';
 import type { CaptureFile, Packet, Packets as Found, Station } from '@netreel/console';
+import { askOf } from './backend.js';
+import { download } from './download.js';
 import { Causes } from './events.js';
 import { lossText } from './faults.js';
-import { latest } from './latest.js';
-import { placeName } from './run-history.js';
-import { askOf } from './server.js';
-import { GLANCE_NS, at, losses, nameOf, playing, run, selected, trouble } from './state.js';
+import { placeName, serviceOf } from './run-history.js';
+import { GLANCE_NS, at, losses, nameOf, playing, run, selected, showTrouble } from './state.js';
 import { seen } from './timeline.js';
+import { useAnswer } from './use-answer.js';
 import { count, seconds, t } from './words.js';
 
 const ROW = 22;
 const COLUMN = 118;
 const SIDE = 110;
-const COLUMNS_MOST = 14;
+const COLUMNS_MOST = 40;
 
 const px = (value: number): string => `${value}px`;
 
-const found = signal<Found | undefined>(undefined);
 const isLostOnly = signal(false);
 const text = signal('');
 const chosen = signal<Packet | undefined>(undefined);
@@ -28,20 +27,15 @@ const chosen = signal<Packet | undefined>(undefined);
 const keyOf = ([node, container]: Station): string => `${node}/${container}`;
 const labelOf = ([node, container]: Station): string => (container === '' ? nameOf(node) : placeName(container));
 
-const load = latest(async () => {
-  if (run.value === undefined || playing.value) return;
-  found.value = await askOf<Found>(run.value.run, 'packets', { from: Math.max(0, Math.round(at.value - GLANCE_NS)),
-    to: Math.round(at.value), text: text.value, lost: isLostOnly.value ? 1 : 0 }).catch(() => found.value);
-});
-
 export function Packets() {
-  useEffect(() => effect(() => {
-    for (const each of [at, losses, text, isLostOnly, run, playing]) void each.value;
-    load();
-  }), []);
-  if (found.value === undefined) return <p class="hint">{t('executing')}</p>;
-  const { trouble, knownUntil, packets: all } = found.value;
-  if (all.length === 0 && trouble !== '') return <p class="hint">{trouble}</p>;
+  const { value } = useAnswer(() => playing.value ? undefined : { from: Math.max(0, Math.round(at.value - GLANCE_NS)),
+    to: Math.round(at.value), text: text.value, lost: Number(isLostOnly.value),
+    known: [Math.min(at.value, losses.value.knownUntil), losses.value.trouble] },
+  async ({ from, to, text, lost }, name) =>
+    ({ ...await askOf<Found>(name, 'packets', { from, to, text, lost }), from, to }));
+  if (value === undefined || value instanceof Error) return <p class="hint">{value?.message ?? t('executing')}</p>;
+  const { trouble, knownUntil, packets: all, from, to } = value;
+  const none = trouble || t(knownUntil < to && run.peek()?.isLive !== true ? 'executing' : 'noPackets');
   const packets = all.filter(isShown);
   const shown = packets.find((packet) => packet === chosen.value) ?? packets.find(({ lost }) => lost !== '')
     ?? packets[0];
@@ -51,31 +45,22 @@ export function Packets() {
         onClick={() => { isLostOnly.value = !isLostOnly.value; }}>{t('lostOnly')}</button>
       <input type="search" placeholder="10.0.1.2.80" aria-label={t('filter')} value={text.value}
         onInput={(event) => { text.value = event.currentTarget.value; }} />
-      <button title={t('captureHint')} onClick={() => void download()}>pcapng</button>
-      <output>{count(packets.length)}, {seconds(Math.max(0, at.value - GLANCE_NS))} – {seconds(at.value)}</output>
+      <button title={t('captureHint')} onClick={() => saveCapture().catch(showTrouble)}>pcapng</button>
+      <output>{t('packets')} {count(packets.length)} · {seconds(from)} – {seconds(to)}</output>
     </div>
-    {packets.length === 0 ? <p class="hint">{knownUntil < at.value ? t('executing') : t('noPackets')}</p>
+    {packets.length === 0 ? <p class="hint">{none}</p>
       : <div class="split">
-        <Chart packets={packets} shown={shown} />
+        <Chart all={packets} shown={shown} />
         {shown !== undefined && <Hops packet={shown} />}
       </div>}
   </section>;
 }
 
 /** A capture of what the timeline shows. */
-async function download(): Promise<void> {
+async function saveCapture(): Promise<void> {
   const [from, to] = seen();
-  try {
-    const { name, base64 } = await askOf<CaptureFile>(run.value!.run, 'capture',
-      { from: Math.round(from), to: Math.round(to) });
-    const bytes = Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
-    const link = Object.assign(document.createElement('a'), { download: name,
-      href: URL.createObjectURL(new Blob([bytes])) });
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(link.href), 1_000);
-  } catch (error) {
-    trouble.value = (error as Error).message;
-  }
+  const { name, base64 } = await askOf<CaptureFile>(run.value!.run, 'capture', { from, to });
+  download(name, Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
 }
 
 /** What went from a place to itself has no arrow; of a selected place only its own packets are shown. */
@@ -83,14 +68,16 @@ function isShown({ from, to, hops }: Packet): boolean {
   if (keyOf(from) === keyOf(to)) return false;
   const wanted = selected.value;
   return wanted === undefined || hops.some(({ node, place }) => node === wanted.node
-    && (wanted.container === '' || place.includes(wanted.container)));
+    && place.includes(serviceOf(wanted.container) === undefined ? wanted.container : 'balancer of'));
 }
 
-function Chart({ packets, shown }: { readonly packets: readonly Packet[]; readonly shown: Packet | undefined }) {
-  const ends = packets.flatMap(({ from, to }) => [from, to]);
-  const stations = [...new Map(ends.map((each) => [keyOf(each), each])).values()]
-    .sort((one, other) => one[0] - other[0] || one[1].localeCompare(other[1])).slice(0, COLUMNS_MOST);
+function Chart({ all, shown }: { readonly all: readonly Packet[]; readonly shown: Packet | undefined }) {
+  // Lost packets get their columns first.
+  const ends = [...all.filter(({ lost }) => lost !== ''), ...all].flatMap(({ from, to }) => [from, to]);
+  const stations = [...new Map(ends.map((each) => [keyOf(each), each])).values()].slice(0, COLUMNS_MOST)
+    .sort((one, other) => one[0] - other[0] || one[1].localeCompare(other[1]));
   const columns = new Map(stations.map((station, column) => [keyOf(station), column]));
+  const packets = all.filter(({ from, to }) => columns.has(keyOf(from)) && columns.has(keyOf(to)));
   const width = SIDE + stations.length * COLUMN;
   return <div class="sequence" tabIndex={0} role="group" aria-label={t('packets')}>
     <div class="heads" style={{ width: px(width) }}>{stations.map((station, column) =>
@@ -100,7 +87,7 @@ function Chart({ packets, shown }: { readonly packets: readonly Packet[]; readon
       {stations.map((station, column) =>
         <hr key={keyOf(station)} style={{ left: px(SIDE + (column + 0.5) * COLUMN) }} />)}
       {packets.map((packet, row) => <Arrow key={row} packet={packet} row={row} isHere={packet === shown}
-        from={columns.get(keyOf(packet.from)) ?? 0} to={columns.get(keyOf(packet.to)) ?? 0} />)}
+        from={columns.get(keyOf(packet.from))!} to={columns.get(keyOf(packet.to))!} />)}
     </div>
   </div>;
 }
@@ -117,8 +104,8 @@ function Arrow({ packet, row, isHere, from, to }: ArrowProps) {
   const isLost = packet.lost !== '';
   const whole = Math.abs(to - from) * COLUMN;
   const left = SIDE + (Math.min(from, to) + 0.5) * COLUMN;
-  // What was lost ends half way.
-  const style = isLost ? { left: px(to < from ? left + whole / 2 : left), width: px(whole / 2) }
+  // What was lost ends just short of its receiver, on no column.
+  const style = isLost ? { left: px(to < from ? left + COLUMN / 3 : left), width: px(whole - COLUMN / 3) }
     : { left: px(left), width: px(whole) };
   return <button class={['arrow', isLost ? 'lost' : '', isHere ? 'chosen' : ''].join(' ')}
     style={{ top: px(row * ROW) }}

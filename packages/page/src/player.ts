@@ -1,18 +1,33 @@
 // The moment moves by itself, as fast as the user likes, or to where something changed.
 
 import { effect, signal } from '@preact/signals';
-import { at, changeMoments, following, go, playing, run } from './state.js';
+import type { EventLines } from '@netreel/console';
+import { askOf } from './backend.js';
+import { placeAfter } from './host-history.js';
+import { at, following, go, playing, run, selected, showTrouble } from './state.js';
 
 /** Virtual seconds a second. */
 export const speed = signal(1);
 export const SPEEDS = [0.01, 0.1, 0.5, 1, 2, 5, 20];
 
-/** To the change of the picture before the moment, or behind it. */
+/** The kind of record that a step goes to; empty for changes of the map. */
+export const stepKind = signal('');
+
 export function step(direction: 1 | -1): void {
-  const moments = changeMoments();
-  const next = direction === 1 ? moments.find((moment) => moment > at.value)
-    : moments.findLast((moment) => moment < at.value);
-  if (next !== undefined) go(next);
+  if (run.value === undefined) return;
+  const isForward = direction === 1;
+  const from = Math.round(at.value) - (isForward ? 0 : 1);
+  if (stepKind.value === '') {
+    const { moments } = run.value.history;
+    const next = moments[placeAfter(moments, from) - (isForward ? 0 : 1)];
+    if (next !== undefined) go(next.at);
+    return;
+  }
+  askOf<EventLines>(run.value.run, 'events', { at: from, before: Number(!isForward), after: Number(isForward),
+    kinds: stepKind.value, node: selected.value?.node ?? '' }).then((found) => {
+    if (found.lines[0] !== undefined) go(found.lines[0].at);
+    else if (!(isForward ? found.isLast : found.isFirst)) go(isForward ? found.to : found.from);
+  }, showTrouble);
 }
 
 export function toggle(): void {
@@ -24,7 +39,7 @@ let lastMs = 0;
 
 function advance(nowMs: number): void {
   if (!playing.value || run.value === undefined) return;
-  const moment = at.value + (nowMs - lastMs) * 1e6 * speed.value;
+  const moment = at.value + Math.max(0, nowMs - lastMs) * 1e6 * speed.value;
   lastMs = nowMs;
   at.value = Math.min(moment, run.value.end);
   if (moment >= run.value.end) playing.value = false;

@@ -2,9 +2,9 @@
 // latter, so that nothing moves with the moment.
 
 import type { PictureChange } from '@netreel/console';
-import { type EndpointItem, HostHistory, type HostView, type NetworkItem } from './host-history.js';
+import { HostHistory, type HostView, type NetworkItem, placeAfter } from './host-history.js';
 
-/** A network on one host with every container that was ever on it. */
+/** A network on one host with every container and service that was ever on it. */
 export interface EverNetwork {
   readonly key: string;
   readonly name: string;
@@ -17,9 +17,14 @@ export interface EverNetwork {
 export const placeName = (container: string): string =>
   container.replace(/^(.+\.\d+)\.(?:[a-z0-9]{25}|[a-z0-9]{6})$/, '$1');
 
-/** What spans hosts is one network, and has one id; others have their name alone in common. */
-export const networkKey = ({ driver, id, name }: Pick<NetworkItem, 'driver' | 'id' | 'name'>): string =>
-  (driver === 'overlay' ? id : `${driver} ${name}`);
+/** No container's name has this mark. */
+const SERVICE_MARK = '◆ ';
+export const servicePlace = (service: string): string => SERVICE_MARK + service;
+export const serviceOf = (place: string): string | undefined =>
+  (place.startsWith(SERVICE_MARK) ? place.slice(SERVICE_MARK.length) : undefined);
+
+/** Not the id: that differs between two runs that are compared. */
+export const networkKey = ({ driver, name }: Pick<NetworkItem, 'driver' | 'name'>): string => `${driver} ${name}`;
 
 /** Of containers without a network of their own. */
 export const APART = 'apart';
@@ -28,22 +33,27 @@ const NO_NETWORK: NetworkItem = { kind: 'network', isQuiet: false, id: APART, na
 
 export class RunHistory {
   /** Moments at which the picture changed, in order. */
-  readonly moments: number[] = [];
+  readonly moments: { readonly at: number }[] = [];
   /** By node, then by key. */
   readonly ever = new Map<number, Map<string, EverNetwork>>();
   /** Grows when there is something that was never there before. */
   everVersion = 0;
   private readonly hosts = new Map<number, HostHistory>();
   private shown: ReadonlyMap<number, HostView> = new Map();
+  /** The place in `moments` that `shown` belongs to. */
+  private shownPlace = -1;
 
   add(change: PictureChange): void {
     const { at, node, changes } = change;
     let host = this.hosts.get(node);
     if (host === undefined) this.hosts.set(node, host = new HostHistory());
     host.add(change);
-    if (at > (this.moments.at(-1) ?? -1)) this.moments.push(at);
+    const place = placeAfter(this.moments, at);
+    if (this.moments[place - 1]?.at !== at) this.moments.splice(place, 0, { at });
+    this.shownPlace = -1;
     for (const [, item] of changes) {
-      if (item?.kind === 'endpoint') this.noteEndpoint(node, host, item);
+      if (item?.kind === 'endpoint') this.note(node, host.network(item.network), item.container);
+      if (item?.kind === 'service') this.note(node, host.network(item.networkId), servicePlace(item.name));
       if (item?.kind === 'apart' && /host's network|without a network/.test(item.where)) {
         this.note(node, NO_NETWORK, item.container);
       }
@@ -53,6 +63,9 @@ export class RunHistory {
 
   /** The same object as long as nothing has changed. */
   at(moment: number): ReadonlyMap<number, HostView> {
+    const place = placeAfter(this.moments, moment);
+    if (place === this.shownPlace) return this.shown;
+    this.shownPlace = place;
     const found = new Map<number, HostView>();
     for (const [node, history] of this.hosts) {
       const view = history.at(moment);
@@ -63,12 +76,8 @@ export class RunHistory {
     return this.shown;
   }
 
-  private noteEndpoint(node: number, host: HostHistory, { network, container }: EndpointItem): void {
-    const item = host.item(network);
-    if (item?.kind === 'network') this.note(node, item, container);
-  }
-
-  private note(node: number, network: NetworkItem, container?: string): void {
+  private note(node: number, network: NetworkItem | undefined, container?: string): void {
+    if (network === undefined) return;
     const key = networkKey(network);
     let networks = this.ever.get(node);
     if (networks === undefined) this.ever.set(node, networks = new Map());

@@ -1,27 +1,55 @@
-// Questions to the console's server. The token comes with the address, behind `#`, and leaves the address bar at once.
+// The backend that asks the console's server. The token comes in the address's fragment and leaves the address bar.
+
+import type { Growth, RunHead } from '@netreel/console';
+import type { Backend, Query } from './backend.js';
+import { t } from './words.js';
 
 const TOKEN = 'netreel-token';
+const RECONNECT_MS = 1_500;
 
 const token = location.hash.slice(1) || sessionStorage.getItem(TOKEN) || '';
 sessionStorage.setItem(TOKEN, token);
 history.replaceState(null, '', location.pathname + location.search);
 
-type Query = Readonly<Record<string, string | number>>;
+const searchOf = (query: Query): URLSearchParams =>
+  new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]));
 
-export async function ask<T>(path: string, query: Query = {}, body?: object): Promise<T> {
-  const words = new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]));
-  const response = await fetch(`/api/${path}?${words}`, { headers: { 'x-netreel-token': token },
-    ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }) });
-  const answer = await response.json() as T & { readonly error?: string };
-  if (!response.ok) throw new Error(answer.error);
-  return answer;
-}
+export const connect = (path: string, query: Query = {}): WebSocket =>
+  new WebSocket(`${location.origin.replace('http', 'ws')}/${path}?${searchOf(query)}`, ['netreel', token]);
 
-/** About one run. */
-export const askOf = <T>(run: string, question: string, query: Query = {}, body?: object): Promise<T> =>
-  ask<T>(`runs/${encodeURIComponent(run)}/${question}`, query, body);
+export const server: Backend = {
+  isReport: false,
 
-export const connect = (path: string, query: Query = {}): WebSocket => {
-  const words = new URLSearchParams(Object.entries(query).map(([name, value]) => [name, String(value)]));
-  return new WebSocket(`${location.origin.replace('http', 'ws')}/${path}?${words}`, ['netreel', token]);
+  async ask(path, query, body) {
+    const response = await fetch(`/api/${path}?${searchOf(query)}`, { headers: { 'x-netreel-token': token },
+      ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }) })
+      .catch(() => { throw new Error(t('gone')); });
+    const answer = await response.json() as { readonly error?: string };
+    if (!response.ok) throw new Error(answer.error);
+    return answer;
+  },
+
+  follow(run, follower) {
+    let socket: WebSocket;
+    let retry: ReturnType<typeof setTimeout> | undefined;
+    const open = (): void => {
+      socket = connect(`follow/${encodeURIComponent(run)}`);
+      socket.onmessage = ({ data }) => {
+        const news = JSON.parse(data as string) as RunHead | Growth;
+        if ('nodes' in news) follower.head(news);
+        else follower.growth(news);
+      };
+      socket.onclose = ({ code, reason }) => {
+        const isRefused = code === 1008 || code === 1011;
+        follower.trouble(isRefused ? reason : t('gone'));
+        if (!isRefused) retry = setTimeout(open, RECONNECT_MS);
+      };
+    };
+    open();
+    return () => {
+      clearTimeout(retry);
+      socket.onclose = socket.onmessage = null;
+      socket.close();
+    };
+  },
 };

@@ -1,37 +1,41 @@
 // One run, one moment, one selection: every panel follows these signals and nothing else.
 
-import { computed, effect, signal } from '@preact/signals';
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { FaultSpan, Flow, Flows, Growth, RunHead, RunList } from '@netreel/console';
+import { ask, askOf, backend } from './backend.js';
 import type { HostView } from './host-history.js';
 import { latest } from './latest.js';
 import { RunHistory } from './run-history.js';
-import { askOf, connect, ask } from './server.js';
-import { t } from './words.js';
 
-export interface ShownRun extends RunHead {
-  readonly isLive: boolean;
-  /** Its whole history has come. */
-  readonly isRead: boolean;
-  readonly end: number;
-  readonly records: number;
+export interface ShownRun extends RunHead, Omit<Growth, 'changes' | 'faults'> {
+  readonly history: RunHistory;
+  readonly faults: readonly FaultSpan[];
 }
 
-/** A host, or one of its containers; `container` is the name of its place. */
+/** A host, or a container or service on it; `container` is the name of its place. */
 export interface Selection {
   readonly node: number;
   readonly container: string;
 }
 
+export type Hosts = ReadonlyMap<number, HostView>;
+
+/** Traffic of so long before the moment is shown: a glance. */
+export const GLANCE_NS = 500_000_000;
+const FLOWS_EVERY_MS = 120;
+
 export const runs = signal<RunList>({ live: [], runs: [] });
 export const run = signal<ShownRun | undefined>(undefined);
+export const runName = computed(() => run.value?.run);
 export const at = signal(0);
-/** The moment that the shown one is compared with. */
+/** What the shown state is compared with: another moment of this run, or the same moment of another run. */
 export const compared = signal<number | undefined>(undefined);
+export const otherRun = signal<ShownRun | undefined>(undefined);
 export const selected = signal<Selection | undefined>(undefined);
 /** The moment follows the end of a live run. */
 export const following = signal(false);
 export const playing = signal(false);
-export const faults = signal<readonly FaultSpan[]>([]);
+export const faults = computed(() => run.value?.faults ?? []);
 export const flows = signal<readonly Flow[]>([]);
 /** Losses are known up to here; why not, if there is a reason. */
 export const losses = signal<Pick<Flows, 'knownUntil' | 'trouble'>>({ knownUntil: 0, trouble: '' });
@@ -42,83 +46,76 @@ export const trouble = signal('');
 export const isDark = signal(localStorage.getItem('theme') === null
   ? matchMedia('(prefers-color-scheme: dark)').matches : localStorage.getItem('theme') === 'dark');
 
-/** Traffic of so long before the moment is shown: a glance. */
-export const GLANCE_NS = 500_000_000;
+export const hosts = computed<Hosts>(() => run.value?.history.at(at.value) ?? new Map());
+export const nameOf = (node: number): string => run.peek()?.nodes[node]?.name ?? '?';
+/** The selected host, or the first. */
+export const hostName = computed(() =>
+  nameOf(selected.value?.node ?? run.value?.nodes.findIndex(({ kind }) => kind === 'host') ?? 0));
 
-/** What is known of the run; `grown` counts what came. */
-let history = new RunHistory();
-const grown = signal(0);
-/** Changes when something is there that never was: places are worked out anew. */
-export const everSeen = signal<{ readonly history: RunHistory; readonly version: number }>({ history, version: 0 });
-
-export const hosts = computed<ReadonlyMap<number, HostView>>(() => {
-  void grown.value;
-  return history.at(at.value);
-});
-
-export const hostsAt = (moment: number): ReadonlyMap<number, HostView> => new Map(history.at(moment));
-export const nameOf = (node: number): string => run.value?.nodes[node]?.name ?? '?';
-export const changeMoments = (): readonly number[] => history.moments;
-
-let socket: WebSocket | undefined;
-
-/** Shows a run; `moment` is where, its end if not given. */
-export function open(name: string, moment?: number): void {
-  socket?.close();
-  selected.value = compared.value = undefined;
-  playing.value = false;
-  const page = connect(`follow/${encodeURIComponent(name)}`);
-  socket = page;
-  let head: RunHead | undefined;
-  page.onmessage = ({ data }) => {
-    const news = JSON.parse(data as string) as RunHead | Growth;
-    if ('nodes' in news) {
-      head = news;
-      history = new RunHistory();
-      flows.value = [];
-      faults.value = [];
-    } else take(head!, news, moment);
-  };
-  page.onclose = ({ code, reason }) => {
-    if (socket !== page) return;
-    if (code === 1011 || code === 1008) trouble.value = reason;
-    else setTimeout(() => { if (socket === page) void reconnect(name); }, 1_000);
-  };
-  const url = new URL(location.href);
-  url.searchParams.set('run', name);
-  window.history.replaceState(null, '', url);
+export function showTrouble({ message }: Error): void {
+  trouble.value = message;
 }
 
-async function reconnect(name: string): Promise<void> {
-  try {
-    await refreshRuns();
-    trouble.value = '';
-    open(name, following.value ? undefined : at.value);
-  } catch {
-    trouble.value = t('gone');
-    setTimeout(() => void reconnect(name), 2_000);
-  }
+let stopRun: (() => void) | undefined;
+let stopOther: (() => void) | undefined;
+
+/** Shows a run at `moment`; without one at its first failure, or at its end. */
+export function open(name: string, moment?: number): void {
+  stopRun?.();
+  compareWith(undefined);
+  selected.value = undefined;
+  playing.value = false;
+  flows.value = [];
+  let isNew = true;
+  stopRun = followRun(name, undefined, (shown) => {
+    if (isNew) {
+      const start = moment ?? shown.checks.find(({ held }) => !held)?.at;
+      following.value = start === undefined;
+      at.value = start ?? 0;
+    } else if (run.value?.isLive !== shown.isLive) refreshRuns().catch(showTrouble);
+    isNew = false;
+    run.value = shown;
+    if (following.value) at.value = shown.end;
+    if (shown.isRead) following.value = false;
+  });
+}
+
+/** A moment of this run, the name of another run, or nothing. */
+export function compareWith(baseline: number | string | undefined): void {
+  stopOther?.();
+  otherRun.value = undefined;
+  compared.value = typeof baseline === 'number' ? baseline : undefined;
+  stopOther = typeof baseline !== 'string' ? undefined
+    : followRun(baseline, run.value?.nodes, (shown) => { otherRun.value = shown; });
+}
+
+/** With `nodes`, the history numbers hosts as that list does, and leaves out those that it lacks. */
+function followRun(name: string, nodes: RunHead['nodes'] | undefined, show: (run: ShownRun) => void): () => void {
+  let known: Pick<ShownRun, keyof RunHead | 'history' | 'faults'>;
+  let numbers: readonly (number | undefined)[];
+  return backend.follow(name, {
+    head: (head) => {
+      const byName = new Map((nodes ?? head.nodes).map((node, index) => [node.name, index]));
+      numbers = head.nodes.map((node) => byName.get(node.name));
+      known = { ...head, history: new RunHistory(), faults: [] };
+      trouble.value = '';
+    },
+    growth: ({ changes, faults: spans = known.faults, ...growth }) => {
+      for (const change of changes) {
+        const node = numbers[change.node];
+        if (node !== undefined) known.history.add({ ...change, node });
+      }
+      known = { ...known, faults: spans };
+      if (growth.trouble !== '') trouble.value = growth.trouble;
+      batch(() => show({ ...known, ...growth }));
+    },
+    trouble: (text) => { trouble.value = text; },
+  });
 }
 
 export async function refreshRuns(): Promise<RunList> {
   runs.value = await ask<RunList>('runs');
   return runs.value;
-}
-
-function take(head: RunHead, { changes, faults: known, ...growth }: Growth, moment: number | undefined): void {
-  for (const change of changes) history.add(change);
-  const isNew = run.value?.run !== head.run;
-  run.value = { ...head, ...growth };
-  if (known !== undefined) faults.value = known;
-  if (everSeen.value.history !== history || everSeen.value.version !== history.everVersion) {
-    everSeen.value = { history, version: history.everVersion };
-  }
-  if (isNew) following.value = moment === undefined;
-  if (following.value) at.value = growth.end;
-  else if (isNew) at.value = moment!;
-  // A recorded run that is still being read grows; then its end is where it is shown.
-  if (growth.isRead && !growth.isLive) following.value = false;
-  grown.value++;
 }
 
 /** Goes to a moment, and stays there. */
@@ -132,24 +129,22 @@ export function follow(): void {
   at.value = run.value?.end ?? 0;
 }
 
+let retry: ReturnType<typeof setTimeout> | undefined;
+
 // Traffic follows the moment.
 const askFlows = latest(async () => {
-  if (run.value === undefined) return;
-  const [{ run: name, isLive }, moment] = [run.value, at.value];
-  try {
-    const { flows: found, ...known } = await askOf<Flows>(name, 'flows',
-      { from: Math.max(0, Math.round(moment - GLANCE_NS)), to: Math.round(moment) });
-    flows.value = found;
-    losses.value = known;
-    trouble.value = '';
-    // What is being executed again is known soon.
-    if (known.knownUntil < moment && known.trouble === '' && !isLive) setTimeout(askFlows, 500);
-  } catch (error) {
-    trouble.value = error instanceof TypeError ? t('gone') : (error as Error).message;
-  }
-});
+  const [{ run: name, isLive }, moment] = [run.value!, at.value];
+  clearTimeout(retry);
+  const { flows: found, ...known } = await askOf<Flows>(name, 'flows',
+    { from: Math.max(0, Math.round(moment - GLANCE_NS)), to: Math.round(moment) })
+    .catch(({ message }: Error): Flows => ({ flows: [], knownUntil: 0, trouble: message }));
+  if (found.length + flows.value.length > 0) flows.value = found;
+  if (known.knownUntil !== losses.value.knownUntil || known.trouble !== losses.value.trouble) losses.value = known;
+  // What is being re-executed is known soon.
+  if (known.knownUntil < moment && known.trouble === '' && !isLive) retry = setTimeout(askFlows, 500);
+}, FLOWS_EVERY_MS);
 effect(() => {
   void at.value;
-  if (run.value !== undefined) askFlows();
+  if (run.value !== undefined) untracked(askFlows);
 });
 effect(() => { document.documentElement.dataset['theme'] = isDark.value ? 'dark' : 'light'; });

@@ -1,1 +1,5 @@
-declare module '*.css';
+/** In the report's bundle a style sheet is its text. */
+declare module '*.css' {
+  const text: string;
+  export default text;
+}

@@ -1,18 +1,16 @@
 // Tables of the selected host or container at the moment, with what differs from the moment that is compared.
 
-import { effect, signal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
-import type { Printed } from '@netreel/console';
-import { latest } from './latest.js';
+import { computed, signal } from '@preact/signals';
+import type { Namespace, Printed } from '@netreel/console';
+import { askOf } from './backend.js';
+import { isComparing } from './comparison.js';
 import { containerName } from './names.js';
-import { askOf } from './server.js';
-import { at, compared, nameOf, playing, run, selected } from './state.js';
+import { at, compared, hostName, otherRun, playing, selected } from './state.js';
+import { useAnswer } from './use-answer.js';
 import { seconds, t } from './words.js';
 
-const NAMES = ['names', 'gossip', 'tunnels', 'forwarding', 'neighbours', 'routes', 'addresses', 'nat', 'sockets',
-  'resolver'];
-/** Of a container alone, and of a host alone. */
-const OF_HOST = new Set(['names', 'gossip', 'tunnels', 'forwarding', 'nat']);
+const OF_HOST = ['names', 'gossip', 'balancers', 'tunnels'];
+const OF_NAMESPACE = ['forwarding', 'neighbours', 'routes', 'addresses', 'nat', 'filter', 'sockets'];
 
 interface Row {
   readonly text: string;
@@ -20,25 +18,11 @@ interface Row {
 }
 
 const chosen = signal('names');
-const rows = signal<readonly Row[]>([]);
-
-const firstHost = (): number => run.value?.nodes.findIndex(({ kind }) => kind === 'host') ?? 0;
-
-const load = latest(async () => {
-  if (run.value === undefined || playing.value) return;
-  const { run: name } = run.value;
-  const host = nameOf(selected.value?.node ?? firstHost());
-  const container = OF_HOST.has(chosen.value) ? '' : containerName() ?? '';
-  const read = (moment: number): Promise<Printed> => askOf<Printed>(name, 'table',
-    { at: Math.round(moment), host, container, name: chosen.value });
-  try {
-    const [now, before] = await Promise.all([read(at.value),
-      compared.value === undefined ? undefined : read(compared.value)]);
-    rows.value = differences(now.text, before?.text);
-  } catch (error) {
-    rows.value = [{ text: (error as Error).message, mark: '' }];
-  }
-});
+/** A namespace from the list holds until the selection changes. */
+const picked = signal({ id: '', selection: selected.value });
+const namespace = computed(() =>
+  (picked.value.selection === selected.value && OF_NAMESPACE.includes(chosen.value) ? picked.value.id : ''));
+const container = computed(() => (OF_HOST.includes(chosen.value) ? '' : containerName.value ?? ''));
 
 function differences(now: string, before: string | undefined): readonly Row[] {
   const lines = now.trimEnd().split('\n');
@@ -50,21 +34,37 @@ function differences(now: string, before: string | undefined): readonly Row[] {
 }
 
 export function Tables() {
-  useEffect(() => effect(() => {
-    for (const each of [at, compared, selected, chosen, run, playing]) void each.value;
-    load();
-  }), []);
-  const changes = rows.value.filter(({ mark }) => mark !== '').length;
-  const place = OF_HOST.has(chosen.value) ? undefined : containerName();
+  const { value = [] } = useAnswer(() => playing.value ? undefined : { other: otherRun.value?.run, then: compared.value,
+    query: { at: Math.round(at.value), host: hostName.value, name: chosen.value, namespace: namespace.value,
+      container: namespace.value === '' ? container.value : '' } },
+  async ({ query, other, then }, run) => {
+    const [now, before] = await Promise.all([askOf<Printed>(run, 'table', query), (other ?? then) === undefined
+      ? undefined : askOf<Printed>(other ?? run, 'table', { ...query, at: then ?? query.at })]);
+    return differences(now.text, before?.text).filter(({ text }) => text !== '');
+  });
+  const rows = value instanceof Error ? [] : value;
+  const changes = rows.filter(({ mark }) => mark !== '').length;
+  const owner = [hostName.value, container.value].filter((name) => name !== '').join(', ');
   return <section class="tables" aria-label={t('tables')}>
     <div class="tools">
-      {NAMES.map((name) => <button key={name} class="chip" aria-pressed={chosen.value === name}
-        onClick={() => { chosen.value = name; }}>{name}</button>)}
-      <output>{nameOf(selected.value?.node ?? firstHost())}{place === undefined ? '' : `, ${place}`}</output>
-      {compared.value !== undefined && <output>{t('since')} {seconds(compared.value)}:{' '}
+      {[...OF_HOST, ...OF_NAMESPACE, 'resolver'].map((name) => <button key={name} class="chip"
+        aria-pressed={chosen.value === name} onClick={() => { chosen.value = name; }}>{name}</button>)}
+      {OF_NAMESPACE.includes(chosen.value) ? <NamespaceChoice owner={owner} /> : <output>{owner}</output>}
+      {isComparing.value && <output>{t('since')} {otherRun.value?.run ?? seconds(compared.value!)}:{' '}
         {changes === 0 ? t('same') : `${changes} ${t('changed')}`}</output>}
     </div>
-    <pre tabIndex={0}>{rows.value.map(({ text, mark }, row) => <div key={row}
-      class={{ '': '', '+': 'plus', '-': 'minus' }[mark]}>{mark === '' ? ' ' : mark} {text}</div>)}</pre>
+    {rows.length === 0 ? <p class="hint">{value instanceof Error ? value.message : t('empty')}</p>
+      : <pre tabIndex={0}>{rows.map(({ text, mark }, row) => <div key={row}
+        class={{ '': '', '+': 'plus', '-': 'minus' }[mark]}>{mark === '' ? ' ' : mark} {text}</div>)}</pre>}
   </section>;
+}
+
+function NamespaceChoice({ owner }: { readonly owner: string }) {
+  const { value } = useAnswer(() => (playing.value ? undefined : { at: Math.round(at.value), host: hostName.value }),
+    (query, run) => askOf<Namespace[]>(run, 'namespaces', query));
+  return <select aria-label={t('namespace')} value={namespace.value}
+    onChange={(event) => { picked.value = { id: event.currentTarget.value, selection: selected.value }; }}>
+    <option value="">{owner}</option>
+    {Array.isArray(value) && value.map((each) => <option key={each.id} value={each.id}>{each.owner}</option>)}
+  </select>;
 }

@@ -6,17 +6,16 @@ import { FitAddon } from '@xterm/addon-fit';
 import { Terminal as Screen } from '@xterm/xterm';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Printed } from '@netreel/console';
+import { askOf } from './backend.js';
 import { containerName } from './names.js';
-import { askOf, connect } from './server.js';
-import { at, isDark, nameOf, run, selected } from './state.js';
+import { connect } from './server.js';
+import { at, hostName, isDark, run } from './state.js';
 import { seconds, t } from './words.js';
 
 export function Terminal() {
-  const container = containerName();
-  if (run.value?.isLive !== true) return <PastShell />;
-  if (container === undefined) return <p class="hint">{t('noTerminal')}</p>;
-  return <LiveShell key={`${selected.value!.node}/${container}`} host={nameOf(selected.value!.node)}
-    container={container} />;
+  const [host, container] = [hostName.value, containerName.value];
+  if (run.value?.isLive !== true || container === undefined) return <PastShell />;
+  return <LiveShell key={`${run.value.run}/${host}/${container}`} host={host} container={container} />;
 }
 
 function LiveShell({ host, container }: { readonly host: string; readonly container: string }) {
@@ -34,7 +33,8 @@ function LiveShell({ host, container }: { readonly host: string; readonly contai
       if (page.readyState === WebSocket.OPEN) page.send(JSON.stringify(message));
     };
     page.onmessage = ({ data }) => screen.write(data as string);
-    page.onopen = () => fit.fit();
+    // The shell is there once it has printed its prompt.
+    page.addEventListener('message', () => send({ size: [screen.cols, screen.rows] }), { once: true });
     screen.onData((typed) => send({ typed }));
     screen.onResize(({ cols, rows }) => send({ size: [cols, rows] }));
     const size = new ResizeObserver(() => fit.fit());
@@ -58,9 +58,8 @@ const asked = signal<readonly Asked[]>([]);
 
 function PastShell() {
   const end = useRef<HTMLDivElement>(null);
-  useEffect(() => { end.current?.scrollIntoView(); }, [asked.value]);
-  const node = selected.value?.node ?? run.value?.nodes.findIndex(({ kind }) => kind === 'host') ?? 0;
-  const host = nameOf(node);
+  useEffect(() => { end.current?.scrollIntoView({ block: 'nearest' }); }, [asked.value]);
+  const host = hostName.value;
   const enter = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const field = (event.currentTarget as HTMLFormElement).elements.namedItem('line') as HTMLInputElement;
@@ -74,7 +73,7 @@ function PastShell() {
   };
   return <section class="past">
     <div class="said" tabIndex={0} role="log" aria-label={t('terminal')}>
-      <p class="hint">{t('pastShell')}</p>
+      <p class="hint">{t('pastShell')} {t('noTerminal')}</p>
       {asked.value.map(({ prompt, line, text, isOk }, place) => <pre key={place}><b>{prompt}</b> {line}{'\n'}
         <span class={isOk ? '' : 'bad'}>{text}</span></pre>)}
       <div ref={end} />

@@ -3,11 +3,12 @@
 import { effect, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Density, FaultSpan } from '@netreel/console';
+import { askOf, backend } from './backend.js';
 import { type Colours, FONT, coloursOf, write } from './drawing.js';
+import { faultText } from './faults.js';
 import { step } from './player.js';
-import { askOf } from './server.js';
 import { at, compared, faults, follow, go, isDark, run } from './state.js';
-import { language, seconds, t } from './words.js';
+import { type Word, language, seconds, t } from './words.js';
 
 /** From left to right: names of the lanes, then time. */
 const SIDE = 84;
@@ -50,7 +51,7 @@ export function Timeline() {
     Home: () => go(0),
     End: () => (run.value?.isLive === true ? follow() : go(run.value?.end ?? 0)),
   };
-  return <canvas class="timeline" ref={canvas} tabIndex={0} role="slider" aria-label={t('moment')} aria-valuemin={0}
+  return <><canvas class="timeline" ref={canvas} tabIndex={0} role="slider" aria-label={t('moment')} aria-valuemin={0}
     aria-valuemax={(run.value?.end ?? 0) / 1e9} aria-valuenow={at.value / 1e9} aria-valuetext={seconds(at.value)}
     onKeyDown={(event) => {
       const act = keys[event.key];
@@ -58,7 +59,18 @@ export function Timeline() {
       event.preventDefault();
       event.stopPropagation();
       act(event);
-    }} />;
+    }} />
+  {compared.value !== undefined && <Mark moment={compared.value} isBaseline />}<Mark moment={at.value} /></>;
+}
+
+/** An element above the canvas, which is then not drawn again with each frame. */
+function Mark({ moment, isBaseline = false }: { readonly moment: number; readonly isBaseline?: boolean }) {
+  const [from, to] = seen();
+  const percent = 100 * (moment - from) / (to - from);
+  if (percent < 0 || percent > 100) return null;
+  return <div class={isBaseline ? 'mark baseline' : 'mark'} aria-hidden="true"
+    style={{ left: `calc(${SIDE}px + (100% - ${SIDE + MARGIN}px) * ${percent / 100})` }}>
+    <b style={{ translate: `${percent > 94 ? -88 : -50}%` }}>{seconds(moment)}</b></div>;
 }
 
 class DrawnTimeline {
@@ -83,7 +95,7 @@ class DrawnTimeline {
       }),
       effect(() => { void run.value; void span.value; void this.load(); }),
       effect(() => {
-        for (const each of [run, span, at, compared, faults, language]) void each.value;
+        for (const each of [run, span, faults, language]) void each.value;
         this.draw();
       }),
       effect(() => { void isDark.value; queueMicrotask(() => this.draw()); }),
@@ -95,6 +107,7 @@ class DrawnTimeline {
       canvas.onpointerup = () => { canvas.onpointermove = null; };
     });
     canvas.addEventListener('wheel', (event) => {
+      if (backend.isReport && !event.ctrlKey) return;
       event.preventDefault();
       zoomTime(Math.exp(event.deltaY * 0.002), this.momentOf(event));
     }, { passive: false });
@@ -150,10 +163,6 @@ class DrawnTimeline {
     if (run.value === undefined || this.width <= 0) return;
     this.drawTicks(colours, height);
     this.drawLanes(colours, TOP + this.drawFaults(colours) * FAULT + 3);
-    if (compared.value !== undefined) {
-      this.drawMark(compared.value, colours.warn, `A ${seconds(compared.value)}`, colours);
-    }
-    this.drawMark(at.value, colours.accent, seconds(at.value), colours);
   }
 
   private drawTicks({ line, muted }: Colours, height: number): void {
@@ -163,8 +172,6 @@ class DrawnTimeline {
       const x = this.x(tick);
       this.context.fillStyle = line;
       this.context.fillRect(x, TOP - 4, 1, height);
-      // The moment's own label stands there.
-      if (Math.abs(x + 16 - this.x(at.value)) < 50) continue;
       write(this.context, x + 4, 9, { text: `${Number((tick / 1e9).toFixed(6))} s`, font: `11px ${FONT}`,
         colour: muted });
     }
@@ -173,7 +180,7 @@ class DrawnTimeline {
   /** How many rows they took. */
   private drawFaults(colours: Colours): number {
     const { context } = this;
-    write(context, 10, TOP + 8, { text: t('faults').toLowerCase(), font: `11px ${FONT}`, colour: colours.muted });
+    write(context, 10, TOP + 8, { text: t('faults'), font: `11px ${FONT}`, colour: colours.muted });
     const rows: number[] = [];
     for (const fault of faults.value) {
       const until = fault.until ?? run.value!.end;
@@ -185,9 +192,9 @@ class DrawnTimeline {
     return Math.min(FAULT_ROWS_MOST, Math.max(1, rows.length));
   }
 
-  private drawFault({ from, kind, where }: FaultSpan, until: number, y: number, { warn, text }: Colours): void {
+  private drawFault(fault: FaultSpan, until: number, y: number, { warn, text }: Colours): void {
     const { context } = this;
-    const [left, right] = [Math.max(SIDE, this.x(from)), Math.min(SIDE + this.width, this.x(until))];
+    const [left, right] = [Math.max(SIDE, this.x(fault.from)), Math.min(SIDE + this.width, this.x(until))];
     if (right < SIDE || left > SIDE + this.width) return;
     context.fillStyle = warn;
     context.globalAlpha = 0.28;
@@ -196,7 +203,7 @@ class DrawnTimeline {
     context.fill();
     context.globalAlpha = 1;
     context.fillRect(left, y, 2, FAULT - 3);
-    write(context, left + 7, y + 8.5, { text: `${kind} ${where}`, font: `11px ${FONT}`, colour: text,
+    write(context, left + 7, y + 8.5, { text: faultText(fault), font: `11px ${FONT}`, colour: text,
       width: Math.max(0, right - left - 10) });
   }
 
@@ -204,7 +211,7 @@ class DrawnTimeline {
     const { context } = this;
     Object.entries(this.density).forEach(([lane, counts], place) => {
       const y = top + place * LANE;
-      write(context, 10, y + LANE / 2, { text: lane, font: `11px ${FONT}`, colour: muted });
+      write(context, 10, y + LANE / 2, { text: t(lane as Word), font: `11px ${FONT}`, colour: muted });
       const most = Math.log1p(Math.max(1, ...counts));
       const width = this.width / counts.length;
       const isCommand = lane === 'commands';
@@ -217,22 +224,6 @@ class DrawnTimeline {
       });
       context.globalAlpha = 1;
     });
-  }
-
-  private drawMark(moment: number, colour: string, text: string, { panel }: Colours): void {
-    const [from, to] = seen();
-    if (moment < from || moment > to) return;
-    const { context, canvas } = this;
-    const x = this.x(moment);
-    context.fillStyle = colour;
-    context.fillRect(x - 1, TOP - 8, 2, canvas.clientHeight);
-    context.font = `600 11px ${FONT}`;
-    const width = context.measureText(text).width + 12;
-    const left = Math.min(canvas.clientWidth - width, Math.max(SIDE, x - width / 2));
-    context.beginPath();
-    context.roundRect(left, 1, width, 16, 4);
-    context.fill();
-    write(context, left + 6, 9.5, { text, font: `600 11px ${FONT}`, colour: panel });
   }
 }
 

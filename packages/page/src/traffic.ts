@@ -5,7 +5,7 @@ import type { Flow, Station } from '@netreel/console';
 import { type Colours, FONT, type View, begin, outline } from './drawing.js';
 import { type Card, type Layout, UNDERLAY_HEIGHT } from './layout.js';
 import { Path, type Point } from './path.js';
-import { placeName } from './run-history.js';
+import { placeName, serviceOf } from './run-history.js';
 
 /** Both directions in one, as long as nothing was lost. */
 interface Line {
@@ -96,14 +96,15 @@ class Router {
     if (a === undefined || b === undefined) return undefined;
     const [from, to] = [edgesOf(a, source[1]), edgesOf(b, target[1])];
     if (this.layout.detail !== 'full') {
-      return Path.arc([(from.left + from.right) / 2, from.y], [(to.left + to.right) / 2, to.y]);
+      // Names stand on the left.
+      return Path.arc([from.right - 6, from.y], [to.right - 6, to.y]);
     }
     if (a === b) {
       const x = a.x + a.width - 12 + this.next(`in ${a.node}`, 4) * 3.4;
       return new Path([[from.right, from.y], [x, from.y], [x, to.y], [to.right, to.y]], true);
     }
     const goesRight = b.x > a.x;
-    const y = this.layout.height - UNDERLAY_HEIGHT + 18 + this.next('underlay', LANES) * 19;
+    const y = this.layout.height - UNDERLAY_HEIGHT + 16 + this.next('underlay', LANES - 1) * 18;
     const [leaves, enters] = [this.beside(a, goesRight), this.beside(b, !goesRight)];
     return new Path([[goesRight ? from.right : from.left, from.y], [leaves, from.y], [leaves, y], [enters, y],
       [enters, to.y], [goesRight ? to.left : to.right, to.y]], true);
@@ -125,7 +126,8 @@ class Router {
 /** The edges of a container's place, of its network (a balancer is there), or of the host's own title. */
 function edgesOf(card: Card, container: string): { readonly left: number; readonly right: number; readonly y: number } {
   for (const { network, places, x, y, width } of card.sections) {
-    const place = places.get(placeName(container));
+    const services = network.name === container ? [...places.keys()].filter(serviceOf) : [];
+    const place = places.get(services.length === 1 ? services[0]! : placeName(container));
     if (place !== undefined) return { left: place.x, right: place.x + place.width, y: place.y + place.height / 2 };
     if (network.name === container && container !== '') return { left: x, right: x + width - 10, y: y + 10 };
   }

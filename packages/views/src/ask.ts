@@ -27,8 +27,8 @@ export function askDocker(host: PastHost, words: readonly string[]): LineResult 
 }
 
 /** What a line typed on the host itself would have printed then. */
-export function askShell(host: PastHost, line: string): LineResult {
-  return withReservations(host, host.shell(line));
+export function askShell(host: PastHost, line: string, netns?: string): LineResult {
+  return withReservations(host, host.shell(line, netns));
 }
 
 /** An answer that packets would have to bring is none: what was printed on the way to it is not shown. */

@@ -1,9 +1,12 @@
 // netreel console: a page in the browser that shows a run at any moment, while it is recorded or afterwards.
 
+import { mkdirSync } from 'node:fs';
 import type { Server, Socket } from 'node:net';
 import { ConsoleServer } from '@netreel/console';
+import { listSearches } from '@netreel/explore';
 import { CONSOLE_TOKEN, type JournalChoice, type LabState, labsUp, listenAddress, pathsOfLab,
-  withRun } from '@netreel/lab';
+  withJournal, withRun } from '@netreel/lab';
+import type { Journal } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 
@@ -27,7 +30,7 @@ export async function consoleCommand(context: CommandContext, reference: string 
     : live?.redisUrl === undefined ? {} : { redis: live.redisUrl };
   // A run that is being written ends in the middle of an entry: that is no trouble.
   const tell = live === undefined ? notice : (): void => undefined;
-  await withRun(paths, choice, reference ?? live?.run ?? 'last', tell, async (journal, run) => {
+  const serve = async (journal: Journal, run?: string): Promise<void> => {
     const isFile = reference?.endsWith('.reel') === true || reference?.includes('/') === true;
     const server = await ConsoleServer.start({ paths, journal, choice, report: notice, address, token,
       socket: await handed?.server, ...(isFile ? { reference } : {}) }).catch((error: NodeJS.ErrnoException) => {
@@ -45,7 +48,13 @@ export async function consoleCommand(context: CommandContext, reference: string 
     await server.close();
     // Else the lab and its console would wait for each other.
     if (handed !== undefined && process.connected) process.disconnect();
-  });
+  };
+  if (reference !== undefined || live !== undefined || listSearches(paths.home).length === 0) {
+    return withRun(paths, choice, reference ?? live?.run ?? 'last', tell, serve);
+  }
+  // A search may not have recorded its first finding yet.
+  mkdirSync(paths.runs, { recursive: true });
+  await withJournal(paths, choice, tell, serve);
 }
 
 function liveLab({ paths }: CommandContext, name: string | undefined): LabState | undefined {

@@ -4,9 +4,9 @@ import { join, relative } from 'node:path';
 import type { LabSpec } from '@netreel/sim';
 import type { Budget } from '@netreel/world';
 import { fastPool, localPool, FindingWriter, ResultCache, ProgressLine, bar, Search, SearchLog, type WorkerPool,
-  WrittenScenario, slugOf, withRecordedRun } from '@netreel/explore';
+  WrittenScenario, slugOf, withRecordedRun, readSearch } from '@netreel/explore';
 import { EXIT, UserError, ScenarioText, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
-import { buildKey, sharing } from '@netreel/lab';
+import { buildKey, sharing, mustBeWritable, writeUserFile } from '@netreel/lab';
 import { coverageLines, coverageWords, findingLines } from '../report/findings.js';
 import type { CommandContext } from './context.js';
 
@@ -26,10 +26,12 @@ export interface ExploreOptions {
   readonly record: boolean;
   /** Where the scenarios go that fail. */
   readonly out?: string;
+  readonly html?: string;
   readonly json?: boolean;
 }
 
 export async function exploreCommand(context: CommandContext, file: string, options: ExploreOptions): Promise<void> {
+  if (options.html !== undefined) mustBeWritable(options.html);
   const source = new ScenarioText(file, readScenarioFile(file, undefined, sharing(context)).text);
   const scenario = scenarioOf(source);
   const written = new WrittenScenario(source, scenario.lab);
@@ -75,6 +77,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     for (const line of endingLines(search, pace, interrupted)) write(`${line}\n`);
     if (options.json === true) context.out(`${JSON.stringify(asJson(search, pace, interrupted, log))}\n`);
     context.exit(interrupted ? EXIT.interrupted : search.findings.length === 0 ? EXIT.held : EXIT.failed);
+    if (options.html !== undefined) await writeHtml(context, options.html, log.id);
   } finally {
     process.off('SIGINT', interrupt);
     cache.flush();
@@ -148,4 +151,9 @@ function asJson({ findings, coverage }: Search, pace: Pace, interrupted: boolean
       const { file, recordedRun } = log.findings[index]!;
       return { ...failure, ...rest, schedule: trial.meanwhile, file: relative(process.cwd(), file), recordedRun };
     }) };
+}
+
+async function writeHtml({ paths }: CommandContext, file: string, search: string): Promise<void> {
+  const { searchReport } = await import('../report/html.js');
+  writeUserFile(file, await searchReport(paths, readSearch(paths.home, search)!));
 }

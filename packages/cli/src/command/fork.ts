@@ -4,7 +4,7 @@ import { type RunFork, threadedJournal } from '@netreel/runtime';
 import { formatTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/scenario';
 import { momentOf, readReplayPlan, simulate, checkForkMoment, forkedOperator, sharedPast, type JournalChoice, withRun,
-  createRun, evaluate, withCauses, outcomeOf } from '@netreel/lab';
+  BackgroundIndex, createRun, evaluate, withCauses, outcomeOf } from '@netreel/lab';
 import { outcomeLines } from '../report/outcome.js';
 import { stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
@@ -44,12 +44,14 @@ export async function forkCommand(context: CommandContext, reference: string, op
     try {
       const { name, lab, manifest } = { ...plan, name: plan.manifest.name };
       const made = await createRun(files, { name, lab }, manifest.scenario, 'embedded', new Date(), forks);
+      const index = new BackgroundIndex({ paths: context.paths, run: made.run });
       const lived = await simulate(lab, operator, made.run, files, sharedPast(plan, fork), plan.cutOffs);
       const checks = scenario === undefined ? [] : await withCauses(context.paths, files, made.run,
         await evaluate(alone ? { ...scenario, steps: [] } : scenario, results, lived.ending, lived.until, files,
           made.run));
       const outcome = outcomeOf(made, 'embedded', checks, { ...lived, wallMs: Date.now() - startedMs });
       await files.finish(made.run, outcome as never);
+      await index.finish();
       write(`${outcomeLines(outcome).join('\n')}\nforked   from ${run} at ${formatTime(at)}\n`);
       if (options.json === true) context.out(`${JSON.stringify(outcome)}\n`);
       context.exit(outcome.verdict === 'held' ? EXIT.held : EXIT.failed);

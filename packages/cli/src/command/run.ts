@@ -4,7 +4,6 @@ import type { StepResult } from '@netreel/world';
 import { fileWord, netreelLine, conductAndRecord, missedFolders, runAndRecord, mustBeWritable, sharing,
   writeUserFile } from '@netreel/lab';
 import { EXIT, UserError, readScenarioFile } from '@netreel/scenario';
-import { htmlReport } from '../report/html.js';
 import { junitXml } from '../report/junit.js';
 import { outcomeLines } from '../report/outcome.js';
 import { type StepPrinter, stepPrinter } from '../report/steps.js';
@@ -37,20 +36,21 @@ export async function runCommand(context: CommandContext, file: string, options:
   write(`${outcomeLines(outcome, reproduce).join('\n')}\n`);
   if (options.json === true) context.out(`${JSON.stringify(outcome)}\n`);
   context.exit(outcome.verdict === 'held' ? EXIT.held : EXIT.failed);
-  writeReports(options, {
+  await writeReports(options, {
     junit: () => junitXml(scenario.name, outcome, reproduce),
-    html: () => htmlReport({ name: scenario.name, lab: scenario.lab, outcome, reproduce,
-      results: results.sort((a, b) => a.index - b.index) }),
+    html: async () => (await import('../report/html.js')).htmlReport(context.paths, { name: scenario.name,
+      lab: scenario.lab, outcome, reproduce, results: results.sort((a, b) => a.index - b.index) }),
   }, outcome.verdict === 'failed' ? context.notice : undefined);
 }
 
 /** `notice`: hears of a report that could not be written, where the run has a worse status already. */
-function writeReports(files: Pick<RunOptions, 'html' | 'junit'>,
-  texts: Readonly<Record<'html' | 'junit', () => string>>, notice: ((text: string) => void) | undefined): void {
+async function writeReports(files: Pick<RunOptions, 'html' | 'junit'>,
+  texts: Readonly<Record<'html' | 'junit', () => string | Promise<string>>>,
+  notice: ((text: string) => void) | undefined): Promise<void> {
   for (const kind of ['junit', 'html'] as const) {
     const file = files[kind];
     try {
-      if (file !== undefined) writeUserFile(file, texts[kind]());
+      if (file !== undefined) writeUserFile(file, await texts[kind]());
     } catch (error) {
       if (notice === undefined || !(error instanceof UserError)) throw error;
       notice(error.message);

@@ -11,7 +11,7 @@ import { EXIT, UserError } from '@netreel/scenario';
 import { manifestOf, recordsInOrder, mustHaveReached, spanOf, captureDevices, readReplayPlan, type JournalChoice,
   type Outcome,
   withPayloads, withRun,
-  mustBeReadable, mustBeWritable, pathError } from '@netreel/lab';
+  mustBeReadable, mustBeWritable, pathError, writeUserFile } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 
 /** Which form a run is written out in; exactly one is given. */
@@ -20,6 +20,7 @@ export interface ExportForms {
   readonly pcapng?: string;
   readonly json?: string;
   readonly perfetto?: string;
+  readonly scenario?: string;
 }
 
 /** What of a run is written out. */
@@ -32,7 +33,7 @@ export interface ExportChoice {
   readonly withoutPayload?: boolean;
 }
 
-const FORMS = ['reel', 'pcapng', 'json', 'perfetto'] as const;
+const FORMS = ['reel', 'pcapng', 'json', 'perfetto', 'scenario'] as const;
 
 export async function exportCommand(context: CommandContext, reference: string,
   options: JournalChoice & ExportForms & ExportChoice): Promise<void> {
@@ -48,6 +49,9 @@ export async function exportCommand(context: CommandContext, reference: string,
     throw new UserError(EXIT.wrong, '--without-payload is for what crossed the underlay; leave --device');
   }
   const span = spanOf(options);
+  if (form === 'scenario' && (isBare || options.from !== undefined)) {
+    throw new UserError(EXIT.wrong, '--scenario takes --to, but neither --from nor --without-payload');
+  }
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     await mustHaveReached(journal, run, await labOf(journal, run), span.from);
     switch (form) {
@@ -56,11 +60,19 @@ export async function exportCommand(context: CommandContext, reference: string,
       case 'json':
         await writeChunks(file, jsonLines(await labOf(journal, run), journal, run, span, isBare, context.notice));
         break;
+      case 'scenario': await writeScenario(context, journal, run, file, span.upTo); break;
       case 'perfetto': await writeChunks(file, perfettoTrace(await labOf(journal, run), journal, run, span)); break;
     }
-    if (!isBare && form !== 'perfetto') await tellOfPayload(context, journal, run, file);
+    if (!isBare && form !== 'perfetto' && form !== 'scenario') await tellOfPayload(context, journal, run, file);
     context.out(`${file}\n`);
   });
+}
+
+async function writeScenario(context: CommandContext, journal: Journal, run: string, file: string,
+  upTo: SimTime): Promise<void> {
+  const { text, warnings } = await (await import('@netreel/console')).exportScenario(journal, run, upTo);
+  warnings.forEach(context.notice);
+  writeUserFile(file, text);
 }
 
 /** Passwords of a real database are nothing to be sent around unawares. */

@@ -56,6 +56,7 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--no-guidance', 'draw every schedule at random, without coverage feedback')
     .option('--no-record', 'do not record a run of each finding')
     .option('--out <folder>', 'write the failing scenarios here')
+    .option('--html <file>', 'write the findings and their runs as one HTML file')
     .option('--json', 'print the result as one JSON object on the last line')
     .action(async (file: string, options: ExploreOptions) =>
       (await import('../command/explore.js')).exploreCommand(context, file, options));

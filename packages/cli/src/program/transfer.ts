@@ -16,6 +16,7 @@ export function addTransfer(program: Command, context: CommandContext): void {
     .option('--pcapng <file>', 'a packet capture of the underlay, for Wireshark')
     .option('--json <file>', 'one JSON object per record')
     .option('--perfetto <file>', 'a trace for ui.perfetto.dev and chrome://tracing')
+    .option('--scenario <file>', 'the commands and faults of the run, as a scenario that repeats them')
     .option('--without-payload', 'omit the payload of packets and keep their headers')
     .option('--device <name...>', 'with --pcapng: frames at these devices, such as host1/docker0, host1/*box or all')
     .option('--from <moment>', 'start at this virtual time')

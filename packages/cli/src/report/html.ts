@@ -1,8 +1,11 @@
-// A run as one page that needs nothing beside it: what held, what did not and why, the timeline, every step.
+// Reports of a run and of a search, each one file. Their text reads without scripts; with scripts they also show
+// the console.
 
+import { type EmbeddedConsole, embeddedConsole } from '@netreel/console';
+import type { SearchRecord } from '@netreel/explore';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
-import type { CheckOutcome, Outcome } from '@netreel/lab';
+import type { CheckOutcome, Outcome, Paths } from '@netreel/lab';
 import { escaped } from './junit.js';
 import { htmlPage } from './page.js';
 import { STYLE } from './style.js';
@@ -18,22 +21,20 @@ export interface ReportedRun {
   readonly reproduce: string;
 }
 
-export function htmlReport({ name, lab, results, outcome, reproduce }: ReportedRun): string {
+/** A search report holds the runs of so many findings. */
+const RUNS_MAX = 10;
+
+export async function htmlReport(paths: Paths, report: ReportedRun): Promise<string> {
+  const { name, lab, results, outcome, reproduce } = report;
   const failed = outcome.checks.filter(({ held }) => !held);
   const held = outcome.checks.length - failed.length;
   const verdict = outcome.verdict === 'held' ? 'All checks held'
     : `${failed.length} of ${outcome.checks.length} checks failed`;
-  return htmlPage(`${name}: ${verdict}`, STYLE, `<header>
-<p class="eyebrow">Netreel run</p>
-<h1>${escaped(name)}</h1>
-<p class="verdict ${outcome.verdict}">${verdict}</p>
-<dl>
-${facts({ 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
-    seed: String(outcome.seed), records: String(outcome.events), frames: String(outcome.frames), run: outcome.run })}
-</dl>
-</header>
-<main>
+  return reportPage(await embeddedConsole(paths, [outcome.run]), { kind: 'run', name, verdict, state: outcome.verdict,
+    table: { 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
+      seed: outcome.seed, records: outcome.events, frames: outcome.frames, run: outcome.run } }, `
 ${failed.length === 0 ? '' : `<section><h2>What failed</h2>${failed.map(failure).join('')}</section>`}
+<div id="console"></div>
 <section><h2>Timeline</h2><div class="timeline">${timelineSvg(lab, results, outcome.virtualNs)}</div>
 ${KEY}
 </section>
@@ -42,8 +43,39 @@ ${KEY}
 <ul class="checks">${outcome.checks.map((check) => (check.held ? `<li>${escaped(check.name)}</li>` : '')).join('')}</ul>
 </details></section>
 <section><h2>The same run again</h2><pre class="command">${escaped(reproduce)}</pre>
-<p class="hash">${escaped(outcome.history)}</p></section>
-</main>`);
+<p class="hash">${escaped(outcome.history)}</p></section>`);
+}
+
+export async function searchReport(paths: Paths, search: SearchRecord): Promise<string> {
+  const { name, findings, runs, runsPerSecond, seed, id } = search;
+  const recorded = findings.flatMap(({ recordedRun }) => recordedRun ?? []).slice(0, RUNS_MAX);
+  const plain = findings.map(({ check, detail, bugs, scheduleLines }) => failure({ name: check, held: false, detail,
+    because: [...scheduleLines, ...bugs.map((bug) => `known bug ${bug.name}: ${bug.description}`)] }));
+  return reportPage(await embeddedConsole(paths, recorded, [search]), { kind: 'search', name,
+    state: findings.length === 0 ? 'held' : 'failed',
+    verdict: findings.length === 0 ? 'No run failed' : `${findings.length} finding${findings.length === 1 ? '' : 's'}`,
+    table: { runs, 'runs a second': runsPerSecond, seed, search: id } },
+  `<div id="console"></div><noscript><h2>Findings</h2>${plain.join('')}</noscript>`);
+}
+
+interface Heading {
+  readonly kind: string;
+  readonly name: string;
+  readonly state: Outcome['verdict'];
+  readonly verdict: string;
+  readonly table: Readonly<Record<string, string | number>>;
+}
+
+function reportPage({ theme, scripts }: EmbeddedConsole, heading: Heading, main: string): string {
+  const { kind, name, state, verdict, table } = heading;
+  return htmlPage(`${name}: ${verdict}`, theme + STYLE, `<header>
+<p class="eyebrow">Netreel ${kind}</p>
+<h1>${escaped(name)}</h1>
+<p class="verdict ${state}">${verdict}</p>
+<dl>${facts(table)}</dl>
+</header>
+<main>${main}</main>
+${scripts}`);
 }
 
 /** To the millisecond: the history has the rest. */
@@ -52,13 +84,13 @@ const shortTime = (at: SimTime): string => `${(Math.floor(at / MILLISECOND) / 10
 const KEY = '<p class="key"><span class="held"></span>command <span class="failed"></span>not as expected ' +
   '<span class="fault"></span>fault</p>';
 
-function facts(table: Readonly<Record<string, string>>): string {
+function facts(table: Heading['table']): string {
   return Object.entries(table)
-    .map(([term, value]) => `<div><dt>${term}</dt><dd>${escaped(value)}</dd></div>`).join('\n');
+    .map(([term, value]) => `<div><dt>${term}</dt><dd>${escaped(String(value))}</dd></div>`).join('\n');
 }
 
 function failure({ name, detail, at, because = [] }: CheckOutcome): string {
-  const when = at === undefined ? '' : `<span class="when">${shortTime(at)}</span>`;
+  const when = at === undefined ? '' : `<a class="when" href="#console" data-at="${at}">${shortTime(at)}</a>`;
   const chain = because.length === 0 ? ''
     : `<ol class="because">${because.map((line) => `<li>${escaped(line)}</li>`).join('')}</ol>`;
   return `<article class="failure"><h3>${escaped(name)}${when}</h3><p>${escaped(detail)}</p>${chain}</article>`;

@@ -6,6 +6,7 @@ import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
 import { type Journal, type RunManifest, failureLog, fileJournal } from '@netreel/runtime';
 import type { AnyRecord, LabSpec, SimTime } from '@netreel/sim';
 import { LiveOperator, World } from '@netreel/world';
+import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { CALLS_APART } from '../fork/fork.js';
 import { OpenDebugging } from '../debug/open-debugging.js';
@@ -20,9 +21,10 @@ import { type LabPast, comparing, forksOf, runPast } from './past.js';
 
 export class EmbeddedLabs implements LabMaker {
   private readonly journal: Journal;
+  private index: BackgroundIndex | undefined;
 
   /** `past`: what each lab begins with; none if not given. `isDebugged`: debuggers may come. */
-  constructor(paths: Paths, notice: (text: string) => void, private readonly past?: LabPast,
+  constructor(private readonly paths: Paths, notice: (text: string) => void, private readonly past?: LabPast,
     private readonly isDebugged = false) {
     this.journal = fileJournal(paths.runs, { report: notice });
   }
@@ -36,11 +38,13 @@ export class EmbeddedLabs implements LabMaker {
     const opened = new EmbeddedLab(manifest, lab, await Recorder.open(lab, manifest.run, journal), past,
       this.isDebugged);
     await opened.begin();
+    this.index = new BackgroundIndex({ paths: this.paths, run: manifest.run });
     return opened;
   }
 
   async finish(run: string, outcome: Outcome | undefined): Promise<void> {
     if (outcome !== undefined) await this.journal.finish(run, outcome as never);
+    await this.index?.finish();
   }
 
   close(): Promise<void> {

@@ -17,6 +17,13 @@ export interface Link {
 export async function causesOf(lab: LabSpec, seeker: Seeker,
   place: { readonly node: number; readonly sequence: number }): Promise<readonly Link[]> {
   const chain: Link[] = [];
+  for await (const link of causeChain(lab, seeker, place)) chain.push(link);
+  return chain;
+}
+
+/** The same, a link at a time. */
+export async function* causeChain(lab: LabSpec, seeker: Seeker,
+  place: { readonly node: number; readonly sequence: number }): AsyncGenerator<Link> {
   let { node, sequence } = place;
   while (sequence > 0) {
     const record = await seeker.record(node, sequence);
@@ -27,10 +34,9 @@ export async function causesOf(lab: LabSpec, seeker: Seeker,
     }
     const wanted = lab.nodes.flatMap(({ kind }, index) => (index === node || kind === 'overlay' ? [index] : []));
     const { fold } = await seeker.tablesAt(record.at, wanted);
-    chain.push({ node, record, text: tellRecord(record, new Names(fold, node)) });
+    yield { node, record, text: tellRecord(record, new Names(fold, node)) };
     if (record.kind === 'input') break;
     node = record.causeNode;
     sequence = record.causeSequence;
   }
-  return chain;
 }

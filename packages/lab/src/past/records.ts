@@ -5,7 +5,7 @@ import type { Journal, StoredCommit } from '@netreel/runtime';
 import { type HistoryRecord, type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import type { Placed } from '@netreel/views';
 import { decodeStored } from './stored-order.js';
-import { disorderOf, sweptRecords } from './sweep.js';
+import { sweptRecords } from './sweep.js';
 
 export interface Span {
   /** Records before that are left out. */
@@ -22,14 +22,12 @@ const READ_APART_MOST = 8;
 
 export async function* recordsInOrder(journal: Journal, run: string, lab: LabSpec,
   span: Span = {}): AsyncGenerator<readonly Placed[]> {
-  const disorderNs = span.numbers !== undefined || lab.nodes.length <= READ_APART_MOST ? undefined
-    : await disorderOf(journal, run, lab);
-  if (disorderNs === undefined) {
+  if (journal.scan === undefined || lab.nodes.length <= READ_APART_MOST) {
     yield* mergedRecords(journal, run, lab, span);
     return;
   }
   const { from = 0, upTo = NEVER } = span;
-  for await (const batch of sweptRecords(journal, run, lab, disorderNs)) {
+  for await (const batch of sweptRecords(journal, run, lab, span.numbers)) {
     const wanted = batch.filter(({ record }) => record.at >= from && record.at <= upTo);
     if (wanted.length > 0) yield wanted;
     if (batch[batch.length - 1]!.record.at > upTo) return;

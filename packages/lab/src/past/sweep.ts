@@ -1,56 +1,64 @@
-// The records of a run in its one order from a single pass over a journal that keeps all nodes in one sequence. A lab
-// of hundreds of hosts would have to be read as often otherwise.
+// The records of a run in order, from a journal that stores all nodes in one sequence. Commits are stored in batches
+// by node, so a look at their heads first tells how long each has to wait for earlier ones.
 
-import { ChainReader, type Journal, startingMark } from '@netreel/runtime';
-import type { LabSpec, SimTime } from '@netreel/sim';
+import { ChainReader, type Journal, type PlacedCommit, startingMark } from '@netreel/runtime';
+import { type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import type { Placed } from '@netreel/views';
-import { commitsFrom, decodeStored } from './stored-order.js';
+import { decodeStored } from './stored-order.js';
 
-/** Records that wait for earlier ones are in memory. */
-const LATEST_NS = 10_000_000_000;
+const CHUNK_COMMITS = 1_024;
 const BATCH = 4_000;
 
-/**
- * How much earlier than its predecessors a commit may start. Undefined where that is too much for one pass, and where a
- * journal has no such sequence.
- */
-export async function disorderOf(journal: Journal, run: string, lab: LabSpec): Promise<SimTime | undefined> {
-  if (journal.scan === undefined) return undefined;
-  const names = lab.nodes.map(({ name }) => name);
-  // It tells of a torn end, which the scan passes over in silence.
-  await journal.last(run, names[0]!);
-  let [latest, most] = [0, 0];
-  for (const { from } of journal.scan(run, 0, Number.MAX_SAFE_INTEGER, (node) => names.includes(node))) {
-    if (from > latest) latest = from;
-    else if (latest - from > most) most = latest - from;
-  }
-  return most > LATEST_NS ? undefined : most;
-}
-
+/** `numbers`: by node, commits up to this number are not decoded. */
 export async function* sweptRecords(journal: Journal, run: string, lab: LabSpec,
-  disorderNs: SimTime): AsyncGenerator<readonly Placed[]> {
+  numbers: readonly number[] = []): AsyncGenerator<readonly Placed[]> {
   const names = lab.nodes.map(({ name }) => name);
   const nodes = new Map(names.map((name, node) => [name, node]));
-  const start = startingMark(names);
-  const chains = start.nodes.map(({ number, chain }, node) => new ChainReader(`${run}/${names[node]!}`, number, chain));
+  const chains = startingMark(names).nodes
+    .map(({ chain }, node) => new ChainReader(`${run}/${names[node]!}`, 0, chain));
+  // This reports a torn end, which a scan passes over in silence.
+  await journal.last(run, names[0]!);
   const waiting: Placed[] = [];
-  let latest = 0;
-  const ready = (until: SimTime): readonly Placed[] => {
-    waiting.sort(inRunOrder);
-    const place = waiting.findIndex(({ record }) => record.at >= until);
-    return waiting.splice(0, place < 0 ? waiting.length : place);
-  };
-  for await (const stored of commitsFrom(journal, run, names, names.map((_, node) => node),
-    { offset: 0, numbers: names.map(() => 0) }, Number.MAX_SAFE_INTEGER)) {
+  let batchAt = BATCH;
+  for (const stored of byStart(() => journal.scan!(run, 0, NEVER, (name) => nodes.has(name)))) {
+    if (waiting.length >= batchAt) {
+      const ready = takeWhile(waiting.sort(inRunOrder), ({ record }) => record.at < stored.from);
+      batchAt = 2 * waiting.length + BATCH;
+      if (ready.length > 0) yield ready;
+    }
     const node = nodes.get(stored.node)!;
     chains[node]!.check(stored);
-    latest = Math.max(latest, stored.from);
+    if (stored.number <= (numbers[node] ?? 0)) continue;
     for (const record of decodeStored(run, stored.node, stored).records) waiting.push({ node, record });
-    if (waiting.length < BATCH) continue;
-    const batch = ready(latest - disorderNs);
-    if (batch.length > 0) yield batch;
   }
-  if (waiting.length > 0) yield ready(Infinity);
+  if (waiting.length > 0) yield waiting.sort(inRunOrder);
+}
+
+/** Commits in the order in which their windows start. */
+function* byStart(scan: () => Iterable<PlacedCommit>): Generator<PlacedCommit> {
+  /** By chunk: the earliest start in it or after it. */
+  const floors: SimTime[] = [];
+  let total = 0;
+  for (const { from } of scan()) {
+    const chunk = Math.floor(total++ / CHUNK_COMMITS);
+    floors[chunk] = Math.min(floors[chunk] ?? NEVER, from);
+  }
+  for (let chunk = floors.length - 2; chunk >= 0; chunk--) floors[chunk] = Math.min(floors[chunk]!, floors[chunk + 1]!);
+  const waiting: PlacedCommit[] = [];
+  const sorted = (): PlacedCommit[] => waiting.sort((one, other) => one.from - other.from);
+  let count = 0;
+  for (const stored of scan()) {
+    waiting.push({ ...stored, bytes: Buffer.from(stored.bytes) });
+    // A live run may have grown since the first scan.
+    if (++count >= total) break;
+    if (count % CHUNK_COMMITS === 0) yield* takeWhile(sorted(), ({ from }) => from <= floors[count / CHUNK_COMMITS]!);
+  }
+  yield* sorted();
+}
+
+function takeWhile<T>(list: T[], isReady: (each: T) => boolean): T[] {
+  const place = list.findIndex((each) => !isReady(each));
+  return list.splice(0, place < 0 ? list.length : place);
 }
 
 const inRunOrder = (one: Placed, other: Placed): number =>

@@ -2,6 +2,7 @@
 
 import { fileJournal, type Journal, type RunManifest, threadedJournal } from '@netreel/runtime';
 import type { Scenario, StepResult } from '@netreel/world';
+import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { withCauses } from './causes.js';
 import { runEmbedded } from './embedded.js';
@@ -30,11 +31,13 @@ export async function runAndRecord(context: RecordingContext, scenario: Scenario
   const journal = threadedJournal({ kind: 'files', directory: context.paths.runs }, { report: context.notice });
   try {
     const manifest = await createRun(journal, scenario, text, 'embedded', new Date());
+    const index = new BackgroundIndex({ paths: context.paths, run: manifest.run });
     const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result));
     const checks = await withCauses(context.paths, journal, manifest.run,
       await evaluate(scenario, lived.results, lived.ending, lived.until, journal, manifest.run));
     const outcome = outcomeOf(manifest, 'embedded', checks, { ...lived, wallMs: Date.now() - startedMs });
     await journal.finish(manifest.run, outcome as never);
+    await index.finish();
     return outcome;
   } finally {
     await journal.close();

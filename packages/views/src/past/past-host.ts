@@ -141,12 +141,12 @@ export class PastHost {
       conversation.inputEnded()), abandon: () => { if (!conversation.over) end(); } };
   }
 
-  /** A shell line typed on the host itself. */
-  shell(line: string): LineResult {
+  /** A shell line typed on the host itself; with `netns`, as under `nsenter --net`. */
+  shell(line: string, netns: string = HOST_NETNS): LineResult {
     const written = { stdout: '', stderr: '' };
     let exit: number | undefined;
     this.processes.start({ argv: ['sh', '-c', line],
-      env: new Map([['PATH', '/usr/sbin:/usr/bin:/sbin:/bin'], ['HOME', '/root']]), netns: HOST_NETNS,
+      env: new Map([['PATH', '/usr/sbin:/usr/bin:/sbin:/bin'], ['HOME', '/root']]), netns,
       hostname: this.name, files: this.engine.files.host, init: false, stdin: 'closed',
       tty: false, privileged: true, packages: HOST_PACKAGES },
     { write: (stream, text) => { written[stream] += text; }, ended: (code) => { exit = code; } });

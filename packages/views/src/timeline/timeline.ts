@@ -48,10 +48,12 @@ export const RECORD_KINDS: readonly string[] = [...KINDS.map(([kind]) => kind), 
 /** Left out unless asked for: every frame, message and entry of the managers' log would bury the rest. */
 export const QUIET_KINDS: readonly string[] = ['frame', 'message', 'log'];
 
-export function kindOf(record: HistoryRecord): string {
-  const found = KINDS.find(([, pattern]) => pattern.test(record.body.type))?.[0];
-  if (found === 'frame') return found;
-  return record.kind === 'envelope' ? 'message' : found ?? 'other';
+const KIND_OF_TYPE = new Map<string, string>();
+
+export function kindOf({ kind, body: { type } }: HistoryRecord): string {
+  let found = KIND_OF_TYPE.get(type);
+  if (found === undefined) KIND_OF_TYPE.set(type, found = KINDS.find(([, types]) => types.test(type))?.[0] ?? 'other');
+  return kind === 'envelope' && found !== 'frame' ? 'message' : found;
 }
 
 export interface TimelineLine {

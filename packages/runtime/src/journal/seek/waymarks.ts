@@ -1,7 +1,8 @@
-// Waymarks of a run: now and then, how far every node's history had come and what its tables held there. They make any
-// moment quick to reach and hold nothing that the journal does not: whoever deletes them loses time alone.
+// Waymarks of a run: checkpoints of how far each node's history had come and what its tables held. They are a cache
+// of the journal, so deleting them only costs time. Several processes may add to them at once.
 
-import { appendFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { appendFileSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { crc32 } from 'node:zlib';
@@ -23,6 +24,8 @@ export interface NodeMark {
 export interface Waymark {
   /** Place in the journal's one sequence behind which nothing was looked at; 0 where a journal has none. */
   readonly offset: number;
+  /** No commit between the previous mark and this one starts earlier. */
+  readonly earliest: SimTime;
   /** By node index. */
   readonly nodes: readonly NodeMark[];
 }
@@ -32,27 +35,40 @@ const SUM_BYTES = 4;
 
 /** Where every run begins. */
 export function startingMark(names: readonly string[]): Waymark {
-  return { offset: 0, nodes: names.map((name) => ({ number: 0, chain: genesisHash(name), at: -1, sequence: 0,
-    tables: '' })) };
+  return { offset: 0, earliest: 0,
+    nodes: names.map((name) => ({ number: 0, chain: genesisHash(name), at: -1, sequence: 0, tables: '' })) };
 }
 
 export class Waymarks {
-  private readonly known: Waymark[];
+  private known: readonly Waymark[] = [];
+  private listBytes = 0;
 
   /** `folder` belongs to one run, in one journal, as one build of the code folds it. */
-  constructor(private readonly folder: string) {
-    this.known = readList(join(folder, LIST));
-  }
+  constructor(private readonly folder: string) {}
 
   /** In the order of the history. */
   list(): readonly Waymark[] {
-    return this.known;
+    const path = join(this.folder, LIST);
+    try {
+      const { size } = statSync(path);
+      if (size !== this.listBytes) this.known = parseList(readFileSync(path, 'utf8'));
+      this.listBytes = size;
+      return this.known;
+    } catch {
+      return [];
+    }
   }
 
-  /** The tables of a node at a mark; undefined when they cannot be read, as if the mark had never been. */
-  tablesOf(mark: NodeMark): unknown {
+  /** The files of its tables must have been written. */
+  add(mark: Waymark): void {
+    // The newline comes first: a writer that was killed may have left half a line.
+    appendFileSync(join(this.folder, LIST), `\n${JSON.stringify(mark)}`);
+  }
+
+  /** Undefined if the file is missing or damaged. */
+  read(file: string): unknown {
     try {
-      const bytes = readFileSync(join(this.folder, mark.tables));
+      const bytes = readFileSync(join(this.folder, file));
       const body = bytes.subarray(SUM_BYTES);
       return bytes.readUInt32LE(0) === crc32(body) ? deserialize(body) : undefined;
     } catch {
@@ -60,54 +76,34 @@ export class Waymarks {
     }
   }
 
-  /**
-   * Adds a mark behind all others. `tables` by node index; undefined for one that has not changed since the last mark.
-   */
-  add(offset: number, nodes: readonly Omit<NodeMark, 'tables'>[], tables: readonly unknown[]): void {
-    const last = this.known[this.known.length - 1];
-    mkdirSync(this.folder, { recursive: true });
-    const mark: Waymark = { offset, nodes: nodes.map((node, index) => {
-      const content = tables[index];
-      const file = content === undefined ? last?.nodes[index]?.tables ?? '' : `${index}-${node.number}.tables`;
-      if (content !== undefined) this.write(file, serialize(content));
-      return { ...node, tables: file };
-    }) };
-    appendFileSync(join(this.folder, LIST), `${JSON.stringify(mark)}\n`);
-    this.known.push(mark);
-  }
-
-  /** They do not fit the history: it is another one. */
-  forget(): void {
-    rmSync(this.folder, { recursive: true, force: true });
-    this.known.length = 0;
-  }
-
-  private write(file: string, body: Buffer): void {
+  /** Stores a value beside the marks, atomically. */
+  write(file: string, value: unknown): void {
+    const body = serialize(value);
     const sum = Buffer.alloc(SUM_BYTES);
     sum.writeUInt32LE(crc32(body));
-    const path = join(this.folder, file);
-    // Whole or not at all, whoever looks at it meanwhile.
-    writeFileSync(`${path}.${process.pid}`, Buffer.concat([sum, body]));
-    renameSync(`${path}.${process.pid}`, path);
+    const temporary = join(this.folder, randomUUID());
+    mkdirSync(this.folder, { recursive: true });
+    writeFileSync(temporary, Buffer.concat([sum, body]));
+    renameSync(temporary, join(this.folder, file));
+  }
+
+  /** Deletes everything: it belongs to another history. */
+  forget(): void {
+    rmSync(this.folder, { recursive: true, force: true });
+    this.known = [];
+    this.listBytes = 0;
   }
 }
 
-function readList(path: string): Waymark[] {
-  let text: string;
-  try {
-    text = readFileSync(path, 'utf8');
-  } catch {
-    return [];
-  }
-  const marks: Waymark[] = [];
-  for (const line of text.split('\n')) {
-    if (line === '') break;
+function parseList(text: string): Waymark[] {
+  const byCommits = new Map<number, Waymark>();
+  for (const line of text.trim().split('\n')) {
     try {
-      marks.push(JSON.parse(line) as Waymark);
+      const mark = JSON.parse(line) as Waymark;
+      byCommits.set(mark.nodes.reduce((sum, { number }) => sum + number, 0), mark);
     } catch {
-      // The last line of somebody who died while writing it.
-      break;
+      // Half a line.
     }
   }
-  return marks;
+  return [...byCommits].sort(([one], [other]) => one - other).map(([, mark]) => mark);
 }

@@ -4,12 +4,14 @@ import { FaultSpans } from './fault-spans.js';
 const rule = (id: string, from: string, to: string, chancePpm = 1_000_000): FaultRule => ({ id, from: [from], to: [to],
   traffic: {} as never, effect: { kind: 'loss' } as never, chancePpm, count: 0, until: 0 });
 
+const RECORD = { node: 0, sequence: 1 };
+
 describe('faults on the timeline', () => {
   it('a partition is one, though it is two rules that every node records', () => {
     const faults = new FaultSpans();
     for (const at of [100, 130]) {
-      faults.add(at, rule('partition/0-1', 'host1', 'host2'));
-      faults.add(at, rule('partition/1-0', 'host2', 'host1'));
+      faults.add(at, rule('partition/0-1', 'host1', 'host2'), RECORD);
+      faults.add(at, rule('partition/1-0', 'host2', 'host1'), RECORD);
     }
     faults.remove(500, 'partition/0-1');
     faults.remove(520, 'partition/1-0');
@@ -19,9 +21,9 @@ describe('faults on the timeline', () => {
 
   it('a name that is used again is another fault', () => {
     const faults = new FaultSpans();
-    faults.add(0, rule('fault-1', 'host1', '', 300_000));
+    faults.add(0, rule('fault-1', 'host1', '', 300_000), RECORD);
     faults.remove(10, 'fault-1');
-    faults.add(900_000_000, rule('fault-1', 'host1', '', 300_000));
+    faults.add(900_000_000, rule('fault-1', 'host1', '', 300_000), RECORD);
     expect(faults.spans.map(({ kind, until }) => [kind, until])).toEqual([['loss 30%', 10], ['loss 30%', null]]);
   });
 });

@@ -10,7 +10,5 @@ describe('how much happened when', () => {
       density.read(from, to, parts)['containers']!.reduce((all, each) => all + each, 0);
     expect(sum(0, 3_600 * SECOND, 600)).toBe(3_600);
     expect(density.read(0, 3_600 * SECOND, 60)['containers']!.every((count) => Math.abs(count - 60) <= 1)).toBe(true);
-    expect(density.total(new Set(['containers']), 0, 3_600 * SECOND)).toBe(3_600);
-    expect(density.total(new Set(['commands']), 0, 3_600 * SECOND)).toBe(0);
   });
 });

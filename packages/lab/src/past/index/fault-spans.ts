@@ -1,19 +1,29 @@
 // Faults as people gave them. A partition is two rules, and every node records each: here it is one span.
 
 import type { FaultRule } from '@netreel/host';
-import type { FaultSpan } from './api.js';
 
-/** Nodes of a live lab hear of a fault within that time. */
-const SAME_NS = 50_000_000;
-const MILLION = 1_000_000;
-
-interface Span {
+export interface FaultSpan {
+  /** `fault-1`, as `netreel fault rm` knows it. */
   readonly name: string;
   readonly from: number;
+  /** Null as long as it holds. */
+  readonly until: number | null;
+  /** `loss 30%`, `partition`. */
+  readonly kind: string;
+  /** `host2`, `host1 | host2, host3`. */
+  readonly where: string;
+  /** Hosts that it strikes; empty for all. */
+  readonly hosts: readonly string[];
+}
+
+/** Nodes of a live lab hear of a fault within that time. */
+export const SAME_FAULT_NS = 50_000_000;
+const MILLION = 1_000_000;
+
+export interface FaultSpanState extends Omit<FaultSpan, 'until'> {
   until: number | null;
-  kind: string;
-  where: string;
-  hosts: readonly string[];
+  /** The first record of its start. */
+  readonly record: { readonly node: number; readonly sequence: number };
   /** By its id. */
   readonly rules: Map<string, FaultRule>;
 }
@@ -21,23 +31,26 @@ interface Span {
 export class FaultSpans {
   /** Counts how often one began, grew or ended. */
   version = 0;
-  private readonly all: Span[] = [];
   /** The last one of each name: a name is free again once its fault is over. */
-  private readonly latest = new Map<string, Span>();
+  private readonly latest: Map<string, FaultSpanState>;
+
+  constructor(private readonly all: FaultSpanState[] = []) {
+    this.latest = new Map(all.map((span) => [span.name, span]));
+  }
 
   get spans(): readonly FaultSpan[] {
     return this.all.map(({ name, from, until, kind, where, hosts }) => ({ name, from, until, kind, where, hosts }));
   }
 
-  add(at: number, rule: FaultRule): void {
+  add(at: number, rule: FaultRule, record: FaultSpanState['record']): void {
     const name = nameOf(rule.id);
     const known = this.latest.get(name);
-    if (known !== undefined && at - known.from < SAME_NS) {
+    if (known !== undefined && at - known.from < SAME_FAULT_NS) {
       if (known.rules.has(rule.id)) return;
       known.rules.set(rule.id, rule);
       Object.assign(known, described([...known.rules.values()]));
-    } else if (known === undefined || known.until !== null) {
-      const span = { name, from: at, until: null, rules: new Map([[rule.id, rule]]), ...described([rule]) };
+    } else if (known === undefined || at >= (known.until ?? Infinity)) {
+      const span = { name, from: at, until: null, record, rules: new Map([[rule.id, rule]]), ...described([rule]) };
       this.all.push(span);
       this.latest.set(name, span);
     } else return;
@@ -46,7 +59,7 @@ export class FaultSpans {
 
   remove(at: number, id: string): void {
     const known = this.latest.get(nameOf(id));
-    if (known === undefined || known.until !== null) return;
+    if (known === undefined || known.until !== null || at < known.from) return;
     known.until = at;
     this.version++;
   }
@@ -54,7 +67,7 @@ export class FaultSpans {
 
 const nameOf = (id: string): string => id.split('/')[0]!;
 
-function described(rules: readonly FaultRule[]): Pick<Span, 'kind' | 'where' | 'hosts'> {
+function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where' | 'hosts'> {
   const [{ effect, chancePpm, to }] = rules as [FaultRule];
   const sides = [...new Set(rules.map((rule) => rule.from.join(', ')))];
   const isPartition = rules.length > 1 && effect.kind === 'loss' && sides.length > 1;

@@ -1,0 +1,157 @@
+// Collects the commands of one host from its records: the API calls that changed something and succeeded.
+
+import type { ApiRequest } from '@netreel/docker-api';
+import { type HistoryRecord, NEVER, type SimTime } from '@netreel/sim';
+import { type Known, dockerWords } from './docker-words.js';
+import { type Input, curlLine, dockerLine, inputLine } from './shell-line.js';
+
+export interface LoggedCommand {
+  readonly at: SimTime;
+  readonly line: string;
+  /** NEVER for a command that runs a program, whose end and exit status are not waited for. */
+  readonly endedAt: SimTime;
+}
+
+interface Call {
+  readonly at: SimTime;
+  readonly line: string;
+  readonly request: ApiRequest;
+  readonly input: Input[];
+  isLogged?: true;
+}
+
+interface Entry {
+  readonly at: SimTime;
+  endedAt: SimTime;
+  /** The arguments of `docker`, or a shell line. */
+  command: readonly string[] | string;
+  input?: readonly Input[] | undefined;
+  /** The container that it created. */
+  readonly container?: string;
+}
+
+interface Answer {
+  readonly Id?: string;
+  readonly ID?: string;
+  readonly Name?: string;
+  readonly Spec?: { readonly Name?: string };
+  readonly Description?: { readonly Hostname?: string };
+}
+
+/** The fields of the records that are read here. */
+interface Body extends Pick<Call, 'line' | 'request'> {
+  readonly type: string;
+  readonly call: number;
+  readonly id: string;
+  readonly name: string;
+  readonly text: string;
+  readonly status: number;
+  readonly body?: Answer | null;
+}
+
+const CHANGES_NOTHING = /^(GET|HEAD) |\/(wait|resize|auth|session|grpc)$/;
+const UPLOAD_MAX = 1024 * 1024;
+
+export class CommandLog implements Known {
+  private readonly entries: Entry[] = [];
+  private readonly calls = new Map<number, Call>();
+  private readonly names = new Map<string, string>();
+  private readonly specs = new Map<string, unknown>();
+  private readonly execs = new Map<string, readonly string[] | undefined>();
+  private readonly attached = new Map<string, readonly Input[]>();
+  /** By the command line of a scenario: the first request that it made. */
+  private readonly firstRequests = new Map<string, string>();
+
+  constructor(private readonly warn: (at: SimTime, what: string) => void) {}
+
+  readonly nameOf = (id: string): string => this.names.get(id) ?? id;
+  readonly specOf = (id: string): unknown => this.specs.get(id);
+
+  take({ at, body: fields }: HistoryRecord): void {
+    const { type, call: number, line, request, id, name, text, status, body } = fields as unknown as Body;
+    const call = this.calls.get(number);
+    if (type === 'ContainerCreated' || type === 'NetworkCreated') this.names.set(id, name);
+    else if (type === 'HostCommanded') this.entries.push({ at, command: line, endedAt: NEVER });
+    else if (type === 'ApiCalled') this.calls.set(number, { at, line, request, input: [] });
+    else if (type === 'ApiInputGiven') call?.input.push({ at, text });
+    else if (call !== undefined && (type === 'ApiBegun' || type === 'ApiAnswered')) {
+      if (status > 0 && status < 300 && call.isLogged !== true) this.succeeded(call, at, body ?? {});
+      call.isLogged = true;
+      if (type === 'ApiAnswered') this.calls.delete(number);
+    }
+  }
+
+  commands(): LoggedCommand[] {
+    for (const [name, [first]] of this.attached) if (first !== undefined) this.warn(first.at, `input to ${name}`);
+    return this.entries.map(({ at, endedAt, command, input = [] }) => {
+      if (typeof command === 'string') return { at, endedAt, line: command };
+      if (input.length > 0) return { at, endedAt: NEVER, line: this.piped(at, command, input) };
+      return { at, endedAt, line: dockerLine(command[0] === 'run' ? ['run', '-d', ...command.slice(1)] : command) };
+    });
+  }
+
+  private piped(at: SimTime, command: readonly string[], input: readonly Input[]): string {
+    const words = command[0] === 'exec' ? ['exec', '-i', ...command.slice(1)] : [...command];
+    // A pipe is not a terminal: the -t that follows -i has to go.
+    const place = words.indexOf('-i') + 1;
+    const isTerminal = words[place] === '-t';
+    if (isTerminal) words.splice(place, 1);
+    if (isTerminal && input.some(({ text }) => [...text].some((key) => key < ' ' && !'\r\n'.includes(key)))) {
+      this.warn(at, 'the effect of control keys in a terminal');
+    }
+    return `${inputLine(at, input, isTerminal)} | ${dockerLine(words)}`;
+  }
+
+  private succeeded(call: Call, endedAt: SimTime, answer: Answer): void {
+    const { at, line, request, input } = call;
+    const route = `${request.method} ${request.path}`;
+    const [, noun, id = '', verb] = request.path.split('/');
+    const last = this.entries.at(-1);
+    this.learn(request, answer);
+    if (CHANGES_NOTHING.test(route)) return;
+    if (line !== route) return this.typed(call);
+    if (verb === 'attach') this.attached.set(this.nameOf(id), input);
+    else if (verb === 'exec') this.execs.set(answer.Id!, dockerWords(request, this));
+    else if (noun === 'exec') {
+      const command = this.execs.get(id);
+      if (command === undefined) this.warn(at, route);
+      else this.entries.push({ at, command, input, endedAt: NEVER });
+    } else if (verb === 'start' && last?.container === this.nameOf(id) && last.command[0] === 'create') {
+      Object.assign(last, { endedAt, command: ['run', ...last.command.slice(1)],
+        input: this.attached.get(last.container) });
+      this.attached.delete(last.container);
+    } else if (route === 'POST /containers/create') {
+      const container = this.nameOf(answer.Id!);
+      this.entries.push({ at, endedAt, container,
+        command: this.commandFor({ ...request, query: { ...request.query, name: container } }) });
+    } else if ((request.content?.length ?? 0) > UPLOAD_MAX) this.warn(at, `the large upload ${route}`);
+    else this.entries.push({ at, endedAt, command: this.commandFor(request) });
+    if (verb === 'rename') this.rename(this.nameOf(id), request.query['name']!);
+  }
+
+  private commandFor(request: ApiRequest): Entry['command'] {
+    return dockerWords(request, this) ?? curlLine(request, this.nameOf);
+  }
+
+  /** Steps of scenarios record their line with each of their calls. */
+  private typed({ at, line, request: { path, query } }: Call): void {
+    const request = JSON.stringify([path, query['name']]);
+    if ((this.firstRequests.get(line) ?? request) !== request) return;
+    const last = this.entries.at(-1);
+    // One `compose up` or `stack deploy` makes the same request for several objects.
+    if (last?.command === line && /^docker (compose|stack) /.test(line)) return;
+    this.firstRequests.set(line, request);
+    this.entries.push({ at, command: line, endedAt: NEVER });
+  }
+
+  private learn({ path, body }: ApiRequest, { Id, ID: id = Id, Name, Spec, Description }: Answer): void {
+    if (id === undefined || !/^\/(networks|services|nodes)\//.test(path)) return;
+    const name = Description?.Hostname ?? Spec?.Name ?? Name ?? (body as Answer | null)?.Name;
+    if (name) this.names.set(id, name);
+    if (Spec !== undefined) this.specs.set(id, Spec);
+  }
+
+  private rename(before: string, after: string): void {
+    for (const [id, name] of this.names) if (name === before) this.names.set(id, after);
+  }
+}

@@ -1,0 +1,29 @@
+import type { FaultRule } from '@netreel/host';
+import { EFFECTS, faultShape, knownOf, rulesOf } from '@netreel/scenario';
+import { writtenFaults } from './written-fault.js';
+
+const FAULTS = [
+  { partition: [['a'], ['b', 'c'], ['router']], port: 7946, protocol: 'udp' },
+  { drop: 3, kind: 'endpoint sent', about: 'web', plane: 'control' },
+  { reject: 'all', opening: true, address: '10.0.0.0/8', chance: '12.5%' },
+  { loss: '0.5%', delay: '20ms', jitter: '1ms', distribution: 'pareto', correlation: '25%', from: 'a', to: 'b' },
+  { bursts: { begin: '1%', end: '30%' }, container: ['x', 'y'], direction: 'in', network: 'front' },
+  { duplicate: '5%', after: '1ms', reorder: '7%', corrupt: '1%', bytes: 2, 'larger-than': 99, 'smaller-than': 999 },
+  { bandwidth: '1500kbit', queue: 5, mtu: 1300, icmp: true },
+  ...['servfail', 'nxdomain', 'silent', 'slow', 'stale', 'partial']
+    .map((dns) => ({ dns, about: 'web', container: 'x' })),
+  { 'power-loss': 'a', pause: 'hosts', 'kill-engine': 'b', clock: '110%', neighbours: 4, exhaust: 'ports' },
+  { kill: ['x', 'y'], freeze: 'z', every: '2s', 'link-down': 'eth0', exhaust: 'addresses', network: 'n', from: 'c' },
+];
+
+const rulesFor = (fault: object): FaultRule[] => rulesOf(faultShape.parse(fault), 'f', knownOf(['a', 'b', 'c']));
+const unnamed = (rules: readonly FaultRule[]): FaultRule[] => rules.map((rule) => ({ ...rule, id: '' }));
+
+it.each(FAULTS)('%j is written so that it comes to the same rules', (fault) => {
+  const rules = rulesFor(fault);
+  expect(unnamed(writtenFaults(rules).flatMap(rulesFor))).toEqual(unnamed(rules));
+});
+
+it('these cover every kind of fault', () => {
+  expect(FAULTS.flatMap(Object.keys)).toEqual(expect.arrayContaining([...EFFECTS]));
+});

@@ -1,0 +1,35 @@
+// Routes for the searches of `netreel explore` and their findings.
+
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { listSearches, readSearch } from '@netreel/explore';
+import type { CommandResult } from './api.js';
+import { runCommand } from './commands.js';
+import { type ApiRequest, HttpError, type Route } from './route.js';
+
+const SEARCHES_MAX = 20;
+
+export const SEARCH_ROUTES: readonly Route[] = [
+  { method: 'GET', path: '/api/searches',
+    about: `The ${SEARCHES_MAX} newest searches of \`netreel explore\`, newest first, running ones included.`,
+    returns: '`[{ id, name, state, runs, runsWanted, coverage, findings }]`; a finding is ' +
+      '`{ name, check, detail, at, bugs, scheduleLines, file, scenario, recordedRun }`',
+    answer: ({ source }) => listSearches(source.paths.home).slice(0, SEARCHES_MAX) },
+  { method: 'POST', path: '/api/searches/SEARCH/run', about: 'Runs and records the scenario of a finding.',
+    takes: { finding: 'its name' }, returns: 'the result of `netreel run --json`, as from `/api/command`',
+    answer: runFinding },
+];
+
+function runFinding({ source: { paths }, parameters, body, signal }: ApiRequest): Promise<CommandResult> {
+  const id = parameters.text('SEARCH');
+  const finding = readSearch(paths.home, id)?.findings.find(({ name }) => name === body['finding']);
+  if (finding === undefined) throw new HttpError(404, 'no such search or finding');
+  let { file } = finding;
+  // A later search may have overwritten the file.
+  if (!existsSync(file) || readFileSync(file, 'utf8') !== finding.scenario) {
+    file = join(dirname(file), `${id}-${finding.name}.yaml`);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, finding.scenario);
+  }
+  return runCommand(paths, '', ['run', file, '--json'], signal);
+}

@@ -1,0 +1,67 @@
+// The console inside an HTML report: its script, and the answers that a server would give, in one file.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { type Paths, STORED_KINDS, readReplayPlan, withJournal } from '@netreel/lab';
+import { UserError } from '@netreel/scenario';
+import type { ReportData, RunSnapshot, SearchRecord } from './api.js';
+import { flowsBetween } from './flows.js';
+import { type RunSource, ServedRun } from './runs.js';
+import { tracePackets } from './trace-packets.js';
+
+/** On each side of the first failure, or of the end. */
+const LINES_MAX = 10_000;
+const DENSITY_PARTS = 4_000;
+const TRAFFIC_SPAN_NS = 100_000_000;
+/** A longer run is not re-executed for its traffic. */
+const TRACED_RECORDS_MAX = 500_000;
+
+export interface EmbeddedConsole {
+  /** The console's colours, as CSS variables. */
+  readonly theme: string;
+  /** Script elements that show the console in the element `#console`. */
+  readonly scripts: string;
+}
+
+export async function embeddedConsole(paths: Paths, runs: readonly string[],
+  searches: readonly SearchRecord[] = []): Promise<EmbeddedConsole> {
+  const snapshots: RunSnapshot[] = [];
+  await withJournal(paths, {}, () => undefined, async (journal) => {
+    for (const run of runs) {
+      // A run that another machine recorded may not be here.
+      if (await journal.manifest(run)) snapshots.push(await snapshotOf({ paths, journal, choice: {} }, run));
+    }
+  });
+  const file = (name: string): string => readFileSync(join(paths.root, 'dist', 'console', name), 'utf8');
+  const data = gzipSync(JSON.stringify({ runs: snapshots, searches } satisfies ReportData)).toString('base64');
+  return { theme: file('theme.css'),
+    scripts: `<script type="text/plain" id="data">${data}</script>\n<script>${file('report.js')}</script>` };
+}
+
+async function snapshotOf(source: RunSource, run: string): Promise<RunSnapshot> {
+  const { head, feed, lines: search } = await ServedRun.open(source, run);
+  await feed.update();
+  const growth = feed.growth();
+  const { lines } = await search.around({ at: head.checks.find(({ held }) => !held)?.at ?? growth.end,
+    before: LINES_MAX, after: LINES_MAX, kinds: STORED_KINDS, text: '' });
+  return { head, growth, lines, density: feed.index.overview.density.read(0, growth.end, DENSITY_PARTS),
+    ...(growth.records > TRACED_RECORDS_MAX ? { traffic: [], trafficUntil: 0 } : await trafficOf(source, run)) };
+}
+
+async function trafficOf({ journal }: RunSource, run: string): Promise<Pick<RunSnapshot, 'traffic' | 'trafficUntil'>> {
+  const traffic: RunSnapshot['traffic'][number][] = [];
+  let trafficUntil = 0;
+  try {
+    for (const { packets, knownUntil } of tracePackets(await readReplayPlan(journal, run), 0)) {
+      for (const at of new Set(packets.map((packet) => Math.ceil(packet.at / TRAFFIC_SPAN_NS) * TRAFFIC_SPAN_NS))) {
+        traffic.push({ at, flows: flowsBetween(packets, at - TRAFFIC_SPAN_NS + 1, at) });
+      }
+      trafficUntil = Math.min(knownUntil, Number.MAX_SAFE_INTEGER);
+    }
+  } catch (error) {
+    // The run cannot be re-executed here; the page says that traffic is missing.
+    if (!(error instanceof UserError)) throw error;
+  }
+  return { traffic, trafficUntil };
+}

@@ -1,0 +1,34 @@
+// Re-executes a recorded run to see each packet's path: no history holds that.
+
+import { Reexecution, type ReplayPlan, TracingObserver, namesOf } from '@netreel/lab';
+import { type Packet, PacketTeller } from '@netreel/views';
+
+export interface PacketNews {
+  /** In the order in which they were first seen. */
+  readonly packets: readonly Packet[];
+  /** Infinity at the end of the run. */
+  readonly knownUntil: number;
+}
+
+const STRETCH_NS = 1_000_000_000;
+/** After so long a packet has arrived, or was lost. */
+const LONGEST_WAY_NS = 500_000_000;
+/** How many packets are held in memory. */
+export const PACKETS_MAX = 300_000;
+
+/** Yields the packets after `from`, a second at a time, until the run ends or there are `PACKETS_MAX`. */
+export function* tracePackets(plan: ReplayPlan, from: number): Generator<PacketNews> {
+  const reexecution = new Reexecution(plan);
+  const names = plan.lab.nodes.map(({ name }) => name);
+  const observer = new TracingObserver(namesOf(plan.lab, reexecution), (node) => names[node]!);
+  const teller = new PacketTeller(names, observer.traces);
+  reexecution.runUntil(from);
+  reexecution.watch(observer, from);
+  for (let until = from + STRETCH_NS, count = 0; count < PACKETS_MAX; until += STRETCH_NS) {
+    const knownUntil = reexecution.runUntil(until) ? until - LONGEST_WAY_NS : Infinity;
+    const packets = teller.takeUntil(knownUntil);
+    yield { packets, knownUntil };
+    if (knownUntil === Infinity) return;
+    count += packets.length;
+  }
+}

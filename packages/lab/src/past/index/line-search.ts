@@ -1,0 +1,84 @@
+// Finds the lines around a moment. It reads only the segments that hold the wanted kinds, nearest first.
+
+import { NEVER, type SimTime } from '@netreel/sim';
+import type { EventLine } from './line-writer.js';
+import { type RunIndex, STORED_KINDS, type Segment } from './run-index.js';
+
+export interface LineQuery {
+  readonly at: SimTime;
+  /** So many lines up to the moment, and after it. */
+  readonly before: number;
+  readonly after: number;
+  readonly kinds: ReadonlySet<string>;
+  /** Part of a line, in any case. */
+  readonly text: string;
+  /** Faults belong to every node. */
+  readonly node?: number;
+}
+
+export interface EventLines {
+  readonly lines: readonly EventLine[];
+  /** No matching line comes before the first, or after the last. */
+  readonly isFirst: boolean;
+  readonly isLast: boolean;
+  /** The span that was searched; ask at one of its ends to go on. */
+  readonly from: SimTime;
+  readonly to: SimTime;
+}
+
+/** Lines and records that one query may read in each direction. */
+const READ_MAX = 300_000;
+const CACHED_MAX = 8;
+
+export class LineSearch {
+  private readonly cache = new Map<string, readonly EventLine[]>();
+
+  constructor(private readonly index: RunIndex) {}
+
+  async around(query: LineQuery): Promise<EventLines> {
+    const [before, after] = [await this.side(query, -1, query.before), await this.side(query, 1, query.after)];
+    return { lines: [...before.lines.reverse(), ...after.lines], isFirst: before.bound === undefined,
+      isLast: after.bound === undefined, from: before.bound ?? 0, to: after.bound ?? NEVER };
+  }
+
+  /** The nearest lines in one direction, nearest first. `bound`: where the search stopped, if there is more. */
+  private async side({ at, kinds, node, text }: LineQuery, direction: 1 | -1, count: number):
+  Promise<{ readonly lines: EventLine[]; readonly bound: SimTime | undefined }> {
+    const isOnSide = (moment: SimTime): boolean => moment > at === (direction === 1);
+    const nearEnd = ({ from, to }: Segment): SimTime => (direction === 1 ? from : to);
+    const part = text.toLowerCase();
+    const matches = (line: EventLine): boolean => isOnSide(line.at) && kinds.has(line.kind)
+      && (node === undefined || line.node === node || line.kind === 'fault')
+      && (part === '' || line.text.toLowerCase().includes(part));
+    const segments = this.index.state.segments
+      .filter((each) => (isOnSide(each.from) || isOnSide(each.to)) && [...kinds].some((kind) => each.kinds.has(kind)))
+      .sort((one, other) => direction * (nearEnd(one) - nearEnd(other)));
+    let lines: EventLine[] = [];
+    let read = 0;
+    let bound: SimTime | undefined;
+    for (const segment of segments) {
+      const edge = nearEnd(segment);
+      const certain = lines.filter((line) => direction * (edge - line.at) > 0);
+      if (certain.length >= count || (read > READ_MAX && direction * (edge - at) > 1)) {
+        [lines, bound] = [certain, direction === 1 ? edge - 1 : edge];
+        break;
+      }
+      const folded = [...kinds].filter((kind) => segment.kinds.has(kind) && !STORED_KINDS.has(kind));
+      const all = await this.linesOf(segment, folded);
+      read += folded.length > 0 ? segment.records : all.length;
+      lines = [...lines, ...all.filter(matches)].sort((one, other) =>
+        direction * (one.at - other.at || one.node - other.node || one.sequence - other.sequence)).slice(0, count + 1);
+    }
+    return { lines: lines.slice(0, count), bound: lines[count]?.at ?? bound };
+  }
+
+  private async linesOf(segment: Segment, folded: readonly string[]): Promise<readonly EventLine[]> {
+    const key = `${segment.file ?? this.index.state.records} ${folded.join()}`;
+    const lines = this.cache.get(key) ?? [...await this.index.storedLines(segment),
+      ...(folded.length === 0 ? [] : await this.index.foldLines(segment, new Set(folded)))];
+    this.cache.delete(key);
+    this.cache.set(key, lines);
+    if (this.cache.size > CACHED_MAX) this.cache.delete(this.cache.keys().next().value!);
+    return lines;
+  }
+}

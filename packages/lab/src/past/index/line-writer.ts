@@ -1,0 +1,45 @@
+// Turns the records of chosen kinds into lines of text while it folds them.
+
+import type { SimTime } from '@netreel/sim';
+import { type LabFold, type Placed, Timeline } from '@netreel/views';
+import { SAME_FAULT_NS } from './fault-spans.js';
+import { shortened } from './overview.js';
+
+export interface EventLine {
+  readonly at: SimTime;
+  readonly node: number;
+  readonly sequence: number;
+  readonly kind: string;
+  readonly text: string;
+  /** Where a message goes. */
+  readonly target?: number;
+}
+
+const TEXT_MAX = 2_000;
+
+export class LineWriter {
+  lines: EventLine[] = [];
+  private readonly timeline: Timeline;
+  private readonly faultsSeen = new Map<string, SimTime>();
+
+  constructor(fold: LabFold, private readonly kinds: ReadonlySet<string>) {
+    this.timeline = new Timeline(fold.lab, fold);
+  }
+
+  /** Applies the record to the fold. */
+  take(placed: Placed, kind: string): void {
+    if (!this.kinds.has(kind) || (kind === 'fault' && this.isRepeated(placed))) return this.timeline.pass(placed);
+    const { at, node, sequence, text, target } = this.timeline.tell(placed);
+    this.lines.push({ at, node, sequence, kind, text: shortened(text, TEXT_MAX),
+      ...(target === undefined ? {} : { target }) });
+  }
+
+  /** Every node records each fault; one line is enough. */
+  private isRepeated({ record: { at, body } }: Placed): boolean {
+    const { type, rule, id = rule?.id } = body as { type: string; rule?: { id: string }; id?: string };
+    const key = `${type} ${id}`;
+    if (Math.abs(at - (this.faultsSeen.get(key) ?? Infinity)) < SAME_FAULT_NS) return true;
+    this.faultsSeen.set(key, at);
+    return false;
+  }
+}

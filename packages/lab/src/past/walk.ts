@@ -1,0 +1,113 @@
+// Folds a run commit by commit from a waymark, checks each link of the hash chains, and leaves new waymarks.
+
+import { ChainReader, type Journal, type NodeMark, type PlacedCommit, type Waymark,
+  type Waymarks } from '@netreel/runtime';
+import { type LabSpec, NEVER, type SimTime } from '@netreel/sim';
+import { LabFold, type NodeTables, type Placed, emptyNodeTables, revivedTables } from '@netreel/views';
+import { commitsFrom, decodeStored } from './stored-order.js';
+
+export interface MarkedRun {
+  readonly journal: Journal;
+  readonly run: string;
+  readonly lab: LabSpec;
+  readonly marks: Waymarks;
+}
+
+export class Walk {
+  records = 0;
+  lastAt: SimTime;
+  private offset: number;
+  private earliest = NEVER;
+  private readonly names: readonly string[];
+  private readonly indexes: ReadonlyMap<string, number>;
+  private readonly links: ChainReader[];
+  private readonly ends: { -readonly [K in keyof NodeMark]: NodeMark[K] }[];
+  private readonly changed = new Set<number>();
+
+  private constructor(private readonly source: MarkedRun, start: Waymark, private readonly wanted: readonly number[],
+    readonly fold: LabFold) {
+    this.offset = start.offset;
+    this.names = source.lab.nodes.map(({ name }) => name);
+    this.indexes = new Map(this.names.map((name, node) => [name, node]));
+    this.ends = start.nodes.map((node) => ({ ...node }));
+    this.links = this.ends.map(({ number, chain }, node) =>
+      new ChainReader(`${source.run}/${this.names[node]!}`, number, chain));
+    this.lastAt = wanted.reduce((latest, node) => Math.max(latest, this.ends[node]!.at), 0);
+  }
+
+  /** Undefined if the mark's tables cannot be read. Nodes that are not `wanted` have empty tables. */
+  static from(source: MarkedRun, mark: Waymark,
+    wanted: readonly number[] = [...source.lab.nodes.keys()]): Walk | undefined {
+    const isWanted = new Set(wanted);
+    const tables: NodeTables[] = [];
+    for (const [node, { kind }] of source.lab.nodes.entries()) {
+      const { tables: file } = mark.nodes[node]!;
+      const kept = file === '' || !isWanted.has(node) ? emptyNodeTables(kind)
+        : source.marks.read(file) as NodeTables | undefined;
+      if (kept === undefined) return undefined;
+      tables.push(revivedTables(kept));
+    }
+    return new Walk(source, mark, wanted, new LabFold(source.lab, tables));
+  }
+
+  /** By node: its last commit that was wholly applied. */
+  get numbers(): number[] {
+    return this.ends.map(({ number }) => number);
+  }
+
+  nodeOf({ node }: PlacedCommit): number {
+    return this.indexes.get(node)!;
+  }
+
+  /** The commits that follow, in stored order; with `skipped`, none that are stored between those two marks. */
+  async *commits(skipped?: readonly [Waymark, Waymark]): AsyncGenerator<PlacedCommit> {
+    const { journal, run } = this.source;
+    // A mark inside a compressed entry points at its start, so that entry is read on both sides of the mark.
+    const ranges = skipped === undefined || journal.scan === undefined ? [[this.offset, NEVER] as const]
+      : [[this.offset, skipped[0].offset + 1] as const, [skipped[1].offset, NEVER] as const];
+    const seen = this.numbers;
+    for (const [offset, until] of ranges) {
+      for await (const stored of commitsFrom(journal, run, this.names, this.wanted, { offset, numbers: seen }, until)) {
+        const node = this.nodeOf(stored);
+        if (stored.number <= seen[node]!) continue;
+        seen[node] = stored.number;
+        yield stored;
+      }
+    }
+  }
+
+  /** Applies a commit's records up to `upTo`. A given `apply` must apply each to `fold`. */
+  take(stored: PlacedCommit, upTo = NEVER, apply = (placed: Placed): void => this.fold.apply(placed)): void {
+    const node = this.nodeOf(stored);
+    this.links[node]!.check(stored);
+    const { records } = decodeStored(this.source.run, stored.node, stored);
+    const end = this.ends[node]!;
+    for (const record of records) {
+      if (record.at > upTo) break;
+      apply({ node, record });
+      end.at = record.at;
+    }
+    const last = records[records.length - 1]!;
+    if (last.at <= upTo) Object.assign(end, { number: stored.number, chain: stored.chain, sequence: last.sequence });
+    this.lastAt = Math.max(this.lastAt, end.at);
+    this.offset = Math.max(this.offset, stored.end);
+    this.earliest = Math.min(this.earliest, stored.from);
+    this.changed.add(node);
+    this.records += records.length;
+  }
+
+  /** Leaves a waymark here. Only for a walk of all nodes that has taken every commit stored so far. */
+  mark(): Waymark {
+    const { marks } = this.source;
+    for (const node of this.changed) {
+      const end = this.ends[node]!;
+      end.tables = `${node}-${end.number}.tables`;
+      marks.write(end.tables, this.fold.nodes[node]);
+    }
+    const mark = { offset: this.offset, earliest: this.earliest, nodes: this.ends.map((end) => ({ ...end })) };
+    marks.add(mark);
+    this.changed.clear();
+    this.earliest = NEVER;
+    return mark;
+  }
+}

@@ -1,0 +1,34 @@
+// Where the panels get their data: from the console's server, or from the report file that holds them.
+
+import type { Growth, RunHead } from '@netreel/console';
+
+export type Query = Readonly<Record<string, string | number>>;
+
+export interface Follower {
+  /** Starts over: after a reconnection everything is sent again. */
+  head(head: RunHead): void;
+  growth(growth: Growth): void;
+  trouble(text: string): void;
+}
+
+export interface Backend {
+  /** A report runs no commands and has no journal to read. */
+  readonly isReport: boolean;
+  /** `path` is that of an API route, without `/api/`. */
+  ask(path: string, query: Query, body?: object): Promise<unknown>;
+  /** Returns the function that stops following. */
+  follow(run: string, follower: Follower): () => void;
+}
+
+export let backend: Backend;
+
+export function setBackend(chosen: Backend): void {
+  backend = chosen;
+}
+
+export const ask = <T>(path: string, query: Query = {}, body?: object): Promise<T> =>
+  backend.ask(path, query, body) as Promise<T>;
+
+/** About one run. */
+export const askOf = <T>(run: string, question: string, query: Query = {}, body?: object): Promise<T> =>
+  ask<T>(`runs/${encodeURIComponent(run)}/${question}`, query, body);

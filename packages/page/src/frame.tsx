@@ -1,0 +1,58 @@
+// The console's parts in their grid, and its keys.
+
+import { signal } from '@preact/signals';
+import type { ComponentType } from 'preact';
+import { backend } from './backend.js';
+import { dismiss } from './command.js';
+import { toggleComparison } from './comparison.js';
+import { Header, toggleCut } from './header.js';
+import { Inspector } from './inspector.js';
+import { MapView } from './map.js';
+import { Outline } from './outline.js';
+import { step, toggle } from './player.js';
+import { at, selected, trouble } from './state.js';
+import { Timeline, zoomTime } from './timeline.js';
+import { type Word, t } from './words.js';
+
+export const panel = signal<Word>('events');
+
+const KEYS: Readonly<Record<string, () => void>> = {
+  ' ': toggle,
+  ArrowRight: () => step(1),
+  ArrowLeft: () => step(-1),
+  w: () => zoomTime(0.7, at.value),
+  s: () => zoomTime(1.4, at.value),
+  c: toggleCut,
+  m: toggleComparison,
+  Escape: () => {
+    dismiss();
+    selected.value = undefined;
+  },
+};
+
+export function pressed(event: KeyboardEvent): void {
+  const { tagName, className } = event.target as HTMLElement;
+  const isTyping = /INPUT|SELECT|TEXTAREA/.test(tagName) || className.includes?.('xterm') === true;
+  if (isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
+  const act = KEYS[event.key];
+  // A button that has the focus takes the space bar itself.
+  if (act === undefined || (event.key === ' ' && tagName === 'BUTTON')) return;
+  event.preventDefault();
+  act();
+}
+
+export function Frame({ panels }: { readonly panels: Partial<Record<Word, ComponentType>> }) {
+  const Panel = panels[panel.value]!;
+  return <>
+    <Header />
+    {trouble.value !== '' && <p class="trouble" role="alert">{trouble.value}
+      <button class="plain" aria-label={t('close')} onClick={() => { trouble.value = ''; }}>✕</button></p>}
+    <Outline /><MapView /><Inspector />
+    <section class="time" aria-label={t('moment')}><Timeline /></section>
+    {backend.isReport ? <div class="dock"><Panel /></div> : <main class="dock">
+      <div role="tablist">{(Object.keys(panels) as Word[]).map((name) => <button key={name} role="tab"
+        aria-selected={panel.value === name} onClick={() => { panel.value = name; }}>{t(name)}</button>)}</div>
+      <Panel />
+    </main>}
+  </>;
+}

@@ -1,0 +1,33 @@
+// The entry point in HTML reports: the console, in a shadow root so that its styles and the report's stay apart.
+
+import { render } from 'preact';
+import type { ReportData } from '@netreel/console';
+import { setBackend } from './backend.js';
+import { Events } from './events.js';
+import { Findings } from './findings.js';
+import { Frame, pressed } from './frame.js';
+import { snapshotBackend } from './snapshots.js';
+import { go, open, refreshRuns, run } from './state.js';
+import style from './style.css';
+
+async function start(host: HTMLElement): Promise<void> {
+  const packed = Uint8Array.from(atob(document.getElementById('data')!.textContent), (letter) => letter.charCodeAt(0));
+  const data = await new Response(new Blob([packed]).stream().pipeThrough(new DecompressionStream('gzip')))
+    .json() as ReportData;
+  setBackend(snapshotBackend(data));
+  await refreshRuns();
+  const [first] = data.runs;
+  if (first !== undefined) open(first.head.run);
+  render(<>
+    <style>{style}</style>
+    {data.searches.length > 0 && <Findings />}
+    {first !== undefined
+      && <div id="page" tabIndex={-1} onKeyDown={pressed}><Frame panels={{ events: Events }} /></div>}
+  </>, host.attachShadow({ mode: 'open' }));
+  // Times in the report's text link to the console.
+  for (const link of document.querySelectorAll<HTMLElement>('[data-at]')) {
+    link.addEventListener('click', () => { if (run.value !== undefined) go(Number(link.dataset['at'])); });
+  }
+}
+
+void start(document.getElementById('console')!);
