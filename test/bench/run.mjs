@@ -8,7 +8,7 @@ import { spread } from './measure.mjs';
 /** In the order in which they run. */
 const CASES = ['start-up', 'udp-bridge', 'udp-tunnel', 'udp-nat', 'tcp-bulk', 'tcp-connections', 'agenda', 'codec',
   'frames', 'journal', 'recorded-run', 'seek', 'windows-nats', 'real-traffic', 'containers', 'swarm-scale',
-  'convergence', 'explore', 'node-programs', 'yardstick'];
+  'convergence', 'explore', 'node-programs', 'console', 'yardstick'];
 const CHILD = fileURLToPath(new URL('child.mjs', import.meta.url));
 const REPEAT_LIMIT_MS = 300_000;
 

@@ -11,7 +11,7 @@ export interface IndexOrder {
 }
 
 /** A smaller file is read in about a second. */
-const FILE_BYTES_MIN = 8 * 1024 * 1024;
+const FILE_BYTES_MIN = 4 * 1024 * 1024;
 const POLL_MS = 1_000;
 /** The console indexes what is left after so long. */
 const CATCH_UP_MS = 5_000;
