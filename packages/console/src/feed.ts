@@ -78,7 +78,7 @@ export class RunFeed {
       });
       this.isLive = now !== undefined;
       this.now = now ?? this.now;
-      if (!this.isLive) this.index.save();
+      if (!this.isLive && !this.isClosed) await this.index.finish();
     } catch (error) {
       this.isLive = false;
       this.trouble = (error as Error).message;

@@ -82,6 +82,11 @@ class HostPainter {
     context.globalAlpha = this.isNear ? 0.55 : isOff ? 0.3 : 1;
     outline(context, card, this.isNear ? 10 : 6);
     context.fill();
+    if (fault !== undefined && !this.isNear) {
+      context.fillStyle = c.warn;
+      context.globalAlpha = 0.25;
+      context.fill();
+    }
     context.globalAlpha = 1;
     const width = isChosen && selected.container === '' ? 2.5 : fault === undefined || !this.isNear ? 1 : 1.8;
     context.lineWidth = width / Math.min(1, view.scale);

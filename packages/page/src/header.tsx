@@ -35,14 +35,14 @@ export function toggleCut(): void {
 }
 
 const mode = computed(() =>
-  (run.value?.isLive === true ? 'live' : run.value?.isRead === false ? 'reading' : 'recorded'));
+  (run.value?.isLive === true ? 'live' : run.value?.isRead === true ? 'recorded' : 'reading'));
 
 export function Header() {
   const isEmpty = runName.value === undefined;
   return <header>
     {!backend.isReport && <h1>Netreel</h1>}
     <RunChoice />
-    {mode.value !== 'live' ? <span class="mode">{t(mode.value)}</span>
+    {mode.value !== 'live' ? !isEmpty && <span class="mode">{t(mode.value)}</span>
       : <button class="chip" aria-pressed={following.value} onClick={follow}>● {t('live')}</button>}
     <Player />
     <button aria-pressed={isComparing.value} title="M" onClick={toggleComparison}>{t('compare')}</button>

@@ -9,7 +9,7 @@ import { type Colours, type View, coloursOf } from './drawing.js';
 import { type Picture, drawHosts } from './draw-hosts.js';
 import { activeFaults, faultsByHost, lossText } from './faults.js';
 import { type Box, type Layout, layoutOf } from './layout.js';
-import { type Selection, flows, hosts, isDark, otherRun, playing, run, search, selected,
+import { type Selection, flows, hosts, isDark, nameOf, otherRun, playing, run, search, selected,
   showsInner } from './state.js';
 import { Traffic } from './traffic.js';
 import { language, t } from './words.js';
@@ -161,6 +161,16 @@ class DrawnMap {
       this.draw();
     });
     moving.addEventListener('pointerdown', (event) => this.press(event));
+    // From far away the names are too small to draw.
+    moving.addEventListener('pointermove', (event) => {
+      const place = this.placeAt(this.pointOf(event));
+      moving.title = place === undefined ? '' : `${nameOf(place.node)} ${place.container}`;
+    });
+  }
+
+  private placeAt([x, y]: readonly [number, number]): Selection | undefined {
+    const { layout, view } = this;
+    return layout && placeUnder(layout, (x - view.x) / view.scale, (y - view.y) / view.scale);
   }
 
   private pointOf(event: MouseEvent): readonly [number, number] {
@@ -202,8 +212,7 @@ class DrawnMap {
     moving.onpointerup = () => {
       moving.onpointermove = moving.onpointerup = null;
       if (isDrag) isCutting.value = false;
-      else selected.value = placeUnder(layout, (from[0] - this.view.x) / this.view.scale,
-        (from[1] - this.view.y) / this.view.scale);
+      else selected.value = this.placeAt(from);
     };
   }
 }

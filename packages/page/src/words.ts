@@ -16,7 +16,7 @@ const ENGLISH = {
   chooseLine: 'Select a line to see what led to it.',
   chooseOnMap: 'Select a host or a container. Press C and draw a line between hosts to cut them apart.',
   drawLine: 'Draw a line between hosts.',
-  executing: 'Re-executing the run to see its packets …',
+  executing: 'Re-executing the run to see its packets…',
   forkFirst: 'A recorded run does not change. Fork it at this moment, then run the command in the new lab.',
   noTerminal: 'Select a container of a live lab to open a terminal in it.',
   pastShell: 'Runs a read-only command, such as docker ps, on the host as it was at this moment.',

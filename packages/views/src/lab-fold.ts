@@ -73,10 +73,12 @@ export class LabFold {
 
   /** What managers of a swarm keep, that of `node` first. */
   stores(node: number): readonly StoreTables[] {
-    const all = this.nodes.flatMap((each) => (each.kind === 'overlay' ? [each.tables.store]
-      : each.kind === 'host' ? [each.tables.swarm.store] : []));
     const own = this.nodes[node];
-    return own?.kind === 'host' ? [own.tables.swarm.store, ...all] : all;
+    const all = own?.kind === 'host' ? [own.tables.swarm.store] : [];
+    for (const each of this.nodes) {
+      if (each.kind !== 'router') all.push(each.kind === 'host' ? each.tables.swarm.store : each.tables.store);
+    }
+    return all;
   }
 
   /** The tables of the overlay service; undefined where a lab has none. */

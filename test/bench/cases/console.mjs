@@ -62,8 +62,7 @@ async function openLongRun(paths, quick) {
   await journal.finish(name, {});
   const indexing = await measureAsync(async () => {
     const index = await RunIndex.open((await openRun(paths, journal, name)).seeker);
-    await index.advance();
-    index.save();
+    await index.finish();
   });
   const end = churnAt(count, EVENTS_A_COMMIT);
   return withServer(paths, async (get) => {

@@ -5,7 +5,7 @@ import type { StoredCommit } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { Commit, HistoryRecord } from '@netreel/sim';
 import type { Parting } from '@netreel/views';
-import { decodeStored } from './stored-order.js';
+import { checkedCommits, decodeStored } from './stored-order.js';
 import type { MarkedRun } from './walk.js';
 
 type Side = Omit<MarkedRun, 'marks'>;
@@ -17,27 +17,48 @@ Promise<{ readonly partings: readonly (Parting | undefined)[]; readonly chains: 
   if (ours !== theirs) {
     throw new UserError(EXIT.failed, `${a.run} and ${b.run} are of different labs: ${ours!} and ${theirs!}`);
   }
+  const names = a.lab.nodes.map(({ name }) => name);
   const chains = new Map<string, string>();
-  const partings: (Parting | undefined)[] = [];
-  for (const node of a.lab.nodes.keys()) partings.push(await partingOf(a, b, node, chains));
+  const partings = names.map((): Parting | undefined => undefined);
+  // Both runs are read in step; a commit waits, by node and number, until the other run has its counterpart.
+  const sides = [a, b].map(({ journal, run, lab }) =>
+    ({ run, commits: checkedCommits(journal, run, lab), waiting: names.map(() => new Map<number, StoredCommit>()) }));
+  const part = (node: number, number: number): void => {
+    const [first, second] = sides.map(({ run, waiting }) => {
+      const stored = waiting[node]!.get(number);
+      waiting[node]!.clear();
+      return stored && decodeStored(run, names[node]!, stored);
+    });
+    partings[node] = firstDifference(node, first, second);
+  };
+  for (let turn = 0, ended = 0; ended < sides.length; turn = 1 - turn) {
+    const { value, done } = await nextOpen(sides[turn]!.commits, partings);
+    const isAlone = ended > 0;
+    ended = done === true ? ended + 1 : 0;
+    if (done === true) continue;
+    const [node, stored] = value;
+    const other = sides[1 - turn]!.waiting[node]!;
+    const counterpart = other.get(stored.number);
+    if (counterpart?.chain === stored.chain) {
+      other.delete(stored.number);
+      chains.set(names[node]!, stored.chain);
+      continue;
+    }
+    const own = sides[turn]!.waiting[node]!.set(stored.number, stored);
+    if (counterpart !== undefined || isAlone) part(node, own.keys().next().value!);
+  }
+  for (const { waiting } of sides) {
+    waiting.forEach((left, node) => { if (left.size > 0) part(node, left.keys().next().value!); });
+  }
   return { partings, chains };
 }
 
-/** The first difference of one node. Commits with equal links are equal: only the first two that differ are read. */
-async function partingOf(a: Side, b: Side, node: number, chains: Map<string, string>): Promise<Parting | undefined> {
-  const { name } = a.lab.nodes[node]!;
-  const [left, right] = [a, b].map(({ journal, run }) => journal.read(run, name)[Symbol.asyncIterator]());
+/** The next commit of a node that has not parted yet. */
+async function nextOpen(commits: ReturnType<typeof checkedCommits>,
+  partings: readonly (Parting | undefined)[]): Promise<IteratorResult<readonly [number, StoredCommit]>> {
   for (;;) {
-    const [one, two] = await Promise.all([left!.next(), right!.next()]) as IteratorResult<StoredCommit, undefined>[];
-    if (one!.done === true && two!.done === true) return undefined;
-    if (one!.value?.chain === two!.value?.chain) {
-      chains.set(name, one!.value!.chain);
-      continue;
-    }
-    await Promise.all([left!.return?.(), right!.return?.()]);
-    const commit = (side: Side, stored: StoredCommit | undefined): Commit | undefined =>
-      (stored === undefined ? undefined : decodeStored(side.run, name, stored));
-    return firstDifference(node, commit(a, one!.value), commit(b, two!.value));
+    const next = await commits.next();
+    if (next.done === true || partings[next.value[0]] === undefined) return next;
   }
 }
 

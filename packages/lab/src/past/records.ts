@@ -4,7 +4,7 @@
 import type { Journal, StoredCommit } from '@netreel/runtime';
 import { type HistoryRecord, type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import type { Placed } from '@netreel/views';
-import { decodeStored } from './stored-order.js';
+import { decodeStored, isReadInOnePass } from './stored-order.js';
 import { sweptRecords } from './sweep.js';
 
 export interface Span {
@@ -17,12 +17,10 @@ export interface Span {
 }
 
 const BATCH = 2_000;
-/** With more nodes one pass over the whole journal is quicker than one for each of them. */
-const READ_APART_MOST = 8;
 
 export async function* recordsInOrder(journal: Journal, run: string, lab: LabSpec,
   span: Span = {}): AsyncGenerator<readonly Placed[]> {
-  if (journal.scan === undefined || lab.nodes.length <= READ_APART_MOST) {
+  if (!isReadInOnePass(journal, lab)) {
     yield* mergedRecords(journal, run, lab, span);
     return;
   }

@@ -1,9 +1,9 @@
 // All commits of a run in an order in which a walk through them may stop anywhere: as they lie in a journal of one
 // sequence, else by the time at which their windows start.
 
-import { historyCodec } from '@netreel/protocol';
-import { type Journal, JournalFault, type PlacedCommit, type StoredCommit } from '@netreel/runtime';
-import type { Commit } from '@netreel/sim';
+import { genesisHash, historyCodec } from '@netreel/protocol';
+import { ChainReader, type Journal, JournalFault, type PlacedCommit, type StoredCommit } from '@netreel/runtime';
+import { type Commit, type LabSpec, NEVER } from '@netreel/sim';
 
 /** Where a walk starts: a place in the sequence, and how many commits of each node were seen. */
 export interface WalkStart {
@@ -35,6 +35,29 @@ export async function* commitsFrom(journal: Journal, run: string, names: readonl
     const after = await cursor.rest.next();
     if (after.done === true) cursors.splice(place, 1);
     else cursor.next = after.value;
+  }
+}
+
+/** With more nodes, one pass over the whole journal is quicker than one for each of them. */
+const READ_APART_MAX = 8;
+
+export const isReadInOnePass = (journal: Journal, lab: LabSpec): boolean =>
+  journal.scan !== undefined && lab.nodes.length > READ_APART_MAX;
+
+/** Every commit with the index of its node and its hash checked. Those of one node come in order. */
+export async function* checkedCommits(journal: Journal, run: string,
+  lab: LabSpec): AsyncGenerator<readonly [node: number, stored: StoredCommit]> {
+  if (!isReadInOnePass(journal, lab)) {
+    for (const [node, { name }] of lab.nodes.entries()) {
+      for await (const stored of journal.read(run, name)) yield [node, stored];
+    }
+    return;
+  }
+  const readers = new Map(lab.nodes.map(({ name }, node) =>
+    [name, { node, chain: new ChainReader(`${run}/${name}`, 0, genesisHash(name)) }]));
+  for (const stored of journal.scan!(run, 0, NEVER, (name) => readers.has(name))) {
+    const { node, chain } = readers.get(stored.node)!;
+    yield [node, chain.check({ ...stored, bytes: Buffer.from(stored.bytes) })];
   }
 }
 

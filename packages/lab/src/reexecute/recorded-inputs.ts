@@ -9,7 +9,7 @@ import { netreelLine, runWords } from '../invocation.js';
 import { EXIT, UserError } from '@netreel/scenario';
 import { ownCommit, verifyingLine } from '../commit.js';
 import { manifestOf } from '../past/manifest.js';
-import { decodeStored } from '../past/stored-order.js';
+import { checkedCommits, decodeStored } from '../past/stored-order.js';
 import { CODE_VERSION } from '../version.js';
 
 export interface ReplayPlan {
@@ -34,24 +34,20 @@ export async function readReplayPlan(journal: Journal, run: string,
   await bringFiles(journal, manifest);
   const lab = manifest.lab as unknown as LabSpec;
   const inputs: Order[] = [];
-  const links: string[][] = [];
+  const links = lab.nodes.map((): string[] => []);
   const cutOffs = new CutOffs();
   let lastFrom = 0;
   let records = 0;
-  for (const [node, { name }] of lab.nodes.entries()) {
-    const own: string[] = [];
-    for await (const stored of journal.read(run, name)) {
-      own.push(stored.chain);
-      if (stored.from > lastFrom) lastFrom = stored.from;
-      const commit = decodeStored(run, name, stored);
-      records += commit.records.length;
-      cutOffs.learn(commit);
-      heard?.(commit);
-      for (const record of commit.records) {
-        if (record.kind === 'input') inputs.push({ node, at: record.at, body: alone(record.body) });
-      }
+  for await (const [node, stored] of checkedCommits(journal, run, lab)) {
+    links[node]!.push(stored.chain);
+    if (stored.from > lastFrom) lastFrom = stored.from;
+    const commit = decodeStored(run, lab.nodes[node]!.name, stored);
+    records += commit.records.length;
+    cutOffs.learn(commit);
+    heard?.(commit);
+    for (const record of commit.records) {
+      if (record.kind === 'input') inputs.push({ node, at: record.at, body: alone(record.body) });
     }
-    links.push(own);
   }
   return { manifest, lab, inputs, links, lastFrom, records, cutOffs };
 }

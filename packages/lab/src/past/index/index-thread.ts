@@ -17,8 +17,7 @@ async function follow({ paths, run }: IndexOrder): Promise<void> {
     await index.advance();
     await sleep(POLL_MS);
   }
-  await index.advance();
-  index.save();
+  await index.finish();
 }
 
 void follow(workerData as IndexOrder);

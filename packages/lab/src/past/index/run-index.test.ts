@@ -8,6 +8,7 @@ import { type Placed, inOrder, kindOf } from '@netreel/views';
 import { runEmbedded } from '../../record/embedded.js';
 import { readRun } from '../../record/histories.js';
 import { createRun } from '../../record/manifest.js';
+import { partingsOf } from '../parting.js';
 import { recordsInOrder } from '../records.js';
 import { Seeker } from '../seek.js';
 import { LineSearch } from './line-search.js';
@@ -36,6 +37,7 @@ async function record(text: string, seed: number): Promise<string> {
   const scenario = readScenario('index.yaml', text, seed);
   const made = await createRun(journals.file, scenario, text, 'embedded', new Date(seed * 1_000));
   await runEmbedded(scenario, made.run, journals.file, () => undefined);
+  await journals.file.finish(made.run, {});
   return made.run;
 }
 
@@ -71,8 +73,7 @@ describe.each(['file', 'packed', 'memory'] as const)('the index of a run in a %s
   let whole: RunIndex;
   beforeAll(async () => {
     whole = await open(kind, kind);
-    await whole.advance();
-    whole.save();
+    await whole.finish();
   });
 
   it('is loaded without reading a record', async () => {
@@ -127,4 +128,13 @@ it('shows each balancer with the backends that it has, and is not used for anoth
   expect(readdirSync(join(folder, 'marks-services'))).toContain('index');
   const other = await open('file', 'services', await record('name: index\nhosts: 8\nsteps: [wait: 1s]', 2));
   expect(other.state.records).toBe(0);
+});
+
+it('two runs part where their steps do, in whatever order their journals hold them', async () => {
+  const side = (kind: keyof typeof journals, name = run) => ({ journal: journals[kind], run: name, lab });
+  expect((await partingsOf(side('file'), side('memory'))).partings.filter(Boolean)).toEqual([]);
+  const shorter = side('file', await record(TEXT.replace(/ {2}- \{ at: 10s[^]*/, '  - wait: 11s'), 1));
+  for (const { partings } of [await partingsOf(side('packed'), shorter), await partingsOf(shorter, side('memory'))]) {
+    expect(partings.map((parting) => parting?.at)).toEqual(lab.nodes.map(() => 10 * SECOND));
+  }
 });

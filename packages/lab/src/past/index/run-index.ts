@@ -34,6 +34,8 @@ interface IndexState {
   /** When the last record happened, and when the last window started. */
   end: SimTime;
   lastWindow: SimTime;
+  /** The run has ended, and all of it is indexed. */
+  isComplete?: boolean;
 }
 
 const FILE = 'index';
@@ -64,7 +66,9 @@ export class RunIndex {
     const saved = seeker.marks.read(FILE) as IndexState | undefined;
     if (saved !== undefined) {
       const [previous, mark] = saved.segments.slice(-2).map(({ start }) => start) as [Waymark, Waymark];
-      const walk = await seeker.isOwn(mark, previous) ? Walk.from(seeker, mark) : undefined;
+      // Tables are needed only to continue.
+      const wanted = saved.isComplete === true ? [] : undefined;
+      const walk = await seeker.isOwn(mark, previous) ? Walk.from(seeker, mark, wanted) : undefined;
       if (walk !== undefined) return new RunIndex(seeker, walk, saved);
       seeker.marks.forget();
     }
@@ -87,6 +91,14 @@ export class RunIndex {
       }
       if (!await goOn()) return;
     }
+  }
+
+  /** Reads the rest and stores the index. */
+  async finish(): Promise<void> {
+    const hasEnded = await this.seeker.journal.summary(this.seeker.run) !== undefined;
+    await this.advance();
+    this.state.isComplete = hasEnded;
+    this.save();
   }
 
   /** Stores all that was read. A run of less than one segment is read faster than it is loaded. */
