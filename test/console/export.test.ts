@@ -28,7 +28,7 @@ it('an exported session does the same again', async () => {
     d node update --label-add zone=b host2
     d service create -d --name api --network front nginx
     d service scale -d api=0`);
-  await type(session);
+  await type(session, { 'run session.yaml': 'run session.yaml --seed 7' });
   const text = readFileSync(join(folder, 'session.yaml'), 'utf8');
   expect(text).toContain('host1: docker service update -d --replicas 0 api');
   expect(text).toMatch(/fault: \{ partition: .*host3.*for: 10s/);

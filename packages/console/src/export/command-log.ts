@@ -35,6 +35,7 @@ interface Answer {
   readonly ID?: string;
   readonly Name?: string;
   readonly Spec?: { readonly Name?: string };
+  readonly JoinTokens?: Readonly<Record<string, string>>;
   readonly Description?: { readonly Hostname?: string };
 }
 
@@ -53,6 +54,8 @@ const CHANGES_NOTHING = /^(GET|HEAD) |\/(wait|resize|auth|session|grpc)$/;
 const UPLOAD_MAX = 1024 * 1024;
 
 export class CommandLog implements Known {
+  /** The join tokens that clients read here: for which role, and when first. */
+  readonly tokens = new Map<string, { readonly role: string; readonly at: SimTime }>();
   private readonly entries: Entry[] = [];
   private readonly calls = new Map<number, Call>();
   private readonly names = new Map<string, string>();
@@ -107,7 +110,7 @@ export class CommandLog implements Known {
     const route = `${request.method} ${request.path}`;
     const [, noun, id = '', verb] = request.path.split('/');
     const last = this.entries.at(-1);
-    this.learn(request, answer);
+    this.learn(call, answer);
     if (CHANGES_NOTHING.test(route)) return;
     if (line !== route) return this.typed(call);
     if (verb === 'attach') this.attached.set(this.nameOf(id), input);
@@ -144,7 +147,11 @@ export class CommandLog implements Known {
     this.entries.push({ at, command: line, endedAt: NEVER });
   }
 
-  private learn({ path, body }: ApiRequest, { Id, ID: id = Id, Name, Spec, Description }: Answer): void {
+  private learn({ at, request: { path, body } }: Call, answer: Answer): void {
+    const { Id, ID: id = Id, Name, Spec, Description, JoinTokens = {} } = answer;
+    for (const [role, token] of Object.entries(JoinTokens)) {
+      if (token !== '' && !this.tokens.has(token)) this.tokens.set(token, { role: role.toLowerCase(), at });
+    }
     if (id === undefined || !/^\/(networks|services|nodes)\//.test(path)) return;
     const name = Description?.Hostname ?? Spec?.Name ?? Name ?? (body as Answer | null)?.Name;
     if (name) this.names.set(id, name);

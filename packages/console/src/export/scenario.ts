@@ -43,9 +43,7 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
       if (!EXPORTED_INPUTS.test(record.body.type)) warn(record.at, 'traffic and signals from outside the lab');
     }
   }
-  const timed: TimedStep[] = [...faultSteps(orders), ...logs.flatMap((log, node) => log.commands()
-    .map(({ line, ...times }) => ({ ...times, step: { [lab.nodes[node]!.name]: line } })))]
-    .sort((one, other) => one.at - other.at);
+  const timed = [...faultSteps(orders), ...commandSteps(lab, logs)].sort((one, other) => one.at - other.at);
   const steps = timed.map(({ at, step, endedAt = 0 }, place) =>
     ({ at: moment(at), ...step, ...(endedAt > (timed[place + 1]?.at ?? end) ? { background: true } : {}) }));
   const head = await labKeys(journal, manifest);
@@ -70,6 +68,21 @@ async function labKeys(journal: Journal, { run, name, seed, scenario, forks, lab
   const hosts = nodes.filter(({ kind }) => kind === 'host').map((node) => node.name);
   return { name, hosts: hostNames(hosts.length).every((host) => hosts.includes(host)) ? hosts.length : hosts,
     coordinator: nodes.some(({ kind }) => kind === 'overlay') };
+}
+
+/** Join tokens depend on the seed, so the scenario asks for them. */
+function commandSteps({ nodes }: LabSpec, logs: readonly CommandLog[]): TimedStep[] {
+  const commands = logs.flatMap((log, node) => log.commands().map((command) => ({ ...command, node })));
+  const tokens = logs.flatMap((log, node) => [...log.tokens].map(([token, read]) => ({ ...read, token, node })));
+  const reads: TimedStep[] = [];
+  for (const { token, role, at, node } of tokens.sort((one, other) => one.at - other.at)) {
+    const joins = commands.filter(({ line }) => line.startsWith('docker swarm join ') && line.includes(` ${token} `));
+    if (joins.length === 0) continue;
+    const save = `token${reads.length + 1}`;
+    for (const join of joins) join.line = join.line.replace(token, `\${${save}}`);
+    reads.push({ at, step: { [nodes[node]!.name]: `docker swarm join-token -q ${role}`, save, within: '10s' } });
+  }
+  return [...reads, ...commands.map(({ line, node, ...times }) => ({ ...times, step: { [nodes[node]!.name]: line } }))];
 }
 
 function faultSteps(orders: readonly HistoryRecord[]): TimedStep[] {
