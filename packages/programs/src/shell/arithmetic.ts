@@ -9,6 +9,9 @@ const LEVELS: readonly (readonly string[])[] = [
   ['||'], ['&&'], ['|'], ['^'], ['&'], ['==', '!='], ['<=', '>=', '<', '>'], ['<<', '>>'], ['+', '-'], ['*', '/', '%'],
 ];
 
+/** `++` and `--` are tokens only beside a name: `1--2` is 3. */
+const TOKEN = /\d+|(?:\+\+|--)?[A-Za-z_]\w*(?:\[[^[\]]*\])?(?:\+\+|--(?!\d))?|\|\||&&|<<|>>|[-+*/%=!<>]=|\S/g;
+
 /** A text is what is wrong. `assign` is told of `name = value` and its kin. */
 export function evaluateArithmetic(source: string, lookup: Lookup, assign: (name: string, value: number) =>
   void): number | string {
@@ -25,12 +28,16 @@ class Calculation {
 
   constructor(source: string, private readonly lookup: Lookup,
     private readonly assign: (name: string, value: number) => void) {
-    this.tokens = source.match(/\d+|[A-Za-z_]\w*|\|\||&&|==|!=|<=|>=|<<|>>|[-+*/%]=|[-+*/%<>()!~^|&?:=]|\S/g) ?? [];
+    this.tokens = source.match(TOKEN) ?? [];
   }
 
   whole(): number {
     if (this.tokens.length === 0) return 0;
-    const value = this.choice();
+    let value = this.choice();
+    while (this.tokens[this.at] === ',') {
+      this.at++;
+      value = this.choice();
+    }
     if (this.at < this.tokens.length) this.flaw ??= 'arithmetic syntax error';
     return value;
   }
@@ -91,6 +98,14 @@ class Calculation {
       return value;
     }
     if (/^\d/.test(token)) return Number.parseInt(token, 10);
+    const step = /^(?:\+\+|--)|(?:\+\+|--)$/.exec(token);
+    if (step !== null) {
+      const name = step.index === 0 ? token.slice(2) : token.slice(0, -2);
+      const before = this.variable(name);
+      const after = before + (step[0] === '++' ? 1 : -1);
+      this.assign(name, after);
+      return step.index === 0 ? after : before;
+    }
     if (/^[A-Za-z_]/.test(token)) return this.variable(token);
     this.flaw ??= 'arithmetic syntax error';
     return 0;

@@ -7,6 +7,9 @@ import { echoed, printf } from '../program/text/echo.js';
 import { evaluateTest } from '../program/system/condition.js';
 import { kill } from '../program/system/processes.js';
 import { parseSignal, signalText } from '../signals.js';
+import { ShellArray } from './arrays.js';
+import type { Expander } from './expand.js';
+import { getopts } from './getopts.js';
 import { jobLine } from './jobs.js';
 import type { ShellState, Streams } from './state.js';
 import { ulimit } from './ulimit.js';
@@ -16,6 +19,7 @@ export interface BuiltinCall {
   readonly sys: Sys;
   readonly state: ShellState;
   readonly streams: Streams;
+  readonly expander: Expander;
   readonly argv: readonly string[];
   /** Complains as `sh: cd: line 0: …` does. */
   readonly complain: (text: string) => void;
@@ -61,6 +65,10 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   }],
   ['kill', killed],
   ['ulimit', function* (call) { return ulimit(call); }],
+  ['getopts', function* (call) { return getopts(call); }],
+  ['let', function* ({ argv, expander }) {
+    return Number(!argv.slice(1).map((word) => expander.calculate(word)).at(-1));
+  }],
   ['alias', alias],
   ['unalias', unalias],
   ['umask', function* ({ argv, streams }) {
@@ -69,8 +77,28 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   }],
 ]);
 
+/** Builtins of bash alone. */
+export const bashBuiltins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
+  ['declare', declare('local')],
+  ['typeset', declare('local')],
+  ['mapfile', mapfile],
+  ['readarray', mapfile],
+  ['shopt', function* ({ state, argv: [, flag = '', ...names] }) {
+    if (!/[su]/.test(flag)) return Number(!names.every((name) => state.options.has(name)));
+    for (const name of names) state.setOptions(flag.includes('s') ? '-o' : '+o', name);
+    return 0;
+  }],
+]);
+
+function* mapfile({ sys, state, streams, argv }: BuiltinCall): Operation<number> {
+  const lines = (yield* sys.readAll(streams.stdin)).match(/[^\n]*\n|[^\n]+/g) ?? [];
+  state.setList(argv.slice(1).find((word) => /^[A-Za-z_]/.test(word)) ?? 'MAPFILE',
+    argv.includes('-t') ? lines.map((line) => line.replace('\n', '')) : lines);
+  return 0;
+}
+
 /** A Sys whose output goes where the builtin's goes. */
-function speaking({ sys, streams }: BuiltinCall): Sys {
+export function speaking({ sys, streams }: Pick<BuiltinCall, 'sys' | 'streams'>): Sys {
   return Object.create(sys, { stdout: { value: streams.stdout }, stderr: { value: streams.stderr } }) as Sys;
 }
 
@@ -114,7 +142,10 @@ function leaveLoop(kind: 'break' | 'continue'): Builtin {
 
 function declare(kind: 'export' | 'readonly' | 'local'): Builtin {
   return function* ({ state, argv, streams, complain }) {
-    const words = argv.slice(1).filter((word) => word !== '-p');
+    const isFlag = (word: string): boolean => word === '-p' || (state.isBash && word.startsWith('-'));
+    const flags = argv.filter(isFlag).join('');
+    const words = argv.slice(1).filter((word) => !isFlag(word));
+    if (/f/i.test(flags)) return Number(!words.every((name) => state.functions.has(name)));
     if (words.length === 0 && kind !== 'local') {
       const names = kind === 'export' ? state.exported : state.readonlyNames;
       for (const name of [...names].sort()) streams.stdout(`${kind} ${name}='${state.variables.get(name) ?? ''}'\n`);
@@ -126,22 +157,29 @@ function declare(kind: 'export' | 'readonly' | 'local'): Builtin {
         complain(`${word}: bad variable name`);
         return WRONG;
       }
-      const frame = kind === 'local' ? state.frames[state.frames.length - 1] : undefined;
-      if (frame !== undefined && !frame.has(name)) frame.set(name, state.variables.get(name));
+      const frame = kind === 'local' && !flags.includes('g') ? state.frames.at(-1) : undefined;
+      if (frame !== undefined && !frame.has(name)) {
+        frame.set(name, state.arrays.get(name) ?? state.variables.get(name));
+        if (state.isBash) state.replace(name, undefined);
+      }
+      if (flags.includes('A') && !state.arrays.has(name)) state.setArray(name, new ShellArray(true));
       if (cut >= 0) state.variables.set(name, word.slice(cut + 1));
-      if (kind === 'export') state.exported.add(name);
-      if (kind === 'readonly') state.readonlyNames.add(name);
+      if (kind === 'export' || flags.includes('x')) state.exported.add(name);
+      if (kind === 'readonly' || (flags.includes('r') && frame === undefined)) state.readonlyNames.add(name);
     }
     return 0;
   };
 }
 
-function* unset({ state, argv }: BuiltinCall): Operation<number> {
+function* unset({ state, argv, expander }: BuiltinCall): Operation<number> {
   for (const name of argv.slice(1)) {
     if (name === '-v' || name === '-f') continue;
+    const [, owner = '', subscript = ''] = /^(\w+)\[(.*)\]$/.exec(name) ?? [];
+    const array = state.arrays.get(owner);
     if (argv[1] === '-f') state.functions.delete(name);
+    else if (array !== undefined) array.delete(expander.keyIn(array, subscript));
     else {
-      state.variables.delete(name);
+      state.replace(name, undefined);
       state.exported.delete(name);
     }
   }
@@ -162,14 +200,7 @@ function* setOptions({ state, argv, streams }: BuiltinCall): Operation<number> {
       state.positional = argv.slice(word === '--' ? at + 1 : at);
       return 0;
     }
-    if (word === '-o' || word === '+o') {
-      at++;
-      continue;
-    }
-    for (const letter of word.slice(1)) {
-      if (word.startsWith('-')) state.options.add(letter);
-      else state.options.delete(letter);
-    }
+    if (state.setOptions(word, argv[at + 1])) at++;
   }
   return 0;
 }
@@ -181,26 +212,32 @@ function* shift({ state, argv }: BuiltinCall): Operation<number> {
   return 0;
 }
 
-function* read({ sys, state, streams, argv }: BuiltinCall): Operation<number> {
+function* read({ sys, state, streams, argv, expander }: BuiltinCall): Operation<number> {
   let raw = false;
+  let array: string | undefined;
+  let from = streams.stdin;
   let at = 1;
   for (; argv[at]?.startsWith('-'); at++) {
     if (argv[at]!.includes('r')) raw = true;
     if (/[pt]$/.test(argv[at]!)) at++;
+    else if (argv[at]!.endsWith('a')) array = argv[++at];
+    else if (argv[at]!.endsWith('u')) from = streams.more?.get(Number(argv[++at]))?.source;
   }
   let line: string | undefined;
   if (state.interactive) {
-    const typed = yield* sys.readLineOrSignal(streams.stdin);
+    const typed = yield* sys.readLineOrSignal(from);
     if (typed === 'signal' && state.interrupted) {
       streams.stderr('\n');
       return 130;
     }
     line = typeof typed === 'object' ? typed.line : undefined;
   } else {
-    line = yield* sys.readLine(streams.stdin);
+    line = yield* sys.readLine(from);
   }
   const names = argv.slice(at);
   const text = raw ? line ?? '' : (line ?? '').replace(/\\(.)/g, '$1');
+  if (array !== undefined) state.setList(array, expander.split(text).texts);
+  else if (names.length === 0) state.variables.set('REPLY', text);
   const separators = state.variables.get('IFS') ?? ' \t\n';
   const trimmed = separators === '' ? text : text.replace(/^[ \t]+|[ \t]+$/g, '');
   let rest = trimmed;
@@ -220,7 +257,12 @@ function* source({ sys, argv, evaluate, complain, state }: BuiltinCall): Operati
     state.flow = { kind: 'error' };
     return WRONG;
   }
-  return yield* evaluate(text);
+  const outer = state.arrays.get('BASH_SOURCE');
+  if (state.isBash) state.setList('BASH_SOURCE', [name, ...outer?.values() ?? []]);
+  const status = yield* evaluate(text);
+  state.replace('BASH_SOURCE', outer);
+  if (state.flow?.kind === 'return') state.flow = undefined;
+  return status;
 }
 
 function* trap({ sys, state, argv, streams, complain }: BuiltinCall): Operation<number> {
@@ -233,7 +275,7 @@ function* trap({ sys, state, argv, streams, complain }: BuiltinCall): Operation<
   const resets = words[0] === '-' || words.length === 1;
   for (const word of words.slice(words.length === 1 ? 0 : 1)) {
     const signal = parseSignal(word);
-    const name = word === 'EXIT' || word === '0' ? 'EXIT' : signal;
+    const name = word === 'EXIT' || word === '0' ? 'EXIT' : word === 'ERR' ? word : signal;
     if (name === undefined) {
       complain(`${word}: invalid signal specification`);
       return 1;

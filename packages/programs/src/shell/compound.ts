@@ -2,6 +2,7 @@
 
 import { Glob } from '@netreel/patterns';
 import { MILLISECOND, type Operation } from '@netreel/sim';
+import { compare } from './comparison.js';
 import type { Shell } from './execute.js';
 import type { Streams } from './state.js';
 import type { Command, List, SimpleCommand } from './syntax.js';
@@ -41,6 +42,10 @@ export class CompoundCommands {
         return status;
       }
       case 'case': return yield* this.caseOf(command, streams);
+      case 'comparison': {
+        const status = yield* compare(shell, command.words, streams);
+        return shell.isBroken ? shell.brokenOff(streams) : status;
+      }
       case 'function':
         state.functions.set(command.name, command.body);
         return 0;
@@ -62,6 +67,7 @@ export class CompoundCommands {
       if ((shell.state.status === 0) === command.until) return status;
       status = yield* this.body(command.body, streams);
       if (!this.goesRound()) return shell.state.status;
+      if (command.step !== undefined) yield* this.body(command.step, streams);
       yield* shell.sys.sleep(LOOP_ROUND_NS);
       yield* shell.runDueTraps();
       if (!this.goesRound()) return shell.state.status;

@@ -3,14 +3,15 @@
 
 import type { Operation } from '@netreel/sim';
 import type { Child, Program, RunOptions, Sys } from '../contract.js';
+import { absolutePath } from '../files.js';
 import { Pipe } from '../pipe.js';
 import { CompoundCommands } from './compound.js';
 import { Expander } from './expand.js';
 import { parseCommands } from './parse.js';
-import { type FileWrites, redirected, statusAfter } from './redirect.js';
+import { type OpenedFiles, redirected, statusAfter } from './redirect.js';
 import { SimpleCommands } from './simple.js';
 import { ShellState, type Streams } from './state.js';
-import type { AndOr, Command, List, Pipeline } from './syntax.js';
+import type { AndOr, Command, List, Pipeline, Word } from './syntax.js';
 
 /** Output of substitutions below that is not counted. */
 const LONG_TEXT = 65_536;
@@ -26,6 +27,8 @@ export class Shell {
   /** As they were at first: the process' own, which its children have without being told. */
   private readonly inherited: Streams;
   readonly expander: Expander;
+  /** How many command substitutions have run. */
+  substitutions = 0;
   private readonly simple = new SimpleCommands(this);
   private readonly compound = new CompoundCommands(this);
   /** What went wrong in an expansion: its command is given up. */
@@ -41,7 +44,7 @@ export class Shell {
 
   /** Runs a script to its end. With `tail` its last command may take the shell's place. */
   *script(source: string, tail: boolean): Operation<number> {
-    const parsed = parseCommands(source);
+    const parsed = parseCommands(source, this.state.isBash);
     if (!parsed.ok) {
       this.sys.stderr(`${this.state.prefix}${parsed.flaw}\n`);
       return (this.state.status = 2);
@@ -93,9 +96,21 @@ export class Shell {
       yield* this.pipeline(pipeline, streams, tail && last);
       state.tested = tested;
       if (state.flow !== undefined) return;
-      if (last && !tested && !pipeline.negated && state.status !== 0
-        && state.options.has('e')) state.flow = { kind: 'exit' };
+      if (last && !tested && !pipeline.negated && state.status !== 0 && !isJudgedWithin(pipeline)) yield* this.failed();
     }
+  }
+
+  /** A command has failed whose status nothing tests. */
+  private *failed(): Operation<void> {
+    const { state } = this;
+    const trap = state.frames.length === 0 ? state.traps.get('ERR') : undefined;
+    if (trap !== undefined) {
+      state.dueTraps.push(trap);
+      state.tested = true;
+      yield* this.runDueTraps();
+      state.tested = false;
+    }
+    if (state.options.has('e')) state.flow ??= { kind: 'exit' };
   }
 
   private *pipeline(pipeline: Pipeline, streams: Streams, tail: boolean): Operation<void> {
@@ -105,7 +120,10 @@ export class Shell {
       state.status = yield* this.command(commands[0]!, streams, tail && !negated);
     } else {
       const children = this.startStages(commands, streams);
-      for (const child of children) state.status = yield* child.wait();
+      const statuses: number[] = [];
+      for (const child of children) statuses.push(yield* child.wait());
+      state.status = (state.options.has('pipefail') ? statuses.filter((status) => status !== 0) : statuses).at(-1) ?? 0;
+      if (state.isBash) state.setList('PIPESTATUS', statuses.map(String));
     }
     if (negated && state.flow === undefined) state.status = state.status === 0 ? 1 : 0;
   }
@@ -130,8 +148,10 @@ export class Shell {
 
   subshell(body: (shell: Shell) => Operation<number>, options: RunOptions): Child {
     const state = this.state.copy();
+    const { more } = this.own;
     const program: Program = function* (sys) {
       const shell = new Shell(sys, state);
+      shell.own.more = more;
       state.status = yield* body(shell);
       yield* shell.atExit();
       return state.status;
@@ -151,7 +171,10 @@ export class Shell {
   }
 
   private *capture(list: List): Operation<string> {
-    let text = '';
+    this.substitutions++;
+    const file = this.state.isBash ? readFileOf(list) : undefined;
+    let text = file === undefined ? ''
+      : this.sys.files.read(absolutePath(this.sys.cwd, yield* this.expander.text(file))) ?? '';
     const child = this.subshell((shell) => shell.list(list, shell.own, true), {
       stdout: (more) => {
         text += more;
@@ -186,10 +209,10 @@ export class Shell {
     if (command.kind === 'simple') {
       status = yield* this.simple.run(command, outer, tail);
     } else {
-      const writes: FileWrites = { refused: false };
-      const streams = yield* redirected(this.sys, this.expander, outer, command.redirections, writes);
+      const opened: OpenedFiles = { refused: false, connections: [] };
+      const streams = yield* redirected(this, outer, command.redirections, opened);
       status = typeof streams === 'string' ? this.complain(outer, streams, 1)
-        : statusAfter(writes, yield* this.compound.run(command, streams, tail));
+        : statusAfter(opened, yield* this.compound.run(command, streams, tail));
     }
     state.depth -= depth;
     return status;
@@ -217,4 +240,17 @@ export class Shell {
     streams.stderr(`${this.state.prefix}${text}\n`);
     return status;
   }
+}
+
+/** `set -e` has looked at each command of an `if`, a `case` or a loop already: `a && b` may fail at their end. */
+function isJudgedWithin({ commands }: Pipeline): boolean {
+  const { kind, redirections } = commands[0]!;
+  return commands.length === 1 && redirections.length === 0 && ['if', 'case', 'for', 'loop'].includes(kind);
+}
+
+/** The file of bash's `$(< file)`. */
+function readFileOf(list: List): Word | undefined {
+  const command = list.length === 1 ? list[0]!.first.commands[0] : undefined;
+  const [only] = command?.kind === 'simple' && command.words.length === 0 ? command.redirections : [];
+  return only?.operator === '<' ? only.target : undefined;
 }

@@ -1,10 +1,13 @@
 // Words to texts: parameters, substitutions, field splitting, file names. POSIX section 2.6.
 
 import { type Effort, Glob } from '@netreel/patterns';
-import type { Operation } from '@netreel/sim';
+import { type Operation, SECOND } from '@netreel/sim';
 import type { Sys } from '../contract.js';
 import { searching } from '../program/text/pattern.js';
 import { evaluateArithmetic } from './arithmetic.js';
+import type { ShellArray } from './arrays.js';
+import { expandBraces } from './braces.js';
+import { aroundMatches, recased, sliced, stripped } from './edits.js';
 import { matchingFiles } from './glob.js';
 import type { ShellState } from './state.js';
 import type { List, Part, Word } from './syntax.js';
@@ -22,6 +25,8 @@ interface Piece { readonly value: Value; readonly literal: boolean; readonly spl
 
 /** What a part is worth: one text, or for "$@" several fields. */
 type Value = string | readonly string[];
+
+type Parameter = Extract<Part, { kind: 'parameter' }>;
 
 export interface ExpanderHost {
   readonly sys: Sys;
@@ -42,10 +47,11 @@ export class Expander {
   /** All fields of some words. */
   *fields(words: readonly Word[]): Operation<string[]> {
     const all: string[] = [];
-    for (const word of words) {
+    const { state, sys } = this.host;
+    for (const word of state.isBash ? words.flatMap((each) => expandBraces(each, sys.memory)) : words) {
       for (const field of yield* this.wordFields(word)) {
-        const files = matchingFiles(this.host.sys.files, this.host.sys.cwd, field.pattern,
-          this.effort);
+        const files = matchingFiles(sys.files, sys.cwd, field.pattern, this.effort);
+        if (files.length === 0 && state.options.has('nullglob') && /(?<!\\)[*?]/.test(field.pattern)) continue;
         for (const text of files.length > 0 ? files : [field.text]) all.push(text);
       }
     }
@@ -71,8 +77,8 @@ export class Expander {
 
   private *whole(word: Word): Operation<Field> {
     const field: Field = { text: '', pattern: '' };
-    for (const { value, literal } of yield* this.pieces(word, false)) {
-      this.append(field, typeof value === 'string' ? value : value.join(' '), !literal);
+    for (const { value, literal, splits } of yield* this.pieces(word, false)) {
+      this.append(field, typeof value === 'string' ? value : value.join(' '), !literal && !splits);
     }
     return field;
   }
@@ -111,7 +117,7 @@ export class Expander {
     const pieces: Piece[] = [];
     for (const [index, part] of word.entries()) {
       if (part.kind === 'parameter' && !part.quoted && /^:?[-+]$/.test(part.operator) && part.name !== '@'
-        && part.name !== '*') {
+        && part.name !== '*' && part.index === undefined && part.indirect !== true) {
         // What was quoted in the word after the operator stays quoted.
         const value = this.lookUp(part.name);
         const missing = value === undefined || (part.operator.startsWith(':') && value === '');
@@ -128,7 +134,7 @@ export class Expander {
   }
 
   /** Section 2.6.5. `opens` and `closes`: a separator stands at that end. */
-  private split(value: string): { texts: string[]; opens: boolean; closes: boolean } {
+  split(value: string): { texts: string[]; opens: boolean; closes: boolean } {
     const separators = this.host.state.variables.get('IFS') ?? ' \t\n';
     if (separators === '' || value === '') return { texts: value === '' ? [] : [value], opens: false, closes: false };
     const blanks = [...separators].filter((char) => ' \t\n'.includes(char)).join('');
@@ -164,38 +170,73 @@ export class Expander {
       case 'text':
         if (!first || part.quoted || !/^~(?=\/|$)/.test(part.text)) return part.text;
         return part.text.replace('~', this.host.state.variables.get('HOME') ?? '~');
-      case 'command':
-        return (yield* this.host.capture(part.list)).replace(/\n+$/, '');
+      case 'command': {
+        const output = yield* this.host.capture(part.list);
+        return part.keepsNewlines ? output : output.replace(/\n+$/, '');
+      }
       case 'arithmetic':
-        return this.calculate(yield* this.text(part.word));
+        return String(this.calculate(yield* this.text(part.word)));
       case 'parameter':
         return yield* this.parameter(part);
     }
   }
 
-  private calculate(source: string): string {
+  /** The value of an arithmetic expression. */
+  calculate(source: string): number {
     const { state } = this.host;
-    const value = evaluateArithmetic(source, (name) => state.variables.get(name),
-      (name, number) => state.variables.set(name, String(number)));
-    if (typeof value === 'number') return String(value);
+    const element = (name: string): readonly [string, ShellArray, string] | undefined => {
+      const [, array, index] = /^(\w+)\[(.*)\]$/.exec(name) ?? [];
+      return array === undefined ? undefined : [array, state.arrayOf(array), this.keyIn(state.arrayOf(array), index!)];
+    };
+    const value = evaluateArithmetic(source, (name) => {
+      const [, array, key] = element(name) ?? [];
+      return array === undefined ? this.lookUp(name) : array.get(key!);
+    }, (name, number) => {
+      const [owner = name, array, key] = element(name) ?? [];
+      array?.set(key!, String(number));
+      state.replace(owner, array ?? String(number));
+    });
+    if (typeof value === 'number') return value;
     this.host.broken(value);
-    return '';
+    return 0;
   }
 
-  private *parameter(part: Extract<Part, { kind: 'parameter' }>): Operation<Value> {
+  /** The key that a subscript means: a text, or a number that counts from the end if it is negative. */
+  keyIn(array: ShellArray, subscript: string): string {
+    if (array.isAssociative) return subscript;
+    const index = this.calculate(subscript);
+    return String(index < 0 ? array.end + index : index);
+  }
+
+  /** Only `"$@"` and `"${name[@]}"` stay several fields. */
+  private *parameter(part: Parameter): Operation<Value> {
+    const subscript = part.index === undefined ? undefined : yield* this.text(part.index);
+    const value = yield* this.operate(part, this.subject(part, subscript));
+    if (typeof value === 'string' || (part.quoted && (subscript ?? part.name) === '@')) return value;
+    return value.join((this.host.state.variables.get('IFS') ?? ' ').slice(0, 1));
+  }
+
+  /** What a parameter holds before its operator applies. */
+  private subject({ name, indirect, operator }: Parameter, subscript: string | undefined): Value | undefined {
     const { state } = this.host;
-    const { name, operator, word } = part;
-    if ((name === '@' || name === '*') && operator === '') {
-      if (name === '@' && part.quoted) return state.positional;
-      return state.positional.join((state.variables.get('IFS') ?? ' ').slice(0, 1));
-    }
-    const value = name === '@' || name === '*' ? state.positional.join(' ') : this.lookUp(name);
-    const missing = value === undefined || (operator.startsWith(':') && value === '');
+    if (name === '@' || name === '*') return operator === ':' ? [state.name, ...state.positional] : state.positional;
+    if (subscript === undefined) return this.lookUp(indirect === true ? this.lookUp(name) ?? '' : name);
+    const array = state.arrayOf(name);
+    if (subscript !== '@' && subscript !== '*') return array.get(this.keyIn(array, subscript));
+    return indirect === true ? array.keys() : array.values();
+  }
+
+  private *operate(part: Parameter, value: Value | undefined): Operation<Value> {
+    const { state } = this.host;
+    const { name, operator, word, second } = part;
+    const missing = value === undefined || (value.length === 0 && (operator.startsWith(':') || value !== ''));
+    const each = (edit: (text: string) => string): Value =>
+      (typeof value === 'object' ? value.map(edit) : edit(value ?? ''));
     switch (operator) {
       case '':
         if (value === undefined && state.options.has('u')) this.host.broken(`${name}: parameter not set`);
         return value ?? '';
-      case 'length': return String(name === '@' || name === '*' ? state.positional.length : (value ?? '').length);
+      case 'length': return String((value ?? '').length);
       case '-': case ':-': return missing ? yield* this.text(word) : value;
       case '+': case ':+': return missing ? '' : yield* this.text(word);
       case '=': case ':=': {
@@ -210,8 +251,22 @@ export class Expander {
         this.host.broken(`${name}: ${text === '' ? 'parameter not set' : text}`);
         return '';
       }
-      case '#': case '##': case '%': case '%%': return stripped(value ?? '', yield* this.pattern(word), operator,
-        this.effort);
+      case '#': case '##': case '%': case '%%': {
+        const glob = new Glob(yield* this.pattern(word));
+        return each((text) => stripped(text, glob, operator, this.effort));
+      }
+      case '/': case '//': case '/#': case '/%': {
+        const glob = new Glob(yield* this.pattern(word));
+        const replacement = yield* this.text(second ?? []);
+        return each((text) => {
+          const pieces = aroundMatches(text, glob, operator, this.effort);
+          this.host.sys.memory.ask(pieces.length * replacement.length);
+          return pieces.join(replacement);
+        });
+      }
+      case '^': case '^^': case ',': case ',,': return each((text) => recased(text, operator));
+      case ':': return sliced(value ?? '', this.calculate(yield* this.text(word)),
+        second === undefined ? undefined : this.calculate(yield* this.text(second)));
     }
   }
 
@@ -222,18 +277,13 @@ export class Expander {
       case '#': return String(state.positional.length);
       case '$': return String(sys.pid);
       case '!': return state.lastBackground;
-      case '-': return [...state.options].sort().join('');
+      case '-': return [...state.options].filter(({ length }) => length === 1).sort().join('');
       case '0': return state.name;
       case 'PPID': return String(sys.processes().find(({ pid }) => pid === sys.pid)?.parentPid ?? 0);
-      default: return /^\d+$/.test(name) ? state.positional[Number(name) - 1] : state.variables.get(name);
+      case 'RANDOM': return String(sys.draws.below(32_768));
+      case 'SECONDS':
+        return state.isBash ? String(Math.floor((sys.now() - state.startedAt) / SECOND)) : state.textOf(name);
+      default: return /^\d+$/.test(name) ? state.positional[Number(name) - 1] : state.textOf(name);
     }
   }
-}
-
-/** Takes the shortest or longest match off one end. */
-function stripped(value: string, pattern: string, operator: '#' | '##' | '%' | '%%', effort: Effort): string {
-  const glob = new Glob(pattern);
-  const longest = operator.length === 2;
-  return operator.startsWith('#') ? value.slice(glob.beginning(value, longest, effort) ?? 0)
-    : value.slice(0, value.length - (glob.ending(value, longest, effort) ?? 0));
 }

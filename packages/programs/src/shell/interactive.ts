@@ -35,7 +35,7 @@ export function* conversation(sys: Sys, shell: Shell, asBash: boolean): Operatio
       continue;
     }
     if (typed !== 'end') source += `${typed.line}\n`;
-    const parsed = parseCommands(source);
+    const parsed = parseCommands(source, state.isBash);
     if (parsed.incomplete && typed !== 'end') continue;
     state.status = yield* shell.script(source, false);
     source = '';

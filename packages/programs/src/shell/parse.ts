@@ -1,15 +1,19 @@
 // Words to commands. POSIX section 2.10.2.
 
 import { TOO_DEEP } from '../nesting.js';
-import type { AndOr, Assignment, Command, List, Parsed, Pipeline, Redirection, Word } from './syntax.js';
+import { assignmentOf } from './assignment.js';
+import { type AndOr, type Assignment, type Command, type List, type Parsed, type Pipeline, type Redirection, type Word,
+  literalText } from './syntax.js';
 import { WordReader } from './words.js';
 
 const RESERVED = /(?:if|then|elif|else|fi|do|done|while|until|for|case|esac|in|function|[{}!])(?=[\s;&|()<>]|$)/y;
 /** Those that begin a command, and so do not end a list. */
 const OPENERS: ReadonlySet<string> = new Set(['if', 'while', 'until', 'for', 'case', '{', '!', 'function']);
+/** Builtins whose arguments are assignments, and so are not split into fields. */
+const DECLARATIONS: ReadonlySet<string> = new Set(['export', 'readonly', 'local', 'declare', 'typeset']);
 
-export function parseCommands(source: string): Parsed {
-  const parser = new Parser(source);
+export function parseCommands(source: string, isBash = false): Parsed {
+  const parser = new Parser(source, isBash);
   const list = parser.whole();
   return parser.flaw === undefined ? { ok: true, list, incomplete: parser.incomplete }
     : { ok: false, flaw: parser.flaw, incomplete: parser.incomplete };
@@ -24,7 +28,7 @@ class Parser extends WordReader {
   }
 
   protected parseWhole(source: string): List {
-    const inner = new Parser(source, this.nesting);
+    const inner = new Parser(source, this.isBash, this.nesting);
     const list = inner.whole();
     if (inner.flaw !== undefined) this.fail(inner.flaw, inner.incomplete);
     return list;
@@ -67,7 +71,11 @@ class Parser extends WordReader {
   }
 
   private command(): Command {
-    return this.nesting.within(() => this.oneCommand(), () => {
+    return this.nested(() => this.oneCommand());
+  }
+
+  private nested(read: () => Command): Command {
+    return this.nesting.within(read, () => {
       this.fail(`syntax error: ${TOO_DEEP}`);
       return { kind: 'simple', assignments: [], words: [], redirections: [] };
     });
@@ -79,12 +87,70 @@ class Parser extends WordReader {
       this.takeReserved(word);
       return this.compound(word);
     }
+    if (this.takeMatch(/\[\[(?=\s)/y) !== undefined) {
+      const test = this.comparisons('||');
+      if (this.takeMatch(/\]\]/y) === undefined) this.unexpected(']]');
+      return { ...test, redirections: this.redirections() };
+    }
+    if (this.isBash && this.takeMatch(/\(\(/y) !== undefined) {
+      return { ...this.calculation(this.takeArithmetic()), redirections: this.redirections() };
+    }
     if (this.takeOperator('(') !== undefined) {
       const body = this.listUntil(')');
       this.expectOperator(')');
       return { kind: 'subshell', body, redirections: this.redirections() };
     }
     return this.simple();
+  }
+
+  /** The inside of `[[ ]]` as groups of commands, in which `&&` binds tighter than `||`. */
+  private comparisons(operator: '&&' | '||'): Command {
+    const operand = (): Pipeline => (operator === '||' ? pipelineOf(this.comparisons('&&')) : this.comparison());
+    const first = operand();
+    const rest: AndOr['rest'][number][] = [];
+    while (this.takeOperator(operator) !== undefined) rest.push({ operator, pipeline: operand() });
+    return { kind: 'group', body: [{ first, rest, background: false }], redirections: [] };
+  }
+
+  private comparison(): Pipeline {
+    while (this.takeOperator('\n') !== undefined) continue;
+    const negated = this.takeReserved('!');
+    if (this.takeOperator('(') !== undefined) {
+      const inner = this.nested(() => this.comparisons('||'));
+      this.expectOperator(')');
+      return pipelineOf(inner, negated);
+    }
+    const words: Word[] = [];
+    for (;;) {
+      while (this.takeOperator('\n') !== undefined) continue;
+      const sign = this.takeOperator('<', '>');
+      const word = sign !== undefined ? textWord(sign) : this.source.startsWith(']]', this.at) ? undefined
+        : words.length === 2 && literalText(words[1]) === '=~' ? this.readExpression() : this.readWord();
+      if (word === undefined) return pipelineOf({ kind: 'comparison', words, redirections: [] }, negated);
+      words.push(word);
+    }
+  }
+
+  /** `((text))` is `let "text"`. */
+  private calculation(text: string): Command {
+    return { kind: 'simple', assignments: [], words: [textWord('let'), this.wordOf(text)], redirections: [] };
+  }
+
+  private countingLoop(): Command {
+    const [start = '', test = '', next = ''] = this.takeArithmetic().split(';');
+    // Negated, so that `set -e` does not take a value of 0 for a failure.
+    const effect = (text: string): List => listOf(pipelineOf(this.calculation(text), true));
+    const loop: Command = { kind: 'loop', until: false, step: effect(next), redirections: [],
+      condition: listOf(pipelineOf(this.calculation(test.trim() || '1'))), body: this.loopBody() };
+    return { kind: 'group', body: [...effect(start), ...listOf(pipelineOf(loop))], redirections: this.redirections() };
+  }
+
+  private loopBody(): List {
+    while (this.takeOperator(';', '\n') !== undefined) continue;
+    this.expect('do');
+    const body = this.listUntil();
+    this.expect('done');
+    return body;
   }
 
   private compound(word: string): Command {
@@ -99,7 +165,7 @@ class Parser extends WordReader {
       }
       case 'function': {
         this.skipBlanks();
-        const name = this.takeName() ?? '';
+        const name = literalText(this.readWord());
         if (this.takeOperator('(') !== undefined) this.expectOperator(')');
         return this.functionBody(name);
       }
@@ -127,6 +193,7 @@ class Parser extends WordReader {
 
   private forLoop(): Command {
     this.skipBlanks();
+    if (this.isBash && this.takeMatch(/\(\(/y) !== undefined) return this.countingLoop();
     const name = this.takeName();
     if (name === undefined) this.fail('syntax error: bad for loop variable');
     while (this.takeOperator('\n') !== undefined) continue;
@@ -135,11 +202,7 @@ class Parser extends WordReader {
       words = [];
       for (let word = this.readWord(); word !== undefined; word = this.readWord()) words.push(word);
     }
-    while (this.takeOperator(';', '\n') !== undefined) continue;
-    this.expect('do');
-    const body = this.listUntil();
-    this.expect('done');
-    return { kind: 'for', name: name ?? '', words, body, redirections: this.redirections() };
+    return { kind: 'for', name: name ?? '', words, body: this.loopBody(), redirections: this.redirections() };
   }
 
   private caseOf(): Command {
@@ -173,6 +236,7 @@ class Parser extends WordReader {
 
   private simple(): Command {
     const assignments: Assignment[] = [];
+    const declared: Assignment[] = [];
     const words: Word[] = [];
     const redirections: Redirection[] = [];
     for (;;) {
@@ -183,9 +247,16 @@ class Parser extends WordReader {
       }
       const word = this.readWord();
       if (word === undefined) break;
-      const assignment = words.length === 0 ? assignmentOf(word) : undefined;
-      if (assignment !== undefined) assignments.push(assignment);
-      else words.push(word);
+      const mayAssign = words.length === 0 || DECLARATIONS.has(literalText(words[0]));
+      const assignment = mayAssign ? this.assignment(word) : undefined;
+      if (assignment === undefined) words.push(word);
+      else if (words.length === 0) assignments.push(assignment);
+      else if (assignment.elements === undefined && !assignment.appends) {
+        words.push(word.map((part) => ({ ...part, quoted: true })));
+      } else {
+        words.push(textWord(assignment.name));
+        declared.push(assignment);
+      }
       const [only] = word;
       if (words.length === 1 && word.length === 1 && only!.kind === 'text' && !only!.quoted
         && this.peekOperator() === '(') {
@@ -195,7 +266,19 @@ class Parser extends WordReader {
       }
     }
     if (assignments.length + words.length + redirections.length === 0) this.unexpected();
-    return { kind: 'simple', assignments, words, redirections };
+    return { kind: 'simple', assignments, words, redirections, declared };
+  }
+
+  /** The assignment that `word` is or, for an array, begins. */
+  private assignment(word: Word): Assignment | undefined {
+    const assignment = assignmentOf(word, this.isBash);
+    if (!this.isBash || assignment?.value.length !== 0 || this.takeMatch(/\(/y) === undefined) return assignment;
+    const elements: Word[] = [];
+    do {
+      for (let each = this.readWord(); each !== undefined; each = this.readWord()) elements.push(each);
+    } while (this.takeOperator('\n') !== undefined);
+    this.expectOperator(')');
+    return { ...assignment, elements };
   }
 
   private functionBody(name: string): Command {
@@ -211,7 +294,15 @@ class Parser extends WordReader {
 
   private redirection(): Redirection | undefined {
     this.skipBlanks();
-    const match = this.takeMatch(/(\d?)(<<-?|>>|>&|<&|<|>\|?)/y);
+    if (this.isBash && this.takeMatch(/<<</y) !== undefined) {
+      return { descriptor: 0, operator: '<<', target: [...this.readWord() ?? [], ...textWord('\n')] };
+    }
+    if (this.takeMatch(/<[ \t]+<\(/y) !== undefined) {
+      const list = this.listUntil(')');
+      this.expectOperator(')');
+      return { descriptor: 0, operator: '<<', target: [{ kind: 'command', list, quoted: true, keepsNewlines: true }] };
+    }
+    const match = this.takeMatch(/(\d?)(<<-?|>>|>&|<[&>]?|>\|?)/y) ?? this.takeMatch(/()(&>>?)/y);
     if (match === undefined) return undefined;
     const sign = match[2]!.startsWith('<<') ? '<<' : match[2] === '>|' ? '>' : match[2]!;
     const target = this.readWord();
@@ -261,12 +352,6 @@ class Parser extends WordReader {
   }
 }
 
-/** `NAME=value` at the beginning of a command. */
-function assignmentOf(word: Word): Assignment | undefined {
-  const [first, ...rest] = word;
-  if (first === undefined || first.kind !== 'text' || first.quoted) return undefined;
-  const match = /^([A-Za-z_][A-Za-z0-9_]*)=([^]*)$/.exec(first.text);
-  if (match === null) return undefined;
-  const value = match[2] === '' ? rest : [{ ...first, text: match[2]! }, ...rest];
-  return { name: match[1]!, value };
-}
+const textWord = (text: string): Word => [{ kind: 'text', text, quoted: true }];
+const pipelineOf = (command: Command, negated = false): Pipeline => ({ negated, commands: [command] });
+const listOf = (first: Pipeline): List => [{ first, rest: [], background: false }];

@@ -9,10 +9,16 @@ import { parseCommands } from './parse.js';
 import { ShellState } from './state.js';
 
 export function* sh(sys: Sys, argv: readonly string[]): Operation<number> {
-  // The image's bash is a script that hands its arguments to /bin/sh.
   const called = argv[0]!.endsWith('bash') ? '/bin/sh' : argv[0]!;
   const state = ShellState.fromEnvironment(called, sys);
   const shell = new Shell(sys, state);
+  // In the images that an engine starts with, bash is a script that hands its arguments to /bin/sh.
+  state.isBash = argv[0]!.endsWith('bash')
+    || (called === '/bin/sh' && sys.files.read('/bin/bash')?.startsWith('#!') === true);
+  if (state.isBash) {
+    state.setList('BASH_VERSION', ['5.2.15(1)-release']);
+    for (const name of ['UID', 'EUID']) if (!sys.env.has(name)) state.setList(name, [String(sys.credentials.uid)]);
+  }
   let at = 1;
   let command = false;
   for (; argv[at] !== undefined && /^[-+]./.test(argv[at]!); at++) {
@@ -21,10 +27,8 @@ export function* sh(sys: Sys, argv: readonly string[]): Operation<number> {
       break;
     }
     if (argv[at]!.startsWith('--')) continue;
-    for (const letter of argv[at]!.slice(1)) {
-      if (letter === 'c') command = true;
-      else if (argv[at]!.startsWith('-')) state.options.add(letter);
-    }
+    command ||= argv[at]!.includes('c');
+    if (state.setOptions(argv[at]!.replace('c', ''), argv[at + 1])) at++;
   }
   if (command) {
     if (argv[at] === undefined) {
@@ -43,6 +47,7 @@ export function* sh(sys: Sys, argv: readonly string[]): Operation<number> {
       return 2;
     }
     state.name = file;
+    if (state.isBash) state.setList('BASH_SOURCE', [file]);
     state.positional = argv.slice(at + 1);
     state.status = yield* shell.script(text, false);
   } else {
@@ -62,7 +67,7 @@ function* fromInput(sys: Sys, shell: Shell): Operation<void> {
   for (;;) {
     const line = yield* sys.readLine();
     if (line !== undefined) source += `${line}\n`;
-    const parsed = parseCommands(source);
+    const parsed = parseCommands(source, state.isBash);
     if (parsed.incomplete && line !== undefined) continue;
     state.status = yield* shell.script(source, false);
     source = '';

@@ -3,10 +3,12 @@
 import type { Operation } from '@netreel/sim';
 import type { RunOptions } from '../contract.js';
 import { signalText } from '../signals.js';
-import { builtins } from './builtins.js';
+import type { ShellArray } from './arrays.js';
+import { assignArray } from './assignment.js';
+import { bashBuiltins, builtins } from './builtins.js';
 import type { Shell } from './execute.js';
 import { parseCommands } from './parse.js';
-import { type FileWrites, redirected, statusAfter } from './redirect.js';
+import { type OpenedFiles, redirected, statusAfter } from './redirect.js';
 import type { Streams } from './state.js';
 import type { Command, SimpleCommand } from './syntax.js';
 
@@ -24,22 +26,48 @@ export class SimpleCommands {
 
   *run(command: SimpleCommand, outer: Streams, tail: boolean): Operation<number> {
     const { state } = this.shell;
-    // Without a command the status is that of the last substitution in it.
-    if (command.words.length === 0) state.status = 0;
-    const argv = this.unaliased(command, yield* this.shell.expander.fields(command.words));
+    const { substitutions, expander } = this.shell;
+    const argv = this.unaliased(command, yield* expander.fields(command.words));
     const assigned = new Map<string, string>();
-    for (const { name, value } of command.assignments) assigned.set(name, yield* this.shell.expander.text(value));
+    for (const assignment of command.assignments) {
+      const { name, value, index, elements, appends } = assignment;
+      if ((index ?? elements ?? state.arrays.get(name)) !== undefined && !state.readonlyNames.has(name)) {
+        yield* assignArray(state, expander, assignment);
+        continue;
+      }
+      assigned.set(name, (appends ? state.textOf(name) ?? '' : '') + (yield* expander.text(value)));
+      // The next assignment may read this one.
+      if (argv.length === 0 && !state.readonlyNames.has(name)) state.variables.set(name, assigned.get(name)!);
+    }
+    // Without a command the status is that of the last substitution in it.
+    if (argv.length === 0 && substitutions === this.shell.substitutions) state.status = 0;
     if (this.shell.isBroken) return this.shell.brokenOff(outer);
-    const writes: FileWrites = { refused: false };
-    const streams = yield* redirected(this.shell.sys, this.shell.expander, outer, command.redirections, writes);
+    const opened: OpenedFiles = { refused: false, connections: [] };
+    const streams = yield* redirected(this.shell, outer, command.redirections, opened);
     if (typeof streams === 'string') return this.shell.complain(outer, streams, 1);
     if (state.options.has('x')) {
       const words = [...[...assigned].map(([name, value]) => `${name}=${value}`), ...argv];
       streams.stderr(`+ ${words.join(' ')}\n`);
     }
-    if (argv.length === 0) return this.assign(assigned, streams);
+    if (argv.length === 0) return statusAfter(opened, this.assign(assigned, streams));
+    if (argv.length === 1 && argv[0] === 'exec') return this.keep(streams, outer);
     const isLast = tail && outer === this.shell.own && command.redirections.length === 0;
-    return statusAfter(writes, yield* this.invoke(argv, assigned, streams, isLast));
+    const status = statusAfter(opened, yield* this.invoke(argv, assigned, streams, isLast));
+    for (const assignment of command.declared ?? []) {
+      const { name, value, elements } = assignment;
+      if (elements !== undefined) yield* assignArray(state, expander, assignment);
+      else state.variables.set(name, (state.textOf(name) ?? '') + (yield* expander.text(value)));
+    }
+    return this.shell.isBroken ? this.shell.brokenOff(outer) : status;
+  }
+
+  /** `exec` without a command: its redirections stay, and connections that they replace are closed. */
+  private keep(streams: Streams, outer: Streams): number {
+    for (const [number, before] of outer.more ?? []) if (streams.more?.get(number) !== before) before.close?.();
+    Object.assign(outer, streams);
+    this.shell.own.more = streams.more;
+    this.ownChanged = true;
+    return 0;
   }
 
   /** An alias stands for its words where it is typed without quotes. */
@@ -57,6 +85,7 @@ export class SimpleCommands {
         return this.shell.complain(streams, `${name}: is read only`, 2);
       }
       this.shell.state.variables.set(name, value);
+      if (this.shell.state.options.has('a')) this.shell.state.exported.add(name);
     }
     return this.shell.state.status;
   }
@@ -69,12 +98,15 @@ export class SimpleCommands {
     if (body !== undefined) return yield* this.callFunction(body, argv, assigned, streams);
     if (name === 'exec') return yield* this.become(argv.slice(1), assigned, streams);
     if (name === 'command' || name === 'type') return yield* this.lookUpCommand(argv, assigned, streams);
-    const builtin = builtins.get(name);
+    const builtin = builtins.get(name) ?? (state.isBash ? bashBuiltins.get(name) : undefined);
     if (builtin !== undefined) {
+      const before = name === 'read' ? [...assigned.keys()].map((each) => [each, state.textOf(each)] as const) : [];
       this.assign(assigned, streams);
-      return yield* builtin({ sys: this.shell.sys, state, streams, argv,
+      const status = yield* builtin({ sys: this.shell.sys, state, streams, argv, expander: this.shell.expander,
         complain: (text) => streams.stderr(`${state.name}: ${name}: line 0: ${text}\n`),
         evaluate: (source) => this.evaluate(source, streams) });
+      for (const [each, value] of before) state.replace(each, value);
+      return status;
     }
     if (!state.finds(this.shell.sys, name, assigned)) {
       return this.shell.complain(streams, `${name}: not found`, NOT_FOUND);
@@ -99,11 +131,7 @@ export class SimpleCommands {
 
   /** The shell's process goes on as another program. With other streams it waits for that one and ends with it. */
   private *become(argv: readonly string[], assigned: ReadonlyMap<string, string>, streams: Streams): Operation<number> {
-    if (argv.length === 0) {
-      Object.assign(this.shell.own, streams);
-      this.ownChanged = true;
-      return 0;
-    }
+    if (argv.length === 0) return 0;
     const { state, sys } = this.shell;
     const found = state.finds(sys, argv[0]!, assigned);
     state.flow = { kind: found ? 'exit' : 'error' };
@@ -146,21 +174,18 @@ export class SimpleCommands {
     const { positional } = state;
     this.assign(assigned, streams);
     state.positional = argv.slice(1);
-    const frame = new Map<string, string | undefined>();
+    const frame = new Map<string, string | ShellArray | undefined>();
     state.frames.push(frame);
     state.status = yield* this.shell.command(body, streams, false);
     state.frames.pop();
-    for (const [name, value] of frame) {
-      if (value === undefined) state.variables.delete(name);
-      else state.variables.set(name, value);
-    }
+    for (const [name, value] of frame) state.replace(name, value);
     state.positional = positional;
     if (state.flow?.kind === 'return') state.flow = undefined;
     return state.status;
   }
 
   private *evaluate(source: string, streams: Streams): Operation<number> {
-    const parsed = parseCommands(source);
+    const parsed = parseCommands(source, this.shell.state.isBash);
     if (!parsed.ok) return this.shell.complain(streams, parsed.flaw, 2);
     if (parsed.list.length === 0) return 0;
     this.shell.state.depth += EVAL_DEPTH;

@@ -1,6 +1,7 @@
 // What a shell remembers: variables, positional parameters, functions, options, jobs.
 
 import type { Child, Memory, Sys, TextSource } from '../contract.js';
+import { ShellArray } from './arrays.js';
 import type { Command } from './syntax.js';
 
 /** Why the rest of a list is not run. */
@@ -16,7 +17,20 @@ export interface Streams {
   readonly stdin: TextSource | undefined;
   readonly stdout: (text: string) => void | boolean;
   readonly stderr: (text: string) => void | boolean;
+  /** Descriptors from 3 on. Programs do not inherit them. */
+  readonly more?: ReadonlyMap<number, Descriptor> | undefined;
 }
+
+export interface Descriptor {
+  readonly source?: TextSource | undefined;
+  readonly sink?: Streams['stdout'] | undefined;
+  /** Of a connection. */
+  readonly close?: () => void;
+}
+
+/** The long names of options; those without a letter stand for themselves. */
+const OPTION_LETTERS: ReadonlyMap<string, string> = new Map([['errexit', 'e'], ['nounset', 'u'], ['xtrace', 'x'],
+  ['allexport', 'a']]);
 
 /** Variables below that are not counted one by one. */
 const LONG_TEXT = 16_384;
@@ -42,6 +56,12 @@ class Variables extends Map<string, string> {
 
 export class ShellState {
   readonly variables = new Variables();
+  readonly arrays = new Map<string, ShellArray>();
+  /** Whether the extensions of bash are on. */
+  isBash = false;
+  startedAt = 0;
+  /** Where `getopts` is within a word of several options. */
+  optionLetter = 1;
   /** Commands within commands that are being run. */
   depth = 0;
   /** The status of what runs is asked for, by a condition or `||`: `set -e` ends nothing, however deep it is. */
@@ -61,14 +81,14 @@ export class ShellState {
   interactive = false;
   /** The interrupt key was pressed. */
   interrupted = false;
-  /** Letters of `set`: e, u, x. */
+  /** Letters of `set`, and names such as `pipefail`. */
   readonly options = new Set<string>();
   positional: readonly string[] = [];
   status = 0;
   lastBackground = '';
   flow: Flow | undefined = undefined;
   /** One for each function that is being called: what its local variables were before; undefined for unset. */
-  readonly frames: Map<string, string | undefined>[] = [];
+  readonly frames: Map<string, string | ShellArray | undefined>[] = [];
   /** How many loops are being run: outside of any, break and continue mean nothing. */
   loopDepth = 0;
   /** Whether `$0` was given explicitly: then messages carry a line number, as ash's do. */
@@ -88,11 +108,54 @@ export class ShellState {
       state.variables.set(variable, value);
       state.exported.add(variable);
     }
+    state.startedAt = sys.now();
     state.share('PWD', sys.cwd);
     state.variables.set('PPID', String(sys.processes().find(({ pid }) => pid === sys.pid)?.parentPid ?? 0));
     const level = Number.parseInt(sys.env.get('SHLVL') ?? '', 10);
     state.share('SHLVL', String(Number.isNaN(level) ? 1 : level + 1));
     return state;
+  }
+
+  /** Applies a word such as `-euo`; true if it took `next` as the name of an option. */
+  setOptions(word: string, next = ''): boolean {
+    for (const letter of word.slice(1)) {
+      const option = letter === 'o' ? OPTION_LETTERS.get(next) ?? next : letter;
+      if (word.startsWith('-')) this.options.add(option);
+      else this.options.delete(option);
+    }
+    return word.includes('o');
+  }
+
+  /** An array stands for its first element. */
+  textOf(name: string): string | undefined {
+    return this.variables.get(name) ?? this.arrays.get(name)?.get('0');
+  }
+
+  /** A plain variable counts as an array of one element. */
+  arrayOf(name: string): ShellArray {
+    const array = this.arrays.get(name) ?? new ShellArray(false);
+    if (this.variables.has(name)) array.set('0', this.variables.get(name)!);
+    return array;
+  }
+
+  setArray(name: string, array: ShellArray): void {
+    this.variables.delete(name);
+    this.arrays.set(name, array);
+    array.account(name, this.variables.memory);
+  }
+
+  setList(name: string, values: readonly string[]): void {
+    const array = new ShellArray(false);
+    for (const value of values) array.push(value);
+    this.setArray(name, array);
+  }
+
+  /** Gives a name a value of any kind, or none. */
+  replace(name: string, value: string | ShellArray | undefined): void {
+    this.arrays.delete(name);
+    if (value === undefined) this.variables.delete(name);
+    else if (typeof value === 'string') this.variables.set(name, value);
+    else this.setArray(name, value);
   }
 
   /** Sets a variable that children get. */
@@ -122,6 +185,9 @@ export class ShellState {
     for (const [name, body] of this.functions) copy.functions.set(name, body);
     for (const [name, text] of this.aliases) copy.aliases.set(name, text);
     for (const option of this.options) copy.options.add(option);
+    for (const [name, array] of this.arrays) copy.arrays.set(name, array.copy());
+    copy.isBash = this.isBash;
+    copy.startedAt = this.startedAt;
     copy.positional = this.positional;
     copy.status = this.status;
     copy.lastBackground = this.lastBackground;

@@ -2,7 +2,7 @@
 // which variables it sets and reads.
 
 import { parseCommands } from './parse.js';
-import type { AndOr, Command, List, Part, Word } from './syntax.js';
+import { type AndOr, type Command, type List, type Part, type Word, literalText } from './syntax.js';
 
 /** A word that is the same wherever it is read, unless files match its pattern. */
 export interface PlainWord {
@@ -97,8 +97,10 @@ class Survey implements LineVariables {
           this.assigned.add(name);
         }
         for (const word of command.words) this.word(word);
-        if (textOf(command.words[0]) === 'read') for (const word of command.words.slice(1)) this.own.add(textOf(word));
+        if (literalText(command.words[0]) !== 'read') return;
+        for (const word of command.words.slice(1)) this.own.add(literalText(word));
         return;
+      case 'comparison': return this.word(command.words.flat());
       case 'group': case 'subshell': return this.list(command.body);
       case 'if':
         for (const { condition, body } of command.branches) {
@@ -133,9 +135,6 @@ class Survey implements LineVariables {
     if (part.kind === 'arithmetic') this.word(part.word);
     if (part.kind !== 'parameter') return;
     this.read.add(part.name);
-    this.word(part.word);
+    this.word([...part.word, ...part.second ?? []]);
   }
 }
-
-const textOf = (word: Word | undefined): string =>
-  (word ?? []).map((part) => (part.kind === 'text' ? part.text : '')).join('');

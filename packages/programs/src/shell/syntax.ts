@@ -3,29 +3,40 @@
 export type Part =
   | { readonly kind: 'text'; readonly text: string; readonly quoted: boolean }
   | { readonly kind: 'parameter'; readonly name: string; readonly operator: ParameterOperator; readonly word: Word;
+    /** `${name[index]}`, `${!name}`, and the replacement or the length behind `word`. */
+    readonly index?: Word | undefined; readonly indirect?: boolean; readonly second?: Word | undefined;
     readonly quoted: boolean }
-  | { readonly kind: 'command'; readonly list: List; readonly quoted: boolean }
+  | { readonly kind: 'command'; readonly list: List; readonly quoted: boolean; readonly keepsNewlines?: true }
   | { readonly kind: 'arithmetic'; readonly word: Word; readonly quoted: boolean };
 
 /** Section 2.6.2. `length` is `${#name}`; an empty one plain `${name}`. */
 export type ParameterOperator = '' | 'length' | '-' | ':-' | '=' | ':=' | '+' | ':+' | '?' | ':?' | '#' | '##' | '%'
-  | '%%';
+  | '%%' | ':' | '/' | '//' | '/#' | '/%' | '^' | '^^' | ',' | ',,';
 
 export type Word = readonly Part[];
 
 export interface Redirection {
   readonly descriptor: number;
-  readonly operator: '>' | '>>' | '<' | '>&' | '<&' | '<<';
+  readonly operator: '>' | '>>' | '<' | '>&' | '<&' | '<<' | '<>' | '&>' | '&>>';
   /** The file, the other descriptor, or the text of a here-document (set when its lines have been read). */
   target: Word;
 }
 
-export interface Assignment { readonly name: string; readonly value: Word }
+export interface Assignment {
+  readonly name: string;
+  readonly value: Word;
+  readonly appends: boolean;
+  readonly index?: Word;
+  /** Of `name=(…)`. */
+  readonly elements?: readonly Word[];
+}
 
 interface Redirected { readonly redirections: readonly Redirection[] }
 
 export interface SimpleCommand extends Redirected {
   readonly kind: 'simple'; readonly assignments: readonly Assignment[]; readonly words: readonly Word[];
+  /** The arrays of `local name=(…)` and the like, assigned after the command has declared their names. */
+  readonly declared?: readonly Assignment[];
 }
 
 export type Command = SimpleCommand
@@ -33,7 +44,10 @@ export type Command = SimpleCommand
   | (Redirected & { readonly kind: 'if'; readonly branches: readonly { readonly condition: List;
     readonly body: List }[];
       readonly otherwise: List })
-  | (Redirected & { readonly kind: 'loop'; readonly until: boolean; readonly condition: List; readonly body: List })
+  /** `step`: the third part of `for ((…;…;…))`. */
+  | (Redirected & { readonly kind: 'loop'; readonly until: boolean; readonly condition: List; readonly body: List;
+    readonly step?: List })
+  | (Redirected & { readonly kind: 'comparison'; readonly words: readonly Word[] })
   /** Without words: over the positional parameters. */
   | (Redirected & { readonly kind: 'for'; readonly name: string; readonly words: readonly Word[] | undefined;
     readonly body: List })
@@ -57,3 +71,7 @@ export type List = readonly AndOr[];
 export type Parsed =
   | { readonly ok: true; readonly list: List; readonly incomplete: boolean }
   | { readonly ok: false; readonly flaw: string; readonly incomplete: boolean };
+
+/** The text of a word, without its expansions. */
+export const literalText = (word: Word | undefined): string =>
+  (word ?? []).map((part) => (part.kind === 'text' ? part.text : '')).join('');

@@ -1,12 +1,13 @@
 // Characters to words: quoting, parameters, substitutions, here-documents. POSIX sections 2.2, 2.3, 2.6 and 2.7.4.
 
 import { Nesting, TOO_DEEP } from '../nesting.js';
+import { echoed } from '../program/text/echo.js';
 import type { List, ParameterOperator, Part, Redirection, Word } from './syntax.js';
 
 const OPERATORS = ['&&', '||', ';;', '<<-', '<<', '>>', '>&', '<&', '|', '&', ';', '(', ')', '<', '>', '\n'];
 const NAME = /[A-Za-z_][A-Za-z0-9_]*/y;
 const PARAMETER = /[A-Za-z_][A-Za-z0-9_]*|[0-9@*#?$!-]/y;
-const OPERATOR_IN_BRACES = /:?[-=+?]|##?|%%?/y;
+const OPERATOR_IN_BRACES = /:?[-=+?]|##?|%%?|:|\/[/#%]?/y;
 
 /** A commands' parser that a substitution inside a word leads back to. */
 export abstract class WordReader {
@@ -17,7 +18,8 @@ export abstract class WordReader {
     readonly quoted: boolean;
     readonly indented: boolean }[] = [];
 
-  constructor(protected source: string, protected readonly nesting = new Nesting()) {}
+  constructor(protected source: string, protected readonly isBash: boolean,
+    protected readonly nesting = new Nesting()) {}
 
   protected abstract listUntil(...terminators: string[]): List;
   protected abstract parseWhole(source: string): List;
@@ -92,11 +94,16 @@ export abstract class WordReader {
     } else if (char === '\\') {
       if (source[this.at + 1] !== '\n') parts.push({ kind: 'text', text: source[this.at + 1] ?? '\\', quoted: true });
       this.at += 2;
+    } else if (source.startsWith("$'", this.at)) {
+      const text = this.takeMatch(/\$'((?:[^'\\]|\\[^])*)'/y)?.[1];
+      if (text === undefined) return this.fail('syntax error: unterminated quoted string', true);
+      parts.push({ kind: 'text', text: echoed(['echo', '-ne', ` ${text.replaceAll("\\'", "'")}`]).slice(1),
+        quoted: true });
     } else if (char === '$' || char === '`') {
       this.readExpansion(parts, false);
     } else {
       const plain = /[^'"\\$` \t\r\n;&|()<>}]+|[^'"\\$`]/y;
-      const inBraces = /[^'"\\$`}]+|[^'"\\$`]/y;
+      const inBraces = /[^'"\\$`}\]/:]+|[^'"\\$`]/y;
       parts.push({ kind: 'text', text: this.takeMatch(stop === '}' ? inBraces : plain)![0], quoted: false });
     }
   }
@@ -162,6 +169,11 @@ export abstract class WordReader {
 
   private readArithmetic(parts: Part[], quoted: boolean): void {
     this.at += 3;
+    parts.push({ kind: 'arithmetic', word: this.wordOf(this.takeArithmetic()), quoted });
+  }
+
+  /** The text up to the closing `))`. */
+  protected takeArithmetic(): string {
     const from = this.at;
     let depth = 0;
     while (!this.ended && !(depth === 0 && this.source.startsWith('))', this.at))) {
@@ -169,10 +181,27 @@ export abstract class WordReader {
       if (this.source[this.at] === ')') depth--;
       this.at++;
     }
-    if (this.ended) return this.fail('syntax error: missing \'))\'', true);
-    const word = this.wordOf(this.source.slice(from, this.at));
+    if (this.ended) this.fail('syntax error: missing \'))\'', true);
     this.at += 2;
-    parts.push({ kind: 'arithmetic', word, quoted });
+    return this.source.slice(from, this.at - 2);
+  }
+
+  /** The right side of `=~`, where parentheses and bars are text. */
+  protected readExpression(): Word {
+    this.skipBlanks();
+    const parts: Part[] = [];
+    for (let depth = 0; !this.ended && (depth > 0 || !/[\s)]/.test(this.source[this.at]!));) {
+      depth += Number(this.source[this.at] === '(') - Number(this.source[this.at] === ')');
+      this.readPart(parts, '');
+    }
+    return parts;
+  }
+
+  /** Inside `${…}`, up to one of the characters. */
+  private readUntil(stops: string): Word {
+    const word: Part[] = [];
+    while (!this.ended && !stops.includes(this.source[this.at]!)) this.readPart(word, '}');
+    return word;
   }
 
   private readBraced(parts: Part[], quoted: boolean): void {
@@ -181,20 +210,24 @@ export abstract class WordReader {
     length.lastIndex = this.at;
     const counts = length.test(this.source);
     if (counts) this.at++;
-    const name = this.takeMatch(PARAMETER)?.[0];
+    const indirect = this.isBash && this.takeMatch(/!(?=\w)/y) !== undefined;
+    const name = (this.takeMatch(/\d+/y) ?? this.takeMatch(PARAMETER))?.[0];
     if (name === undefined) return this.fail('syntax error: bad substitution');
-    const sign = counts ? undefined : this.takeMatch(OPERATOR_IN_BRACES)?.[0];
-    const word: Part[] = [];
-    while (!this.ended && this.source[this.at] !== '}') this.readPart(word, '}');
+    const index = this.isBash && this.takeMatch(/\[/y) !== undefined ? this.readUntil(']') : undefined;
+    if (index !== undefined) this.at++;
+    const sign = counts ? undefined
+      : (this.takeMatch(OPERATOR_IN_BRACES) ?? (this.isBash ? this.takeMatch(/\^\^?|,,?/y) : undefined))?.[0];
+    const word = this.readUntil(sign === ':' || sign?.startsWith('/') === true ? `${sign[0]!}}` : '}');
+    const second = this.takeMatch(/[:/]/y) === undefined ? undefined : this.readUntil('}');
     if (this.ended) return this.fail('syntax error: missing \'}\'', true);
     if (sign === undefined && word.length > 0) return this.fail('syntax error: bad substitution');
     this.at++;
     parts.push({ kind: 'parameter', name, operator: counts ? 'length' : (sign ?? '') as ParameterOperator, word,
-      quoted });
+      index, indirect, second, quoted });
   }
 
   /** A text in which only expansions mean something. */
-  private wordOf(text: string): Word {
+  protected wordOf(text: string): Word {
     const outer = { source: this.source, at: this.at };
     const parts: Part[] = [];
     this.source = text;
