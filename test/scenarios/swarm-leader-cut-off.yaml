@@ -21,8 +21,9 @@ steps:
     expect: { stdout: "/host[23] Ready Leader/" }
   - host1: docker node ls
     expect: { exit: 1, stderr: "does not have a leader" }
+  # The task on host1 still counts, beside its replacement.
   - host2: docker service ls --format '{{.Replicas}}'
-    expect: { stdout: 3/3 }
+    expect: { stdout: 4/3 }
     within: 20s
   - wait: 30s
   - host1: docker node ls --format '{{.Hostname}} {{.Status}} {{.ManagerStatus}}'

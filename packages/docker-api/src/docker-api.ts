@@ -1,6 +1,6 @@
 // The Docker Engine API over one engine: translation only, no state of its own.
 
-import type { Operation } from '@netreel/sim';
+import { type Operation, assert } from '@netreel/sim';
 import type { Engine } from '@netreel/engine';
 import type { Actor } from './actor.js';
 import { answer, failure } from './answer.js';
@@ -33,6 +33,9 @@ const KNOWS_SWARM: readonly Route<Actor>[] = [
 
 const ACTIONS = new RouteTable<Actor>([...ACTION_ROUTES, ...KNOWS_SWARM]);
 
+const unmarked = (): void => assert(false, 'a route that streams needs `stream` in its line of the route table');
+const NO_STREAM: ApiCall = { begin: unmarked, write: unmarked, listen: unmarked };
+
 export class DockerApi {
   constructor(private readonly engine: Engine) {}
 
@@ -51,7 +54,9 @@ export class DockerApi {
     const refusal = requestRefusal(request);
     if (refusal !== undefined) return refusal;
     const action = ACTIONS.find(request);
-    if (action !== undefined) return yield* action.answer(engine, request, action.reference, call);
+    if (action !== undefined) {
+      return yield* action.answer(engine, request, action.reference, action.streams ? call : NO_STREAM);
+    }
     const read = readTables(engine.tables, request, contextOf(engine));
     if (read !== undefined) return read;
     return failure(404, 'page not found');

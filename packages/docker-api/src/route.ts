@@ -9,12 +9,13 @@ import type { ApiRequest } from './http.js';
 export interface Route<Answer> {
   readonly method: ApiRequest['method'];
   readonly path: string;
-  readonly answer: Answer;
-}
-
-interface Compiled<Answer> {
-  readonly method: ApiRequest['method'];
-  readonly pattern: RegExp;
+  /**
+   * The answer comes in pieces: JSON documents, a container's output, or both directions over the hijacked connection.
+   * A route without it cannot use its `ApiCall`.
+   */
+  readonly stream?: 'json' | 'output' | 'hijack';
+  /** The request's body is a tar archive. */
+  readonly upload?: true;
   readonly answer: Answer;
 }
 
@@ -26,18 +27,19 @@ export function patternOf(path: string): RegExp {
 
 /** Finds the route of a request. */
 export class RouteTable<Answer> {
-  private readonly routes: readonly Compiled<Answer>[];
+  private readonly routes: readonly { readonly route: Route<Answer>; readonly pattern: RegExp }[];
 
   constructor(routes: readonly Route<Answer>[]) {
-    this.routes = routes.map(({ method, path, answer }) => ({ method, answer, pattern: patternOf(path) }));
+    this.routes = routes.map((route) => ({ route, pattern: patternOf(route.path) }));
   }
 
   /** The first route that fits, and what filled its place. */
-  find(request: ApiRequest): { readonly answer: Answer; readonly reference: string } | undefined {
-    for (const { method, pattern, answer } of this.routes) {
+  find(request: { readonly method: string; readonly path: string }):
+    { readonly answer: Answer; readonly reference: string; readonly streams: boolean } | undefined {
+    for (const { route: { method, answer, stream }, pattern } of this.routes) {
       if (method !== request.method) continue;
       const match = pattern.exec(request.path);
-      if (match !== null) return { answer, reference: match[1] ?? '' };
+      if (match !== null) return { answer, reference: match[1] ?? '', streams: stream !== undefined };
     }
     return undefined;
   }

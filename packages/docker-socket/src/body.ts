@@ -1,6 +1,8 @@
 // The body of a request: JSON, or an archive.
 
 import type { IncomingMessage } from 'node:http';
+import { promisify } from 'node:util';
+import { gunzip } from 'node:zlib';
 import { type BodyFlaw, bodyLimit, documentOf, isArchive } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 
@@ -23,6 +25,18 @@ export async function readBody(request: IncomingMessage, path: string): Promise<
   }
   if (size > limit) return { status: 413, message: `request body of ${size} bytes is larger than ${limit}` };
   const bytes = Buffer.concat(pieces);
-  if (archive) return bytes.length === 0 ? { body: null } : { body: null, content: bytes.toString('base64') };
+  if (archive) return bytes.length === 0 ? { body: null } : archiveOf(bytes, limit);
   return documentOf(bytes.toString('utf8'), request.headers['content-type'] ?? '', request.method!, path);
+}
+
+/** Compose 2 compresses every build context. The engine gets, and the history keeps, the plain archive. */
+async function archiveOf(bytes: Buffer, limit: number): Promise<Body | BodyFlaw> {
+  const isCompressed = bytes[0] === 0x1f && bytes[1] === 0x8b;
+  try {
+    const plain = isCompressed ? await promisify(gunzip)(bytes, { maxOutputLength: limit }) : bytes;
+    return { body: null, content: plain.toString('base64') };
+  } catch (error) {
+    return error instanceof RangeError ? { status: 413, message: `the unpacked archive is larger than ${limit} bytes` }
+      : { status: 400, message: `the compressed archive cannot be read: ${(error as Error).message}` };
+  }
 }

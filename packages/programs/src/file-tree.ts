@@ -61,3 +61,8 @@ export interface FileStat {
   readonly sizeBytes: number;
   readonly modifiedAt: SimTime;
 }
+
+/** In the small images that an engine starts with, bash is a script that hands its arguments to /bin/sh. */
+export function hasScriptForBash(files: FileTree): boolean {
+  return files.read('/bin/bash')?.startsWith('#!') === true;
+}

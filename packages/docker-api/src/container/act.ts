@@ -29,7 +29,7 @@ export const CONTAINER_ACTIONS: readonly Route<Actor>[] = [
   { method: 'POST', path: '/containers/{id}/rename', answer: (engine, request, id) => done(engine.renameContainer(id,
     request.query['name'] ?? '')) },
   { method: 'POST', path: '/containers/{id}/update', answer: update },
-  { method: 'POST', path: '/containers/{id}/wait', answer: wait },
+  { method: 'POST', path: '/containers/{id}/wait', stream: 'json', answer: wait },
   { method: 'DELETE', path: '/containers/{id}', answer: remove },
 ];
 

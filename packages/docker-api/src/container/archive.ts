@@ -11,7 +11,7 @@ import type { Route } from '../route.js';
 export const ARCHIVE_ACTIONS: readonly Route<Actor>[] = [
   { method: 'HEAD', path: '/containers/{id}/archive', answer: stat },
   { method: 'GET', path: '/containers/{id}/archive', answer: pack },
-  { method: 'PUT', path: '/containers/{id}/archive', answer: unpack },
+  { method: 'PUT', path: '/containers/{id}/archive', upload: true, answer: unpack },
   { method: 'GET', path: '/containers/{id}/changes', answer: changes },
   { method: 'GET', path: '/containers/{id}/export', answer: exported },
 ];

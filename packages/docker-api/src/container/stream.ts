@@ -12,8 +12,8 @@ import { sendLogs } from './logs.js';
 
 /** Routes of attach, logs and the size of a terminal. */
 export const STREAM_ACTIONS: readonly Route<Actor>[] = [
-  { method: 'POST', path: '/containers/{id}/attach', answer: attach },
-  { method: 'GET', path: '/containers/{id}/logs', answer: sendLogs },
+  { method: 'POST', path: '/containers/{id}/attach', stream: 'hijack', answer: attach },
+  { method: 'GET', path: '/containers/{id}/logs', stream: 'output', answer: sendLogs },
   { method: 'POST', path: '/containers/{id}/resize', answer: resize },
 ];
 

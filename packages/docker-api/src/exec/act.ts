@@ -14,7 +14,7 @@ import { execSpec } from './shape.js';
 /** Routes of execs. */
 export const EXEC_ACTIONS: readonly Route<Actor>[] = [
   { method: 'POST', path: '/containers/{id}/exec', answer: create },
-  { method: 'POST', path: '/exec/{id}/start', answer: start },
+  { method: 'POST', path: '/exec/{id}/start', stream: 'hijack', answer: start },
   { method: 'POST', path: '/exec/{id}/resize', answer: resize },
 ];
 

@@ -16,8 +16,8 @@ import { Progress } from './progress.js';
 
 /** Routes of /images, /commit, and the build cache, which is the images themselves. */
 export const IMAGE_ACTIONS: readonly Route<Actor>[] = [
-  { method: 'POST', path: '/images/create', answer: pull },
-  { method: 'POST', path: '/images/load', answer: load },
+  { method: 'POST', path: '/images/create', stream: 'json', upload: true, answer: pull },
+  { method: 'POST', path: '/images/load', stream: 'json', upload: true, answer: load },
   { method: 'POST', path: '/images/prune', answer: prune },
   { method: 'POST', path: '/build/prune', answer: function* (engine) {
     engine.postNotice(pruned('builder'));

@@ -11,7 +11,9 @@ import { asObject, queryFlag, tableOf } from '../json.js';
 import type { Route } from '../route.js';
 import { Progress } from './progress.js';
 
-export const BUILD_ACTIONS: readonly Route<Actor>[] = [{ method: 'POST', path: '/build', answer: build }];
+export const BUILD_ACTIONS: readonly Route<Actor>[] = [
+  { method: 'POST', path: '/build', stream: 'json', upload: true, answer: build },
+];
 
 function* build(engine: Engine, request: ApiRequest, _name: string, call: ApiCall): Operation<ApiAnswer> {
   const { query } = request;

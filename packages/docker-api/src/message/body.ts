@@ -5,34 +5,11 @@ import { bodyRule } from '../go/bodies.js';
 import { decodeJson } from '../go/syntax.js';
 import type { ApiAnswer, OutputChunk } from '../http.js';
 
-/** Requests whose body is an archive. */
-const ARCHIVES = /^\/(build|images\/load|images\/create|containers\/[^/]+\/archive)$/;
-/** Requests whose answer takes the connection over. */
-const HIJACKS = /^\/(containers\/[^/]+\/attach|exec\/[^/]+\/start)$/;
 const JSON_TYPE = 'application/json';
 
 export interface BodyFlaw {
   readonly status: number;
   readonly message: string;
-}
-
-/** Documents are small; what is larger is not one. */
-const DOCUMENT_BYTES_MAX = 16 * 1024 * 1024;
-/** Archives are kept in the history, as one text. */
-const ARCHIVE_BYTES_MAX = 256 * 1024 * 1024;
-
-/** How long the body of a request may be. */
-export function bodyLimit(method: string, path: string): number {
-  return isArchive(method, path.replace(/^\/v[0-9.]+(?=\/)/, '')) ? ARCHIVE_BYTES_MAX : DOCUMENT_BYTES_MAX;
-}
-
-/** Whether the request carries an archive rather than a document. */
-export function isArchive(method: string, path: string): boolean {
-  return (method === 'POST' || method === 'PUT') && ARCHIVES.test(path);
-}
-
-export function isHijack(method: string, path: string): boolean {
-  return method === 'POST' && HIJACKS.test(path);
 }
 
 /** With which status the engine refuses what cannot be read. */

@@ -13,7 +13,9 @@ import { clientLagNs, isFlaw, readMoment } from './moment.js';
 import { noticeLine } from './shape.js';
 
 /** Routes of notices. */
-export const NOTICE_ACTIONS: readonly Route<Actor>[] = [{ method: 'GET', path: '/events', answer: watch }];
+export const NOTICE_ACTIONS: readonly Route<Actor>[] = [
+  { method: 'GET', path: '/events', stream: 'json', answer: watch },
+];
 
 interface Wish {
   readonly span: NoticeSpan;

@@ -6,5 +6,5 @@ import { top } from './top.js';
 /** Routes that look at what runs. */
 export const PROCESS_ACTIONS: readonly Route<Actor>[] = [
   { method: 'GET', path: '/containers/{id}/top', answer: top },
-  { method: 'GET', path: '/containers/{id}/stats', answer: stats },
+  { method: 'GET', path: '/containers/{id}/stats', stream: 'json', answer: stats },
 ];

@@ -27,7 +27,7 @@ export const SERVICE_ACTIONS: readonly Route<Actor>[] = [
       return answer(200, serviceShape(row, { insertDefaults: queryFlag(request.query, 'insertDefaults') }));
     }) },
   { method: 'POST', path: '/services/{id}/update', answer: update },
-  { method: 'GET', path: '/services/{id}/logs', answer: (engine, request, reference, call) =>
+  { method: 'GET', path: '/services/{id}/logs', stream: 'output', answer: (engine, request, reference, call) =>
     swarmLogs(engine, request, 'service', reference, call) },
   { method: 'DELETE', path: '/services/{id}', answer: (engine, _request, reference) => withService(engine, reference,
     (row) => askLeader(engine, 'RemoveService', { service: textOf(row, 'id') }, () => answer(200, null))) },

@@ -3,7 +3,10 @@
 import { asObject, textOf, type JsonObject } from '../json.js';
 import { isJob, type ServiceCounts } from './shape.js';
 
-/** `tasks`: TaskRow[] of all services. A task on the way out counts no more; a global service wants what it has. */
+/**
+ * `tasks`: TaskRow[] of all services. A task counts by the state that its node reported last, so those of a dead node
+ * still count: `service ls` shows 4/3 once they are replaced. A global service wants what it has.
+ */
 export function countsOf(service: JsonObject, tasks: readonly JsonObject[]): ServiceCounts {
   const spec = asObject(service['spec']);
   const mode = asObject(spec['Mode']);
@@ -13,7 +16,7 @@ export function countsOf(service: JsonObject, tasks: readonly JsonObject[]): Ser
     && (!ofJob || task['iteration'] === service['iteration']));
   const wanted = own.filter((task) => ['ready', 'running', 'complete'].includes(textOf(task, 'desired')));
   const stateOf = (task: JsonObject): string => textOf(asObject(task['status']), 'state');
-  const running = wanted.filter((task) => stateOf(task) === 'running').length;
+  const running = own.filter((task) => stateOf(task) === 'running').length;
   const completed = own.filter((task) => stateOf(task) === 'complete').length;
   if (mode['Global'] !== undefined) return { running, desired: wanted.length, completed };
   if (mode['GlobalJob'] !== undefined) {

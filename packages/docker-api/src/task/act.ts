@@ -18,7 +18,7 @@ import { taskShape } from './shape.js';
 export const TASK_ACTIONS: readonly Route<Actor>[] = [
   { method: 'GET', path: '/tasks', answer: list },
   { method: 'GET', path: '/tasks/{id}', answer: inspect },
-  { method: 'GET', path: '/tasks/{id}/logs', answer: (engine, request, reference, call) =>
+  { method: 'GET', path: '/tasks/{id}/logs', stream: 'output', answer: (engine, request, reference, call) =>
     swarmLogs(engine, request, 'task', reference, call) },
 ];
 

@@ -11,6 +11,7 @@ import { shortImageId } from '../image/identifiers.js';
 import type { Images } from '../image/images.js';
 import { PLAIN_CONFIG, type ImageConfig, type ImageRow } from '../image/row.js';
 import { findImage } from '../image/store.js';
+import { PLATFORM_ARGS } from './buildkit.js';
 import { configStep, shellOf } from './config-step.js';
 import { fileStep } from './file-step.js';
 import { isFlaw, type Flaw, type Instruction } from './parse.js';
@@ -63,7 +64,9 @@ export class Build {
   private cached = true;
 
   constructor(readonly core: EngineCore, readonly images: Images, readonly files: Files,
-    readonly request: BuildRequest, private readonly tell: Tell) {}
+    readonly request: BuildRequest, private readonly tell: Tell, readonly acceptsBuildKit: boolean) {
+    if (acceptsBuildKit) for (const [name, value] of PLATFORM_ARGS) this.metaArgs.set(name, value);
+  }
 
   *run({ args, stages }: Plan): Operation<BuildResult> {
     this.warn(stages.flatMap(({ steps }) => steps).filter(({ hasEmptyLine }) => hasEmptyLine));
@@ -224,10 +227,10 @@ export class Build {
 
   /** Stores what a step left; `tree` has its changes, empty for none. */
   store(state: StageState, config: ImageConfig, line: string, command: readonly string[], container: string,
-    tree: string): void {
+    tree: string, comment = ''): void {
     const parent = state.image;
     const own = { ...config, Image: parent?.id ?? '' };
-    this.goOn(state, storeImage(this.core, { parent, config: own, createdBy: line, comment: '', author: '', container,
+    this.goOn(state, storeImage(this.core, { parent, config: own, createdBy: line, comment, author: '', container,
       containerConfig: { ...own, Hostname: shortId(container), Cmd: command }, tree }));
   }
 }

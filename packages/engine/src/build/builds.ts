@@ -21,9 +21,10 @@ export class Builds {
 
   /** Builds an image, telling what happens; a refusal when it cannot begin. */
   *build(request: BuildRequest, tell: Tell): Operation<BuildResult | Refusal> {
-    const stages = plan(request);
+    const acceptsBuildKit = this.core.port.images?.any === true;
+    const stages = plan(request, acceptsBuildKit);
     if (isFlaw(stages)) return refuse('InvalidParameter', stages.flaw);
-    return yield* new Build(this.core, this.images, this.files, request, tell).run(stages);
+    return yield* new Build(this.core, this.images, this.files, request, tell, acceptsBuildKit).run(stages);
   }
 
   /** A container's settings after some instructions. */

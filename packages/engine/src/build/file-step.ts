@@ -3,15 +3,15 @@
 import type { Operation } from '@netreel/sim';
 import { shortId } from '../container/lookup.js';
 import { folderNode } from '../file/node.js';
-import { FileSpace } from '../file/space.js';
-import { STEP_TREE } from '../image/changed-tree.js';
-import { bareImageTree, imageTree } from '../image/store.js';
+import { bareImageTree } from '../image/store.js';
 import type { ImageRow } from '../image/row.js';
 import type { Build, StageState } from './build.js';
 import { shellOf, workdirOf } from './config-step.js';
-import { copySources, makeFolders, sourceName, sourcesOf } from './copy-step.js';
+import { type Source, copySources, makeFolders, sourceName, sourcesOf } from './copy-step.js';
 import { isFlaw, splitWords, type Flaw, type Instruction } from './parse.js';
 import { stageNamed } from './plan.js';
+import { RUNTIMES, becomeStandIn, hasRuntime, isStandIn, isTolerant } from './stand-in.js';
+import { stepSpace } from './step-space.js';
 import { expandWord, expandWords } from './substitute.js';
 
 export function* fileStep(build: Build, state: StageState, instruction: Instruction): Operation<Flaw | undefined> {
@@ -33,13 +33,19 @@ function workdir(build: Build, state: StageState, { rest }: Instruction): undefi
   build.store(state, config, line, [...shellOf(config), '#(nop) ', `WORKDIR ${path}`], container, tree);
 }
 
-function* copy(build: Build, state: StageState, { keyword, rest, json, flags }: Instruction):
-  Operation<Flaw | undefined> {
+function* copy(build: Build, state: StageState, instruction: Instruction): Operation<Flaw | undefined> {
+  const { keyword, rest, json, flags, inlineFile } = instruction;
   const words = expandWords(json ?? splitWords(rest), build.variables(state));
   const patterns = words.slice(0, -1);
   const typed = words.at(-1)!;
+  if (inlineFile !== undefined) {
+    const node = { kind: 'file', content: inlineFile, mode: 0o644, modifiedAt: 0 } as const;
+    return put(build, state, instruction, [{ name: patterns[0]!, node }], typed);
+  }
   const url = patterns.find((pattern) => /^(https?|ftp|git):\/\//.test(pattern));
-  if (url !== undefined) return { flaw: `${keyword} failed: ${url}: files are not fetched from elsewhere here` };
+  if (url !== undefined && !isTolerant(build, state)) {
+    return { flaw: `${keyword} failed: ${url}: files are not fetched from elsewhere here` };
+  }
   const from = flags.get('from');
   let root = build.request.context;
   if (from !== undefined) {
@@ -47,9 +53,27 @@ function* copy(build: Build, state: StageState, { keyword, rest, json, flags }: 
     if (image !== undefined && isFlaw(image)) return { flaw: `invalid from flag value ${from}: ${image.flaw}` };
     root = image === undefined ? folderNode(0o755, 0) : bareImageTree(build.core.tables, image.layers);
   }
-  const sources = sourcesOf(root, keyword, patterns);
-  if (isFlaw(sources)) return sources;
-  if (sources.length > 1 && !typed.endsWith('/')) {
+  if (url === undefined && !isStandIn(root)) {
+    const sources = sourcesOf(root, keyword, patterns);
+    return isFlaw(sources) ? sources : put(build, state, instruction, sources, typed);
+  }
+  const sources = patterns.flatMap((pattern) => {
+    const found = sourcesOf(root, keyword, [pattern]);
+    if (isFlaw(found)) build.say(`netreel: ${pattern} is skipped, as the simulation did not build or fetch it\n`);
+    return isFlaw(found) ? [] : found;
+  });
+  const flaw = put(build, state, instruction, sources, typed);
+  if (flaw !== undefined) return flaw;
+  becomeStandIn(build, state, url === undefined ? RUNTIMES.filter((runtime) => !hasRuntime(root, runtime)) : []);
+  return undefined;
+}
+
+function put(build: Build, state: StageState, { keyword, flags }: Instruction, given: readonly Source[],
+  typed: string): Flaw | undefined {
+  const mode = parseInt(flags.get('chmod') ?? '', 8);
+  const sources = given.map(({ name, node }) =>
+    ({ name, node: node.kind === 'file' && mode >= 0 ? { ...node, mode: mode & 0o7777 } : node }));
+  if (sources.length > 1 && !typed.endsWith('/') && !build.acceptsBuildKit) {
     return { flaw: `When using ${keyword} with more than one source file, the destination must be a directory and end `
       + 'with a /' };
   }
@@ -71,17 +95,4 @@ function* stageOf(build: Build, name: string): Operation<ImageRow | undefined | 
   const stage = stageNamed(build.done, name);
   if (stage < 0 && /^\d+$/.test(name)) return { flaw: 'index out of bounds' };
   return stage >= 0 ? build.done[stage]!.image : yield* build.imageNamed(name);
-}
-
-/** A tree of the step's own over the image so far. */
-function stepSpace(build: Build, state: StageState, container: string): { readonly tree: string;
-  readonly space: FileSpace } {
-  const { core } = build;
-  const tree = `${STEP_TREE}${container}`;
-  const layers = state.image?.layers ?? [];
-  const space = new FileSpace({ tree, lower: () => imageTree(core.tables, layers),
-    treeOf: (name) => core.tables.trees.get(name), trees: () => core.tables.trees.values(), mounts: () => [],
-    shared: () => undefined,
-    readOnly: false, kept: () => undefined, keep: () => undefined, emit: (event) => core.emit(event) }, true);
-  return { tree, space };
 }

@@ -1,5 +1,7 @@
 // Dockerfiles: lines, continuations, comments, flags and JSON forms. Words are looked at later, by each instruction.
 
+import { classicForm } from './buildkit.js';
+
 /** One instruction as written. */
 export interface Instruction {
   readonly keyword: string;
@@ -16,6 +18,8 @@ export interface Instruction {
   readonly json: readonly string[] | undefined;
   /** An empty line stands among its continuation lines. */
   readonly hasEmptyLine?: boolean;
+  /** The here-document of a COPY. */
+  readonly inlineFile?: string | undefined;
 }
 
 /** Why a Dockerfile cannot be read, in Docker's words. */
@@ -35,7 +39,7 @@ export function isFlaw(value: unknown): value is Flaw {
   return typeof value === 'object' && value !== null && 'flaw' in value;
 }
 
-export function parseDockerfile(source: string): readonly Instruction[] | Flaw {
+export function parseDockerfile(source: string, acceptsBuildKit: boolean): readonly Instruction[] | Flaw {
   const lines = source.replace(/^\ufeff/, '').split(/\r?\n/);
   const escape = escapeOf(lines);
   if (escape !== '\\' && escape !== '`') {
@@ -56,9 +60,12 @@ export function parseDockerfile(source: string): readonly Instruction[] | Flaw {
       }
       text += lines[at++] ?? '';
     }
-    const read = readInstruction(text.replace(continues, '').trimEnd(), first, at);
+    text = text.replace(continues, '').trimEnd();
+    const classic = acceptsBuildKit ? classicForm(text, lines, at) : { text, next: at };
+    at = classic.next;
+    const read = readInstruction(classic.text, first, at);
     if (isFlaw(read)) return read;
-    instructions.push(hasEmptyLine ? { ...read, hasEmptyLine } : read);
+    instructions.push({ ...read, text, hasEmptyLine, inlineFile: classic.inlineFile });
   }
   return instructions.length > 0 ? instructions : { flaw: 'failed to parse Dockerfile: file with no instructions' };
 }

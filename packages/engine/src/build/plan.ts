@@ -22,11 +22,11 @@ export interface Plan {
   readonly stages: readonly Stage[];
 }
 
-export function plan({ context, dockerfile, target, labels }: BuildRequest): Plan | Flaw {
+export function plan({ context, dockerfile, target, labels }: BuildRequest, acceptsBuildKit = false): Plan | Flaw {
   const source = sourceOf(context, dockerfile);
   if (isFlaw(source)) return source;
   leaveOut(context, ['.dockerignore', dockerfile]);
-  const instructions = parseDockerfile(source);
+  const instructions = parseDockerfile(source, acceptsBuildKit);
   if (isFlaw(instructions)) return instructions;
   if (instructions.length === 0) return { flaw: `the Dockerfile (${dockerfile}) cannot be empty` };
   for (const instruction of instructions) {

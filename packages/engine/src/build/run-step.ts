@@ -13,8 +13,10 @@ import { isRefusal } from '../refusal.js';
 import type { Build, Failed, StageState } from './build.js';
 import { shellOf } from './config-step.js';
 import type { Flaw, Instruction } from './parse.js';
+import { RUNTIMES, becomeStandIn, isTolerant } from './stand-in.js';
 
-export function* runStep(build: Build, state: StageState, { rest, json }: Instruction): Operation<Flaw | undefined> {
+export function* runStep(build: Build, state: StageState, { rest, json, text }: Instruction):
+  Operation<Flaw | undefined> {
   const { core, request } = build;
   const { config, image } = state;
   if (image === undefined) return { flaw: 'No image was generated. Is your Dockerfile empty?' };
@@ -22,32 +24,46 @@ export function* runStep(build: Build, state: StageState, { rest, json }: Instru
   const args = argsOf(state);
   const line = [...(args.length === 0 ? [] : [`|${args.length}`, ...args]), ...command].join(' ');
   const found = build.known(state, config, line);
-  if (found !== undefined) return void build.goOn(state, found);
+  const runtimes = RUNTIMES.filter(({ tools }) => tools.test(rest));
+  if (found !== undefined) {
+    build.goOn(state, found);
+    if (found.comment === INCOMPLETE) becomeStandIn(build, state, runtimes);
+    return undefined;
+  }
   const created = createContainer(core, containerFor(build, state, image, command, args));
   if (isRefusal(created)) return { flaw: created.message };
   const { id } = created;
   build.say(` ---> Running in ${shortId(id)}\n`);
-  const started = yield* startContainer(core, id);
-  if (isRefusal(started)) {
+  const failed = yield* execute(build, id, command);
+  if (failed !== undefined && !isTolerant(build, state)) {
     if (request.forceRemove) yield* removeContainer(core, id, true, true);
-    return { flaw: started.message };
+    return failed;
   }
+  if (failed !== undefined) build.say('netreel: this step failed in the simulation; the build goes on\n');
+  const isIncomplete = isTolerant(build, state) && (failed !== undefined || /--mount=\S*(?:bind|source=)/.test(text)
+    || core.tables.containers.get(id)?.output.some((piece) => piece.text.startsWith('netreel: ')) === true);
+  if (request.remove) build.say(`Removing intermediate container ${shortId(id)}\n`);
+  build.store(state, config, line, [...(args.length === 0 ? [] : [`|${args.length}`, ...args]), ...command], id,
+    containerTree(id), isIncomplete ? INCOMPLETE : '');
+  if (request.remove) yield* removeContainer(core, id, true, true);
+  if (isIncomplete) becomeStandIn(build, state, runtimes);
+  return undefined;
+}
+
+/** The comment of a step's image, by which a later build finds in its cache that the step was not carried out. */
+const INCOMPLETE = 'not fully simulated';
+
+function* execute(build: Build, id: string, command: readonly string[]): Operation<Flaw | Failed | undefined> {
+  const { core } = build;
+  const started = yield* startContainer(core, id);
+  if (isRefusal(started)) return { flaw: started.message };
   const ended = yield* waitContainer(core, id, 'not-running');
   for (const { stream, text } of core.tables.containers.get(id)?.output ?? []) {
     build.say(stream === 'stderr' ? `\u001b[91m${text}\u001b[0m` : text);
   }
-  const exitCode = isRefusal(ended) ? 1 : ended.exitCode;
-  if (exitCode !== 0) {
-    if (request.forceRemove) yield* removeContainer(core, id, true, true);
-    const failed: Failed = { code: exitCode,
-      flaw: `The command '${command.join(' ')}' returned a non-zero code: ${exitCode}` };
-    return failed;
-  }
-  if (request.remove) build.say(`Removing intermediate container ${shortId(id)}\n`);
-  build.store(state, config, line, [...(args.length === 0 ? [] : [`|${args.length}`, ...args]), ...command], id,
-    containerTree(id));
-  if (request.remove) yield* removeContainer(core, id, true, true);
-  return undefined;
+  const code = isRefusal(ended) ? 1 : ended.exitCode;
+  return code === 0 ? undefined
+    : { code, flaw: `The command '${command.join(' ')}' returned a non-zero code: ${code}` };
 }
 
 const NO_CHECK = { intervalNs: 0, timeoutNs: 0, startPeriodNs: 0, retries: 0 } as const;

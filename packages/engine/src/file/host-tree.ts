@@ -1,6 +1,7 @@
 // The host's own files: what bind mounts show, and what shell lines on the host read and write.
 
 import type { SharedFolder } from '@netreel/sim';
+import { store } from './change.js';
 import { keptTree } from './kept.js';
 import { folderNode, namesOf, type FolderNode, type Node, type SeenNode } from './node.js';
 import { merged } from './union.js';
@@ -13,6 +14,10 @@ export const ENGINE_SOCKET = '/run/docker.sock';
 export const ENGINE_SOCKET_MODE = 0o660;
 
 const FOLDERS = ['bin', 'dev', 'etc', 'home', 'mnt', 'opt', 'proc', 'root', 'srv', 'sys', 'usr', 'var'];
+/** What monitoring agents and others bind from any Docker host. An empty /etc/localtime means UTC. */
+const BOUND_FOLDERS = ['/dev/disk', '/sys/fs', '/sys/fs/cgroup', '/var/log', '/var/lib', '/var/lib/docker',
+  '/var/lib/docker/containers', '/var/lib/docker/volumes'];
+const BOUND_FILES = [['/etc/localtime', ''], ['/etc/timezone', 'Etc/UTC\n'], ['/etc/machine-id', '']] as const;
 
 /** A folder of the machine that the lab runs on, where a host has it. */
 export type HeldFolder = Pick<SharedFolder, 'path' | 'digest'>;
@@ -52,5 +57,7 @@ export function firstHostTree(): FolderNode {
   root.entries.set('run', run);
   const variable = root.entries.get('var') as FolderNode;
   variable.entries.set('run', { kind: 'link', target: '/run', modifiedAt: 0 });
+  for (const path of BOUND_FOLDERS) store(root, { path, kind: 'folder', mode: 0o755, content: '' }, 0);
+  for (const [path, content] of BOUND_FILES) store(root, { path, kind: 'file', mode: 0o644, content }, 0);
   return root;
 }

@@ -1,10 +1,13 @@
 // Which image a name stands for: one that the lab describes, one with simulated programs, or a stand-in.
 
 import type { ImageDescription, LabImages } from '@netreel/sim';
+import additions from './data/additions.json';
 import data from './data/stand-ins.json';
 import { type RemoteImage, describedImage } from './describe.js';
+import { programText } from './layers.js';
 import { parseReference } from './reference.js';
-import { pullableTags, registryImage } from './registry.js';
+import { firstImages, pullableTags, registryImage } from './registry.js';
+import type { ImageRow } from './row.js';
 import { isUsualTag, nearestTag } from './tags.js';
 
 /** One repository of `stand-ins.json`. */
@@ -18,6 +21,16 @@ export interface CatalogueEntry extends ImageDescription {
 
 export const STAND_INS = data as unknown as readonly CatalogueEntry[];
 
+/** What simulated images get beside their layers, which never change because histories refer to them by digest. */
+interface Addition extends Pick<ImageDescription, 'files' | 'environment'> {
+  /** A regular expression for `NAME:TAG`. */
+  readonly names: string;
+  /** Simulated programs by path. */
+  readonly programs?: { readonly [path: string]: string };
+}
+
+const ADDITIONS = additions as unknown as readonly Addition[];
+
 /** The value of `from` for an image without simulated servers. */
 const STAND_IN = 'stand-in';
 /** Registries that carry images of Docker Hub under the same names. */
@@ -28,14 +41,17 @@ export function remoteImage(reference: string, images: LabImages | undefined): R
   const { repository, tag } = parseReference(reference);
   const name = `${repository}:${tag}`;
   const description = descriptionOf(reference, images);
-  if (description === undefined && images?.any !== true) return catalogueImage(name, false);
+  if (description === undefined && images?.any !== true) {
+    // The images that an engine starts with stay those of the recorded engine.
+    return firstImages().some(({ tags }) => tags.includes(name)) ? builtIn(name) : catalogueImage(name, false);
+  }
   const base = catalogueImage(description?.from ?? name, true);
   if (description === undefined && base !== undefined) return base;
   return describedImage(name, base ?? plainStandIn(), description ?? {});
 }
 
 /** What a lab says about an image. A description of the tag precedes one of the whole repository. */
-export function descriptionOf(reference: string, images: LabImages | undefined): ImageDescription | undefined {
+function descriptionOf(reference: string, images: LabImages | undefined): ImageDescription | undefined {
   const { repository, tag } = parseReference(reference);
   const described = images?.described ?? {};
   const key = [`${repository}:${tag}`, repository].find((each) => Object.hasOwn(described, each));
@@ -48,13 +64,29 @@ export function catalogueImage(reference: string, anyTag: boolean): RemoteImage 
   const { repository, tag } = parseReference(reference.replace(MIRROR, ''));
   const name = `${repository}:${tag}`;
   const listed = builtIn(name);
-  if (listed !== undefined || !(anyTag || isUsualTag(tag))) return listed;
+  if (listed !== undefined) return withAdditions(name, listed.row);
+  if (!anyTag && !isUsualTag(tag)) return undefined;
   const nearest = nearestTag(tag, pullableTags(repository));
-  if (nearest !== undefined) return describedImage(name, builtIn(`${repository}:${nearest}`)!, {});
+  if (nearest !== undefined) {
+    return describedImage(name, withAdditions(name, registryImage(`${repository}:${nearest}`)!), {});
+  }
   const entry = STAND_INS.find(({ names }) => names.includes(repository));
   if (entry === undefined) return undefined;
   const description = { ...entry, ...entry.variants?.find(({ tags }) => new RegExp(tags).test(tag)) };
   return describedImage(name, catalogueImage(description.from ?? STAND_IN, true)!, description);
+}
+
+/** Kept, since a search pulls the same few images in thousands of labs. */
+const completed = new Map<string, RemoteImage>();
+
+function withAdditions(name: string, row: ImageRow): RemoteImage {
+  const wanted = ADDITIONS.filter(({ names }) => new RegExp(names).test(name));
+  const key = [row.id, ...wanted.map(({ names }) => names)].join();
+  const image = completed.get(key) ?? wanted.reduce((base: RemoteImage, { programs = {}, files, environment = {} }) =>
+    describedImage('additions', base, { environment, files: { ...files, ...Object.fromEntries(Object.entries(programs)
+      .map(([path, program]) => [path, programText(program)])) } }), { row, ownLayers: [] });
+  completed.set(key, image);
+  return image;
 }
 
 function builtIn(name: string): RemoteImage | undefined {

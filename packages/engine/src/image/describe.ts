@@ -18,7 +18,7 @@ export function describedImage(name: string, base: RemoteImage, description: Ima
   const { listen = [], files = {} } = description;
   const ports = listen.length === 0 ? {} : { [STAND_IN_FILE]: `${listen.join('\n')}\n` };
   const entries = Object.entries({ ...files, ...ports }).map(([path, content]): LayerEntry =>
-    ({ path, kind: 'file', mode: content.startsWith('#!') ? 0o755 : 0o644, content, at: 0 }));
+    ({ path, kind: 'file', mode: isExecutable(content) ? 0o755 : 0o644, content, at: 0 }));
   const own = entries.length === 0 ? [] : [{ digest: layerDigest(layerTree(entries)), entries }];
   const { created, config, layers, history } = base.row;
   const row = { ...base.row, tags: [], config: describedConfig(config, description),
@@ -43,6 +43,7 @@ export function describedConfig(base: ImageConfig, description: ImageDescription
     ...(healthcheck === undefined ? {} : { Healthcheck: healthConfig(healthcheck) }) };
 }
 
+const isExecutable = (content: string): boolean => content.startsWith('#!') || content.startsWith('\x7fELF');
 const orNull = (words: readonly string[] | null): readonly string[] | null => (words?.length === 0 ? null : words);
 
 /** Docker's HealthConfig, which omits the defaults. */

@@ -3,7 +3,7 @@
 import type { Operation } from '@netreel/sim';
 import type { EngineCore } from '../core.js';
 import { refuse, type Refusal } from '../refusal.js';
-import { catalogueImage, descriptionOf, remoteImage } from './catalogue.js';
+import { catalogueImage, remoteImage } from './catalogue.js';
 import type { RemoteImage } from './describe.js';
 import { chainIds, shortImageId } from './identifiers.js';
 import { configDocument } from './identity.js';
@@ -34,12 +34,13 @@ export function* pullImage(core: EngineCore, reference: string, tell: Tell): Ope
   return undefined;
 }
 
-/** Replaces the images that an engine starts with where the lab describes them: no client would pull those. */
+/** Replaces the images that an engine starts with where the lab has others: no client would pull them. */
 export function replaceFirstImages(core: EngineCore): void {
   const { images } = core.port;
   if (images === undefined) return;
-  for (const name of firstImages().flatMap(({ tags }) => tags)) {
-    if (descriptionOf(name, images) !== undefined) install(core, remoteImage(name, images)!, [name]);
+  for (const { id, tags } of firstImages()) {
+    for (const name of tags) install(core, remoteImage(name, images)!, [name]);
+    if (core.tables.images.get(id)?.tags.length === 0) core.emit({ type: 'ImageRemoved', id });
   }
 }
 

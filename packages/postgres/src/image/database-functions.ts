@@ -18,7 +18,8 @@ export const DATABASE_FUNCTIONS = [
       ${fail('42P04', 'database "%s" already exists', 'wanted')}
     end if;
     insert into pg_database select (select greatest(max(oid)::int8, 16383) + 1 from pg_database), wanted,
-      coalesce(owner, session_user)::regrole, encoding, datlocprovider, false, true, dathasloginevt, datconnlimit,
+      quote_ident(coalesce(owner, session_user))::regrole,
+      encoding, datlocprovider, false, true, dathasloginevt, datconnlimit,
       datfrozenxid,
       datminmxid, dattablespace, datcollate, datctype, datlocale, daticurules, datcollversion, null
       from pg_database where datname = 'template1';`),

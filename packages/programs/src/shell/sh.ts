@@ -2,6 +2,7 @@
 
 import type { Operation } from '@netreel/sim';
 import type { Sys } from '../contract.js';
+import { hasScriptForBash } from '../file-tree.js';
 import { absolutePath } from '../files.js';
 import { Shell } from './execute.js';
 import { conversation } from './interactive.js';
@@ -12,9 +13,7 @@ export function* sh(sys: Sys, argv: readonly string[]): Operation<number> {
   const called = argv[0]!.endsWith('bash') ? '/bin/sh' : argv[0]!;
   const state = ShellState.fromEnvironment(called, sys);
   const shell = new Shell(sys, state);
-  // In the images that an engine starts with, bash is a script that hands its arguments to /bin/sh.
-  state.isBash = argv[0]!.endsWith('bash')
-    || (called === '/bin/sh' && sys.files.read('/bin/bash')?.startsWith('#!') === true);
+  state.isBash = argv[0]!.endsWith('bash') || (called === '/bin/sh' && hasScriptForBash(sys.files));
   if (state.isBash) {
     state.setList('BASH_VERSION', ['5.2.15(1)-release']);
     for (const name of ['UID', 'EUID']) if (!sys.env.has(name)) state.setList(name, [String(sys.credentials.uid)]);

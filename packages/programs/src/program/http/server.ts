@@ -10,6 +10,8 @@ export interface HttpRequest {
   readonly version: string;
   /** The first value of a field, by its name in lower case. */
   readonly field: (name: string) => string | undefined;
+  /** The lines of the head behind the first. */
+  readonly fields: readonly string[];
   readonly body: string;
 }
 
@@ -23,13 +25,15 @@ export interface HttpReply {
 export const REASONS: Readonly<Record<number, string>> = { 200: 'OK', 301: 'Moved Permanently', 302: 'Found',
   304: 'Not Modified', 400: 'Bad Request', 403: 'Forbidden', 404: 'Not Found', 405: 'Method Not Allowed',
   408: 'Request Timeout', 413: 'Request Entity Too Large', 414: 'Request-URI Too Large', 500: 'Internal Server Error',
-  501: 'Not Implemented', 505: 'HTTP Version Not Supported' };
+  204: 'No Content', 307: 'Temporary Redirect', 308: 'Permanent Redirect', 401: 'Unauthorized', 501: 'Not Implemented',
+  502: 'Bad Gateway', 503: 'Service Temporarily Unavailable', 504: 'Gateway Time-out',
+  505: 'HTTP Version Not Supported' };
 
 /** What one turn of a conversation gives. */
 export interface Served { readonly reply: string; readonly rest: string; readonly close: boolean }
 
 /** Heads that are longer are refused. */
-const HEAD_MAX = 32 * 1024;
+export const HEAD_MAX = 32 * 1024;
 
 /** Takes whole requests off the front of `text` and answers each; `malformed` answers what is none. */
 export function serveRequests(text: string, answer: (request: HttpRequest) => HttpReply,
@@ -55,8 +59,8 @@ export function serveRequests(text: string, answer: (request: HttpRequest) => Ht
   }
 }
 
-function readRequest(head: string, after: string): { readonly request: HttpRequest; readonly rest: string } | 'more'
-  | undefined {
+/** A request without its body; undefined if the head is malformed. */
+export function readHead(head: string): HttpRequest | undefined {
   const [line, ...fields] = head.split(/\r?\n/);
   const match = /^([A-Za-z]+) (\S+)(?: HTTP\/(\d\.\d))?$/.exec(line!);
   if (match === null) return undefined;
@@ -67,17 +71,24 @@ function readRequest(head: string, after: string): { readonly request: HttpReque
       byName.set(field.slice(0, cut).toLowerCase(), field.slice(cut + 1).trim());
     }
   }
-  const length = Number(byName.get('content-length') ?? 0);
+  return { line: line!, method: match[1]!, target: match[2]!, version: match[3] ?? '0.9', fields, body: '',
+    field: (name) => byName.get(name) };
+}
+
+function readRequest(head: string, after: string): { readonly request: HttpRequest; readonly rest: string } | 'more'
+  | undefined {
+  const request = readHead(head);
+  if (request === undefined) return undefined;
+  const length = Number(request.field('content-length') ?? 0);
   // Bodies are texts here; their length counts bytes.
   const bytes = length > 0 ? bytesOf(after).length : 0;
   if (length > bytes) return 'more';
   const taken = length === bytes ? after : after.slice(0, length);
-  return { request: { line: line!, method: match[1]!, target: match[2]!, version: match[3] ?? '0.9', body:
-    length > 0 ? taken : '', field: (name) => byName.get(name) }, rest: length > 0 ? after.slice(taken.length)
-      : after };
+  return length > 0 ? { request: { ...request, body: taken }, rest: after.slice(taken.length) }
+    : { request, rest: after };
 }
 
-function written({ fields, body, status }: HttpReply, request: HttpRequest | undefined,
+export function written({ fields, body, status }: HttpReply, request: HttpRequest | undefined,
   statusLine: (status: number, request: HttpRequest | undefined) => string): string {
   const head = [statusLine(status, request), ...fields.map(([name, value]) => `${name}: ${value}`)].join('\r\n');
   return `${head}\r\n\r\n${request?.method === 'HEAD' ? '' : body}`;

@@ -69,7 +69,8 @@ export function entryPoint(script: Program): Program {
     const first = words[0] ?? '';
     const isOption = first.startsWith('-') || server.takes?.test(first) === true;
     const command = isOption ? [server.name, ...words] : words;
-    if (command[0] === server.name && server.plainVersion !== sys.env.get(server.versionVariable)
+    const isServer = command[0] === server.name || (command[0] === 'mysqld' && server.name === 'mariadbd');
+    if (isServer && server.plainVersion !== sys.env.get(server.versionVariable)
       && !command.some((word) => server.asks.test(word))) {
       const flaw = flawOf(sys, server);
       if (flaw !== undefined) {

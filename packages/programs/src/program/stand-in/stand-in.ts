@@ -7,9 +7,10 @@ import { servePorts } from './server.js';
 /** Programs that start the command behind their options; those of `USER_SWITCH` take a user first. */
 const LAUNCHER = /^(?:tini|dumb-init|docker-init|nohup|setsid)$|entrypoint/;
 const USER_SWITCH = /^(?:gosu|su-exec|setuidgid)$/;
-/** Tools that start scripts run before their server. */
+/** Tools and clients that start scripts run before their server. */
 const SET_UP = new Set(['addgroup', 'adduser', 'groupadd', 'groupmod', 'useradd', 'usermod', 'chpasswd', 'install',
-  'update-ca-certificates', 'openssl', 'ssh-keygen', 'git', 'tar', 'unzip', 'rsync', 'jq', 'crontab', 'composer']);
+  'update-ca-certificates', 'openssl', 'ssh-keygen', 'git', 'tar', 'unzip', 'rsync', 'jq', 'crontab', 'composer',
+  'apk', 'apt', 'apt-get', 'pip', 'pip3', 'mysql', 'mariadb', 'mysqldump', 'mongo', 'mongosh', 'psql', 'mc']);
 const QUESTION = /^(?:--?version|version|--help)$/;
 
 export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
@@ -22,7 +23,14 @@ export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stderr(`netreel: ${name} is not simulated; its stand-in does nothing and exits with 0\n`);
     return 0;
   }
-  return yield* servePorts(sys, context);
+  return yield* servePorts(sys, { ...context, guessedPorts: [...context.guessedPorts, ...configuredPorts(sys, argv)] });
+}
+
+/** Lines such as HAProxy's `bind *:80` in the files that the command line names. */
+function configuredPorts({ files }: Sys, argv: readonly string[]): readonly string[] {
+  return argv.flatMap((word) => /(?:^|=)(\/.*\.(?:cfg|conf|toml|ya?ml))$/.exec(word)?.[1] ?? [])
+    .flatMap((path) => [...(files.read(path) ?? '').matchAll(/^[ \t]*(?:bind|listen|address)\b[^\n#]*?:(\d{2,5})\b/gm)])
+    .filter(([, port]) => Number(port) <= 0xffff).map(([, port]) => `${port!}/tcp`);
 }
 
 function launchedBy(name: string, words: readonly string[]): readonly string[] {

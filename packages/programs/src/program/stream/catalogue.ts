@@ -3,7 +3,7 @@
 import type { Program } from '../../contract.js';
 import { curl } from '../http/curl/curl.js';
 import { httpd } from '../http/httpd.js';
-import { nginx } from '../http/nginx.js';
+import { nginx } from '../nginx/nginx.js';
 import { wget } from '../http/wget.js';
 import { iperf3 } from '../iperf/iperf3.js';
 import { load } from '../load/load.js';
@@ -15,7 +15,7 @@ import { redisCli } from '../redis/redis-cli.js';
 import { redisServer } from '../redis/redis-server.js';
 import { pgIsReady, postgres, postgresClient } from '../service/postgres.js';
 import { standIn } from '../stand-in/stand-in.js';
-import { nc } from './nc.js';
+import { nc, ncFull } from './nc.js';
 import { ncOpenbsd } from './nc-openbsd.js';
 import { telnet } from './telnet.js';
 
@@ -31,5 +31,6 @@ export const streamPrograms: readonly (readonly [string, Program])[] = [
 ];
 
 export const streamPackages: ReadonlyMap<string, ReadonlyMap<string, Program>> = new Map([
+  ['busybox-full', new Map([['nc', ncFull]])],
   ['netcat-openbsd', new Map([['nc', ncOpenbsd], ['netcat', ncOpenbsd]])],
 ]);

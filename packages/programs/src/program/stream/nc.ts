@@ -1,19 +1,29 @@
 // nc of busybox 1.35.
 
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
-import { type Address, IPV6_UNSPECIFIED, parseAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
+import { type Address, IPV6_UNSPECIFIED, formatAddress, parseAddress } from '@netreel/wire';
+import type { Program, Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
+import { hasScriptForBash } from '../../file-tree.js';
 import { busyboxOptions, errorText, usage } from '../../usage.js';
 import { connectTo, hostText } from './stream.js';
 import { feed, serveProgram, showAll } from './talk.js';
 
-export function* nc(sys: Sys, argv: readonly string[]): Operation<number> {
+/** Debian's build of busybox has no -z. It is in the images that an engine starts with, except Alpine and Ubuntu. */
+export function nc(sys: Sys, argv: readonly string[]): Operation<number> {
+  const isDebianBuild = sys.files.stat('/etc/os-release') === undefined && hasScriptForBash(sys.files);
+  return netcat(sys, argv, isDebianBuild ? 'lnv' : 'lnvz');
+}
+
+/** As the official images build it. */
+export const ncFull: Program = (sys, argv) => netcat(sys, argv, 'lnvz');
+
+function* netcat(sys: Sys, argv: readonly string[], letters: string): Operation<number> {
   // What stands behind -e is the program and its own words.
   const cut = argv.findIndex((word) => /^-[a-z]*e$/.test(word));
   const words = cut < 0 ? undefined : argv.slice(cut + 1);
   const own = cut < 0 ? argv : [...argv.slice(0, cut), ...(argv[cut] === '-e' ? [] : [argv[cut]!.slice(0, -1)])];
-  const parsed = busyboxOptions(sys, own, 'lnv', 'pwisf');
+  const parsed = busyboxOptions(sys, own, letters, 'pwisf');
   if (typeof parsed === 'number') return parsed;
   const { flags, values, rest } = parsed;
   for (const option of ['p', 'w', 'i'] as const) {
@@ -38,6 +48,14 @@ export function* nc(sys: Sys, argv: readonly string[]): Operation<number> {
   const bound = values.has('s') || values.has('p') ? local.bind(source, Number(values.get('p') ?? 0)) : undefined;
   if (bound !== undefined) return fail(sys, `bind: ${errorText(bound)}`);
   const socket = yield* connectTo(sys, address, Number(port), until, local);
+  if (flags.has('z')) {
+    const peer = `${host} (${formatAddress(address)}:${port})`;
+    if (flags.has('v')) {
+      sys.stderr(typeof socket !== 'string' ? `${peer} open\n`
+        : `nc: ${peer}: ${errorText(socket === 'timeout' ? 'ETIMEDOUT' : socket)}\n`);
+    }
+    return Number(typeof socket === 'string');
+  }
   if (socket === 'timeout') return fail(sys, 'timed out');
   if (typeof socket === 'string') {
     return fail(sys, `can't connect to ${hostText(address)}: ${errorText(socket)}`);
