@@ -74,7 +74,7 @@ if (!present) console.warn('there is no docker-compose here: its test is skipped
       .toBe('hello from compose\n');
     expect((await compose('exec', '-T', 'app', 'wget', '-qO-', 'http://www')).stdout).toContain('Welcome to nginx!');
     expect((await compose('exec', '-T', 'web', 'ping', '-c', '1', 'store')).status).toBe(1);
-    expect((await compose('logs', '--no-color', 'app')).stdout).toMatch(/app_1 +\| ready/);
+    expect((await compose('logs', '--no-color', 'app')).stdout).toMatch(/app[_-]1 +\| ready/);
   }, 60_000);
 
   it('scales a service, and takes all of it down again', async () => {

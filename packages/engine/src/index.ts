@@ -52,7 +52,7 @@ export { DEFAULT_POOLS } from './ipam/pools.js';
 export { ZERO_TIME, humanDuration, rfc3339, rfc3339Fixed, secondsOf, secondsOfDate,
   unixNanoseconds, unixSeconds } from './time.js';
 export { DEFAULT_PATH, registryImage, registryImages } from './image/registry.js';
-export { catalogueImage } from './image/catalogue.js';
+export { STAND_INS, catalogueImage } from './image/catalogue.js';
 export { describedConfig } from './image/describe.js';
 export { exposedPort } from './image/row.js';
 export { familiarName, fullReference, referenceFlaw, splitReference } from './image/reference.js';

@@ -24,8 +24,11 @@ export interface LabOptions {
    * and all else. `./shop` appears under its absolute path, and as `/shop`; `{ './shop': '/srv/shop' }` says where.
    */
   readonly share?: string | readonly string[] | { readonly [folder: string]: string };
-  /** Images of your own by name, which every host has from the start, with programs that the test defines. */
-  readonly images?: Images;
+  /**
+   * Images of your own by name, which every host has from the start, with programs that the test defines. Or `'any'`,
+   * which runs a stand-in for every unknown image.
+   */
+  readonly images?: Images | 'any';
   /** The network between the hosts. */
   readonly underlay?: {
     /** From any node to any other: 200 us by default. */
@@ -67,10 +70,11 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
   }
   const written = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
   const source = new ScenarioData({ hosts: 1, ...written, name, seed: seedOf(options, environment),
+    ...(given === 'any' ? { images: given } : {}),
     ...(underlay === undefined ? {} : { underlay: withUnits(underlay) }) });
   const { lab, files } = scenarioOf(source);
   const sharedFolders = readShared(source, liveSharing({ paths: nearestPlaces(), notice: warn }), resolve('test'), '');
-  const images = given === undefined ? undefined : readImages(given);
+  const images = given === undefined || given === 'any' ? undefined : readImages(given);
   return { files, images, limitNs: nanosecondsOf('within', within), lab: { ...lab,
     ...(sharedFolders.length === 0 ? {} : { sharedFolders }),
     ...(images === undefined || images.own.length === 0 ? {} : { ownPrograms: images.own }) } };

@@ -1,3 +1,4 @@
+import { STAND_INS } from '@netreel/engine';
 import { type LabImages, SECOND } from '@netreel/sim';
 import { TestLab, labOf } from './lab.js';
 
@@ -67,4 +68,56 @@ test('an unlisted version of a simulated image runs the nearest one; a mistyped 
   const { run } = start();
   expect(run('docker run redis:5.0.3-alpine3.9 sh -c "which apk; printenv REDIS_VERSION"')).toMatch(/^.sbin.apk\n6/);
   expect(run('docker pull redis:lastest')).toContain('manifest unknown');
+});
+
+describe('a build with images: any', () => {
+  const { run } = start({ any: true, described: {} });
+  const build = (dockerfile: string, options = ''): string => run(`mkdir -p /b; cat > /b/Dockerfile <<'END'
+${dockerfile}
+END
+docker build -t built /b >/dev/null && id=$(docker run -d ${options} built) && sleep 1 && docker logs $id`);
+
+  test.each([
+    ['a compiler', 'FROM golang:1.22 AS b\nRUN --mount=type=cache,target=/go go build -o /app\n'
+      + 'FROM scratch\nCOPY --link --from=b /app /app\nCMD ["/app"]'],
+    ['packages of Python', 'FROM python:3.8-slim\nRUN useradd app\nRUN pip install flask\nUSER app\nCMD python a.py'],
+    ['packages of Node.js', 'FROM node:18 AS b\nRUN npm i next\nFROM node:18\nCOPY --from=b /opt /a\nCMD npm start'],
+    ['a download', 'FROM alpine:3.20\nADD https://example.com/app /app\nCMD /app'],
+  ])('that needs %s ends as a stand-in, from the cache too', (_needs, dockerfile) => {
+    for (const port of [80, 81]) expect(build(dockerfile, `--expose ${port}`)).toContain(`listens on ${port}/tcp`);
+  });
+
+  test('keeps Node.js where only a system package is missing', () => {
+    expect(build('FROM node:20-alpine\nRUN apk add tini\nCMD ["tini", "--", "npm", "-v"]')).toMatch(/^10\./);
+  });
+
+  test('reads here-documents', () => {
+    expect(build('FROM alpine\nARG TARGETARCH\nRUN <<A\necho $TARGETARCH > /a\nA\nRUN cat <<B >> /a\nb\nB\n'
+      + 'COPY --chmod=755 <<C /c\n#!/bin/sh\ncat /a\nC\nCMD ["/c"]')).toBe('amd64\nb\n');
+  });
+
+  test('still fails for a file that its context lacks', () => {
+    expect(build('FROM golang\nCOPY missing /')).toContain('file not found in build context');
+  });
+});
+
+test('nc -z works in Alpine, and with images: any in busybox too', () => {
+  const probe = 'sh -c "httpd; sleep 1; nc -z localhost 80 && ! nc -z localhost 81 && echo right"';
+  expect(start().run(`docker run alpine ${probe}`)).toBe('right\n');
+  expect(start({ any: true, described: {} }).run(`docker run busybox ${probe}`)).toBe('right\n');
+});
+
+test('every server of the catalogue starts, listens on its ports, and stops by its own signal', () => {
+  const { run } = start();
+  for (const { names: [name], expose } of STAND_INS.filter((entry) => entry.expose !== undefined)) {
+    const output = run(`id=$(docker run -d ${name}:2.1-alpine); docker stop $id; docker wait $id; docker logs $id`);
+    for (const text of ['\n0\n', ...expose!]) expect(output).toContain(text);
+  }
+});
+
+test('a task that another service of a compose project waits for exits', () => {
+  const { run } = start({ any: true, described: {} });
+  const label = '-l com.docker.compose.project=p -l com.docker.compose.';
+  run(`docker create ${label}depends_on=migrate:service_completed_successfully:false app`);
+  expect(run(`docker run ${label}service=migrate app rake db:migrate`)).toContain('exits with 0');
 });

@@ -1,7 +1,7 @@
 // Requests that change networks, and those that also ask the store for overlays.
 
 import type { Operation } from '@netreel/sim';
-import { isRefusal, type Engine } from '@netreel/engine';
+import { isRefusal, type Engine, type Refusal } from '@netreel/engine';
 import { NO_CONTENT, answer, refused } from '../answer.js';
 import { Filters, readFilters } from '../filters.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
@@ -45,7 +45,7 @@ function* inspect(engine: Engine, request: ApiRequest, reference: string): Opera
     if (own !== undefined) return answer(200, { Name: own.name, Id: own.id, Scope: 'swarm', Driver: own.driver });
   }
   const network = yield* engine.findNetworkAnywhere(reference);
-  if (isRefusal(network)) return refused(network);
+  if (isRefusal(network)) return reworded(network, '$2 matches found based on name: $1');
   if (!('ipam' in network)) return answer(200, overlayShape(network));
   const services = verbose ? servicesShape(network.id, engine.port.overlayTasks(network.id)) : {};
   return answer(200, { ...networkShape(engine.tables, network, peersOf(engine)),
@@ -63,7 +63,12 @@ function* create(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
 
 function* remove(engine: Engine, _request: ApiRequest, reference: string): Operation<ApiAnswer> {
   const refusal = yield* engine.removeNetwork(reference);
-  return refusal === undefined ? NO_CONTENT : refused(refusal);
+  return refusal === undefined ? NO_CONTENT : reworded(refusal, '$1 ($2 matches found based on name)');
+}
+
+/** Docker's routes for inspect and remove each have their own words for an ambiguous name. */
+function reworded(refusal: Refusal, words: string): ApiAnswer {
+  return refused({ ...refusal, message: refusal.message.replace(/^(.*) \((\d+) matches found on name\)$/, words) });
 }
 
 function* connect(engine: Engine, request: ApiRequest, reference: string): Operation<ApiAnswer> {

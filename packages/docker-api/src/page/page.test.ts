@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { apiPage, isAnswered, unlisted } from './page.js';
+import { isAnswered, routeTable, unlisted } from './page.js';
 import { SPEC } from './spec.js';
 
 const PAGE = join(__dirname, '../../../../docs/api.md');
@@ -15,13 +15,13 @@ describe('the page of all routes', () => {
     expect(routes.filter((route, place) => routes.indexOf(route) !== place)).toEqual([]);
   });
 
-  it('refuses only with an answer', () => {
-    expect(SPEC.filter((route) => route.verdict === 'refused' && !isAnswered(route)).map(({ path }) => path)
-      .filter((path) => !path.endsWith('/push'))).toEqual([]);
+  it('lists no route without an answer', () => {
+    expect(SPEC.filter((route) => !isAnswered(route))).toEqual([]);
   });
 
-  it('is what docs/api.md says (WRITE_API_PAGE=1 writes it)', () => {
-    if (process.env['WRITE_API_PAGE'] !== undefined) writeFileSync(PAGE, apiPage());
-    expect(readFileSync(PAGE, 'utf8')).toBe(apiPage());
+  it('is current (WRITE_PAGES=1 writes it)', () => {
+    const expected = readFileSync(PAGE, 'utf8').replace(/\| Route \|[^]*/, routeTable);
+    if (process.env['WRITE_PAGES'] !== undefined) writeFileSync(PAGE, expected);
+    expect(readFileSync(PAGE, 'utf8')).toBe(expected);
   });
 });

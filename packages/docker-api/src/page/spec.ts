@@ -17,7 +17,7 @@ GET /version                          done
 GET /info                             done     swarm included
 GET /events                           done     since, until, all filters; 256 are remembered, as Docker does
 GET /system/df                        done     sizes of images and containers, none of volumes
-POST /auth                            refused  no registry is in reach
+POST /auth                            refused  a lab has no registry
 POST /session                         refused  BuildKit's sessions
 POST /grpc                            refused  BuildKit's sessions
 GET /containers/json                  done     all filters
@@ -25,17 +25,17 @@ POST /containers/create               done     limits and security options are c
 GET /containers/{id}/json             done
 GET /containers/{id}/top              done     columns of ps: -ef, aux, -o
 GET /containers/{id}/logs             done     follow, since, until, timestamps, tail, details
-GET /containers/{id}/stats            done     interfaces count; processors and memory follow from the processes
+GET /containers/{id}/stats            done     network counters are real; CPU and memory are estimated
 POST /containers/{id}/start           done
 POST /containers/{id}/stop            done
 POST /containers/{id}/restart         done
 POST /containers/{id}/kill            done
-POST /containers/{id}/update          done     the restart policy acts; limits are checked, kept and shown
+POST /containers/{id}/update          done     changes the restart policy; limits are checked, kept and shown
 POST /containers/{id}/rename          done
 POST /containers/{id}/pause           done
 POST /containers/{id}/unpause         done
 POST /containers/{id}/attach          done
-GET /containers/{id}/attach/ws        refused  attach does the same
+GET /containers/{id}/attach/ws        refused  use attach
 POST /containers/{id}/resize          done
 POST /containers/{id}/wait            done     not-running, next-exit, removed
 DELETE /containers/{id}               done
@@ -48,19 +48,19 @@ GET /images/json                      done
 GET /images/{name}/json               done
 GET /images/{name}/history            done
 GET /images/{name}/get                done     the layers as an archive
-POST /images/{name}/push              refused  no registry is in reach
+POST /images/{name}/push              refused  a lab has no registry
 POST /images/{name}/tag               done
 DELETE /images/{name}                 done
 GET /images/get                       done     the layers as an archive
 POST /images/load                     done
 POST /commit                          done
 POST /build                           done     the classic builder
-POST /images/create                   done     from a catalogue of images, in the time that a line of 400 Mbit/s takes
+POST /images/create                   done     from the [catalogue](images.md), at 400 Mbit/s
 POST /images/prune                    done
-GET /images/search                    refused  no registry is in reach
-GET /distribution/{name}/json         refused  no registry is in reach
-POST /build/prune                     done     the cache are the images themselves
-POST /build/cancel                    done     nothing is being built for long
+GET /images/search                    refused  a lab has no registry
+GET /distribution/{name}/json         refused  a lab has no registry
+POST /build/prune                     done     the images are the only cache
+POST /build/cancel                    done     has no effect
 GET /networks                         done
 GET /networks/{id}                    done
 POST /networks/create                 done     bridge, overlay, macvlan, ipvlan, network plugins
@@ -76,7 +76,7 @@ DELETE /volumes/{name}                done
 POST /volumes/prune                   done
 GET /plugins                          done     there are none
 GET /plugins/privileges               done
-POST /plugins/pull                    refused  no registry is in reach
+POST /plugins/pull                    refused  a lab has no registry
 POST /plugins/create                  refused
 GET /plugins/{name}/json              refused  no such plugin
 POST /plugins/{name}/enable           refused  no such plugin

@@ -99,13 +99,22 @@ function kept(spec: JsonObject): JsonObject {
 }
 
 /** Tables of texts, which Docker leaves out with nothing in them; what else is an object stays. */
-const TABLES: ReadonlySet<string> = new Set(['Labels', 'Sysctls']);
+const TABLES: ReadonlySet<string> = new Set(['Labels', 'Sysctls', 'Options', 'DriverOpts']);
 
 /** What was sent with nothing in it is as if it had been left out. */
 function withoutEmpty(table: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(table).filter(([name, value]) => value !== null && value !== ''
     && !(Array.isArray(value) && value.length === 0)
-    && !(TABLES.has(name) && isObject(value) && Object.keys(asObject(value)).length === 0)));
+    && !(TABLES.has(name) && isObject(value) && Object.keys(asObject(value)).length === 0))
+    .map(([name, value]) => [name, NESTED.has(name) ? nestedWithoutEmpty(value!) : value]));
+}
+
+/** Members whose own members are left out in the same way. */
+const NESTED: ReadonlySet<string> = new Set(['Placement', 'DNSConfig', 'Healthcheck', 'LogDriver', 'Networks', 'Mounts',
+  'VolumeOptions', 'DriverConfig', 'Resources', 'Reservations', 'Ports']);
+
+function nestedWithoutEmpty(value: Json): Json {
+  return Array.isArray(value) ? value.map(nestedWithoutEmpty) : isObject(value) ? withoutEmpty(asObject(value)) : value;
 }
 
 /** Words that nobody said are these. */

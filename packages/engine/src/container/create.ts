@@ -13,7 +13,7 @@ import { findImage } from '../image/store.js';
 import { createMounts, wantedMounts } from '../mount/create.js';
 import { missingSources } from '../mount/missing.js';
 import { NO_MOUNTS, type MountSpec } from '../mount/spec.js';
-import { isUserDefined } from '../network/lookup.js';
+import { findNetwork, isUserDefined } from '../network/lookup.js';
 import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import type { EngineTables } from '../tables.js';
 import { checkLimits } from './limits.js';
@@ -76,11 +76,16 @@ export function createContainer(core: EngineCore, request: ContainerRequest): Cr
   if (flawOfReal !== undefined) return flawOfReal;
   const id = core.port.newId('container');
   const spec = completed(core, request, image, id, command, mounts);
-  core.emit({ type: 'ContainerCreated', id, name, spec, createdAt: core.port.now() });
+  core.emit({ type: 'ContainerCreated', id, name, spec: named === '' ? { ...spec, madeUpName: name } : spec,
+    createdAt: core.port.now() });
   if (isReal) placeRealPrograms(core, id);
   if (spec.workingDir !== '') makeWorkingFolder(core, id, spec.workingDir);
   for (const [network, config] of attachmentsOf(request)) {
-    core.emit({ type: 'EndpointConfigured', container: id, network, config });
+    // A network that was given by its id is listed by its name.
+    const found = isTask ? undefined : findNetwork(core.tables, network);
+    const isById = found !== undefined && !isRefusal(found) && found.name !== network;
+    core.emit({ type: 'EndpointConfigured', container: id, network: isById ? found.name : network,
+      config: isById ? { ...config, networkId: found.id } : config });
   }
   return { id, warnings: [...limits.warnings, ...warningsOf(request), ...missing] };
 }

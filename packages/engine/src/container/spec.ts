@@ -71,6 +71,8 @@ export type ContainerSpec = {
   /** For images made from it and the builder; kept, and shown. */
   readonly onBuild?: readonly string[];
   readonly shell?: readonly string[];
+  /** The name that the engine gave it, as the client gave none. */
+  readonly madeUpName?: string;
 };
 
 /** What a container wants of one network. */

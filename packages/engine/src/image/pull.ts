@@ -20,6 +20,8 @@ type Tell = (line: { readonly [key: string]: string | Record<string, number> }) 
 export function* pullImage(core: EngineCore, reference: string, tell: Tell): Operation<undefined | Refusal> {
   const full = fullReference(reference);
   const { repository, tag, digest: pinned } = parseReference(reference);
+  // Clients start this image to build with, and would get no clear error from a stand-in.
+  if (repository === 'moby/buildkit') return refuse('NotFound', 'BuildKit is not simulated: set DOCKER_BUILDKIT=0');
   const image = remoteImage(reference, core.port.images);
   if (image === undefined) return refuse('NotFound', notFound(full, repository));
   const { row } = image;

@@ -1,6 +1,7 @@
 // What the embedded DNS server of a container answers: names and addresses of the user-defined networks it is on.
 
 import { IPV6_UNSPECIFIED, type Address, type Ipv6 } from '@netreel/wire';
+import { isNewerEngine } from '../age.js';
 import type { EngineCore } from '../core.js';
 import { parseLink } from '../container/link-text.js';
 import { sandboxOwner } from '../container/mode.js';
@@ -11,6 +12,8 @@ import { endpointsOf, endpointsOn, isGatewayEndpoint, type ContainerRow, type En
 
 /** One network's names, as seen from here. */
 interface Member {
+  /** Of an endpoint on this host. */
+  readonly container?: string;
   readonly names: readonly string[];
   readonly address: number;
   readonly address6?: Ipv6;
@@ -32,9 +35,9 @@ export function resolveName(core: EngineCore, container: string, asked: string, 
   const name = (asked.endsWith('.') ? asked.slice(0, -1) : asked).toLowerCase();
   let isKnown = false;
   for (const [host, networkName] of readings(name)) {
-    for (const network of networks) {
-      if (networkName !== undefined && network.name.toLowerCase() !== networkName) continue;
-      const members = onNetwork(core, owner, network, host);
+    const candidates = networks.filter((each) => networkName === undefined || each.name.toLowerCase() === networkName);
+    for (const [network, wanted] of lookUps(owner, candidates, host)) {
+      const members = onNetwork(core, network, wanted);
       const addresses = six ? members.flatMap(({ address6 = IPV6_UNSPECIFIED }) =>
         (address6 === IPV6_UNSPECIFIED ? [] : [address6])) : members.map(({ address }) => address);
       if (addresses.length > 0) return { addresses };
@@ -68,18 +71,35 @@ function userNetworks(tables: EngineTables, row: ContainerRow): readonly Network
 
 type Addresses = Pick<Member, 'address' | 'address6'>;
 
-function onNetwork(core: EngineCore, row: ContainerRow, network: NetworkRow, name: string): readonly Addresses[] {
+/** Which name to look for on which network. Links come first, and of two links with one alias the last counts. */
+function lookUps(row: ContainerRow, networks: readonly NetworkRow[], name: string):
+  readonly (readonly [NetworkRow, string])[] {
+  const linked: [NetworkRow, string][] = [];
+  const plain: [NetworkRow, string][] = [];
+  for (const network of networks) {
+    const link = row.attachments.get(network.name)?.links.map(parseLink)
+      .filter(({ alias }) => alias.toLowerCase() === name).at(-1);
+    (link === undefined ? plain : linked).push([network, link?.target.toLowerCase() ?? name]);
+  }
+  return [...linked, ...plain];
+}
+
+/** Engine 20.10 keeps a name that it made up out of DNS, until the container is renamed. */
+function knownNames({ tables, port }: EngineCore, { container = '', names }: Member): readonly string[] {
+  const row = tables.containers.get(container);
+  return row?.binding === 'open' && row.spec.madeUpName === row.name && !isNewerEngine(port.apiVersion)
+    ? names.slice(1) : names;
+}
+
+function onNetwork(core: EngineCore, network: NetworkRow, wanted: string): readonly Addresses[] {
   const members = membersOf(core, network);
-  const linked = row.attachments.get(network.name)?.links.map(parseLink).find((link) =>
-    link.alias.toLowerCase() === name);
-  const wanted = linked === undefined ? name : linked.target.toLowerCase();
   const called = (names: readonly string[]): boolean => names.some((one) => one.toLowerCase() === wanted);
   // All tasks of a service know its one virtual address.
   const untold = members.filter(({ unknown = [] }) => called(unknown)).map(({ vip }) => vip);
   const virtual = members.filter(({ vip, vipNames }) => vip !== 0 && called(vipNames) && !untold.includes(vip))
     .map(({ vip }) => vip);
   if (virtual.length > 0) return [...new Set(virtual)].map((address) => ({ address }));
-  return members.filter((member) => called(member.names));
+  return members.filter((member) => called(member.names) && called(knownNames(core, member)));
 }
 
 function membersOf(core: EngineCore, network: NetworkRow): readonly Member[] {
@@ -96,14 +116,14 @@ function asFound(tables: EngineTables, endpoint: EndpointRow): Member {
   return { address, address6, names: [], vip: binding === 'disabled' ? vip : 0, vipNames };
 }
 
-/** `NAME.NETWORK` for an address on a network that the container is on. Never an alias. */
+/** `NAME.NETWORK` for an address on a network that the container is on. */
 export function reverseName(core: EngineCore, container: string, address: Address): string | undefined {
   const row = core.tables.containers.get(container);
   if (row === undefined) return undefined;
   for (const network of userNetworks(core.tables, sandboxOwner(core.tables, row))) {
     const local = endpointsOn(core.tables, network.id).find((endpoint) =>
       endpoint.address === address || endpoint.address6 === address);
-    if (local !== undefined) return `${local.names[0]}.${network.name}`;
+    if (local !== undefined) return `${knownNames(core, local)[0]}.${network.name}`;
     const remote = spansHosts(network.driver)
       ? core.port.remoteEndpoints(network.id).find((endpoint) => endpoint.address === address) : undefined;
     if (remote !== undefined) return `${remote.name}.${network.name}`;

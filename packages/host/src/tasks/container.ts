@@ -43,7 +43,7 @@ export function taskContainer(assigned: AssignedTask, hostname: string): Contain
     HostConfig: {
       NetworkMode: predefined?.network ?? 'default', Mounts: spec['Mounts'] ?? [], ExtraHosts: hostsOf(texts('Hosts')),
       Dns: dns['Nameservers'] ?? null, DnsSearch: dns['Search'] ?? null, DnsOptions: dns['Options'] ?? null,
-      PortBindings: bindingsOf(assigned), Init: spec['Init'] ?? false, ...rightsOf(spec), ...limitsOf(task.spec),
+      PortBindings: bindingsOf(assigned), Init: spec['Init'] ?? null, ...rightsOf(spec), ...limitsOf(task.spec),
       ...logOf(task.spec),
     },
   };

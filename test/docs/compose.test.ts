@@ -1,0 +1,21 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { blocksOf } from './markdown.js';
+import { isInstalled, terminal } from './terminal.js';
+
+const PAGE = 'docs/compose.md';
+const { folder, type } = terminal();
+const present = isInstalled('docker-compose');
+if (!present) console.warn(`docker-compose is not installed: the test of ${PAGE} is skipped`);
+
+(present ? test : test.skip)(`the project of ${PAGE} comes up, answers through its proxy and goes down`, async () => {
+  mkdirSync(join(folder, 'shop'));
+  for (const info of ['yaml compose.yaml', 'nginx proxy.conf', 'dockerfile Dockerfile']) {
+    writeFileSync(join(folder, 'shop', info.split(' ')[1]!), blocksOf(PAGE, info)[0]!);
+  }
+  writeFileSync(join(folder, 'images.yaml'), blocksOf('docs/images.md', 'yaml images.yaml')[0]!);
+  const output = await type(`cd shop\n${blocksOf(PAGE, 'sh')[0]!}`,
+    { '--detach': '--detach --no-ports --images ../images.yaml' });
+  expect(output).toMatch(/"standIn":"shop.api",.*"port":3000/);
+  expect(output).toContain('a stand-in listens on 3000/tcp');
+}, 300_000);
