@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { TestLab, labOf } from '@netreel/testkit';
 import { blocksOf } from './markdown.js';
 import { isInstalled, terminal } from './terminal.js';
 
@@ -19,3 +20,8 @@ if (!present) console.warn(`docker-compose is not installed: the test of ${PAGE}
   expect(output).toMatch(/"standIn":"shop.api",.*"port":3000/);
   expect(output).toContain('a stand-in listens on 3000/tcp');
 }, 300_000);
+
+test('a container reaches the engine as docs/programs.md shows', () => {
+  const { stdout } = new TestLab(labOf(1)).shell('host1', blocksOf('docs/programs.md', 'sh')[0]!);
+  expect(stdout).toContain('"Names":["/proxy"]');
+});

@@ -3,6 +3,7 @@ import { request } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import type { ApiRequest, CallListener, EngineDoor } from '@netreel/docker-api';
 import { DockerSocket } from './server.js';
 
@@ -119,6 +120,14 @@ describe('a Docker socket', () => {
       .toEqual(["500 invalid character '}' in literal true (expecting 'e')", '500 unexpected EOF',
         "400 Content-Type specified (text/plain) must be 'application/json'"]);
     expect(script.requests).toHaveLength(1);
+  });
+
+  it('unpacks a compressed archive, and says when it is damaged', async () => {
+    const script = new Script((_, listener) => listener.answered({ status: 200, body: null }));
+    const path = await listen(script);
+    await send(path, 'POST', '/build', gzipSync('context'));
+    expect(script.requests[0]).toMatchObject({ content: btoa('context') });
+    expect((await send(path, 'POST', '/build', gzipSync('context').subarray(0, 12))).text).toContain('unexpected end');
   });
 
   it('refuses a document beyond measure without keeping it', async () => {

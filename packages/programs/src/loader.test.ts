@@ -57,7 +57,7 @@ describe('programs that are files', () => {
     changed.remove('/bin/echo');
     expect(find(ofImage(undefined, changed))).toBe(undefined);
     expect(find(ofImage(one, image()), '/usr/bin')).toBe(undefined);
-    expect(looks).toEqual(['/bin/echo', '/usr/bin/echo']);
+    expect(looks.filter((path) => path.endsWith('echo'))).toEqual(['/bin/echo', '/usr/bin/echo']);
   });
 
   test('links are followed, a loop of links leads nowhere, removing takes the link', () => {

@@ -67,6 +67,8 @@ test('a described image has its metadata and files, under all tags or one', () =
 test('an unlisted version of a simulated image runs the nearest one; a mistyped tag is refused', () => {
   const { run } = start();
   expect(run('docker run redis:5.0.3-alpine3.9 sh -c "which apk; printenv REDIS_VERSION"')).toMatch(/^.sbin.apk\n6/);
+  run('docker run -d --name cache redis:5 "--port 6380"');
+  expect(run('docker exec cache redis-cli -p 6380 ping')).toBe('PONG\n');
   expect(run('docker pull redis:lastest')).toContain('manifest unknown');
 });
 

@@ -31,7 +31,7 @@ export function readConfiguration(sys: Sys, argv: readonly string[], version: st
     words.shift();
   }
   for (const word of words) {
-    if (word.startsWith('--')) lines.push([word.slice(2)]);
+    if (word.startsWith('--')) lines.push(splitWords(word.slice(2)) ?? [word]);
     else if (word !== '-') lines.at(-1)?.push(word);
   }
   const settings = new Settings();
