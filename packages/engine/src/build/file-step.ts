@@ -86,7 +86,8 @@ function put(build: Build, state: StageState, { keyword, flags }: Instruction, g
   const path = workdirOf(typed, state.config);
   const intoFolder = /\/\.?$/.test(typed) || typed === '.';
   const flaw = copySources(space, sources, intoFolder ? `${path}/` : path, keyword === 'ADD');
-  if (flaw !== undefined) return flaw;
+  if (flaw !== undefined && !(keyword === 'ADD' && isTolerant(build, state))) return flaw;
+  if (flaw !== undefined) build.say(`netreel: ${flaw.flaw}; the build goes on\n`);
   build.store(state, state.config, line, [...shellOf(state.config), '#(nop) ', told], container, tree);
   return undefined;
 }

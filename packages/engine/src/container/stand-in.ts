@@ -19,6 +19,7 @@ export interface StandInPlan {
 /** The label that overrides the inference: `job` or `server`. */
 export const STAND_IN_LABEL = 'netreel.stand-in';
 
+const PEERS_MAX = 200;
 const COMPOSE = 'com.docker.compose';
 const LOCAL_ADDRESS = /(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\]|(?:^|[\s=])(?=:))[: /](\d{2,5})\b/g;
 const PORT_OPTION = /(?:^|\s)(?:--port[= ]|(?:HTTP_|SERVER_|APP_)?PORT=)(\d{2,5})\b/g;
@@ -27,9 +28,7 @@ const PEER_ADDRESS = /(?<![\w.-])([\w.-]+):(\d{2,5})\b/g;
 
 export function standInPlan(core: EngineCore, row: ContainerRow): StandInPlan {
   const { spec } = row;
-  const project = projectOf(row);
-  const peers = project === undefined ? []
-    : [...core.tables.containers.values()].filter((other) => projectOf(other) === project);
+  const peers = peersOf(core, row);
   const described = (containerSpace(core, row).read(STAND_IN_FILE) ?? '').split('\n');
   const ingress = [...row.attachments.values()].flatMap(({ task }) => task?.ports ?? [])
     .map((port) => port.replace(/^(\w+)\/\d+:(\d+)$/, '$2/$1'));
@@ -41,6 +40,16 @@ export function standInPlan(core: EngineCore, row: ContainerRow): StandInPlan {
 
 function validPorts(ports: readonly string[]): readonly string[] {
   return [...new Set(ports)].filter((port) => /^[1-9]\d*\/(?:tcp|udp)$/.test(port) && parseInt(port, 10) <= 0xffff);
+}
+
+/** The first containers of its project on this host; the limit keeps a start cheap beside thousands of tasks. */
+function peersOf({ tables }: EngineCore, row: ContainerRow): readonly ContainerRow[] {
+  const project = projectOf(row);
+  const peers: ContainerRow[] = [];
+  for (const other of project === undefined ? [] : tables.containers.values()) {
+    if (projectOf(other) === project && peers.push(other) === PEERS_MAX) break;
+  }
+  return peers;
 }
 
 function projectOf({ spec: { labels } }: ContainerRow): string | undefined {
