@@ -123,3 +123,10 @@ test('a task that another service of a compose project waits for exits', () => {
   run(`docker create ${label}depends_on=migrate:service_completed_successfully:false app`);
   expect(run(`docker run ${label}service=migrate app rake db:migrate`)).toContain('exits with 0');
 });
+
+test.each([['nginx', 'conf.d/a.conf'], ['nginx:1.27', 'templates/a.conf.template'],
+])('%s reads a bound %s', (image, at) => {
+  const { run } = start();
+  run(`echo 'server { listen 81; return 200 mine; }' > /a; docker run -d -p 81:81 -v /a:/etc/nginx/${at} ${image}`);
+  expect(run('curl -s localhost:81')).toBe('mine');
+});
