@@ -45,6 +45,11 @@ describe('with images: any', () => {
     run(`docker swarm init; docker service create -q --name web -p 81:8000 corp/web:1@sha256:${'ab'.repeat(32)}`);
     expect(run('curl -s 192.168.65.11:81')).toContain('"port":8000');
   });
+
+  test('a port in host mode is published although the image does not expose it', () => {
+    run('docker swarm init; docker service create -q --name edge -p mode=host,published=82,target=443 corp/edge');
+    expect(run('curl -s 192.168.65.11:82')).toContain('"port":443');
+  });
 });
 
 test('a described image has its metadata and files, under all tags or one', () => {

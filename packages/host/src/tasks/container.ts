@@ -32,18 +32,19 @@ export function taskContainer(assigned: AssignedTask, hostname: string): Contain
   };
   const predefined = task.attachments.find(({ address }) => address === 0);
   const dns = tableOf(spec['DNSConfig']);
+  const bindings = bindingsOf(assigned);
   const body: Table = {
     Image: spec['Image'], Hostname: fill(String(spec['Hostname'] ?? '')), User: spec['User'] ?? '',
     Env: texts('Env').map(fill), Cmd: spec['Args'] ?? null, Entrypoint: spec['Command'] ?? null,
     WorkingDir: spec['Dir'] ?? '', StopSignal: spec['StopSignal'] ?? '', Tty: spec['TTY'] ?? false,
-    OpenStdin: spec['OpenStdin'] ?? false, Healthcheck: spec['Healthcheck'],
+    OpenStdin: spec['OpenStdin'] ?? false, Healthcheck: spec['Healthcheck'], ExposedPorts: bindings,
     Labels: { ...tableOf(spec['Labels']), 'com.docker.swarm.node.id': task.node,
       'com.docker.swarm.service.id': task.service, 'com.docker.swarm.service.name': serviceName,
       'com.docker.swarm.task': '', 'com.docker.swarm.task.id': task.id, 'com.docker.swarm.task.name': name },
     HostConfig: {
       NetworkMode: predefined?.network ?? 'default', Mounts: spec['Mounts'] ?? [], ExtraHosts: hostsOf(texts('Hosts')),
       Dns: dns['Nameservers'] ?? null, DnsSearch: dns['Search'] ?? null, DnsOptions: dns['Options'] ?? null,
-      PortBindings: bindingsOf(assigned), Init: spec['Init'] ?? null, ...rightsOf(spec), ...limitsOf(task.spec),
+      PortBindings: bindings, Init: spec['Init'] ?? null, ...rightsOf(spec), ...limitsOf(task.spec),
       ...logOf(task.spec),
     },
   };
