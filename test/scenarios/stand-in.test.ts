@@ -1,6 +1,6 @@
 import { STAND_INS } from '@netreel/engine';
 import { type LabImages, SECOND } from '@netreel/sim';
-import { TestLab, labOf } from './lab.js';
+import { TestLab, labOf } from '@netreel/testkit';
 
 function start(images?: LabImages) {
   const lab = new TestLab({ ...labOf(1, 1, false), ...(images === undefined ? {} : { images }) });
