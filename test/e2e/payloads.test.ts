@@ -1,30 +1,22 @@
 // A run that holds only the digests of its frames answers as one that holds the frames.
 
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Ended, lastObject, netreel, temporaryFolder } from './command.js';
-
-const SCENARIO = `name: payloads
-hosts: [host1, host2]
-steps:
-  - host1: docker network create -d overlay --attachable ov
-  - host1: docker run -d --name web --network ov nginx
-  - host2: docker run --network ov busybox ping -c 3 -s 60000 web
-`;
+import { type Ended, SCENARIOS, lastObject, netreel, temporaryFolder } from './command.js';
 
 jest.setTimeout(300_000);
 const home = temporaryFolder();
 const file = (name: string): string => join(home, name);
 const type = (...words: string[]): Promise<Ended> => netreel(words, { home });
 const record = (megabytes: string): Promise<Ended> =>
-  netreel(['run', file('lab.yaml'), '--json'], { home, environment: { NETREEL_PAYLOAD_MB: megabytes } });
-let whole: { run: string; history: string };
+  netreel(['run', join(SCENARIOS, 'bulk.yaml'), '--json'],
+    { home, environment: { NETREEL_PAYLOAD_MB: megabytes } });
+let whole: { run: string; history: string; frames: number };
 let partial: typeof whole;
 
 beforeAll(async () => {
-  writeFileSync(file('lab.yaml'), SCENARIO);
   whole = lastObject(await record('all'));
-  partial = lastObject(await record('0.01'));
+  partial = lastObject(await record('0.001'));
 });
 
 it('has the same history in a smaller file, and is verified', async () => {
@@ -34,14 +26,19 @@ it('has the same history in a smaller file, and is verified', async () => {
   expect(await type('verify', partial.run)).toMatchObject({ status: 0 });
 });
 
-it('gives the same capture', async () => {
+it('gives the same capture, with the segments of trains', async () => {
   for (const { run } of [whole, partial]) await type('export', run, '--pcapng', file(run));
   expect(readFileSync(file(partial.run)).equals(readFileSync(file(whole.run)))).toBe(true);
+  const capture = readFileSync(file(partial.run));
+  const blockSizes: number[] = [];
+  for (let at = 0; at < capture.length; at += blockSizes.at(-1)!) blockSizes.push(capture.readUInt32LE(at + 4));
+  expect(blockSizes.length).toBeGreaterThan(whole.frames + 500);
+  expect(Math.max(...blockSizes)).toBeLessThan(1_600);
 });
 
 it('gives the same events as JSON', async () => {
   const expected = await type('events', whole.run, '--json', '--node', 'host1');
-  expect(expected.stdout).toMatch(/"frame":"[0-9a-f]{2000}/);
+  expect(expected.stdout).toMatch(/"frame":"[0-9a-f]{200}/);
   expect(await type('events', partial.run, '--json', '--node', 'host1')).toEqual(expected);
 });
 

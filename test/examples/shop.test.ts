@@ -1,7 +1,7 @@
 // The worked example does what its page says: a partition makes a customer pay twice, and the mended program does not.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -33,6 +33,13 @@ it('charges what was ordered while all is well', () => {
 
 it('charges twice when the answer to a COMMIT is lost', () => {
   expect(run('paid-twice.yaml')).toContain('50 orders at 100 cents, 5100 cents charged');
+}, 240_000);
+
+it('re-executes a run without the flow cache to the same history', () => {
+  const runs = join(folder, 'home', 'runs');
+  const [reel = ''] = readdirSync(runs).filter((name) => name.endsWith('.reel')).sort();
+  expect(spawnSync(process.execPath, [join(root, 'netreel'), 'verify', reel.replace('.reel', '')],
+    { env: { ...process.env, NETREEL_HOME: join(folder, 'home') } }).status).toBe(0);
 }, 240_000);
 
 it('charges once with the mended program', () => {

@@ -1,7 +1,7 @@
 // Two simulated hosts with a path between them like the one that Linux was measured over: so long, and so lossy.
 
 import { type Handler, MILLISECOND, SECOND } from '../../packages/sim/src/index.js';
-import type { Frame } from '../../packages/wire/src/index.js';
+import { type Frame, splitTrain } from '../../packages/wire/src/index.js';
 import { done, linkOf } from '../../packages/kernel/src/testing.js';
 import type { TcpSocket } from '../../packages/kernel/src/index.js';
 import { Wire, bytesOfLength } from '../../packages/kernel/src/transport/tcp/testing.js';
@@ -18,7 +18,8 @@ function lengthen(wire: Wire, netns: 'client' | 'server', lostOf10000: number): 
   const receive = device.receive.bind(device);
   const arrival: Handler<Frame> = { fire: (frame) => receive(frame) };
   device.receive = (frame) => {
-    if (random.chance(lostOf10000, 10_000)) kernel.pool.release(frame);
+    if (frame.segments > 1) for (const segment of splitTrain(frame, kernel.pool)) device.receive(segment);
+    else if (random.chance(lostOf10000, 10_000)) kernel.pool.release(frame);
     else machine.schedule(machine.now() + DELAY_NS, arrival, frame);
   };
 }

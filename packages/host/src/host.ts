@@ -7,9 +7,9 @@ import { Gossip, type GossipEvent, type GossipMessage, SYNC_MAX_BYTES } from '@n
 import type { SwarmMessage } from '@netreel/swarm';
 import { type PluginMessage, pluginMessages } from '@netreel/network-plugins';
 import { Processes, type ProcessTable, catalogue } from '@netreel/programs';
-import { MachinePart, type AnyRecord, type Behaviour, type Envelope, type FrameBytes, type Machine, type NodeSpec,
+import { MachinePart, type AnyRecord, type Behaviour, type Envelope, type Machine, type NodeSpec,
   type SimTime, isFixed } from '@netreel/sim';
-import { Frame, type FramePool } from '@netreel/wire';
+import type { FramePool } from '@netreel/wire';
 import { Calm } from './calm.js';
 import { hostPrograms } from './client/programs.js';
 import { Dockerd } from './dockerd.js';
@@ -34,7 +34,7 @@ import { Services } from './services.js';
 import { SwarmSide, nodesOfKind } from './swarm-side.js';
 import { type HostTables, emptyHostTables, evolveHost } from './tables.js';
 import { TypedLines } from './typed-lines.js';
-import { Uplink } from './uplink.js';
+import { Uplink, crossedFrame } from './uplink.js';
 
 export class HostNode implements Behaviour {
   readonly tables: HostTables;
@@ -72,6 +72,7 @@ export class HostNode implements Behaviour {
       (event) => this.kernelChanged(event)), pool,
       tables?.kernel, { countsPermanentNeighbours: !isFixed(lab, 'permanent-neighbours-count'),
         learnsTunnelEnds: !isFixed(lab, 'learned-rows-refuse-static') });
+    this.kernel.flowCache.mode = lab.flowCache ?? 'on';
     this.tables = tables ?? emptyHostTables(this.kernel.tables);
     this.faults = faults ?? new Faults(machine, this.tables.faults, () => this.tables.engine.networks.values());
     this.nics = new Nics(machine, this.kernel, pool);
@@ -198,8 +199,7 @@ export class HostNode implements Behaviour {
   onEnvelope(envelope: Envelope): void {
     const { body } = envelope;
     if (body.type === 'FrameCrossed') {
-      const { frame } = body as unknown as { frame: FrameBytes };
-      this.nics.receive(frame instanceof Frame ? frame : this.pool.adopt(frame), envelope.source);
+      this.nics.receive(crossedFrame(body, this.pool), envelope.source);
     } else if (body.type === 'CalmBroken') {
       this.calm.trouble();
     } else if (!this.reach.takes(body)) {

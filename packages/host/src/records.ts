@@ -46,8 +46,8 @@ export const hostEvents = defineRecords({
 
 /** Bodies of envelopes. */
 export const underlayMessages = defineRecords({
-  /** An Ethernet frame on the underlay's wire. */
-  FrameCrossed: { number: 30, fields: { frame: 'frame' }, payload: 'frame' },
+  /** An Ethernet frame on the underlay's wire, or a train of TCP `segments` with `segmentBytes` of payload each. */
+  FrameCrossed: { number: 30, fields: { frame: 'frame', segments: 'int', segmentBytes: 'int' }, payload: 'frame' },
   /** Something happened that others may notice by silence alone: periodic messages are sent in full for a while. */
   CalmBroken: { number: 1230, fields: {} },
 });

@@ -3,8 +3,8 @@
 
 import { type KernelEvent, Kernel, type KernelTables, emptyKernelTables, evolveKernel } from '@netreel/kernel';
 import { DnsServer, MemoryTree, Processes, type ProcessTable, whoami } from '@netreel/programs';
-import { type AnyRecord, type Behaviour, type Envelope, type FrameBytes, type Machine, assert } from '@netreel/sim';
-import { Frame, type FramePool } from '@netreel/wire';
+import { type AnyRecord, type Behaviour, type Envelope, type Machine, assert } from '@netreel/sim';
+import { type FramePool } from '@netreel/wire';
 import { HOST_NETNS } from './drivers/bridge.js';
 import { made } from './drivers/links.js';
 import { Faults } from './fault/faults.js';
@@ -17,7 +17,7 @@ import { openUserMachine } from './outside/user-machine.js';
 import { hostFiles, processPort } from './process-port.js';
 import type { HostInput } from './records.js';
 import { TypedLines } from './typed-lines.js';
-import { Uplink } from './uplink.js';
+import { Uplink, crossedFrame } from './uplink.js';
 
 /** 203.0.113.10, of the addresses kept for documentation (RFC 5737): nothing else beyond the router answers. */
 export const OUTSIDE_ADDRESS = 0xcb00710a;
@@ -50,6 +50,7 @@ export class RouterNode implements Behaviour {
 
   constructor(private readonly machine: Machine, private readonly pool: FramePool, tellOutside: TellOutside) {
     this.kernel = new Kernel(kernelPort(machine, (frame, waitNs) => this.uplink.frame(frame, waitNs)), pool);
+    this.kernel.flowCache.mode = machine.lab.flowCache ?? 'on';
     this.tables = emptyRouterTables(this.kernel.tables);
     this.faults = new Faults(machine, this.tables.faults);
     this.nics = new Nics(machine, this.kernel, pool);
@@ -93,8 +94,7 @@ export class RouterNode implements Behaviour {
 
   onEnvelope({ body, source }: Envelope): void {
     if (body.type !== 'FrameCrossed') return;
-    const { frame } = body as unknown as { frame: FrameBytes };
-    this.nics.receive(frame instanceof Frame ? frame : this.pool.adopt(frame), source);
+    this.nics.receive(crossedFrame(body, this.pool), source);
   }
 
   private files(): MemoryTree {

@@ -2,12 +2,28 @@
 // through the same place, so that one set of fault rules covers both.
 
 import type { AnyRecord, Machine } from '@netreel/sim';
-import { Frame, type FramePool } from '@netreel/wire';
+import { Frame, type FramePool, splitTrain } from '@netreel/wire';
 import { Fabric, gatewayOf } from './fabric.js';
 import { resetFor, tooBigFor } from './fault/answer.js';
 import type { Fate } from './fault/fate.js';
 import type { Faults } from './fault/faults.js';
 import { Traffic } from './fault/traffic.js';
+import type { UnderlayMessage } from './records.js';
+
+type FrameCrossed = Extract<UnderlayMessage, { type: 'FrameCrossed' }>;
+
+function crossing(frame: Frame): FrameCrossed {
+  const { segments, segmentBytes } = frame;
+  return { type: 'FrameCrossed', frame, segments: segments > 1 ? segments : 0, segmentBytes };
+}
+
+/** The frame of a FrameCrossed, which came from this process or as bytes from another. */
+export function crossedFrame(body: AnyRecord, pool: FramePool): Frame {
+  const { frame, segments, segmentBytes } = body as FrameCrossed;
+  if (frame instanceof Frame) return frame;
+  const adopted = pool.adopt(frame);
+  return segments > 1 ? Object.assign(adopted, { segments, segmentBytes, summed: true }) : adopted;
+}
 
 export class Uplink {
   /** Messages that a fault rule, or a link without a carrier, swallowed here. */
@@ -26,9 +42,14 @@ export class Uplink {
 
   /** A frame leaves the NIC after `waitNs` in its queue. Owns the frame. */
   frame(frame: Frame, waitNs: number): void {
+    if (frame.segments > 1 && this.faults.rules.size > 0) {
+      // Faults befall single segments.
+      for (const segment of splitTrain(frame, this.pool)) this.frame(segment, waitNs);
+      return;
+    }
     const known = this.fabric.targetOf(frame)?.node;
     if (known !== undefined && known !== this.machine.index) {
-      this.pass(known, { type: 'FrameCrossed', frame } as AnyRecord, waitNs);
+      this.pass(known, crossing(frame), waitNs);
       return;
     }
     // Group addresses, and MACs that no NIC carries itself (a macvlan's), reach everybody, as on a switch that has not
@@ -36,7 +57,7 @@ export class Uplink {
     if (known === undefined) {
       for (const node of this.fabric.floodedNodes(this.machine.index, frame)) {
         if (node === this.machine.index) continue;
-        this.pass(node, { type: 'FrameCrossed', frame: this.pool.copy(frame) } as AnyRecord, waitNs);
+        this.pass(node, crossing(this.pool.copy(frame)), waitNs);
       }
     }
     this.pool.release(frame);

@@ -1,11 +1,35 @@
 // Looking at frames without touching them: taps side by side, and packet sockets (AF_PACKET) as tcpdump opens them.
 
 import type { SimTime } from '@netreel/sim';
-import type { Frame } from '@netreel/wire';
+import { Frame, segmentsOf } from '@netreel/wire';
 import type { Tap } from './contract.js';
 import type { DropReason } from './drop.js';
 import type { Errno } from './sockets.js';
 import type { LinkRow } from './tables.js';
+
+/** Taps see the segments of a train, as a wire would carry them. The train goes on whole: watching changes nothing. */
+export function showFrame(tap: Tap, direction: 'in' | 'out', link: LinkRow, frame: Frame): void {
+  if (frame.segments === 1) tap.frame(direction, link, frame);
+  else for (const segment of shownSegments(frame)) tap.frame(direction, link, segment);
+}
+
+export function showDrop(tap: Tap, where: string, reason: DropReason, frame: Frame | undefined): void {
+  if (frame === undefined || frame.segments === 1) tap.dropped(where, reason, frame);
+  else for (const segment of shownSegments(frame)) tap.dropped(where, reason, segment);
+}
+
+/** Taps recognise a frame by its object, so a segment is shown in the same one at every device. */
+const shown = new WeakMap<Frame, Frame[]>();
+
+function shownSegments(train: Frame): readonly Frame[] {
+  const slots = shown.get(train) ?? [];
+  shown.set(train, slots);
+  return segmentsOf(train, (sizeBytes, index) => {
+    const end = train.start + sizeBytes;
+    if ((slots[index]?.buffer.length ?? 0) < end) slots[index] = new Frame(new Uint8Array(end));
+    return Object.assign(slots[index]!, { start: train.start, end });
+  });
+}
 
 /** Several taps where the kernel has room for one. */
 export class TapFan implements Tap {

@@ -6,6 +6,7 @@ import type { Frame, FramePool, Ipv4 } from '@netreel/wire';
 import type { Unheard } from './device/unheard.js';
 import type { DropReason } from './drop.js';
 import type { KernelEvent } from './events.js';
+import type { FlowCache } from './flow-cache/flow-cache.js';
 import type { NeighbourRoom } from './network/neighbour-room.js';
 import type { SnmpCounters } from './network/snmp.js';
 import type { KernelTables, LinkRow } from './tables.js';
@@ -21,6 +22,13 @@ export interface KernelPort {
   emit(event: KernelEvent): void;
   /** A NIC's frame leaves for the underlay after `waitNs` in its queue. The callee owns the frame from here on. */
   transmit(link: LinkRow, frame: Frame, waitNs: number): void;
+}
+
+/** What kernels of different age differ in. */
+export interface KernelHabits {
+  readonly countsPermanentNeighbours?: boolean;
+  /** Whether vxlan devices note where frames come from. */
+  readonly learnsTunnelEnds?: boolean;
 }
 
 /** Sees every frame at every device; installed for captures only, undefined otherwise. */
@@ -44,6 +52,7 @@ export interface KernelCore {
   readonly port: KernelPort;
   readonly tables: KernelTables;
   readonly pool: FramePool;
+  readonly flowCache: FlowCache;
   tap: Tap | undefined;
   readonly crossing: Crossing | undefined;
   /** How many rows of neighbours all namespaces have together at most (gc_thresh3). */

@@ -3,8 +3,8 @@
 
 import { assert } from '@netreel/sim';
 import { type Frame, FramePool, type Ipv4, type Ipv6, type Mac } from '@netreel/wire';
-import { PacketSocket, TapFan } from './capture.js';
-import type { Crossing, DeviceCounters, KernelCore, KernelPort, Tap } from './contract.js';
+import { PacketSocket, TapFan, showDrop } from './capture.js';
+import type { Crossing, DeviceCounters, KernelCore, KernelHabits, KernelPort, Tap } from './contract.js';
 import { addAddress, deleteAddress } from './control/address.js';
 import { type BridgeSpec, type NicSpec, type VethEnd, type VxlanSpec, addBridge, addNic, addVeth,
   addVxlan, startDevice } from './control/create.js';
@@ -31,6 +31,7 @@ import { Unheard } from './device/unheard.js';
 import type { VxlanPort } from './device/vxlan-port.js';
 import type { DropReason } from './drop.js';
 import type { TableName } from './filter/tables.js';
+import { FlowCache } from './flow-cache/flow-cache.js';
 import { createStack } from './ipv4/stack.js';
 import type { Refused } from './refusal.js';
 import { placeOf } from './network/neighbour.js';
@@ -50,13 +51,6 @@ export interface DropCount { readonly where: string; readonly reason: DropReason
 
 /** Where the numbers of loopback links begin, far above those of all others. */
 const LOOPBACK_INDEXES = 1_000_000;
-
-/** What kernels of different age differ in. */
-export interface KernelHabits {
-  readonly countsPermanentNeighbours?: boolean;
-  /** Whether vxlan devices note where frames come from. */
-  readonly learnsTunnelEnds?: boolean;
-}
 
 /** Where the losses are counted of links and namespaces that are gone. */
 const GONE = 'gone';
@@ -86,9 +80,12 @@ export class Kernel implements KernelCore {
   private readonly dropped = new Map<string, Loss>();
 
   readonly neighbourRoom: NeighbourRoom;
+  readonly flowCache: FlowCache = new FlowCache(this);
+  readonly port: KernelPort;
 
-  constructor(readonly port: KernelPort, readonly pool: FramePool = new FramePool(),
+  constructor(port: KernelPort, readonly pool: FramePool = new FramePool(),
     readonly tables: KernelTables = emptyKernelTables(), readonly habits: KernelHabits = {}) {
+    this.port = this.flowCache.watching(port);
     this.neighbourRoom = new NeighbourRoom(tables, habits.countsPermanentNeighbours ?? false, () => port.now(),
       () => this.awakeStacks());
   }
@@ -121,8 +118,9 @@ export class Kernel implements KernelCore {
 
   drop(where: string, reason: DropReason, frame: Frame | undefined): void {
     // What is gone has no counts of its own: there would be more of them every day.
-    this.countLoss(reason === 'device-gone' ? GONE : where, reason, 1);
-    if (this.tap !== undefined) this.tap.dropped(where, reason, frame);
+    this.countLoss(reason === 'device-gone' ? GONE : where, reason, frame?.segments ?? 1);
+    this.flowCache.abandonTrace();
+    if (this.tap !== undefined) showDrop(this.tap, where, reason, frame);
     if (frame !== undefined) this.pool.release(frame);
   }
 

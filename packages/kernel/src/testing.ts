@@ -4,10 +4,10 @@ import { type AnyRecord, type Commit, type Handler, Machine, SECOND, defineLab }
 import {
   ETHERNET, type Frame, FramePool, type Ipv4, type Mac, isGroupMac, read48, writeEthernetHeader,
 } from '@netreel/wire';
-import type { KernelPort } from './contract.js';
+import type { KernelHabits, KernelPort } from './contract.js';
 import type { KernelEvent } from './events.js';
 import { evolveKernel } from './evolve.js';
-import { Kernel, type KernelHabits } from './kernel.js';
+import { Kernel } from './kernel.js';
 import { isRefused } from './refusal.js';
 import type { LinkRow } from './tables.js';
 

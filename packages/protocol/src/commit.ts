@@ -19,8 +19,8 @@ const KIND = { event: 0, input: 1, envelope: 2 } as const;
 
 function write(writer: Writer, tag: number, value: number, where: string): void {
   if (value === 0) return;
-  writer.uint32(tag);
-  writeInteger(writer, value, where);
+  if (value >>> 0 === value) writer.small(tag, value);
+  else writeInteger(writer.uint32(tag), value, where);
 }
 
 /** Writes `commit`, its fields in ascending order. Returns how many bytes of payloads it wrote. */
@@ -46,7 +46,7 @@ export function writeCommit(writer: Writer, commit: Commit, bodies: Bodies, keep
     if (record.kind === 'envelope') {
       writeEnvelope(writer, record, bodies, payloads);
     } else {
-      if (record.kind === 'input') writer.uint32(RECORD.kind).uint32(KIND.input);
+      if (record.kind === 'input') writer.small(RECORD.kind, KIND.input);
       bodies.write(writer, record.body);
     }
     writer.ldelim();
@@ -57,7 +57,7 @@ export function writeCommit(writer: Writer, commit: Commit, bodies: Bodies, keep
 /** Adds the envelope's payload, if it has one, to `payloads`. */
 function writeEnvelope(writer: Writer, record: EnvelopeRecord, bodies: Bodies, payloads?: FrameBytes[]): void {
   const { body, omitted } = record;
-  writer.uint32(RECORD.kind).uint32(KIND.envelope);
+  writer.small(RECORD.kind, KIND.envelope);
   write(writer, RECORD.target, record.target, 'record.target');
   write(writer, RECORD.arrivesAfterAt, record.arrivesAt - record.at, 'record.arrivesAt');
   const compiled = bodies.compiled(body);
@@ -75,7 +75,7 @@ function writeEnvelope(writer: Writer, record: EnvelopeRecord, bodies: Bodies, p
 }
 
 function writeDigest(writer: Writer, sizeBytes: number, digest: number): void {
-  writer.uint32(RECORD.payloadSize).uint32(sizeBytes);
+  writer.small(RECORD.payloadSize, sizeBytes);
   if (digest !== 0) writer.uint32(RECORD.payloadDigest).fixed32(digest);
 }
 

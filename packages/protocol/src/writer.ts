@@ -47,6 +47,14 @@ export class Writer {
     return this;
   }
 
+  /** A field whose tag is one byte and whose value has up to 32 bits, in one step: every record begins with several. */
+  small(tag: number, value: number): this {
+    this.reserve(6);
+    this.buf[this.pos] = tag;
+    this.pos = writeVarint(this.buf, this.pos + 1, value);
+    return this;
+  }
+
   bool(value: boolean): this {
     return this.uint32(value ? 1 : 0);
   }

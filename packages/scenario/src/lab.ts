@@ -28,6 +28,7 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     seed: shape.seed,
     ...(shape.behaviour === undefined ? {} : { fixed: shape.behaviour }),
     ...(shape.gossip === undefined ? {} : { largestSyncBytes: shape.gossip['largest-sync'] }),
+    ...(shape['flow-cache'] === false ? { flowCache: 'off' } : {}),
     ...(shape.shared === undefined ? {} : { sharedFolders: shape.shared }),
     ...new Topology(source, shape).build(),
   });

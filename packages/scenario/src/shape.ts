@@ -97,6 +97,8 @@ export const scenarioShape = z.strictObject({
   gossip: z.strictObject({
     'largest-sync': size.describe('Where Docker refuses a bulk sync (large-syncs-refused): at 20MB, or at this'),
   }).optional(),
+  'flow-cache': flag.optional()
+    .describe('With false, every packet takes the kernel\'s slow path. The history is the same'),
   'think-time': duration.default(100_000_000),
   'step-limit': duration.default(600_000_000_000),
   steps: steps.default([]),

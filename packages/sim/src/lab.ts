@@ -53,6 +53,9 @@ export interface SharedFolder {
   readonly parts: readonly string[];
 }
 
+/** `on` caches long flows; `eager` caches from the first packet, to test the cache. All write the same history. */
+export type FlowCacheMode = 'on' | 'off' | 'eager';
+
 export interface LabSpec {
   readonly name: string;
   readonly seed: number;
@@ -84,6 +87,8 @@ export interface LabSpec {
   readonly realPrograms?: readonly string[];
   /** Every periodic message is sent, those too that are certain to change nothing. */
   readonly restless?: boolean;
+  /** Of all kernels; `on` when absent. */
+  readonly flowCache?: FlowCacheMode;
   /**
    * Windows no longer than this, where the underlay would allow longer ones: a real program is answered once the window
    * is over that its question came in.

@@ -1,4 +1,4 @@
-import { adjustChecksum, internetChecksum, pseudoHeaderSum } from './checksum.js';
+import { adjustChecksum, internetChecksum, pseudoHeaderSum, wordChecksum } from './checksum.js';
 import { Generator } from '../test/generator.js';
 
 /** RFC 1071 section 4.1, as plainly as it can be written. */
@@ -70,4 +70,13 @@ describe('an adjusted checksum', () => {
       expect(adjustChecksum(before, old, now)).toBe(internetChecksum(bytes, 0, 20));
     }
   });
+});
+
+it('summing whole words gives the same checksum, at any offset and length', () => {
+  for (const byteAt of [() => 0, () => 255, (at: number) => at * 37 + (at >> 7)]) {
+    const bytes = Uint8Array.from({ length: 65_540 }, (_, at) => byteAt(at));
+    for (const end of [3, 4, 18, 19, 20, 22, 1500, 65_538]) {
+      expect(wordChecksum(new DataView(bytes.buffer), 3, end, 70_000)).toBe(internetChecksum(bytes, 3, end, 70_000));
+    }
+  }
 });

@@ -1,5 +1,6 @@
 // The Internet checksum. RFC 1071; incremental update RFC 1624 equation 3; pseudo header RFC 768, RFC 8200 section 8.1.
 
+import type { Frame } from './frame.js';
 import { ipv6Groups } from './ipv6-address.js';
 import type { Address, Ipv6 } from './ipv6-address.js';
 
@@ -29,6 +30,32 @@ export function internetChecksum(buffer: Uint8Array, start: number, end: number,
   // RFC 1071 section 4.1: an odd byte counts as if a zero followed.
   if (at < end) high += buffer[at]!;
   return ~fold(high * 256 + low + initial) & 0xffff;
+}
+
+/** {@link internetChecksum} for bytes that have a view, as frames do. Reads whole words, which is much faster. */
+export function wordChecksum(view: DataView, start: number, end: number, initial = 0): number {
+  // `total` wraps around; the sum of the lower halves is what is left of it without the upper ones.
+  let total = 0;
+  let upper = 0;
+  let at = start;
+  for (const last = end - 16; at <= last; at += 16) {
+    const first = view.getInt32(at);
+    const second = view.getInt32(at + 4);
+    const third = view.getInt32(at + 8);
+    const fourth = view.getInt32(at + 12);
+    total = (total + first + second + third + fourth) | 0;
+    upper = (upper + (first >>> 16) + (second >>> 16) + (third >>> 16) + (fourth >>> 16)) | 0;
+  }
+  let sum = fold(upper) + fold(total - (upper << 16)) + initial;
+  for (; at + 1 < end; at += 2) sum += view.getUint16(at);
+  if (at < end) sum += view.getUint8(at) << 8;
+  return ~fold(sum) & 0xffff;
+}
+
+/** The checksum of the UDP datagram or TCP segment from `at` to the frame's end, whose checksum field holds zero. */
+export function transportChecksum({ view, end }: Frame, at: number, protocol: number, source: Address,
+  target: Address): number {
+  return wordChecksum(view, at, end, pseudoHeaderSum(source, target, protocol, end - at));
 }
 
 /**

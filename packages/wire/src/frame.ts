@@ -29,6 +29,10 @@ export class Frame {
    * would find nothing. Whoever changes one sets this false. Bytes that came from elsewhere start with false.
    */
   summed = false;
+  /** How many TCP segments the frame stands for. With more than one it is a train, see tcp-train.ts. */
+  segments = 1;
+  /** The payload of each segment of a train; 0 for other frames. */
+  segmentBytes = 0;
   /** `buffer` again, for access to whole words. */
   readonly view: DataView;
 
@@ -38,6 +42,11 @@ export class Frame {
 
   get length(): number {
     return this.end - this.start;
+  }
+
+  /** The length of each frame that this one stands for: what an MTU limits. */
+  get wireLength(): number {
+    return this.end - this.start - (this.segments - 1) * this.segmentBytes;
   }
 
   /** A view of the bytes; valid until the frame is released. */
@@ -77,6 +86,8 @@ export class FramePool {
     frame.end = needed;
     frame.taken = true;
     frame.summed = false;
+    frame.segments = 1;
+    frame.segmentBytes = 0;
     this.#taken++;
     return frame;
   }
@@ -96,6 +107,8 @@ export class FramePool {
   copy(frame: Frame): Frame {
     const second = this.adopt(frame);
     second.summed = frame.summed;
+    second.segments = frame.segments;
+    second.segmentBytes = frame.segmentBytes;
     return second;
   }
 

@@ -43,7 +43,7 @@ export const {
 } = ipv6Address;
 export type { Ipv6, Address, Cidr6 } from './ipv6-address.js';
 export type { Flaw, Decoded } from './flaw.js';
-export const { internetChecksum, pseudoHeaderSum, adjustChecksum } = checksum;
+export const { internetChecksum, pseudoHeaderSum, adjustChecksum, transportChecksum, wordChecksum } = checksum;
 export const { HEADROOM } = frame;
 export import Frame = frame.Frame;
 export import FramePool = frame.FramePool;
@@ -92,7 +92,7 @@ export import TcpOptionValues = tcp.TcpOptionValues;
 export type { TcpPacket, TcpAddresses } from './tcp.js';
 export const { tcpOptionBytes, writeTcpOptions } = tcpOptions;
 export type { TcpOption, SackBlock } from './tcp-options.js';
-export const { cutTrain } = tcpTrain;
+export const { TRAIN_HEADER_BYTES, cutTrain, isTunnelledTrain, segmentsOf, splitTrain } = tcpTrain;
 export import TcpTrain = tcpTrain.TcpTrain;
 export const {
   VXLAN, VXLAN_PORT, checkVxlan, readVni, decodeVxlan, encodeVxlan, writeVxlanHeader, formatVxlan,

@@ -2,11 +2,13 @@
 // that follow each other (Linux: GSO and GRO). Here they are cut into the frames that a wire has, and joined again.
 
 import { read16, read32, write16, write32 } from './bytes.js';
-import { pseudoHeaderSum } from './checksum.js';
+import { pseudoHeaderSum, transportChecksum } from './checksum.js';
 import { ETHERNET, ETHERTYPE } from './ethernet.js';
-import type { Frame, FramePool } from './frame.js';
+import type { Frame, FramePool, FrameRange } from './frame.js';
 import { IPV4, IPV4_FRAGMENT, IPV4_MAX_BYTES, PROTOCOL, checkIpv4, sealIpv4Header } from './ipv4.js';
 import { TCP, TCP_FLAG, tcpChecksum, tcpHeaderBytes } from './tcp.js';
+import { UDP } from './udp.js';
+import { VXLAN } from './vxlan.js';
 
 /** Only IPv4 without options is cut and joined: everything stands at the same places. */
 const NETWORK = ETHERNET.LENGTH;
@@ -26,33 +28,75 @@ function headersOf(bytes: Uint8Array): number {
 
 /** The frames that a long segment stands for, each with `segmentBytes` of its payload; none if it is no TCP. */
 export function cutTrain(bytes: Uint8Array, segmentBytes: number, pool: FramePool): readonly Frame[] {
-  const headers = headersOf(bytes);
-  if (headers === 0 || segmentBytes <= 0) return [];
-  const sequence = read32(bytes, TRANSPORT + TCP.SEQUENCE);
-  const identification = read16(bytes, NETWORK + IPV4.IDENTIFICATION);
-  const flags = bytes[TRANSPORT + TCP.FLAGS]!;
-  const source = read32(bytes, NETWORK + IPV4.SOURCE);
-  const target = read32(bytes, NETWORK + IPV4.TARGET);
+  if (headersOf(bytes) === 0 || segmentBytes <= 0) return [];
+  return cut(bytes, NETWORK, segmentBytes, (sizeBytes) => pool.take(sizeBytes));
+}
+
+/** The IPv4 and TCP headers of a train that a simulated stack makes: TCP has a timestamp and no other option. */
+export const TRAIN_HEADER_BYTES = IPV4.LENGTH + TCP.LENGTH + 12;
+/** From the outer IPv4 header of a VXLAN packet to the inner one. */
+const TUNNEL_BYTES = IPV4.LENGTH + UDP.LENGTH + VXLAN.LENGTH + ETHERNET.LENGTH;
+
+/** A train of a simulated stack: full segments without a TCP checksum, in one VXLAN tunnel at most. */
+export type Train = FrameRange & Pick<Frame, 'segments' | 'segmentBytes'>;
+
+/** Gives the frame that segment `index` is written to. */
+type TakeFrame = (sizeBytes: number, index: number) => Frame;
+
+/** The frames that a train stands for. It may start at any header down to that of IPv4, and so do they. */
+export function segmentsOf(train: Train, take: TakeFrame): readonly Frame[] {
+  return cut(train.buffer.subarray(train.start, train.end), networkOf(train), train.segmentBytes, take);
+}
+
+/** Replaces a train of `pool` by its segments. */
+export function splitTrain(train: Frame, pool: FramePool): readonly Frame[] {
+  const segments = segmentsOf(train, (sizeBytes) => pool.take(sizeBytes, train.start));
+  pool.release(train);
+  return segments;
+}
+
+export function isTunnelledTrain(frame: Frame): boolean {
+  return frame.segments > 1 && networkOf(frame) >= TUNNEL_BYTES;
+}
+
+/** The offset of the innermost IPv4 header. Counted back from the end, which no layer moves. */
+function networkOf({ start, end, segments, segmentBytes }: Train): number {
+  return end - start - segments * segmentBytes - TRAIN_HEADER_BYTES;
+}
+
+function cut(bytes: Uint8Array, network: number, segmentBytes: number, take: TakeFrame): readonly Frame[] {
+  const headers = bytes.subarray(0, network + IPV4.LENGTH + tcpHeaderBytes(bytes, network + IPV4.LENGTH));
+  const source = read32(bytes, network + IPV4.SOURCE);
+  const target = read32(bytes, network + IPV4.TARGET);
   const frames: Frame[] = [];
-  for (let at = headers; at < bytes.length || frames.length === 0; at += segmentBytes) {
+  for (let at = headers.length; at < bytes.length || frames.length === 0; at += segmentBytes) {
     const end = Math.min(at + segmentBytes, bytes.length);
-    const frame = pool.take(headers + end - at);
+    const frame = take(headers.length + end - at, frames.length);
     const { buffer, start } = frame;
-    buffer.set(bytes.subarray(0, headers), start);
-    buffer.set(bytes.subarray(at, end), start + headers);
-    const network = start + NETWORK;
-    write16(buffer, network + IPV4.TOTAL_LENGTH, frame.length - NETWORK);
-    write16(buffer, network + IPV4.IDENTIFICATION, identification + frames.length);
-    sealIpv4Header(buffer, network);
-    const transport = start + TRANSPORT;
-    write32(buffer, transport + TCP.SEQUENCE, sequence + at - headers);
-    if (end < bytes.length) buffer[transport + TCP.FLAGS] = flags & ~LAST_FLAGS;
+    buffer.set(headers, start);
+    buffer.set(bytes.subarray(at, end), start + headers.length);
+    fitIpv4(frame, start + network, frames.length);
+    if (network >= TUNNEL_BYTES) {
+      const outer = start + network - TUNNEL_BYTES;
+      fitIpv4(frame, outer, frames.length);
+      write16(buffer, outer + IPV4.LENGTH + UDP.DATAGRAM_LENGTH, frame.end - outer - IPV4.LENGTH);
+    }
+    const transport = start + network + IPV4.LENGTH;
+    write32(buffer, transport + TCP.SEQUENCE, read32(buffer, transport + TCP.SEQUENCE) + at - headers.length);
+    if (end < bytes.length) buffer[transport + TCP.FLAGS]! &= ~LAST_FLAGS;
     write16(buffer, transport + TCP.CHECKSUM, 0);
-    write16(buffer, transport + TCP.CHECKSUM, tcpChecksum(buffer, transport, frame.end, source, target));
+    write16(buffer, transport + TCP.CHECKSUM, transportChecksum(frame, transport, PROTOCOL.tcp, source, target));
     frame.summed = true;
     frames.push(frame);
   }
   return frames;
+}
+
+/** Turns the copy of a train's IPv4 header at `at` into that of segment `index`. */
+function fitIpv4({ buffer, end }: Frame, at: number, index: number): void {
+  write16(buffer, at + IPV4.TOTAL_LENGTH, end - at);
+  write16(buffer, at + IPV4.IDENTIFICATION, read16(buffer, at + IPV4.IDENTIFICATION) + index);
+  sealIpv4Header(buffer, at);
 }
 
 /** Frames on their way out that follow each other in one connection, as one. */

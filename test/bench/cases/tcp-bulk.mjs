@@ -12,5 +12,5 @@ export const notes = Object.fromEntries(variants.map((variant) =>
 export function run(variant, { quick }) {
   const recording = !variant.endsWith('recording off');
   const lab = streamLab(variant.startsWith('overlay'), recording);
-  return measureBulk(lab, { warmUpBytes: quick ? 10_000_000 : 200_000_000, bytes: quick ? 20_000_000 : 300_000_000 });
+  return measureBulk(lab, { warmUpBytes: quick ? 1e7 : 1e9, bytes: quick ? 2e7 : 1e9 });
 }

@@ -2,7 +2,7 @@
 
 import { RandomStream } from '../../../packages/sim/dist/index.js';
 import { BenchLab, attach, done } from '../lab/hosts.mjs';
-import { PUBLISHED, RECORDINGS, measurePackets } from '../lab/packets.mjs';
+import { RECORDINGS, measurePackets, optionsOf } from '../lab/packets.mjs';
 
 const CONTAINERS = 16;
 const PARTNERS = 4;
@@ -10,10 +10,10 @@ const SUBNET = 0x0a00_0000;
 
 export const variants = RECORDINGS;
 export const notes =
-  Object.fromEntries(variants.map((variant) => [variant, `64 B of payload, K=16, 2 link hops. ${PUBLISHED}: 17.5`]));
+  Object.fromEntries(variants.map((variant) => [variant, '64 B of payload, K=16, 2 link hops']));
 
 export function run(variant, { quick }) {
-  const lab = new BenchLab(1, { recording: variant !== 'recording off' });
+  const lab = new BenchLab(1, optionsOf(variant));
   const [host] = lab.hosts;
   done(host.kernel.addBridge({ netns: 'host', name: 'br0' }));
   done(host.kernel.setUp(host.kernel.linkByName('host', 'br0')));
@@ -29,5 +29,5 @@ export function run(variant, { quick }) {
   });
   return measurePackets(lab, containers,
     { payloadBytes: 64, intervalNs: 20_000, warmUp: 200_000, count: quick ? 200_000 : 1_000_000,
-    traced: variant === 'hop traces', ns3Us: 17.5 });
+    traced: variant === 'hop traces' });
 }

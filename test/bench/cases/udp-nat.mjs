@@ -33,7 +33,7 @@ const RULES = [
 const CHAINS = [['nat', 'DOCKER'], ['filter', 'DOCKER'], ['filter', 'DOCKER-ISOLATION-STAGE-1'],
   ['filter', 'DOCKER-ISOLATION-STAGE-2'], ['filter', 'DOCKER-USER']];
 
-export const variants = ['routed', 'masqueraded'];
+export const variants = ['routed', 'masqueraded', 'masqueraded, flow cache off'];
 export const notes = Object.fromEntries(variants.map((variant) =>
   [variant, 'container, bridge, forwarding, NIC, host, and an answer; 64 B; each datagram counts; recording off']));
 
@@ -75,8 +75,8 @@ class Sender {
 }
 
 export function run(variant, { quick }) {
-  const lab = new BenchLab(2, { recording: false });
-  build(lab, variant === 'masqueraded');
+  const lab = new BenchLab(2, { recording: false, flowCache: !variant.endsWith('flow cache off') });
+  build(lab, variant !== 'routed');
   const [near, far] = lab.hosts;
   let arrived = 0;
   const server = far.kernel.sockets('host').udp();

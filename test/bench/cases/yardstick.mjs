@@ -50,7 +50,8 @@ export function run(variant, { quick }) {
     const own = [];
     for (let pair = 0; pair < (quick ? 1 : 2); pair++) {
       theirs.push(output(join(folder, 'ns3-udp'), [mode, quick ? '100000' : '400000']).cpuUsPerPacket);
-      const { measured } = output(process.execPath, ['--expose-gc', CHILD, ...ours, ...(quick ? ['--quick'] : [])]);
+      const { measured } = output(process.execPath, [...process.execArgv, CHILD, ...ours,
+        ...(quick ? ['--quick'] : [])]);
       own.push(measured.cpuUsPerPacket);
     }
     const timesDebian = spread(theirs.map((us, pair) => us / own[pair])).median;

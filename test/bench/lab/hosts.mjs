@@ -2,16 +2,20 @@
 
 import { Machine, defineLab } from '../../../packages/sim/dist/index.js';
 import { Kernel, evolveKernel, isRefused } from '../../../packages/kernel/dist/index.js';
-import { chainHash, genesisHash, historyCodec } from '../../../packages/protocol/dist/index.js';
+import { Recorder } from '../../../packages/lab/dist/index.js';
 import { World } from '../../../packages/world/dist/index.js';
-import { Uplink } from '../../../packages/host/dist/uplink.js';
-import { Frame, FramePool } from '../../../packages/wire/dist/index.js';
+import { kernelPort } from '../../../packages/host/dist/kernel-port.js';
+import { Uplink, crossedFrame } from '../../../packages/host/dist/uplink.js';
+import { FramePool } from '../../../packages/wire/dist/index.js';
 import { NOBODY } from './nobody.mjs';
+import { withReel } from './reel.mjs';
 
 export const UNDERLAY_LATENCY_NS = 200_000;
 const UNDERLAY_SUBNET = 0xc0a8_4100;
 const UNDERLAY_MTU = 1500;
 const PORT = 9;
+/** As in an embedded run. */
+const WINDOWS_A_BATCH = 256;
 
 /** What a control call answered, which must not be a refusal. */
 export function done(answer) {
@@ -25,15 +29,7 @@ class BenchHost {
     this.machine = machine;
     this.pool = pool;
     this.nic = 0;
-    this.kernel = new Kernel({
-      now: () => machine.now(),
-      schedule: (at, handler, argument) => machine.schedule(at, handler, argument),
-      cancel: (ticket) => machine.cancel(ticket),
-      random: (purpose) => machine.random(purpose),
-      newId: (kind, digits) => machine.newId(kind, digits),
-      emit: (event) => machine.emit(event),
-      transmit: (_link, frame, waitNs) => this.uplink.frame(frame, waitNs),
-    }, pool);
+    this.kernel = new Kernel(kernelPort(machine, (frame, waitNs) => this.uplink.frame(frame, waitNs)), pool);
     // No rule ever: nothing else of the faults is asked.
     this.uplink = new Uplink(machine, pool, { rules: new Map() });
   }
@@ -42,8 +38,8 @@ class BenchHost {
 
   onInput() {}
 
-  onEnvelope({ body: { frame } }) {
-    this.kernel.deliver(this.nic, frame instanceof Frame ? frame : this.pool.adopt(frame));
+  onEnvelope({ body }) {
+    this.kernel.deliver(this.nic, crossedFrame(body, this.pool));
   }
 
   evolve(event) {
@@ -51,9 +47,9 @@ class BenchHost {
   }
 }
 
-/** `count` hosts in one process. With `recording` their commits are encoded and hashed, as an embedded run does. */
+/** `count` hosts in one process. With `recording` they run inside `record` only. */
 export class BenchLab {
-  constructor(count, { recording, bitsPerSecond = 0 }) {
+  constructor(count, { recording, bitsPerSecond = 0, flowCache = true }) {
     const nodes = Array.from({ length: count }, (_, index) => ({
       name: `host${index + 1}`, kind: 'host', address: UNDERLAY_SUBNET + 11 + index, mac: 0x0200_0000_0001 + index,
     }));
@@ -61,20 +57,17 @@ export class BenchLab {
       mtu: UNDERLAY_MTU, subnet: UNDERLAY_SUBNET, prefix: 24, gateway: 0, pairs: [] } });
     this.pool = new FramePool();
     this.hosts = [];
-    this.recordedBytes = 0;
-    const chains = nodes.map(({ name }) => genesisHash(name));
+    this.recording = recording;
+    this.recordedBytes = () => 0;
     this.world = new World(lab, {
       recording,
       become: (machine) => {
         const host = new BenchHost(machine, this.pool);
+        if (!flowCache) host.kernel.flowCache.mode = 'off';
         machine.become(host);
         this.hosts.push(host);
       },
-      sink: (commit, node) => {
-        const bytes = historyCodec.encodeCommit(commit);
-        chains[node] = chainHash(chains[node], bytes);
-        this.recordedBytes += bytes.length;
-      },
+      sink: (commit, node) => this.recorder.sink(commit, node),
     });
     // All building happens at time 0, before the first window.
     for (const [index, { kernel }] of this.hosts.entries()) {
@@ -89,6 +82,30 @@ export class BenchLab {
 
   runUntil(at) {
     this.world.run(NOBODY, at);
+  }
+
+  /** Calls `work` with the product's recorder open, if the lab records. */
+  record(work) {
+    if (!this.recording) return work();
+    return withReel(this.world.lab, async (journal, run, sizeBytes) => {
+      this.recorder = await Recorder.open(this.world.lab, run, journal);
+      this.recordedBytes = sizeBytes;
+      return work();
+    });
+  }
+
+  /** Runs windows while `goesOn()`, and resolves when all of them are stored. */
+  async runWhile(goesOn) {
+    let stored;
+    while (goesOn()) {
+      for (let window = 0; window < WINDOWS_A_BATCH && goesOn(); window++) {
+        if (this.world.step(NOBODY) !== undefined) throw new Error('the traffic has stopped');
+      }
+      await stored;
+      stored = this.recorder?.flush();
+      await new Promise((resolve) => { setImmediate(resolve); });
+    }
+    await stored;
   }
 
   /** All frames that were lost, as text; empty when none was. */

@@ -39,7 +39,8 @@ class LittleNode {
     const { length } = machine.lab.nodes;
     machine.emit({ type: 'FdbLearned', bridge: 3, mac: 0x0242_ac11_0000 + (this.learned & 0xffff), port: 5 });
     if (length > 1 && !this.alone) {
-      machine.send((machine.index + 1) % length, { type: 'FrameCrossed', frame: this.frame });
+      machine.send((machine.index + 1) % length,
+        { type: 'FrameCrossed', frame: this.frame, segments: 0, segmentBytes: 0 });
     }
     machine.schedule(machine.now() + LATENCY_NS, this, undefined);
   }

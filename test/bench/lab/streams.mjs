@@ -1,15 +1,12 @@
 // TCP between two namespaces: one stream that never ends, or connections that come and go.
 
-import { measure } from '../measure.mjs';
+import { measureAsync } from '../measure.mjs';
 import { BenchLab, attach, done } from './hosts.mjs';
 import { addressOf, joinByOverlay } from './overlay.mjs';
 
-const MILLISECOND = 1_000_000;
 const PORT = 80;
 const SUBNET = 0x0a00_0000;
 const PIECE_BYTES = 65_536;
-/** How far a stream runs between two looks at the bytes that came: across a bridge that is some seven megabytes. */
-const STEP_NS = 100_000;
 
 /** A lab, and who speaks with whom in it. */
 export function streamLab(overlay, recording) {
@@ -70,15 +67,14 @@ export function measureBulk({ lab, client, server, address }, { warmUpBytes, byt
     };
     socket.onWritable = push;
   });
-  const receive = (goal) => {
-    while (received < goal) lab.runUntil(lab.world.until + STEP_NS);
-  };
-  receive(warmUpBytes);
-  const before = received;
-  const from = lab.world.until;
-  const { cpuUs, wallUs } = measure(() => receive(before + bytes));
-  return { mbPerWallSecond: (received - before) / wallUs, mbPerCpuSecond: (received - before) / cpuUs,
-    virtualMbPerSecond: (received - before) * 1000 / (lab.world.until - from) };
+  return lab.record(async () => {
+    await lab.runWhile(() => received < warmUpBytes);
+    const before = received;
+    const from = lab.world.until;
+    const { cpuUs, wallUs } = await measureAsync(() => lab.runWhile(() => received < before + bytes));
+    return { mbPerWallSecond: (received - before) / wallUs, mbPerCpuSecond: (received - before) / cpuUs,
+      virtualMbPerSecond: (received - before) * 1000 / (lab.world.until - from) };
+  });
 }
 
 /** Clients that connect, send a little, and are closed by the server; then the next. Some at a time. */
@@ -110,12 +106,11 @@ export function measureConnections({ lab, client, server, address }, { together,
     };
   };
   for (let i = 0; i < together; i++) within(client.host, begin);
-  const runTo = (goal) => {
-    while (ended < goal) lab.runUntil(lab.world.until + MILLISECOND);
-  };
-  runTo(warmUp);
-  const before = ended;
-  const { cpuUs, wallUs } = measure(() => runTo(before + count));
-  return { connectionsPerWallSecond: (ended - before) * 1e6 / wallUs,
-    connectionsPerCpuSecond: (ended - before) * 1e6 / cpuUs };
+  return lab.record(async () => {
+    await lab.runWhile(() => ended < warmUp);
+    const before = ended;
+    const { cpuUs, wallUs } = await measureAsync(() => lab.runWhile(() => ended < before + count));
+    return { connectionsPerWallSecond: (ended - before) * 1e6 / wallUs,
+      connectionsPerCpuSecond: (ended - before) * 1e6 / cpuUs };
+  });
 }

@@ -132,6 +132,7 @@ export class BridgeDevice extends NetDevice implements Handler<undefined> {
   /** To every other working port and, if `upToo`, to the own stack; each but the last gets a copy. */
   private flood(frame: Frame, ingress: NetDevice | undefined, upToo: boolean): void {
     const { ports, core } = this;
+    core.flowCache.abandonTrace();
     const source = ingress?.row;
     const deaf: LinkRow[] | undefined = Unheard.mayBe(frame) ? [] : undefined;
     let last: LinkRow | undefined;
@@ -174,6 +175,7 @@ export class BridgeDevice extends NetDevice implements Handler<undefined> {
     const recent = ingress.recentSource;
     if (recent !== undefined && recent.mac === source && recent.port === ingress) {
       recent.seenAt = now;
+      this.core.flowCache.trace?.refreshes(recent);
       return;
     }
     // A frame with the bridge's own address as its source comes from a loop or a forger.
@@ -192,6 +194,7 @@ export class BridgeDevice extends NetDevice implements Handler<undefined> {
       }
     }
     ingress.recentSource = entry;
+    this.core.flowCache.trace?.refreshes(entry);
   }
 
   /** The oldest row may be due. Rows go in the order in which they were learned. */

@@ -1,6 +1,7 @@
 // What all network devices share: counters, the checks at their two doors, and the way up to a bridge or a stack.
 
-import { ETHERNET, ETHERTYPE, type Frame, read16, read48 } from '@netreel/wire';
+import { ETHERNET, ETHERTYPE, type Frame, read16, read48, splitTrain } from '@netreel/wire';
+import { showFrame } from '../capture.js';
 import type { Device, DeviceCounters, KernelCore, Stack } from '../contract.js';
 import type { DropReason } from '../drop.js';
 import type { LinkRow } from '../tables.js';
@@ -72,31 +73,46 @@ export abstract class NetDevice implements Device {
     if (!row.up) return this.dropOut(this.present ? 'link-down' : 'device-gone', frame);
     if (!row.carrier) return this.dropOut('no-carrier', frame);
     const room = row.mtu + ETHERNET.LENGTH;
-    if (frame.end - frame.start > room && !fitsTagged(frame, room)) return this.dropOut('mtu-exceeded', frame);
+    if (frame.wireLength > room && !fitsTagged(frame, room)) return this.dropOut('mtu-exceeded', frame);
     return true;
   }
 
   /** A frame is on its way out. */
   protected sent(frame: Frame): void {
-    this.txPackets++;
-    this.txBytes += frame.end - frame.start;
-    if (this.core.tap !== undefined) this.core.tap.frame('out', this.row, frame);
+    this.countSent(frame.segments, frame.wireLength);
+    this.core.flowCache.trace?.passes(this, 'out', frame);
+    if (this.core.tap !== undefined) showFrame(this.core.tap, 'out', this.row, frame);
+  }
+
+  countSent(frames: number, sizeBytes: number): void {
+    this.txPackets += frames;
+    this.txBytes += frames * sizeBytes;
+  }
+
+  countReceived(frames: number, sizeBytes: number): void {
+    this.rxPackets += frames;
+    this.rxBytes += frames * sizeBytes;
+  }
+
+  /** Transmits the segments of a train one by one. */
+  protected transmitSegments(train: Frame): void {
+    for (const segment of splitTrain(train, this.core.pool)) this.transmit(segment);
   }
 
   /** A frame came in. False when it was dropped. */
   protected arrive(frame: Frame): boolean {
     const { row } = this;
-    const sizeBytes = frame.end - frame.start;
+    const sizeBytes = frame.wireLength;
     if (!row.up) return this.dropIn(this.present ? 'link-down' : 'device-gone', frame);
     if (sizeBytes < ETHERNET.LENGTH) return this.dropIn('bad-ethernet', frame);
-    this.rxPackets++;
-    this.rxBytes += sizeBytes;
-    if (this.core.tap !== undefined) this.core.tap.frame('in', row, frame);
+    this.countReceived(frame.segments, sizeBytes);
+    this.core.flowCache.trace?.passes(this, 'in', frame);
+    if (this.core.tap !== undefined) showFrame(this.core.tap, 'in', row, frame);
     return true;
   }
 
   /** Hands a frame that arrived to what stands on this device, to the bridge, or to the stack if it is meant for it. */
-  protected passUp(frame: Frame): void {
+  passUp(frame: Frame): void {
     if (this.stacked !== undefined && this.stacked.take(frame)) return;
     const bridge = this.bridge;
     if (bridge !== undefined) {
@@ -109,13 +125,13 @@ export abstract class NetDevice implements Device {
   }
 
   protected dropOut(reason: DropReason, frame: Frame): false {
-    this.txDropped++;
+    this.txDropped += frame.segments;
     this.core.drop(this.place, reason, frame);
     return false;
   }
 
   protected dropIn(reason: DropReason, frame: Frame): false {
-    this.rxDropped++;
+    this.rxDropped += frame.segments;
     this.core.drop(this.place, reason, frame);
     return false;
   }

@@ -24,15 +24,16 @@ export class Line {
     return this.count;
   }
 
-  /** How long until a frame of `sizeBytes` that is sent now has left; -1 when the queue is full. */
-  send(sizeBytes: number, now: SimTime): number {
+  /** How long until so many frames of `sizeBytes` that are sent now have left; -1 when the queue cannot take all. */
+  send(sizeBytes: number, now: SimTime, frames = 1): number {
     if (this.bitsPerSecond === 0) return 0;
-    if (this.waiting(now) === QUEUE_FRAMES_MAX) return -1;
-    const from = this.busyUntil > now ? this.busyUntil : now;
-    this.busyUntil = from + serialisationNs(sizeBytes, this.bitsPerSecond);
-    const at = this.first + this.count;
-    this.leavesAt[at >= QUEUE_FRAMES_MAX ? at - QUEUE_FRAMES_MAX : at] = this.busyUntil;
-    this.count++;
+    if (this.waiting(now) + frames > QUEUE_FRAMES_MAX) return -1;
+    const frameNs = serialisationNs(sizeBytes, this.bitsPerSecond);
+    if (this.busyUntil < now) this.busyUntil = now;
+    for (let left = frames; left > 0; left--) {
+      const at = this.first + this.count++;
+      this.leavesAt[at >= QUEUE_FRAMES_MAX ? at - QUEUE_FRAMES_MAX : at] = this.busyUntil += frameNs;
+    }
     return this.busyUntil - now;
   }
 }

@@ -15,11 +15,13 @@ export class NicDevice extends NetDevice {
   }
 
   transmit(frame: Frame): void {
+    this.core.flowCache.trace?.leaves(this, frame);
     if (!this.admits(frame)) return;
     const { port } = this.core;
-    const waitNs = this.line.send(frame.end - frame.start, port.now());
+    const waitNs = this.line.send(frame.wireLength, port.now(), frame.segments);
     if (waitNs < 0) {
-      this.dropOut('queue-full', frame);
+      if (frame.segments > 1) this.transmitSegments(frame);
+      else this.dropOut('queue-full', frame);
       return;
     }
     this.sent(frame);
@@ -31,6 +33,6 @@ export class NicDevice extends NetDevice {
       this.dropIn(this.present ? 'no-carrier' : 'device-gone', frame);
       return;
     }
-    if (this.arrive(frame)) this.passUp(frame);
+    if (this.arrive(frame)) this.core.flowCache.passUp(this, frame);
   }
 }

@@ -2,7 +2,7 @@
 // the agenda, which also keeps any path through bridges and stacks from nesting without end.
 
 import { type Handler, MICROSECOND } from '@netreel/sim';
-import type { Frame } from '@netreel/wire';
+import { type Frame, splitTrain } from '@netreel/wire';
 import type { Crossing } from '../contract.js';
 import { NetDevice } from './device.js';
 
@@ -22,6 +22,9 @@ export class VethDevice extends NetDevice implements Handler<Frame> {
   outlet: Outlet | undefined = undefined;
 
   transmit(frame: Frame): void {
+    this.core.flowCache.trace?.leaves(this, frame);
+    // Faults befall single segments.
+    if (frame.segments > 1 && this.core.crossing !== undefined) return this.transmitSegments(frame);
     if (!this.admits(frame)) return;
     this.sent(frame);
     if (this.core.crossing !== undefined) this.cross(this.core.crossing, frame);
@@ -49,7 +52,11 @@ export class VethDevice extends NetDevice implements Handler<Frame> {
 
   receive(frame: Frame): void {
     if (!this.arrive(frame)) return;
-    if (this.outlet === undefined || !this.outlet.take(frame)) this.passUp(frame);
+    const { core, outlet } = this;
+    if (outlet === undefined) return core.flowCache.passUp(this, frame);
+    for (const each of frame.segments > 1 ? splitTrain(frame, core.pool) : [frame]) {
+      if (!outlet.take(each)) this.passUp(each);
+    }
   }
 
   override close(): void {

@@ -18,6 +18,7 @@ export class VlanDevice extends NetDevice {
   }
 
   transmit(frame: Frame): void {
+    if (frame.segments > 1) return this.transmitSegments(frame);
     if (!this.admits(frame)) return;
     this.sent(frame);
     const { buffer } = frame;

@@ -42,6 +42,7 @@ export class VxlanPort implements TunnelReceiver {
       return;
     }
     frame.start = start + VXLAN.LENGTH;
+    this.core.flowCache.trace?.decapsulates(frame, device.learning, source);
     device.learning?.saw(read48(buffer, frame.start + ETHERNET.SOURCE), source);
     device.receive(frame);
   }

@@ -3,7 +3,7 @@
 
 import {
   ARP, ARP_OPERATION, ETHERNET, ETHERTYPE, IPV4, type Frame, type Ipv4, VXLAN, read16, read32, read48, writeArp,
-  writeEthernetHeader, writeVxlanHeader,
+  isTunnelledTrain, writeEthernetHeader, writeVxlanHeader,
 } from '@netreel/wire';
 import type { KernelCore, Stack, TunnelSender } from '../contract.js';
 import type { LinkRow } from '../tables.js';
@@ -41,6 +41,7 @@ export class VxlanDevice extends NetDevice implements TunnelSender {
   }
 
   transmit(frame: Frame): void {
+    if (isTunnelledTrain(frame)) return this.transmitSegments(frame);
     if (!this.admits(frame)) return;
     const { buffer, start } = frame;
     if (this.proxy && read16(buffer, start + ETHERNET.TYPE) === ETHERTYPE.arp && this.answer(frame)) return;

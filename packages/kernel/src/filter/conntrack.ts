@@ -164,6 +164,11 @@ export class Conntrack {
     const end: FlowEnd = { tuple, reply, hash, flow: undefined, next: this.ends.get(hash), verdict: new KeptVerdict(),
       newSource: changeOf(tuple, after, 'source', reply), newTarget: changeOf(tuple, after, 'target', reply) };
     this.ends.set(hash, end);
+    if (end.next !== undefined) {
+      // Of two flows with one tuple the newer one gets the packets, whatever was cached.
+      this.recent = NONE;
+      this.core.flowCache.flush();
+    }
     return end;
   }
 

@@ -109,6 +109,7 @@ export class Filter {
       this.crossings.set(bridge.name, free);
     }
     if (free) return true;
+    this.core.flowCache.abandonTrace();
     this.look(frame);
     // Pieces of a datagram come here as they are, and have no ports: no verdict is kept.
     return this.judge('FORWARD', frame, bridge, bridge) && this.turnBack(frame);
@@ -159,8 +160,9 @@ export class Filter {
   private track(frame: Frame): void {
     this.look(frame);
     const { end } = this;
-    if (end === undefined || this.quoting) return;
+    if (end === undefined || this.quoting) return this.core.flowCache.abandonTrace();
     this.flows.seen(end, tcpFlags(frame));
+    this.core.flowCache.trace?.tracks(this.flows, end, tcpFlags(frame));
     const { connection } = end.flow!;
     if (connection !== undefined && end.reply) this.connections!.seen(connection, tcpFlags(frame), true);
   }
@@ -243,6 +245,7 @@ export class Filter {
     if (end !== undefined) change = side === 'source' ? end.newSource : end.newTarget;
     else if (fresh !== undefined) change = changeOf(fresh.original, turned(fresh.reply), side, false);
     if (change === undefined) return;
+    this.core.flowCache.trace?.translates(frame, side, change);
     if (this.quoting) rewriteError(frame, side, change.address, change.port);
     else rewrite(frame, side, change.address, change.port);
   }

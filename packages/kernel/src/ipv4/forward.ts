@@ -53,13 +53,14 @@ export class Forwarding {
       return this.core.drop(this.netns, 'ttl-exceeded', frame);
     }
     const { mtu } = path.link;
-    const tooLarge = frame.end - start > mtu;
+    const tooLarge = frame.wireLength > mtu;
     if (tooLarge && (read16(buffer, start + IPV4.FRAGMENT) & IPV4_FRAGMENT.dontFragment) !== 0) {
       this.icmp.sendError(frame, ICMP_TYPE.unreachable, ICMP_UNREACHABLE.fragmentationNeeded, mtu);
       return this.core.drop(this.netns, 'fragmentation-needed', frame);
     }
     decrementTtl(buffer, start);
-    this.counters.ipForwDatagrams++;
+    this.counters.ipForwDatagrams += frame.segments;
+    this.core.flowCache.trace?.forwards(frame, this.counters);
     if (this.filter.active && !(this.filter.forward(frame, inLink, path.link)
       && this.filter.postrouting(frame, path.link, path.source))) return;
     if (tooLarge) this.output.sendFragments(path, frame, mtu);

@@ -59,7 +59,8 @@ export class Input {
     const unicast = (buffer[frame.start]! & 1) === 0;
     frame.start += ETHERNET.LENGTH;
     const { start } = frame;
-    this.counters.ipInReceives++;
+    this.counters.ipInReceives += frame.segments;
+    this.core.flowCache.trace?.receives(this.counters);
     const flaw = checkIpv4(buffer, start, frame.end);
     if (flaw !== undefined) {
       return this.core.drop(placeOf(device.row), flaw === 'bad-checksum' ? 'bad-checksum' : 'bad-ipv4', frame);
@@ -123,7 +124,8 @@ export class Input {
   private dispatch(path: Path, frame: Frame, unicast: boolean): void {
     const { buffer, start } = frame;
     const at = start + ipv4HeaderBytes(buffer, start);
-    this.counters.ipInDelivers++;
+    this.counters.ipInDelivers += frame.segments;
+    this.core.flowCache.trace?.dispatches(this.counters);
     switch (buffer[start + IPV4.PROTOCOL]) {
       case PROTOCOL.udp: return this.to.udp.receive(frame, at, unicast, read32(buffer, start + IPV4.SOURCE),
         read32(buffer, start + IPV4.TARGET));

@@ -3,7 +3,7 @@
 
 import { assert } from '@netreel/sim';
 import {
-  BROADCAST_MAC, ETHERNET, ETHERTYPE, IPV4, fragmentIpv4, read32, writeEthernetHeader,
+  BROADCAST_MAC, ETHERNET, ETHERTYPE, IPV4, fragmentIpv4, read32, splitTrain, writeEthernetHeader,
   type Frame, type Ipv4, type Mac,
 } from '@netreel/wire';
 import type { Device, KernelCore } from '../contract.js';
@@ -34,8 +34,10 @@ export class Output {
   }
 
   /** A fresh number to tell the fragments of one packet from those of the next (RFC 6864 section 4). */
-  nextIdentification(): number {
-    return this.identification = (this.identification + 1) & 0xffff;
+  nextIdentification(packets = 1): number {
+    const first = (this.identification + 1) & 0xffff;
+    this.identification = (this.identification + packets) & 0xffff;
+    return first;
   }
 
   /** An empty packet of `sizeBytes`, header included. */
@@ -45,7 +47,8 @@ export class Output {
 
   /** Sends an own packet; `frame` starts at its finished IPv4 header. Owns the frame. */
   send(path: Path, frame: Frame): void {
-    this.counters.ipOutRequests++;
+    this.counters.ipOutRequests += frame.segments;
+    this.core.flowCache.trace?.encapsulates(frame, this, this.counters);
     if (this.filter.active) {
       const passed = this.pastRules(path, frame);
       if (passed !== undefined) this.sendOn(passed, frame);
@@ -65,13 +68,14 @@ export class Output {
   }
 
   private sendOn(path: Path, frame: Frame): void {
-    if (frame.end - frame.start > this.routes.mtu(path)) this.sendFragments(path, frame, this.routes.mtu(path));
+    if (frame.wireLength > this.routes.mtu(path)) this.sendFragments(path, frame, this.routes.mtu(path));
     else this.transmit(path, frame);
   }
 
   /** Cuts a packet down to `mtu` unless it forbids that. */
   sendFragments(path: Path, frame: Frame, mtu: number): void {
     const { pool } = this.core;
+    if (frame.segments > 1) return splitTrain(frame, pool).forEach((each) => this.sendFragments(path, each, mtu));
     if (path.device === undefined) return this.core.drop(this.netns, 'no-route', frame);
     const pieces = fragmentIpv4(frame.bytes(), mtu);
     if (!pieces.ok) {

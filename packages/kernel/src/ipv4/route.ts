@@ -82,6 +82,7 @@ export class Routes {
     if (this.pathMtus.size === 0) return own;
     const learnt = this.pathMtus.get(path.target);
     if (learnt === undefined) return own;
+    this.core.flowCache.abandonTrace();
     if (learnt.until > this.core.port.now()) return learnt.mtu < own ? learnt.mtu : own;
     this.pathMtus.delete(path.target);
     return own;
@@ -93,6 +94,7 @@ export class Routes {
     // It never grows the estimate: RFC 1191 section 6.1 leaves that to the age alone.
     if (mtu >= this.mtu(this.find(target))) return;
     if (this.pathMtus.size >= PATH_MTUS_MAX) this.pathMtus.clear();
+    this.core.flowCache.flush();
     this.pathMtus.set(target, { mtu, until: this.core.port.now() + PATH_MTU_AGE_NS });
   }
 

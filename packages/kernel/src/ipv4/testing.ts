@@ -3,7 +3,8 @@
 import { describeFrame, type Ipv4, type Mac, parseIpv4, parseMac } from '@netreel/wire';
 import { formatTime } from '@netreel/sim';
 import { done, kernelUnderTest, linkOf, type KernelUnderTest } from '../testing.js';
-import type { Kernel, KernelHabits } from '../kernel.js';
+import type { KernelHabits } from '../contract.js';
+import type { Kernel } from '../kernel.js';
 import type { LinkRow } from '../tables.js';
 
 export const A_MAC = mac('02:00:00:00:00:0a');

@@ -51,6 +51,7 @@ export class Connections {
   /** One more packet, from the client or with `reply` from the real server. */
   seen(connection: BalancedConnection, tcpFlags: number, reply: boolean): void {
     const { row } = connection;
+    this.core.flowCache.trace?.balances(this, connection, tcpFlags, reply);
     const state = row.protocol === PROTOCOL.tcp ? nextState(row.state as ConnectionState, tcpFlags, reply)
       : row.state as ConnectionState;
     if (state !== row.state) {

@@ -2,8 +2,8 @@
 
 import type { RandomStream } from '@netreel/sim';
 import {
-  PROTOCOL, UDP, UDP_NO_CHECKSUM, checkUdp, checkUdpLength, read16, sealedRoom, udpChecksum, write16, writeUdpHeader,
-  type Address, type Frame, type Ipv4,
+  PROTOCOL, UDP, UDP_NO_CHECKSUM, checkUdp, checkUdpLength, read16, sealedRoom, splitTrain, transportChecksum, write16,
+  writeUdpHeader, type Address, type Frame, type Ipv4,
 } from '@netreel/wire';
 import type { KernelCore, TunnelReceiver, TunnelSender } from '../contract.js';
 import type { SnmpCounters } from '../network/snmp.js';
@@ -19,8 +19,6 @@ import { BoundUdpSocket } from './udp-socket.js';
 
 /** What the length field of IPv4 leaves for a payload, and the smaller one of IPv6. */
 const PACKET_BYTES_MAX = 65535;
-/** Below this a loop beats the call of `set`. */
-const COPY_BY_HAND_BYTES = 64;
 
 /** The sockets and tunnels of one namespace. */
 export class Udp implements NetworkErrorReceiver {
@@ -121,9 +119,10 @@ export class Udp implements NetworkErrorReceiver {
     const frame = layer.packet(payloadBytes);
     const { buffer } = frame;
     const at = frame.start + layer.headerBytes;
-    copyInto(buffer, at + UDP.LENGTH, payload);
+    buffer.set(payload, at + UDP.LENGTH);
     writeUdpHeader(buffer, at, socket.shownPort, port, payloadBytes, UDP_NO_CHECKSUM);
-    write16(buffer, at + UDP.CHECKSUM, udpChecksum(buffer, at, frame.end, source, target));
+    // RFC 768: a computed zero is sent as all ones.
+    write16(buffer, at + UDP.CHECKSUM, transportChecksum(frame, at, PROTOCOL.udp, source, target) || 0xffff);
     frame.summed = true;
     // RFC 1112 section 6.1: what is sent to a group stays on the link unless told otherwise.
     const ttl = path.kind === 'multicast' ? 1 : socket.ttl;
@@ -147,7 +146,15 @@ export class Udp implements NetworkErrorReceiver {
     const { headerBytes } = layer;
     const seals = sender.encrypted && this.security.seals(target);
     const mtu = seals ? sealedRoom(layer.mtu(path) - headerBytes) + headerBytes : layer.mtu(path);
-    if (frame.end - frame.start + UDP.LENGTH + headerBytes > mtu && sender.doesNotFit(frame, mtu)) return;
+    const tooLarge = frame.wireLength + UDP.LENGTH + headerBytes > mtu;
+    if (frame.segments > 1 && (seals || tooLarge)) {
+      for (const segment of splitTrain(frame, this.core.pool)) {
+        this.sendInPlace(segment, source, sourcePort, target, targetPort, sender);
+      }
+      return;
+    }
+    if (seals || tooLarge) this.core.flowCache.abandonTrace();
+    if (tooLarge && sender.doesNotFit(frame, mtu)) return;
     frame.start -= UDP.LENGTH;
     writeUdpHeader(frame.buffer, frame.start, sourcePort, targetPort, frame.end - frame.start, UDP_NO_CHECKSUM);
     const packet = seals ? this.security.seal(frame, target) : frame;
@@ -167,11 +174,17 @@ export class Udp implements NetworkErrorReceiver {
     if (flaw !== undefined) {
       return this.core.drop(this.netns, flaw === 'bad-checksum' ? 'bad-checksum' : 'bad-udp', frame);
     }
+    // A tunnel's train at a port that is no tunnel's: a socket gets the datagrams that a wire would carry.
+    if (frame.segments > 1 && !this.tunnels.has(read16(buffer, at + UDP.TARGET_PORT))) {
+      for (const segment of splitTrain(frame, this.core.pool)) this.receive(segment, at, answerable, source, target);
+      return;
+    }
     const payloadEnd = at + read16(buffer, at + UDP.DATAGRAM_LENGTH);
     const targetPort = read16(buffer, at + UDP.TARGET_PORT);
     const sourcePort = read16(buffer, at + UDP.SOURCE_PORT);
     const socket = this.find(target, targetPort, source, sourcePort);
     if (socket !== undefined) {
+      this.core.flowCache.trace?.delivers(this, frame, answerable, source, target);
       const ttl = layerOf(this.layers, target).ttlOf(frame);
       const accepted = socket.deliver(buffer, at + UDP.LENGTH, payloadEnd, source, sourcePort, target, ttl);
       if (!accepted) {
@@ -233,12 +246,4 @@ export class Udp implements NetworkErrorReceiver {
 function maySend(layer: NetworkLayer, source: Address, path: Path<Address>): boolean {
   if (layer.isLoopback(source) && path.kind !== 'local') return false;
   return layer.isLocal(source);
-}
-
-function copyInto(buffer: Uint8Array, at: number, payload: Uint8Array): void {
-  if (payload.length > COPY_BY_HAND_BYTES) {
-    buffer.set(payload, at);
-    return;
-  }
-  for (let i = 0; i < payload.length; i++) buffer[at + i] = payload[i]!;
 }

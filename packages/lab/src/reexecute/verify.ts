@@ -94,7 +94,8 @@ class Verifier {
     const maker = new NodeMaker({ nodejs: nodejsRepeating(this.cutOffs) });
     this.names = lab.nodes.map(({ name }) => name);
     this.chains = new Map(this.names.map((name) => [name, genesisHash(name)]));
-    this.world = new World(lab, { become: (machine) => maker.become(machine),
+    // On the slow path: every verification also checks the flow cache.
+    this.world = new World({ ...lab, flowCache: 'off' }, { become: (machine) => maker.become(machine),
       sink: (commit, node) => this.compare(commit, node) });
   }
 

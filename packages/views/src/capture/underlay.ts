@@ -1,6 +1,8 @@
 // What crossed the underlay, as a capture: the frames that histories hold. One interface for each sending node.
 
+import type { UnderlayMessage } from '@netreel/host/records';
 import type { FrameBytes, LabSpec } from '@netreel/sim';
+import { Frame, TRAIN_HEADER_BYTES, segmentsOf } from '@netreel/wire';
 import type { Placed } from '../lab-fold.js';
 import { interfaceBlock, packetBlock, sectionBlock } from './pcapng.js';
 
@@ -16,8 +18,20 @@ export const isFrame = ({ record }: Placed): boolean => record.body.type === 'Fr
 export function* capturedFrames(lab: LabSpec, records: Iterable<Placed>): Generator<Uint8Array> {
   for (const { node, record } of records) {
     if (record.kind !== 'envelope' || record.body.type !== 'FrameCrossed') continue;
-    const { buffer, start, end } = (record.body as unknown as { frame: FrameBytes }).frame;
-    yield packetBlock({ interface: node, at: record.at, bytes: buffer.subarray(start, end),
-      comments: [`${lab.nodes[node]!.name}/${record.sequence} to ${lab.nodes[record.target]!.name}`] });
+    const comments = [`${lab.nodes[node]!.name}/${record.sequence} to ${lab.nodes[record.target]!.name}`];
+    for (const { buffer, start, end } of wireFrames(record.body as FrameCrossed)) {
+      yield packetBlock({ interface: node, at: record.at, bytes: buffer.subarray(start, end), comments });
+    }
   }
+}
+
+type FrameCrossed = Extract<UnderlayMessage, { type: 'FrameCrossed' }>;
+
+/** The frame, or the segments of a train. */
+function wireFrames({ frame, segments, segmentBytes }: FrameCrossed): readonly FrameBytes[] {
+  // A recorded file may claim anything.
+  const payloadBytes = segments * segmentBytes;
+  if (payloadBytes === 0 || payloadBytes + TRAIN_HEADER_BYTES > frame.end - frame.start) return [frame];
+  return segmentsOf({ ...frame, segments, segmentBytes },
+    (sizeBytes) => Object.assign(new Frame(new Uint8Array(sizeBytes)), { end: sizeBytes }));
 }

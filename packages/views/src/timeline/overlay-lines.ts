@@ -82,7 +82,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   PowerReturned: () => 'has power again',
   CalmBroken: () => 'messages may get lost from now on',
   TombstonesReaped: ({ network }, names) => `old deletions on ${names.network(network)} forgotten`,
-  FrameCrossed: ({ frame }) => {
+  FrameCrossed: ({ frame, segments, segmentBytes }) => {
+    if (Number(segments) > 1) return `${Number(segments)} TCP segments of ${Number(segmentBytes)} bytes`;
     const { start, end } = frame as FrameBytes;
     return `frame of ${end - start} bytes`;
   },

@@ -32,7 +32,7 @@ export class ReceiveSpace {
 
   /** A segment of `bytes` arrived in its turn; small ones would fill the buffer with headers. */
   grow(bytes: number, mss: number): void {
-    if (this.promiseBytes < this.sizeBytes && 2 * bytes >= mss) this.promiseBytes += 2 * mss;
+    if (this.promiseBytes < this.sizeBytes && 2 * bytes >= mss) this.promiseBytes += 2 * Math.max(mss, bytes);
   }
 
   /** The window to announce while so much waits to be read. */

@@ -128,7 +128,7 @@ function takeBytes(connection: Connection, segment: Segment): void {
   const { acknowledging } = connection;
   if (early > 0) noteTwice(connection, segment.sequence, rcvNxt);
   if (count <= 0) return acknowledging.hurry();
-  acknowledging.arrived(segment.payloadBytes, segment.has(TCP_FLAG.psh), connection.heardAt,
+  acknowledging.arrived(segment.payloadBytes / segment.count, segment.has(TCP_FLAG.psh), connection.heardAt,
     connection.roundTrip.timeoutNs);
   if (sequence !== rcvNxt) {
     // RFC 5681 section 4.2: at once, so that the sender learns of the gap.

@@ -34,11 +34,12 @@ export class Scoreboard {
   againCount = 0;
   /** No segment before this place is lost and still to be sent again. */
   lostFrom = 0;
+  /** Segments sent so far, retransmissions included. */
+  sendings = 0;
   oldest: SentSegment | undefined = undefined;
   private newest: SentSegment | undefined = undefined;
   private ring: SentSegment[] = [];
   private head = 0;
-  private sendings = 0;
 
   /** Segments that are believed to be in the network: RFC 6675's pipe, RFC 9438's flight. */
   get inFlight(): number {

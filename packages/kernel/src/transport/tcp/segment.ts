@@ -16,6 +16,8 @@ export class Segment {
   /** Where the payload lies. */
   from = 0;
   to = 0;
+  /** How many equal segments it stands for. */
+  count = 1;
   readonly options = new TcpOptionValues();
 
   /** The segment at `at` to `end`, whose lengths have been checked. */

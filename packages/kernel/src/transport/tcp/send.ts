@@ -3,6 +3,7 @@
 import { TCP_FLAG } from '@netreel/wire';
 import { restartWindow } from './congestion.js';
 import type { Connection } from './connection.js';
+import { TRAIN_SEGMENTS_MIN, trainGoal } from './offload.js';
 import { optionBytes } from './options.js';
 import type { SentSegment } from './scoreboard.js';
 import { after, before, distance, plus } from './sequence.js';
@@ -22,8 +23,9 @@ function pushNew(connection: Connection): void {
   const { nxt } = connection;
   if (sent.count === 0) wakeFromIdle(connection);
   // RFC 3042: the first duplicates let new segments go beyond the window, and CUBIC does not mind them.
-  while (connection.inFlight < connection.cwnd && sendFresh(connection)) { /* until a window is full */ }
-  noteUse(connection);
+  const isDeferring = sendTrains(connection);
+  while (!isDeferring && connection.inFlight < connection.cwnd && sendFresh(connection)) { /* fills a window */ }
+  noteUse(connection, isDeferring && connection.cwnd * connection.mss <= connection.sendWindow);
   if (connection.nxt !== nxt && recovery.phase === 'open') armTailProbe(connection);
   // RFC 9293 section 3.8.6.1: with nothing on its way, only a probe can learn that the window opened.
   if (sent.count === 0 && connection.pending === 'none' && hasUnsent(connection)) {
@@ -31,10 +33,28 @@ function pushNew(connection: Connection): void {
   }
 }
 
-/** How far the window was used, in each window of data. */
-function noteUse(connection: Connection): void {
+/**
+ * Sends trains while there are data for them. True when the next one waits for room in a window: most of that is in
+ * flight then, so acknowledgments will come.
+ */
+function sendTrains(connection: Connection): boolean {
+  for (let goal = trainGoal(connection); goal > 0; goal = trainGoal(connection)) {
+    const { nxt, una, sendWindow } = connection;
+    const segmentBytes = connection.mss - optionBytes(connection);
+    const segments = Math.min(goal, Math.floor(distance(connection.dataEnd, nxt) / segmentBytes));
+    if (segments < TRAIN_SEGMENTS_MIN) break;
+    const count = segments * segmentBytes;
+    if (connection.inFlight + segments > connection.cwnd || distance(nxt, una) + count > sendWindow) return true;
+    noteSent(connection, segments, segmentBytes);
+    sendRange(connection, nxt, count, false, segments);
+  }
+  return false;
+}
+
+/** How far the window was used, in each window of data. `holdsTrain`: it has no room for a train that waits. */
+function noteUse(connection: Connection, holdsTrain: boolean): void {
   const { inFlight } = connection;
-  const full = inFlight >= connection.cwnd;
+  const full = holdsTrain || inFlight >= connection.cwnd;
   if (!before(connection.una, connection.useEnds)) {
     connection.mostInFlight = inFlight;
     connection.windowWasFull = full;
@@ -68,7 +88,7 @@ function endOfStream(connection: Connection): number {
  * nothing may go.
  */
 export function sendFresh(connection: Connection, evenSmall = false): boolean {
-  const { nxt, una, sent } = connection;
+  const { nxt, una } = connection;
   const data = distance(connection.dataEnd, nxt);
   const fin = connection.finQueued && data >= 0;
   if (data < 0 || (data === 0 && !fin)) return false;
@@ -79,19 +99,27 @@ export function sendFresh(connection: Connection, evenSmall = false): boolean {
   if (data > 0 && count === 0) return false;
   if (count < segmentBytes && !evenSmall && !smallMayGo(connection, count, data)) return false;
   const carriesFin = fin && count === data;
-  const end = plus(nxt, count + (carriesFin ? 1 : 0));
+  noteSent(connection, 1, count + (carriesFin ? 1 : 0));
+  if (count > 0 && count < segmentBytes) connection.smallEnd = connection.nxt;
+  sendRange(connection, nxt, count, carriesFin);
+  return true;
+}
+
+/** Moves SND.NXT past so many new segments of `length` each. */
+function noteSent(connection: Connection, segments: number, length: number): void {
+  const { sent } = connection;
   const first = sent.count === 0;
   const now = connection.side.core.port.now();
-  sent.append(nxt, end, now);
-  connection.nxt = end;
-  if (count > 0 && count < segmentBytes) connection.smallEnd = end;
+  for (let left = segments; left > 0; left--) {
+    const { nxt } = connection;
+    connection.nxt = plus(nxt, length);
+    sent.append(nxt, connection.nxt, now);
+  }
   connection.sentAt = now;
-  if (connection.recovery.phase === 'recovery') connection.reduction.sentSince++;
+  if (connection.recovery.phase === 'recovery') connection.reduction.sentSince += segments;
   if (first || connection.pending === 'probe' || connection.pending === 'none') {
     connection.armSender('timeout', connection.timeoutNs);
   }
-  sendRange(connection, nxt, count, carriesFin);
-  return true;
 }
 
 /** Whether a segment that is not full may go. */
@@ -103,11 +131,11 @@ function smallMayGo(connection: Connection, count: number, data: number): boolea
 }
 
 /** Puts bytes on the wire that the windows have let pass. */
-export function sendRange(connection: Connection, sequence: number, count: number, fin: boolean): void {
+export function sendRange(connection: Connection, sequence: number, count: number, fin: boolean, segments = 1): void {
   let flags: number = TCP_FLAG.ack;
   if (count > 0 && plus(sequence, count) === connection.dataEnd) flags |= TCP_FLAG.psh;
   if (fin) flags |= TCP_FLAG.fin;
-  transmit(connection, sequence, count, flags);
+  transmit(connection, sequence, count, flags, segments);
 }
 
 /** Sends what was lost, as far as the window goes, and after that what is new. */

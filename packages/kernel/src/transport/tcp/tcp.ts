@@ -188,6 +188,7 @@ export class Tcp implements TcpSide, NetworkErrorReceiver {
   /** `frame` starts at its network header, TCP at `at`; `unicast` unless it was sent to a group. Owns the frame. */
   receive(frame: Frame, at: number, unicast: boolean, source: Address, target: Address): void {
     const { buffer, end } = frame;
+    this.core.flowCache.trace?.delivers(this, frame, unicast, source, target);
     const flaw = frame.summed ? checkTcpLength(buffer, at, end) : checkTcp(buffer, at, end, source, target);
     if (flaw !== undefined) {
       return this.core.drop(this.netns, flaw === 'bad-checksum' ? 'bad-checksum' : 'bad-tcp', frame);
@@ -195,8 +196,9 @@ export class Tcp implements TcpSide, NetworkErrorReceiver {
     // RFC 9293 MUST-57: connections have two ends.
     if (!unicast) return this.core.drop(this.netns, 'not-for-us', frame);
     const { segment } = this;
-    this.counters.tcpInSegs++;
+    this.counters.tcpInSegs += frame.segments;
     segment.read(buffer, at, end, source, target);
+    segment.count = frame.segments;
     const held = this.connections.find(target, segment.targetPort, source, segment.sourcePort);
     if (held instanceof Connection) {
       receiveSegment(held, segment);

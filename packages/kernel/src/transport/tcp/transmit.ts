@@ -1,7 +1,7 @@
 // One segment goes out: header, options, checksum. RFC 9293 section 3.1, RFC 2018 section 4 (SACK blocks), RFC 7323.
 
 import {
-  PROTOCOL, TCP, TCP_FLAG, tcpChecksum, tcpOptionBytes, write16, writeTcpHeader, writeTcpOptions,
+  PROTOCOL, TCP, TCP_FLAG, tcpOptionBytes, transportChecksum, write16, writeTcpHeader, writeTcpOptions,
   type Address, type Frame, type TcpOption,
 } from '@netreel/wire';
 import { layerOf, type NetworkLayer } from '../../network/layer.js';
@@ -71,11 +71,15 @@ export function transmitSyn(side: TcpSide, ends: SegmentEnds, sequence: number, 
   return window;
 }
 
-/** A segment with `count` bytes from `sequence` on. It acknowledges all that has arrived. */
-export function transmit(connection: Connection, sequence: number, count: number, flags: number): void {
+/** A segment, or a train of `segments`, with `count` bytes from `sequence` on. It acknowledges all that has arrived. */
+export function transmit(connection: Connection, sequence: number, count: number, flags: number, segments = 1): void {
   const { side, layer, acknowledging } = connection;
   const frame = newSegment(layer, connection, sequence, connection.rcvNxt, flags, announceWindow(connection),
     takeOptions(connection), count);
+  if (segments > 1) {
+    frame.segments = segments;
+    frame.segmentBytes = count / segments;
+  }
   if (count > 0) {
     connection.sendRing.copy(distance(sequence, connection.ringStart), count, frame.buffer, frame.end - count);
     acknowledging.dataSent(side.core.port.now());
@@ -125,11 +129,12 @@ function newSegment(layer: NetworkLayer, ends: SegmentEnds, sequence: number, ac
 }
 
 function finish(side: TcpSide, layer: NetworkLayer, frame: Frame, source: Address, target: Address): void {
-  const { buffer, end } = frame;
+  const { buffer, segments } = frame;
   const at = frame.start + layer.headerBytes;
-  write16(buffer, at + TCP.CHECKSUM, tcpChecksum(buffer, at, end, source, target));
+  // The segments of a train get their checksums if it is ever cut.
+  if (segments === 1) write16(buffer, at + TCP.CHECKSUM, transportChecksum(frame, at, PROTOCOL.tcp, source, target));
   frame.summed = true;
-  side.counters.tcpOutSegs++;
+  side.counters.tcpOutSegs += segments;
   if ((buffer[at + TCP.FLAGS]! & TCP_FLAG.rst) !== 0) side.counters.tcpOutRsts++;
   const path = layer.find(target);
   if (path.device === undefined) side.core.drop(side.netns, 'no-route', frame);
