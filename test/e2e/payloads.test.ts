@@ -2,7 +2,9 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Ended, SCENARIOS, lastObject, netreel, temporaryFolder } from './command.js';
+import { historyCodec } from '@netreel/protocol';
+import { copyRun, reelFile } from '@netreel/runtime';
+import { type Ended, ROOT, SCENARIOS, lastObject, netreel, temporaryFolder } from './command.js';
 
 jest.setTimeout(300_000);
 const home = temporaryFolder();
@@ -50,6 +52,19 @@ it('says why frames are missing where it cannot be re-executed', async () => {
   const events = await type('events', file('bare.reel'), '--json');
   expect([events.status, events.stderr]).toEqual([0, stderr]);
   expect(events.stdout).toContain('"omitted":{"sizeBytes":');
+});
+
+it('a run of format 1 does not differ from its copy in format 2', async () => {
+  const old = join(ROOT, 'test/recordings/0.1.0/partition.reel');
+  const [source, target] = [reelFile(old), reelFile(file('copy.reel'))];
+  const { run } = (await source.runs())[0]!;
+  await copyRun(source, target, run, run, true, { manifest: {}, commit: (bytes) => {
+    const decoded = historyCodec.decodeCommit(bytes);
+    return decoded.ok ? historyCodec.encodeCommit(decoded.commit, false) : bytes;
+  } });
+  expect(await target.last(run, 'host1')).not.toEqual(await source.last(run, 'host1'));
+  await target.close();
+  expect(await type('diff', old, file('copy.reel'))).toMatchObject({ status: 0 });
 });
 
 it('a budget that is no number is refused', async () => {

@@ -15,3 +15,4 @@ export { bundleFlaw, bundleHead, contentHash } from './bundle.js';
 export { isKept, keepBundle, keptBundle, keptBundles, listingOf, type Listed } from '@netreel/engine';
 export { protoFiles } from './proto-text.js';
 export { SCHEMA_GENERATIONS, readsSchema, schemaVersion } from './version.js';
+export { withDigests } from './with-digests.js';

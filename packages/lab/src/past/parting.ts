@@ -1,9 +1,10 @@
 // Where the histories of two runs of the same lab first differ.
 
-import { describeRecord, historyCodec } from '@netreel/protocol';
+import { isDeepStrictEqual } from 'node:util';
+import { withDigests } from '@netreel/protocol';
 import type { StoredCommit } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/scenario';
-import type { Commit, HistoryRecord } from '@netreel/sim';
+import type { Commit } from '@netreel/sim';
 import type { Parting } from '@netreel/views';
 import { checkedCommits, decodeStored } from './stored-order.js';
 import type { MarkedRun } from './walk.js';
@@ -23,11 +24,13 @@ Promise<{ readonly partings: readonly (Parting | undefined)[]; readonly chains: 
   // Both runs are read in step; a commit waits, by node and number, until the other run has its counterpart.
   const sides = [a, b].map(({ journal, run, lab }) =>
     ({ run, commits: checkedCommits(journal, run, lab), waiting: names.map(() => new Map<number, StoredCommit>()) }));
+  const comparable = (run: string, node: number, stored: StoredCommit): Commit =>
+    withDigests(decodeStored(run, names[node]!, stored));
   const part = (node: number, number: number): void => {
     const [first, second] = sides.map(({ run, waiting }) => {
       const stored = waiting[node]!.get(number);
       waiting[node]!.clear();
-      return stored && decodeStored(run, names[node]!, stored);
+      return stored && comparable(run, node, stored);
     });
     partings[node] = firstDifference(node, first, second);
   };
@@ -39,7 +42,9 @@ Promise<{ readonly partings: readonly (Parting | undefined)[]; readonly chains: 
     const [node, stored] = value;
     const other = sides[1 - turn]!.waiting[node]!;
     const counterpart = other.get(stored.number);
-    if (counterpart?.chain === stored.chain) {
+    // Equal commits have different links in different history formats.
+    if (counterpart !== undefined && (counterpart.chain === stored.chain || isDeepStrictEqual(
+      comparable(sides[turn]!.run, node, stored), comparable(sides[1 - turn]!.run, node, counterpart)))) {
       other.delete(stored.number);
       chains.set(names[node]!, stored.chain);
       continue;
@@ -64,11 +69,9 @@ async function nextOpen(commits: ReturnType<typeof checkedCommits>,
 
 function firstDifference(node: number, first: Commit | undefined, second: Commit | undefined): Parting {
   const length = Math.max(first?.records.length ?? 0, second?.records.length ?? 0);
-  const line = (record: HistoryRecord | undefined): string => (record === undefined ? ''
-    : `${describeRecord(record, historyCodec)} ${Buffer.from(historyCodec.encodeRecord(record.body)).toString('hex')}`);
   for (let index = 0; index < length; index++) {
     const [was, is] = [first?.records[index], second?.records[index]];
-    if (line(was) === line(is)) continue;
+    if (isDeepStrictEqual(was, is)) continue;
     return { node, at: Math.min(was?.at ?? is!.at, is?.at ?? was!.at), first: was, second: is };
   }
   // The records are equal, the windows around them are not.

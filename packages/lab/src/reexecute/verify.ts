@@ -3,7 +3,7 @@
 
 import { NodeMaker } from '@netreel/host';
 import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
-import { describeRecord, genesisHash, historyCodec, historyHash } from '@netreel/protocol';
+import { describeRecord, genesisHash, historyCodec, historyHash, withDigests } from '@netreel/protocol';
 import { type DifferingProgram, type Journal, ProgramComparison, type RecordedCommit, type RecordedWindow, bringFiles,
   recordedWindows } from '@netreel/runtime';
 import { type Commit, type HistoryRecord, type LabSpec, SECOND, type SimTime, isOmitted } from '@netreel/sim';
@@ -162,12 +162,6 @@ function isSame({ commit, stored }: RecordedCommit, again: Commit): boolean {
   const bytes = historyCodec.encodeCommit(again, !commit.records.some(isOmitted));
   // A commit of format 1 is equal once it is written in today's format.
   return Buffer.compare(bytes, stored.bytes) === 0 || Buffer.compare(bytes, historyCodec.encodeCommit(commit)) === 0;
-}
-
-/** With digests in place of payloads, so that the lines of two records differ if their payloads do. */
-function withDigests(commit: Commit): Commit {
-  const decoded = historyCodec.decodeCommit(historyCodec.encodeCommit(commit, false));
-  return decoded.ok ? decoded.commit : commit;
 }
 
 function inputsOf(window: RecordedWindow): readonly Order[] {
