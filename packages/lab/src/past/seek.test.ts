@@ -54,8 +54,9 @@ const momentsOf = ({ lab, histories }: { lab: LabSpec; histories: RecordedRun['h
   return [0, last, ...Array.from({ length: 12 }, () => draws.below(last))];
 };
 
-describe.each(['file', 'memory'] as const)('a moment of a run in a journal of kind %s', (kind) => {
-  const journal = kind === 'file' ? fileJournal(join(folder, 'runs')) : memoryJournal();
+describe.each(['file', 'compressed', 'memory'] as const)('a moment of a run in a journal of kind %s', (kind) => {
+  const journal = kind === 'memory' ? memoryJournal()
+    : fileJournal(join(folder, `${kind}-runs`), { packed: kind === 'compressed' });
   let run: string;
   let recorded: RecordedRun;
   beforeAll(async () => {
