@@ -53,7 +53,11 @@ export class VethDevice extends NetDevice implements Handler<Frame> {
   receive(frame: Frame): void {
     if (!this.arrive(frame)) return;
     const { core, outlet } = this;
-    if (outlet === undefined) return core.flowCache.passUp(this, frame);
+    if (outlet === undefined) {
+      // A namespace without rules reaches its sockets in less time than a lookup in the cache takes.
+      const isShort = this.bridge === undefined && this.stack.filter?.active !== true;
+      return isShort ? this.passUp(frame) : core.flowCache.passUp(this, frame);
+    }
     for (const each of frame.segments > 1 ? splitTrain(frame, core.pool) : [frame]) {
       if (!outlet.take(each)) this.passUp(each);
     }
