@@ -121,8 +121,8 @@ export const engineEvents = defineRecords({
    * run was planned, 64 digits; the run's journal keeps the files. */
   FolderShared: { number: 1402, fields: { path: 'text', digest: 'text' } },
   /** What a program of Node.js did since it told last, at `since`. `container`: its name. `calls`: its system calls
-   * since it began; `digest`: of them, their answers and moments. `limit`: 'time' or 'memory' when the real machine had
-   * no more of it for the program, at `place`: no input says so. Changes no table. */
+   * since it began; `digest`: of them, their answers and moments. `limit`: 'time', 'memory' or 'heap' when a measured
+   * limit ended it, which no input says. `place`: where it was, or which memory limit. Changes no table. */
   ProgramMarked: {
     number: 1406,
     fields: { container: 'text', pid: 'int', program: 'text', since: 'ns', calls: 'int', digest: 'int', ended: 'flag',

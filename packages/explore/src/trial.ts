@@ -61,7 +61,8 @@ export class Life {
     const scenario = this.scenario = { ...given, meanwhile: this.meanwhile };
     this.operator = new ScenarioOperator(scenario);
     this.driver = branch === undefined ? this.operator : branched(scenario, this.operator, branch);
-    const maker = new NodeMaker({ nodejs: cutOffs === undefined ? nodejs : nodejsRepeating(new CutOffs(cutOffs)) });
+    const maker = new NodeMaker({ nodejs: cutOffs === undefined ? nodejs
+      : nodejsRepeating(new CutOffs(cutOffs, branch?.at)) });
     // Whatever record a scenario may ask for has to be there; the checks need few of them.
     const asksForRecords = (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.world = new World(scenario.lab, {

@@ -7,10 +7,10 @@ import { hasThreads, pythonProgram } from '@netreel/python';
 import type { CutOffs } from './cut-offs.js';
 import type { DebuggedProgram, Debugging } from './debugging.js';
 import { type Machine, theMachine } from './internals/machine.js';
-import type { Ending } from './internals/node.js';
 import { theStops } from './internals/stops.js';
 import { CallDigest } from './process/call-digest.js';
 import { readEnvFiles } from './process/env-files.js';
+import type { LimitSettings } from './process/limits.js';
 import { mainOf } from './process/main.js';
 import { NodeProcess } from './process/node-process.js';
 import { readCommandLine } from './process/options.js';
@@ -20,8 +20,8 @@ import { type NodeWith, productProgram } from './product/product-programs.js';
 const ROUNDS_NS = 10 * MILLISECOND;
 
 export function runtimeWith(cutOffs: CutOffs, debugging?: Debugging): NodejsRuntime {
-  const node: NodeWith = (sys, argv, given) => run(sys, argv, given, cutOffs);
-  return { run: (sys, argv) => run(sys, argv, {}, cutOffs, debugging?.programOf(sys)),
+  const node: NodeWith = (sys, argv, given) => run(sys, argv, given, { cutOffs, isBuiltIn: true });
+  return { run: (sys, argv) => run(sys, argv, {}, { cutOffs, isBuiltIn: false }, debugging?.programOf(sys)),
     program: (name) => (name === 'python' ? python(cutOffs) : productProgram(name, node)),
     hasThreads };
 }
@@ -30,7 +30,7 @@ const python = (cutOffs: CutOffs): Program | undefined =>
   pythonProgram({ cutOffs, digest: (whose) => new CallDigest(whose, () => undefined) });
 
 /** `given`: global values that the program finds. */
-function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, unknown>>, cutOffs: CutOffs,
+function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, unknown>>, settings: LimitSettings,
   debugged?: DebuggedProgram): Operation<number> {
   const machine = theMachine();
   if (typeof machine === 'string') {
@@ -48,23 +48,21 @@ function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, 
     sys.stdout(main.says);
     return 0;
   }
-  const node = new NodeProcess(sys, machine, line, bindingOf, cutOffs, undefined, undefined, debugged);
+  const node = new NodeProcess(sys, machine, line, bindingOf, settings, undefined, undefined, debugged);
   Object.assign(node.realm.global, given);
   try {
-    return yield* live(machine, sys, node, main);
+    const status = yield* live(machine, sys, node, main);
+    return node.isOutOfMemory ? sys.memoryGroup.killForMemory() : status;
   } finally {
     node.mark(true);
     for (const action of node.onEnd) action();
+    node.limits.account.close();
   }
 }
 
 function* live(machine: Machine, sys: Sys, node: NodeProcess, main: string): Operation<number> {
   const { loop, threads } = node;
-  threads.driver = { end, step: (thread, action) => {
-    const { foreseen } = node;
-    if (foreseen === undefined) enter(machine, thread, action);
-    else node.cutOff(foreseen);
-  } };
+  threads.driver = { end, step: (thread, action) => step(machine, thread, action) };
   node.onEnd.add(() => threads.end());
   step(machine, node, () => loop.call(() => node.realm.run(main)));
   for (;;) {
@@ -72,7 +70,7 @@ function* live(machine: Machine, sys: Sys, node: NodeProcess, main: string): Ope
     threads.turn();
     node.mark();
     yield* letPass(sys, node);
-    if (node.exitCode === undefined && !loop.isAlive) enter(machine, node, () => end(node));
+    if (node.exitCode === undefined && !loop.isAlive) step(machine, node, () => end(node));
     if (node.exitCode !== undefined) return node.exitCode;
     if (loop.isAlive) yield* sys.waitReadable([loop, ...threads.loops], Math.min(loop.nextAt, threads.nextAt));
   }
@@ -99,18 +97,16 @@ function end(node: NodeProcess): void {
   node.ended();
 }
 
-/** What it does at one moment, unless it is known to come to no end. */
+/** What it does at one moment. */
 function step(machine: Machine, node: NodeProcess, action: () => void): void {
   node.digest.moment(node.sys.now());
-  const { foreseen } = node;
-  if (foreseen === undefined) enter(machine, node, action);
-  else node.cutOff(foreseen);
+  enter(machine, node, action);
 }
 
-function debug(machine: Machine, { debugged, sources }: NodeProcess, action: () => void): Ending {
+function debug(machine: Machine, { debugged, sources }: NodeProcess, action: () => void): boolean {
   const stops = theStops();
   try {
-    return machine.node.confined(() => stops.within(debugged!, sources!.hasBegun, action), true);
+    return machine.node.confined(() => stops.within(debugged!, sources!.hasBegun, action));
   } finally {
     stops.over();
   }
@@ -118,21 +114,22 @@ function debug(machine: Machine, { debugged, sources }: NodeProcess, action: () 
 
 /** All code of the program runs in here. What V8 has once for a process is the program's meanwhile. */
 function enter(machine: Machine, node: NodeProcess, action: () => void): void {
+  const { limits } = node;
+  if (!limits.beforeStep()) return;
   const { callbacks, frames, promiseHooks } = machine;
   const outer = { callbacks: callbacks.current, frame: frames?.get(), hooks: promiseHooks.get() };
   callbacks.current = node.callbacks;
   frames?.set(undefined);
   if (outer.hooks !== undefined || node.promiseHooks !== undefined) promiseHooks.set(node.promiseHooks);
-  let ending: Ending;
+  let isDone: boolean;
   try {
-    ending = node.debugged === undefined ? machine.node.confined(action) : debug(machine, node, action);
+    isDone = node.debugged === undefined ? machine.node.confined(() => limits.account.owner.charge(action), limits)
+      : debug(machine, node, action);
   } finally {
     // Also when a bug of the simulator ended the step: the process goes on, and V8's callbacks are its own again.
     callbacks.current = outer.callbacks;
     frames?.set(outer.frame);
     if (outer.hooks !== undefined || node.promiseHooks !== undefined) promiseHooks.set(outer.hooks);
   }
-  const { main } = node;
-  if (ending === 'done' || node.hasEnded || main.hasEnded) return;
-  main.cutOff(ending === 'terminated' ? { limit: 'time', place: node.place } : { limit: 'memory', place: '' });
+  if (!node.main.hasEnded) limits.afterStep(!isDone && !node.hasEnded);
 }

@@ -67,6 +67,7 @@ export interface Sys {
   readSome(from?: TextSource): Operation<string | undefined>;
 
   readonly memory: Memory;
+  readonly memoryGroup: MemoryGroup;
   /** Counts work that is done without waiting: a command, a round of a loop, a line looked at. True when the present
    * time slice is used up: `if (sys.usesProcessor(1)) yield* sys.yieldProcessor();` */
   usesProcessor(steps: number): boolean;
@@ -106,8 +107,8 @@ export interface Sys {
 
   /** Signals that arrived and that this process catches. Without a catch SIGKILL, SIGTERM, SIGINT … end it with 128 +
     number
-   * (pid 1 of a container, like Linux's, only heeds those it catches, and SIGKILL). */
-  catchSignal(signal: Signal, handler: () => void): void;
+   * (pid 1 of a container, like Linux's, only heeds those it catches, and SIGKILL). No handler restores that. */
+  catchSignal(signal: Signal, handler: (() => void) | undefined): void;
 
   /** Tells the history what the program did since it told last. */
   mark(done: ProgramMark): void;
@@ -156,8 +157,8 @@ export interface ProgramMark {
   readonly digest: number;
   readonly ended: boolean;
   /** The limit of the real machine that ended it, if one did: no input says when that strikes. */
-  readonly limit: '' | 'time' | 'memory';
-  /** Where it was then, if that is known. */
+  readonly limit: '' | 'time' | 'memory' | 'heap';
+  /** For `time` where it was then, if that is known. For `memory` which limit it passed. */
   readonly place: string;
 }
 
@@ -169,6 +170,14 @@ export interface Memory {
   /** `owner`, any value, holds so many bytes from now on, instead of what it held before; 0 when it is gone. What a
    * process holds is let go when it ends. */
   hold(owner: unknown, sizeBytes: number): void;
+}
+
+/** The memory cgroup of a container, for runtimes that measure their programs themselves. */
+export interface MemoryGroup {
+  /** `--memory`. */
+  readonly memoryLimitBytes: number | undefined;
+  /** Ends the calling process as the OOM killer does. */
+  killForMemory(): never;
 }
 
 export interface RunOptions {
@@ -374,6 +383,8 @@ export interface ProcessTable {
   /** SIGSTOP and SIGCONT of a container: a paused process does not go on until it is resumed. */
   pause(pid: number): void;
   resume(pid: number): void;
+  /** `docker update` of the container that the process is in. */
+  setLimits(pid: number, limits: Limits): void;
   /** Whether `name` (a bare name or a path) can be run, by an image with these packages. */
   has(name: string, packages?: readonly string[]): boolean;
 }

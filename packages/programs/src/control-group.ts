@@ -2,7 +2,7 @@
 // they have so much memory, so many processes and so much of the processor.
 
 import type { SimTime } from '@netreel/sim';
-import type { ProcessIo } from './contract.js';
+import type { MemoryGroup, ProcessIo } from './contract.js';
 import { Processor } from './cpu.js';
 import { ProgramFailure } from './failure.js';
 import { CONTAINER_MEMORY_BYTES, MACHINE_MEMORY_BYTES, MemoryPool, ProcessMemory } from './memory.js';
@@ -26,7 +26,7 @@ export class MachineLimits {
 }
 
 /** Thousands of containers do nothing but sleep: what only a busy one needs comes when it is asked for. */
-export class ControlGroup {
+export class ControlGroup implements MemoryGroup {
   frozen = false;
   readonly held: (() => void)[] = [];
   limits: Limits | undefined = undefined;
@@ -85,6 +85,15 @@ export class ControlGroup {
     this.processRests();
     this.memories?.get(process)?.release();
     this.memories?.delete(process);
+  }
+
+  get memoryLimitBytes(): number | undefined {
+    return this.limits?.memoryBytes;
+  }
+
+  killForMemory(): never {
+    this.owner?.ranOutOfMemory?.();
+    throw new ProgramFailure(undefined, 'SIGKILL');
   }
 
   /** A limit of its own is kept by the kernel's OOM killer; elsewhere memory is refused. */

@@ -1,6 +1,6 @@
 export type {
   Program, Sys, Signal, ProcessSpec, ProcessIo, ProcessOrigin, ProcessTable, FileTree, FileStat, NetControl, NetView,
-  ProgramMark, RunOptions, Child, ServiceControl, TextSource, ProcessRow, TerminalView,
+  MemoryGroup, ProgramMark, RunOptions, Child, ServiceControl, TextSource, ProcessRow, TerminalView,
 } from './contract.js';
 export type { ProcessPort } from './process-port.js';
 export type { RealNews, RealProgram, WantedProgram } from './real-programs.js';

@@ -184,6 +184,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   }
 
   get memory(): Memory { return this.group.memoryOf(this.waiting); }
+  get memoryGroup(): ControlGroup { return this.group; }
 
   usesProcessor(steps: number): boolean {
     const isExhausted = this.group.usesProcessor(this.now(), steps);
@@ -238,9 +239,9 @@ export class Process implements Sys, Child, Numbered, Waiter {
     return this.own(this.world.port.packetSocket(this.start.netns, link));
   }
 
-  catchSignal(signal: Signal, handler: () => void): void {
-    this.catches ??= new Map();
-    this.catches.set(signal, handler);
+  catchSignal(signal: Signal, handler: (() => void) | undefined): void {
+    if (handler === undefined) this.catches?.delete(signal);
+    else (this.catches ??= new Map()).set(signal, handler);
   }
 
   *run(argv: readonly string[], options: RunOptions = {}): Operation<number> {

@@ -2,7 +2,7 @@
 
 import { type Handler, NEVER, RowMap, TextMap } from '@netreel/sim';
 import { catalogue, programNamed } from './catalogue.js';
-import { ControlGroup, MachineLimits } from './control-group.js';
+import { ControlGroup, type Limits, MachineLimits } from './control-group.js';
 import type { Credentials, Outlet, ProcessIo, ProcessRow, ProcessSpec, ProcessTable, Program, Signal,
   TextSource } from './contract.js';
 import { DEFAULT_SEARCH_PATH, programAt } from './loader.js';
@@ -181,6 +181,11 @@ export class Processes implements ProcessTable {
 
   list(pidns: string | undefined): readonly ProcessRow[] {
     return pidns === undefined || this.namespaces.has(pidns) ? this.namespaceOf(pidns).rows() : [];
+  }
+
+  setLimits(pid: number, limits: Limits): void {
+    const entry = this.entryOf(pid);
+    if (entry !== undefined) entry.group.limits = limits;
   }
 
   pause(pid: number): void {

@@ -11,7 +11,7 @@ export interface CallDigest {
   bytes(bytes: Uint8Array): void;
 }
 
-export interface CutOff { readonly limit: 'time' | 'memory'; readonly place: string }
+export interface CutOff { readonly limit: 'time' | 'memory' | 'heap'; readonly place: string }
 
 /** Where a limit of the machine ended programs in an execution that is repeated. */
 export interface CutOffs { at(calls: number, digest: number): CutOff | undefined }

@@ -45,7 +45,8 @@ export async function forkCommand(context: CommandContext, reference: string, op
       const { name, lab, manifest } = { ...plan, name: plan.manifest.name };
       const made = await createRun(files, { name, lab }, manifest.scenario, 'embedded', new Date(), forks);
       const index = new BackgroundIndex({ paths: context.paths, run: made.run });
-      const lived = await simulate(lab, operator, made.run, files, sharedPast(plan, fork), plan.cutOffs);
+      const lived = await simulate(lab, operator, made.run, files, sharedPast(plan, fork),
+        plan.cutOffs.forkedAt(at));
       const checks = scenario === undefined ? [] : await withCauses(context.paths, files, made.run,
         await evaluate(alone ? { ...scenario, steps: [] } : scenario, results, lived.ending, lived.until, files,
           made.run));

@@ -36,6 +36,12 @@ export class ProcessDriver implements ProcessOrigin {
     this.start(container, id);
   }
 
+  containerUpdated(container: string): void {
+    const pid = this.pids.get(container);
+    const { limits } = limitsOf(this.tables.containers.get(container)!.spec.host);
+    if (pid !== undefined && limits !== undefined) this.processes.setLimits(pid, limits);
+  }
+
   containerRemoved(container: string): void {
     this.early.delete(container);
   }

@@ -70,6 +70,7 @@ export class Reactor {
         sandbox.configure(this.tables.containers.get(event.id)!);
         return process.containerStarted(event);
       case 'ContainerRemoved': return process.containerRemoved(event.id);
+      case 'ContainerUpdated': return process.containerUpdated(event.id);
       case 'ContainerPaused': return process.pause(event.id);
       case 'ContainerUnpaused': return process.unpause(event.id);
       case 'ExecStarted': return process.execStarted(event);

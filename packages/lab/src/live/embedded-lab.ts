@@ -67,7 +67,7 @@ class EmbeddedLab implements LiveLab {
     private readonly past: LabPast | undefined, isDebugged: boolean) {
     const debugging = isDebugged ? new OpenDebugging(lab, () => this.maker.nodes, () => true) : undefined;
     const maker = this.maker = new NodeMaker({
-      nodejs: nodejsRepeating(past?.plan.cutOffs ?? new CutOffs(), debugging) });
+      nodejs: nodejsRepeating(past?.plan.cutOffs.forkedAt(past.fork.at) ?? new CutOffs(), debugging) });
     maker.onFailure = failureLog();
     this.world = new World(lab, { become: (machine) => maker.become(machine), 
       sink: past === undefined ? recorder.sink : comparing(past, recorder.sink) });

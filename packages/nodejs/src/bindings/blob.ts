@@ -7,12 +7,20 @@ import { guardObject } from './library-calls.js';
 import type { BindingMaker } from './maker.js';
 import { refusal } from './refused.js';
 
+/** By blob: an untouched buffer of its size, which counts towards the program's memory in place of its bytes. */
+const ballast = new WeakMap<object, unknown>();
+
 export const blob: BindingMaker = (node) => {
   const native = adoptingAll(node.realm, node.native('blob'));
   const { createBlob } = native as Record<string, (...given: unknown[]) => object>;
   return {
     ...native,
-    createBlob: (...given: unknown[]) => guarded(node.realm, createBlob!(...given)),
+    createBlob: (sources: readonly unknown[], ...rest: unknown[]) => {
+      const sizeBytes = sources.reduce((sum: number, each) => sum + ((each as Partial<ArrayBuffer>).byteLength ?? 0), 0);
+      const inner = guarded(node.realm, createBlob!(sources, ...rest));
+      ballast.set(inner, new node.realm.global['ArrayBuffer']!(sizeBytes));
+      return inner;
+    },
     createBlobFromFilePath: () => { throw refusal(node, 'fs.openAsBlob'); },
   };
 };

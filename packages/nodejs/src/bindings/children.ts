@@ -1,14 +1,15 @@
 // Other programs of the container, and `node` itself, as children of the program.
 
-import { type StreamSocket, UnixSocket } from '@netreel/kernel';
 import { type Child, type RunOptions, bytesOf } from '@netreel/programs';
 import type { Foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';
 import { ChildInput, ChildOutput } from '../process/child-streams.js';
 import type { Handle } from '../process/loop.js';
 import type { NodeProcess } from '../process/node-process.js';
+import { openChannel } from './channel.js';
 import type { BindingMaker } from './maker.js';
 import type { PipeStream } from './pipe.js';
+import { kill } from './process-methods.js';
 
 /** How the library asks for a child. */
 interface SpawnOptions {
@@ -74,6 +75,7 @@ class ChildProcess implements Handle {
   /** Set by the library. */
   onexit: ((exitCode: number, signal: string) => void) | undefined = undefined;
   #child: Child | undefined = undefined;
+  #closeChannel: (() => void) | undefined = undefined;
 
   readonly #context: AsyncContext | undefined;
 
@@ -97,26 +99,29 @@ class ChildProcess implements Handle {
     const channel = stdio.find(({ ipc }) => ipc === true)?.handle;
     // Pipes to nobody would keep this program alive.
     const child = started(node, options, () => (!sys.has(options.file) ? undefined
-      : sys.spawn(wordsOf(options), { ...variablesOf(options), ...streamsOf(node, stdio, () => this.#ended()),
+      : sys.spawn(wordsOf(options), { ...variablesOf(options), ...streamsOf(stdio, () => this.#ended()),
         lasting: true, background: options.detached === true })));
     if (child === undefined) return missing(node, options);
-    if (channel !== undefined) attach(node, channel, openChannel(node, child.pid));
+    if (channel !== undefined) {
+      const [near, childEnded] = openChannel(node, child.pid);
+      channel.attachChannel(near);
+      this.#closeChannel = childEnded;
+    }
     this.#child = child;
     this.pid = child.pid;
     loop.handles.add(this);
+    node.digest.effect();
     return 0;
   }
 
   kill(signal: number): number {
-    const { realm: { uv }, sys } = this.#node;
-    if (this.#child === undefined || this.#child.exitCode !== undefined) return uv['UV_ESRCH']!;
-    if (signal === 0) return 0;
-    const name = this.#node.signalOf(signal);
-    return name === undefined ? uv['UV_EINVAL']! : sys.kill(this.pid, name) ? 0 : uv['UV_ESRCH']!;
+    const isRunning = this.#child !== undefined && this.#child.exitCode === undefined;
+    return isRunning ? kill(this.#node, this.pid, signal) : this.#node.realm.uv['UV_ESRCH']!;
   }
 
   #ended(): void {
     const { loop } = this.#node;
+    this.#closeChannel?.();
     loop.soon(() => {
       loop.forget(this);
       const { endedBy, exitCode } = this.#child!;
@@ -135,38 +140,19 @@ class ChildProcess implements Handle {
   getAsyncId(): number { return 0; }
 }
 
-/** By namespace and process: the far end of a channel for messages, until its program takes it. */
-const channels = new Map<string, StreamSocket>();
-
-const channelOf = ({ sys }: NodeProcess, pid: number): string => `${sys.net.netns}/${pid}`;
-
-function openChannel(node: NodeProcess, pid: number): StreamSocket {
-  const [near, far] = UnixSocket.pair();
-  channels.set(channelOf(node, pid), far);
-  return near;
-}
-
-/** What this program was given by the one that forked it. */
-export function takeChannel(node: NodeProcess): StreamSocket | undefined {
-  const name = channelOf(node, node.sys.pid);
-  const channel = channels.get(name);
-  channels.delete(name);
-  return channel;
-}
-
 /** What the child reads and writes: pipes of this program's, its own streams, or nothing. */
-function streamsOf(node: NodeProcess, stdio: readonly Stdio[], ended: () => void): Streams {
+function streamsOf(stdio: readonly Stdio[], ended: () => void): Streams {
   const input = new ChildInput();
   const outputs = [1, 2].map((descriptor) => {
     const { type, handle } = stdio[descriptor] ?? { type: 'ignore' };
     if (type === 'ignore') return { take: NOWHERE };
     if (handle === undefined) return undefined;
     const output = new ChildOutput();
-    attach(node, handle, output);
+    handle.attach(output);
     return output;
   });
   const [first] = stdio;
-  if (first?.handle !== undefined) attach(node, first.handle, input);
+  if (first?.handle !== undefined) first.handle.attach(input);
   else input.close();
   const [stdout, stderr] = outputs;
   return {
@@ -178,10 +164,6 @@ function streamsOf(node: NodeProcess, stdio: readonly Stdio[], ended: () => void
       ended();
     },
   };
-}
-
-function attach(node: NodeProcess, handle: PipeStream, socket: StreamSocket): void {
-  handle.attach(node.sys.own(socket));
 }
 
 /** Runs a program to its end. One that takes time cannot be waited for: no time passes within a step. */
@@ -199,6 +181,7 @@ function spawnSync(node: NodeProcess, options: SpawnOptions): Foreign {
   if (child === undefined) {
     return realm.object({ error: missing(node, options), status: null, signal: null, output: null });
   }
+  node.digest.effect();
   const output = texts.map((text, descriptor) => (descriptor === 0 || stdio[descriptor]?.type === 'inherit' ? null
     : realm.buffer(bytesOf(text))));
   const isKilled = child.endedBy !== undefined;

@@ -4,17 +4,18 @@
 import type { AsyncContext } from '../process/async-context.js';
 import type { Handle as LoopHandle } from '../process/loop.js';
 import type { NodeProcess } from '../process/node-process.js';
+import { Descriptor, type Watched } from './descriptor.js';
 
-/** A socket of the simulated kernel, as far as every handle needs it. */
-export interface Watched {
-  onReadable: (() => void) | undefined;
-  onWritable?: (() => void) | undefined;
-  close(): void;
+/** A handle on its way to another process. */
+export interface PassedHandle {
+  readonly descriptor: Descriptor;
+  /** Makes the receiver's handle. */
+  open(receiver: NodeProcess): Handle;
 }
 
 export abstract class Handle implements LoopHandle {
   readonly #node: NodeProcess;
-  #watched: Watched | undefined = undefined;
+  #descriptor: Descriptor | undefined = undefined;
   held = true;
   isClosed = false;
   #asyncId: number | undefined = undefined;
@@ -43,24 +44,55 @@ export abstract class Handle implements LoopHandle {
   close(callback?: () => void): void {
     if (this.isClosed) return;
     this.isClosed = true;
-    const { loop, sys } = this.#node;
+    const { loop, sys, digest } = this.#node;
     loop.forget(this);
-    const watched = this.#watched;
-    if (watched !== undefined) {
-      watched.onReadable = undefined;
-      if ('onWritable' in watched) watched.onWritable = undefined;
-      watched.close();
-      sys.disown(watched);
-    }
     loop.closing(() => callback?.call(this), this.#context);
+    if (this.#descriptor === undefined) return;
+    this.#descriptor.close();
+    sys.disown(this.#descriptor);
+    digest.effect();
   }
 
-  /** From now on the loop hears of the socket. */
-  protected watch(socket: Watched): void {
+  /** A second reference to its socket, for another process. Undefined when it cannot be passed. */
+  pass(): PassedHandle | undefined {
+    const descriptor = this.isClosed || this.copyFor === undefined ? undefined : this.#descriptor?.duplicate();
+    return descriptor && { descriptor, open: (receiver) => {
+      const copy = this.copyFor!(receiver);
+      copy.#descriptor = receiver.sys.own(descriptor);
+      copy.received();
+      return copy;
+    } };
+  }
+
+  /** A handle of `receiver` on the same socket. */
+  protected copyFor?(receiver: NodeProcess): Handle;
+
+  /** Called on that copy once it holds the socket. */
+  protected received(): void {}
+
+  /** The socket is closed with this handle, or with the process. */
+  protected hold<S extends Watched>(socket: S): S {
+    const { sys } = this.#node;
+    sys.disown(socket);
+    this.#descriptor = sys.own(Descriptor.of(socket));
+    return socket;
+  }
+
+  /** From now on the loop is told of the events of the socket that it holds. */
+  protected watch(): void {
     const { loop } = this.#node;
-    this.#watched = socket;
     loop.handles.add(this);
-    socket.onReadable = () => loop.mark(this);
-    if ('onWritable' in socket) socket.onWritable = () => loop.mark(this);
+    this.#descriptor!.onEvent = () => loop.mark(this);
+  }
+
+  /** The result of a system call that may have changed the socket, as a libuv status. */
+  protected statusOf(error: string | undefined): number {
+    this.#node.digest.effect();
+    return error === undefined ? 0 : this.codeOf(error);
+  }
+
+  codeOf(errno: string): number {
+    const { uv } = this.#node.realm;
+    return uv[`UV_${errno}`] ?? uv['UV_EINVAL']!;
   }
 }

@@ -4,7 +4,8 @@ import type { StreamSocket } from '@netreel/kernel';
 import type { UnixListener } from '@netreel/programs';
 import type { NodeProcess } from '../process/node-process.js';
 import { StandardStream } from '../process/standard.js';
-import { takeChannel } from './children.js';
+import { type ChannelEnd, dropIncoming, takeChannel } from './channel.js';
+import { Handle } from './handle.js';
 import type { BindingMaker } from './maker.js';
 import { StreamHandle, type StreamRequest } from './stream.js';
 
@@ -14,7 +15,11 @@ export class PipeStream extends StreamHandle {
   onconnection: ((status: number, client?: PipeStream) => void) | undefined = undefined;
   #socket: StreamSocket | undefined = undefined;
   #listener: UnixListener | undefined = undefined;
+  #channel: ChannelEnd | undefined = undefined;
+  /** Of the socket file that it made. */
   #path = '';
+  /** Read by the library: the handle that came with the last bytes of an IPC channel. */
+  pendingHandle: Handle | undefined = undefined;
 
   constructor(node: NodeProcess) {
     super(node, () => this.#socket);
@@ -25,29 +30,73 @@ export class PipeStream extends StreamHandle {
 
   /** It is the near end of this connection. */
   attach(socket: StreamSocket): void {
-    this.#socket = socket;
-    this.watch(socket);
+    this.#socket = this.hold(socket);
+    this.watch();
     if (socket.readable()) this.#node.loop.mark(this);
   }
 
+  readonly #dropIncoming = (): void => { dropIncoming(this.#channel!); };
+
+  attachChannel(channel: ChannelEnd): void {
+    this.#channel = channel;
+    this.attach(channel.socket);
+    this.#node.onEnd.add(this.#dropIncoming);
+  }
+
   open(descriptor: number): number {
-    const socket = descriptor <= 2 ? new StandardStream(this.#node, descriptor) : takeChannel(this.#node);
-    if (socket === undefined) return this.codeOf('EBADF');
-    this.attach(this.#node.sys.own(socket));
+    if (descriptor <= 2) {
+      this.attach(new StandardStream(this.#node, descriptor));
+      return 0;
+    }
+    const channel = takeChannel(this.#node);
+    if (channel === undefined) return this.codeOf('EBADF');
+    this.attachChannel(channel);
     return 0;
+  }
+
+  override writeUtf8String(request: StreamRequest, text: string, handle?: unknown): number {
+    return this.#withHandle(super.writeUtf8String(request, text), handle);
+  }
+
+  override writeBuffer(request: StreamRequest, bytes: Uint8Array, handle?: unknown): number {
+    return this.#withHandle(super.writeBuffer(request, bytes), handle);
+  }
+
+  /** The library sends one handle at a time and keeps a received one until its message is complete, so a handle may
+   * arrive ahead of its bytes. */
+  #withHandle(status: number, handle: unknown): number {
+    const passed = status === 0 && this.#channel !== undefined && handle instanceof Handle ? handle.pass() : undefined;
+    if (passed === undefined) return status;
+    this.#channel!.outgoing.push(passed);
+    return this.statusOf(undefined);
+  }
+
+  protected override beforeRead(): void {
+    this.pendingHandle = this.#channel?.incoming.shift()?.open(this.#node);
+  }
+
+  protected override copyFor(receiver: NodeProcess): PipeStream {
+    const copy = newPipe(receiver);
+    copy.#socket = this.#socket;
+    copy.#listener = this.#listener;
+    return copy;
+  }
+
+  protected override received(): void {
+    if (this.#socket !== undefined) this.watch();
   }
 
   bind(path: string): number {
     this.#path = this.#node.absolute(path);
     const listener = this.#node.sys.unixListener(this.#path);
     if (typeof listener === 'string') return this.codeOf(listener);
-    this.#listener = listener;
-    return 0;
+    this.#listener = this.hold(listener);
+    return this.statusOf(undefined);
   }
 
   listen(): number {
     if (this.#listener === undefined) return this.codeOf('EINVAL');
-    this.watch(this.#listener);
+    this.watch();
     return 0;
   }
 
@@ -56,7 +105,7 @@ export class PipeStream extends StreamHandle {
   connect(request: StreamRequest, path: string): number {
     const socket = this.#node.sys.unixSocket(this.#node.absolute(path));
     if (typeof socket !== 'string') this.attach(socket);
-    const status = typeof socket === 'string' ? this.codeOf(socket) : 0;
+    const status = this.statusOf(typeof socket === 'string' ? socket : undefined);
     this.#node.loop.complete(() => request.oncomplete(status, this, request, true, true));
     return 0;
   }
@@ -68,18 +117,22 @@ export class PipeStream extends StreamHandle {
 
   #accept(listener: UnixListener): void {
     for (let socket = listener.accept(); socket !== undefined; socket = listener.accept()) {
-      const client = new PipeStream(this.#node);
-      client.attach(this.#node.sys.own(socket));
+      const client = newPipe(this.#node);
+      client.attach(socket);
       this.call(() => this.onconnection!(0, client));
     }
   }
 
   /** As libuv does, a server takes its file with it. */
   override close(callback?: () => void): void {
-    if (!this.isClosed && this.#listener !== undefined) this.#node.sys.files.remove(this.#path);
+    if (!this.isClosed && this.#listener !== undefined && this.#path !== '') this.#node.sys.files.remove(this.#path);
+    if (this.#node.onEnd.delete(this.#dropIncoming)) this.#dropIncoming();
     super.close(callback);
   }
 }
+
+const newPipe = ({ realm }: NodeProcess): PipeStream =>
+  new (realm.internalBinding('pipe_wrap')['Pipe']!)() as unknown as PipeStream;
 
 export const pipeWrap: BindingMaker = (node) => ({
   Pipe: class Pipe extends PipeStream {

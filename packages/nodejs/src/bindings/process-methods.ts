@@ -26,7 +26,8 @@ export const processMethods: BindingMaker = (node) => {
       return before;
     },
     memoryUsage: (fields: Float64Array) => fields.set([RESIDENT_BYTES, HEAP_BYTES, HEAP_BYTES / 2, 1e6, 1e5]),
-    rss: () => RESIDENT_BYTES, constrainedMemory: () => 0, availableMemory: () => 1e9,
+    rss: () => RESIDENT_BYTES, constrainedMemory: () => sys.memoryGroup.memoryLimitBytes ?? 0,
+    availableMemory: () => 1e9,
     cpuUsage: (fields: Float64Array) => { fields.fill(0); },
     threadCpuUsage: (fields: Float64Array) => { fields.fill(0); },
     resourceUsage: (fields: Float64Array) => { fields.fill(0); },
@@ -73,12 +74,15 @@ function folderAt({ realm, sys }: NodeProcess, path: string): string {
     syscall: 'chdir', path: sys.cwd, dest: path });
 }
 
-function kill({ realm, sys, signalOf }: NodeProcess, pid: number, number: number): number {
+/** kill(2), with a libuv status. */
+export function kill({ realm, sys, signalOf, digest }: NodeProcess, pid: number, number: number): number {
   const { UV_EINVAL, UV_ESRCH } = realm.uv;
   if (number === 0) return sys.processes().some((row) => row.pid === pid) ? 0 : UV_ESRCH!;
   const signal = signalOf(number);
   if (signal === undefined) return UV_EINVAL!;
-  return sys.kill(pid, signal) ? 0 : UV_ESRCH!;
+  const isSent = sys.kill(pid, signal);
+  digest.effect();
+  return isSent ? 0 : UV_ESRCH!;
 }
 
 function loadEnvFile(node: NodeProcess, path = '.env'): void {

@@ -1,5 +1,6 @@
 // Signals that the program catches.
 
+import type { Signal as SignalName } from '@netreel/programs';
 import type { NodeProcess } from '../process/node-process.js';
 import type { Handle } from '../process/loop.js';
 import type { BindingMaker } from './maker.js';
@@ -9,7 +10,7 @@ class CaughtSignal implements Handle {
   held = true;
   /** Set by the library. */
   onsignal: ((number: number) => void) | undefined = undefined;
-  #isCaught = false;
+  #caught: SignalName | undefined = undefined;
 
   constructor(node: NodeProcess) {
     this.#node = node;
@@ -19,14 +20,15 @@ class CaughtSignal implements Handle {
     const { loop, sys } = this.#node;
     const signal = this.#node.signalOf(number);
     if (signal === undefined || signal === 'SIGKILL' || signal === 'SIGSTOP') return this.#node.realm.uv['UV_EINVAL']!;
-    this.#isCaught = true;
+    this.#caught = signal;
     loop.handles.add(this);
-    sys.catchSignal(signal, () => { if (this.#isCaught) loop.soon(() => this.onsignal!(number)); });
+    sys.catchSignal(signal, () => loop.soon(() => this.onsignal!(number)));
     return 0;
   }
 
   stop(): number {
-    this.#isCaught = false;
+    if (this.#caught !== undefined) this.#node.sys.catchSignal(this.#caught, undefined);
+    this.#caught = undefined;
     this.#node.loop.forget(this);
     return 0;
   }

@@ -1,7 +1,7 @@
 // Byte streams as Node's library has them below `net` (`stream_base.cc`): over any stream socket of the simulated
 // kernel.
 
-import type { Errno, StreamSocket } from '@netreel/kernel';
+import type { StreamSocket } from '@netreel/kernel';
 import type { AsyncContext } from '../process/async-context.js';
 import type { Foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
@@ -77,11 +77,6 @@ export abstract class StreamHandle extends Handle {
 
   get writeQueueSize(): number {
     return this.#writes.reduce((sum, { bytes }) => sum + bytes.length, 0);
-  }
-
-  codeOf(errno: Errno | string): number {
-    const { uv } = this.#node.realm;
-    return uv[`UV_${errno}`] ?? uv['UV_EINVAL']!;
   }
 
   setBlocking(): number { return 0; }
@@ -163,7 +158,11 @@ export abstract class StreamHandle extends Handle {
     if (this.isReading && !this.isClosed && stream.readable()) this.#node.loop.mark(this);
   }
 
+  /** Called before the library is handed what was read. */
+  protected beforeRead(): void {}
+
   #hand(piece: Uint8Array): void {
+    this.beforeRead();
     if (this.#target === undefined) {
       this.#tell(piece.length, this.#node.realm.arrayBuffer(piece));
       return;
@@ -189,6 +188,7 @@ export abstract class StreamHandle extends Handle {
     while (this.#writes.length > 0 && !this.isClosed && stream !== undefined) {
       const { request, bytes, context } = this.#writes[0]!;
       const count = stream.send(bytes);
+      this.#node.digest.effect();
       if (typeof count === 'number' && count < bytes.length) {
         this.#writes[0] = { request, context, bytes: bytes.subarray(count) };
         return;
@@ -207,8 +207,9 @@ export abstract class StreamHandle extends Handle {
     this.#node.loop.end();
     const stream = this.isClosed ? undefined : this.#stream();
     const error = stream === undefined ? 'ENOTCONN' : stream.shutdown();
+    const status = this.statusOf(error);
     const { request, context } = ending;
-    this.#node.loop.call(() => request.oncomplete(error === undefined ? 0 : this.codeOf(error)), context);
+    this.#node.loop.call(() => request.oncomplete(status), context);
   }
 
   override close(callback?: () => void): void {

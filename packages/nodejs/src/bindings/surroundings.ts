@@ -2,6 +2,7 @@
 
 import { type Binding, type Foreign, foreign } from '../internals/foreign.js';
 import type { Realm } from '../internals/realm.js';
+import { heapSlices } from '../memory/allocations.js';
 import { adoptingClass } from './adopting.js';
 import { type BindingMaker, nothing } from './maker.js';
 import { refusedBinding } from './refused.js';
@@ -41,7 +42,8 @@ export const performance: BindingMaker = (node) => {
 
 export const buffer: BindingMaker = (node) => {
   const { realm } = node;
-  return { ...node.native('buffer'), setBufferPrototype: nothing, getZeroFillToggle: nothing,
+  return { ...node.native('buffer'), ...heapSlices(node.native('buffer')),
+    setBufferPrototype: nothing, getZeroFillToggle: nothing,
     createUnsafeArrayBuffer: (sizeBytes: number) => new realm.global['ArrayBuffer']!(sizeBytes) };
 };
 

@@ -1,6 +1,6 @@
 // TCP servers and connections, over the simulated kernel.
 
-import type { Errno, TcpListener, TcpSocket } from '@netreel/kernel';
+import type { TcpListener, TcpSocket } from '@netreel/kernel';
 import { parseAddress } from '@netreel/wire';
 import type { NodeProcess } from '../process/node-process.js';
 import { describeAddress, readAddress } from './addresses.js';
@@ -38,13 +38,13 @@ class Tcp extends StreamHandle {
   get fd(): number { return this.#socket?.id ?? this.#listener?.id ?? -1; }
 
   // A server and a client are different sockets to the kernel, and the library says at once which one it wants.
-  get #server(): TcpListener { return this.#listener ??= this.#node.sys.tcpListener(); }
-  get #client(): TcpSocket { return this.#socket ??= this.#node.sys.tcpSocket(); }
+  get #server(): TcpListener { return this.#listener ??= this.hold(this.#node.sys.tcpListener()); }
+  get #client(): TcpSocket { return this.#socket ??= this.hold(this.#node.sys.tcpSocket()); }
 
   bind(address: string, port: number): number {
     const parsed = parseAddress(address);
     if (parsed === undefined) return this.codeOf('EINVAL');
-    return this.#answered((this.#kind === SERVER ? this.#server : this.#client).bind(parsed, port));
+    return this.statusOf((this.#kind === SERVER ? this.#server : this.#client).bind(parsed, port));
   }
 
   bind6(address: string, port: number, flags: number): number {
@@ -58,8 +58,9 @@ class Tcp extends StreamHandle {
   listen(backlog: number): number {
     const error = this.#server.listen(backlog);
     this.#node.digest.number(this.#server.localPort);
-    if (error === undefined) this.watch(this.#server);
-    return this.#answered(error);
+    if (error === undefined) this.watch();
+    if (this.#server.readable()) this.#node.loop.mark(this);
+    return this.statusOf(error);
   }
 
   connect(request: StreamRequest, address: string, port: number): number {
@@ -68,7 +69,7 @@ class Tcp extends StreamHandle {
     this.#node.digest.number(port);
     if (error !== undefined) return this.codeOf(error);
     this.#connecting = { request, context: this.#node.contexts.capture('TCPCONNECTWRAP') };
-    this.watch(this.#client);
+    this.watch();
     if (this.#client.writable()) this.#node.loop.mark(this);
     return 0;
   }
@@ -107,6 +108,18 @@ class Tcp extends StreamHandle {
     return 0;
   }
 
+  protected override copyFor({ realm }: NodeProcess): Tcp {
+    const copy = new (realm.internalBinding('tcp_wrap')['TCP']!)(this.#kind) as unknown as Tcp;
+    copy.#listener = this.#listener;
+    copy.#socket = this.#socket;
+    copy.#isIpv6 = this.#isIpv6;
+    return copy;
+  }
+
+  protected override received(): void {
+    if (this.#socket !== undefined) this.watch();
+  }
+
   poll(): void {
     if (this.#listener !== undefined) return this.#accept(this.#listener);
     if (this.#connecting !== undefined && !this.#finishConnecting(this.#client)) return;
@@ -119,7 +132,7 @@ class Tcp extends StreamHandle {
     if (!socket.writable()) return false;
     this.#connecting = undefined;
     const error = socket.takeError();
-    this.#node.loop.call(() => request.oncomplete(this.#answered(error), this, request, true, true), context);
+    this.#node.loop.call(() => request.oncomplete(this.statusOf(error), this, request, true, true), context);
     return true;
   }
 
@@ -128,15 +141,12 @@ class Tcp extends StreamHandle {
       const socket = listener.accept();
       if (socket === undefined) return;
       const client = this.#another();
-      client.#socket = this.#node.sys.own(socket);
+      client.#socket = client.hold(socket);
       client.#isIpv6 = this.#isIpv6;
-      client.watch(socket);
+      client.watch();
+      this.#node.digest.effect();
       this.call(() => this.onconnection!(0, client));
     }
-  }
-
-  #answered(error: Errno | undefined): number {
-    return error === undefined ? 0 : this.codeOf(error);
   }
 }
 

@@ -15,8 +15,8 @@ class TerminalStream extends StreamHandle {
   constructor(node: NodeProcess, readonly fd: number) {
     super(node, () => this.#stream);
     this.#node = node;
-    this.#stream = new StandardStream(node, fd);
-    this.watch(this.#stream);
+    this.#stream = this.hold(new StandardStream(node, fd));
+    this.watch();
     // It lives as long as somebody reads.
     this.#node.loop.handles.delete(this);
   }

@@ -1,6 +1,6 @@
 // UDP sockets, over the simulated kernel.
 
-import type { Errno, UdpSocket } from '@netreel/kernel';
+import type { UdpSocket } from '@netreel/kernel';
 import { parseAddress } from '@netreel/wire';
 import type { NodeProcess } from '../process/node-process.js';
 import { describeAddress, readAddress } from './addresses.js';
@@ -24,11 +24,11 @@ class Udp extends Handle {
   }
 
   get fd(): number { return this.#socket?.id ?? -1; }
-  get #own(): UdpSocket { return this.#socket ??= this.#node.sys.udpSocket(); }
+  get #own(): UdpSocket { return this.#socket ??= this.hold(this.#node.sys.udpSocket()); }
 
   bind(address: string, port: number): number {
     const parsed = parseAddress(address);
-    return this.#answered(parsed === undefined ? 'EINVAL' : this.#own.bind(parsed, port));
+    return this.statusOf(parsed === undefined ? 'EINVAL' : this.#own.bind(parsed, port));
   }
 
   bind6(address: string, port: number, flags: number): number {
@@ -37,12 +37,12 @@ class Udp extends Handle {
     return this.bind(address, port);
   }
 
-  open(): number { return this.#answered('EINVAL'); }
+  open(): number { return this.statusOf('EINVAL'); }
 
   connect(address: string, port: number): number {
     const target = readAddress(address);
     this.#remote = [address, port];
-    return this.#answered(target === undefined ? 'EINVAL' : this.#own.connect(target, port));
+    return this.statusOf(target === undefined ? 'EINVAL' : this.#own.connect(target, port));
   }
 
   connect6(address: string, port: number): number {
@@ -50,7 +50,7 @@ class Udp extends Handle {
     return this.connect(address, port);
   }
 
-  disconnect(): number { return this.#answered('EINVAL'); }
+  disconnect(): number { return this.statusOf('EINVAL'); }
 
   /** More than 0: so many bytes and one went out at once, and there will be no callback. */
   send(_request: object, pieces: readonly Uint8Array[], count: number, port: number | boolean,
@@ -61,7 +61,7 @@ class Udp extends Handle {
     const target = readAddress(toAddress);
     const error = target === undefined ? 'EINVAL' : this.#own.sendTo(target, toPort, bytes);
     this.#node.digest.bytes(bytes);
-    return error === undefined ? bytes.length + 1 : this.#answered(error);
+    return error === undefined ? bytes.length + 1 : this.statusOf(error);
   }
 
   send6(request: object, pieces: readonly Uint8Array[], count: number, port: number | boolean,
@@ -70,8 +70,8 @@ class Udp extends Handle {
   }
 
   recvStart(): number {
-    this.watch(this.#own);
     if (this.#own.readable()) this.#node.loop.mark(this);
+    this.watch();
     return 0;
   }
 
@@ -106,6 +106,14 @@ class Udp extends Handle {
     return 0;
   }
 
+  protected override copyFor({ realm }: NodeProcess): Udp {
+    const copy = new (realm.internalBinding('udp_wrap')['UDP']!)() as unknown as Udp;
+    copy.#socket = this.#socket;
+    copy.#remote = this.#remote;
+    copy.#isIpv6 = this.#isIpv6;
+    return copy;
+  }
+
   poll(): void {
     const { realm, digest } = this.#node;
     while (!this.isClosed) {
@@ -119,12 +127,7 @@ class Udp extends Handle {
       this.call(() => this.onmessage!(payload.length, this, realm.buffer(payload), from));
     }
     const error = this.isClosed ? undefined : this.#own.takeError();
-    if (error !== undefined) this.call(() => this.onmessage!(this.#answered(error), this, undefined, realm.object()));
-  }
-
-  #answered(error: Errno | undefined): number {
-    const { uv } = this.#node.realm;
-    return error === undefined ? 0 : uv[`UV_${error}`] ?? uv['UV_EINVAL']!;
+    if (error !== undefined) this.call(() => this.onmessage!(this.statusOf(error), this, undefined, realm.object()));
   }
 }
 

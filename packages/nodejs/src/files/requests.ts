@@ -2,12 +2,16 @@
 // gets it, or for a promise. What real Node.js does by another thread is done at once, and told in order of the calls.
 
 import { type Binding, type Foreign, foreign } from '../internals/foreign.js';
+import { SYSTEM } from '../internals/heap-owners.js';
 import type { NodeProcess } from '../process/node-process.js';
 
 /** Stands for the answer of a call that throws. */
 const FAILED = -1;
 
 type Call = (...given: unknown[]) => unknown;
+
+/** What a call leaves on the simulated disk is not the program's memory. */
+const uncharged = (call: Call): Call => (...given) => SYSTEM.charge(() => call(...given));
 
 export class Requests {
   /** What the library makes requests of. */
@@ -20,7 +24,7 @@ export class Requests {
   /** The same calls, for all three ways. */
   answering(calls: Readonly<Record<string, (...given: never[]) => unknown>>): Binding {
     return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name,
-      this.wrapped(this.counted(call as Call))]));
+      this.wrapped(this.counted(name.startsWith('read') ? call as Call : uncharged(call as Call)))]));
   }
 
   /** What files hold is recorded by itself: which one it was and how the answer looks tells enough. */

@@ -14,6 +14,7 @@ export class Adoption {
   readonly classes = new Map<object, object>();
   /** The realm's class of buffers, once there is one. */
   buffer: Foreign | undefined = undefined;
+  private readonly views = new WeakMap<object, unknown>();
 
   /** `machineBuffer`: the class that C++ makes buffers of. */
   constructor(private readonly global: Foreign, private readonly machineBuffer: Foreign) {}
@@ -25,6 +26,7 @@ export class Adoption {
     if (types.isDate(value)) return new this.global['Date']!(value.getTime());
     if (Array.isArray(value)) return this.global['Array']!['from']!(value, (each: unknown) => this.adopt(each));
     if (types.isArrayBuffer(value)) {
+      this.claim(value);
       return Object.setPrototypeOf(value, this.global['ArrayBuffer']!.prototype as object);
     }
     const own = this.classes.get(Object.getPrototypeOf(value) as object);
@@ -35,8 +37,15 @@ export class Adoption {
     if (this.buffer !== undefined && value instanceof (this.machineBuffer as never)) {
       return new this.buffer(value.buffer, value.byteOffset, value.byteLength);
     }
-    return value instanceof (this.global['Uint8Array'] as never) ? value
-      : Object.setPrototypeOf(value, this.global['Uint8Array']!.prototype as object);
+    const { prototype } = this.global['Uint8Array']!;
+    if (Object.prototype.isPrototypeOf.call(prototype, value)) return value;
+    this.claim(value.buffer);
+    return Object.setPrototypeOf(value, prototype as object);
+  }
+
+  /** A program's buffers are counted among the objects created in its realm, which a new prototype does not change. */
+  private claim(buffer: ArrayBufferLike): void {
+    if (buffer.byteLength > 0) this.views.set(buffer, new this.global['Uint8Array']!(buffer));
   }
 
   /** The same error, of the realm's own class. */

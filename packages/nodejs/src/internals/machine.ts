@@ -1,7 +1,9 @@
 // The running Node.js as all simulated programs share it: found, prepared and compiled once for this thread.
 
+import { Ledger } from '../memory/ledger.js';
 import { CallbackSwitch } from './callbacks.js';
 import { type Foreign, foreign } from './foreign.js';
+import { HeapOwners } from './heap-owners.js';
 import { Library } from './library.js';
 import { nodeInternals, type NodeInternals } from './node.js';
 
@@ -9,6 +11,7 @@ export interface Machine {
   readonly node: NodeInternals;
   readonly callbacks: CallbackSwitch;
   readonly library: Library;
+  readonly ledger: Ledger;
   readonly promiseHooks: PromiseHooks;
   /** V8's frame for AsyncLocalStorage, as far as this Node.js uses it. */
   readonly frames: Frames | undefined;
@@ -47,6 +50,7 @@ function prepare(): Machine | string {
   const node = nodeInternals();
   if (typeof node === 'string') return node;
   return { node, callbacks: new CallbackSwitch(node), library: new Library(node),
+    ledger: new Ledger(node.heap, new HeapOwners(node.inspector)),
     promiseHooks: new PromiseHooks(node), frames: framesOf(node) };
 }
 

@@ -30,7 +30,7 @@ export class Realm {
   readonly process: Foreign;
   /** Of its library: any file, internal ones too. */
   require: Foreign = undefined as unknown as Foreign;
-  private internalBinding: Foreign = undefined as unknown as Foreign;
+  internalBinding: Foreign = undefined as unknown as Foreign;
   /** The same object, as V8's functions want it. */
   readonly context: vm.Context;
   private readonly primordials: Foreign;
@@ -39,11 +39,12 @@ export class Realm {
   /** What `internal/per_context` exports: what C++ asks for by name. */
   readonly perContext: Foreign;
 
-  /** `prepare` may change the new context before any code of the library runs there. `title`: for a debugger. */
+  /** `prepare` may change the new context before any code of the library runs there. `name`: of the context
+   * in the inspector. */
   constructor(private readonly node: NodeInternals, private readonly library: Library,
-    prepare: (realm: Realm) => void, title?: string) {
+    prepare: (realm: Realm) => void, readonly name: string, isDebugged: boolean) {
     this.context = vm.createContext(vm.constants.DONT_CONTEXTIFY, { microtaskMode: 'afterEvaluate',
-      ...(title === undefined ? {} : { name: title, origin: PROGRAM_ORIGIN }) });
+      name, ...(isDebugged ? { origin: PROGRAM_ORIGIN } : {}) });
     this.global = foreign(this.context);
     this.adoption = new Adoption(this.global, node.require('buffer')['Buffer']!);
     prepare(this);

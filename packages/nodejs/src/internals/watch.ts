@@ -1,94 +1,94 @@
-// Ends a step that never ends by itself. Only how long this thread has computed counts, and not how busy the machine
-// was: a slow step is no endless one. A thread watches for that, as this one is not free to; and it has this one heed
-// its heap when a step takes much memory.
+// A watchdog thread that interrupts a step which computes for long or allocates much. The interrupted thread decides
+// whether the step is terminated. CPU time counts and wall time does not: a busy machine ends no program.
 
 import { readlinkSync } from 'node:fs';
 import { Worker, isMainThread } from 'node:worker_threads';
+import { slotExpression, slots } from './inspector.js';
 
-/** So long one step may compute. What programs do in one step takes a small part of it. */
+/** CPU time that one step may take. */
 const COMPUTED_MS_MAX = 10_000;
-/** Where that cannot be told, time itself has to do. */
-const PASSED_MS_MAX = 300_000;
+/** Where the system does not report a thread's CPU time, wall time counts, divided by this. */
+const WALL_FACTOR = 30;
 
-/** One step may take so much memory until somebody heeds that. */
-export const GROWN_BYTES_MAX = 128 * 1_048_576;
-/** Looked often enough: a fast machine fills some 150 MB between two looks. */
-const LOOK_MS = 50;
+const LOOK_MS = 20;
+/** A step is interrupted after this much CPU time, or growth of the process. */
+const INTERRUPT_MS = 250;
+const INTERRUPT_BYTES = 16 * 1_048_576;
 
-/** A symbol of `node:vm`, by which this thread is asked to heed its heap. */
-export const WATCHED_AT = 'netreel.watched';
+const HANDLER = Symbol.for('netreel.watched');
+/** The file of the stack frame between the handler and the interrupted code. */
+export const INTERRUPT_FILE = 'node:internal/interrupt';
 
-/** Places of what both threads see: the number of the step, odd while it lasts; and whether it is being stopped. */
+/** Shared words: the step's number, odd while it lasts; the state of an interrupt; whether CPU time is exempt. */
 const STEP = 0;
-const STOPPING = 1;
-const NEVER = 2;
+const STATE = 1;
+const EXEMPT = 2;
+const [IDLE, TERMINATE] = [0, 1];
 
-/** Text, as it has to run from the bundled command, too. */
+/** Source text, as it has to run from the bundled command too. The session stays: disconnecting would stop the heap
+ * profiler. */
 const WATCHER = `
 const { readFileSync } = require('node:fs');
 const { Session } = require('node:inspector');
 const { workerData: { seen, task } } = require('node:worker_threads');
-const pause = (ms) => Atomics.wait(seen, ${NEVER}, 0, ms);
 const spent = () => {
-  try { return Number(readFileSync(task + '/schedstat', 'latin1').split(' ')[0]) / 1e6; } catch { return undefined; }
+  try {
+    return Number(readFileSync(task + '/schedstat', 'latin1').split(' ')[0]) / 1e6;
+  } catch {
+    return performance.now() / ${WALL_FACTOR};
+  }
 };
-let step = 0;
-let since;
-let isHeeded;
-const inMain = (use) => {
-  const session = new Session();
-  session.connectToMainThread();
-  use(session);
-  session.disconnect();
-};
-const heed = { expression: "process.getBuiltinModule('node:vm')[Symbol.for('${WATCHED_AT}')]()" };
+let session;
+function interrupt(step, isOverdue) {
+  if (session === undefined) (session = new Session()).connectToMainThread();
+  session.post('Runtime.evaluate', { expression:
+    "${slotExpression(HANDLER)}(" + [step, isOverdue] + ")\\n//# sourceURL=${INTERRUPT_FILE}" });
+}
+let step = 0, before = 0, computed = 0, computedThen = 0, resident = 0;
 for (;;) {
-  pause(${LOOK_MS});
-  const now = Atomics.load(seen, ${STEP});
-  if (now % 2 === 0) continue;
-  const computed = task === undefined ? undefined : spent();
-  const memory = process.memoryUsage.rss();
-  if (now !== step) {
-    step = now;
-    since = { computed, at: Date.now(), memory };
-    isHeeded = false;
+  Atomics.wait(seen, ${STATE}, ${IDLE}, ${LOOK_MS});
+  if (Atomics.load(seen, ${STATE}) === ${TERMINATE}) {
+    session.post('Runtime.terminateExecution');
+    Atomics.store(seen, ${STATE}, ${IDLE});
+    Atomics.notify(seen, ${STATE});
     continue;
   }
-  const isEndless = computed === undefined ? Date.now() - since.at > ${PASSED_MS_MAX}
-    : computed - since.computed > ${COMPUTED_MS_MAX};
-  if (!isHeeded && (isEndless || memory - since.memory > ${GROWN_BYTES_MAX})) {
-    isHeeded = true;
-    inMain((session) => {
-      session.post('Runtime.evaluate', heed);
-      pause(200);
-    });
-  }
-  if (isEndless) inMain((session) => {
-    Atomics.store(seen, ${STOPPING}, 1);
-    session.post('Debugger.enable', { maxScriptsCacheSize: 0 });
-    session.post('Debugger.pause');
-    pause(200);
-    session.post('Debugger.resume');
-    if (Atomics.load(seen, ${STEP}) === now) session.post('Runtime.terminateExecution');
-  });
-  if (isEndless) {
-    pause(200);
-    Atomics.store(seen, ${STOPPING}, 0);
-  }
+  const now = Atomics.load(seen, ${STEP});
+  if (now % 2 === 0) continue;
+  const [total, rss, isExempt] = [spent(), process.memoryUsage.rss(), Atomics.load(seen, ${EXEMPT}) > 0];
+  if (now !== step) [step, computed, computedThen, resident] = [now, 0, 0, rss];
+  else if (!isExempt) computed += total - before;
+  before = total;
+  if (isExempt || (computed - computedThen < ${INTERRUPT_MS} && rss - resident < ${INTERRUPT_BYTES})) continue;
+  [computedThen, resident] = [computed, rss];
+  interrupt(step, computed > ${COMPUTED_MS_MAX});
 }`;
+
+/** Runs in the middle of a step, and returns whether to terminate it. `isOverdue`: it has used up its CPU time. */
+type Handler = (isOverdue: boolean) => boolean;
 
 export class Watch {
   private readonly seen = new Int32Array(new SharedArrayBuffer(12));
   private depth = 0;
 
-  /** Undefined on threads that another one cannot stop. */
-  static start(): Watch | undefined {
-    return isMainThread ? new Watch() : undefined;
+  /** Undefined in worker threads, which another thread cannot interrupt. */
+  static start(handler: Handler): Watch | undefined {
+    return isMainThread ? new Watch(handler) : undefined;
   }
 
-  private constructor() {
+  private constructor(handler: Handler) {
+    const { seen } = this;
+    slots[HANDLER] = (step: number, isOverdue: boolean): void => {
+      if (step !== seen[STEP] || seen[EXEMPT] !== 0 || !handler(isOverdue)) return;
+      // Interrupts that are queued already must not ask again.
+      Atomics.add(seen, STEP, 2);
+      // Terminating from here would end this handler only. The watchdog's request is dispatched right after it.
+      Atomics.store(seen, STATE, TERMINATE);
+      Atomics.notify(seen, STATE);
+      Atomics.wait(seen, STATE, TERMINATE);
+    };
     new Worker(WATCHER, { eval: true, env: {}, execArgv: [], trackUnmanagedFds: false,
-      workerData: { seen: this.seen, task: taskOfThread() } }).unref();
+      workerData: { seen, task: taskOfThread() } }).unref();
   }
 
   begin(): void {
@@ -97,15 +97,22 @@ export class Watch {
 
   end(): void {
     if (--this.depth === 0) Atomics.add(this.seen, STEP, 1);
+    // Termination skips `finally`.
+    this.seen[EXEMPT] = 0;
   }
 
-  /** The debugger has stopped this thread because the step takes too long. */
-  get isStopping(): boolean {
-    return Atomics.load(this.seen, STOPPING) === 1;
+  /** `action` is not interrupted, and its CPU time does not count for the step. */
+  exempt<T>(action: () => T): T {
+    Atomics.store(this.seen, EXEMPT, 1);
+    try {
+      return action();
+    } finally {
+      Atomics.store(this.seen, EXEMPT, 0);
+    }
   }
 }
 
-/** Where Linux tells how long this thread has computed. */
+/** Where Linux reports this thread's CPU time. */
 function taskOfThread(): string | undefined {
   try {
     return `/proc/${readlinkSync('/proc/thread-self')}`;

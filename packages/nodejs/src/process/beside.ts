@@ -27,6 +27,7 @@ export function beside<T>(node: NodeProcess, work: (sys: Sys) => Operation<T>, e
       ended(result);
     }, context),
   });
+  node.digest.effect();
 }
 
 function* waitReadable(node: NodeProcess, sockets: readonly Waitable[], until: SimTime): Operation<boolean> {
@@ -38,6 +39,7 @@ function* waitReadable(node: NodeProcess, sockets: readonly Waitable[], until: S
       stopAlarm();
       for (const socket of sockets) socket.onReadable = undefined;
       resume();
+      node.digest.effect();
     } };
     const wake = (): void => node.loop.mark(handle);
     const stopAlarm = until === NEVER ? () => undefined : node.loop.alarm(until, wake);

@@ -23,6 +23,17 @@ export class CallDigest {
     this.state = mixed(mixed(this.state, at | 0), at / 0x1_0000_0000 | 0);
   }
 
+  /** Sets the end of a step apart from the last call in it. */
+  stepEnded(): void {
+    this.state = mixed(this.state, -1);
+  }
+
+  /** A change to the system that is not counted as a call. A program that is cut off later must have made it. */
+  effect(): void {
+    this.state = mixed(this.state, -2);
+    this.called();
+  }
+
   /** A call that says or answers no more than a number. */
   number(value: number): void {
     this.state = mixed(this.state, value | 0);

@@ -3,7 +3,7 @@
 import { constants } from 'node:os';
 import type { SimTime } from '@netreel/sim';
 import { absolutePath, type Signal, type Sys } from '@netreel/programs';
-import type { CutOff, CutOffs } from '../cut-offs.js';
+import type { CutOff } from '../cut-offs.js';
 import type { DebuggedProgram } from '../debugging.js';
 import { bringAmbient } from '../internals/ambient.js';
 import type { EngineCallbacks } from '../internals/callbacks.js';
@@ -12,20 +12,25 @@ import { Threads } from '../threads/threads.js';
 import type { Binding, Foreign } from '../internals/foreign.js';
 import type { Machine } from '../internals/machine.js';
 import { Evaluations } from '../internals/evaluation.js';
+import { SYSTEM } from '../internals/heap-owners.js';
 import { Realm } from '../internals/realm.js';
 import { ownFrames } from '../internals/traces.js';
 import { AsyncContexts } from './async-context.js';
 import { Budget } from './budget.js';
 import { CallDigest } from './call-digest.js';
 import { Clock } from './clock.js';
+import { type LimitSettings, Limits } from './limits.js';
 import { Loop, type LoopOwner } from './loop.js';
 import type { CommandLine } from './options.js';
 import { fatalText } from './fatal.js';
 import { SourceUrls } from './source-urls.js';
 
-/** 128 and the number of SIGXCPU, or of SIGKILL. */
-const NEVER_WAITS_STATUS = 152;
-const OUT_OF_MEMORY_STATUS = 137;
+/** By limit. The status is 128 plus the number of SIGXCPU, SIGKILL or SIGABRT. */
+const ENDINGS: Readonly<Record<CutOff['limit'], readonly [status: number, message: string]>> = {
+  time: [152, 'node: ended, as the program never waits: '],
+  memory: [137, 'node: killed, out of memory: '],
+  heap: [134, 'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory'],
+};
 
 const NOT_CUT_OFF = { limit: '', place: '' } as const;
 
@@ -57,6 +62,7 @@ export class NodeProcess implements LoopOwner {
   readonly clock: Clock;
   readonly budget: Budget;
   readonly digest: CallDigest;
+  readonly limits: Limits;
   readonly loop: Loop;
   readonly realm: Realm;
   /** What V8 has to call while this program runs. */
@@ -72,6 +78,7 @@ export class NodeProcess implements LoopOwner {
   readonly sources: SourceUrls | undefined;
   /** `process.umask()`. */
   umask = 0o022;
+  isOutOfMemory = false;
   /** Called when it has ended, however that came. */
   readonly onEnd = new Set<() => void>();
   private status: number | undefined = undefined;
@@ -80,14 +87,15 @@ export class NodeProcess implements LoopOwner {
   private lastAsyncId = 1;
 
   constructor(readonly sys: Sys, readonly machine: Machine, readonly line: CommandLine,
-    private readonly bindingOf: (node: NodeProcess, name: string) => Binding, private readonly cutOffs: CutOffs,
+    private readonly bindingOf: (node: NodeProcess, name: string) => Binding, private readonly settings: LimitSettings,
     main?: NodeProcess, readonly thread?: ThreadOrigin,
     readonly debugged: DebuggedProgram | undefined = main?.debugged) {
     this.main = main ?? this;
     this.sources = debugged && new SourceUrls(debugged);
     this.threads = main?.threads ?? new Threads(this);
     this.budget = main?.budget ?? new Budget(this);
-    this.digest = main?.digest ?? new CallDigest(`${sys.net.netns}/${sys.pid}`, () => this.repeatCutOff());
+    this.digest = main?.digest ?? new CallDigest(`${sys.net.netns}/${sys.pid}`, () => this.limits.afterCall());
+    this.limits = main?.limits ?? new Limits(this, settings);
     this.marked = { at: sys.now(), calls: 0 };
     this.clock = main?.clock ?? new Clock(sys, () => this.budget.looked());
     this.streams = new StreamState(machine.node.binding('stream_wrap')['streamBaseState'] as Int32Array);
@@ -96,7 +104,8 @@ export class NodeProcess implements LoopOwner {
     this.realm = new Realm(machine.node, machine.library, (realm) => {
       bringAmbient(realm.global, () => this.clock.epochMs, () => sys.draws.word() / 0x1_0000_0000,
         this.threads, this);
-    }, debugged?.title);
+      this.limits.cover(realm, this.onEnd);
+    }, debugged?.title ?? `${this.limits.account.owner.name}/${thread?.id ?? 0}`, debugged !== undefined);
     const { node } = machine;
     this.evaluations = new Evaluations(this.realm, node);
     const process = this.realm.process;
@@ -122,7 +131,7 @@ export class NodeProcess implements LoopOwner {
   }
 
   newThread(line: CommandLine, thread: ThreadOrigin): NodeProcess {
-    return new NodeProcess(this.sys, this.machine, line, this.bindingOf, this.cutOffs, this.main, thread);
+    return new NodeProcess(this.sys, this.machine, line, this.bindingOf, this.settings, this.main, thread);
   }
 
   /** A binding of the running Node.js itself. */
@@ -182,35 +191,24 @@ export class NodeProcess implements LoopOwner {
     for (const action of this.onEnd) action();
   }
 
-  /** The machine itself could give it no more, which no other run has to repeat. */
+  /** Ends it at a measured limit, and records that for re-executions. */
   cutOff(cutOff: CutOff): void {
     this.mark(true, cutOff);
     this.endedFor(cutOff.limit, cutOff.place);
   }
 
-  /** Whether it was cut off here in the execution that is repeated. */
-  get foreseen(): CutOff | undefined {
-    return this.cutOffs.at(this.digest.calls, this.digest.value);
-  }
-
-  private repeatCutOff(): void {
-    const { foreseen } = this;
-    if (foreseen === undefined || this.hasEnded) return;
-    this.cutOff(foreseen);
-    this.machine.node.terminate();
-  }
-
-  /** Where it is as it computes without end. */
+  /** Names the program where no line is known. */
   get place(): string {
-    return this.machine.node.stoppedAt ?? this.line.rest[0] ?? '[eval]';
+    return this.line.rest[0] ?? '[eval]';
   }
 
   /** It passed a limit. */
-  endedFor(shortage: 'time' | 'memory', place = this.place): void {
+  endedFor(limit: CutOff['limit'], place = this.place): void {
+    const [status, message] = ENDINGS[limit];
     this.clock.aheadNs = 0;
-    this.status = shortage === 'time' ? NEVER_WAITS_STATUS : OUT_OF_MEMORY_STATUS;
-    this.write(2, shortage === 'time' ? `node: ended, as the program never waits: ${place}\n`
-      : 'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory\n');
+    this.status = status;
+    this.isOutOfMemory = limit === 'memory';
+    this.write(2, `${message}${place}\n`);
   }
 
   /** Tells the history what it did, every so many calls and when it ends, `isOver`. */
@@ -247,8 +245,7 @@ export class NodeProcess implements LoopOwner {
   /** Standard output (1) or error (2). */
   write(descriptor: number, text: string): void {
     this.budget.wrote(text.length);
-    if (descriptor === 1) this.sys.stdout(text);
-    else this.sys.stderr(text);
+    SYSTEM.charge(() => (descriptor === 1 ? this.sys.stdout(text) : this.sys.stderr(text)));
     this.digest.text(text);
   }
 

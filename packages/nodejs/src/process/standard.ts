@@ -2,6 +2,7 @@
 
 import type { StreamSocket } from '@netreel/kernel';
 import { bytesOf, textOf } from '@netreel/programs';
+import { SYSTEM } from '../internals/heap-owners.js';
 import type { NodeProcess } from './node-process.js';
 
 export class StandardStream implements StreamSocket {
@@ -31,7 +32,7 @@ export class StandardStream implements StreamSocket {
   }
 
   send(bytes: Uint8Array): number {
-    this.node.write(this.descriptor, textOf(bytes));
+    this.node.write(this.descriptor, SYSTEM.charge(() => textOf(bytes)));
     return bytes.length;
   }
 

@@ -29,8 +29,8 @@ export type Lost = Extract<ControlMessage, { type: 'Lost' }>;
 export interface NodeFactory {
   become(machine: Machine): void;
   release(envelope: Envelope): void;
-  /** Hears of a recorded commit before it is executed again. */
-  learn?(commit: Commit): void;
+  /** Hears of a recorded commit, or of past windows without one, before they are executed again. */
+  learn?(commit: Pick<Commit, 'records' | 'until'>): void;
   /** Whether something of them runs in other threads, so that a copy of this process would not be whole. */
   readonly hasThreads?: () => boolean;
   /** What leaves nodes for real programs, where any are served. */
@@ -209,8 +209,7 @@ export class NodeRunner {
       const from = this.machine.nextAt();
       const until = from + (grant.until - grant.from);
       if (until > grant.horizon || !report.mayExtendTo(until)) break;
-      const isRecorded = this.options.anew !== true && this.writer.last.number > this.commits;
-      if (!isRecorded || !await this.follow(from)) this.execute(from, until, grant.window);
+      if (!this.isBehindJournal || !await this.follow(from)) this.execute(from, until, grant.window);
       report.add(this.last);
       if (wallClock.nowMs() < storeAtMs) continue;
       await storing;
@@ -225,7 +224,12 @@ export class NodeRunner {
     return report;
   }
 
+  private get isBehindJournal(): boolean {
+    return this.options.anew !== true && this.writer.last.number > this.commits;
+  }
+
   private execute(from: SimTime, until: SimTime, window: number): void {
+    this.options.factory.learn?.({ records: [], until: this.isBehindJournal ? until : from });
     this.machine.run(until);
     const commit = this.machine.takeCommit(from, until);
     if (commit === undefined) {
@@ -249,6 +253,7 @@ export class NodeRunner {
     if (expected.length > 0 && !await this.fill(expected, window)) return undefined;
     if (until > this.last.until) {
       // Timers that leave no record are not in the journal. Whatever does leave one should have been there.
+      this.options.factory.learn?.({ records: [], until });
       this.machine.run(until);
       if (this.machine.takeCommit(until, until) !== undefined) {
         return { type: 'Lost', node: this.node, window, commits: this.commits };

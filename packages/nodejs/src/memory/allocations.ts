@@ -1,0 +1,80 @@
+// Allocations that measuring the heap would miss, or notice too late.
+
+import vm from 'node:vm';
+import { type Binding, foreign } from '../internals/foreign.js';
+import { OBJECT_BYTES_MAX } from './account.js';
+
+const ELEMENTS_MAX = OBJECT_BYTES_MAX / 8;
+
+/** Source text, as these functions have to belong to the program's realm. */
+const SOURCE = `(function (allocated, tooLarge) {
+  'use strict';
+  const { apply, construct, defineProperty } = Reflect;
+
+  // V8 runs these to their end without interrupts, and aborts the process when the result is too large.
+  const { fill } = Array.prototype;
+  const { split, indexOf } = String.prototype;
+  const hasTooManyParts = (text, separator) => {
+    let parts = 0;
+    for (let at = 0; at >= 0 && parts <= ${ELEMENTS_MAX}; parts++) {
+      at = apply(indexOf, text, [separator, at + separator.length]);
+    }
+    return parts > ${ELEMENTS_MAX};
+  };
+  Object.assign(Array.prototype, { fill(value, start = undefined, end = undefined) {
+    if (this?.length > ${ELEMENTS_MAX} && !(end >= 0 && end - (start ?? 0) <= ${ELEMENTS_MAX})) tooLarge();
+    return apply(fill, this, [value, start, end]);
+  } });
+  Object.assign(String.prototype, { split(separator, limit) {
+    if (typeof this === 'string' && this.length > ${ELEMENTS_MAX} && typeof separator === 'string'
+      && !(limit >= 0 && limit <= ${ELEMENTS_MAX}) && (separator === '' || hasTooManyParts(this, separator))) tooLarge();
+    return apply(split, this, [separator, limit]);
+  } });
+
+  // V8's statistics leave out shared and resizable buffers.
+  const reportGrowth = ({ prototype }, name, sizeOf) => {
+    prototype[name] = new Proxy(prototype[name], { apply(grow, buffer, given) {
+      const before = sizeOf(buffer);
+      const result = apply(grow, buffer, given);
+      allocated(sizeOf(buffer) - before);
+      return result;
+    } });
+  };
+  const reportNew = (holder, name, sizeOf) => {
+    holder[name] = new Proxy(holder[name], { construct(Buffer, given, target) {
+      const buffer = construct(Buffer, given, target);
+      allocated(sizeOf(buffer));
+      return buffer;
+    } });
+    defineProperty(holder[name].prototype, 'constructor', { value: holder[name] });
+  };
+  const ofBuffer = (buffer) => buffer.byteLength;
+  const ofMemory = (memory) => memory.buffer.byteLength;
+  reportGrowth(ArrayBuffer, 'resize', ofBuffer);
+  reportGrowth(SharedArrayBuffer, 'grow', ofBuffer);
+  reportGrowth(WebAssembly.Memory, 'grow', ofMemory);
+  reportNew(globalThis, 'SharedArrayBuffer', ofBuffer);
+  reportNew(WebAssembly, 'Memory', ofMemory);
+})`;
+
+const script = new vm.Script(SOURCE, { filename: 'node:internal/allocations' });
+
+/** `allocated` is told of buffers that V8 does not report. `tooLarge` ends the program. */
+export function watchAllocations(context: vm.Context, allocated: (bytes: number) => void, tooLarge: () => void): void {
+  foreign(script.runInContext(context))((bytes: number) => { if (bytes > 0) allocated(bytes); }, tooLarge);
+}
+
+/** Node.js keeps longer strings outside the heap, where they have no owner (`EXTERN_APEX` in `string_bytes.cc`). */
+const EXTERNAL_LENGTH = 0xfbee9;
+
+/** The functions behind `buffer.toString`, with results that are always on the heap. */
+export function heapSlices(native: Binding): Binding {
+  return Object.fromEntries(['ascii', 'base64', 'base64url', 'hex', 'latin1', 'ucs2', 'utf8'].map((encoding) => {
+    const slice = native[`${encoding}Slice`] as (...given: unknown[]) => string;
+    return [`${encoding}Slice`, function (this: unknown, ...given: unknown[]): string {
+      const text = slice.apply(this, given);
+      // Slicing a concatenation flattens it into a new string.
+      return text.length < EXTERNAL_LENGTH ? text : ` ${text}`.slice(1);
+    }];
+  }));
+}
