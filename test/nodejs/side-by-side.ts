@@ -43,8 +43,9 @@ export class SideBySide {
   }
 
   /** What a program prints in real life, where it trusts the same authority. */
-  async real(program: string): Promise<string> {
-    const { stdout } = await promisify(execFile)(process.execPath, [join(this.folder, program)],
+  async real(line: string): Promise<string> {
+    const [program, ...words] = line.split(' ');
+    const { stdout } = await promisify(execFile)(process.execPath, [join(this.folder, program!), ...words],
       { env: { PATH: process.env['PATH'], NODE_EXTRA_CA_CERTS: join(this.folder, 'ca.crt') } });
     return withoutThread(stdout);
   }

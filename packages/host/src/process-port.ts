@@ -17,6 +17,7 @@ export function processPort(machine: Machine, kernel: Kernel, services?: Service
     ...(unix === undefined ? {} : { unix }),
     ...(services === undefined ? {} : { services }),
     now: () => machine.now(),
+    trueNow: () => machine.trueNow(),
     schedule: (at, handler, argument) => machine.schedule(at, handler, argument),
     cancel: (ticket) => machine.cancel(ticket),
     random: (purpose) => machine.random(purpose),

@@ -41,6 +41,8 @@ export interface Sys {
   /** Id of its container; undefined on the machine itself. */
   readonly container: string | undefined;
   now(): SimTime;
+  /** The lab's time, for runtimes that compare with a recording. {@link now} follows the host's clock faults. */
+  trueNow(): SimTime;
   /** One sequence for all processes of the machine. */
   readonly random: RandomStream;
   /** Draws of this process alone: one more of them changes no other process. */

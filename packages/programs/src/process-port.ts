@@ -7,6 +7,8 @@ import type { NodejsRuntime } from './nodejs-runtime.js';
 
 export interface ProcessPort {
   now(): SimTime;
+  /** Absent where the clock is never wrong. */
+  trueNow?(): SimTime;
   schedule<A>(at: SimTime, handler: Handler<A>, argument: A): Ticket;
   cancel(ticket: Ticket): void;
   random(purpose: string): RandomStream;

@@ -148,6 +148,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   // --- Sys ---
 
   now(): SimTime { return this.world.port.now(); }
+  trueNow(): SimTime { return this.world.port.trueNow?.() ?? this.now(); }
 
   get draws(): RandomStream { return this.world.port.random(`process/${this.pid}/${this.start.netns}`); }
   get stdin(): TextSource { return this.start.stdin; }

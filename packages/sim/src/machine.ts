@@ -104,6 +104,11 @@ export class Machine {
     return this.wrongClock === undefined ? this.clock : this.wrongClock.shown(this.clock);
   }
 
+  /** The same moment by the lab's clock, which no fault changes. */
+  trueNow(): SimTime {
+    return this.clock;
+  }
+
   /** What is being dealt with: an input or an envelope, or nothing but time that passes after the boot. */
   cause(): Cause {
     return { causeNode: this.causeNode, causeSequence: this.causeSequence };

@@ -1,6 +1,6 @@
 // Other programs of the container, and `node` itself, as children of the program.
 
-import { type Child, type RunOptions, bytesOf } from '@netreel/programs';
+import { type Child, type RunOptions, bytesOf, textOf } from '@netreel/programs';
 import type { Foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';
 import { ChildInput, ChildOutput } from '../process/child-streams.js';
@@ -177,7 +177,7 @@ function spawnSync(node: NodeProcess, options: SpawnOptions): Foreign {
     else texts[descriptor] += text;
   };
   const child = started(node, options, () => sys.runAtOnce(wordsOf(options), { ...variablesOf(options),
-    input: Buffer.from(stdio[0]?.input ?? []).toString(), stdout: keep(1), stderr: keep(2) }));
+    input: textOf(Buffer.from(stdio[0]?.input ?? [])), stdout: keep(1), stderr: keep(2) }));
   if (child === undefined) {
     return realm.object({ error: missing(node, options), status: null, signal: null, output: null });
   }

@@ -39,10 +39,11 @@ export const fs: BindingMaker = (node) => {
   const copying = new Copying(places, folders);
   const modules = new ModuleFiles(places);
   const handles = new FileHandles(node, files, requests);
+  const calls = requests.answering({ ...openings(files, handles), ...looks(places, files, folders),
+    ...changes(places, files, folders), ...copies(copying) });
   return {
-    ...constantsOf(native),
-    ...requests.answering({ ...openings(files, handles), ...looks(places, files, folders),
-      ...changes(places, files, folders), ...copies(copying) }),
+    ...constantsOf(native), ...calls,
+    read: requests.waiting(calls['read'], (number) => files.awaitedInput(number)),
     internalModuleStat: (...given: unknown[]) => modules.kindOf(given),
     internalModuleReadJSON: (path: unknown) => modules.readJson(path),
     getFormatOfExtensionlessFile: (path: unknown) => modules.formatOf(path),

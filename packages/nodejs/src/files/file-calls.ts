@@ -2,7 +2,7 @@
 
 import { constants } from 'node:fs';
 import { type TextSource, bytesOf, textOf } from '@netreel/programs';
-import { runOperation } from '@netreel/sim';
+import { StandardStream } from '../process/standard.js';
 import type { Places } from './places.js';
 import { OpenFile } from './open-files.js';
 
@@ -22,8 +22,7 @@ type Position = number | bigint | null | undefined;
 
 export class FileCalls {
   private readonly streams = new Map<number, number>();
-  /** Of standard input, what came and was not asked for yet. */
-  private input: Uint8Array | undefined = undefined;
+  private input: StandardStream | undefined = undefined;
 
   constructor(private readonly places: Places) {}
 
@@ -110,18 +109,19 @@ export class FileCalls {
     return piece.length;
   }
 
-  /** What has come by now: a program that asks at once cannot wait for more. */
+  /** The stream that an asynchronous read of this descriptor has to wait for, if any. */
+  awaitedInput(number: number): StandardStream | undefined {
+    return this.streamOf(number) === INPUT && !this.stdin.readable() ? this.stdin : undefined;
+  }
+
+  private get stdin(): StandardStream {
+    return this.input ??= new StandardStream(this.places.node, INPUT);
+  }
+
+  /** What has arrived so far: a synchronous read cannot wait for more. */
   private readInput(target: Uint8Array): number {
-    if (this.input === undefined) {
-      const { node, errors } = this.places;
-      let text: string | undefined;
-      const running = runOperation(node.sys.readAll(), { returned: (all) => { text = all; } });
-      if (text === undefined) running.abandon();
-      this.input = Buffer.from(text ?? errors.fail('EAGAIN', { syscall: 'read' }));
-    }
-    const piece = this.input.subarray(0, target.length);
+    const piece = this.stdin.receive(target.length) ?? this.places.errors.fail('EAGAIN', { syscall: 'read' });
     target.set(piece);
-    this.input = this.input.subarray(piece.length);
     return piece.length;
   }
 

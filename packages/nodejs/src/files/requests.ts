@@ -1,8 +1,11 @@
 // The three ways in which Node's library asks something of files: for an answer at once, with a request whose callback
 // gets it, or for a promise. What real Node.js does by another thread is done at once, and told in order of the calls.
 
+import type { StreamSocket } from '@netreel/kernel';
+import { NEVER } from '@netreel/sim';
 import { type Binding, type Foreign, foreign } from '../internals/foreign.js';
 import { SYSTEM } from '../internals/heap-owners.js';
+import { beside } from '../process/beside.js';
 import type { NodeProcess } from '../process/node-process.js';
 
 /** Stands for the answer of a call that throws. */
@@ -25,6 +28,16 @@ export class Requests {
   answering(calls: Readonly<Record<string, (...given: never[]) => unknown>>): Binding {
     return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name,
       this.wrapped(this.counted(name.startsWith('read') ? call as Call : uncharged(call as Call)))]));
+  }
+
+  /** The same call, put off until its descriptor's stream is readable if it has a callback. */
+  waiting(call: unknown, streamOf: (descriptor: number) => StreamSocket | undefined): Call {
+    const waiting: Call = (...given) => {
+      const stream = given.at(-1) instanceof this.FSReqCallback ? streamOf(given[0] as number) : undefined;
+      if (stream === undefined) return (call as Call)(...given);
+      return beside(this.node, (sys) => sys.waitReadable([stream], NEVER), () => waiting(...given));
+    };
+    return waiting;
   }
 
   /** What files hold is recorded by itself: which one it was and how the answer looks tells enough. */

@@ -80,7 +80,7 @@ export class Limits implements Supervisor {
 
   private get isMeasured(): boolean {
     const { sys, hasEnded, debugged } = this.node;
-    return !hasEnded && debugged === undefined && !this.settings.cutOffs.covers(sys.now());
+    return !hasEnded && debugged === undefined && !this.settings.cutOffs.covers(sys.trueNow());
   }
 
   private measure(unreportedBytes = 0): void {
