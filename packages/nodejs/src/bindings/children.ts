@@ -4,6 +4,7 @@ import { type Child, type RunOptions, bytesOf, textOf } from '@netreel/programs'
 import type { Foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';
 import { ChildInput, ChildOutput } from '../process/child-streams.js';
+import { esbuildAdvice } from '../process/esbuild.js';
 import type { Handle } from '../process/loop.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { openChannel } from './channel.js';
@@ -64,7 +65,8 @@ function missing(node: NodeProcess, { file }: SpawnOptions): number {
   const { realm: { uv }, sys } = node;
   const start = file.includes('/') ? sys.files.bytes(node.absolute(file), 0, ELF.length) : undefined;
   if (start === undefined || Buffer.from(start).toString('latin1') !== ELF) return uv['UV_ENOENT']!;
-  node.write(2, `node: ${file} is a native program, which cannot run in a simulated container\n`);
+  node.write(2, `node: ${file} is a native program, which cannot run in a simulated container`
+    + `${esbuildAdvice(node, node.absolute(file))}\n`);
   return uv['UV_EACCES']!;
 }
 

@@ -2,6 +2,7 @@
 
 import type { Foreign } from '../internals/foreign.js';
 import { foreign } from '../internals/foreign.js';
+import { configureEsbuild } from '../process/esbuild.js';
 import type { NodeProcess } from '../process/node-process.js';
 import type { Method } from './guarded.js';
 import { forLibrary } from './library-calls.js';
@@ -56,6 +57,7 @@ function compileCommonJs(node: NodeProcess, text: string, file: string, detects:
   const { realm } = node;
   const { compileFunction, containsModuleSyntax } = node.native('contextify') as Record<string, Foreign>;
   const { vm_dynamic_import_default_internal: importing } = node.native('symbols');
+  configureEsbuild(node, file);
   // Code from V8's cache has lost for whom `import()` asks.
   const isKept = node.sources === undefined && !text.includes('import(');
   const known = isKept ? compiledBefore.get(text) : undefined;

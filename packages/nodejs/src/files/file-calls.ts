@@ -14,7 +14,6 @@ const ERRORS = 2;
 const STREAMS: ReadonlyMap<string, number> = new Map([['stdin', INPUT], ['stdout', OUTPUT], ['stderr', ERRORS]]
   .flatMap(([name, number]) => [[`/dev/${name}`, number], [`/proc/self/fd/${number}`, number],
     [`/dev/fd/${number}`, number]] as [string, number][]));
-const NONE = new Uint8Array(0);
 
 const BYTES_IN_TEXT = /[\udc80-\udcff]/;
 
@@ -119,8 +118,12 @@ export class FileCalls {
   }
 
   /** What has arrived so far: a synchronous read cannot wait for more. */
+  private receiveInput(mostBytes?: number): Uint8Array {
+    return this.stdin.receive(mostBytes) ?? this.places.errors.fail('EAGAIN', { syscall: 'read' });
+  }
+
   private readInput(target: Uint8Array): number {
-    const piece = this.stdin.receive(target.length) ?? this.places.errors.fail('EAGAIN', { syscall: 'read' });
+    const piece = this.receiveInput(target.length);
     target.set(piece);
     return piece.length;
   }
@@ -180,10 +183,9 @@ export class FileCalls {
   }
 
   private restOfInput(): Uint8Array {
-    this.readInput(NONE);
-    const rest = this.input!;
-    this.input = NONE;
-    return rest;
+    const pieces: Uint8Array[] = [];
+    do pieces.push(this.receiveInput()); while (pieces.at(-1)!.length > 0);
+    return Buffer.concat(pieces);
   }
 }
 

@@ -1,6 +1,7 @@
 // The way to Node's own internals: `internalBinding` and `require` for built-in modules. No option of the command line
 // is needed: the inspector can read what the functions of the library see, and `process.binding` sees both.
 
+import vm from 'node:vm';
 import { type Binding, type Foreign, foreign } from './foreign.js';
 import { Heap } from './heap.js';
 import { Inspector, slotExpression, slots } from './inspector.js';
@@ -35,10 +36,11 @@ export interface Supervisor {
 }
 
 const STEP = Symbol.for('netreel.step');
+const STEP_FILE = 'node:internal/step';
 
 /** Termination stops at the inspector's `Runtime.evaluate`. The script has a name of Node's, which debuggers skip. */
 const evaluation = (timeout?: number): string => JSON.stringify({ id: 1, method: 'Runtime.evaluate',
-  params: { expression: `${slotExpression(STEP)}()\n//# sourceURL=node:internal/step`, timeout } });
+  params: { expression: `${slotExpression(STEP)}()\n//# sourceURL=${STEP_FILE}`, timeout } });
 const EVALUATED = evaluation();
 /** Without a watchdog: far more than any step takes, on however busy a machine. */
 const EVALUATED_IN_TIME = evaluation(900_000);
@@ -74,9 +76,13 @@ class Inspected implements NodeInternals {
   private readonly watch = Watch.start((isOverdue) => this.interrupted(isOverdue));
   /** Below `inspector.Session`, whose JSON encoding and decoding would double the cost of a step. */
   private readonly connection: Foreign;
+  private readonly stack = stackReader();
   /** Of the step that runs. */
   private supervisor: Supervisor | undefined = undefined;
+  /** Steps on the stack: a step can run a child process or another thread. */
+  private depth = 0;
   private deferrals = 0;
+  private isTerminating = false;
 
   constructor() {
     const own = this.inspector.scope('process.binding', ['internalBinding', 'requireBuiltin']);
@@ -84,7 +90,9 @@ class Inspected implements NodeInternals {
     this.require = own['requireBuiltin']!;
     this.connection = new (foreign(this.binding('inspector')['Connection']))(() => undefined);
     this.heap = new Heap(this.inspector, this.binding('v8'), () => {
-      if (this.supervisor?.heapFull() === true) this.inspector.post('Runtime.terminateExecution');
+      if (!this.isInStep(this.stack()) || this.supervisor?.heapFull() !== true) return;
+      this.isTerminating = true;
+      this.inspector.post('Runtime.terminateExecution');
     });
   }
 
@@ -102,14 +110,19 @@ class Inspected implements NodeInternals {
       this.supervisor = supervisor;
       try { action(); } catch (error) { thrown = { error }; }
       this.supervisor = undefined;
+      // A request that V8 has not acted on yet must not outlive the step.
+      if (this.isTerminating) this.terminate();
       isDone = true;
     };
     // With a second debugger that skips nothing the user's would step through the simulator.
     if (supervisor !== undefined) this.heap.guard(isUnwatched);
     this.deferrals = 0;
+    this.depth++;
     watch?.begin();
     this.connection['dispatch']!(isUnwatched ? EVALUATED_IN_TIME : EVALUATED);
     this.supervisor = outer;
+    this.isTerminating = false;
+    this.depth--;
     watch?.end();
     slots[STEP] = undefined;
     if (thrown !== undefined) throw thrown.error;
@@ -118,13 +131,20 @@ class Inspected implements NodeInternals {
 
   private interrupted(isOverdue: boolean): boolean {
     const { supervisor } = this;
-    if (supervisor === undefined) return false;
-    const frames = interruptedFrames();
+    const stack = this.stack();
+    if (supervisor === undefined || !this.isInStep(stack)) return false;
+    const frames = stack.slice(stack.findIndex((frame) => frame.includes(INTERRUPT_FILE)) + 1);
     const place = frames.map(fileIn).find((each) => each !== undefined && !each.startsWith(SIMULATOR));
     const isOver = supervisor.interrupted(isOverdue, place);
     this.heap.guard(false);
     const innermost = frames.find((frame) => frame.includes(`${LIBRARY_FILE}:`) || !/node:|\(<anonymous>/.test(frame));
-    return isOver && (innermost?.includes(SIMULATOR) !== true || ++this.deferrals > DEFERRALS_MAX);
+    this.isTerminating ||= isOver && (innermost?.includes(SIMULATOR) !== true || ++this.deferrals > DEFERRALS_MAX);
+    return this.isTerminating;
+  }
+
+  /** False once a terminated step has unwound: terminating again would end the simulator. */
+  private isInStep(stack: readonly string[]): boolean {
+    return stack.filter((frame) => frame.includes(`at ${STEP_FILE}:`)).length === this.depth;
   }
 
   terminate(): never {
@@ -146,11 +166,8 @@ class Inspected implements NodeInternals {
   }
 }
 
-/** The stack of the code that the watchdog has interrupted, innermost frame first. */
-function interruptedFrames(): readonly string[] {
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 30;
-  const frames = (new Error().stack ?? '').split('\n');
-  Error.stackTraceLimit = stackTraceLimit;
-  return frames.slice(frames.findIndex((frame) => frame.includes(INTERRUPT_FILE)) + 1);
-}
+/** Makes a function that returns the whole stack, innermost frame first. It has a context of its own, where no test
+ * runner limits or rewrites stacks. */
+const stackReader = (): () => readonly string[] => vm.runInNewContext(`Error.stackTraceLimit = Infinity;
+  Error.prepareStackTrace = (_, frames) => frames.map((frame) => 'at ' + frame);
+  () => new Error().stack`, {}, 'node:internal/stack') as () => readonly string[];
