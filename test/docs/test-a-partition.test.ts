@@ -21,7 +21,7 @@ it('finds, explains and fixes the missing deadline', async () => {
 
   const explained = await type(explain!);
   expect(explained).toMatch(/lost.* to host2/);
-  expect(explained).not.toContain('using the last price');
+  expect(explained).toContain('using the last price: fetch failed');
 
   const [before, after] = blocksOf(PAGE, 'diff')[0]!.split('\n').map((line) => line.slice(1));
   save('js', 'app/web.js', (text) => text.replace(before!, after!));

@@ -1,6 +1,7 @@
 // Other programs of the container, and `node` itself, as children of the program.
 
 import { type Child, type RunOptions, bytesOf, textOf } from '@netreel/programs';
+import { filesOf } from '../files/binding.js';
 import type { Foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';
 import { ChildInput, ChildOutput } from '../process/child-streams.js';
@@ -37,10 +38,14 @@ type Streams = Pick<RunOptions, 'input' | 'stdin' | 'stdout' | 'stderr' | 'outle
 const DETACHED = 1;
 const NOWHERE = (): void => undefined;
 
-/** Starts a program elsewhere than in the folder of this one, if it is said so. */
-function started<T>({ sys }: NodeProcess, { cwd }: SpawnOptions, start: () => T): T {
+/** Starts a program elsewhere than in the folder of this one, if it is said so. Undefined without that folder. */
+function started<T>(node: NodeProcess, { cwd }: SpawnOptions, start: () => T): T | undefined {
+  const { sys } = node;
   const before = sys.cwd;
-  if (typeof cwd === 'string' && cwd !== '') sys.cwd = cwd;
+  if (typeof cwd === 'string' && cwd !== '') {
+    if (sys.files.stat(node.absolute(cwd)) === undefined) return undefined;
+    sys.cwd = node.absolute(cwd);
+  }
   try {
     return start();
   } finally {
@@ -101,7 +106,7 @@ class ChildProcess implements Handle {
     const channel = stdio.find(({ ipc }) => ipc === true)?.handle;
     // Pipes to nobody would keep this program alive.
     const child = started(node, options, () => (!sys.has(options.file) ? undefined
-      : sys.spawn(wordsOf(options), { ...variablesOf(options), ...streamsOf(stdio, () => this.#ended()),
+      : sys.spawn(wordsOf(options), { ...variablesOf(options), ...streamsOf(node, stdio, () => this.#ended()),
         lasting: true, background: options.detached === true })));
     if (child === undefined) return missing(node, options);
     if (channel !== undefined) {
@@ -143,12 +148,12 @@ class ChildProcess implements Handle {
 }
 
 /** What the child reads and writes: pipes of this program's, its own streams, or nothing. */
-function streamsOf(stdio: readonly Stdio[], ended: () => void): Streams {
+function streamsOf(node: NodeProcess, stdio: readonly Stdio[], ended: () => void): Streams {
   const input = new ChildInput();
   const outputs = [1, 2].map((descriptor) => {
-    const { type, handle } = stdio[descriptor] ?? { type: 'ignore' };
+    const { type, handle, fd = descriptor } = stdio[descriptor] ?? { type: 'ignore' };
     if (type === 'ignore') return { take: NOWHERE };
-    if (handle === undefined) return undefined;
+    if (handle === undefined) return fd === descriptor ? undefined : { take: filesOf(node).files.writerTo(fd) };
     const output = new ChildOutput();
     handle.attach(output);
     return output;

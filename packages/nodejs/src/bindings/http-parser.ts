@@ -1,4 +1,4 @@
-// llhttp stays Node's own; what it hands over has to be the program's.
+// llhttp stays Node's own. What it hands over has to be the program's, and its timeouts have to follow virtual time.
 
 import { type Foreign, foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';
@@ -6,66 +6,107 @@ import type { NodeProcess } from '../process/node-process.js';
 import { adoptingClass } from './adopting.js';
 import type { BindingMaker } from './maker.js';
 
+/** Of one use of a parser: the library reuses them. */
+interface Parsing {
+  readonly order: number;
+  readonly context: AsyncContext | undefined;
+  phase: 'new' | 'headers' | 'body' | 'idle';
+  /** When the connection or its current message began. */
+  sinceMs: number;
+}
+
+type Parsers = Map<Foreign, Parsing>;
+
+const PHASE_AFTER: Readonly<Record<string, Parsing['phase']>> =
+  { kOnHeadersComplete: 'body', kOnMessageComplete: 'idle' };
+
 export const httpParser: BindingMaker = (node) => {
   const { realm } = node;
   const native = node.native('http_parser');
   const Native = foreign(native['HTTPParser']);
   const HTTPParser = adoptingClass(realm, Native);
   const ConnectionsList = adoptingClass(realm, foreign(native['ConnectionsList']));
-  for (const name of Object.keys(Native)) {
-    if (typeof Native[name] === 'number') HTTPParser[name] = Native[name]!;
+  const shape = foreign(HTTPParser.prototype);
+  const parsers = trackParsers(node, shape);
+  for (const [name, value] of Object.entries(Native)) {
+    if (typeof value === 'number') HTTPParser[name] = value;
+    if (name.startsWith('kOn')) adoptCallback(node, parsers, shape, name, Number(value));
   }
-  followRequests(node, HTTPParser, Native);
-  closeAtEnd(node, HTTPParser);
+  listInVirtualTime(node, parsers, foreign(ConnectionsList.prototype));
   return {
     ...native, HTTPParser, ConnectionsList,
     methods: realm.adopt(native['methods']), allMethods: realm.adopt(native['allMethods']),
   };
 };
 
-/** Callbacks that C++ makes: what they are given becomes the program's, and each message has a context of its own. */
-function followRequests(node: NodeProcess, HTTPParser: Foreign, Native: Foreign): void {
-  const { realm } = node;
-  const shape = HTTPParser.prototype as Foreign;
-  const { initialize } = shape;
-  const contexts = new WeakMap<object, AsyncContext | undefined>();
-  shape['initialize'] = foreign(function (this: Foreign, ...given: unknown[]): unknown {
-    contexts.set(this, node.contexts.capture('HTTPINCOMINGMESSAGE'));
-    return initialize!.call(this, ...given);
-  });
-  const called = (own: Foreign) => function (this: Foreign, ...given: unknown[]): unknown {
-    const context = contexts.get(this);
-    let answer: unknown;
-    const call = (): void => { answer = own.call(this, ...given.map((each) => realm.adopt(each))); };
-    if (context === undefined) call();
-    else context(call);
-    return answer;
-  };
-  for (const [name, place] of Object.entries(Native)) {
-    if (!/^kOn/.test(name)) continue;
-    const handler = Symbol(name);
-    Object.defineProperty(shape, Number(place) | 0, {
-      get(this: Foreign) { return this[handler]; },
-      set(this: Foreign, own: Foreign | undefined) {
-        this[handler] = foreign(typeof own === 'function' ? called(own) : own);
-      },
-    });
-  }
-}
+const nowMs = ({ sys }: NodeProcess): number => sys.now() / 1e6;
 
-/** The library keeps parsers for later, and C++ holds each one until it is closed: with it all of an ended program. */
-function closeAtEnd({ onEnd }: NodeProcess, HTTPParser: Foreign): void {
-  const open = new Set<Foreign>();
-  const { initialize, close } = HTTPParser.prototype as unknown as Record<'initialize' | 'close', Foreign>;
-  Object.assign(HTTPParser.prototype, {
+function trackParsers(node: NodeProcess, shape: Foreign): Parsers {
+  const parsers: Parsers = new Map();
+  const { initialize, execute, close } = shape;
+  let order = 0;
+  Object.assign(shape, {
     initialize(this: Foreign, ...given: unknown[]) {
-      open.add(this);
-      return initialize.apply(this, given);
+      const context = node.contexts.capture('HTTPINCOMINGMESSAGE');
+      const result = initialize!.apply(this, given);
+      parsers.set(this, { order: order++, context, phase: 'new', sinceMs: nowMs(node) });
+      return result;
+    },
+    execute(this: Foreign, bytes: unknown) {
+      const parsing = parsers.get(this);
+      if (parsing?.phase === 'new' || parsing?.phase === 'idle') {
+        parsing.phase = 'headers';
+        parsing.sinceMs = nowMs(node);
+      }
+      return execute!.call(this, bytes);
     },
     close(this: Foreign) {
-      open.delete(this);
-      return close.call(this);
+      parsers.delete(this);
+      return close!.call(this);
     },
   });
-  onEnd.add(() => { for (const parser of open) close.call(parser); });
+  // C++ holds each parser until it is closed, and with it all of an ended program.
+  node.onEnd.add(() => { for (const parser of parsers.keys()) close!.call(parser); });
+  return parsers;
+}
+
+/** A callback from C++: its arguments become the program's, and it runs in the async context of its parser. */
+function adoptCallback({ realm }: NodeProcess, parsers: Parsers, shape: Foreign, name: string, index: number): void {
+  const handler = Symbol(name);
+  const phase = PHASE_AFTER[name];
+  const adopting = (own: Foreign) => function (this: Foreign, ...given: unknown[]): unknown {
+    const parsing = parsers.get(this);
+    if (parsing !== undefined && phase !== undefined) parsing.phase = phase;
+    for (let place = 0; place < given.length; place++) given[place] = realm.adopt(given[place]);
+    if (parsing?.context === undefined) return own.apply(this, given);
+    let answer: unknown;
+    parsing.context(() => { answer = own.apply(this, given); });
+    return answer;
+  };
+  Object.defineProperty(shape, index, {
+    get(this: Foreign) { return this[handler]; },
+    set(this: Foreign, own: Foreign) { this[handler] = typeof own === 'function' ? foreign(adopting(own)) : own; },
+  });
+}
+
+/** C++ orders a server's connections by the machine's clock and by their addresses in memory, and expires them by that
+ * clock. */
+function listInVirtualTime(node: NodeProcess, parsers: Parsers, shape: Foreign): void {
+  for (const name of ['all', 'idle', 'active']) {
+    const list = shape[name]!;
+    shape[name] = foreign(function (this: Foreign) {
+      return (list.call(this) as unknown as Foreign[])
+        .sort((one, other) => parsers.get(one)!.order - parsers.get(other)!.order);
+    });
+  }
+  shape['expired'] = foreign(function (this: Foreign, headersMs: number, requestMs: number) {
+    return (this['active']!() as unknown as Foreign[]).filter((parser) => {
+      const parsing = parsers.get(parser)!;
+      const isPast = (limitMs: number): boolean => limitMs > 0 && nowMs(node) - parsing.sinceMs > limitMs;
+      if (!isPast(requestMs) && (parsing.phase === 'body' || !isPast(headersMs))) return false;
+      // A connection is reported once.
+      parsing.sinceMs = Infinity;
+      return true;
+    });
+  });
 }

@@ -35,8 +35,6 @@ const STRICT: Readonly<Record<string, Signatures>> = {
   Sign: { update: data }, Verify: { update: data },
   HTTPParser: { execute: [bytes], finish: anything, free: anything, remove: anything, close: anything,
     pause: anything, resume: anything, getAsyncId: anything },
-  // The program's own `headersTimeout` and `requestTimeout`.
-  ConnectionsList: { expired: [size, size] },
   Zlib: STREAM, BrotliEncoder: STREAM, BrotliDecoder: STREAM, ZstdCompress: STREAM, ZstdDecompress: STREAM,
 };
 

@@ -40,7 +40,8 @@ export const messaging: BindingMaker = (node) => {
     exposeLazyDOMExceptionProperty: (target: object) =>
       defineLazily(realm, target, 'DOMException', false, () => realm.perContext['DOMException']),
     DOMException: realm.perContext['DOMException'],
-    structuredClone: (value: unknown) => cloner.clone(value),
+    structuredClone: (value: unknown, options?: { transfer?: Iterable<ArrayBuffer> }) =>
+      cloner.clone(value, [...options?.transfer ?? []].filter((each) => !(each instanceof ports.MessagePort))),
     MessagePort: ports.MessagePort,
     MessageChannel: class MessageChannel {
       readonly port1: Port;

@@ -42,6 +42,7 @@ export const contextify: BindingMaker = (node) => {
   }));
   return {
     ...native, ContextifyScript,
+    makeContext: (...given: unknown[]) => node.vmContexts.make(given),
     compileFunction: (...given: unknown[]) => {
       given[PRODUCES_CACHE] = false;
       given[6] ??= realm.context;

@@ -8,6 +8,8 @@ import { type BindingMaker, nothing } from './maker.js';
 import { refusedBinding } from './refused.js';
 
 const HEAP_FIELD = 32e6;
+/** Health checks and load shedders compare the heap's size with its limit. */
+const HEAP_LIMIT_BYTES = 2 ** 30;
 
 export const options: BindingMaker = (node) => ({
   ...node.native('options'),
@@ -29,9 +31,17 @@ export const performance: BindingMaker = (node) => {
   const { clock } = node;
   const native = node.native('performance');
   const Histogram = adoptingClass(node.realm, foreign(native['Histogram']));
+  const lastDelta = new WeakMap<object, number>();
+  Object.assign(Histogram.prototype as object, { recordDelta(this: Foreign) {
+    const now = clock.now();
+    if (lastDelta.has(this)) this['record']!(Math.max(1, now - lastDelta.get(this)!));
+    lastDelta.set(this, now);
+  } });
+  const milestones = new Float64Array((native['milestones'] as Float64Array).length);
+  const { NODE_PERFORMANCE_MILESTONE_TIME_ORIGIN_TIMESTAMP: origin } = native['constants'] as Record<string, number>;
+  milestones[origin!] = Math.round(clock.epochAt(clock.startedAt) * 1e6);
   return {
-    ...native, Histogram, now: () => (clock.now() - clock.startedAt) / 1e6,
-    milestones: new Float64Array((native['milestones'] as Float64Array).length),
+    ...native, Histogram, now: () => (clock.now() - clock.startedAt) / 1e6, milestones,
     observerCounts: new Uint32Array((native['observerCounts'] as Uint32Array).length),
     setupObservers: nothing, notify: nothing, markBootstrapComplete: nothing, loopIdleTime: () => 0,
     // The machine's own event loop is no concern of the program's, and this one is never late.
@@ -102,6 +112,8 @@ export const v8: BindingMaker = (node) => {
   const statistics = Object.entries(native).filter(([name]) => name.endsWith('StatisticsBuffer'))
     .map(([name, value]) => [name, new Float64Array((value as Float64Array).length).fill(HEAP_FIELD)]);
   const updates = Object.keys(native).filter((name) => name.startsWith('update')).map((name) => [name, nothing]);
-  return { ...native, ...Object.fromEntries(statistics) as Binding, ...Object.fromEntries(updates) as Binding,
+  const buffers = Object.fromEntries(statistics) as Record<string, Float64Array>;
+  buffers['heapStatisticsBuffer']![native['kHeapSizeLimitIndex'] as number] = HEAP_LIMIT_BYTES;
+  return { ...native, ...buffers, ...Object.fromEntries(updates) as Binding,
     setFlagsFromString: nothing, setHeapSnapshotNearHeapLimit: nothing };
 };

@@ -50,7 +50,11 @@ class Udp extends Handle {
     return this.connect(address, port);
   }
 
-  disconnect(): number { return this.statusOf('EINVAL'); }
+  disconnect(): number {
+    this.#remote = undefined;
+    this.#own.remoteAddress = this.#own.remotePort = 0;
+    return this.statusOf(undefined);
+  }
 
   /** More than 0: so many bytes and one went out at once, and there will be no callback. */
   send(_request: object, pieces: readonly Uint8Array[], count: number, port: number | boolean,
@@ -81,7 +85,7 @@ class Udp extends Handle {
   }
 
   getsockname(target: object): number {
-    return describeAddress(target, parseAddress(this.#isIpv6 ? '::' : '0.0.0.0')!, this.#own.localPort, this.#isIpv6);
+    return describeAddress(target, this.#own.localAddress, this.#own.localPort, this.#isIpv6);
   }
 
   getpeername(target: object): number {

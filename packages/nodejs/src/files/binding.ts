@@ -14,6 +14,7 @@ import { Requests } from './requests.js';
 
 interface Files {
   readonly places: Places;
+  readonly files: FileCalls;
   readonly requests: Requests;
 }
 
@@ -23,7 +24,8 @@ const known = new WeakMap<NodeProcess, Files>();
 export function filesOf(node: NodeProcess): Files {
   let files = known.get(node);
   if (files === undefined) {
-    files = { places: new Places(node), requests: new Requests(node, node.native('fs')['kUsePromises']) };
+    const places = new Places(node);
+    files = { places, files: new FileCalls(places), requests: new Requests(node, node.native('fs')['kUsePromises']) };
     known.set(node, files);
   }
   return files;
@@ -33,8 +35,7 @@ type Position = number | bigint | null | undefined;
 
 export const fs: BindingMaker = (node) => {
   const native = node.native('fs');
-  const { places, requests } = filesOf(node);
-  const files = new FileCalls(places);
+  const { places, files, requests } = filesOf(node);
   const folders = new FolderCalls(places);
   const copying = new Copying(places, folders);
   const modules = new ModuleFiles(places);

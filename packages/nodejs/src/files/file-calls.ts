@@ -66,6 +66,19 @@ export class FileCalls {
     return this.places.open.get(number) ?? this.places.errors.fail('EBADF', { syscall });
   }
 
+  /** Writes for a child process that has this descriptor as its output, also after this program has closed it. */
+  writerTo(number: number): (text: string) => void {
+    const { sys } = this.places.node;
+    const stream = this.streamOf(number);
+    if (stream !== undefined) return (text) => (stream === ERRORS ? sys.stderr(text) : sys.stdout(text));
+    const file = this.opened(number, 'spawn');
+    return (text) => {
+      const bytes = bytesOf(text);
+      const at = file.appends ? file.sizeBytes : file.at;
+      if (file.write(at, bytes) === undefined) file.at = at + bytes.length;
+    };
+  }
+
   private streamOf(number: number): number | undefined {
     return number <= ERRORS ? number : this.streams.get(number);
   }

@@ -22,15 +22,21 @@ export class Adoption {
   adopt(value: unknown): unknown {
     if (value === null || typeof value !== 'object') return value;
     if (kindOf!.call(value) === 'Uint8Array') return this.bytes(value as Uint8Array);
+    if (Array.isArray(value)) return this.list(value);
     if (types.isNativeError(value)) return this.error(value);
     if (types.isDate(value)) return new this.global['Date']!(value.getTime());
-    if (Array.isArray(value)) return this.global['Array']!['from']!(value, (each: unknown) => this.adopt(each));
     if (types.isArrayBuffer(value)) {
       this.claim(value);
       return Object.setPrototypeOf(value, this.global['ArrayBuffer']!.prototype as object);
     }
     const own = this.classes.get(Object.getPrototypeOf(value) as object);
     return own === undefined ? value : Object.setPrototypeOf(value, own);
+  }
+
+  private list(values: readonly unknown[]): unknown {
+    const list = new this.global['Array']!() as unknown as unknown[];
+    for (let place = 0; place < values.length; place++) list[place] = this.adopt(values[place]);
+    return list;
   }
 
   private bytes(value: Uint8Array): unknown {

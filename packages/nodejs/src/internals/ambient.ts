@@ -2,32 +2,15 @@
 // these lead to the simulation.
 
 import vm from 'node:vm';
+import { virtualizeDates } from '../locale/dates.js';
+import { localeOf, virtualizeIntl } from '../locale/intl.js';
+import { TimeZone } from '../locale/time-zone.js';
 import type { NodeProcess } from '../process/node-process.js';
 import type { Words } from '../threads/shared-words.js';
-import type { Threads } from '../threads/threads.js';
 import { foreign } from './foreign.js';
 
 /** Written as text, for it has to be compiled in the program's realm: its functions are the program's own. */
 const SOURCE = `(function (now, random, blocked, waits, notified) {
-  const { prototype } = Date;
-  const RealDate = Date;
-  function VirtualDate(...given) {
-    if (new.target === undefined) return new RealDate(now()).toString();
-    return Reflect.construct(RealDate, given.length === 0 ? [now()] : given,
-      new.target === VirtualDate ? RealDate : new.target);
-  }
-  Object.defineProperties(VirtualDate, {
-    name: { value: 'Date', configurable: true },
-    length: { value: 7, configurable: true },
-    prototype: { value: prototype, writable: false },
-    now: { value: function now() { return clock(); }, writable: true, configurable: true },
-    parse: Object.getOwnPropertyDescriptor(RealDate, 'parse'),
-    UTC: Object.getOwnPropertyDescriptor(RealDate, 'UTC'),
-  });
-  const clock = now;
-  prototype.constructor = VirtualDate;
-  Object.defineProperty(prototype, 'constructor', { enumerable: false });
-  Object.defineProperty(globalThis, 'Date', { value: VirtualDate, writable: true, configurable: true });
   Object.defineProperty(Math, 'random', { value: function random() { return draw(); }, writable: true,
     configurable: true });
   const draw = random;
@@ -89,18 +72,33 @@ const SOURCE = `(function (now, random, blocked, waits, notified) {
       return { module, instance: new Instance(module, imports) };
     }),
   });
+  return globalThis;
 })`;
 
 const script = new vm.Script(SOURCE, { filename: 'node:internal/ambient' });
 
-/** `now`: milliseconds since 1970; `random`: from 0 to 1; `threads`: of the program, of which `node` is the one of this
- * realm. */
-export function bringAmbient(context: object, now: () => number, random: () => number, threads: Threads,
-  node: NodeProcess): void {
-  foreign(script.runInContext(context as vm.Context))(now, random,
+/** For the realm of a thread, and for each context that it makes. */
+export function bringAmbient(context: object, node: NodeProcess): void {
+  const { clock, sys, threads } = node;
+  const now = (): number => clock.epochMs;
+  const global = foreign(script.runInContext(context as vm.Context))(now, () => sys.draws.word() / 0x1_0000_0000,
     (words: Words, index: number, ms: number) => threads.wait(node, words, index, ms),
     (words: Words, index: number, ms: number, tell: (answer: string) => void) => {
       threads.waitBeside(node, words, index, ms, tell);
     },
     (words: Words, index: number, most: number) => threads.notify(words, index, most));
+  const zone = zoneOf(node.main);
+  virtualizeDates(global as unknown as typeof globalThis, now, zone);
+  virtualizeIntl(global, localeOf(sys.env), zone);
+}
+
+/** Follows `process.env.TZ`, which a program may set as it runs. */
+function zoneOf(node: NodeProcess): () => TimeZone {
+  let name: unknown;
+  let zone = TimeZone.of(undefined);
+  return () => {
+    const wanted: unknown = node.realm.process['env']!['TZ'];
+    if (wanted !== name) zone = TimeZone.of(String(name = wanted));
+    return zone;
+  };
 }

@@ -23,6 +23,11 @@ const MAIN_THREAD: readonly string[] = ['internal/bootstrap/switches/is_main_thr
 const OTHER_THREAD: readonly string[] = ['internal/bootstrap/switches/is_not_main_thread',
   'internal/bootstrap/switches/does_not_own_process_state'];
 
+/** Of a context that has a microtask queue of its own. */
+export function runMicrotasksOf(context: vm.Context): void {
+  runInContext!.call(DRAIN, context, ...PLAINLY);
+}
+
 export class Realm {
   /** Its global object. */
   readonly global: Foreign;
@@ -89,7 +94,7 @@ export class Realm {
 
   /** What promises have left to do, of this realm alone. */
   runMicrotasks(): void {
-    runInContext!.call(DRAIN, this.context, ...PLAINLY);
+    runMicrotasksOf(this.context);
   }
 
   /** What C++ has made, as if it had been made in this realm: `instanceof` holds there. */

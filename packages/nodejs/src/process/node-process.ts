@@ -24,6 +24,7 @@ import { Loop, type LoopOwner } from './loop.js';
 import type { CommandLine } from './options.js';
 import { fatalText } from './fatal.js';
 import { SourceUrls } from './source-urls.js';
+import { VmContexts } from './vm-contexts.js';
 
 /** By limit. The status is 128 plus the number of SIGXCPU, SIGKILL or SIGABRT. */
 const ENDINGS: Readonly<Record<CutOff['limit'], readonly [status: number, message: string]>> = {
@@ -74,6 +75,7 @@ export class NodeProcess implements LoopOwner {
   readonly hookFields = new Uint32Array(9);
   readonly contexts: AsyncContexts;
   readonly evaluations: Evaluations;
+  readonly vmContexts = new VmContexts(this);
   /** While a debugger is about. */
   readonly sources: SourceUrls | undefined;
   /** `process.umask()`. */
@@ -102,8 +104,7 @@ export class NodeProcess implements LoopOwner {
     this.contexts = new AsyncContexts(this);
     this.loop = new Loop(this);
     this.realm = new Realm(machine.node, machine.library, (realm) => {
-      bringAmbient(realm.global, () => this.clock.epochMs, () => sys.draws.word() / 0x1_0000_0000,
-        this.threads, this);
+      bringAmbient(realm.global, this);
       this.limits.cover(realm, this.onEnd);
     }, debugged?.title ?? `${this.limits.account.owner.name}/${thread?.id ?? 0}`, debugged !== undefined);
     const { node } = machine;
@@ -149,7 +150,8 @@ export class NodeProcess implements LoopOwner {
     for (let place = 0; place < bytes.length; place++) bytes[place] = draws.word() >>> 24;
   }
 
-  hookPromises(hooks: readonly (Foreign | undefined)[]): void {
+  hookPromises(own: readonly (Foreign | undefined)[]): void {
+    const hooks = this.vmContexts.counting(own);
     this.promiseHooks = hooks.some((hook) => hook !== undefined) ? hooks : undefined;
     this.machine.promiseHooks.set(this.promiseHooks);
   }
@@ -239,7 +241,7 @@ export class NodeProcess implements LoopOwner {
   // --- the system ---
 
   runMicrotasks(): void {
-    do this.realm.runMicrotasks(); while (this.evaluations.settle());
+    do this.realm.runMicrotasks(); while (this.evaluations.settle() || this.vmContexts.runMicrotasks());
   }
 
   /** Standard output (1) or error (2). */
