@@ -12,7 +12,7 @@ steps:
     expect: { exit: 137, stdout: '^25165824', stderr: "out of memory: the container's limit is 24 MiB" }
   - title: Buffers and WebAssembly memory add up
     host1: docker run --name bytes -m 48m node:20 node -e "globalThis.held = [Buffer.alloc(24e6)]; console.log('one');
-      held.push(new WebAssembly.Memory({ initial: 500 })); console.log('two')"
+      held.push(new WebAssembly.Memory({ initial:500 })); console.log('two')"
     expect: { exit: 137, stdout: '^one\s*$' }
   - title: An array that V8 would abort the process for
     host1: docker run --name array node:20 node -e "Array(1e9).fill(0)"

@@ -127,7 +127,9 @@ test('npm runs scripts of package.json, and says what it cannot fetch', () => {
   expect(npm('start -- a b')).toBe('\n> shop@1.0.0 start\n> node -p process.argv.length a b\n\n3\n');
   expect(npm('test')).toContain('first\n');
   expect(npm('run nothing')).toBe('npm error Missing script: "nothing"\n');
-  expect(npm('ci')).toBe('\nup to date\n');
+  expect(npm('run nothing --if-present')).toBe('');
+  expect(npm('cache clean --force')).toBe('npm cache has no effect in a simulated container\n');
+  expect(npm('ci --omit dev')).toBe('\nup to date\n');
   expect(npm('install express')).toContain('nothing can be fetched');
 });
 

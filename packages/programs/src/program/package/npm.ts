@@ -11,6 +11,8 @@ const YARN_VERSION = '1.22.22';
 const FORWARDED: readonly Signal[] = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'];
 /** Scripts that have a command of their own. */
 const OWN_COMMANDS: ReadonlySet<string> = new Set(['start', 'stop', 'restart', 'test']);
+/** Common in Dockerfiles. There is no cache or registry to act on, and node_modules stays as it was shared. */
+const WITHOUT_EFFECT: ReadonlySet<string> = new Set(['cache', 'config', 'set', 'prune', 'dedupe']);
 const ALIASES: Readonly<Record<string, string>> = { 'i': 'install', 'add': 'install', 'clean-install': 'ci',
   'run-script': 'run', 'rum': 'run', 't': 'test', 'tst': 'test', 'x': 'exec' };
 
@@ -26,8 +28,9 @@ interface Package {
 }
 
 /** Options of npm that have a value, by what they mean. */
-const VALUED: Readonly<Record<string, 'workspace' | 'prefix'>> = { '-w': 'workspace', '--workspace': 'workspace',
-  '--prefix': 'prefix', '-C': 'prefix' };
+const VALUED: Readonly<Record<string, 'workspace' | 'prefix' | 'ignored'>> = { '-w': 'workspace',
+  '--workspace': 'workspace', '--prefix': 'prefix', '-C': 'prefix', '--omit': 'ignored', '--include': 'ignored',
+  '--only': 'ignored', '--loglevel': 'ignored', '--cache': 'ignored', '--registry': 'ignored' };
 
 export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   const { words, workspace, prefix } = withoutValues(argv.slice(1));
@@ -36,6 +39,7 @@ export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   const command = ALIASES[typed] ?? typed;
   const isSilent = argv.some((word) => word === '-s' || word === '--silent');
   if (argv.includes('--version') || argv.includes('-v')) return says(sys, `${VERSION}\n`);
+  if (WITHOUT_EFFECT.has(command)) return skip(sys, `npm ${command}`);
   if (command === 'exec') return yield* npx(sys, ['npx', ...rest]);
   const found = findPackage(sys);
   if (command === 'install' || command === 'ci') return install(sys, found, rest);
@@ -44,9 +48,8 @@ export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   if (found === undefined) return refuse(sys, `Could not read package.json in ${sys.cwd}`);
   const more = command === 'run' ? rest.slice(1) : rest;
   const isForAll = words.some((word) => word === '--workspaces' || word === '-ws');
-  if (!isForAll && workspace.length === 0) return yield* runScript(sys, found, script, more, isSilent);
-  const all = workspacesOf(sys, found);
-  const chosen = isForAll ? all : all.filter(({ folder, name }) => workspace.some((wanted) =>
+  const all = isForAll || workspace.length > 0 ? workspacesOf(sys, found) : [found];
+  const chosen = isForAll || workspace.length === 0 ? all : all.filter(({ folder, name }) => workspace.some((wanted) =>
     wanted === name || absolutePath(found.folder, wanted) === folder));
   if (chosen.length === 0) return refuse(sys, `No workspaces found: ${workspace.join(' ')}`);
   for (const each of chosen) {
@@ -57,11 +60,11 @@ export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   return 0;
 }
 
-interface Options { readonly words: string[]; readonly workspace: string[]; readonly prefix: string[] }
+type Options = Readonly<Record<'words' | 'workspace' | 'prefix' | 'ignored', string[]>>;
 
 /** Takes options with a value out of the words before `--`. */
 function withoutValues(given: readonly string[]): Options {
-  const found: Options = { words: [], workspace: [], prefix: [] };
+  const found: Options = { words: [], workspace: [], prefix: [], ignored: [] };
   for (let place = 0; place < given.length; place++) {
     const word = given[place]!;
     if (word === '--') {
@@ -105,6 +108,8 @@ export function* yarn(sys: Sys, argv: readonly string[]): Operation<number> {
   const [command = 'install', ...rest] = argv.slice(1);
   if (command === '--version' || command === '-v') return says(sys, `${YARN_VERSION}\n`);
   const found = findPackage(sys);
+  if (WITHOUT_EFFECT.has(command)) return skip(sys, `yarn ${command}`);
+  if (argv.slice(1).every((word) => word.startsWith('-'))) return install(sys, found, []);
   if (command === 'install' || command === 'add') return install(sys, found, command === 'add' ? rest : []);
   if (found === undefined) return refuse(sys, `Couldn't find a package.json file in "${sys.cwd}"`);
   const [script = '', ...more] = command === 'run' ? rest : [command, ...rest];
@@ -113,6 +118,11 @@ export function* yarn(sys: Sys, argv: readonly string[]): Operation<number> {
 
 function says(sys: Sys, text: string): number {
   sys.stdout(text);
+  return 0;
+}
+
+function skip(sys: Sys, command: string): number {
+  sys.stderr(`${command} has no effect in a simulated container\n`);
   return 0;
 }
 
