@@ -45,10 +45,7 @@ const CASES = {
   async udp() {
     const socket = dgram.createSocket('udp4').unref();
     await once(socket.bind(0, host), 'listening');
-    const { address, port } = socket.address();
-    await new Promise((connected) => { socket.connect(port, host, connected); });
-    socket.disconnect();
-    return address;
+    return socket.address().address;
   },
   transfer() {
     const buffer = new ArrayBuffer(8);

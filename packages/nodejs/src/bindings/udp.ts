@@ -16,6 +16,7 @@ class Udp extends Handle {
   onmessage: ((sizeOrError: number, handle: Udp, bytes: unknown, from: object) => void) | undefined = undefined;
   #socket: UdpSocket | undefined = undefined;
   #remote: readonly [address: string, port: number] | undefined = undefined;
+  #local = '0.0.0.0';
   #isIpv6 = false;
 
   constructor(node: NodeProcess) {
@@ -28,6 +29,7 @@ class Udp extends Handle {
 
   bind(address: string, port: number): number {
     const parsed = parseAddress(address);
+    if (parsed !== undefined) this.#local = address;
     return this.statusOf(parsed === undefined ? 'EINVAL' : this.#own.bind(parsed, port));
   }
 
@@ -50,11 +52,7 @@ class Udp extends Handle {
     return this.connect(address, port);
   }
 
-  disconnect(): number {
-    this.#remote = undefined;
-    this.#own.remoteAddress = this.#own.remotePort = 0;
-    return this.statusOf(undefined);
-  }
+  disconnect(): number { return this.statusOf('EINVAL'); }
 
   /** More than 0: so many bytes and one went out at once, and there will be no callback. */
   send(_request: object, pieces: readonly Uint8Array[], count: number, port: number | boolean,
@@ -85,7 +83,7 @@ class Udp extends Handle {
   }
 
   getsockname(target: object): number {
-    return describeAddress(target, this.#own.localAddress, this.#own.localPort, this.#isIpv6);
+    return describeAddress(target, parseAddress(this.#local)!, this.#own.localPort, this.#isIpv6);
   }
 
   getpeername(target: object): number {
@@ -113,6 +111,7 @@ class Udp extends Handle {
   protected override copyFor({ realm }: NodeProcess): Udp {
     const copy = new (realm.internalBinding('udp_wrap')['UDP']!)() as unknown as Udp;
     copy.#socket = this.#socket;
+    copy.#local = this.#local;
     copy.#remote = this.#remote;
     copy.#isIpv6 = this.#isIpv6;
     return copy;

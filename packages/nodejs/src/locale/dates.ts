@@ -51,7 +51,7 @@ function localMethods({ getTime, setTime }: Date, zone: () => TimeZone): object 
     getTimezoneOffset() { return Math.trunc((getTime.call(this) - shifted(this).getTime()) / 60_000); },
     setYear(year) { return set(this, 'FullYear', [new Date(Date.UTC(year as number)).getUTCFullYear()]); },
     setMilliseconds(...given) { return set(this, 'Milliseconds', given); },
-    toString() { return texts(this).join(' '); },
+    toString(this: Date) { return texts(this).join(' '); },
     toDateString() { return texts(this)[0]; },
     toTimeString() { return texts(this).at(-1); },
   };

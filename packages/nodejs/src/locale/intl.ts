@@ -6,9 +6,10 @@ import type { TimeZone } from './time-zone.js';
 const DEFAULT_LOCALE = 'en-US';
 
 /** Class, method, and the position of its `locales` argument. */
-const METHODS = [['Number', 'toLocaleString', 0], ['BigInt', 'toLocaleString', 0], ['String', 'localeCompare', 1],
+const METHODS: readonly (readonly [string, string, number])[] = [
+  ['Number', 'toLocaleString', 0], ['BigInt', 'toLocaleString', 0], ['String', 'localeCompare', 1],
   ['String', 'toLocaleLowerCase', 0], ['String', 'toLocaleUpperCase', 0], ['Date', 'toLocaleString', 0],
-  ['Date', 'toLocaleDateString', 0], ['Date', 'toLocaleTimeString', 0]] as const;
+  ['Date', 'toLocaleDateString', 0], ['Date', 'toLocaleTimeString', 0]];
 
 /** The locale that ICU takes from a process' variables. */
 export function localeOf(env: ReadonlyMap<string, string>): string {
