@@ -14,3 +14,4 @@ steps:
     do:
       - host2: docker run --rm --network net -v /packages:/packages -w /packages/programs node:24 node ${program}
   - host2: docker run --rm --network net -v /packages:/packages -w /packages/programs node:24 npx ts-node --transpile-only nest.ts
+  - host2: docker run --rm -v /packages:/packages -w /packages/programs node:24 npx tsx typed.mts

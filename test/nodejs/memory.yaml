@@ -9,11 +9,11 @@ steps:
   - title: A loop that fills the heap
     host1: docker run --name loop -m 24m node:20 node -e "const held = []; net.createServer().listen(80).close();
       console.log(process.constrainedMemory()); try { for (;;) held.push(Array(1e5).fill(Math.random())) } catch {}"
-    expect: { exit: 137, stdout: '^25165824', stderr: "out of memory: the container's limit is 24 MiB" }
+    expect: { exit: 137, stdout: '/^25165824/', stderr: "out of memory: the container's limit is 24 MiB" }
   - title: Buffers and WebAssembly memory add up
     host1: docker run --name bytes -m 48m node:20 node -e "globalThis.held = [Buffer.alloc(24e6)]; console.log('one');
       held.push(new WebAssembly.Memory({ initial:500 })); console.log('two')"
-    expect: { exit: 137, stdout: '^one\s*$' }
+    expect: { exit: 137, stdout: '/^one(?!\stwo)/' }
   - title: An array that V8 would abort the process for
     host1: docker run --name array node:20 node -e "Array(1e9).fill(0)"
     expect: { exit: 137, stderr: larger than 256 MiB }
@@ -30,5 +30,5 @@ steps:
       "const held = []; setInterval(() => console.log(held.push(Array(1e5).fill(0)), Math.random()), 200)"
   - host1: docker update -m 24m leak
   - wait: 20s
-  - host1: docker inspect -f '{{.State.ExitCode}}/{{.State.OOMKilled}}/{{.RestartCount}}' busy loop bytes array heap leak
-    expect: { stdout: '^0/false/0\s(137/true/0\s){3}134/false/0\s137/true/1' }
+  - host1: docker inspect -f '{{.State.ExitCode}},{{.State.OOMKilled}},{{.RestartCount}}' busy loop bytes array heap leak
+    expect: { stdout: '/^0,false,0\s(137,true,0\s){3}134,false,0\s137,true,1/' }

@@ -1,0 +1,25 @@
+// The pages on users' programs and their servers, typed into one lab.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { blocksOf } from './markdown.js';
+import { isInstalled, terminal } from './terminal.js';
+
+const FILES = {
+  'package.json': '{}',
+  'server.js': `const { readFileSync } = require('node:fs');
+    require('node:https').createServer({ cert: readFileSync('api.crt'), key: readFileSync('api.key') },
+      (request, response) => response.end('over TLS')).listen(443);`,
+  'main.py': 'print("Python says", 6 * 7)',
+};
+
+const { folder, type } = terminal();
+
+(isInstalled('docker') ? it : it.skip)('Node.js, TLS, PostgreSQL and Python (needs the docker client)', async () => {
+  mkdirSync(join(folder, 'app'));
+  for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, 'app', name), text);
+  const [start, issue, ...others] = ['node-programs', 'postgres', 'python-programs']
+    .flatMap((page) => blocksOf(`docs/${page}.md`, 'sh'));
+  expect(await type([issue, start, ...others].join(''), { '--detach': '--detach --pace max' }))
+    .toMatch(/over TLS[^]*PostgreSQL 19[^]*Python says 42/);
+}, 300_000);
