@@ -26,15 +26,11 @@ function complaintsAbout(blocks: readonly string[]): string {
   }
 }
 
-it('docs/library.md', () => {
+const WRONG = 'import { startLab } from \'netreel\';\nvoid startLab().then((lab) => lab.fault({ los: \'10%\' }));\n';
+
+it('docs/library.md compiles, and a wrong block beside it does not', () => {
   const blocks = blocksOf('docs/library.md');
   expect(blocks.length).toBeGreaterThan(3);
-  expect(complaintsAbout(blocks)).toBe('');
-}, 240_000);
-
-it('the check can fail', () => {
-  const said = complaintsAbout(['import { startLab } from \'netreel\';\n'
-    + 'void startLab().then((lab) => lab.fault({ los: \'10%\' }));\n']);
-  expect(said).toContain('block-1.ts(2,');
-  expect(said).toContain('\'los\' does not exist in type \'Fault\'');
+  expect(complaintsAbout([WRONG, ...blocks]).trim().split(/\n(?=\S)/))
+    .toEqual([expect.stringMatching(/^block-1\.ts\(2,[^]*'los' does not exist in type 'Fault'/)]);
 }, 240_000);

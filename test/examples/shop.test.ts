@@ -12,7 +12,7 @@ beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'netreel-shop-'));
   cpSync(join(root, 'examples/shop'), join(folder, 'shop'), { recursive: true,
     filter: (path) => !path.includes('node_modules') });
-  const installed = spawnSync('npm', ['install', '--no-audit', '--no-fund', '--loglevel=error'],
+  const installed = spawnSync('npm', ['ci', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'],
     { cwd: join(folder, 'shop'), encoding: 'utf8' });
   expect(installed.stderr).toBe('');
 }, 240_000);
@@ -23,7 +23,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function run(file: string, change: (text: string) => string = (text) => text): string {
   const path = join(folder, 'shop', file);
   writeFileSync(path, change(readFileSync(path, 'utf8')));
-  return spawnSync(process.execPath, [join(root, 'netreel'), 'run', path],
+  // Optimising compilers cost more than so short a run gains.
+  return spawnSync(process.execPath, ['--liftoff-only', '--no-opt', join(root, 'netreel'), 'run', path],
     { encoding: 'utf8', env: { ...process.env, NETREEL_HOME: join(folder, 'home') } }).stdout;
 }
 

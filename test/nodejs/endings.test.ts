@@ -3,6 +3,8 @@
 
 import { SECOND } from '@netreel/sim';
 import { TestLab, labOf } from '@netreel/testkit';
+import { type Machine, theMachine } from '../../packages/nodejs/src/internals/machine.js';
+import { Loop } from '../../packages/nodejs/src/process/loop.js';
 
 jest.setTimeout(180_000);
 
@@ -30,4 +32,24 @@ it('inner objects of Node.js throw where real ones end the process', () => {
   lab.shell('host1', `mkdir /app; cat > /app/inner.js <<'END'\n${code}\nEND`);
   const { exit, stdout } = docker('run -v /app:/app node:20 node /app/inner.js');
   expect([exit, stdout.match(/ERR_INVALID_ARG_TYPE/g)?.length]).toEqual([0, 3]);
+});
+
+it('a bug of the simulator within a step ends that program only, and restores V8\'s callbacks', () => {
+  lab.expectsFailures = true;
+  const run = (code: string) => docker(`run node:20 node -e "${code}"`);
+  const turn = jest.spyOn(Loop.prototype, 'turn').mockImplementationOnce(() => { throw new TypeError('injected'); });
+  expect(run('setTimeout(() => console.log(1), 5)').exit).toBe(139);
+  turn.mockRestore();
+  expect(lab.failures).toEqual([expect.stringMatching(/^host1: program node .*TypeError: injected$/)]);
+  expect((theMachine() as Machine).callbacks.current).toBeUndefined();
+  expect(run('Promise.resolve(2).then(console.log)')).toMatchObject({ exit: 0, stdout: '2\n' });
+});
+
+it('a paused program runs no timers, and finds that time has passed', () => {
+  docker('run -d --name paused node:20 node -e "setInterval(() => console.log(process.uptime() | 0), 2000)"');
+  for (const [seconds, command] of [[3, 'pause'], [10, 'unpause'], [1, 'kill']] as const) {
+    lab.wait(seconds * SECOND);
+    docker(`${command} paused`);
+  }
+  expect([docker('logs paused').stdout, docker('wait paused').stdout]).toEqual(['2\n13\n', '137\n']);
 });

@@ -9,7 +9,8 @@ const home = temporaryFolder();
 let run: string;
 
 async function held(...words: string[]): Promise<string> {
-  const result = lastObject<{ run: string; checks: { held: boolean }[] }>(await netreel([...words, '--json'], { home }));
+  const ended = await netreel([...words, '--json'], { home });
+  const result = lastObject<{ run: string; checks: { held: boolean }[] }>(ended);
   expect(result.checks.filter((check) => !check.held)).toEqual([]);
   return result.run;
 }

@@ -1,6 +1,8 @@
 import { authorityCertificate } from '../../packages/cli/src/certificate/authority.js';
 import { SideBySide } from './side-by-side.js';
 
+jest.setTimeout(300_000);
+
 let side: SideBySide;
 beforeAll(async () => { side = await SideBySide.start(); });
 afterAll(() => side.end());
@@ -31,7 +33,8 @@ describe('a program in a container', () => {
   });
 
   it('writes the keys of its connections where SSLKEYLOGFILE says', async () => {
-    const command = `sh -c "node /programs/tls.cjs > /dev/null; head -n 5 /tmp/keys"`;
+    const command = `sh -c "cd /programs; node serving.cjs local & sleep 1
+      node trusting.cjs https://localhost > /dev/null; head -n 5 /tmp/keys"`;
     const lines = (await side.run(command, '-e SSLKEYLOGFILE=/tmp/keys')).trim().split('\n');
     expect(lines).toHaveLength(5);
     for (const line of lines) expect(line).toMatch(/^[A-Z_0-9]+ [0-9a-f]{64} [0-9a-f]{64,96}$/);

@@ -15,8 +15,8 @@ test('a program may call everything that Node.js has, rightly and wrongly', () =
   const folder = mkdtempSync(join(tmpdir(), 'netreel-walk-'));
   try {
     const call = join(folder, 'call');
-    const { status, stdout, stderr } = spawnSync(process.execPath, [join(__dirname, 'walk.mjs'), call, ...MODULES],
-      { cwd: folder, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync(process.execPath,
+      ['--no-opt', join(__dirname, 'walk.mjs'), call, ...MODULES], { cwd: folder, encoding: 'utf8' });
     const last = status === 0 ? '' : `${readFileSync(call, 'utf8').trim()}\n${stderr.slice(0, 2000)}`;
     expect({ status, stdout, last }).toEqual({ status: 0, stdout: '', last: '' });
   } finally {

@@ -34,30 +34,25 @@ const programs = realPrograms();
   else expect(answers).toEqual(recorded);
 }, 60_000);
 
-it('Netreel\'s answers alike', async () => {
-  const server = await startOurs();
-  const answers = plain(await converse(configFor(server.port)));
-  await server.stop();
-  expect(answers).toEqual(recorded);
-}, 60_000);
-
-it('what was committed outlives a server that is killed', async () => {
+it('Netreel\'s answers alike, and what was committed survives when it is killed', async () => {
   const folder = join(home, 'data');
   mkdirSync(folder);
-  const first = await startOurs(folder, true);
+  const first = await startOurs(folder);
+  const answers = plain(await converse(configFor(first.port)));
   const client = new Client(configFor(first.port));
   client.on('error', () => undefined);
   await client.connect();
-  await client.query('create table kept as select generate_series(1, 1000) as n');
-  await client.query('begin; insert into kept values (0)');
+  await client.query('create table survivors as select generate_series(1, 1000) as n');
+  await client.query('begin; insert into survivors values (0)');
   await first.stop('SIGKILL');
-  const second = await startOurs(folder, true);
+  const second = await startOurs(folder);
   const other = new Client(configFor(second.port));
   await other.connect();
-  expect((await other.query('select count(*)::int, min(n) from kept')).rows).toEqual([{ count: 1000, min: 1 }]);
+  expect((await other.query('select count(*)::int, min(n) from survivors')).rows).toEqual([{ count: 1000, min: 1 }]);
   await other.end();
   await second.stop();
-}, 60_000);
+  expect(answers).toEqual(recorded);
+}, 240_000);
 
 it('a container answers alike, by the time and chance of the lab', async () => {
   const app = join(home, 'app');

@@ -38,18 +38,19 @@ export async function startReal(programs: string): Promise<Server> {
   const data = join(folder, 'data');
   const who = process.getuid?.() === 0 ? NOBODY : {};
   execFileSync(join(programs, 'initdb'), ['-D', data, '-U', 'postgres', '--auth=trust', '-E', 'UTF8',
-    '--locale=C.UTF-8'],
+    '--locale=C.UTF-8', '--no-sync'],
     { ...who, env: { ...process.env, TZ: 'Etc/UTC' }, stdio: 'ignore' });
   const port = await freePort();
   return started(spawn(join(programs, 'postgres'), ['-D', data, '-p', String(port), '-k', folder,
     '-c', 'listen_addresses=127.0.0.1'], { ...who, stdio: ['ignore', 'ignore', 'pipe'] }), port, folder);
 }
 
-export async function startOurs(folder = mkdtempSync(join(tmpdir(), 'netreel-postgres-')),
-  isKept = false): Promise<Server> {
+export async function startOurs(folder: string): Promise<Server> {
   const port = await freePort();
-  return started(spawn(process.execPath, [program, '-p', String(port)], { stdio: ['ignore', 'ignore', 'pipe'],
-    env: { ...process.env, PGDATA: folder, POSTGRES_PASSWORD: 'secret' } }), port, isKept ? undefined : folder);
+  // Optimising the WebAssembly costs more than so short a run gains.
+  const words = ['--liftoff-only', program, '-p', String(port)];
+  return started(spawn(process.execPath, words, { stdio: ['ignore', 'ignore', 'pipe'],
+    env: { ...process.env, PGDATA: folder, POSTGRES_PASSWORD: 'secret' } }), port, undefined);
 }
 
 async function started(child: ChildProcess, port: number, folder: string | undefined): Promise<Server> {

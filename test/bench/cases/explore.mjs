@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Search, WrittenScenario, fastPool } from '../../../packages/explore/dist/index.js';
 import { runJob } from '../../../packages/explore/dist/job.js';
@@ -15,14 +15,16 @@ import { measure, measureAsync, spread } from '../measure.mjs';
 const SEARCH = 'runs on all cores';
 const FIXED = 'runs on all cores, known bugs fixed';
 const SERVICES = 'runs of services on all cores';
+const EXPRESS = 'runs of three express services on all cores';
 const WAIT = 'wait of 16 minutes';
-export const variants = [SEARCH, FIXED, SERVICES, WAIT];
+export const variants = [SEARCH, FIXED, SERVICES, EXPRESS, WAIT];
 export const notes = {
   [SEARCH]: '5 hosts, 50 containers, 60 s of virtual time, each run with other faults and operations; three checks '
     + 'after every change; setting up included',
   [FIXED]: 'the same without known bugs, so that up to eight schedules share a lab',
   [SERVICES]: 'examples/shop: three services of Node.js, a PostgreSQL and a customer on three hosts, each run with '
     + 'another partition',
+  [EXPRESS]: 'a chain of three services on three hosts, twenty requests through it, one or two faults in each run',
   [WAIT]: 'a swarm of two hosts, a service, an open connection that nobody uses: what 16 minutes of waiting add to '
     + 'a run',
 };
@@ -52,15 +54,16 @@ async function searched({ source, lab, scenario }, warm, count, mended = []) {
   return { runsPerSecond: (count / wallUs) * 1e6 };
 }
 
-async function services(quick) {
+/** A search over a copy of a project, with its packages installed. */
+async function services(project, file, warm, count) {
   const folder = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
-  const shop = join(folder, 'shop');
+  const copy = join(folder, basename(project));
   try {
-    cpSync(fileURLToPath(new URL('../../../examples/shop', import.meta.url)), shop, { recursive: true,
+    cpSync(fileURLToPath(new URL(project, import.meta.url)), copy, { recursive: true,
       filter: (path) => !path.includes('node_modules') });
-    const { status } = spawnSync('npm', ['install', '--no-audit', '--no-fund', '--loglevel=error'], { cwd: shop });
-    if (status !== 0) throw new Error('the packages of the shop cannot be installed');
-    return await searched(read(join(shop, 'shop.yaml'), folder), quick ? 10 : 20, quick ? 10 : 60);
+    const { status } = spawnSync('npm', ['install', '--no-audit', '--no-fund', '--loglevel=error'], { cwd: copy });
+    if (status !== 0) throw new Error(`the packages of ${project} cannot be installed`);
+    return await searched(read(join(copy, file), folder), warm, count);
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -86,5 +89,7 @@ function waited(quick) {
 export async function run(variant, { quick }) {
   if (variant === FIXED) return searched(written('five-hosts'), quick ? 20 : 500, quick ? 20 : 1600, quirkNames);
   if (variant === SEARCH) return searched(written('five-hosts'), quick ? 20 : 60, quick ? 20 : 200);
-  return variant === SERVICES ? services(quick) : waited(quick);
+  if (variant === EXPRESS) return services('../programs', 'three-services.yaml', 20, quick ? 20 : 300);
+  if (variant === SERVICES) return services('../../../examples/shop', 'shop.yaml', quick ? 10 : 20, quick ? 10 : 60);
+  return waited(quick);
 }

@@ -1,12 +1,15 @@
 // A copy of this process that answers questions, one after the other, while this one waits. It has all that this one
 // had in memory when it was made, and nothing that it does is seen here.
 
-import { closeSync } from 'node:fs';
+import { closeSync, readFileSync } from 'node:fs';
 import { type SystemCalls, memorySpans } from '@netreel/runtime';
 import { readFrame, writeFrame } from './frames.js';
 
 /** More than any run takes. A program of a user's that computes without end is ended by whoever lives it again. */
 const WORK_S_MAX = 120;
+/** A copy has no watchdog for users' programs. One that grows by this much is killed, and its run is repeated. */
+const GROWTH_KIB_MAX = 1_048_576;
+const LOOK_MS = 100;
 
 export class ProcessCopy {
   private constructor(private readonly system: SystemCalls, private readonly process: number,
@@ -42,6 +45,9 @@ export class ProcessCopy {
   ask(question: string): string | undefined {
     try {
       writeFrame(this.line, question);
+      while (!this.system.awaitReadable(this.line, LOOK_MS)) {
+        if (residentKib(this.process) - residentKib('self') > GROWTH_KIB_MAX) process.kill(this.process, 'SIGKILL');
+      }
       return readFrame(this.line)?.toString();
     } catch {
       // The line broke.
@@ -54,3 +60,6 @@ export class ProcessCopy {
     this.system.waitFor(this.process);
   }
 }
+
+const residentKib = (pid: number | 'self'): number =>
+  Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]);

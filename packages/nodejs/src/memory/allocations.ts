@@ -5,6 +5,7 @@ import { type Binding, foreign } from '../internals/foreign.js';
 import { OBJECT_BYTES_MAX } from './account.js';
 
 const ELEMENTS_MAX = OBJECT_BYTES_MAX / 8;
+const NOTABLE_BYTES = 65_536;
 
 /** Source text, as these functions have to belong to the program's realm. */
 const SOURCE = `(function (allocated, tooLarge) {
@@ -27,8 +28,17 @@ const SOURCE = `(function (allocated, tooLarge) {
   } });
   Object.assign(String.prototype, { split(separator, limit) {
     if (typeof this === 'string' && this.length > ${ELEMENTS_MAX} && typeof separator === 'string'
-      && !(limit >= 0 && limit <= ${ELEMENTS_MAX}) && (separator === '' || hasTooManyParts(this, separator))) tooLarge();
+      && !(limit >= 0 && limit <= ${ELEMENTS_MAX})
+      && (separator === '' || hasTooManyParts(this, separator))) tooLarge();
     return apply(split, this, [separator, limit]);
+  } });
+
+  // Worker threads and copies of a process have no watchdog, and a loop around Buffer.alloc makes no system call.
+  const typed = Object.getPrototypeOf(Uint8Array.prototype);
+  const { fill: fillTyped } = typed;
+  Object.assign(typed, { fill(value, start = undefined, end = undefined) {
+    if (this?.byteLength >= ${NOTABLE_BYTES}) allocated(0);
+    return apply(fillTyped, this, [value, start, end]);
   } });
 
   // V8's statistics leave out shared and resizable buffers.
@@ -59,9 +69,9 @@ const SOURCE = `(function (allocated, tooLarge) {
 
 const script = new vm.Script(SOURCE, { filename: 'node:internal/allocations' });
 
-/** `allocated` is told of buffers that V8 does not report. `tooLarge` ends the program. */
+/** `allocated` checks the limits, given the bytes that V8 does not report. `tooLarge` ends the program. */
 export function watchAllocations(context: vm.Context, allocated: (bytes: number) => void, tooLarge: () => void): void {
-  foreign(script.runInContext(context))((bytes: number) => { if (bytes > 0) allocated(bytes); }, tooLarge);
+  foreign(script.runInContext(context))((bytes: number) => allocated(bytes > 0 ? bytes : 0), tooLarge);
 }
 
 /** Node.js keeps longer strings outside the heap, where they have no owner (`EXTERN_APEX` in `string_bytes.cc`). */

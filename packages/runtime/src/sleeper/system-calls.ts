@@ -23,6 +23,8 @@ export interface SystemCalls {
   renewCondition(address: number): void;
   /** Has Node's event loop watch for itself again what it watched together with the process it was copied from. */
   renewLoop(): void;
+  /** Whether the file becomes readable, or ends, within this time. */
+  awaitReadable(file: number, ms: number): boolean;
   /** Two ends of one line. */
   socketPair(): readonly [number, number];
   /** Has `number` stand for what `file` stands for. */
@@ -41,6 +43,7 @@ const SOCK_STREAM = 1;
 const PR_SET_PDEATHSIG = 1;
 const SIGKILL = 9;
 const RLIMIT_CPU = 0;
+const POLLIN = 1;
 
 /** What the binding offers, as far as it is used here. */
 interface Foreign {
@@ -74,7 +77,9 @@ function load(): SystemCalls | undefined {
     const waitpid = call<number>('int waitpid(int child, _Out_ int *status, int options)');
     const prctl = call<number>('int prctl(int option, unsigned long value)');
     const setrlimit = call<number>('int setrlimit(int resource, const uint8_t *limits)');
+    const poll = call<number>('int poll(int *files, unsigned long count, int ms)');
     return {
+      awaitReadable: (file, ms) => poll(Int32Array.of(file, POLLIN), 1, ms) > 0,
       waitFor: (child) => {
         const status = [0];
         return waitpid(child, status, 0) === child ? status[0]! : -1;
