@@ -15,8 +15,8 @@ export const blob: BindingMaker = (node) => {
   const { createBlob } = native as Record<string, (...given: unknown[]) => object>;
   return {
     ...native,
-    createBlob: (sources: readonly unknown[], ...rest: unknown[]) => {
-      const sizeBytes = sources.reduce((sum: number, each) => sum + ((each as Partial<ArrayBuffer>).byteLength ?? 0), 0);
+    createBlob: (sources: readonly Partial<ArrayBuffer>[], ...rest: unknown[]) => {
+      const sizeBytes = sources.reduce((sum, { byteLength = 0 }) => sum + byteLength, 0);
       const inner = guarded(node.realm, createBlob!(sources, ...rest));
       ballast.set(inner, new node.realm.global['ArrayBuffer']!(sizeBytes));
       return inner;
