@@ -10,7 +10,7 @@ import type { Handle } from '../process/loop.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { openChannel } from './channel.js';
 import type { BindingMaker } from './maker.js';
-import type { PipeStream } from './pipe.js';
+import { PipeStream } from './pipe.js';
 import { kill } from './process-methods.js';
 
 /** How the library asks for a child. */
@@ -111,7 +111,7 @@ class ChildProcess implements Handle {
     if (child === undefined) return missing(node, options);
     if (channel !== undefined) {
       const [near, childEnded] = openChannel(node, child.pid);
-      channel.attachChannel(near);
+      PipeStream.attachChannel(channel, near);
       this.#closeChannel = childEnded;
     }
     this.#child = child;
@@ -155,11 +155,11 @@ function streamsOf(node: NodeProcess, stdio: readonly Stdio[], ended: () => void
     if (type === 'ignore') return { take: NOWHERE };
     if (handle === undefined) return fd === descriptor ? undefined : { take: filesOf(node).files.writerTo(fd) };
     const output = new ChildOutput();
-    handle.attach(output);
+    PipeStream.attach(handle, output);
     return output;
   });
   const [first] = stdio;
-  if (first?.handle !== undefined) first.handle.attach(input);
+  if (first?.handle !== undefined) PipeStream.attach(first.handle, input);
   else input.close();
   const [stdout, stderr] = outputs;
   return {

@@ -1,5 +1,6 @@
 // What all handles of libuv have in common: they keep the program alive, and are closed once. Programs can look into
-// them, as `socket._handle`: what belongs to the simulator lies in fields that only the class sees.
+// them, as `socket._handle`: what belongs to the simulator lies in fields that only the class sees, and functions
+// that take or return it are static.
 
 import type { AsyncContext } from '../process/async-context.js';
 import type { Handle as LoopHandle } from '../process/loop.js';
@@ -54,10 +55,10 @@ export abstract class Handle implements LoopHandle {
   }
 
   /** A second reference to its socket, for another process. Undefined when it cannot be passed. */
-  pass(): PassedHandle | undefined {
-    const descriptor = this.isClosed || this.copyFor === undefined ? undefined : this.#descriptor?.duplicate();
+  static pass(handle: Handle): PassedHandle | undefined {
+    const descriptor = handle.isClosed || handle.copyFor === undefined ? undefined : handle.#descriptor?.duplicate();
     return descriptor && { descriptor, open: (receiver) => {
-      const copy = this.copyFor!(receiver);
+      const copy = handle.copyFor!(receiver);
       copy.#descriptor = receiver.sys.own(descriptor);
       copy.received();
       return copy;
@@ -70,11 +71,11 @@ export abstract class Handle implements LoopHandle {
   /** Called on that copy once it holds the socket. */
   protected received(): void {}
 
-  /** The socket is closed with this handle, or with the process. */
-  protected hold<S extends Watched>(socket: S): S {
-    const { sys } = this.#node;
+  /** The socket is closed with the handle, or with the process. */
+  static hold<S extends Watched>(handle: Handle, socket: S): S {
+    const { sys } = handle.#node;
     sys.disown(socket);
-    this.#descriptor = sys.own(Descriptor.of(socket));
+    handle.#descriptor = sys.own(Descriptor.of(socket));
     return socket;
   }
 

@@ -29,28 +29,28 @@ export class PipeStream extends StreamHandle {
   get fd(): number { return -1; }
 
   /** It is the near end of this connection. */
-  attach(socket: StreamSocket): void {
-    this.#socket = this.hold(socket);
-    this.watch();
-    if (socket.readable()) this.#node.loop.mark(this);
+  static attach(pipe: PipeStream, socket: StreamSocket): void {
+    pipe.#socket = Handle.hold(pipe, socket);
+    pipe.watch();
+    if (socket.readable()) pipe.#node.loop.mark(pipe);
   }
 
   readonly #dropIncoming = (): void => { dropIncoming(this.#channel!); };
 
-  attachChannel(channel: ChannelEnd): void {
-    this.#channel = channel;
-    this.attach(channel.socket);
-    this.#node.onEnd.add(this.#dropIncoming);
+  static attachChannel(pipe: PipeStream, channel: ChannelEnd): void {
+    pipe.#channel = channel;
+    PipeStream.attach(pipe, channel.socket);
+    pipe.#node.onEnd.add(pipe.#dropIncoming);
   }
 
   open(descriptor: number): number {
     if (descriptor <= 2) {
-      this.attach(new StandardStream(this.#node, descriptor));
+      PipeStream.attach(this, new StandardStream(this.#node, descriptor));
       return 0;
     }
     const channel = takeChannel(this.#node);
     if (channel === undefined) return this.codeOf('EBADF');
-    this.attachChannel(channel);
+    PipeStream.attachChannel(this, channel);
     return 0;
   }
 
@@ -65,7 +65,8 @@ export class PipeStream extends StreamHandle {
   /** The library sends one handle at a time and keeps a received one until its message is complete, so a handle may
    * arrive ahead of its bytes. */
   #withHandle(status: number, handle: unknown): number {
-    const passed = status === 0 && this.#channel !== undefined && handle instanceof Handle ? handle.pass() : undefined;
+    const passed = status === 0 && this.#channel !== undefined && handle instanceof Handle ? Handle.pass(handle)
+      : undefined;
     if (passed === undefined) return status;
     this.#channel!.outgoing.push(passed);
     return this.statusOf(undefined);
@@ -90,7 +91,7 @@ export class PipeStream extends StreamHandle {
     this.#path = this.#node.absolute(path);
     const listener = this.#node.sys.unixListener(this.#path);
     if (typeof listener === 'string') return this.codeOf(listener);
-    this.#listener = this.hold(listener);
+    this.#listener = Handle.hold(this, listener);
     return this.statusOf(undefined);
   }
 
@@ -104,7 +105,7 @@ export class PipeStream extends StreamHandle {
 
   connect(request: StreamRequest, path: string): number {
     const socket = this.#node.sys.unixSocket(this.#node.absolute(path));
-    if (typeof socket !== 'string') this.attach(socket);
+    if (typeof socket !== 'string') PipeStream.attach(this, socket);
     const status = this.statusOf(typeof socket === 'string' ? socket : undefined);
     this.#node.loop.complete(() => request.oncomplete(status, this, request, true, true));
     return 0;
@@ -118,7 +119,7 @@ export class PipeStream extends StreamHandle {
   #accept(listener: UnixListener): void {
     for (let socket = listener.accept(); socket !== undefined; socket = listener.accept()) {
       const client = newPipe(this.#node);
-      client.attach(socket);
+      PipeStream.attach(client, socket);
       this.call(() => this.onconnection!(0, client));
     }
   }

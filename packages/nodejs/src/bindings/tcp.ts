@@ -38,8 +38,8 @@ class Tcp extends StreamHandle {
   get fd(): number { return this.#socket?.id ?? this.#listener?.id ?? -1; }
 
   // A server and a client are different sockets to the kernel, and the library says at once which one it wants.
-  get #server(): TcpListener { return this.#listener ??= this.hold(this.#node.sys.tcpListener()); }
-  get #client(): TcpSocket { return this.#socket ??= this.hold(this.#node.sys.tcpSocket()); }
+  get #server(): TcpListener { return this.#listener ??= StreamHandle.hold(this, this.#node.sys.tcpListener()); }
+  get #client(): TcpSocket { return this.#socket ??= StreamHandle.hold(this, this.#node.sys.tcpSocket()); }
 
   bind(address: string, port: number): number {
     const parsed = parseAddress(address);
@@ -141,7 +141,7 @@ class Tcp extends StreamHandle {
       const socket = listener.accept();
       if (socket === undefined) return;
       const client = this.#another();
-      client.#socket = client.hold(socket);
+      client.#socket = StreamHandle.hold(client, socket);
       client.#isIpv6 = this.#isIpv6;
       client.watch();
       this.#node.digest.effect();

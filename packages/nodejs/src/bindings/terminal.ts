@@ -15,7 +15,7 @@ class TerminalStream extends StreamHandle {
   constructor(node: NodeProcess, readonly fd: number) {
     super(node, () => this.#stream);
     this.#node = node;
-    this.#stream = this.hold(new StandardStream(node, fd));
+    this.#stream = StreamHandle.hold(this, new StandardStream(node, fd));
     this.watch();
     // It lives as long as somebody reads.
     this.#node.loop.handles.delete(this);

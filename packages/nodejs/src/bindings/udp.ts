@@ -25,7 +25,7 @@ class Udp extends Handle {
   }
 
   get fd(): number { return this.#socket?.id ?? -1; }
-  get #own(): UdpSocket { return this.#socket ??= this.hold(this.#node.sys.udpSocket()); }
+  get #own(): UdpSocket { return this.#socket ??= Handle.hold(this, this.#node.sys.udpSocket()); }
 
   bind(address: string, port: number): number {
     const parsed = parseAddress(address);
