@@ -62,8 +62,9 @@ function protect(realm: Realm, owner: string, native: object, shape: object, wit
   owners?: WeakSet<object>): readonly string[] {
   return Object.getOwnPropertyNames(native).filter((name) => {
     const { value, get, configurable } = Object.getOwnPropertyDescriptor(native, name)!;
-    if (name === 'constructor' || Object.hasOwn(shape, name)) return false;
+    if (name === 'constructor') return false;
     if (owners !== undefined && configurable !== true) return false;
+    if (Object.hasOwn(shape, name)) return true;
     const adopting = (call: Callable): Callable =>
       adoptingCall(realm, owners === undefined ? call : ofOwners(owners, call), within);
     const isMethod = typeof value === 'function';
