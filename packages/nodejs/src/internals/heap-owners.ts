@@ -44,7 +44,7 @@ export function newOwner(): Owner {
 export const SYSTEM = newOwner();
 
 export class HeapOwners {
-  isSampling = false;
+  private isSampling = false;
   private readonly contexts = new Map<string, number>();
 
   constructor(private readonly inspector: Inspector) {
@@ -60,7 +60,8 @@ export class HeapOwners {
 
   /** Runs a full garbage collection, and returns what survived it by the name of its owner. */
   collect(): Map<string, Holding> {
-    const { head, samples } = this.profile();
+    this.startSampling();
+    const { head, samples } = this.inspector.ask<{ profile: Profile }>('HeapProfiler.getSamplingProfile').profile;
     const owners = new Map<number, string | undefined>();
     const visit = ({ id, callFrame: { functionName }, children }: ProfileNode, depth: number, outer?: string): void => {
       const owner = functionName.startsWith(PREFIX) ? functionName : outer;
@@ -80,13 +81,6 @@ export class HeapOwners {
     }
     holdings.delete(SYSTEM.name);
     return holdings;
-  }
-
-  private profile(): Profile {
-    // Another inspector session stops the isolate's only profiler when it disconnects.
-    this.isSampling = false;
-    this.startSampling();
-    return this.inspector.ask<{ profile: Profile }>('HeapProfiler.getSamplingProfile').profile;
   }
 
   /** Bytes of the live array buffers of these realms, WebAssembly memories included. Walks the whole heap. */

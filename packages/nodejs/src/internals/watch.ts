@@ -25,8 +25,8 @@ const STATE = 1;
 const EXEMPT = 2;
 const [IDLE, TERMINATE] = [0, 1];
 
-/** Source text, as it has to run from the bundled command too. The session stays: disconnecting would stop the heap
- * profiler. */
+/** Source text, as it has to run from the bundled command too. No session stays open: `process.exit` would wait
+ * for it. */
 const WATCHER = `
 const { readFileSync } = require('node:fs');
 const { Session } = require('node:inspector');
@@ -38,17 +38,17 @@ const spent = () => {
     return performance.now() / ${WALL_FACTOR};
   }
 };
-let session;
-function interrupt(step, isOverdue) {
-  if (session === undefined) (session = new Session()).connectToMainThread();
-  session.post('Runtime.evaluate', { expression:
-    "${slotExpression(HANDLER)}(" + [step, isOverdue] + ")\\n//# sourceURL=${INTERRUPT_FILE}" });
+function post(method, parameters) {
+  const session = new Session();
+  session.connectToMainThread();
+  session.post(method, parameters);
+  session.disconnect();
 }
 let step = 0, before = 0, computed = 0, computedThen = 0, resident = 0;
 for (;;) {
   Atomics.wait(seen, ${STATE}, ${IDLE}, ${LOOK_MS});
   if (Atomics.load(seen, ${STATE}) === ${TERMINATE}) {
-    session.post('Runtime.terminateExecution');
+    post('Runtime.terminateExecution');
     Atomics.store(seen, ${STATE}, ${IDLE});
     Atomics.notify(seen, ${STATE});
     continue;
@@ -61,7 +61,8 @@ for (;;) {
   before = total;
   if (isExempt || (computed - computedThen < ${INTERRUPT_MS} && rss - resident < ${INTERRUPT_BYTES})) continue;
   [computedThen, resident] = [computed, rss];
-  interrupt(step, computed > ${COMPUTED_MS_MAX});
+  post('Runtime.evaluate', { expression: "${slotExpression(HANDLER)}(" + [step, computed > ${COMPUTED_MS_MAX}]
+    + ")\\n//# sourceURL=${INTERRUPT_FILE}" });
 }`;
 
 /** Runs in the middle of a step, and returns whether to terminate it. `isOverdue`: it has used up its CPU time. */
