@@ -197,9 +197,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
 
   mark(done: ProgramMark): void { this.group.owner?.marked?.(done); }
 
-  yieldProcessor(): Operation<void> {
-    return this.sleep(TIME_SLICE_NS);
-  }
+  yieldProcessor(): Operation<void> { return this.sleep(TIME_SLICE_NS); }
 
   sleep(ns: number): Operation<void> {
     const { outlet } = this.start;
@@ -232,9 +230,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
     return UnixListener.at(path, this, this.world.port.unix, this.start.netns);
   }
 
-  private get factory(): SocketFactory {
-    return this.world.port.sockets(this.start.netns);
-  }
+  private get factory(): SocketFactory { return this.world.port.sockets(this.start.netns); }
 
   packetSocket(link: number): PacketSocket {
     return this.own(this.world.port.packetSocket(this.start.netns, link));
