@@ -5,26 +5,27 @@ import { lastObject, netreel, temporaryFolder } from '../e2e/command.js';
 
 jest.setTimeout(300_000);
 
-const home = temporaryFolder();
-let run: string;
+interface Result { readonly run: string; readonly virtualNs: number; readonly checks: { held: boolean }[] }
 
-async function held(...words: string[]): Promise<string> {
+const home = temporaryFolder();
+let first: Result;
+
+async function held(...words: string[]): Promise<Result> {
   const ended = await netreel([...words, '--json'], { home });
-  const result = lastObject<{ run: string; checks: { held: boolean }[] }>(ended);
+  const result = lastObject<Result>(ended);
   expect(result.checks.filter((check) => !check.held)).toEqual([]);
-  return result.run;
+  return result;
 }
 
 it('kills the programs that pass a limit, and no others', async () => {
-  run = await held('run', join(__dirname, 'memory.yaml'));
+  first = await held('run', join(__dirname, 'memory.yaml'));
 });
 
 it('kills them at the same points in a re-execution', async () => {
-  expect((await netreel(['verify', run], { home })).stdout).toContain('every one equal');
+  expect((await netreel(['verify', first.run], { home })).stdout).toContain('every one equal');
 });
 
 it('measures again from the moment of a fork', async () => {
-  const records = (await netreel(['tail', run], { home })).stdout.split('\n');
-  const [, at] = /(\d+\.\d+s)/.exec(records.find((line) => line.includes('ContainerUpdated'))!)!;
-  await held('fork', run, '--at', at!, '--seed', '7');
+  // The scenario's last wait has just begun. Another seed changes the leak's output, so no recorded point matches.
+  await held('fork', first.run, '--at', `${Math.ceil(first.virtualNs / 1e9) - 20}s`, '--seed', '7');
 });
