@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { ServedMoment, createRun, pathsOf, runEmbedded } from '@netreel/lab';
 import { readScenario } from '@netreel/scenario';
 import { memoryJournal } from '@netreel/runtime';
-import { SECOND } from '@netreel/sim';
 import Docker from 'dockerode';
 
 const TEXT = `name: past
@@ -28,7 +27,7 @@ beforeAll(async () => {
   const scenario = readScenario('past.yaml', TEXT);
   const { run } = await createRun(journal, scenario, TEXT, 'embedded', new Date(0));
   await runEmbedded(scenario, run, journal, () => undefined);
-  served = await ServedMoment.start(pathsOf(home, { NETREEL_HOME: home }), journal, run, 3 * SECOND);
+  served = await ServedMoment.start(pathsOf(home, { NETREEL_HOME: home }), journal, run, '3s');
 });
 
 afterAll(async () => {

@@ -30,3 +30,24 @@ steps:
   - { title: ARP stays in its subnet, db1: ping -c 1 -W 1 10.9.0.11, expect: { exit: 1 } }
 `)).toEqual([]);
 });
+
+it('applies daemon settings, per host and for all', () => {
+  expect(failuresOf(`
+began: 2026-03-01 14:00+01:00
+daemon: { default-address-pools: [{ base: 10.200.0.0/16, size: 24 }] }
+hosts: { a: { daemon: { bip: 10.9.0.5/24, icc: false, mtu: 1400 } }, b: { daemon: { live-restore: true } } }
+steps:
+  - { a: date, expect: { stdout: 'Mar  1 13:00:00 UTC 2026' } }
+  - { a: docker run -d --name one nginx && docker exec one ip a, expect: { stdout: '/mtu 1400.*10.9.0.1\\/24/s' } }
+  - { a: docker run --rm busybox ping -c 1 -W 1 10.9.0.1, expect: { exit: 1 } }
+  - { b: docker network create net && ip route, expect: { stdout: '/10.200.0.0.24 dev docker0.*10.200.1.0/s' } }
+  - b: docker run -d --name web --network net -p 80:80 --health-cmd 'sleep 2' --health-interval 1s nginx
+  - b: docker run -d --name job --network net busybox sleep 3 && docker exec -d web sleep 8
+  - fault: { kill-engine: b, for: 5s }
+  - wait: 6s
+  - b: systemctl restart docker && sleep 10
+  - { b: docker exec web wget -qO- http://web && wget -qO- http://127.0.0.1, expect: { stdout: nginx } }
+  - { b: docker ps -a, expect: { stdout: '/Exited \\(0\\).*Up 1\\d seconds \\(healthy/s' } }
+  - { b: docker swarm init, expect: { exit: 1, stderr: incompatible with swarm mode } }
+`)).toEqual([]);
+});

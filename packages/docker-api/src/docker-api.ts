@@ -17,7 +17,7 @@ import { isAnswer, translate } from './versions/translate.js';
 
 /** What readers of tables are told of a live engine. */
 function contextOf({ port }: Engine): ReadContext {
-  return { hostName: port.hostName, apiVersion: port.apiVersion, now: port.now() };
+  return { hostName: port.hostName, apiVersion: port.apiVersion, now: port.now(), settings: port.settings };
 }
 
 /** Tables alone do not know the swarm. */

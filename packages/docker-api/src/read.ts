@@ -1,7 +1,7 @@
 // Questions that the tables alone answer. Live engines and tables folded up to some moment of a recorded run answer
 // alike: this is what makes `docker inspect` work in the past.
 
-import type { SimTime } from '@netreel/sim';
+import type { DaemonSettings, SimTime } from '@netreel/sim';
 import { STANDARD_API, findContainer, findImage, findNetwork, fullReference, isRefusal, referenceFlaw, pickNetwork,
   shortId,
   type EngineTables, type OverlayNetwork } from '@netreel/engine';
@@ -31,6 +31,7 @@ export interface ReadContext {
   /** What the engine speaks; 1.41 when absent. */
   readonly apiVersion?: string;
   readonly now: SimTime;
+  readonly settings?: DaemonSettings | undefined;
   /** What the store knows; those without a container of this host have no row in its tables. */
   readonly overlays?: readonly OverlayNetwork[];
   /** Who is on the overlays of this host. */

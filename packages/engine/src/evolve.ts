@@ -46,7 +46,10 @@ export function evolveEngine(tables: EngineTables, event: EngineEvent, at: SimTi
     case 'NoticePosted': case 'ProgramMarked': return;
     case 'EngineRestarted':
       tables.notices.length = 0;
-      tables.execs.clear();
+      // With live restore, containers outlive the daemon, and so do their execs.
+      for (const { id, container } of [...tables.execs.values()]) {
+        if (tables.containers.get(container)?.status !== 'running') tables.execs.delete(id);
+      }
       return;
     case 'FolderShared': case 'FileStored': case 'FileGrown': case 'FilePatched': case 'FileMoved': case 'FileDated':
     case 'FileRemoved': case 'VolumeCreated':

@@ -48,7 +48,7 @@ export { INGRESS_SANDBOX, gatewayName, sandboxId } from './network/gateway-bridg
 export { nextHostPorts } from './publish/host-port.js';
 export { readPort } from './publish/wanted.js';
 export type { ProxyRefusal, PublishedPort } from './publish/publish.js';
-export { DEFAULT_POOLS } from './ipam/pools.js';
+export { DefaultPools } from './ipam/pools.js';
 export { ZERO_TIME, humanDuration, rfc3339, rfc3339Fixed, secondsOf, secondsOfDate,
   unixNanoseconds, unixSeconds } from './time.js';
 export { DEFAULT_PATH, registryImage, registryImages } from './image/registry.js';

@@ -1,7 +1,8 @@
 // What an engine asks of the host around it. Everything else it does by events: the host's drivers react to those
 // marked REACT in events.ts, in the call of emit, before emit returns.
 
-import type { Handler, Json, Operation, LabImages, QuirkName, RandomStream, SimTime, Ticket } from '@netreel/sim';
+import type { DaemonSettings, Handler, Json, Operation, LabImages, QuirkName, RandomStream, SimTime,
+  Ticket } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
 import type { EngineEvent } from './events.js';
 import type { HeldFolder } from './file/host-tree.js';
@@ -24,6 +25,7 @@ export interface EnginePort {
   readonly apiVersion: string;
   /** The host's DNS server, for resolv.conf of containers on the default bridge. */
   readonly nameServer: number;
+  readonly settings?: DaemonSettings | undefined;
   /** Whether nothing is to be had any more: `ports` that nobody chose, or addresses of a network (its name). */
   isUsedUp?(resource: string): boolean;
   /** Whether this lab has a bug of Docker; absent: none. */

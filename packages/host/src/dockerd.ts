@@ -181,6 +181,10 @@ export class Dockerd {
     const { stopped } = this;
     this.stopped = [];
     this.restarting = true;
+    if (this.engine.port.settings?.liveRestore === true) {
+      this.names.restore();
+      this.publisher.restore();
+    }
     this.ground.life.revive();
     // Somebody may have taken it away; where it still is, nothing happens.
     this.engine.files.host.makeSocket(ENGINE_SOCKET, ENGINE_SOCKET_MODE);

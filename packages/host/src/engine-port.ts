@@ -21,6 +21,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     hostName: name,
     apiVersion: lab.apiVersion ?? STANDARD_API,
     nameServer: gatewayOf(lab, index),
+    settings: lab.nodes[index]!.daemon,
     now: () => machine.now(),
     schedule: (at, handler, argument) => life.schedule(at, handler, argument),
     cancel: (ticket) => life.cancel(ticket),

@@ -1,6 +1,6 @@
 export { type DebugObserver, type DebugWish, debugRun } from './debug/debug-run.js';
 export { OpenDebugging } from './debug/open-debugging.js';
-export { checkForkMoment, forkedOperator, sharedPast } from './fork/fork.js';
+export { forkMoment, forkedOperator, sharedPast } from './fork/fork.js';
 export { fileWord, netreelLine, noteCall, runWords, shellWord } from './invocation.js';
 export { CONSOLE_TOKEN } from './live/console-door.js';
 export { askControl } from './live/control.js';

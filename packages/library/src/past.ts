@@ -1,7 +1,8 @@
 // Recorded runs from a test: any moment of one can be asked, and nothing in it moves.
 
 import { dockerWords } from '@netreel/host';
-import { momentOf, mustHaveReached, openRun as openRecorded, pastHost, withRun } from '@netreel/lab';
+import { mustHaveReached, openRun as openRecorded, pastHost, withRun } from '@netreel/lab';
+import { NEVER } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/scenario';
 import { type PastHost, askDocker, askShell } from '@netreel/views';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
@@ -39,7 +40,7 @@ export interface RecordedRun {
  * run does not exist, the first query throws.
  */
 export function openRun(run: string): RecordedRun {
-  return { at: (moment) => momentIn(run, moment === 'end' ? momentOf(moment) : nanosecondsOf('at', moment)) };
+  return { at: (moment) => momentIn(run, moment === 'end' ? NEVER : nanosecondsOf('at', moment)) };
 }
 
 function momentIn(reference: string, at: number): Moment {

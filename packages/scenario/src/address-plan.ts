@@ -2,7 +2,7 @@
 
 import { type Cidr, broadcastOf, formatCidr, formatIpv4, inSubnet, networkOf, overlaps } from '@netreel/wire';
 import type { Path } from './checked.js';
-import type { WrittenAddress } from './host-shape.js';
+import type { WrittenAddress } from './address-shape.js';
 import type { ScenarioSource } from './position.js';
 
 export interface Subnet extends Cidr {

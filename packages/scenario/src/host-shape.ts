@@ -1,46 +1,11 @@
 // The keys that describe a lab's machines: hosts, their addresses, and the underlay networks between them.
 
-import { formatCidr, isLoopbackIpv4, networkOf, parseCidr, parseIpv4 } from '@netreel/wire';
 import { z } from 'zod';
+import { address, bareAddress, subnet } from './address-shape.js';
+import { daemonShape } from './daemon-shape.js';
 import { hostNames } from './expand.js';
 import { HOSTS_MAX } from './hosts-max.js';
-import { plainSpelling } from './spelling.js';
 import { bandwidth, duration, text, whole, word } from './values.js';
-
-/** An address, with the prefix length of its subnet if the file gives one. */
-export interface WrittenAddress {
-  readonly address: number;
-  readonly prefix?: number;
-}
-
-const FIRST_UNICAST = 0x0100_0000;
-const FIRST_MULTICAST = 0xe000_0000;
-
-const address = text.transform((given, context): WrittenAddress => {
-  const plain = plainSpelling(given);
-  const bare = parseIpv4(plain);
-  const read: WrittenAddress | undefined = bare === undefined ? parseCidr(plain) : { address: bare };
-  const { prefix = 24 } = read ?? {};
-  const problem = read === undefined ? 'is not an IPv4 address; expected for example 10.1.2.3 or 10.1.2.3/24'
-    : read.address < FIRST_UNICAST || read.address >= FIRST_MULTICAST || isLoopbackIpv4(read.address)
-      ? 'is a loopback, multicast or reserved address'
-      : prefix < 8 || prefix > 30 ? 'needs a prefix length from 8 to 30' : undefined;
-  if (problem === undefined) return read!;
-  context.addIssue({ code: 'custom', message: `${JSON.stringify(given)} ${problem}` });
-  return z.NEVER;
-});
-
-export const bareAddress = address.refine(({ prefix }) => prefix === undefined, 'write the address without a /')
-  .transform((read) => read.address);
-
-export const addressWithPrefix = address.refine(({ prefix }) => prefix !== undefined, 'add a prefix length: /24')
-  .transform((read) => ({ address: read.address, prefix: read.prefix! }));
-
-const subnet = addressWithPrefix.superRefine((read, context) => {
-  const network = networkOf(read.address, read.prefix);
-  if (network === read.address) return;
-  context.addIssue({ code: 'custom', message: `host bits are set; the subnet is ${formatCidr(network, read.prefix)}` });
-});
 
 const gateway = bareAddress.optional().describe('The router\'s address in the subnet; default: the first free one');
 
@@ -53,13 +18,14 @@ const hostShape = z.strictObject({
       'an interface name has up to 15 letters, digits, dots and dashes, and is not eth0, lo or docker0')
     .refine((given) => Object.keys(given).length <= 16, 'a host has at most 16 further interfaces').optional()
     .describe('Further network interfaces and their addresses, such as { eth1: 172.16.0.5/24 }'),
+  daemon: daemonShape.optional().describe('Daemon settings of this host; each overrides the top-level one'),
 });
 
 export type HostShape = z.output<typeof hostShape>;
 
-export const isInterfaceName = (name: string): boolean => /^(?!(eth0|lo|docker0)$)[a-z][\w.-]{0,14}$/i.test(name);
+const isInterfaceName = (name: string): boolean => /^(?!(eth0|lo|docker0)$)[a-z][\w.-]{0,14}$/i.test(name);
 
-export const isHostName = (name: string): boolean => /^(?!(router|overlay)$)[a-z][a-z0-9-]{0,30}$/.test(name);
+const isHostName = (name: string): boolean => /^(?!(router|overlay)$)[a-z][a-z0-9-]{0,30}$/.test(name);
 
 /** `host1: ~`, or nothing after the colon. */
 const nothing = z.null().or(z.enum(['~', 'null', 'Null', 'NULL'])).transform((): HostShape => ({}));
@@ -79,9 +45,9 @@ export const hostsShape = whole(1, HOSTS_MAX).transform((count) => plainHosts(ho
 const latency = duration.refine((ns) => ns > 0, 'a latency must be more than 0');
 
 export const underlayShape = z.strictObject({
-  latency: latency.default(200_000).describe('One-way delay between any two hosts'),
-  bandwidth: bandwidth.default(10_000_000_000).describe('Speed of every host\'s network interface'),
-  mtu: whole(576, 9000).default(1500).describe('MTU of every host\'s network interface'),
+  latency: latency.default(200_000).describe('One-way delay between any two hosts (default: 200us)'),
+  bandwidth: bandwidth.default(10_000_000_000).describe('Speed of every host\'s network interface (default: 10Gbit)'),
+  mtu: whole(576, 9000).default(1500).describe('MTU of every host\'s network interface (default: 1500)'),
   subnet: subnet.optional().describe('Subnet of hosts without an address or a network; default: 192.168.65.0/24'),
   gateway,
   networks: z.record(z.string(), z.strictObject({ subnet: subnet.describe('Such as 10.2.0.0/24'), gateway }))

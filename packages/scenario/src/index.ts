@@ -1,4 +1,5 @@
 export { problemsOf } from './checked.js';
+export { readClockTime } from './date.js';
 export { draw } from './draw.js';
 export { hostNames } from './expand.js';
 export { faultError, recordName, rulesOf } from './fault-rules.js';

@@ -4,8 +4,9 @@
 import { type InterfaceSpec, type LabSpec, type NodeSpec, type UnderlaySpec, defineLab } from '@netreel/sim';
 import { inSubnet } from '@netreel/wire';
 import { AddressPlan, type Subnet } from './address-plan.js';
+import type { WrittenAddress } from './address-shape.js';
 import type { Path } from './checked.js';
-import type { HostShape, WrittenAddress } from './host-shape.js';
+import type { HostShape } from './host-shape.js';
 import { COORDINATED_HOSTS_MAX } from './hosts-max.js';
 import type { ScenarioSource } from './position.js';
 import type { ScenarioShape } from './shape.js';
@@ -26,6 +27,8 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
   return defineLab({
     name: shape.name,
     seed: shape.seed,
+    ...(shape.began === undefined ? {} : { epochSeconds: shape.began }),
+    ...(shape.api === undefined ? {} : { apiVersion: shape.api }),
     ...(shape.behaviour === undefined ? {} : { fixed: shape.behaviour }),
     ...(shape.gossip === undefined ? {} : { largestSyncBytes: shape.gossip['largest-sync'] }),
     ...(shape['flow-cache'] === false ? { flowCache: 'off' } : {}),
@@ -87,7 +90,8 @@ class Topology {
       ?? plan.assignHost(path, this.named(name, host) ?? this.declared ?? plan.defaultSubnet(path), name);
     const interfaces = Object.entries(host.interfaces ?? {})
       .map(([link, given]) => interfaceOf(link, given.address, plan.subnetOf(path, given)));
-    return this.node(name, 'host', address, interfaces);
+    const daemon = { ...this.shape.daemon, ...host.daemon };
+    return { ...this.node(name, 'host', address, interfaces), ...(Object.keys(daemon).length === 0 ? {} : { daemon }) };
   }
 
   private node(name: string, kind: NodeSpec['kind'], address: number, interfaces: readonly InterfaceSpec[]): NodeSpec {

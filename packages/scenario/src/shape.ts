@@ -4,6 +4,8 @@ import { rooms } from '@netreel/protocol';
 import { quirkNames } from '@netreel/sim';
 import { HISTORY_CHECKS, LAB_CHECKS } from '@netreel/views';
 import { z } from 'zod';
+import { daemonShape } from './daemon-shape.js';
+import { readDate } from './date.js';
 import { exploreShape } from './explore-shape.js';
 import { recordName } from './fault-rules.js';
 import { hostsShape, underlayShape } from './host-shape.js';
@@ -13,20 +15,21 @@ import { shareShape, sharedShape } from './share.js';
 import { availabilityShape } from './workload-shape.js';
 
 const expectation = z.strictObject({
-  exit: whole(0, 255).optional(),
-  stdout: textMatch.optional(),
-  stderr: textMatch.optional(),
-  not: textMatch.optional(),
+  exit: whole(0, 255).optional().describe('Exit status (default: 0)'),
+  stdout: textMatch.optional().describe('Text that standard output contains, or a /regular expression/'),
+  stderr: textMatch.optional().describe('The same for standard error'),
+  not: textMatch.optional().describe('Text or /regular expression/ that must not be printed'),
 });
 
 /** Keys of a step beside the one that says what it does. */
 export const stepOptions = z.strictObject({
-  title: text.optional(),
-  at: duration.optional(),
-  background: flag.optional(),
-  expect: expectation.optional(),
-  within: duration.optional(),
-  save: z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, 'a saved output is named by letters, digits and _').optional(),
+  title: text.optional().describe('Heading of the step in reports'),
+  at: duration.optional().describe('Virtual time before which the step does not start'),
+  background: flag.optional().describe('Start the next step without waiting for this command'),
+  expect: expectation.optional().describe('What the command must print and return'),
+  within: duration.optional().describe('Retry every second for this long until the expectation holds'),
+  save: z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, 'a saved output is named by letters, digits and _').optional()
+    .describe('Keep standard output; later commands use it as ${NAME}'),
 });
 
 const steps = z.array(z.record(z.string(), z.unknown(), { error: ({ input }) =>
@@ -59,8 +62,12 @@ export const alwaysShape = checkName.transform((name) => ({ name, within: undefi
     }));
 
 /** An event of some node: what must not happen, or has to. */
-export const happeningShape = z.string().transform((event) => ({ event })).or(z.strictObject({ event: z.string(),
-  on: names.optional(), about: text.optional(), times: whole(1).optional() }))
+export const happeningShape = z.string().transform((event) => ({ event })).or(z.strictObject({
+  event: z.string().describe('An event type, as netreel events prints it'),
+  on: names.optional().describe('Only events of these nodes'),
+  about: text.optional().describe('Only events that mention this name or address'),
+  times: whole(1).optional().describe('How many events make a match (default: 1)'),
+}))
   .transform((given): { event: string; on?: string[] | undefined; about?: string | undefined;
     times?: number | undefined } => ({ ...given, event: recordName(given.event) }))
   .refine(({ event }) => EVENTS.has(event), 'expected an event that histories have, such as network peer left; ' +
@@ -68,7 +75,7 @@ export const happeningShape = z.string().transform((event) => ({ event })).or(z.
 
 /** Pings from each to each. */
 export const reachShape = names.transform((from) => ({ from, to: undefined as string[] | undefined }))
-  .or(z.strictObject({ from: names, to: names }));
+  .or(z.strictObject({ from: names.describe('Containers or hosts that ping'), to: names.describe('Their targets') }));
 
 const quirk = oneOf(quirkNames as readonly string[], `a bug of Docker is named by one of ${quirkNames.join(', ')}`);
 
@@ -81,33 +88,45 @@ const behaviour = z.union([
 ], { error: 'behaviour is faithful (with all known bugs of Docker), fixed (without), { fixed: [NAME, …] } or ' +
   `{ faithful: [NAME, …] }; names are ${quirkNames.join(', ')}` });
 
+/** In seconds since 1970. */
+const began = text.transform((given) => Math.floor((readDate(given, 'Z') ?? NaN) / 1000))
+  .refine((seconds) => seconds >= 0 && seconds < 2 ** 32,
+    'expected a date from 1970 to 2105, such as 2026-03-01T14:00:00Z');
+
 export const scenarioShape = z.strictObject({
-  name: word.describe('What the scenario is about; the name of its file if not said'),
-  seed: whole(0).default(1),
-  files: z.record(z.string(), text).optional(),
+  name: word.describe('Name of the scenario and its runs (default: the file name)'),
+  seed: whole(0).default(1).describe('Seed of all random numbers (default: 1)'),
+  files: z.record(z.string(), text).optional()
+    .describe('Files that commands can read, as a mapping from path to content'),
   images: imagesShape.optional()
     .describe('Images beside the catalogue: any (stand-ins for unknown names), a file, descriptions, or a list'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop lies there as /shop'),
-  shared: sharedShape.optional().describe('What was read of them, where a recorded run carries its scenario'),
+  shared: sharedShape.optional().describe('Digests of the shared folders; written by netreel into recorded runs'),
   hosts: hostsShape,
   underlay: underlayShape,
+  daemon: daemonShape.optional().describe('Settings of every host\'s Docker daemon, named as in daemon.json'),
+  api: text.refine((given) => /^1\.[4-9]\d$/.test(given), 'expected a Docker API version, such as 1.47').optional()
+    .describe('Docker API version of the engines; from 1.44 on they behave like newer engines (default: 1.41)'),
+  began: began.optional().describe('Date and time at 0s, in UTC unless a zone is given (default: 2024-01-01)'),
   coordinator: flag.default(true).describe('Whether overlay networks span hosts without a swarm. With false, hosts '
     + 'share them only after docker swarm join, as real engines do'),
-  behaviour: behaviour.optional(),
+  behaviour: behaviour.optional()
+    .describe('Known Docker bugs to simulate: faithful (all), fixed (none) or by name (default: those of 20.10)'),
   gossip: z.strictObject({
-    'largest-sync': size.describe('Where Docker refuses a bulk sync (large-syncs-refused): at 20MB, or at this'),
-  }).optional(),
+    'largest-sync': size.describe('Size above which a bulk sync fails with large-syncs-refused (Docker: 20MB)'),
+  }).optional().describe('Settings of the gossip protocol'),
   'flow-cache': flag.optional()
     .describe('With false, every packet takes the kernel\'s slow path. The history is the same'),
-  'think-time': duration.default(100_000_000),
-  'step-limit': duration.default(600_000_000_000),
-  steps: steps.default([]),
-  meanwhile: steps.optional(),
-  explore: exploreShape.optional(),
+  'think-time': duration.default(100_000_000).describe('Pause between steps (default: 100ms)'),
+  'step-limit': duration.default(600_000_000_000).describe('A command that takes longer fails (default: 10m)'),
+  steps: steps.default([]).describe('Commands, faults and checks, run in order'),
+  meanwhile: steps.optional().describe('Steps that start at their own time (at), independently of the others'),
+  explore: exploreShape.optional().describe('Faults and operations that netreel explore may add'),
   always: z.array(z.unknown()).default([]),
-  eventually: finalCheck.transform((name) => [name]).or(z.array(finalCheck).min(1)).default([]),
+  eventually: finalCheck.transform((name) => [name]).or(z.array(finalCheck).min(1)).default([])
+    .describe('Checks that must hold at the end of the run'),
   availability: availabilityShape.transform((one) => [one]).or(z.array(availabilityShape)).default([])
-    .describe('How well the requests of workloads are answered'),
+    .describe('Required success rate and latency of workloads'),
   never: z.array(z.unknown()).default([]),
   sometimes: z.array(z.unknown()).default([]),
 });

@@ -7,11 +7,12 @@ import { z } from 'zod';
 import { readRate } from './spelling.js';
 import { duration, share, text, word } from './values.js';
 
-const latency = duration.optional();
+const latency = duration.optional().describe('Highest allowed latency at this percentile');
 
 export const workloadShape = z.strictObject({
-  name: z.string().regex(/^[a-z][\w-]*$/i, 'a workload is named by letters, digits and dashes'),
-  from: word.describe('The container or host that asks'),
+  name: z.string().regex(/^[a-z][\w-]*$/i, 'a workload is named by letters, digits and dashes')
+    .describe('Name that availability refers to'),
+  from: word.describe('The container or host that sends the requests'),
   to: z.string().regex(/^(http:\/\/|tcp:\/\/[^/]+:\d+)[^\s'"]*$/,
     'expected whom it asks, such as http://web/ or tcp://redis:6379').describe('http://web/ or tcp://redis:6379'),
   rate: z.string().transform((given, context) => {
@@ -20,21 +21,21 @@ export const workloadShape = z.strictObject({
     context.addIssue({ code: 'custom',
       message: `expected how often it asks, such as 50/s, not ${JSON.stringify(given)}` });
     return z.NEVER;
-  }).default('10/s').describe('Requests a second (/s), a minute (/m) or an hour (/h)'),
-  for: duration.refine((ns) => ns > 0, 'a workload takes its time, such as 30s'),
+  }).default('10/s').describe('Requests per second (/s), minute (/m) or hour (/h) (default: 10/s)'),
+  for: duration.refine((ns) => ns > 0, 'a workload takes its time, such as 30s').describe('How long requests are sent'),
   timeout: duration.refine((ns) => ns > 0, 'an answer takes its time, such as 1s').default(1_000_000_000)
-    .describe('How long each request may take'),
+    .describe('How long each request may take (default: 1s)'),
   send: text.refine((line) => !line.includes('\n'), 'one line, without a line break').optional()
-    .describe('Over tcp: a line; whatever comes back is the answer'),
+    .describe('For tcp: a line to send; any reply counts as success'),
 });
 
 export const availabilityShape = z.strictObject({
   of: text.describe('Name of a workload'),
-  atLeast: share.default(1_000_000).describe('Share of the requests that are answered'),
+  atLeast: share.default(1_000_000).describe('Share of requests that must succeed (default: 100%)'),
   p50: latency, p90: latency, p95: latency, p99: latency, max: latency,
   during: text.optional().describe('Only while this phase lasts'),
-  from: duration.optional(),
-  until: duration.optional(),
+  from: duration.optional().describe('Count only requests from this time on'),
+  until: duration.optional().describe('Count only requests before this time'),
 });
 
 /** As many as the program `load` sends at a time. */

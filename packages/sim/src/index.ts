@@ -52,7 +52,8 @@ export const { runOperation, suspended, startOperation } = task;
 export type { Suspension, Operation, OperationOwner, Running } from './task.js';
 export const { defineLab } = lab;
 export import Underlay = lab.Underlay;
-export type { NodeKind, NodeSpec, UnderlaySpec, InterfaceSpec, FlowCacheMode, LabSpec, SharedFolder } from './lab.js';
+export type { NodeKind, NodeSpec, UnderlaySpec, InterfaceSpec, DaemonSettings, FlowCacheMode, LabSpec,
+  SharedFolder } from './lab.js';
 export const { isFixed, quirkNames, quirks } = quirk;
 export type { Quirk, QuirkName } from './quirks.js';
 export const { isSeedChanged, runInputs } = seed;

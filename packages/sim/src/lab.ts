@@ -19,6 +19,17 @@ export interface NodeSpec {
   readonly gateway?: number;
   /** NICs besides `eth0`. */
   readonly interfaces?: readonly InterfaceSpec[];
+  readonly daemon?: DaemonSettings;
+}
+
+/** What a host's daemon.json says. */
+export interface DaemonSettings {
+  readonly bip?: { readonly address: number; readonly prefix: number };
+  /** Each range is cut into subnets with the prefix length `size`. */
+  readonly addressPools?: readonly { readonly network: number; readonly prefix: number; readonly size: number }[];
+  readonly icc?: boolean;
+  readonly mtu?: number;
+  readonly liveRestore?: boolean;
 }
 
 export interface InterfaceSpec {
@@ -85,6 +96,8 @@ export interface LabSpec {
   /** Programs of the user's machine, by their files, that containers of netreel/real run; absent where real ones would
    * find no clock that they could follow. */
   readonly realPrograms?: readonly string[];
+  /** Clients could act on the lab, so its scenario alone does not determine the run. */
+  readonly isLive?: boolean;
   /** Every periodic message is sent, those too that are certain to change nothing. */
   readonly restless?: boolean;
   /** Of all kernels; `on` when absent. */

@@ -57,3 +57,7 @@ export class ForkedOperator implements Operator {
     return this.fork.alone && at >= this.fork.at ? NEVER : at;
   }
 }
+
+/** Two operators that act on one lab from its start. */
+export const sideBySide = (first: Operator, second: Operator): Operator =>
+  new ForkedOperator(first, { at: 0, orders: [], alone: false }, second);

@@ -6,7 +6,7 @@ export { isAnswer, isAnswerEvent, isLastAnswer, isOfHostFiles } from './operator
 export type { Operator, Order } from './operator.js';
 export { DatedOperator } from './dated-operator.js';
 export { RecordedOperator } from './recorded-operator.js';
-export { ForkedOperator } from './forked-operator.js';
+export { ForkedOperator, sideBySide } from './forked-operator.js';
 export type { ForkPoint } from './forked-operator.js';
 export { ScenarioOperator } from './scenario/scenario-operator.js';
 export { openSession } from './scenario/session.js';

@@ -9,11 +9,11 @@ import type { CommandContext } from './context.js';
 /** `docker …` asks the engine; any other line is one that is typed on the host. */
 export async function atCommand(context: CommandContext, reference: string, time: string, words: readonly string[],
   options: JournalChoice & { host?: string }): Promise<void> {
-  const at = momentOf(time);
   if (words.length === 0) throw new UserError(EXIT.wrong,
     `expected \`-- docker …\`, for example: ${netreelLine('at', reference, time, '--', 'docker', 'network', 'ls')}`);
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const opened = await openRun(context.paths, journal, run);
+    const at = momentOf(time, opened.lab);
     if (!isLive(context.paths, run)) await mustHaveReached(journal, run, opened.lab, at);
     const host = await pastHost(opened, at, options.host);
     const result = words[0] === 'docker' ? askDocker(host, words.slice(1)) : askShell(host, shellLine(words));

@@ -11,12 +11,12 @@ import type { CommandContext } from './context.js';
 export async function eventsCommand(context: CommandContext, reference: string,
   options: JournalChoice & { json?: boolean; node?: string; type?: string; from?: string; to?: string },
 ): Promise<void> {
-  const { from, upTo } = spanOf(options);
   const type = options.type === undefined ? undefined : recordType(options.type);
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const lab = (await manifestOf(journal, run)).lab as unknown as LabSpec;
     const names = lab.nodes.map((node) => node.name);
     if (options.node !== undefined) mustBeNode(names, options.node);
+    const { from, upTo } = spanOf(options, lab);
     if (!isLive(context.paths, run)) await mustHaveReached(journal, run, lab, from);
     const wanted = ({ node, record }: Placed): boolean => (options.node === undefined || names[node] === options.node)
       && (type === undefined || record.body.type === type);

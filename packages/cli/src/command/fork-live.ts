@@ -1,7 +1,7 @@
 // netreel fork RUN --at MOMENT --live: a lab that lives on from a recorded moment, with a Docker socket for each host.
 
 import type { RunFork } from '@netreel/runtime';
-import { netreelLine, findOwnLab, type LabPast, LiveService, testBed, momentOf, readReplayPlan, checkForkMoment,
+import { netreelLine, findOwnLab, type LabPast, LiveService, testBed, readReplayPlan, forkMoment,
   withRun } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
@@ -19,8 +19,7 @@ export async function forkLive(context: CommandContext, reference: string, optio
   }
   const past: LabPast = await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const plan = await readReplayPlan(journal, run);
-    const at = momentOf(options.at);
-    checkForkMoment(plan, at);
+    const at = await forkMoment(journal, plan, options.at);
     const fork: RunFork = { from: run, at, add: [], alone: true };
     return { plan, fork };
   });

@@ -115,7 +115,6 @@ meanwhile:
   it.each<[string, ForkOptions, RegExp]>([
     ['without a difference', { at: '2s' }, /nothing would be different/],
     ['at a moment that the run did not see', { at: '9h', seed: 1 }, /a fork needs a moment within the run/],
-    ['at its end', { at: 'end', seed: 1 }, /a fork needs a moment within the run/],
     ['with words that are no step', { at: '2s', add: ['dance'] }, /expected a step of a scenario/],
     ['with a step on a host that is not there', { at: '2s', add: ['host9: ps'] }, /no host "host9"/],
   ])('%s is a mistake', async (_what, options, message) => {

@@ -3,7 +3,7 @@
 import { type RunFork, threadedJournal } from '@netreel/runtime';
 import { formatTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/scenario';
-import { momentOf, readReplayPlan, simulate, checkForkMoment, forkedOperator, sharedPast, type JournalChoice, withRun,
+import { readReplayPlan, simulate, forkMoment, forkedOperator, sharedPast, type JournalChoice, withRun,
   BackgroundIndex, createRun, evaluate, withCauses, outcomeOf } from '@netreel/lab';
 import { outcomeLines } from '../report/outcome.js';
 import { stepPrinter } from '../report/steps.js';
@@ -25,13 +25,12 @@ export interface ForkOptions extends JournalChoice {
 
 export async function forkCommand(context: CommandContext, reference: string, options: ForkOptions): Promise<void> {
   if (options.live === true) return forkLive(context, reference, options);
-  const at = momentOf(options.at);
   const { add = [], alone = false, seed } = options;
   if (seed === undefined && add.length === 0 && !alone) throw new UserError(EXIT.wrong,
     'nothing would be different: give --seed, --add or --alone');
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const plan = await readReplayPlan(journal, run);
-    checkForkMoment(plan, at);
+    const at = await forkMoment(journal, plan, options.at);
     const fork: RunFork = { from: run, at, add, alone, ...(seed === undefined ? {} : { seed }) };
     const forks = [...plan.manifest.forks ?? [], fork];
     const write = options.json === true ? context.err : context.out;

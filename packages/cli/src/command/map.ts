@@ -17,10 +17,10 @@ export interface MapOptions extends JournalChoice {
 
 export async function mapCommand(context: CommandContext, reference: string, moment: string | undefined,
   options: MapOptions): Promise<void> {
-  const at = moment === undefined ? NEVER : momentOf(moment);
   if (options.html !== undefined) mustBeWritable(options.html);
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const opened = await openRun(context.paths, journal, run);
+    const at = moment === undefined ? NEVER : momentOf(moment, opened.lab);
     if (!isLive(context.paths, run)) await mustHaveReached(journal, run, opened.lab, at);
     if (options.html === undefined) {
       const hosts = await hostsAt(opened, at);

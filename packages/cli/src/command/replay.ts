@@ -26,10 +26,10 @@ const PLAIN = '\u001b[0m';
 
 export async function replayCommand(context: CommandContext, reference: string,
   options: ReplayOptions): Promise<void> {
-  const { from, upTo } = spanOf(options);
   const kinds = kindsOf(options.kind);
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const { lab, seeker } = await openRun(context.paths, journal, run);
+    const { from, upTo } = spanOf(options, lab);
     if (options.follow !== true && !isLive(context.paths, run)) await mustHaveReached(journal, run, lab, from);
     const names = lab.nodes.map((node) => node.name);
     for (const host of options.host ?? []) mustBeNode(names, host);

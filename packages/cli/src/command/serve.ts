@@ -1,7 +1,7 @@
 // netreel serve: Docker sockets that answer as the hosts of a recorded run would have at some moment.
 
 import { rmSync } from 'node:fs';
-import { netreelLine, shellWord, askControl, startDetached, logOf, momentOf, ServedMoment, type ServedState, findServed,
+import { netreelLine, shellWord, askControl, startDetached, logOf, ServedMoment, type ServedState, findServed,
   type JournalChoice, withRun } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
@@ -25,7 +25,7 @@ export async function serveCommand(context: CommandContext, reference: string | 
     throw new UserError(EXIT.wrong,
       `expected a run and a moment, for example: ${netreelLine('serve', 'last', '--at', '12.5s')}`);
   }
-  const at = momentOf(options.at);
+  const at = options.at;
   if (there !== undefined) {
     const moved = await askControl(there.control, { do: 'show', run: reference, at: options.at });
     if (moved?.ok !== true) throw new UserError(EXIT.missing, moved?.text ?? 'the sockets went away');

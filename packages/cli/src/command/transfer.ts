@@ -48,12 +48,13 @@ export async function exportCommand(context: CommandContext, reference: string,
   if (isBare && options.device !== undefined) {
     throw new UserError(EXIT.wrong, '--without-payload is for what crossed the underlay; leave --device');
   }
-  const span = spanOf(options);
   if (form === 'scenario' && (isBare || options.from !== undefined)) {
     throw new UserError(EXIT.wrong, '--scenario takes --to, but neither --from nor --without-payload');
   }
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
-    await mustHaveReached(journal, run, await labOf(journal, run), span.from);
+    const lab = await labOf(journal, run);
+    const span = spanOf(options, lab);
+    await mustHaveReached(journal, run, lab, span.from);
     switch (form) {
       case 'reel': await exportReel(journal, run, file, isBare); break;
       case 'pcapng': await exportCapture(journal, run, file, span, isBare, options.device); break;

@@ -18,6 +18,8 @@ export interface UpOptions {
   readonly seed?: number;
   readonly tcp?: string;
   readonly tls?: string;
+  /** Whether the file's steps run. */
+  readonly steps?: boolean;
   readonly swarm?: boolean;
   /** Published ports are on this machine's loopback too. */
   readonly ports: boolean;
@@ -48,13 +50,11 @@ export async function upCommand(context: CommandContext, file: string | undefine
   }
   const { scenario: read, text } = labFor(context, file, options);
   // The age of the engines and the ports that they reach are part of the lab: the run replays with them.
-  const scenario = { ...read, lab: { ...read.lab, ...(options.api === API_VERSION ? {} : { apiVersion: options.api }),
+  const scenario = { ...read, ...(options.steps === false ? { steps: [], meanwhile: [] } : {}),
+    lab: { ...read.lab, ...(options.api === API_VERSION ? {} : { apiVersion: options.api }),
     ...(options.images === undefined ? {} : { images: withImageOptions(read.lab.images, options.images) }),
     ...(options.open === undefined ? {} : { userPorts: options.open }) } };
-  if (scenario.steps.length > 0) {
-    context.notice(`the ${scenario.steps.length} steps of ${file} are not taken: a live lab waits for yours`);
-  }
-  const settings = liveOptions(options);
+  const settings = liveOptions({ ...options, api: scenario.lab.apiVersion ?? options.api });
   if (options.detach === true) return detach(context);
   await stayUp(context, await LiveService.start(context.paths, scenario, text, settings, context.notice));
 }
@@ -104,22 +104,24 @@ function liveOptions(options: UpOptions): LiveOptions {
     ...(swarm === undefined ? {} : { swarm }), ...(place === undefined ? {} : { tcp: place }) };
 }
 
-/** Starts the same command in a process of its own, and stays until all its hosts answer. */
-export async function detach(context: CommandContext): Promise<void> {
+/** Starts the same command, or `words`, in a process of its own, and stays until all its hosts answer. */
+export async function detach(context: CommandContext, words?: readonly string[]): Promise<void> {
   const { paths } = context;
   context.out(await greeting(await startDetached(paths, 'live', async (pid) => {
     const state = readState(paths);
     // Its sockets listen by the time it says so.
     return state?.pid === pid && await askControl(state.control, { do: 'state' }) !== undefined ? state : undefined;
-  })));
+  }, words)));
 }
 
-async function greeting({ name, hosts, run, pace, control, debugger: inspector }: LabState): Promise<string> {
+async function greeting({ name, hosts, run, pace, control, steps, debugger: inspector }: LabState): Promise<string> {
   const names = Object.keys(hosts);
   const listed = names.length <= HOSTS_LISTED ? names.join(', ') : `${names[0]} and ${names.length - 1} more`;
   const status = await askControl(control, { do: 'status' });
   const address = status?.ok === true ? (JSON.parse(status.text) as LabStatus).console ?? undefined : undefined;
   return `${names.length === 1 ? 'host' : 'hosts'} ${listed} up at pace ${pace}, recorded as ${run}\n` +
+    (steps === undefined ? '' : `  ran ${steps.count} steps\n${
+      steps.failures.map((failure) => `  failed: ${failure}\n`).join('')}`) +
     `  eval "$(${netreelLine('env', ...(name === undefined ? [] : ['--name', name]), names[0]!)})" && docker ps\n` +
       (address === undefined ? '' : `  ${address}  shows the network in a browser\n`) +
       (inspector === undefined ? '' : `  Debugger listening on ${inspector}\n`);

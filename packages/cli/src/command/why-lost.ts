@@ -27,7 +27,7 @@ export async function whyLostCommand(context: CommandContext, reference: string,
   if (typeof filter === 'string') throw new UserError(EXIT.wrong, `${packet.join(' ')}: ${filter}`);
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const plan = await readReplayPlan(journal, run);
-    await mustHaveReached(journal, run, plan.lab, spanOf(options).from);
+    await mustHaveReached(journal, run, plan.lab, spanOf(options, plan.lab).from);
     const names = plan.lab.nodes.map((node) => node.name);
     for (const host of options.host ?? []) mustBeNode(names, host);
     const losses = watchLosses(plan, options).filter((trace) => filter(trace.bytes)
@@ -47,7 +47,7 @@ export async function whyLostCommand(context: CommandContext, reference: string,
 }
 
 function watchLosses(plan: ReplayPlan, options: WhyLostOptions): Trace[] {
-  const { from, upTo } = spanOf(options);
+  const { from, upTo } = spanOf(options, plan.lab);
   const reexecution = new Reexecution(plan);
   const observer = new TracingObserver(namesOf(plan.lab, reexecution), (node) => plan.lab.nodes[node]!.name);
   reexecution.watch(observer, from);

@@ -10,7 +10,7 @@ import type { UpOptions } from '../command/up.js';
 import { apiVersion, hostCount, inspectorPort, port, seed, userPort } from './arguments.js';
 
 function addUp(program: Command, context: CommandContext): void {
-  program.command('up').argument('[file]', 'a scenario: its hosts and its underlay')
+  program.command('up').argument('[file]', 'a scenario; the lab is ready when its steps have run')
     .description('start a live lab, with a Docker socket for each host')
     .option('--hosts <number>', 'number of hosts when no file is given: host1, host2 and so on', hostCount)
     .addOption(new Option('--mode <mode>', 'run all hosts in one process, or one process per host')
@@ -36,6 +36,7 @@ function addUp(program: Command, context: CommandContext): void {
       inspectorPort)
     .addOption(new Option('--console-listen <[address:]port>',
       'address of the console and the HTTP API (default: a free port on 127.0.0.1)').conflicts('console'))
+    .option('--no-steps', 'start the hosts of the file without running its steps')
     .option('--no-console', 'do not serve the browser console')
     .option('--swarm', 'join all hosts into one swarm, also after a reset; the first host is its manager')
     .option('--name <name>', 'name the lab, to run several; other commands select it by --name or NETREEL_LAB')

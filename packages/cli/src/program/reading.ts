@@ -36,7 +36,7 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .option('--to <moment>', 'stop at this virtual time')
     .action(async (run: string, options) =>
       (await import('../command/events.js')).eventsCommand(context, run, options));
-  program.command('at').argument('<run>').argument('<moment>', 'virtual time, such as 12.5s, or end')
+  program.command('at').argument('<run>').argument('<moment>', 'virtual time (12.5s), time of day (14:03), or end')
     .usage('<run> <moment> [--host <name>] [--redis [url]] -- docker …')
     .description('run a read-only docker or shell command against a recorded moment')
     .addOption(redis())

@@ -25,6 +25,7 @@ export const SWARM_ACTIONS: readonly Route<Actor>[] = [
   { method: 'POST', path: '/swarm/unlock', answer: unlock },
 ];
 
+const LIVE_RESTORE = '--live-restore daemon configuration is incompatible with swarm mode';
 const SUBNET_PREFIX_MAX = 29;
 /** What a host can be reached at by name. */
 const INTERFACES = ['eth0', 'docker0', 'lo'];
@@ -50,6 +51,7 @@ function* init(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
     return failure(400, 'advertise address must be a non-zero IP address or network interface (with optional port ' +
       'number)');
   }
+  if (engine.port.settings?.liveRestore === true) return failure(500, LIVE_RESTORE);
   return said(yield* isAnew ? swarm.foundAnew() : swarm.init(spec, availabilityOf(body), plan),
     (node) => answer(200, node));
 }
@@ -68,6 +70,7 @@ function* join(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
   if (remote === undefined && engine.port.swarm.membership().cluster === '') {
     return failure(400, 'at least 1 RemoteAddr is required to join');
   }
+  if (engine.port.settings?.liveRestore === true) return failure(500, LIVE_RESTORE);
   return said(yield* engine.port.swarm.join(remote ?? '', textOf(body, 'JoinToken'), availabilityOf(body)),
     () => answer(200, null));
 }

@@ -1,6 +1,7 @@
 // GET /version and /info.
 
 import { CPUS, MEMORY_BYTES, STANDARD_API, isNewerEngine, isRunning, type EngineTables } from '@netreel/engine';
+import { formatCidr } from '@netreel/wire';
 import type { JsonObject } from '../json.js';
 import { rfc3339 } from '../time.js';
 import type { ReadContext } from '../read.js';
@@ -43,6 +44,7 @@ export function versionShape(apiVersion = API_VERSION): JsonObject {
 /** GET /info. */
 export function infoShape(tables: EngineTables, context: ReadContext): JsonObject {
   const rows = [...tables.containers.values()];
+  const { addressPools, liveRestore = false } = context.settings ?? {};
   const paused = rows.filter((row) => row.status === 'paused').length;
   const running = rows.filter(isRunning).length - paused;
   return {
@@ -72,6 +74,8 @@ export function infoShape(tables: EngineTables, context: ReadContext): JsonObjec
       runc: { path: 'runc' } }, DefaultRuntime: 'runc',
     Swarm: { NodeID: '', NodeAddr: '', LocalNodeState: 'inactive', ControlAvailable: false, Error: '',
       RemoteManagers: null },
-    LiveRestoreEnabled: false, SecurityOptions: ['name=seccomp,profile=default'], Warnings: null,
+    ...(addressPools === undefined ? {} : { DefaultAddressPools: addressPools.map(({ network, prefix, size }) =>
+      ({ Base: formatCidr(network, prefix), Size: size })) }),
+    LiveRestoreEnabled: liveRestore, SecurityOptions: ['name=seccomp,profile=default'], Warnings: null,
   };
 }

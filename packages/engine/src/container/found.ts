@@ -44,7 +44,7 @@ function runsAgain({ spec, startedAt }: ContainerRow, ran: boolean): boolean {
  * end left to be started.
  */
 export function* restartEngine(core: EngineCore, stopped: readonly ContainerRow[]): Operation<void> {
-  const rows = [...core.tables.containers.values()];
+  const rows = notRestored(core);
   const again = rows.filter((row) => !stopped.includes(row) && row.spec.host.restartPolicy.name !== 'unless-stopped'
     && runsAgain(row, isRunning(row)));
   yield* stopAll(core, rows.filter(isRunning));
@@ -54,9 +54,14 @@ export function* restartEngine(core: EngineCore, stopped: readonly ContainerRow[
 
 /** The engine is told to end, and ends its containers first; those that its next life is to start. */
 export function* shutDownEngine(core: EngineCore): Operation<readonly ContainerRow[]> {
-  const running = [...core.tables.containers.values()].filter(isRunning);
+  const running = notRestored(core).filter(isRunning);
   yield* stopAll(core, running);
   return running.filter((row) => runsAgain(row, true));
+}
+
+/** All containers except those that live restore keeps running. */
+function notRestored({ tables, port }: EngineCore): readonly ContainerRow[] {
+  return [...tables.containers.values()].filter((row) => !(port.settings?.liveRestore === true && isRunning(row)));
 }
 
 function* stopAll(core: EngineCore, rows: readonly ContainerRow[]): Operation<void> {

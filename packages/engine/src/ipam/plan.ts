@@ -1,6 +1,5 @@
 // What the subnets of a new network come to: checked, completed with a gateway, or taken from the default pools.
 
-import { assert } from '@netreel/sim';
 import { formatCidr, formatIpv4, inSubnet, networkOf, parseAddress, parseCidr, parseCidr6,
   parseIpv4 } from '@netreel/wire';
 import type { EngineCore } from '../core.js';
@@ -9,7 +8,7 @@ import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import type { EngineTables } from '../tables.js';
 import { freeRunsOf, isReserved } from './free.js';
 import { planPools6 } from './plan6.js';
-import { DEFAULT_POOLS, nextDefaultPool, overlapsAny, poolsInUse } from './pools.js';
+import { DefaultPools, nextDefaultPool, overlapsAny, poolsInUse } from './pools.js';
 import { auxiliaryRefusal, gatewayRefusal, noPool, overlap } from './refusals.js';
 
 /** Address management of a new network of this host, of one subnet a family unless it may have `several`; a refusal as
@@ -52,19 +51,23 @@ function typedPlan(tables: EngineTables, config: readonly IpamConfig[]): Plan4 |
 }
 
 function defaultPlan(core: EngineCore, lowest: boolean): Plan4 | Refusal {
-  const { tables } = core;
-  const place = nextDefaultPool(tables, core.port.hostRoutes(), lowest ? 0 : tables.nextDefaultPool);
-  if (place === undefined) return noPool('IPv4');
-  const pool = defaultPool(place);
-  return { pools: [pool], defaultPool: place, config: [{ subnet: formatCidr(pool.network, pool.prefix), range: '',
-    gateway: formatIpv4(pool.gateway), auxiliary: {} }] };
+  const pool = nextDefaultPool(core, lowest ? 0 : core.tables.nextDefaultPool);
+  return pool === undefined ? noPool('IPv4') : planAround(pool.network + 1, pool.prefix, pool.place);
 }
 
-/** A pool of the default list with its first address as gateway. */
-export function defaultPool(place: number): IpamPool {
-  const pool = DEFAULT_POOLS[place];
-  assert(pool !== undefined, `no default pool ${place}`);
-  return { ...pool, gateway: pool.network + 1, rangeNetwork: pool.network, rangePrefix: pool.prefix, auxiliary: [] };
+/** docker0 has the address of `bip`, or takes the first free default pool. */
+export function defaultBridgePlan(core: EngineCore): Plan4 {
+  const bip = core.port.settings?.bip;
+  if (bip !== undefined) return planAround(bip.address, bip.prefix, -1);
+  const { network, prefix } = nextDefaultPool(core, 0) ?? new DefaultPools().at(0);
+  return planAround(network + 1, prefix, -1);
+}
+
+function planAround(gateway: number, prefix: number, defaultPool: number): Plan4 {
+  const network = networkOf(gateway, prefix);
+  return { defaultPool,
+    config: [{ subnet: formatCidr(network, prefix), range: '', gateway: formatIpv4(gateway), auxiliary: {} }],
+    pools: [{ network, prefix, gateway, rangeNetwork: network, rangePrefix: prefix, auxiliary: [] }] };
 }
 
 function typedPool(tables: EngineTables, config: IpamConfig, before: readonly IpamPool[]): IpamPool | Refusal {

@@ -1,8 +1,9 @@
 // The default pools that bridge networks get without a subnet, in the order in which engine 20.10 walks them:
-// 172.17.0.0/16 to 172.31.0.0/16, then 192.168.0.0/16 in pieces of /20.
+// 172.17.0.0/16 to 172.31.0.0/16, then 192.168.0.0/16 in pieces of /20, unless the daemon's settings name others.
 
-import { networkOf, overlaps, parseIpv4 } from '@netreel/wire';
-import { assert } from '@netreel/sim';
+import { networkOf, overlaps } from '@netreel/wire';
+import { type DaemonSettings, assert } from '@netreel/sim';
+import type { EngineCore } from '../core.js';
 import type { EngineTables } from '../tables.js';
 
 /** A subnet; `network` has no host bits. */
@@ -11,17 +12,37 @@ export interface Pool {
   readonly prefix: number;
 }
 
-function address(text: string): number {
-  const parsed = parseIpv4(text);
-  assert(parsed !== undefined, `not an address: ${text}`);
-  return parsed;
-}
-
-/** All default pools in order. */
-export const DEFAULT_POOLS: readonly Pool[] = [
-  ...Array.from({ length: 15 }, (_, index) => ({ network: address(`172.${17 + index}.0.0`), prefix: 16 })),
-  ...Array.from({ length: 16 }, (_, index) => ({ network: address(`192.168.${16 * index}.0`), prefix: 20 })),
+const STANDARD_RANGES = [
+  ...Array.from({ length: 15 }, (_, index) => ({ network: 0xac11_0000 + index * 0x1_0000, prefix: 16, size: 16 })),
+  { network: 0xc0a8_0000, prefix: 16, size: 20 },
 ];
+
+/** A daemon's default pools as one numbered list. */
+export class DefaultPools {
+  private readonly count: number;
+
+  constructor(private readonly ranges: NonNullable<DaemonSettings['addressPools']> = STANDARD_RANGES) {
+    this.count = ranges.reduce((sum, { prefix, size }) => sum + (1 << (size - prefix)), 0);
+  }
+
+  at(place: number): Pool {
+    let rest = place;
+    for (const { network, prefix, size } of this.ranges) {
+      if (rest < 1 << (size - prefix)) return { network: network + rest * (1 << (32 - size)), prefix: size };
+      rest -= 1 << (size - prefix);
+    }
+    assert(false, `no default pool ${place}`);
+  }
+
+  /** The place of the first pool from `from` on, wrapping around, that overlaps nothing in `taken`. */
+  firstFree(taken: readonly Pool[], from: number): number | undefined {
+    for (let step = 0; step < this.count; step++) {
+      const place = (from + step) % this.count;
+      if (!overlapsAny(this.at(place), taken)) return place;
+    }
+    return undefined;
+  }
+}
 
 /** The pools in use by networks of this engine that share the host's address space (overlays have their own). */
 export function poolsInUse(tables: EngineTables): readonly Pool[] {
@@ -34,16 +55,11 @@ export function overlapsAny(pool: Pool, others: readonly Pool[]): boolean {
   return others.some((other) => overlaps(pool.network, pool.prefix, other.network, other.prefix));
 }
 
-/** The place of the first default pool, counted from a place on, that is free of networks and host routes; undefined
- * when the list is through. */
-export function nextDefaultPool(tables: EngineTables,
-  hostRoutes: readonly { readonly address: number; readonly prefix: number }[], from: number):
-  number | undefined {
-  const taken = [...poolsInUse(tables), ...hostRoutes.map((route) =>
-    ({ network: networkOf(route.address, route.prefix), prefix: route.prefix }))];
-  for (let step = 0; step < DEFAULT_POOLS.length; step++) {
-    const place = (from + step) % DEFAULT_POOLS.length;
-    if (!overlapsAny(DEFAULT_POOLS[place]!, taken)) return place;
-  }
-  return undefined;
+/** The first default pool from a place on that is free of networks and host routes. */
+export function nextDefaultPool({ tables, port }: EngineCore, from: number):
+  (Pool & { readonly place: number }) | undefined {
+  const pools = new DefaultPools(port.settings?.addressPools);
+  const place = pools.firstFree([...poolsInUse(tables), ...port.hostRoutes().map((route) =>
+    ({ network: networkOf(route.address, route.prefix), prefix: route.prefix }))], from);
+  return place === undefined ? undefined : { ...pools.at(place), place };
 }

@@ -4,6 +4,7 @@ import { MILLISECOND, type Operation } from '@netreel/sim';
 import { parseCidr } from '@netreel/wire';
 import type { EngineCore } from '../core.js';
 import type { EngineEvent } from '../events.js';
+import { defaultBridgePlan } from '../ipam/plan.js';
 import type { OverlayNetwork } from '../port.js';
 import { fromStore, isRefusal, refuse, type Refusal } from '../refusal.js';
 import type { NetworkRow } from '../tables.js';
@@ -130,10 +131,8 @@ export function defaultNetworks(core: EngineCore): readonly EngineEvent[] {
   const common = { scope: 'local', internal: false, attachable: false, ingress: false, ipv6: false, labels: {}, vni: 0,
     createdAt: core.port.now(), configOnly: false, configFrom: '' } as const;
   const nothing: NetworkIpam = { driver: 'default', options: null, config: [], pools: [], defaultPool: -1 };
-  const network = 0xac11_0000;
-  const docker0: NetworkIpam = { driver: 'default', options: null, defaultPool: -1,
-    config: [{ subnet: '172.17.0.0/16', range: '', gateway: '172.17.0.1', auxiliary: {} }],
-    pools: [{ network, prefix: 16, gateway: network + 1, rangeNetwork: network, rangePrefix: 16, auxiliary: [] }] };
+  const docker0: NetworkIpam = { driver: 'default', options: null, ...defaultBridgePlan(core) };
+  const { icc = true, mtu = 1500 } = core.port.settings ?? {};
   return [
     { type: 'NetworkCreated', id: core.port.newId('network'), name: 'none', driver: 'null', ipam: nothing, options: {},
       bridge: '', ...common },
@@ -143,11 +142,11 @@ export function defaultNetworks(core: EngineCore): readonly EngineEvent[] {
       bridge: 'docker0', ...common,
       options: {
         'com.docker.network.bridge.default_bridge': 'true',
-        'com.docker.network.bridge.enable_icc': 'true',
+        'com.docker.network.bridge.enable_icc': String(icc),
         'com.docker.network.bridge.enable_ip_masquerade': 'true',
         'com.docker.network.bridge.host_binding_ipv4': '0.0.0.0',
         [BRIDGE_NAME]: 'docker0',
-        'com.docker.network.driver.mtu': '1500',
+        'com.docker.network.driver.mtu': String(mtu),
       } },
   ];
 }

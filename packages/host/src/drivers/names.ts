@@ -20,6 +20,8 @@ export class NameServers {
   private readonly servers = new Map<string, EmbeddedDns>();
   /** By their namespace, which sleeps. */
   private readonly awaited = new TextMap<string>();
+  /** Containers whose server died with the daemon. */
+  private readonly orphans = new Set<string>();
 
   constructor(private readonly kernel: Kernel, private readonly machine: MachinePort, private readonly engine: Engine,
     private readonly faults: NameFaults) {
@@ -70,12 +72,22 @@ export class NameServers {
 
   /** With the engine that runs them: nobody listens any more where containers ask. */
   die(): void {
+    for (const { id, netns } of this.engine.tables.containers.values()) {
+      if (this.servers.has(id) || this.awaited.get(netns) === id) this.orphans.add(id);
+    }
     for (const server of this.servers.values()) server.close();
     this.servers.clear();
     this.awaited.clear();
   }
 
+  /** With live restore, the next daemon serves the containers that kept running. */
+  restore(): void {
+    for (const container of this.orphans) this.opened(container, this.engine.tables.containers.get(container)!.netns);
+    this.orphans.clear();
+  }
+
   closed(container: string, netns: string): void {
+    this.orphans.delete(container);
     this.servers.get(container)?.close();
     this.servers.delete(container);
     if (this.awaited.get(netns) === container) this.awaited.delete(netns);

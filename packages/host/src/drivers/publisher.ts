@@ -57,6 +57,14 @@ export class Publisher {
     this.proxies.clear();
   }
 
+  /** With live restore, the next daemon starts the proxies of containers that kept running. */
+  restore(): void {
+    for (const [endpoint, ports] of this.published) {
+      const { address } = this.tables.endpoints.get(endpoint)!;
+      for (const port of ports) this.openProxy(port, address);
+    }
+  }
+
   closeProxy(port: PublishedPort): void {
     const place = placeOf(port);
     const proxy = this.proxies.get(place);

@@ -2,11 +2,13 @@
 // recorded; what waits in programs and on wires at that moment comes back with it, which no table could bring.
 
 import { chainHash, genesisHash, historyCodec } from '@netreel/protocol';
-import type { RunFork, RunManifest } from '@netreel/runtime';
-import { type Commit, type LabSpec, NEVER, formatTime } from '@netreel/sim';
+import type { Journal, RunFork, RunManifest } from '@netreel/runtime';
+import { type Commit, type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import { ForkedOperator, type Operator, RecordedOperator, type Scenario, ScenarioOperator,
   type StepResult } from '@netreel/world';
 import { EXIT, UserError, readScenario } from '@netreel/scenario';
+import { momentOf } from '../moment.js';
+import type { Outcome } from '../record/outcome.js';
 import type { ReplayPlan } from '../reexecute/recorded-inputs.js';
 
 /** So many calls no scenario makes: those of each fork are numbered behind it. */
@@ -48,7 +50,8 @@ export function forkedOperator(plan: ReplayPlan, forks: readonly RunFork[],
 }
 
 /** Runs of scenarios know the rest of their steps; a lab that people typed at has what they typed, and no more. */
-function scenarioOf({ run, scenario, seed, mode }: RunManifest): Scenario | undefined {
+function scenarioOf({ run, scenario, seed, mode, lab }: RunManifest): Scenario | undefined {
+  if ((lab as unknown as LabSpec).isLive === true) return undefined;
   if (scenario === '' || (mode !== 'embedded' && mode !== 'processes')) return undefined;
   return readScenario(run, scenario, seed);
 }
@@ -58,7 +61,7 @@ function addedSteps({ lab, name, seed, scenario: text }: RunManifest, scenario: 
   fork: RunFork): Scenario {
   const { nodes } = lab as unknown as LabSpec;
   const hosts = nodes.filter((node) => node.kind === 'host').map((node) => node.name);
-  const file = scenario === undefined ? `name: added\nhosts: [${hosts.join(', ')}]\n` : text;
+  const file = scenario === undefined ? `name: added\ncoordinator: false\nhosts: [${hosts.join(', ')}]\n` : text;
   const before = scenario?.steps.length ?? 0;
   const read = readScenario(name, file, seed, undefined, fork.add);
   const steps = read.steps.slice(before).map((step, place) => (place === 0 ? { ...step, at: fork.at } : step));
@@ -79,9 +82,12 @@ export function sharedPast(plan: ReplayPlan, fork: RunFork): (commit: Commit, no
   };
 }
 
-/** Refuses moments at which there is nothing to fork. */
-export function checkForkMoment(plan: ReplayPlan, at: number): void {
-  if (at !== NEVER && at > 0 && at <= plan.lastFrom) return;
+/** The typed moment of a fork; it must lie within the run. */
+export async function forkMoment(journal: Journal, plan: ReplayPlan, typed: string): Promise<SimTime> {
+  const summary = await journal.summary(plan.manifest.run) as unknown as Outcome | undefined;
+  const end = summary?.virtualNs ?? plan.lastFrom;
+  const at = typed === 'end' ? end : momentOf(typed, plan.lab);
+  if (at > 0 && at <= end) return at;
   throw new UserError(EXIT.wrong, `a fork needs a moment within the run: after 0s, and no later than ` +
-    formatTime(plan.lastFrom));
+    formatTime(end));
 }

@@ -10,16 +10,16 @@ import { writeUserFile } from '../user-file.js';
 import { logOf } from './state-files.js';
 
 /** Another process gets this long to come up. */
-const UP_MS = 60_000;
+const UP_MS = 600_000;
 const POLL_AGAIN_MS = 20;
 
 /** Stays until `ready` has something to say of the process `pid`; what went wrong there is told here. */
 export async function startDetached<T>(paths: Paths, name: string,
-  ready: (pid: number) => Promise<T | undefined>): Promise<T> {
+  ready: (pid: number) => Promise<T | undefined>, typed: readonly string[] = process.argv.slice(2)): Promise<T> {
   mkdirSync(paths.home, { recursive: true });
   const logFile = logOf(paths, name);
   const log = openSync(logFile, 'w', 0o640);
-  const words = process.argv.slice(2).filter((word) => word !== '--detach' && word !== '-d');
+  const words = typed.filter((word) => word !== '--detach' && word !== '-d');
   const child = spawn(process.execPath, [...process.execArgv, join(paths.root, 'netreel'), ...words],
     { detached: true, stdio: ['ignore', log, log], cwd: process.cwd() });
   closeSync(log);

@@ -5,7 +5,7 @@ import { HostNode, type LiveNode, NodeMaker, type OutsideNews, RouterNode } from
 import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
 import { type Journal, type RunManifest, failureLog, fileJournal } from '@netreel/runtime';
 import type { AnyRecord, LabSpec, SimTime } from '@netreel/sim';
-import { LiveOperator, World } from '@netreel/world';
+import { type Operator, sideBySide, LiveOperator, World } from '@netreel/world';
 import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { CALLS_APART } from '../fork/fork.js';
@@ -57,6 +57,7 @@ class EmbeddedLab implements LiveLab {
   onInput: () => void = () => undefined;
   onOutside: LiveLab['onOutside'] = () => undefined;
   private readonly operator = new LiveOperator();
+  private operators: Operator = this.operator;
   private readonly desks = new Map<number, CallDesk>();
   private readonly world: World;
   readonly maker: NodeMaker;
@@ -117,15 +118,19 @@ class EmbeddedLab implements LiveLab {
     return this.lab.nodes.findIndex(({ name }) => name === host);
   }
 
+  addOperator(operator: Operator): void {
+    this.operators = sideBySide(operator, this.operators);
+  }
+
   async step(limitAt: SimTime): Promise<boolean> {
-    if (this.world.step(this.operator, limitAt) !== undefined) return false;
+    if (this.world.step(this.operators, limitAt) !== undefined) return false;
     // After each window, so that a history that is cut short lacks nothing but the end of its last one.
     await this.recorder.flush();
     return true;
   }
 
   dueAt(): SimTime {
-    return Math.min(this.operator.nextAt(), this.world.planner.earliest());
+    return Math.min(this.operators.nextAt(), this.world.planner.earliest());
   }
 
   until(): SimTime {

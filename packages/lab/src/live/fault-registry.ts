@@ -2,6 +2,7 @@
 
 import { type FaultRule, describeFault } from '@netreel/host';
 import { type AnyRecord, type LabSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
+import type { StepResult } from '@netreel/world';
 import type { LiveLab } from './lab.js';
 
 /** What a command wants done about faults; the book answers with what holds then. */
@@ -49,6 +50,14 @@ export class FaultRegistry {
       this.sendToAll({ type: 'FaultLifted', id: name } as AnyRecord);
     }
     return undefined;
+  }
+
+  /** Keeps track of a fault that a scenario's step has started or lifted. */
+  noteStep({ step, startedAt: from }: StepResult): void {
+    if (step.kind === 'lift') for (const id of step.ids) this.entries.delete(id);
+    if (step.kind !== 'fault' || step.rules[0] === undefined) return;
+    const until = step.forNs === undefined ? NEVER : from + step.forNs;
+    this.entries.set(step.rules[0].id.split('/')[0]!, { rules: step.rules, from, until });
   }
 
   /** What holds now. */

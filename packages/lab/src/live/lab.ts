@@ -5,6 +5,7 @@ import type { OutsideNews } from '@netreel/host';
 import type { LiveWorld, RunManifest } from '@netreel/runtime';
 import type { AnyRecord, LabSpec, SimTime } from '@netreel/sim';
 import type { Names } from '@netreel/views';
+import type { Operator } from '@netreel/world';
 import type { Outcome } from '../record/outcome.js';
 import type { PacketObserver } from '../reexecute/watch-packets.js';
 import type { NextPorts } from './outside/free-ports.js';
@@ -20,6 +21,8 @@ export interface LiveLab extends LiveWorld {
   readonly door?: (host: string) => EngineDoor;
   /** Which published ports that engine gives next where nobody chooses; there where the door is. */
   readonly nextPorts?: (host: string) => NextPorts;
+  /** Lets another operator act beside the clients; called before the first window. */
+  addOperator(operator: Operator): void;
   /** Admits something that reaches a node from outside. */
   order(node: number, body: AnyRecord): void;
   /** Shows every packet from now on, until the answer is called; absent where nodes are in processes of their own. */

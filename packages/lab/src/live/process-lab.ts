@@ -8,7 +8,7 @@ import { controlCodec, genesisHash, historyHash } from '@netreel/protocol';
 import { type Bus, type ClientNews, Conductor, type Journal, type MORE, type RunManifest,
   fileJournal, natsBus, recordOf } from '@netreel/runtime';
 import { type AnyRecord, type Json, type LabSpec, type SimTime, Underlay } from '@netreel/sim';
-import { LiveOperator } from '@netreel/world';
+import { type Operator, sideBySide, LiveOperator } from '@netreel/world';
 import type { Paths } from '../paths.js';
 import { createRun, namedAsIn } from '../record/manifest.js';
 import type { Outcome } from '../record/outcome.js';
@@ -88,6 +88,7 @@ class ProcessLab implements LiveLab {
   onInput: () => void = () => undefined;
   onOutside: LiveLab['onOutside'] = () => undefined;
   private readonly operator = new LiveOperator();
+  private operators: Operator = this.operator;
   private readonly conductor: Conductor;
   private readonly crowding: WindowLimit;
   /** By node: whom its clients keep waiting. */
@@ -107,12 +108,16 @@ class ProcessLab implements LiveLab {
     await this.conductor.gather();
   }
 
+  addOperator(operator: Operator): void {
+    this.operators = sideBySide(operator, this.operators);
+  }
+
   async step(limitAt: SimTime): Promise<boolean> {
-    return await this.conductor.step(this.operator, limitAt) === undefined;
+    return await this.conductor.step(this.operators, limitAt) === undefined;
   }
 
   dueAt(): SimTime {
-    return Math.min(this.operator.nextAt(), this.conductor.earliest());
+    return Math.min(this.operators.nextAt(), this.conductor.earliest());
   }
 
   until(): SimTime {

@@ -21,6 +21,7 @@ import { formSwarm } from './form-swarm.js';
 import type { LabMaker, LiveLab } from './lab.js';
 import type { LabPast } from './past.js';
 import type { ListenAddress } from './listen-address.js';
+import { type PlayedSteps, playSteps } from './play-steps.js';
 import { LivePackets } from './live-packets.js';
 import { type OutsideOptions, meetOutside } from './outside/meet.js';
 import { withFreePorts } from './outside/free-ports.js';
@@ -68,6 +69,7 @@ export class LiveService {
   private control: Server | undefined;
   private console: ConsoleDoor | undefined;
   private inspector: Inspector | undefined;
+  private played: PlayedSteps | undefined;
   private packets!: LivePackets;
   private ended: () => void = () => undefined;
   private ending: Promise<void> | undefined;
@@ -144,14 +146,21 @@ export class LiveService {
     const { name, lab: planned } = this.scenario;
     // Its users work today: dates are those of the wall, counted on by virtual time.
     const epochSeconds = Math.floor(Date.parse(wallClock.date()) / 1000);
-    const lab = await this.labs.open({ name, lab: { ...planned, epochSeconds, ...this.meeting() } }, this.text);
+    const spec = { epochSeconds, ...planned, isLive: true, ...this.meeting() };
+    const lab = await this.labs.open({ name, lab: spec }, this.text);
     this.lab = lab;
     this.packets = new LivePackets(lab, planned.nodes.map((node) => node.name));
     this.faults = new FaultRegistry(lab, planned);
+    // Published ports open once there is a clock for their traffic.
+    const early: Parameters<LiveLab['onOutside']>[] = [];
+    lab.onOutside = (...news) => { early.push(news); };
+    this.played = await playSteps(lab, { ...this.scenario, lab: spec }, this.faults);
+    lab.onOutside = () => undefined;
     this.loop = new LiveLoop(lab, this.options.pace, () => wallClock.nowMs());
     lab.clock = () => this.loop.now();
     lab.onInput = () => this.loop.wake();
     this.outside = meetOutside(lab, planned, this.options, () => this.loop.stoodNs, this.notice);
+    for (const news of early) lab.onOutside(...news);
     this.living = this.loop.run();
     this.living.catch((error: Error) => { if (!this.finishing) this.fail(error.message); });
   }
@@ -232,6 +241,7 @@ export class LiveService {
     return { ...(lab === undefined ? {} : { name: lab }), pid: process.pid, run: this.lab.manifest.run, mode, pace,
       apiVersion, hosts, control, folder,
       nodes: this.scenario.lab.nodes.map(({ name }) => name),
+      ...(this.played === undefined ? {} : { steps: this.played }),
       ...(redisUrl === undefined ? {} : { redisUrl }),
       ...(this.inspector === undefined ? {} : { debugger: this.inspector.url }) };
   }

@@ -4,9 +4,12 @@ import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Paths } from '../paths.js';
+import type { PlayedSteps } from './play-steps.js';
 
 /** What is known of a lab that is up. */
 export interface LabState {
+  /** Of the scenario that it was started with. */
+  readonly steps?: PlayedSteps;
   /** Absent for the first lab. */
   readonly name?: string;
   readonly pid: number;

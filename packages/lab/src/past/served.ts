@@ -65,11 +65,11 @@ export class ServedMoment {
     this.folder = socketFolder(paths, 'past');
   }
 
-  static async start(paths: Paths, journal: Journal, run: string, at: SimTime): Promise<ServedMoment> {
+  static async start(paths: Paths, journal: Journal, run: string, moment: string): Promise<ServedMoment> {
     const served = new ServedMoment(paths, journal);
     served.control = await serveControl(join(served.folder, 'control.sock'), (request) => served.carryOut(request));
     try {
-      await served.show(run, at);
+      await served.show(run, moment);
     } catch (error) {
       await served.close();
       throw error;
@@ -85,8 +85,9 @@ export class ServedMoment {
   }
 
   /** Another moment behind the same sockets: connected clients have to call again. */
-  private async show(run: string, at: SimTime): Promise<void> {
+  private async show(run: string, moment: string): Promise<void> {
     const opened = await openRun(this.paths, this.journal, run);
+    const at = momentOf(moment, opened.lab);
     if (!isLive(this.paths, run)) await mustHaveReached(this.journal, run, opened.lab, at);
     const names = opened.lab.nodes.filter(({ kind }) => kind === 'host').map(({ name }) => name);
     // The first host is what people ask for first; and what is wrong with the run shows now.
@@ -132,7 +133,7 @@ export class ServedMoment {
     switch (request.do) {
       case 'state': return { ok: true, text: this.state.run };
       case 'show':
-        await this.show(await runNamed(this.journal, request.run), momentOf(request.at));
+        await this.show(await runNamed(this.journal, request.run), request.at);
         return { ok: true, text: JSON.stringify(this.state) };
       case 'down':
         // The answer goes out first: it is the last thing this process says.

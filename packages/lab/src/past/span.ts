@@ -13,10 +13,10 @@ export interface TypedSpan {
   readonly to?: string;
 }
 
-export function spanOf({ from: first = '0', to: last = 'end' }: TypedSpan):
+export function spanOf({ from: first = '0', to: last = 'end' }: TypedSpan, lab: LabSpec):
   { readonly from: SimTime; readonly upTo: SimTime } {
-  const from = momentOf(first);
-  const upTo = momentOf(last);
+  const from = momentOf(first, lab);
+  const upTo = momentOf(last, lab);
   if (from > upTo) throw new UserError(EXIT.wrong, `--from ${first} is later than --to ${last}`);
   return { from, upTo };
 }

@@ -217,6 +217,7 @@ export class PastHost {
       hostName: this.name,
       apiVersion: this.apiVersion,
       nameServer: gatewayOf(this.lab, this.node),
+      settings: this.lab.nodes[this.node]!.daemon,
       random: (purpose) => this.random(purpose),
       newId: (kind, digits = 64) => hexId(this.lab.seed, `${this.name}/past/${this.at}/${kind}/${this.ids++}`, digits),
       emit: (event) => this.emit(event),
