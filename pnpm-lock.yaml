@@ -60,6 +60,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@netreel/clone':
+        specifier: workspace:*
+        version: link:../clone
       '@netreel/console':
         specifier: workspace:*
         version: link:../console
@@ -108,6 +111,36 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
+
+  packages/clone:
+    dependencies:
+      '@netreel/docker-socket':
+        specifier: workspace:*
+        version: link:../docker-socket
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../engine
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../lab
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../scenario
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../views
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../wire
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../world
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/console:
     dependencies:

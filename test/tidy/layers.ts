@@ -39,10 +39,11 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'lab'],
   'explore': ['sim', 'host', 'nodejs', 'world', 'views', 'scenario', 'lab', 'runtime'],
   'console': [...PURE_BASE, 'docker-api', 'host', 'views', 'docker-socket', 'runtime', 'scenario', 'lab', 'explore'],
+  'clone': [...PURE_BASE, 'engine', 'docker-socket', 'world', 'views', 'scenario', 'lab'],
   // Runs in browsers, and knows the answers of the console by their types alone.
   'page': ['console', 'views'],
   'cli': [...PURE_BASE, 'engine', 'docker-api', 'docker-socket', 'host', 'world', 'views', 'protocol', 'runtime',
-    'scenario', 'lab', 'explore', 'console'],
+    'scenario', 'lab', 'explore', 'clone', 'console'],
   'testkit': [...PURE_BASE, 'kernel', 'programs', 'engine', 'docker-api', 'host', 'nodejs', 'world', 'views'],
   'conductor': ['sim', 'world', 'protocol', 'runtime', 'scenario', 'lab'],
   'host-agent': ['sim', 'host', 'nodejs', 'world', 'protocol', 'docker-socket', 'runtime'],
@@ -82,7 +83,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   '@types/ws': { rooms: ['console', 'lab'] },
   'sucrase': { room: 'scenario' },
   // Scenarios are read there, compose files by docker's own command line.
-  'yaml': { rooms: ['console', 'scenario', 'explore', 'cli', 'docker-cli'] },
+  'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'docker-cli'] },
   'zod': { rooms: ['scenario', 'cli'] },
 };
 

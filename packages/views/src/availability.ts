@@ -30,6 +30,12 @@ export function readableLoad(output: string): string {
   return record === undefined ? output : describeLoad(record);
 }
 
+/** The share of a workload's requests that were answered, such as `99.5%`; undefined if it did not run. */
+export function answeredShare(output: string): string | undefined {
+  const record = readLoad(output);
+  return record === undefined ? undefined : writeShare(summarise(record).answeredPpm);
+}
+
 /** What was not as wanted from `from` on and before `until`; undefined when all was. */
 export function complaintAboutLoad(whole: LoadRecord, { atLeastPpm, mostNs }: AvailabilityDemand, from: SimTime,
   until: SimTime): AvailabilityComplaint | undefined {

@@ -3,7 +3,7 @@ export { LabFold, applyRecord, emptyNodeTables, foldLab, inOrder, liveLab,
 export type { NodeTables, Placed } from './lab-fold.js';
 export { CheckWatch, checkHistory } from './check-watch.js';
 export type { LabCheck, Violation } from './check-watch.js';
-export { PERCENTILES, complaintAboutLoad, readLoad, readableLoad } from './availability.js';
+export { PERCENTILES, complaintAboutLoad, readLoad, answeredShare, readableLoad } from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
 export { tableDifferences } from './table-differences.js';

@@ -43,11 +43,7 @@ const HOSTS_LISTED = 20;
 const LOOK_AGAIN_MS = 20;
 
 export async function upCommand(context: CommandContext, file: string | undefined, options: UpOptions): Promise<void> {
-  const there = await findOwnLab(context.paths, context.notice);
-  if (there !== undefined) {
-    throw new UserError(EXIT.wrong, `a lab is up already (${there.run}); \`${
-      netreelLine('down', ...labWords(context.paths))}\` ends it, and --name starts another one beside it`);
-  }
+  await mustBeDown(context);
   const { scenario: read, text } = labFor(context, file, options);
   // The age of the engines and the ports that they reach are part of the lab: the run replays with them.
   const scenario = { ...read, ...(options.steps === false ? { steps: [], meanwhile: [] } : {}),
@@ -57,6 +53,14 @@ export async function upCommand(context: CommandContext, file: string | undefine
   const settings = liveOptions({ ...options, api: scenario.lab.apiVersion ?? options.api });
   if (options.detach === true) return detach(context);
   await stayUp(context, await LiveService.start(context.paths, scenario, text, settings, context.notice));
+}
+
+export async function mustBeDown(context: CommandContext): Promise<void> {
+  const there = await findOwnLab(context.paths, context.notice);
+  if (there !== undefined) {
+    throw new UserError(EXIT.wrong, `a lab is up already (${there.run}); \`${
+      netreelLine('down', ...labWords(context.paths))}\` ends it, and --name starts another one beside it`);
+  }
 }
 
 /** Until somebody ends the lab, or this process. */

@@ -4,6 +4,7 @@ import { Command } from 'commander';
 import type { CommandContext } from '../command/context.js';
 import { netreelLine, CODE_VERSION } from '@netreel/lab';
 import { addCluster } from './cluster.js';
+import { addRealEngines } from './real-engines.js';
 import { addLive } from './live.js';
 import { addReading } from './reading.js';
 import { addRuns } from './runs.js';
@@ -26,6 +27,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
   addRuns(program, context);
   addCluster(program, context);
   addReading(program, context, behind);
+  addRealEngines(program, context);
   addTransfer(program, context);
   for (const command of program.commands) command.helpGroup(groupOf(command.name()));
   // Of the command that tells about commands, which commander adds by itself.
@@ -37,6 +39,7 @@ const OTHER = 'Other:';
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'The lab:': ['up', 'status', 'env', 'docker', 'attach', 'join', 'fault', 'step', 'reset', 'down'],
   'Scenarios:': ['run', 'check', 'explore', 'schema', 'tour'],
+  'Real clusters:': ['clone', 'agree', 'record'],
   'Files:': ['export', 'import', 'ca'],
   [OTHER]: ['cluster', 'completion'],
 };

@@ -1,0 +1,33 @@
+// netreel record without URLs: a stretch of a recording as a scenario and a run.
+
+import { type PlanOptions, recordedUntilMs, replayRecording } from '@netreel/clone';
+import { EXIT, UserError, readClockTime, readDuration } from '@netreel/scenario';
+import { MILLISECOND } from '@netreel/sim';
+import { type OutputOptions, writeGenerated } from '../report/generated.js';
+import type { CommandContext } from './context.js';
+
+export interface StretchOptions extends PlanOptions, OutputOptions {
+  readonly from?: string;
+  readonly to?: string;
+}
+
+const HALF_DAY_MS = 43_200_000;
+
+export async function replayStretch(context: CommandContext, folder: string, options: StretchOptions): Promise<void> {
+  const { from, to = 'end' } = options;
+  const endMs = recordedUntilMs(folder);
+  // As a time of day, --from is the last such time that was recorded, and --to the first one after that.
+  const fromMs = from === undefined ? 0 : timeOf(from, endMs, endMs - HALF_DAY_MS);
+  const toMs = timeOf(to, endMs, from === undefined ? endMs - HALF_DAY_MS : fromMs + HALF_DAY_MS);
+  if (fromMs > toMs && to !== 'end') throw new UserError(EXIT.wrong, `--from ${from} is later than --to ${to}`);
+  await writeGenerated(context, 'incident', options, () =>
+    replayRecording(context, { ...options, folder, fromMs, toMs }));
+}
+
+function timeOf(text: string, endMs: number, nearMs: number): number {
+  const agoNs = text === 'end' ? 0 : readDuration(text);
+  const ms = typeof agoNs === 'number' ? endMs - Math.round(agoNs / MILLISECOND) : readClockTime(text, nearMs);
+  if (ms !== undefined) return ms;
+  throw new UserError(EXIT.wrong,
+    `${JSON.stringify(text)} is not a time; expected 14:00, 2026-03-01T14:00Z, 30m or end`);
+}

@@ -1,0 +1,49 @@
+// netreel record: follows real engines. The simulation is loaded only for a replay, to keep the recorder small.
+
+import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { ClusterRecorder, type ConnectionOptions, withEngines } from '@netreel/clone';
+import { EXIT, UserError } from '@netreel/scenario';
+import type { CommandContext } from './context.js';
+import type { StretchOptions } from './record-replay.js';
+
+export interface RecordOptions extends ConnectionOptions, StretchOptions {
+  /** In milliseconds. */
+  readonly for?: number;
+  readonly ring?: number;
+  readonly dir?: string;
+}
+
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
+
+export async function recordCommand(context: CommandContext, urls: readonly string[], options: RecordOptions):
+  Promise<void> {
+  const { dir: folder = join(context.paths.home, 'recording'), ring } = options;
+  const [misplaced, reason] = urls.length === 0 ? [['for', 'ring'] as const, 'needs the URLs of engines']
+    : [['from', 'to', ...(ring === undefined ? [] : ['output', 'anonymous', 'subnet', 'json'] as const)] as const,
+      'belongs to a replay: give it to netreel record without URLs'];
+  const option = misplaced.find((name) => options[name] !== undefined);
+  if (option !== undefined) throw new UserError(EXIT.wrong, `--${option} ${reason}`);
+  const stretch = urls.length === 0 ? {} : { from: (await follow(context, urls, folder, options)).toISOString() };
+  if (ring !== undefined) return;
+  await (await import('./record-replay.js')).replayStretch(context, folder, { ...options, ...stretch });
+}
+
+/** Returns when the recording began. */
+function follow({ notice }: CommandContext, urls: readonly string[], folder: string, options: RecordOptions):
+  Promise<Date> {
+  // The launcher lets the young generation grow to 128 MB, which suits simulations only.
+  setFlagsFromString('--semi-space-growth-factor=1');
+  setFlagsFromString('--optimize-for-size');
+  return withEngines(urls, options, async (engines) => {
+    const recorder = await ClusterRecorder.start(engines, { folder, ringMs: options.ring, notice });
+    const began = new Date();
+    let endMs = began.getTime() + (options.for ?? Infinity);
+    const stop = (): void => { endMs = 0; };
+    for (const signal of SIGNALS) process.once(signal, stop);
+    notice(`recording into ${folder}; Ctrl-C stops`);
+    await recorder.run(() => Date.now() >= endMs);
+    for (const signal of SIGNALS) process.off(signal, stop);
+    return began;
+  });
+}

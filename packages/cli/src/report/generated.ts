@@ -1,0 +1,29 @@
+// Writes a scenario that was generated from a real cluster, and prints its report.
+
+import { existsSync } from 'node:fs';
+import { type Generated, isFaithful, reportLines } from '@netreel/clone';
+import { mustBeWritable, writeUserFile } from '@netreel/lab';
+import { EXIT } from '@netreel/scenario';
+import type { CommandContext } from '../command/context.js';
+
+export interface OutputOptions {
+  readonly output?: string;
+  readonly json?: boolean;
+}
+
+/** The head of the file lists all of them. */
+const ENTRIES_SHOWN = 8;
+
+/** Users edit these files, so only one that they name is overwritten. Returns the file's name. */
+export async function writeGenerated(context: CommandContext, stem: string, { output, json }: OutputOptions,
+  generate: () => Promise<Generated>): Promise<string> {
+  let file = output ?? `${stem}.yaml`;
+  for (let number = 2; output === undefined && existsSync(file); number++) file = `${stem}-${number}.yaml`;
+  mustBeWritable(file);
+  const { scenario, report } = await generate();
+  writeUserFile(file, `${reportLines(report).map((line) => `# ${line}\n`).join('')}\n${scenario}`);
+  context.out(json === true ? `${JSON.stringify({ file, ...report })}\n` : [...reportLines(report, ENTRIES_SHOWN),
+    `scenario    ${file}, which begins with the full report`, `run         ${report.run}`, ''].join('\n'));
+  context.exit(isFaithful(report) ? EXIT.held : EXIT.failed);
+  return file;
+}

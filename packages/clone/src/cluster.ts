@@ -1,0 +1,136 @@
+// A cluster as plain data: what the reader produces, recordings store, and plans and comparisons consume.
+// Recordings outlive releases, so fields are only ever added here.
+
+/** A long option of a docker command, without the dashes, and its value if it takes one. */
+export type Option = readonly [flag: string, value?: string];
+
+export interface Item {
+  /** Unique among the items of its kind, and stable across renames. */
+  readonly id: string;
+  readonly name: string;
+  /** Empty for what belongs to the whole swarm. */
+  readonly host: string;
+  readonly options: readonly Option[];
+  /** Settings that are not cloned. Never contains a user's text. */
+  readonly omitted: readonly string[];
+}
+
+/** Its options are those of `docker swarm init`. */
+export interface Host extends Item {
+  /** `unread`: a swarm node whose engine was not named. */
+  readonly contact: 'read' | 'lost' | 'unread';
+  /** Empty if unknown. */
+  readonly address: string;
+  readonly api: string;
+  /** How far the engine's clock is ahead of the reader's. */
+  readonly clockOffsetMs: number;
+  /** The scenario key `daemon`. */
+  readonly daemon: Readonly<Record<string, unknown>>;
+}
+
+export interface Network extends Item {
+  readonly driver: string;
+}
+
+export interface Endpoint {
+  readonly network: string;
+  /** Empty while the container is stopped. */
+  readonly address: string;
+  readonly address6: string;
+  /** Of `docker network connect`. */
+  readonly options: readonly Option[];
+}
+
+/** What containers and services have in common. */
+export interface Runnable extends Item {
+  readonly image: string;
+  /** Empty if it is the image's. */
+  readonly entrypoint: readonly string[];
+  readonly command: readonly string[];
+  readonly createdMs: number;
+  /** For a service, the addresses are its virtual IPs. */
+  readonly endpoints: readonly Endpoint[];
+}
+
+export interface Container extends Runnable {
+  /** Its first network, `host`, `none` or `container:NAME`. */
+  readonly mode: string;
+  readonly status: string;
+  readonly health: string;
+  readonly exitCode: number;
+  readonly restarts: number;
+  /** 0 for never. */
+  readonly startedMs: number;
+  readonly finishedMs: number;
+  /** The published ports in effect, as values of `--publish`. */
+  readonly ports: readonly string[];
+}
+
+export interface Service extends Runnable {
+  /** How often the reader has seen its task template change, hidden values included. */
+  readonly revision: number;
+  /** Those that run and are meant to. */
+  readonly tasks: readonly { readonly id: string; readonly host: string; readonly addresses: readonly string[] }[];
+  /** Ids of tasks that ended on their own. */
+  readonly endedTasks: readonly string[];
+}
+
+export interface SwarmNode extends Item {
+  readonly role: string;
+  readonly availability: string;
+  readonly isLeader: boolean;
+  readonly isDown: boolean;
+}
+
+export type Image = Item & Pick<Runnable, 'entrypoint' | 'command'>;
+
+export interface Cluster {
+  readonly hosts: readonly Host[];
+  readonly nodes: readonly SwarmNode[];
+  readonly networks: readonly Network[];
+  readonly volumes: readonly Item[];
+  readonly images: readonly Image[];
+  /** Without those of swarm tasks. */
+  readonly containers: readonly Container[];
+  readonly services: readonly Service[];
+}
+
+export type Kind = keyof Cluster;
+
+export const KINDS: readonly Kind[] = ['hosts', 'nodes', 'networks', 'volumes', 'images', 'containers', 'services'];
+
+/** `itemsOf` must answer with items of the kind it is asked for. */
+export const clusterOf = (itemsOf: (kind: Kind) => readonly Item[]): Cluster =>
+  Object.fromEntries(KINDS.map((kind) => [kind, itemsOf(kind)])) as unknown as Cluster;
+
+export const byId = <T extends Item>(items: readonly T[]): Map<string, T> =>
+  new Map(items.map((item) => [item.id, item]));
+
+/** Of items with the same id, the last one counts. */
+export const merged = (parts: readonly Partial<Cluster>[]): Cluster =>
+  clusterOf((kind) => [...byId(parts.flatMap((part): readonly Item[] => part[kind] ?? [])).values()]);
+
+export const valuesOf = ({ options }: Pick<Item, 'options'>, flag: string): string[] =>
+  options.filter(([each]) => each === flag).map(([, value = '']) => value);
+
+export const hasOption = (item: Pick<Item, 'options'>, flag: string): boolean => valuesOf(item, flag).length > 0;
+
+/** `host1/web`, or the bare name of a host or of what belongs to the swarm. */
+export const labelOf = ({ host, name }: Pick<Item, 'host' | 'name'>): string =>
+  (host === '' ? name : `${host}/${name}`);
+
+/** `container host1/web`. */
+export const subjectOf = (kind: Kind, item: Item): string => `${kind.slice(0, -1)} ${labelOf(item)}`;
+
+export const isUp = ({ status }: Container): boolean => ['running', 'paused', 'restarting'].includes(status);
+
+export const networkAt = ({ networks }: Pick<Cluster, 'networks'>, host: string, name: string): Network | undefined =>
+  networks.find((network) => network.name === name && (network.host === host || network.host === ''));
+
+/** `KEY=VALUE` as its two parts. */
+export function splitPair(pair: string): [key: string, value: string] {
+  const at = pair.indexOf('=');
+  return at < 0 ? [pair, ''] : [pair.slice(0, at), pair.slice(at + 1)];
+}
+
+export const byName = (a: Item, b: Item): number => (labelOf(a) < labelOf(b) ? -1 : 1);

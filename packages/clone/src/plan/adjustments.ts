@@ -1,0 +1,91 @@
+// What a clone changes so that it reaches the real state. A trial run shows where that is needed: a program may exit
+// without its files or secrets, and the scheduler may pick other nodes.
+
+import { catalogueImage } from '@netreel/engine';
+import { type Cluster, type Container, type Option, type Runnable, hasOption, isUp, valuesOf } from '../cluster.js';
+import type { Difference } from '../compare.js';
+import { HIDDEN } from '../privacy/vocabulary.js';
+import { those } from '../read/options.js';
+import { SCRIPTED_CHECK } from './commands.js';
+
+export const STAND_IN = 'stand-in';
+
+export class Adjustments {
+  placesTasks = false;
+  private readonly replacedImages = new Set<string>();
+  // By the id of a container or service.
+  private readonly replacedCommands = new Set<string>();
+  private readonly scriptedChecks = new Set<string>();
+  private readonly pinnedPorts = new Set<string>();
+  private readonly applied = new WeakMap<Runnable, { readonly count: number; readonly item: Runnable }>();
+
+  constructor(states: readonly Cluster[]) {
+    for (const { containers } of states) {
+      for (const { id, health } of containers) if (health === 'unhealthy') this.scriptedChecks.add(id);
+    }
+  }
+
+  /** Whether the scenario describes the image as a stand-in with the real metadata. */
+  describes(image: string): boolean {
+    return this.replacedImages.has(image) || catalogueImage(image, true) === undefined;
+  }
+
+  isStandIn(image: string): boolean {
+    return this.describes(image)
+      || catalogueImage(image, true)!.row.layers.includes(catalogueImage(STAND_IN, true)!.row.layers.at(-1)!);
+  }
+
+  /** Returns whether another trial is worthwhile. */
+  learn(differences: readonly Difference[]): boolean {
+    const { count } = this;
+    const failing: Runnable[] = [];
+    for (const { kind, item, aspect, real, clone } of differences) {
+      const hasExited = kind === 'containers' && isUp(item as Container) && (clone === 'absent'
+        || (aspect === 'status' && clone !== 'running'));
+      if (hasExited || (aspect === 'running tasks' && Number(clone) < Number(real))) failing.push(item as Runnable);
+      else if (failing.at(-1) === item) continue;
+      else if (aspect === 'health') this.scriptedChecks.add(item.id);
+      else if (aspect === 'ports') this.pinnedPorts.add(item.id);
+      else if (aspect === 'task placement') this.placesTasks = true;
+    }
+    for (const { id, image } of failing) if (this.describes(image)) this.replacedCommands.add(id);
+    for (const { id, image, host } of failing) {
+      this.replacedImages.add(image);
+      // A task that fails its health check never counts as running.
+      if (host === '') this.scriptedChecks.add(id);
+    }
+    return this.count > count;
+  }
+
+  /** Items that several states share are still shared afterwards. */
+  apply(cluster: Cluster): Cluster {
+    const { count } = this;
+    const once = <T extends Runnable>(item: T): T => {
+      if (this.applied.get(item)?.count !== count) this.applied.set(item, { count, item: this.adjusted(item) });
+      return this.applied.get(item)!.item as T;
+    };
+    return { ...cluster, containers: cluster.containers.map(once), services: cluster.services.map(once) };
+  }
+
+  private get count(): number {
+    return Number(this.placesTasks) + this.replacedImages.size + this.replacedCommands.size + this.scriptedChecks.size
+      + this.pinnedPorts.size;
+  }
+
+  private adjusted(item: Runnable & Partial<Container>): Runnable {
+    const { id, ports = [] } = item;
+    const isScripted = hasOption(item, 'health-cmd')
+      && (this.scriptedChecks.has(id) || valuesOf(item, 'health-cmd')[0] === HIDDEN);
+    const isPinned = this.pinnedPorts.has(id) && ports.some((port) => !valuesOf(item, 'publish').includes(port));
+    const isReplaced = this.replacedCommands.has(id);
+    const options = [...(isPinned ? ports : []).map((port): Option => ['publish', port]),
+      ...item.options.filter(([flag]) => !(isPinned && flag.startsWith('publish')))
+        .map((each): Option => (isScripted && each[0] === 'health-cmd' ? ['health-cmd', SCRIPTED_CHECK] : each))];
+    return { ...item, options, ...(isReplaced ? { entrypoint: [STAND_IN], command: [] } : {}),
+      omitted: [...item.omitted, ...those({
+        'command (a stand-in runs instead)': isReplaced,
+        'health check command (its result is cloned)': isScripted,
+        'ephemeral ports (fixed at their present numbers)': isPinned,
+      })] };
+  }
+}

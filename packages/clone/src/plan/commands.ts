@@ -1,0 +1,60 @@
+// The docker command lines that create the items of a cluster.
+
+import { shellWord } from '@netreel/lab';
+import { type Container, type Endpoint, type Item, type Network, type Option, type Service,
+  hasOption } from '../cluster.js';
+
+/** A step as a scenario file writes it. */
+export type Step = Readonly<Record<string, unknown>>;
+
+export const docker = (host: string, ...words: readonly string[]): Step => ({ [host]: dockerLine(words) });
+
+export const dockerLine = (words: readonly string[]): string => `docker ${words.map(shellWord).join(' ')}`;
+
+export const wordsOf = (options: readonly Option[]): string[] =>
+  options.flatMap(([flag, value]) => (value === undefined ? [`--${flag}`] : [`--${flag}`, value]));
+
+export const createNetwork = (host: string, { name, driver, options }: Network): Step =>
+  docker(host, 'network', 'create', ...(driver === 'bridge' ? [] : ['--driver', driver]), ...wordsOf(options),
+    ...(name.startsWith('-') ? ['--'] : []), name);
+
+export const createVolume = ({ host, name, options }: Item): Step =>
+  docker(host, 'volume', 'create', ...wordsOf(options), name);
+
+/** On its first network only. */
+export function createContainer(container: Container, verb: 'create' | 'run'): Step {
+  const { host, name, mode, image, entrypoint: [program, ...rest], command } = container;
+  const first = container.endpoints.find(({ network }) => network === mode)?.options ?? [];
+  return docker(host, verb, ...(verb === 'run' ? ['-d'] : []), '--name', name,
+    ...(mode === 'bridge' ? [] : ['--network', mode]),
+    ...wordsOf(first.map(([flag, value = '']) => [flag === 'alias' ? 'network-alias' : flag, value])),
+    ...wordsOf(container.options), ...(program === undefined ? [] : ['--entrypoint', program]),
+    image, ...rest, ...command);
+}
+
+export const furtherEndpoints = ({ endpoints, mode }: Container): Endpoint[] =>
+  endpoints.filter(({ network }) => network !== mode);
+
+export const connect = ({ host, name }: Container, { network, options }: Endpoint): Step =>
+  docker(host, 'network', 'connect', ...wordsOf(options), network, name);
+
+/** Its options, its networks and its entrypoint. */
+export function serviceOptions({ options, endpoints, entrypoint }: Service): Option[] {
+  return [...endpoints.map(({ network, options: aliases }): Option => ['network', aliases.length === 0 ? network
+    : [`name=${network}`, ...aliases.map((alias) => alias.join('='))].join(',')]), ...options,
+  ...(entrypoint.length === 0 ? [] : [['entrypoint', entrypoint.map(shellWord).join(' ')] as const])];
+}
+
+export const createService = (manager: string, service: Service): Step =>
+  docker(manager, 'service', 'create', '-d', '--no-resolve-image', '--name', service.name,
+    ...wordsOf(serviceOptions(service)), service.image, ...service.command);
+
+const UNHEALTHY_FILE = '/dev/shm/unhealthy';
+/** Replaces a health check that cannot run in the clone. Steps decide its result. */
+export const SCRIPTED_CHECK = `test ! -e ${UNHEALTHY_FILE}`;
+
+export const setHealth = ({ host, name, health }: Container): Step =>
+  docker(host, 'exec', name, ...(health === 'unhealthy' ? ['touch'] : ['rm', '-f']), UNHEALTHY_FILE);
+
+/** Networks that a daemon or a swarm creates by itself. */
+export const isPredefined = (network: Network): boolean => network.name === 'bridge' || hasOption(network, 'ingress');

@@ -1,0 +1,92 @@
+// Puts hosts, images and steps together as the text of a scenario.
+
+import { catalogueImage } from '@netreel/engine';
+import { type Cidr, broadcastOf, formatCidr, inSubnet, networkOf, parseCidr, parseIpv4 } from '@netreel/wire';
+import { Document, visit } from 'yaml';
+import { type Cluster, type Host, hasOption, valuesOf } from '../cluster.js';
+import { isHostAddress } from '../read/engine-reader.js';
+import { type Adjustments, STAND_IN } from './adjustments.js';
+import type { Step } from './commands.js';
+
+export interface ScenarioParts {
+  readonly name: string;
+  /** Every item that a step refers to. */
+  readonly cluster: Cluster;
+  readonly adjustments: Adjustments;
+  readonly steps: readonly Step[];
+  /** The hosts' subnets, which Docker's API does not report. */
+  readonly subnets: readonly Cidr[];
+  readonly beganMs?: number;
+  readonly always?: readonly unknown[];
+}
+
+export function scenarioText({ name, cluster, adjustments, steps, subnets, beganMs, always }: ScenarioParts): string {
+  const hosts = hostsOf(cluster, subnets);
+  const images = imagesOf(cluster, adjustments);
+  const document = new Document({
+    name, began: beganMs === undefined ? undefined : new Date(beganMs).toISOString(), api: simulatedApi(cluster),
+    coordinator: false, 'think-time': '10ms', hosts, images: Object.keys(images).length === 0 ? 'any' : ['any', images],
+    steps, always,
+  }, { aliasDuplicateObjects: false });
+  // Lists, faults and settings within a step or a host take one line each.
+  visit(document, { Collection: (_key, node, path) => { node.flow = path.length > 5 || node.items.length === 0; } });
+  return document.toString({ lineWidth: 0 });
+}
+
+/** A lab has one API version: that of the oldest engine, within the simulated range. */
+export function simulatedApi({ hosts }: Cluster): string {
+  return `1.${Math.max(41, Math.min(47, ...hosts.map(({ api }) => Number(api.slice(2)))))}`;
+}
+
+export const usedImages = ({ containers, services }: Cluster): string[] =>
+  [...new Set([...containers, ...services].map(({ image }) => image))].sort();
+
+function hostsOf(cluster: Cluster, given: readonly Cidr[]): Record<string, unknown> {
+  // A floating address can be configured on several hosts; the first one gets it.
+  const taken = new Set<string>();
+  const claim = (address: string): boolean => isHostAddress(address) && !taken.has(address) && !!taken.add(address);
+  const addresses = cluster.hosts.map((host) => [host.address].filter(claim));
+  cluster.hosts.forEach((host, place) => addresses[place]!.push(...boundAddresses(cluster, host).filter(claim)));
+  const subnets = [...given, ...[...taken].map(assumedSubnet).sort((a, b) => a.prefix - b.prefix)];
+  const withPrefix = (address: number): string =>
+    formatCidr(address, subnets.find((subnet) => inSubnet(address, subnet.address, subnet.prefix))!.prefix);
+  return Object.fromEntries(cluster.hosts.map(({ name, daemon }, place) => {
+    const [address, ...others] = addresses[place]!.map((text) => withPrefix(parseIpv4(text)!));
+    return [name, { address, daemon: Object.keys(daemon).length === 0 ? undefined : daemon,
+      interfaces: others.length === 0 ? undefined
+        : Object.fromEntries(others.slice(0, 16).map((other, number) => [`eth${number + 1}`, other])) }];
+  }));
+}
+
+/** A /24, or the next wider subnet in which the address is a host's. */
+function assumedSubnet(text: string): Cidr {
+  const address = parseIpv4(text)!;
+  let prefix = 24;
+  while (prefix > 8 && (address === networkOf(address, prefix) || address === broadcastOf(address, prefix))) prefix--;
+  return { address, prefix };
+}
+
+/** Addresses that ports are published on, except those of the host's bridges. */
+function boundAddresses({ containers, networks }: Cluster, { name }: Host): string[] {
+  const bridges = networks.filter(({ host, driver }) => host === name && driver === 'bridge')
+    .flatMap((network) => valuesOf(network, 'subnet')).flatMap((text) => parseCidr(text) ?? []);
+  return containers.filter(({ host }) => host === name).flatMap((container) => valuesOf(container, 'publish'))
+    .map((port) => port.split(':')[0]!).filter(isHostAddress).sort()
+    .filter((text) => !bridges.some(({ address, prefix }) => inSubnet(parseIpv4(text)!, address, prefix)));
+}
+
+function imagesOf(cluster: Cluster, adjustments: Adjustments): Record<string, unknown> {
+  const unlessEmpty = (list: readonly string[]): readonly string[] | undefined => (list.length > 0 ? list : undefined);
+  return Object.fromEntries(usedImages(cluster).flatMap((name): [string, unknown][] => {
+    // An image that only unread hosts have is known by its name alone.
+    const image = cluster.images.find((each) => each.name === name);
+    const known = Object.keys(catalogueImage(name, true)?.row.config.ExposedPorts ?? {});
+    const expose = image === undefined ? known : valuesOf(image, 'expose');
+    const key = /:[^/]*$/.test(name) ? name : `${name}:latest`;
+    if (!adjustments.describes(name)) return expose.every((port) => known.includes(port)) ? [] : [[key, { expose }]];
+    return [[key, { from: STAND_IN, entrypoint: unlessEmpty(image?.entrypoint ?? []),
+      command: unlessEmpty(image?.command ?? []), expose: unlessEmpty(expose),
+      healthcheck: image !== undefined && hasOption(image, 'health-cmd')
+        ? { test: 'true', interval: valuesOf(image, 'health-interval')[0] } : undefined }]];
+  }));
+}

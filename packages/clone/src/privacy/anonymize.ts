@@ -1,0 +1,64 @@
+// Renames a redacted cluster word by word, so that `shop_db` and `mysql://shop_db` still match afterwards.
+
+import { catalogueImage } from '@netreel/engine';
+import { type Cluster, type Container, type Item, type Option, type Service, clusterOf } from '../cluster.js';
+import type { Flow } from '../traffic/flow.js';
+import { PLAIN_WORDS, SYNTAX_WORDS, TECHNICAL_FLAG } from './vocabulary.js';
+
+const IPV4 = /\b(\d{1,3}\.\d{1,3})(\.\d{1,3}\.\d{1,3})\b/g;
+const PRIVATE = /^((0|10|127)\.|(192\.168|169\.254|172\.(1[6-9]|2\d|3[01]))$)/;
+const GLOBAL_IPV6 = /(?<![\da-f]|\b[\da-f]{1,4}::?)[23][\da-f]{3}:[\da-f]{1,4}(?=:[\da-f]{0,4}:)/g;
+/** An IPv6 address that is already private, or a word. */
+const TOKEN = /\bf[de][\da-f]{2}:[\da-f:]+|[\p{L}\d]+/gu;
+
+export class Anonymizer {
+  private readonly words = new Map<string, number>();
+  private readonly prefixes = new Map<string, number>();
+
+  cluster(cluster: Cluster): Cluster {
+    const moved = JSON.parse(this.addresses(JSON.stringify(cluster))) as Cluster;
+    return clusterOf((kind) => moved[kind].map((item) =>
+      ({ ...this.item(item), ...(kind === 'images' ? { name: this.image(item.name) } : {}) })));
+  }
+
+  flow(flow: Flow): Flow {
+    return { ...flow, to: this.text(this.addresses(flow.to)) };
+  }
+
+  /** Public addresses move to 100.64.0.0/10 and fd00::/16, and keep their host parts. */
+  addresses(text: string): string {
+    return text.replace(GLOBAL_IPV6, (prefix) => `fd00:${numberOf(this.prefixes, prefix)}`)
+      .replace(IPV4, (address, prefix: string, rest: string) =>
+        (PRIVATE.test(prefix) ? address : `100.${(63 + numberOf(this.prefixes, prefix)) % 256}${rest}`));
+  }
+
+  private item(item: Item & Partial<Container & Service>): Item {
+    const { image, mode, entrypoint, command, endpoints, tasks } = item;
+    return { ...item, name: this.text(item.name), host: this.text(item.host), options: item.options.map(this.option),
+      ...(image && { image: this.image(image) }),
+      ...(mode && { mode: this.text(mode) }),
+      ...(entrypoint && { entrypoint: entrypoint.map(this.text) }),
+      ...(command && { command: command.map(this.text) }),
+      ...(tasks && { tasks: tasks.map((task) => ({ ...task, host: this.text(task.host) })) }),
+      ...(endpoints && { endpoints: endpoints.map((each) =>
+        ({ ...each, network: this.text(each.network), options: each.options.map(this.option) })) }) };
+  }
+
+  private image(name: string): string {
+    return catalogueImage(name, false) === undefined ? `image${numberOf(this.words, `/${name}`)}` : name;
+  }
+
+  private readonly option = ([flag, value]: Option): Option =>
+    (value === undefined ? [flag] : [flag, TECHNICAL_FLAG.test(flag) ? value : this.text(value)]);
+
+  private readonly text = (text: string): string => text.replace(TOKEN, (word) => {
+    const lower = word.toLowerCase();
+    const isKept = /^(\d+[a-z]{0,2}|[a-z])$|:/.test(lower) || PLAIN_WORDS.has(lower) || SYNTAX_WORDS.has(lower);
+    return isKept ? word : `${word === lower ? 'n' : 'N'}${numberOf(this.words, lower)}`;
+  });
+}
+
+function numberOf(numbers: Map<string, number>, key: string): number {
+  if (!numbers.has(key)) numbers.set(key, numbers.size + 1);
+  return numbers.get(key)!;
+}

@@ -1,0 +1,101 @@
+// Removes secrets by an allow list: a value stays only if it is known to be harmless. Patterns for what looks secret
+// would miss `redis-cli -a …` and bare arguments.
+
+import { isIPv4 } from 'node:net';
+import { type Cluster, type Item, type Option, type Runnable, clusterOf, splitPair, valuesOf } from '../cluster.js';
+import { HIDDEN, NAME_FLAGS, NAME_LABELS, PAIR_FLAGS, PLAIN_WORDS, SECRET_KEY, TECHNICAL_FLAG } from './vocabulary.js';
+
+const VALUE_LENGTH_MAX = 2_000;
+const NUMBER = /^\d{1,5}(\.\d{1,3})?(ms|[smhd%]|[kmg]b?)?$/i;
+const KEY = /^[\w./-]{1,200}$/;
+const SYSTEM_PATH = /^\/(dev\/null|dev\/shm\/unhealthy|bin\/(ba)?sh|tmp|data)$/;
+const PROGRAM = /^[\w./-]{1,100}$/;
+const FLAG = /^(-[a-zA-Z]|--|--[a-z][a-z.-]{0,40})$/;
+const URL_PARTS = /^((?:jdbc:)?[a-z][a-z\d+]{1,19}:\/\/)(.*@)?([^/?#]*)(.*)$/s;
+const SHELL_PUNCTUATION = /[\s;&|<>()'"!]+/;
+
+export function redact(cluster: Cluster): Cluster {
+  const redactor = new Redactor(cluster);
+  return clusterOf((kind) => cluster[kind].map((item) => redactor.item(item, kind === 'nodes')));
+}
+
+/** The names under which a container or service can be reached. */
+export const namesOf = (item: Runnable): string[] =>
+  [item.name, ...valuesOf(item, 'hostname'), ...item.endpoints.flatMap((endpoint) => valuesOf(endpoint, 'alias'))];
+
+class Redactor {
+  private readonly names: ReadonlySet<string>;
+  /** Node labels that decide where tasks run. */
+  private readonly placementLabels: ReadonlySet<string>;
+
+  constructor({ hosts, networks, containers, services }: Cluster) {
+    this.names = new Set(['localhost', ...[...hosts, ...networks].map(({ name }) => name),
+      ...[...containers, ...services].flatMap(namesOf)]);
+    this.placementLabels = new Set(services
+      .flatMap((service) => [...valuesOf(service, 'constraint'), ...valuesOf(service, 'placement-pref')])
+      .flatMap((rule) => /node\.labels\.([^=!]+)/.exec(rule)?.[1] ?? []));
+  }
+
+  item(item: Item & Partial<Runnable>, isNode: boolean): Item & Partial<Runnable> {
+    const options = item.options.map((option) => this.option(option, isNode ? this.placementLabels : NAME_LABELS));
+    const { entrypoint, command } = item;
+    if (entrypoint === undefined || command === undefined) return { ...item, options };
+    // The first word of a command may be an argument for the image's entrypoint, so it gets no such pass.
+    const words = this.words([...entrypoint, ...command]);
+    if (PROGRAM.test(entrypoint[0] ?? '')) words[0] = entrypoint[0]!;
+    return { ...item, options, entrypoint: words.slice(0, entrypoint.length), command: words.slice(entrypoint.length) };
+  }
+
+  private option(option: Option, keptKeys: ReadonlySet<string>): Option {
+    const [flag, value] = option;
+    if (value === undefined || TECHNICAL_FLAG.test(flag) || NAME_FLAGS.has(flag)) return option;
+    if (flag === 'health-cmd') return [flag, this.script(value)];
+    if (!PAIR_FLAGS.has(flag)) return [flag, HIDDEN];
+    const [key, text] = splitPair(value);
+    // Without a value, the key may be a stray line of a multi-line secret in an env file.
+    if (!KEY.test(key) || (/^=*$/.test(text) && /[a-z]/.test(key) && /[A-Z]/.test(key))) {
+      return [flag, `${HIDDEN}=${HIDDEN}`];
+    }
+    return keptKeys.has(key) ? option : [flag, `${key}=${this.valueUnder(key, text)}`];
+  }
+
+  private words(words: readonly string[]): string[] {
+    return words.map((word, place) => {
+      const before = words[place - 1] ?? '';
+      const isPort = before === '-p' && words.some((each) => each === 'nc' || each === 'httpd');
+      if (!isPort && (/^-[apPuw]$/.test(before) || (SECRET_KEY.test(before) && !before.includes('=')))) return HIDDEN;
+      if (FLAG.test(word) || (before === 'sleep' && /^\d+$/.test(word))) return word;
+      const [key, value] = splitPair(word);
+      if (FLAG.test(key)) return `${key}=${this.valueUnder(key, value)}`;
+      return SHELL_PUNCTUATION.test(word) ? this.script(word) : this.value(word);
+    });
+  }
+
+  /** A shell line stays only if every word in it does. */
+  private script(line: string): string {
+    if (line.length > VALUE_LENGTH_MAX) return HIDDEN;
+    const words = line.split(SHELL_PUNCTUATION);
+    return /\w/.test(line) && this.words(words).every((word, place) => word === words[place]) ? line : HIDDEN;
+  }
+
+  private valueUnder(key: string, text: string): string {
+    const isSecret = SECRET_KEY.test(key) && !/(host|url|addr|port)$/i.test(key);
+    return isSecret && !/^(true|false|yes|no|)$/.test(text) ? HIDDEN : this.value(text);
+  }
+
+  private value(text: string): string {
+    if (text.length > VALUE_LENGTH_MAX) return HIDDEN;
+    if (text === '' || PLAIN_WORDS.has(text.toLowerCase()) || NUMBER.test(text) || SYSTEM_PATH.test(text)
+      || this.areAddresses(text)) return text;
+    const [, scheme, credentials, addresses = '', path = ''] = URL_PARTS.exec(text) ?? [];
+    if (scheme === undefined || !this.areAddresses(addresses)) return HIDDEN;
+    return `${scheme}${credentials === undefined ? '' : `${HIDDEN}@`}${addresses}${
+      /^(\/(\d|healthz?|ping)?)?$/.test(path) ? path : `/${HIDDEN}`}`;
+  }
+
+  /** `db`, `db:5432`, `:8080`, `10.1.2.3:53,10.1.2.4:53`. */
+  private areAddresses(text: string): boolean {
+    return text.split(',').map((address) => address.replace(/:\d{1,5}$/, ''))
+      .every((host) => host === '' || isIPv4(host) || this.names.has(host.replace(/^tasks\./, '')));
+  }
+}

@@ -1,0 +1,75 @@
+// Opens connections to an engine by its URL: a unix socket, TCP with or without TLS, or the user's ssh client.
+
+import { spawn } from 'node:child_process';
+import { connect, isIP } from 'node:net';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { Duplex } from 'node:stream';
+import { connect as connectTls } from 'node:tls';
+import { readTlsFolder } from '@netreel/docker-socket';
+import { shellWord } from '@netreel/lab';
+import { EXIT, UserError } from '@netreel/scenario';
+
+export interface Dialer {
+  /** Empty for a unix socket. */
+  readonly hostname: string;
+  open(): Duplex;
+}
+
+const PLAIN_PORT = 2375;
+const TLS_PORT = 2376;
+
+export function dialerOf(text: string, tlsFolder: string | undefined): Dialer {
+  const path = /^unix:\/\/(.+)$/.exec(text)?.[1] ?? (text.startsWith('/') ? text : undefined);
+  if (path !== undefined) return { hostname: '', open: () => connect({ path }) };
+  if (/\/\/[^/]*:[^/]*@/.test(text)) throw new UserError(EXIT.wrong, 'an engine\'s URL cannot contain a password');
+  const url = URL.canParse(text) ? new URL(text) : undefined;
+  const hostname = url?.hostname.replace(/^\[|\]$/g, '') ?? '';
+  if (url === undefined || !/^[\w:][\w.:-]*$/.test(hostname) || !['tcp:', 'ssh:'].includes(url.protocol)) {
+    throw new UserError(EXIT.wrong, `${JSON.stringify(text)} is not the URL of an engine; expected unix:///PATH, `
+      + 'ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]');
+  }
+  return { hostname, open: url.protocol === 'ssh:' ? () => overSsh(url, hostname) : overTcp(url, hostname, tlsFolder) };
+}
+
+function overTcp(url: URL, host: string, tlsFolder: string | undefined): () => Duplex {
+  const { DOCKER_TLS_VERIFY: verify = '', DOCKER_CERT_PATH: certificates } = process.env;
+  if (tlsFolder === undefined && verify === '' && Number(url.port) !== TLS_PORT) {
+    return () => connect({ host, port: Number(url.port || PLAIN_PORT), keepAlive: true,
+      keepAliveInitialDelay: 30_000 });
+  }
+  try {
+    const files = readTlsFolder(tlsFolder ?? (certificates || join(homedir(), '.docker')));
+    const name = isIP(host) === 0 ? { servername: host } : {};
+    return () => connectTls({ host, port: Number(url.port || TLS_PORT), ...files, ...name }).setKeepAlive(true, 30_000);
+  } catch (error) {
+    throw new UserError(EXIT.wrong, `${(error as Error).message}; --tls names a folder with ca.pem, cert.pem, key.pem`);
+  }
+}
+
+/** Like the docker client, so that the user's ssh configuration, agent and jump hosts apply. */
+function overSsh({ username, port, pathname }: URL, host: string): Duplex {
+  const child = spawn('ssh', ['-T', '-o', 'BatchMode=yes', '-o', 'ServerAliveInterval=30',
+    ...(username === '' ? [] : ['-l', username.replaceAll('%40', '@')]), ...(port === '' ? [] : ['-p', port]),
+    '--', host, 'docker', ...(pathname.length > 1 ? ['--host', shellWord(`unix://${pathname}`)] : []),
+    'system', 'dial-stdio']);
+  const stream = new Duplex({
+    read: () => child.stdout.resume(),
+    write: (bytes, _encoding, done) => child.stdin.write(bytes, () => done()),
+    destroy: (error, done) => {
+      child.kill();
+      done(error);
+    },
+  });
+  let complaint = '';
+  child.stdout.on('data', (bytes) => { if (!stream.push(bytes)) child.stdout.pause(); });
+  child.stderr.on('data', (bytes) => { complaint = `${complaint}${bytes}`.slice(-500); });
+  // A broken pipe says less than the message that ssh ends with.
+  child.stdin.on('error', () => undefined);
+  child.on('error', ({ message }) => stream.destroy(new Error(`cannot run ssh: ${message}`)));
+  child.on('close', (status) => (status === 0 ? stream.push(null)
+    : stream.destroy(new Error(complaint.trim().split('\n').at(-1) || `ssh ended with status ${status}`))));
+  // The methods of a socket that Node's HTTP agent calls.
+  const ignore = (): Duplex => stream;
+  return Object.assign(stream, { setKeepAlive: ignore, setTimeout: ignore, ref: ignore, unref: ignore });
+}

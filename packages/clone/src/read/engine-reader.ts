@@ -1,0 +1,136 @@
+// Reads one engine. Repeated reads inspect only the containers that have changed.
+
+import { EXIT, UserError } from '@netreel/scenario';
+import { SECOND } from '@netreel/sim';
+import { parseIpv4 } from '@netreel/wire';
+import type { Cluster, Container, Host, Image } from '../cluster.js';
+import { type ApiConfig, type ApiContainer, type ApiInfo, type ApiListedContainer, type ApiNetwork, type ApiSwarm,
+  type ApiVolume, type EngineApi, type List, list, readSwarm, timeMs } from './api.js';
+import { containerOf, imageOf } from './container.js';
+import { daemonOf, networkOf, omittedDaemonSettings, volumeOf } from './network.js';
+import { isAnonymousVolume, option, those } from './options.js';
+import { EngineRefusal } from './remote-engine.js';
+
+export interface EngineState {
+  readonly info: ApiInfo;
+  readonly networks: readonly ApiNetwork[];
+  /** Only from a manager that has a quorum. */
+  readonly swarm: ApiSwarm | undefined;
+  readonly host: Host;
+  readonly items: Partial<Cluster>;
+}
+
+interface Inspected {
+  readonly container: Container;
+  readonly image: Image;
+  readonly isTask: boolean;
+}
+
+export const TASK_LABEL = 'com.docker.swarm.task.id';
+const ALL = '*';
+/** A smaller difference between two clocks cannot be told from the time that a request takes. */
+const CLOCK_TOLERANCE_MS = 2_000;
+
+/** Whether a simulated host can have this address. */
+export const isHostAddress = (text = ''): boolean => parseIpv4(text) !== undefined && !/^(0|127)\./.test(text);
+
+export class EngineReader {
+  private inspected = new Map<string, Inspected>();
+  private changed = new Set<string>();
+  private clockOffsetMs = 0;
+
+  constructor(readonly api: EngineApi, readonly host: string) {}
+
+  /** The next read inspects this container again; without an id, all of them. */
+  invalidate(container = ALL): void {
+    this.changed.add(container);
+  }
+
+  knows(container: string): boolean {
+    return this.inspected.has(container);
+  }
+
+  async read(): Promise<EngineState> {
+    const { api, host } = this;
+    const info = await this.readInfo();
+    const version = await api.get<{ ApiVersion: string }>('/version');
+    // Containers first: every network that they use exists by the time networks are listed.
+    const { changed } = this;
+    this.changed = new Set();
+    const listed = await list<ApiListedContainer>(api, '/containers/json', { all: '1' });
+    const networks = await list<ApiNetwork>(api, '/networks');
+    const inspected = await this.inspect(listed, changed, networks);
+    const volumes = (await api.get<{ Volumes: List<ApiVolume> }>('/volumes'))?.Volumes ?? [];
+    const swarm = info.Swarm?.ControlAvailable !== true ? undefined : await readSwarm(api).catch((error: unknown) => {
+      if (error instanceof EngineRefusal) return undefined;
+      throw error;
+    });
+    return { info, networks, swarm, host: this.hostOf(info, networks, version?.ApiVersion ?? ''), items: {
+      networks: networks.filter(({ Driver, ConfigOnly }) => !/^(host|null)$/.test(Driver) && ConfigOnly !== true)
+        .map((network) => networkOf(network, host)),
+      volumes: volumes.filter(({ Name }) => !isAnonymousVolume(Name)).map((volume) => volumeOf(volume, host)),
+      images: inspected.map(({ image }) => image),
+      containers: inspected.filter(({ isTask }) => !isTask).map(({ container }) => container),
+    } };
+  }
+
+  private async readInfo(): Promise<ApiInfo> {
+    const askedMs = Date.now();
+    const info = (await this.api.get<ApiInfo>('/info'))!;
+    if (info.OSType !== 'linux') throw new UserError(EXIT.wrong, `${this.api.url}: only Linux engines can be cloned`);
+    const offsetMs = timeMs(info.SystemTime) - askedMs;
+    if (Math.abs(offsetMs - this.clockOffsetMs) > CLOCK_TOLERANCE_MS + Date.now() - askedMs) {
+      this.clockOffsetMs = offsetMs;
+    }
+    return info;
+  }
+
+  private async inspect(listed: readonly ApiListedContainer[], changed: ReadonlySet<string>,
+    networks: readonly ApiNetwork[]): Promise<readonly Inspected[]> {
+    const { api, host } = this;
+    // Links add names such as /app/db.
+    const nameOf = (reference: string): string | undefined =>
+      (listed.find(({ Names }) => Names?.includes(`/${reference}`)) ?? listed.find(({ Id }) =>
+        Id.startsWith(reference)))
+        ?.Names?.find((name) => name.lastIndexOf('/') === 0)?.slice(1);
+    const images = new Map<string, ApiConfig>();
+    const found = new Map<string, Inspected>();
+    for (const { Id: id, State: status } of listed) {
+      const known = this.inspected.get(id);
+      if (known?.container.status === status && !changed.has(id) && !changed.has(ALL)) {
+        found.set(id, known);
+        continue;
+      }
+      const raw = await api.get<ApiContainer>(`/containers/${id}/json`);
+      if (raw === undefined) continue;
+      const image = images.get(raw.Image)
+        ?? (await api.get<{ Config?: ApiConfig }>(`/images/${raw.Image}/json`))?.Config ?? {};
+      images.set(raw.Image, image);
+      found.set(id, { container: containerOf(raw, image, { host, networks, nameOf }),
+        image: imageOf(raw.Config.Image ?? '', image), isTask: raw.Config.Labels?.[TASK_LABEL] !== undefined });
+    }
+    this.inspected = found;
+    return [...found.values()];
+  }
+
+  private hostOf(info: ApiInfo, networks: readonly ApiNetwork[], api: string): Host {
+    const { host: name, clockOffsetMs } = this;
+    const bridge = networks.find(({ Name }) => Name === 'bridge');
+    const swarm = info.Swarm?.Cluster;
+    const heartbeatNs = swarm?.Spec?.Dispatcher?.HeartbeatPeriod ?? 0;
+    const hasOwnPools = swarm?.DefaultAddrPool?.some((pool) => pool !== '10.0.0.0/8' || swarm.SubnetSize !== 24);
+    return {
+      id: name, name, host: '', contact: 'read', api, clockOffsetMs, daemon: daemonOf(info, bridge),
+      address: [info.Swarm?.NodeAddr, this.api.address].find(isHostAddress) ?? '',
+      options: [...option('default-addr-pool', hasOwnPools && swarm?.DefaultAddrPool),
+        ...option('default-addr-pool-mask-length', hasOwnPools && swarm?.SubnetSize),
+        ...option('dispatcher-heartbeat', heartbeatNs > 0 && heartbeatNs !== 5 * SECOND && `${heartbeatNs / SECOND}s`)],
+      omitted: [...omittedDaemonSettings(bridge), ...those({
+        'full host name': info.Name !== name,
+        'config-only networks': networks.some(({ ConfigOnly }) => ConfigOnly),
+        'swarm autolock': swarm?.Spec?.EncryptionConfig?.AutoLockManagers,
+        'swarm data path port': (swarm?.DataPathPort || 4789) !== 4789,
+      })],
+    };
+  }
+}

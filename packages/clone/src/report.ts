@@ -1,0 +1,107 @@
+// What a clone or a replay tells its user: what is equal, what is a stand-in, what was hidden, what is not cloned.
+
+import { type Cluster, type Item, KINDS, type Runnable, splitPair, subjectOf } from './cluster.js';
+import type { Comparison, Difference } from './compare.js';
+import type { Adjustments } from './plan/adjustments.js';
+import { simulatedApi, usedImages } from './plan/scenario-file.js';
+import { printable } from './printable.js';
+import { HIDDEN, PAIR_FLAGS } from './privacy/vocabulary.js';
+import { those } from './read/options.js';
+
+export type Lists = Readonly<Record<string, readonly string[]>>;
+
+export type ReportedDifference = Omit<Difference, 'kind' | 'item'> & { readonly at?: string };
+
+export interface Report {
+  readonly run: string;
+  readonly counts: Readonly<Record<string, number>>;
+  readonly facts: number;
+  readonly differences: readonly ReportedDifference[];
+  readonly swarmAddresses: number;
+  readonly reassigned: readonly ReportedDifference[];
+  readonly failures: readonly string[];
+  readonly standIns: readonly string[];
+  /** Hidden values by subject. */
+  readonly hidden: Lists;
+  /** Subjects by setting. */
+  readonly notCloned: Lists;
+  readonly traffic: readonly string[];
+  readonly gaps: readonly string[];
+}
+
+export interface Generated {
+  readonly scenario: string;
+  readonly report: Report;
+}
+
+export function totalOf(comparisons: readonly (Comparison & { readonly at?: string })[]):
+  Pick<Report, keyof Comparison> {
+  const listed = (key: 'differences' | 'reassigned'): ReportedDifference[] => comparisons.flatMap((each) =>
+    each[key].map(({ subject, aspect, real, clone }) =>
+      ({ ...(each.at === undefined ? {} : { at: each.at }), subject, aspect, real, clone })));
+  const sum = (key: 'facts' | 'swarmAddresses'): number => comparisons.reduce((total, each) => total + each[key], 0);
+  return { facts: sum('facts'), differences: listed('differences'), swarmAddresses: sum('swarmAddresses'),
+    reassigned: listed('reassigned') };
+}
+
+export function inventoryOf(cluster: Cluster, adjustments: Adjustments):
+  Pick<Report, 'counts' | 'standIns' | 'hidden' | 'notCloned'> {
+  const hidden: Record<string, string[]> = {};
+  const notCloned: Record<string, string[]> = {};
+  const api = simulatedApi(cluster);
+  const hosts = cluster.hosts.map((host) => ({ ...host, omitted: [...host.omitted, ...those({
+    'host address (the engine does not report one)': host.address === '',
+    [`API version (simulated as ${api})`]: host.api !== api })] }));
+  const images = cluster.images.filter(({ name }) => adjustments.describes(name));
+  for (const kind of KINDS) {
+    for (const item of { ...cluster, hosts, images }[kind]) {
+      const values = hiddenIn(item);
+      if (values.length > 0) hidden[subjectOf(kind, item)] = values;
+      for (const setting of item.omitted) (notCloned[setting] ??= []).push(subjectOf(kind, item));
+    }
+  }
+  return { counts: Object.fromEntries(KINDS.map((kind) => [kind, cluster[kind].length])), hidden, notCloned,
+    standIns: usedImages(cluster).filter((image) => adjustments.isStandIn(image)) };
+}
+
+function hiddenIn({ options, entrypoint = [], command = [] }: Item & Partial<Runnable>): string[] {
+  return [...options.flatMap(([flag, value = '']) => (flag === 'secret' || flag === 'config'
+    ? [`${flag} ${splitPair(value.split(',')[0]!)[1]}`]
+    : PAIR_FLAGS.has(flag) && splitPair(value)[1].includes(HIDDEN) ? [`${flag} ${splitPair(value)[0]}`] : [])),
+  ...those({ 'command arguments': [...entrypoint, ...command].some((word) => word.includes(HIDDEN)) })];
+}
+
+export const isFaithful = ({ differences, failures }: Report): boolean => differences.length + failures.length === 0;
+
+/** `most`: entries of each list. */
+export function reportLines(report: Report, most = Infinity): string[] {
+  const cut = (entries: readonly string[]): readonly string[] =>
+    (entries.length <= most ? entries : [...entries.slice(0, most), `and ${entries.length - most} more`]);
+  const section = (title: string, entries: readonly string[]): string[] =>
+    cut(entries).map((entry, place) => `${(place === 0 ? title : '').padEnd(12)}${entry}`);
+  const lists = (given: Lists): string[] => Object.entries(given)
+    .map(([key, each]) => `${key}: ${cut(each).join(', ')}`);
+  const { facts, differences, swarmAddresses, reassigned } = report;
+  return [
+    ...section('read', [Object.entries(report.counts).filter(([, count]) => count > 0)
+      .map(([kind, count]) => `${count} ${count === 1 ? kind.slice(0, -1) : kind}`).join(', ')]),
+    ...section('equal', [`${facts - differences.length} of ${facts} facts${swarmAddresses === 0 ? ''
+      : `; ${swarmAddresses - reassigned.length} of ${swarmAddresses} overlay addresses, which the swarm assigns`}`]),
+    ...section('different', differenceLines(differences)), ...section('failed', report.failures),
+    ...section('gaps', report.gaps), ...section('reassigned', differenceLines(reassigned)),
+    ...section('stand-ins', report.standIns), ...section('hidden', lists(report.hidden)),
+    ...section('not cloned', lists(report.notCloned)),
+    ...section('not visible', ['files, firewall rules, routes and programs outside Docker']),
+    ...section('traffic', report.traffic),
+  ].map(printable);
+}
+
+/** A difference that lasts is listed once, with the time at which it was first seen. */
+function differenceLines(differences: readonly ReportedDifference[]): string[] {
+  const lines = new Map<string, string>();
+  for (const { at, subject, aspect, real, clone } of differences) {
+    const line = `${subject}, ${aspect}: ${real || 'none'}; simulated: ${clone || 'none'}`;
+    if (!lines.has(line)) lines.set(line, at === undefined ? line : `${at} ${line}`);
+  }
+  return [...lines.values()];
+}

@@ -1,0 +1,51 @@
+// Runs a generated scenario and reads its hosts as if they were real engines.
+
+import { type OpenedRun, type Paths, openRun, pastHost, removeRun, runAndRecord, withRun } from '@netreel/lab';
+import { EXIT, readScenario } from '@netreel/scenario';
+import type { SimTime } from '@netreel/sim';
+import type { StepResult } from '@netreel/world';
+import type { EngineApi } from './read/api.js';
+import { EngineRefusal } from './read/remote-engine.js';
+
+export interface RunContext {
+  readonly paths: Paths;
+  readonly notice: (text: string) => void;
+}
+
+export interface Trial {
+  readonly run: string;
+  readonly results: readonly StepResult[];
+  /** Steps and checks that failed. */
+  readonly failures: readonly string[];
+  enginesAt(at: SimTime): Promise<EngineApi[]>;
+}
+
+/** Keeps the recorded run unless `judge` rejects it by returning undefined. */
+export async function tryScenario<T>(context: RunContext, text: string,
+  judge: (trial: Trial) => Promise<T | undefined>): Promise<T | undefined> {
+  const { paths, notice } = context;
+  const results: StepResult[] = [];
+  const { run, checks } = await runAndRecord(context, readScenario('generated scenario', text), text,
+    { notice, result: (result) => { results.push(result); } });
+  const failures = checks.filter(({ held }) => !held).map(({ name, detail }) => `${name}: ${detail}`);
+  return withRun(paths, {}, run, notice, async (journal) => {
+    const opened = await openRun(paths, journal, run);
+    const verdict = await judge({ run, results, failures, enginesAt: (at) => enginesAt(opened, at) });
+    if (verdict === undefined) await removeRun(paths, journal, run);
+    return verdict;
+  });
+}
+
+async function enginesAt(opened: OpenedRun, at: SimTime): Promise<EngineApi[]> {
+  const engines: EngineApi[] = [];
+  for (const { name } of opened.lab.nodes.filter(({ kind }) => kind === 'host')) {
+    const host = await pastHost(opened, at, name);
+    engines.push({ url: name, name, get: async <T>(path: string, query = {}) => {
+      const { status, body } = host.answer({ method: 'GET', path, query, body: null })!;
+      if (status === 404) return undefined;
+      if (status === 200) return body as T;
+      throw new EngineRefusal(EXIT.unreachable, `simulated ${name}: GET ${path}: ${JSON.stringify(body)}`);
+    } });
+  }
+  return engines;
+}
