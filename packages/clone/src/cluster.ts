@@ -19,6 +19,8 @@ export interface Item {
 export interface Host extends Item {
   /** `unread`: a swarm node whose engine was not named. */
   readonly contact: 'read' | 'lost' | 'unread';
+  /** It is a manager with a quorum. */
+  readonly seesSwarm: boolean;
   /** Empty if unknown. */
   readonly address: string;
   readonly api: string;

@@ -51,7 +51,7 @@ export function compare(real: Cluster, clone: Cluster): Comparison {
   };
   check('hosts', ({ daemon }) => ({ 'daemon settings': JSON.stringify(daemon) }));
   // Without contact to a manager, what is known of the swarm is out of date.
-  if (real.nodes.some(({ name, role }) => role === 'manager' && !silent.has(name))) {
+  if (real.hosts.some(({ name, seesSwarm }) => seesSwarm && !silent.has(name))) {
     check('nodes', ({ name, role, availability, isDown }, { hosts }) => ({ role, availability,
       status: isDown ? 'down' : 'ready',
       address: (!isDown && hosts.find((host) => host.name === name)?.address) || undefined }));

@@ -1,11 +1,10 @@
 // Runs a generated scenario and reads its hosts as if they were real engines.
 
 import { type OpenedRun, type Paths, openRun, pastHost, removeRun, runAndRecord, withRun } from '@netreel/lab';
-import { EXIT, readScenario } from '@netreel/scenario';
+import { EXIT, UserError, readScenario } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
 import type { EngineApi } from './read/api.js';
-import { EngineRefusal } from './read/remote-engine.js';
 
 export interface RunContext {
   readonly paths: Paths;
@@ -44,7 +43,7 @@ async function enginesAt(opened: OpenedRun, at: SimTime): Promise<EngineApi[]> {
       const { status, body } = host.answer({ method: 'GET', path, query, body: null })!;
       if (status === 404) return undefined;
       if (status === 200) return body as T;
-      throw new EngineRefusal(EXIT.unreachable, `simulated ${name}: GET ${path}: ${JSON.stringify(body)}`);
+      throw new UserError(EXIT.unreachable, `simulated ${name}: GET ${path}: ${JSON.stringify(body)}`);
     } });
   }
   return engines;

@@ -4,7 +4,6 @@ import { UserError } from '@netreel/scenario';
 import { parseIpv4 } from '@netreel/wire';
 import { type ApiInfo, type ApiNetwork, type ApiSwarm, type EngineApi, list, readSwarm } from '../read/api.js';
 import { VNI_OPTION } from '../read/network.js';
-import { EngineRefusal } from '../read/remote-engine.js';
 
 export interface Entry {
   readonly name: string;
@@ -64,7 +63,7 @@ async function viewOf(api: EngineApi): Promise<HostView> {
   try {
     return member?.ControlAvailable === true ? { ...view, swarm: await readSwarm(api) } : view;
   } catch (error) {
-    if (error instanceof EngineRefusal) return { ...view, swarmError: error.message };
+    if (error instanceof UserError) return { ...view, swarmError: error.message };
     throw error;
   }
 }

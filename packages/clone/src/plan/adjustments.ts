@@ -16,7 +16,7 @@ export class Adjustments {
   // By the id of a container or service.
   private readonly replacedCommands = new Set<string>();
   private readonly scriptedChecks = new Set<string>();
-  private readonly pinnedPorts = new Set<string>();
+  private readonly pinnedPorts = new Map<string, readonly string[]>();
   private readonly applied = new WeakMap<Runnable, { readonly count: number; readonly item: Runnable }>();
 
   constructor(states: readonly Cluster[]) {
@@ -45,7 +45,7 @@ export class Adjustments {
       if (hasExited || (aspect === 'running tasks' && Number(clone) < Number(real))) failing.push(item as Runnable);
       else if (failing.at(-1) === item) continue;
       else if (aspect === 'health') this.scriptedChecks.add(item.id);
-      else if (aspect === 'ports') this.pinnedPorts.add(item.id);
+      else if (aspect === 'ports') this.pin(item as Container);
       else if (aspect === 'task placement') this.placesTasks = true;
     }
     for (const { id, image } of failing) if (this.describes(image)) this.replacedCommands.add(id);
@@ -67,18 +67,25 @@ export class Adjustments {
     return { ...cluster, containers: cluster.containers.map(once), services: cluster.services.map(once) };
   }
 
+  private pin(container: Container): void {
+    const { id, ports } = container;
+    const isEphemeral = ports.some((port) => !valuesOf(container, 'publish').includes(port));
+    if (isEphemeral && !this.pinnedPorts.has(id)) this.pinnedPorts.set(id, ports);
+  }
+
   private get count(): number {
     return Number(this.placesTasks) + this.replacedImages.size + this.replacedCommands.size + this.scriptedChecks.size
       + this.pinnedPorts.size;
   }
 
-  private adjusted(item: Runnable & Partial<Container>): Runnable {
-    const { id, ports = [] } = item;
+  private adjusted(item: Runnable): Runnable {
+    const { id } = item;
+    const ports = this.pinnedPorts.get(id) ?? [];
     const isScripted = hasOption(item, 'health-cmd')
       && (this.scriptedChecks.has(id) || valuesOf(item, 'health-cmd')[0] === HIDDEN);
-    const isPinned = this.pinnedPorts.has(id) && ports.some((port) => !valuesOf(item, 'publish').includes(port));
+    const isPinned = ports.length > 0;
     const isReplaced = this.replacedCommands.has(id);
-    const options = [...(isPinned ? ports : []).map((port): Option => ['publish', port]),
+    const options = [...ports.map((port): Option => ['publish', port]),
       ...item.options.filter(([flag]) => !(isPinned && flag.startsWith('publish')))
         .map((each): Option => (isScripted && each[0] === 'health-cmd' ? ['health-cmd', SCRIPTED_CHECK] : each))];
     return { ...item, options, ...(isReplaced ? { entrypoint: [STAND_IN], command: [] } : {}),

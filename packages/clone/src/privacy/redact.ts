@@ -14,8 +14,9 @@ const FLAG = /^(-[a-zA-Z]|--|--[a-z][a-z.-]{0,40})$/;
 const URL_PARTS = /^((?:jdbc:)?[a-z][a-z\d+]{1,19}:\/\/)(.*@)?([^/?#]*)(.*)$/s;
 const SHELL_PUNCTUATION = /[\s;&|<>()'"!]+/;
 
-export function redact(cluster: Cluster): Cluster {
-  const redactor = new Redactor(cluster);
+/** `names` may appear in values. */
+export function redact(cluster: Cluster, names = namesIn(cluster)): Cluster {
+  const redactor = new Redactor(cluster, names);
   return clusterOf((kind) => cluster[kind].map((item) => redactor.item(item, kind === 'nodes')));
 }
 
@@ -23,14 +24,15 @@ export function redact(cluster: Cluster): Cluster {
 export const namesOf = (item: Runnable): string[] =>
   [item.name, ...valuesOf(item, 'hostname'), ...item.endpoints.flatMap((endpoint) => valuesOf(endpoint, 'alias'))];
 
+export const namesIn = ({ hosts, networks, containers, services }: Cluster): ReadonlySet<string> =>
+  new Set(['localhost', ...[...hosts, ...networks].map(({ name }) => name),
+    ...[...containers, ...services].flatMap(namesOf)]);
+
 class Redactor {
-  private readonly names: ReadonlySet<string>;
   /** Node labels that decide where tasks run. */
   private readonly placementLabels: ReadonlySet<string>;
 
-  constructor({ hosts, networks, containers, services }: Cluster) {
-    this.names = new Set(['localhost', ...[...hosts, ...networks].map(({ name }) => name),
-      ...[...containers, ...services].flatMap(namesOf)]);
+  constructor({ services }: Cluster, private readonly names: ReadonlySet<string>) {
     this.placementLabels = new Set(services
       .flatMap((service) => [...valuesOf(service, 'constraint'), ...valuesOf(service, 'placement-pref')])
       .flatMap((rule) => /node\.labels\.([^=!]+)/.exec(rule)?.[1] ?? []));

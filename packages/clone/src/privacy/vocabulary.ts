@@ -32,4 +32,5 @@ export const SYNTAX_WORDS = setOf(`bridge host container ingress docker gwbridge
   port url addr bin sbin usr local etc var tmp shm null sock redis cli pg isready stand in qo unhealthy`);
 
 /** A value under such a key or option is hidden even if it looks harmless: `PIN=1234`, `PASSWORD=postgres`. */
-export const SECRET_KEY = /pass|pw|secret|token|key|auth|cred|salt|seed|cookie|private|licen|otp|code|pin(?![a-z])/i;
+export const SECRET_KEY =
+  /pass|pw|secret|token|key|auth|cred|login|salt|seed|cookie|private|licen|otp|code|pin(?![a-z])/i;

@@ -96,7 +96,7 @@ export class ClusterReader {
       hosts: nodes.filter(({ ID }) => this.unreadNames.get(ID) === hosts.get(ID)).map((node): Host => ({
         id: hosts.get(node.ID)!, name: hosts.get(node.ID)!, host: '', contact: 'unread', api: manager.api,
         address: isHostAddress(nodeAddress(node)) ? nodeAddress(node) : '', clockOffsetMs: 0, daemon: {}, options: [],
-        omitted: ['standalone containers, local networks and daemon settings (no URL given)'] })),
+        seesSwarm: false, omitted: ['standalone containers, local networks and daemon settings (no URL given)'] })),
     };
   }
 

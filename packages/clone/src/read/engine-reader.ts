@@ -9,7 +9,6 @@ import { type ApiConfig, type ApiContainer, type ApiInfo, type ApiListedContaine
 import { containerOf, imageOf } from './container.js';
 import { daemonOf, networkOf, omittedDaemonSettings, volumeOf } from './network.js';
 import { isAnonymousVolume, option, those } from './options.js';
-import { EngineRefusal } from './remote-engine.js';
 
 export interface EngineState {
   readonly info: ApiInfo;
@@ -62,10 +61,12 @@ export class EngineReader {
     const inspected = await this.inspect(listed, changed, networks);
     const volumes = (await api.get<{ Volumes: List<ApiVolume> }>('/volumes'))?.Volumes ?? [];
     const swarm = info.Swarm?.ControlAvailable !== true ? undefined : await readSwarm(api).catch((error: unknown) => {
-      if (error instanceof EngineRefusal) return undefined;
+      // Without a quorum the request fails or times out, while the engine itself is well.
+      if (error instanceof UserError) return undefined;
       throw error;
     });
-    return { info, networks, swarm, host: this.hostOf(info, networks, version?.ApiVersion ?? ''), items: {
+    const own = { ...this.hostOf(info, networks, version?.ApiVersion ?? ''), seesSwarm: swarm !== undefined };
+    return { info, networks, swarm, host: own, items: {
       networks: networks.filter(({ Driver, ConfigOnly }) => !/^(host|null)$/.test(Driver) && ConfigOnly !== true)
         .map((network) => networkOf(network, host)),
       volumes: volumes.filter(({ Name }) => !isAnonymousVolume(Name)).map((volume) => volumeOf(volume, host)),
@@ -113,7 +114,7 @@ export class EngineReader {
     return [...found.values()];
   }
 
-  private hostOf(info: ApiInfo, networks: readonly ApiNetwork[], api: string): Host {
+  private hostOf(info: ApiInfo, networks: readonly ApiNetwork[], api: string): Omit<Host, 'seesSwarm'> {
     const { host: name, clockOffsetMs } = this;
     const bridge = networks.find(({ Name }) => Name === 'bridge');
     const swarm = info.Swarm?.Cluster;

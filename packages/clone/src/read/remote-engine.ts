@@ -9,7 +9,7 @@ import { dialerOf } from './dial.js';
 /** Not /swarm (join tokens), /secrets, /configs, logs, archives or exports. */
 const ALLOWED = [/^\/(version|info|events|networks|volumes|nodes|services|tasks|containers\/json)$/,
   /^\/networks\/\w+$/, /^\/(containers|images)\/[\w:]+\/json$/];
-const OLDEST_MINOR = 40;
+const OLDEST_MINOR = 41;
 const NEWEST_MINOR = 47;
 const ANSWER_CHARACTERS_MAX = 256 << 20;
 const EVENT_CHARACTERS_MAX = 4 << 20;
@@ -26,9 +26,6 @@ export interface ApiEvent {
   Action: string;
   Actor?: { ID: string; Attributes?: Readonly<Record<string, string>> };
 }
-
-/** The engine answered, with an error. */
-export class EngineRefusal extends UserError {}
 
 export class RemoteEngine implements EngineApi {
   readonly url: string;
@@ -93,7 +90,7 @@ export class RemoteEngine implements EngineApi {
       if (statusCode === 404 && path !== '/info') return undefined;
       const body = parsed(text) as { message?: string } | undefined;
       if (statusCode === 200 && body !== undefined) return body as T;
-      throw new EngineRefusal(EXIT.unreachable, `${this.url}: GET ${path}: ${statusCode === 200
+      throw new UserError(EXIT.unreachable, `${this.url}: GET ${path}: ${statusCode === 200
         ? 'the answer is not JSON' : `status ${statusCode} ${JSON.stringify(body?.message ?? text.slice(0, 200))}`}`);
     });
   }

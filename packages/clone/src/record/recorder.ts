@@ -3,7 +3,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UserError } from '@netreel/scenario';
-import { redact } from '../privacy/redact.js';
+import { namesIn, redact } from '../privacy/redact.js';
 import { ClusterReader } from '../read/cluster-reader.js';
 import { type EngineReader, TASK_LABEL } from '../read/engine-reader.js';
 import type { ApiEvent, RemoteEngine } from '../read/remote-engine.js';
@@ -24,11 +24,15 @@ const CHANGE = /^(create|start|die|destroy|remove|rename|update|pause|unpause|co
 
 export class ClusterRecorder {
   private readonly dueMs = new Map<EngineReader, number>();
+  /** Those at the start. Otherwise a value would seem to change when the container that it names comes or goes. */
+  private readonly names: ReadonlySet<string>;
   private missed = 0;
   private cannotWrite = false;
 
   private constructor(private readonly remotes: readonly RemoteEngine[], private readonly reader: ClusterReader,
-    private readonly writer: SegmentWriter, private readonly notice: RecorderOptions['notice']) {}
+    private readonly writer: SegmentWriter, private readonly notice: RecorderOptions['notice']) {
+    this.names = namesIn(reader.cluster());
+  }
 
   /** Stores the first state. Every engine has to answer now; later ones may come and go. */
   static async start(remotes: readonly RemoteEngine[], { folder, ringMs, notice }: RecorderOptions):
@@ -55,7 +59,7 @@ export class ClusterRecorder {
 
   private async follow(engine: EngineReader, remote: RemoteEngine, isOver: () => boolean): Promise<void> {
     let [isSubscribed, isLost, isLast] = [false, false, false];
-    for (let restMs = 0; !isLast; await sleep(isLast ? 0 : Math.max(TICK_MS, restMs))) {
+    for (let restMs: number; !isLast; await sleep(isLast ? 0 : Math.max(TICK_MS, restMs))) {
       const startMs = Date.now();
       [isLast, restMs] = [isOver(), 0];
       if (isLast ? isLost : startMs < (this.dueMs.get(engine) ?? 0)) continue;
@@ -109,7 +113,7 @@ export class ClusterRecorder {
 
   /** A full disk makes a gap; it does not end the recording. */
   private store(isLast = false): void {
-    const cluster = redact(this.reader.cluster());
+    const cluster = redact(this.reader.cluster(), this.names);
     try {
       this.writer.write(Date.now(), cluster, { missed: this.missed, isLast });
       [this.missed, this.cannotWrite] = [0, false];

@@ -11,6 +11,7 @@ import { Setup } from '../plan/setup.js';
 import { Anonymizer } from '../privacy/anonymize.js';
 import { type Generated, inventoryOf, totalOf } from '../report.js';
 import { type RunContext, tryScenario } from '../trial.js';
+import type { TimedStep } from './changes.js';
 import { outagesOf } from './outages.js';
 import { type State, clockTime, readStretch } from './stretch.js';
 import { timelineOf } from './timeline.js';
@@ -56,7 +57,7 @@ export async function replayRecording(context: RunContext, options: ReplayOption
         return undefined;
       }
       const comparisons = [];
-      for (const { atMs, cluster: real } of checkpoints(states, stretch.endMs)) {
+      for (const { atMs, cluster: real } of checkpoints(states, timeline, stretch.endMs)) {
         const clone = await readTwins(real, await enginesAt((atMs - beganMs) * MILLISECOND));
         comparisons.push({ at: clockTime(atMs), ...compareNear(states, atMs, real, clone) });
       }
@@ -98,9 +99,10 @@ function laterPulls(first: Cluster, all: Cluster): Step[] {
 }
 
 /** The start, the end, and the middle of quiet periods in between, evenly thinned out. */
-function checkpoints(states: readonly State[], endMs: number): State[] {
+function checkpoints(states: readonly State[], timeline: readonly TimedStep[], endMs: number): State[] {
   const quiet = states.slice(1, -1).flatMap(({ atMs, cluster }, place) => {
-    const nextMs = states[place + 2]!.atMs;
+    // A change happens before the state that shows it is read.
+    const nextMs = Math.min(states[place + 2]!.atMs, timeline.find((step) => step.atMs > atMs)?.atMs ?? Infinity);
     return nextMs - atMs < QUIET_MS ? [] : [{ atMs: Math.round((atMs + nextMs) / 2), cluster }];
   });
   const stride = Math.ceil(quiet.length / CHECKPOINTS_MAX);
