@@ -54,6 +54,10 @@ describe('clone', () => {
       'acme1/legacy to http://site:80/', 'api to http://tool:80/'].map((flow) => `${flow} at 1/s: 100% answered`));
   });
 
+  it('keeps a fixed overlay address', () => {
+    expect(clone.scenario).toContain('--name tool --network mesh --ip 10.80.1.200');
+  });
+
   it('gives the same scenario for a clone of the clone', async () => {
     expect((await faithfulClone(await enginesOf(clone.scenario))).scenario).toBe(clone.scenario);
   });

@@ -42,6 +42,5 @@ steps:
   - acme2: docker swarm join --token ${token} 10.1.2.3:2377
   - acme1: docker node update --label-add zone=west --label-add ipmi=PLANTED-node-label acme2
   - acme1: docker service create --name jobs --mode global --network mesh --constraint node.labels.zone==west nginx
-  - acme2: docker run -d --name tool --network mesh nginx
-  - workload: { name: visits, from: tool, to: 'http://api/', rate: 5/s, for: 10s }
+  - acme2: docker run -d --name tool --network mesh --ip 10.80.1.200 nginx
   - wait: 15s

@@ -72,8 +72,8 @@ const optionFacts = (item: Item): Facts => Object.fromEntries(item.options.map((
 
 function runnableFacts({ host, image, entrypoint, command, endpoints }: Runnable, cluster: Cluster): Facts {
   return { image, command: [...entrypoint, ...command].join(' '),
-    networks: endpoints.map(({ network, options }) => [network, ...wordsOf(options).sort()].join(' ')).sort()
-      .join(', '),
+    networks: endpoints.map(({ network, options }) =>
+      [network, ...wordsOf(options.filter(([flag]) => flag !== 'ip')).sort()].join(' ')).sort().join(', '),
     ...Object.fromEntries(endpoints.map(({ network, address, address6 }) =>
       [`${networkAt(cluster, host, network)?.host === '' ? SWARM_ADDRESS : 'address'} on ${network}`,
         `${address} ${address6}`.trim() || undefined])) };

@@ -5,8 +5,9 @@ import { catalogueImage } from '@netreel/engine';
 import { type Cluster, type Container, type Option, type Runnable, hasOption, isUp, valuesOf } from '../cluster.js';
 import type { Difference } from '../compare.js';
 import { HIDDEN } from '../privacy/vocabulary.js';
-import { those } from '../read/options.js';
+import { option, those } from '../read/options.js';
 import { SCRIPTED_CHECK } from './commands.js';
+import { endpointKey, fixedOverlayAddresses } from './overlay-addresses.js';
 
 export const STAND_IN = 'stand-in';
 
@@ -17,9 +18,11 @@ export class Adjustments {
   private readonly replacedCommands = new Set<string>();
   private readonly scriptedChecks = new Set<string>();
   private readonly pinnedPorts = new Map<string, readonly string[]>();
+  private readonly fixedAddresses: ReadonlyMap<string, string>;
   private readonly applied = new WeakMap<Runnable, { readonly count: number; readonly item: Runnable }>();
 
   constructor(states: readonly Cluster[]) {
+    this.fixedAddresses = fixedOverlayAddresses(states[0]!);
     for (const { containers } of states) {
       for (const { id, health } of containers) if (health === 'unhealthy') this.scriptedChecks.add(id);
     }
@@ -88,7 +91,9 @@ export class Adjustments {
     const options = [...ports.map((port): Option => ['publish', port]),
       ...item.options.filter(([flag]) => !(isPinned && flag.startsWith('publish')))
         .map((each): Option => (isScripted && each[0] === 'health-cmd' ? ['health-cmd', SCRIPTED_CHECK] : each))];
-    return { ...item, options, ...(isReplaced ? { entrypoint: [STAND_IN], command: [] } : {}),
+    const endpoints = item.endpoints.map((each) => ({ ...each,
+      options: [...each.options, ...option('ip', this.fixedAddresses.get(endpointKey(id, each.network)))] }));
+    return { ...item, options, endpoints, ...(isReplaced ? { entrypoint: [STAND_IN], command: [] } : {}),
       omitted: [...item.omitted, ...those({
         'command (a stand-in runs instead)': isReplaced,
         'health check command (its result is cloned)': isScripted,

@@ -23,7 +23,8 @@ export const NAME_FLAGS = setOf(`hostname domainname alias link dns-search add-h
 export const PAIR_FLAGS = setOf('env label container-label');
 
 /** Labels whose values are names. */
-export const NAME_LABELS = setOf('com.docker.compose.project com.docker.compose.service com.docker.stack.namespace');
+export const NAME_LABELS = setOf(`com.docker.compose.project com.docker.compose.service com.docker.stack.namespace
+  com.docker.stack.image`);
 
 /** Words within options that mean something to Docker or to the search for traffic; in lower case. */
 export const SYNTAX_WORDS = setOf(`bridge host container ingress docker gwbridge gateway type volume bind tmpfs source
