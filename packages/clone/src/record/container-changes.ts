@@ -11,11 +11,6 @@ export type Clock = (hostMs?: number) => number;
 
 const KILLED = 137;
 
-export function removalSteps(container: Container): Step[] {
-  return hasOption(container, 'rm') && container.status !== 'created' && !isUp(container) ? []
-    : [docker(container.host, 'rm', '-f', container.name)];
-}
-
 /** Renames and disconnections. They come first, because they free names and networks. */
 export function releaseSteps(before: Container, after: Container): Step[] {
   const { host, name } = after;

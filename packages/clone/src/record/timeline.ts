@@ -4,7 +4,7 @@ import type { Container, Network } from '../cluster.js';
 import { type Step, createNetwork, createVolume, docker, isPredefined } from '../plan/commands.js';
 import { managingHost } from '../plan/swarm-steps.js';
 import { type TimedStep, changesOf } from './changes.js';
-import { type Clock, creationSteps, healthSteps, lifeSteps, releaseSteps, removalSteps } from './container-changes.js';
+import { type Clock, creationSteps, healthSteps, lifeSteps, releaseSteps } from './container-changes.js';
 import type { Outage } from './outages.js';
 import type { State } from './stretch.js';
 import { nodeSteps, serviceSteps } from './swarm-changes.js';
@@ -49,7 +49,8 @@ function transition({ cluster: before }: State, state: State, rebooted: readonly
     .sort(byTime);
   // The engine keeps no time for these, and the timed ones may depend on them.
   const first: Step[] = [
-    ...containers.removed.flatMap(removalSteps), ...containers.kept.flatMap(([old, now]) => releaseSteps(old, now)),
+    ...containers.removed.map(({ host, name }) => docker(host, 'rm', '-f', name)),
+    ...containers.kept.flatMap(([old, now]) => releaseSteps(old, now)),
     ...(manager === '' ? [] : changesOf(before.services, after.services).removed)
       .map(({ name }) => docker(manager, 'service', 'rm', name)),
     ...networks.removed.filter(isUsers)
