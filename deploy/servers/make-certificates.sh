@@ -14,8 +14,8 @@ for name; do
     *) names="$names,IP:$name" ;;
   esac
 done
-umask 077
 mkdir -p -- "$folder"
+umask 077
 cd -- "$folder"
 trap 'rm -f server.csr server.ext server.new' EXIT
 for key in ca.key server.key; do

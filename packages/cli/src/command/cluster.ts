@@ -50,7 +50,7 @@ export function accountsCommand(context: CommandContext, agents: readonly string
   try {
     const files = accountFiles({ agents: agents.map((nodes) => nodes.split(',')), redisUrl: options.redis,
       natsUrl: options.nats, passwordOf: (account) => createHmac('sha256', key).update(account).digest('hex') });
-    mkdirSync(options.out, { recursive: true, mode: 0o700 });
+    mkdirSync(options.out, { recursive: true });
     for (const [name, text] of new Map([[KEY_FILE, `${key}\n`], ...files])) {
       writeFileSync(join(options.out, name), text, { mode: 0o600 });
       context.out(`${join(options.out, name)}\n`);
