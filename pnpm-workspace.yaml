@@ -6,6 +6,8 @@ packages:
   - '!test/node-packages'
 # Only packages named here may run install scripts; none of them may download anything.
 onlyBuiltDependencies: []
+# BullMQ only encodes with msgpackr, and this addon speeds up decoding.
+ignoredOptionalDependencies: [msgpackr-extract]
 saveExact: true
 engineStrict: true
 # Where a package comes from is the registry's business of whoever installs it.

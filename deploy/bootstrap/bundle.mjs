@@ -9,7 +9,7 @@ import { withoutIndexes } from './origins.mjs';
 import { root } from './places.mjs';
 import { bundlePage } from './page.mjs';
 import { bundlePostgres } from './postgres.mjs';
-import { listSources } from './sources.mjs';
+import { hashSources, listSources } from './sources.mjs';
 
 const outdir = join(root, 'dist');
 
@@ -23,6 +23,7 @@ const STARTED = {
   'search-thread': 'packages/explore/src/pool/search-thread.ts',
   'search-process': 'packages/explore/src/pool/search-process.ts',
   'packet-thread': 'packages/console/src/packet-thread.ts',
+  'job-main': 'packages/queue/src/process/job-main.ts',
   conductor: 'services/conductor/src/main.ts',
   'host-agent': 'services/host-agent/src/main.ts',
   overlay: 'services/overlay/src/main.ts',
@@ -72,6 +73,15 @@ const withoutPrograms = {
   },
 };
 
+/** The ES builds of these libraries need `import.meta` or live bindings, which the scripts in `dist` do not have. */
+const asCommonJs = {
+  name: 'as-commonjs',
+  setup(build) {
+    build.onResolve({ filter: /^(@aws(-sdk)?\/|@smithy\/|tinyglobby$)/ }, ({ path, importer }) =>
+      ({ path: createRequire(importer).resolve(path) }));
+  },
+};
+
 /** Writes `dist` anew. To be called once all packages are compiled: the build's name is a hash over that. */
 export async function bundle() {
   const load = createRequire(join(root, 'packages', 'lab', 'dist', 'index.js'));
@@ -84,10 +94,13 @@ export async function bundle() {
     entryPoints: Object.fromEntries([['library', join(root, LIBRARY)],
       ...Object.entries(STARTED).map(([name, file]) => [`code-${name}`, join(root, file)])]),
     bundle: true, splitting: true, format: 'esm', chunkNames: 'chunk-[hash]', platform: 'node', target,
-    plugins: [sources, named, withoutPrograms], external: ['koffi'], minifySyntax: true, legalComments: 'eof',
+    plugins: [sources, named, withoutPrograms, asCommonJs], minifySyntax: true, legalComments: 'eof',
+    // All but koffi are optional parts of BullMQ that Netreel does not use.
+    external: ['koffi', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
     logLevel: 'error',
     tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false, esModuleInterop: true } },
     define: { NETREEL_BUNDLE: JSON.stringify(buildHash()), NETREEL_COMMIT: JSON.stringify(checkedOut(root) ?? ''),
+      NETREEL_SOURCES: JSON.stringify(hashSources(root)),
       NETREEL_LAYERS: JSON.stringify(layerDigests()) } });
   const made = `${outdir}.${process.pid}`;
   mkdirSync(made);

@@ -1,6 +1,7 @@
 // Which sources a command is made of: the launcher asks whether one of them is newer than what was compiled.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const COMMAND = /^packages\/cli\/src\/command\/([a-z-]+)\.ts$/;
@@ -8,6 +9,17 @@ const COMMAND = /^packages\/cli\/src\/command\/([a-z-]+)\.ts$/;
 const FIRST = ['packages/cli/src/main.ts', 'packages/cli/src/program/program.ts'];
 /** Not bundled, and yet part of every command. */
 const OTHERS = ['pnpm-lock.yaml', 'deploy/bootstrap/load.cjs'];
+
+/** Twelve digits that depend on the packages' sources and the locked libraries, not on where they are built. */
+export function hashSources(root) {
+  const files = readdirSync(join(root, 'packages')).map((name) => `packages/${name}/src`)
+    .filter((folder) => existsSync(join(root, folder)))
+    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
+    .filter((file) => /(?<!\.test)\.ts$/.test(file)).sort();
+  const hash = createHash('sha256');
+  for (const file of [...files, 'pnpm-lock.yaml']) hash.update(`${file}\n`).update(readFileSync(join(root, file)));
+  return hash.digest('hex').slice(0, 12);
+}
 
 /** Writes a list for each command that has a file of its own, one for `--help`, and one with all sources. */
 export function listSources({ outputs }, folder) {

@@ -42,8 +42,10 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'clone': [...PURE_BASE, 'engine', 'docker-socket', 'world', 'views', 'scenario', 'lab'],
   // Runs in browsers, and knows the answers of the console by their types alone.
   'page': ['console', 'views'],
+  'store': ['runtime', 'scenario'],
+  'queue': ['world', 'protocol', 'runtime', 'scenario', 'store', 'lab', 'explore'],
   'cli': [...PURE_BASE, 'engine', 'docker-api', 'docker-socket', 'host', 'world', 'views', 'protocol', 'runtime',
-    'scenario', 'lab', 'explore', 'clone', 'console'],
+    'scenario', 'lab', 'explore', 'clone', 'console', 'store', 'queue'],
   'testkit': [...PURE_BASE, 'kernel', 'programs', 'engine', 'docker-api', 'host', 'nodejs', 'world', 'views'],
   'conductor': ['sim', 'world', 'protocol', 'runtime', 'scenario', 'lab'],
   'host-agent': ['sim', 'host', 'nodejs', 'world', 'protocol', 'docker-socket', 'runtime'],
@@ -61,7 +63,11 @@ interface Door {
 
 /** Each library behind one door: which room may name it, and in which file if only one. */
 export const DOORS: Readonly<Record<string, Door>> = {
-  'ioredis': { room: 'runtime' },
+  'ioredis': { rooms: ['runtime', 'queue'] },
+  'bullmq': { room: 'queue' },
+  '@aws-sdk/client-s3': { room: 'store', file: 'packages/store/src/s3.ts' },
+  '@aws-sdk/lib-storage': { room: 'store', file: 'packages/store/src/s3.ts' },
+  'tinyglobby': { room: 'cli' },
   'nats': { room: 'runtime' },
   'pino': { room: 'runtime' },
   'prom-client': { room: 'runtime' },
@@ -84,7 +90,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   'sucrase': { room: 'scenario' },
   // Scenarios are read there, compose files by docker's own command line.
   'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'docker-cli'] },
-  'zod': { rooms: ['scenario', 'cli'] },
+  'zod': { rooms: ['scenario', 'cli', 'store', 'queue'] },
 };
 
 /** Parts of rooms that may be asked for alone, by those who cannot wait for all of a room. */

@@ -13,6 +13,8 @@ interface Account {
   readonly rules: string;
   /** Absent for accounts that do not use NATS. */
   readonly subjects?: SubjectRights;
+  /** The account cannot read the journal. */
+  readonly isQueueOnly?: boolean;
   readonly nodes?: readonly string[];
 }
 
@@ -21,7 +23,7 @@ export interface AccountsPlan {
   readonly agents: readonly (readonly string[])[];
   /** Addresses without credentials. */
   readonly redisUrl: string;
-  readonly natsUrl: string;
+  readonly natsUrl: string | undefined;
   /** Returns the same password each time it is asked for an account. */
   readonly passwordOf: (account: string) => string;
 }
@@ -37,10 +39,18 @@ function writes(nodes: readonly string[]): string {
   return `(${keys.join(' ')} +xadd +hset +hincrby) (~netreel:nodes:* +sadd)`;
 }
 
+/** BullMQ's keys. Those beside them are listed in packages/queue/src/redis/keys.ts. */
+const QUEUE = `~{netreel}:queue:* +@read +@write -@dangerous +eval +evalsha +script|load +time +multi +exec +quit ${
+  CONNECT} +client|setname`;
+
 const ROLES: readonly Account[] = [
   { name: 'admin', rules: '~* &* +@all' },
   { name: 'operator', rules: `~netreel:* ~{netreel}:* +@all -@admin -@dangerous ${CONNECT}` },
   { name: 'reader', rules: READ },
+  { name: 'worker', isQueueOnly: true, rules: `${QUEUE} ~{netreel}:worker:* %R~{netreel}:submit:* ` +
+    '(~{netreel}:reply:* +xadd +hset +expire)' },
+  { name: 'submitter', isQueueOnly: true, rules: `${QUEUE} ~{netreel}:submit:* %R~{netreel}:worker:* ` +
+    '(~{netreel}:reply:* +xread +xlen +xdel +hget +del)' },
   { name: 'conductor', rules: `${READ} ${writes(['conductor'])} (~netreel:summaries +hset)`,
     subjects: CONDUCTOR_SUBJECTS },
 ];
@@ -74,17 +84,22 @@ export function accountFiles(plan: AccountsPlan): ReadonlyMap<string, string> {
 }
 
 /** Quoted so that shells, systemd and Compose read the same values. */
-function settingsOf({ name, subjects, nodes }: Account, { redisUrl, natsUrl, passwordOf }: AccountsPlan): string[] {
+function settingsOf({ name, subjects, nodes, isQueueOnly }: Account,
+  { redisUrl, natsUrl, passwordOf }: AccountsPlan): string[] {
   const signedIn = (url: string): string => url.replace('://', `://${name}:${passwordOf(name)}@`);
   const redis = signedIn(redisUrl) + (redisAddress(redisUrl).sentinel === undefined ? ''
     : `?sentinelUsername=${DISCOVERY.name}&sentinelPassword=${passwordOf(DISCOVERY.name)}`);
   return [`NETREEL_REDIS='${redis}'`,
-    subjects === undefined ? `NETREEL_JOURNAL='${redis}'` : `NETREEL_NATS='${signedIn(natsUrl)}'`,
+    ...(subjects !== undefined || isQueueOnly === true ? [] : [`NETREEL_JOURNAL='${redis}'`]),
+    ...(subjects === undefined || natsUrl === undefined ? [] : [`NETREEL_NATS='${signedIn(natsUrl)}'`]),
     ...(nodes === undefined ? [] : [`NETREEL_NODES='${nodes.join(',')}'`])];
 }
 
 function checkPlan({ agents, redisUrl, natsUrl }: AccountsPlan): void {
-  for (const [url, { shown }] of [[redisUrl, redisAddress(redisUrl)], [natsUrl, natsAddress(natsUrl)]] as const) {
+  if (natsUrl === undefined && agents.length > 0) throw new WrongSetting('accounts of agents need --nats');
+  for (const [url, parse] of [[redisUrl, redisAddress], [natsUrl, natsAddress]] as const) {
+    if (url === undefined) continue;
+    const { shown } = parse(url);
     if (!/^[a-z+]+:\/\/[^@?'\n]+$/i.test(url)) {
       throw new WrongSetting(`${shown}: expected a URL without credentials or parameters; each account adds its own`);
     }

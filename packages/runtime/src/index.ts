@@ -36,7 +36,7 @@ export { recordedWindows } from './journal/windows.js';
 export type { RecordedCommit, RecordedWindow } from './journal/windows.js';
 export { copyRun } from './journal/copy.js';
 export type { CopyChanges } from './journal/copy.js';
-export { type Bundles, bringFiles, bundlesOf, keepFiles } from './journal/bundles/bundles.js';
+export { type Bundles, bringFiles, bundlesOf, copyBundles, keepFiles } from './journal/bundles/bundles.js';
 export { DiskBundles } from './journal/bundles/disk.js';
 export { findServer, startServer } from './servers.js';
 export { keepServer } from './kept-server.js';

@@ -15,6 +15,6 @@ export { withImageOptions } from './read-images.js';
 export { scenarioSchema } from './schema.js';
 export { type ShareFolders, type WantedFolder, shareShape } from './share.js';
 export { didYouMean } from './similar.js';
-export { readDuration } from './spelling.js';
+export { readDuration, readSize } from './spelling.js';
 export { EXIT, UserError } from './user-error.js';
 export { isFlag } from './values.js';

@@ -1,6 +1,6 @@
 // A scenario file as plain values, written out, that still knows where each of them stood.
 
-import { basename } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { EXIT, UserError } from './user-error.js';
 import { Expansion, type Include } from './expand.js';
 import { readWhole } from './spelling.js';
@@ -74,10 +74,16 @@ export class ScenarioText implements ScenarioSource {
     const given = seed ?? readWhole(textOf(entryOf(written, 'seed')?.value ?? written));
     const texts = entryOf(written, INCLUDED);
     const known = new Map(Object.entries(texts === undefined ? {} : plain(texts.value) as Record<string, string>));
+    const keys = new Map<string, string>();
     this.find = (path, from) => {
-      const carriedText = known.get(path);
-      const found = carriedText === undefined ? include?.(path, from) : { name: path, text: carriedText };
-      if (found !== undefined) this.included.set(path, found.text);
+      // Keys are relative to the scenario, so equal paths in two folders stay apart. Older runs have them as written.
+      const parent = from === file ? undefined : keys.get(from);
+      const key = parent === undefined ? path : join(dirname(parent), path);
+      const carriedText = known.get(key) ?? known.get(path);
+      const found = carriedText === undefined ? include?.(path, from) : { name: key, text: carriedText };
+      if (found === undefined) return undefined;
+      keys.set(found.name, key);
+      this.included.set(key, found.text);
       return found;
     };
     this.root = new Expansion(typeof given === 'number' ? given : 1, this.find).root(written);

@@ -18,11 +18,14 @@ const SERIAL_BYTES = 16;
 /** RFC 5280, 4.2.1.3: bits from the left. */
 const KeyUsage = { DIGITAL_SIGNATURE: 0x80, KEY_SIGN: 0x04, CRL_SIGN: 0x02 } as const;
 
-interface Content {
+interface Issuer { readonly name: string; readonly key: Key }
+
+/** In seconds since 1970. */
+interface Validity { readonly from: number; readonly until: number }
+
+interface Content extends Validity {
   readonly subject: string;
   readonly key: Key;
-  readonly from: number;
-  readonly until: number;
   readonly extensions: readonly Buffer[];
 }
 
@@ -30,8 +33,12 @@ export interface Issued { readonly certificate: string; readonly key: string }
 
 /** The authority's own certificate. */
 export function authorityCertificate(): string {
-  const key = authorityKey();
-  return signed({ subject: AUTHORITY, key, from: VALID_FROM, until: VALID_UNTIL, extensions: [
+  return selfSigned(labAuthority(), { from: VALID_FROM, until: VALID_UNTIL });
+}
+
+export function selfSigned(issuer: Issuer, validity: Validity): string {
+  const { name, key } = issuer;
+  return signed(issuer, { subject: name, key, ...validity, extensions: [
     extension('2.5.29.19', sequence(boolean(true)), true),
     extension('2.5.29.15', bits(Buffer.from([KeyUsage.KEY_SIGN | KeyUsage.CRL_SIGN]), 1), true),
     extension('2.5.29.14', bytes(identifierOf(key))),
@@ -40,28 +47,31 @@ export function authorityCertificate(): string {
 
 /** A certificate for servers and clients. `names`: DNS names, also with `*.`, and addresses. */
 export function issue(names: readonly string[], from = VALID_FROM, until = VALID_UNTIL): Issued {
-  const key = keyFrom(`of ${names.join(' ')}`);
-  return { key: key.pem, certificate: signed({ subject: names[0]!, key, from, until, extensions: [
+  return certify(labAuthority(), names, keyFrom(`of ${names.join(' ')}`), { from, until });
+}
+
+export function certify(issuer: Issuer, names: readonly string[], key: Key, validity: Validity): Issued {
+  return { key: key.pem, certificate: signed(issuer, { subject: names[0]!, key, ...validity, extensions: [
     extension('2.5.29.19', sequence(), true),
     extension('2.5.29.15', bits(Buffer.from([KeyUsage.DIGITAL_SIGNATURE]), 7), true),
     extension('2.5.29.37', sequence(objectId('1.3.6.1.5.5.7.3.1'), objectId('1.3.6.1.5.5.7.3.2'))),
     extension('2.5.29.17', sequence(...names.map(alternativeName))),
     extension('2.5.29.14', bytes(identifierOf(key))),
-    extension('2.5.29.35', sequence(tagged(0x80, identifierOf(authorityKey())))),
+    extension('2.5.29.35', sequence(tagged(0x80, identifierOf(issuer.key)))),
   ] }) };
 }
 
-const authorityKey = (): Key => keyFrom(AUTHORITY);
+const labAuthority = (): Issuer => ({ name: AUTHORITY, key: keyFrom(AUTHORITY) });
 
-function signed({ subject, key, from, until, extensions }: Content): string {
+function signed(issuer: Issuer, { subject, key, from, until, extensions }: Content): string {
   const algorithm = sequence(objectId(ECDSA_WITH_SHA256));
   const curve = sequence(objectId('1.2.840.10045.2.1'), objectId('1.2.840.10045.3.1.7'));
   const publicKey = sequence(curve, bits(key.publicBytes));
-  const rest = [algorithm, nameOf(AUTHORITY), sequence(time(from), time(until)), nameOf(subject), publicKey,
+  const rest = [algorithm, nameOf(issuer.name), sequence(time(from), time(until)), nameOf(subject), publicKey,
     tagged(0xa3, sequence(...extensions))];
   const serial = createHash('sha256').update(Buffer.concat(rest)).digest().subarray(0, SERIAL_BYTES);
   const body = sequence(tagged(0xa0, integer(Buffer.from([2]))), integer(serial), ...rest);
-  const whole = sequence(body, algorithm, bits(authorityKey().sign(body)));
+  const whole = sequence(body, algorithm, bits(issuer.key.sign(body)));
   const lines = whole.toString('base64').replace(/.{1,64}/g, '$&\n');
   return `-----BEGIN CERTIFICATE-----\n${lines}-----END CERTIFICATE-----\n`;
 }

@@ -34,7 +34,7 @@ export async function prepareCommand(context: CommandContext, run: string, file:
 
 export interface AccountsOptions {
   readonly redis: string;
-  readonly nats: string;
+  readonly nats?: string;
   readonly out: string;
 }
 

@@ -9,8 +9,9 @@ import { EXIT, UserError, ScenarioText, readBudget, readScenarioFile, scenarioOf
 import { buildKey, sharing, mustBeWritable, writeUserFile } from '@netreel/lab';
 import { coverageLines, coverageWords, findingLines } from '../report/findings.js';
 import type { CommandContext } from './context.js';
+import type { OnOptions } from './submit.js';
 
-export interface ExploreOptions {
+export interface ExploreOptions extends OnOptions {
   readonly runs: number;
   /** Stops after so many seconds. */
   readonly time?: number;
@@ -38,7 +39,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
   if (written.ensureChecks()) context.notice(`${file} lists no checks under always: using all built-in checks`);
   const slug = slugOf(scenario.name) || 'scenario';
   const cache = new ResultCache(join(context.paths.home, 'explore', `${slug}.jsonl`), buildKey());
-  const pool = await poolFor(scenario.lab, options);
+  const pool = await poolFor(context, scenario.lab, options);
   const until = options.time === undefined ? Infinity : Date.now() + options.time * 1000;
   let interrupted = false;
   const interrupt = (): void => { interrupted = true; };
@@ -86,7 +87,9 @@ export async function exploreCommand(context: CommandContext, file: string, opti
 }
 
 /** Where the trials run. */
-async function poolFor(lab: LabSpec, { parallel }: ExploreOptions): Promise<WorkerPool> {
+async function poolFor(context: CommandContext, lab: LabSpec, options: ExploreOptions): Promise<WorkerPool> {
+  const { on, parallel } = options;
+  if (on !== undefined) return (await import('./on-workers.js')).poolOnWorkers(context, lab, options);
   return parallel === 0 ? localPool() : fastPool(lab, parallel);
 }
 

@@ -1,42 +1,33 @@
-// netreel ls: the runs that were recorded.
+// netreel ls: the recorded runs.
 
 import { formatTime } from '@netreel/sim';
-import { findLab, isOutcome, labsUp, type JournalChoice, withJournal, type Outcome } from '@netreel/lab';
+import { findLab, isOutcome, labsUp, type JournalChoice, withJournal } from '@netreel/lab';
+import { type RunListing, listingOf } from '@netreel/store';
 import type { CommandContext } from './context.js';
 import { columns } from './table.js';
 
-export async function listCommand(context: CommandContext, options: JournalChoice & { json?: boolean }): Promise<void> {
-  await withJournal(context.paths, options, context.notice, async (journal) => {
-    const rows: {
-      readonly manifest: Awaited<ReturnType<typeof journal.runs>>[number];
-      readonly outcome: Outcome | undefined;
-    }[] = [];
-    // What a killed lab left behind is told of.
-    await findLab(context.paths, context.notice);
-    const live = new Set(labsUp(context.paths).map((lab) => lab.run));
-    const damaged = new Set<string>();
-    const verdictOf = (run: string, outcome: Outcome | undefined): string =>
-      outcome?.verdict ?? (live.has(run) ? 'live' : damaged.has(run) ? 'damaged' : 'unfinished');
+export async function listCommand(context: CommandContext,
+  options: JournalChoice & { readonly json?: boolean; readonly store?: string }): Promise<void> {
+  const store = options.store === undefined ? undefined : await (await import('./stored.js')).openStore(options.store);
+  const listings = await (store?.listings(context.notice) ?? journalListings(context, options));
+  if (options.json === true) return context.out(`${JSON.stringify(listings)}\n`);
+  context.out(columns([['RUN', 'MODE', 'SEED', 'VERDICT', 'LIVED', 'EVENTS', 'HISTORY'],
+    ...listings.map(({ run, mode, seed, verdict, virtualNs, events, history }) => [run, mode, String(seed), verdict,
+      ...(history === '' ? ['-', '-', '-'] : [formatTime(virtualNs), String(events), history.slice(0, 19)])])]));
+}
+
+function journalListings({ paths, notice }: CommandContext, choice: JournalChoice): Promise<RunListing[]> {
+  return withJournal(paths, choice, notice, async (journal) => {
+    // Reports and cleans up after a lab that was killed.
+    await findLab(paths, notice);
+    const live = new Set(labsUp(paths).map((lab) => lab.run));
+    const listings: RunListing[] = [];
     for (const manifest of await journal.runs()) {
-      // A lab that is up has not ended, and what it wrote in weeks takes long to look through.
-      const outcome = live.has(manifest.run) ? undefined : await journal.summary(manifest.run);
-      if (outcome !== undefined && !isOutcome(outcome)) damaged.add(manifest.run);
-      rows.push({ manifest, outcome: isOutcome(outcome) ? outcome : undefined });
+      // A live lab has no summary, and looking for one would scan its whole history.
+      const summary = live.has(manifest.run) ? undefined : await journal.summary(manifest.run);
+      const verdict = live.has(manifest.run) ? 'live' : summary === undefined ? 'unfinished' : 'damaged';
+      listings.push(listingOf(manifest, isOutcome(summary) ? summary : { verdict }));
     }
-    if (options.json === true) {
-      context.out(`${JSON.stringify(rows.map(({ manifest, outcome }) => ({
-        run: manifest.run, name: manifest.name, createdAt: manifest.createdAt, seed: manifest.seed, mode: manifest.mode,
-        verdict: verdictOf(manifest.run, outcome), virtualNs: outcome?.virtualNs ?? 0,
-        events: outcome?.events ?? 0, history: outcome?.history ?? '' })))}\n`);
-      return;
-    }
-    const table = [
-      ['RUN', 'MODE', 'SEED', 'VERDICT', 'LIVED', 'EVENTS', 'HISTORY'],
-      ...rows.map(({ manifest, outcome }) => [
-        manifest.run, manifest.mode, String(manifest.seed), verdictOf(manifest.run, outcome),
-        outcome === undefined ? '-' : formatTime(outcome.virtualNs),
-        outcome === undefined ? '-' : String(outcome.events),
-        outcome === undefined ? '-' : outcome.history.slice(0, 19)])];
-    context.out(columns(table));
+    return listings;
   });
 }

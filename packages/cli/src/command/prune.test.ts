@@ -58,13 +58,13 @@ describe('deleting runs', () => {
     const state = join(home.folder, 'live.json');
     writeFileSync(state, JSON.stringify({ pid: process.pid, run: two }));
     await expect(home.run((context) => removeCommand(context, ['two']))).rejects.toThrow(`the lab that is up writes`);
-    expect((await home.run((context) => pruneCommand(context, { keep: 0 }))).text).toBe('no run is to go\n');
+    expect((await home.run((context) => pruneCommand(context, { keep: 0 }))).text).toBe('no runs to delete\n');
     writeFileSync(state, '');
   });
 
   it('only tells what would go when asked to', async () => {
     const told = await home.run((context) => pruneCommand(context, { keep: 0, dryRun: true }));
-    expect(told.text).toMatch(/^two-\S+ +1970-01-01 +[\d.]+ kB\n1 run would go and give back [\d.]+ kB\n$/);
+    expect(told.text).toMatch(/^two-\S+ +1970-01-01 +[\d.]+ kB\nwould delete 1 run and free [\d.]+ kB\n$/);
     expect(await runs()).toHaveLength(1);
     await home.run((context) => pruneCommand(context, { keep: 0 }));
     expect(await runs()).toEqual([]);

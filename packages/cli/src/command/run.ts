@@ -1,59 +1,83 @@
-// netreel run FILE: a scenario to its end, recorded, judged.
+// netreel run FILE: runs a scenario, records it and evaluates its checks. Several files make a batch.
 
-import type { StepResult } from '@netreel/world';
-import { fileWord, netreelLine, conductAndRecord, missedFolders, runAndRecord, mustBeWritable, sharing,
-  writeUserFile } from '@netreel/lab';
-import { EXIT, UserError, readScenarioFile } from '@netreel/scenario';
+import { statSync } from 'node:fs';
+import type { Scenario, StepResult } from '@netreel/world';
+import { type RunObserver, conductAndRecord, missedFolders, runAndRecord, mustBeWritable, sharing } from '@netreel/lab';
+import type { RunResult } from '@netreel/queue';
+import { EXIT, readScenarioFile } from '@netreel/scenario';
 import { junitXml } from '../report/junit.js';
 import { outcomeLines } from '../report/outcome.js';
-import { type StepPrinter, stepPrinter } from '../report/steps.js';
+import { stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
+import { reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
+import type { OnOptions } from './submit.js';
 
-export interface RunOptions {
+export interface RunOptions extends OnOptions {
   readonly mode: 'embedded' | 'processes';
   readonly seed?: number;
   readonly json?: boolean;
-  /** Files for the page that shows the run, and for build servers. */
+  /** A file; for a batch, a folder. */
   readonly html?: string;
   readonly junit?: string;
+  readonly parallel?: number;
+  readonly exclude?: readonly string[];
+  readonly store?: string;
+  readonly fetch?: boolean;
 }
 
-export async function runCommand(context: CommandContext, file: string, options: RunOptions): Promise<void> {
+export async function runCommand(context: CommandContext, names: readonly string[],
+  options: RunOptions): Promise<void> {
+  if (names.length === 1 && options.exclude === undefined && !namesMany(names[0]!)) {
+    return runOne(context, names[0]!, options);
+  }
+  return (await import('./run-batch.js')).runBatch(context, names, options);
+}
+
+/** A folder, or a pattern that the shell did not expand. */
+function namesMany(name: string): boolean {
+  try {
+    return statSync(name).isDirectory();
+  } catch {
+    return /[*?[{]/.test(name);
+  }
+}
+
+async function runOne(context: CommandContext, file: string, options: RunOptions): Promise<void> {
   const { scenario, text } = readScenarioFile(file, options.seed, sharing(context));
   missedFolders(file, scenario).forEach(context.notice);
   for (const report of [options.html, options.junit]) if (report !== undefined) mustBeWritable(report);
-  // For programs standard output is one object; what people read goes beside it.
+  // With --json, standard output holds only the object.
   const write = options.json === true ? context.err : context.out;
   const steps = stepPrinter(write, context.colour, scenario.steps.length);
   const results: StepResult[] = [];
-  const printer: StepPrinter = { notice: (notice) => steps.notice(notice), result: (result) => {
-    results.push(result);
-    steps.result(result);
-  } };
-  const outcome = options.mode === 'embedded' ? await runAndRecord(context, scenario, text, printer)
-    : await conductAndRecord(context, scenario, text, printer);
-  const reproduce = netreelLine('run', fileWord(file), '--seed', String(outcome.seed));
+  const ran = await execute(context, scenario, text, options, {
+    notice: (notice) => steps.notice(notice),
+    result: (result) => {
+      results.push(result);
+      steps.result(result);
+    } });
+  const { outcome, worker, store } = ran;
+  const reproduce = reproduceLine(file, outcome);
   write(`${outcomeLines(outcome, reproduce).join('\n')}\n`);
-  if (options.json === true) context.out(`${JSON.stringify(outcome)}\n`);
-  context.exit(outcome.verdict === 'held' ? EXIT.held : EXIT.failed);
-  await writeReports(options, {
-    junit: () => junitXml(scenario.name, outcome, reproduce),
-    html: async () => (await import('../report/html.js')).htmlReport(context.paths, { name: scenario.name,
-      lab: scenario.lab, outcome, reproduce, results: results.sort((a, b) => a.index - b.index) }),
-  }, outcome.verdict === 'failed' ? context.notice : undefined);
+  if (worker !== undefined) write(`worker   ${worker}\n`);
+  if (store !== undefined) write(`store    ${store}\n`);
+  if (options.json === true) context.out(`${JSON.stringify(resultJson(ran))}\n`);
+  const status = outcome.verdict === 'held' ? EXIT.held : EXIT.failed;
+  context.exit(status);
+  await writeReport(context, status, options.junit, () => junitXml([{ name: scenario.name, outcome, reproduce }]));
+  await writeReport(context, status, options.html, () => runPage(context, file, scenario, outcome, results));
 }
 
-/** `notice`: hears of a report that could not be written, where the run has a worse status already. */
-async function writeReports(files: Pick<RunOptions, 'html' | 'junit'>,
-  texts: Readonly<Record<'html' | 'junit', () => string | Promise<string>>>,
-  notice: ((text: string) => void) | undefined): Promise<void> {
-  for (const kind of ['junit', 'html'] as const) {
-    const file = files[kind];
-    try {
-      if (file !== undefined) writeUserFile(file, await texts[kind]());
-    } catch (error) {
-      if (notice === undefined || !(error instanceof UserError)) throw error;
-      notice(error.message);
-    }
+async function execute(context: CommandContext, scenario: Scenario, text: string, options: RunOptions,
+  observer: RunObserver): Promise<RunResult> {
+  const { mode } = options;
+  if (options.on === undefined && options.store === undefined) {
+    const record = mode === 'embedded' ? runAndRecord : conductAndRecord;
+    return { outcome: await record(context, scenario, text, observer) };
   }
+  const runner = await (await import('./runner.js')).openRunner(context, options);
+  return runner.run({ kind: 'run', name: scenario.name, lab: scenario.lab, text, mode, steps: true }, (progress) => {
+    if (progress.type === 'step') observer.result(progress.result);
+    else if (progress.type === 'notice') observer.notice(progress.text);
+  }).finally(() => runner.close());
 }

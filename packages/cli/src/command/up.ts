@@ -8,8 +8,11 @@ import { netreelLine, askControl, startDetached, findLab, findOwnLab, labWords, 
 import { EXIT, UserError, readScenario, readScenarioFile, withImageOptions } from '@netreel/scenario';
 import type { Scenario } from '@netreel/world';
 import type { CommandContext } from './context.js';
+import type { OnOptions } from './submit.js';
 
-export interface UpOptions {
+export interface UpOptions extends OnOptions {
+  /** With `on`: the lab's lifetime in milliseconds. */
+  readonly for?: number;
   readonly hosts?: number;
   readonly mode: 'embedded' | 'processes';
   readonly pace: '1x' | 'max';
@@ -43,13 +46,14 @@ const HOSTS_LISTED = 20;
 const LOOK_AGAIN_MS = 20;
 
 export async function upCommand(context: CommandContext, file: string | undefined, options: UpOptions): Promise<void> {
-  await mustBeDown(context);
+  if (options.on === undefined) await mustBeDown(context);
   const { scenario: read, text } = labFor(context, file, options);
   // The age of the engines and the ports that they reach are part of the lab: the run replays with them.
   const scenario = { ...read, ...(options.steps === false ? { steps: [], meanwhile: [] } : {}),
     lab: { ...read.lab, ...(options.api === API_VERSION ? {} : { apiVersion: options.api }),
     ...(options.images === undefined ? {} : { images: withImageOptions(read.lab.images, options.images) }),
     ...(options.open === undefined ? {} : { userPorts: options.open }) } };
+  if (options.on !== undefined) return (await import('./up-remote.js')).upOnWorker(context, scenario, text, options);
   const settings = liveOptions({ ...options, api: scenario.lab.apiVersion ?? options.api });
   if (options.detach === true) return detach(context);
   await stayUp(context, await LiveService.start(context.paths, scenario, text, settings, context.notice));

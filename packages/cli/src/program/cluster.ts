@@ -24,10 +24,10 @@ export function addCluster(program: Command, context: CommandContext): void {
     cluster.command(service).description(description)
       .action(async () => (await import('../command/cluster-service.js')).serviceCommand(context, service));
   }
-  cluster.command('accounts').argument('<nodes...>', 'the nodes of each agent, such as host1 host2 overlay,router')
+  cluster.command('accounts').argument('[nodes...]', 'the nodes of each agent, such as host1 host2 overlay,router')
     .description('write Redis and NATS users with least privilege, and an environment file for each')
     .requiredOption('--redis <url>', 'the address of Redis, without credentials')
-    .requiredOption('--nats <url>', 'the address of NATS, without credentials')
+    .option('--nats <url>', 'the address of NATS, without credentials; workers do not need it')
     .requiredOption('-o, --out <folder>', 'where to write; accounts that are already there keep their passwords')
     .action(async (agents: string[], options: AccountsOptions) =>
       (await commands()).accountsCommand(context, agents, options));

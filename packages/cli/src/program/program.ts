@@ -9,6 +9,7 @@ import { addLive } from './live.js';
 import { addReading } from './reading.js';
 import { addRuns } from './runs.js';
 import { addTransfer } from './transfer.js';
+import { addWorkers } from './workers.js';
 
 /** Every command with its arguments and options. `behind`: the words after a `--`, which are another program's. */
 export function programOf(context: CommandContext, behind: readonly string[] = []): Command {
@@ -29,6 +30,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
   addReading(program, context, behind);
   addRealEngines(program, context);
   addTransfer(program, context);
+  addWorkers(program, context);
   for (const command of program.commands) command.helpGroup(groupOf(command.name()));
   // Of the command that tells about commands, which commander adds by itself.
   program.commandsGroup(OTHER).helpCommand(true);
@@ -41,7 +43,8 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Scenarios:': ['run', 'check', 'explore', 'schema', 'tour'],
   'Real clusters:': ['clone', 'agree', 'record'],
   'Files:': ['export', 'import', 'ca'],
-  [OTHER]: ['cluster', 'completion'],
+  'Many machines:': ['worker', 'workers', 'cluster'],
+  [OTHER]: ['completion'],
 };
 
 /** Where `--help` lists a command: what is in no other group is about recorded runs. */

@@ -19,7 +19,8 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .action(async (options) => (await import('../command/ls.js')).listCommand(context, options));
   program.command('rm').argument('<run...>')
     .description('delete recorded runs; deletes none if one of them does not exist')
-    .action(async (runs: string[]) => (await import('../command/prune.js')).removeCommand(context, runs));
+    .action(async (runs: string[], { store }: PruneOptions) =>
+      (await import('../command/prune.js')).removeCommand(context, runs, store));
   program.command('prune')
     .description('delete old runs; by default those older than 7d that are not among the newest 20')
     .option('--older-than <age>', 'delete only runs older than this, such as 7d or 12h', ageMs)

@@ -10,15 +10,15 @@ import type { RunOptions } from '../command/run.js';
 import { mode, redis, seconds, seed } from './arguments.js';
 
 export function addRuns(program: Command, context: CommandContext): void {
-  program.command('run').argument('<file>', 'a scenario')
+  program.command('run').argument('<file...>', 'a scenario; several files, a folder or a pattern make a batch')
     .description('run a scenario and evaluate its checks')
     .addOption(mode().default('embedded'))
     .option('--seed <number>', 'override the seed of the file', seed)
     .option('--json', 'print the result as one JSON object on the last line')
-    .option('--html <file>', 'write an HTML report')
+    .option('--html <file>', 'write an HTML report; for a batch, one per run into this folder')
     .option('--junit <file>', 'write the checks as JUnit XML')
-    .action(async (file: string, options: RunOptions) =>
-      (await import('../command/run.js')).runCommand(context, file, options));
+    .action(async (files: string[], options: RunOptions) =>
+      (await import('../command/run.js')).runCommand(context, files, options));
   program.command('check').argument('<files...>', 'scenarios')
     .description('validate scenario files without running them')
     .option('--seed <number>', 'override the seed of the file', seed)

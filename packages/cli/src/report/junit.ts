@@ -2,7 +2,36 @@
 
 import type { Outcome } from '@netreel/lab';
 
-export function junitXml(name: string, outcome: Outcome, reproduce: string): string {
+interface RunSuite { readonly name: string; readonly outcome: Outcome; readonly reproduce: string }
+/** A scenario that has no result. */
+interface ErrorSuite { readonly name: string; readonly error: string }
+
+export function junitXml(suites: readonly (RunSuite | ErrorSuite)[]): string {
+  const outcomes = suites.flatMap((suite) => ('outcome' in suite ? [suite.outcome] : []));
+  const checks = outcomes.flatMap((outcome) => outcome.checks);
+  const errors = suites.length - outcomes.length;
+  const seconds = (outcomes.reduce((sum, { wallMs }) => sum + wallMs, 0) / 1000).toFixed(3);
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites tests="${checks.length + errors}" failures="${checks.filter(({ held }) => !held).length}"${
+      errors === 0 ? '' : ` errors="${errors}"`} time="${seconds}">`,
+    ...suites.flatMap((suite) => ('outcome' in suite ? runSuite(suite) : errorSuite(suite))),
+    '</testsuites>',
+    '',
+  ].join('\n');
+}
+
+function errorSuite({ name, error }: ErrorSuite): string[] {
+  return [
+    `  <testsuite name="${escaped(name)}" tests="1" failures="0" errors="1" time="0">`,
+    `    <testcase classname="${escaped(name)}" name="the scenario runs">`,
+    `      <error message="${escaped(error.split('\n')[0]!)}">${escaped(error)}</error>`,
+    '    </testcase>',
+    '  </testsuite>',
+  ];
+}
+
+function runSuite({ name, outcome, reproduce }: RunSuite): string[] {
   const { checks } = outcome;
   const failed = checks.filter(({ held }) => !held).length;
   const seconds = (outcome.wallMs / 1000).toFixed(3);
@@ -14,8 +43,6 @@ export function junitXml(name: string, outcome: Outcome, reproduce: string): str
       '    </testcase>';
   });
   return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites tests="${checks.length}" failures="${failed}" time="${seconds}">`,
     `  <testsuite name="${escaped(name)}" tests="${checks.length}" failures="${failed}" time="${seconds}">`,
     '    <properties>',
     ...Object.entries({ run: outcome.run, seed: outcome.seed, history: outcome.history }).map(([key, value]) =>
@@ -23,9 +50,7 @@ export function junitXml(name: string, outcome: Outcome, reproduce: string): str
     '    </properties>',
     ...cases,
     '  </testsuite>',
-    '</testsuites>',
-    '',
-  ].join('\n');
+  ];
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };

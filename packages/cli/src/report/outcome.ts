@@ -9,8 +9,7 @@ export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
   const held = outcome.checks.length - failed.length;
   return [
     '',
-    ...failed.flatMap((check) => [`✗ ${check.name}: ${check.detail}`,
-      ...(check.because ?? []).map((line) => `      because ${line}`)]),
+    ...failureLines(outcome),
     `${outcome.verdict === 'held' ? '✓' : '✗'} ${held} checks held, ${failed.length} failed`,
     ...(failed.length === 0 || reproduce === undefined ? [] : [`again    ${reproduce}`]),
     `run      ${outcome.run}`,
@@ -19,4 +18,10 @@ export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
     `events   ${outcome.events} records, ${outcome.frames} frames over the underlay`,
     `history  ${outcome.history}`,
   ];
+}
+
+/** Each check that failed, with its causes. */
+export function failureLines({ checks }: Outcome): string[] {
+  return checks.filter(({ held }) => !held).flatMap((check) => [`✗ ${check.name}: ${check.detail}`,
+    ...(check.because ?? []).map((line) => `      because ${line}`)]);
 }

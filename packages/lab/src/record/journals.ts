@@ -85,8 +85,9 @@ export async function withRun<T>(paths: Paths, choice: JournalChoice, reference:
   });
 }
 
-/** Finds a run by its name, an unambiguous beginning of it, or `last`. */
-export async function runNamed(journal: Journal, reference: string): Promise<string> {
+/** Finds a run by its name, an unambiguous beginning of it, or `last`. `listedWith`: options of `ls`, for the hint. */
+export async function runNamed(journal: { runs(): Promise<readonly { readonly run: string }[]> }, reference: string,
+  listedWith: readonly string[] = []): Promise<string> {
   const runs = (await journal.runs()).map((manifest) => manifest.run);
   const last = runs[runs.length - 1];
   if (reference === 'last' && last !== undefined) return last;
@@ -96,5 +97,5 @@ export async function runNamed(journal: Journal, reference: string): Promise<str
   if (matching.length > 1) throw new UserError(EXIT.missing,
     `${reference} is the beginning of ${matching.length} runs: ${matching.join(', ')}`);
   throw new UserError(EXIT.missing, runs.length === 0 ? `no run ${reference}: nothing is recorded yet`
-    : `no run ${reference}; \`${netreelLine('ls')}\` shows those there are`);
+    : `no run ${reference}; \`${netreelLine('ls', ...listedWith)}\` shows those there are`);
 }

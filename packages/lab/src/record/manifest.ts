@@ -12,13 +12,13 @@ import { payloadBudget } from './payload-budget.js';
 
 /** Makes the run in the journal, named after the scenario and the moment. */
 export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, scenario: Pick<Scenario, 'name' | 'lab'>,
-  text: string, mode: string, now: Date, forks?: readonly RunFork[]): Promise<RunManifest> {
+  text: string, mode: string, now: Date, forks?: readonly RunFork[], suffix = ''): Promise<RunManifest> {
   // A wrong setting is reported before the run exists.
   payloadBudget(scenario.lab);
   const slug = scenario.name.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '').slice(0, 40) || 'run';
   const stamp = now.toISOString().replace(/[-:]/g, '').replace('T', '-').slice(0, 15);
   for (let attempt = 1; ; attempt++) {
-    const run = `${slug}-${stamp}${attempt === 1 ? '' : `-${attempt}`}`;
+    const run = `${slug}-${stamp}${suffix}${attempt === 1 ? '' : `-${attempt}`}`;
     const manifest = { ...newManifest(run, scenario, text, mode, now), ...(forks === undefined ? {} : { forks }) };
     try {
       await journal.create(manifest);

@@ -16,12 +16,16 @@ import { type Conducted, type LabProcesses, RunServers, conductProcesses, journa
 export interface RecordingContext {
   readonly paths: Paths;
   readonly notice: (text: string) => void;
+  /** Ends the run's name, to make it unique among machines. */
+  readonly suffix?: string;
 }
 
 /** Hears of each step as it ends, and of what the run waits for. */
 export interface RunObserver {
   result(result: StepResult): void;
   notice(text: string): void;
+  /** Called at the end of a run in one process. */
+  simulated?(windows: number): void;
 }
 
 /** In this process, into the file journal. */
@@ -30,9 +34,10 @@ export async function runAndRecord(context: RecordingContext, scenario: Scenario
   const startedMs = Date.now();
   const journal = threadedJournal({ kind: 'files', directory: context.paths.runs }, { report: context.notice });
   try {
-    const manifest = await createRun(journal, scenario, text, 'embedded', new Date());
+    const manifest = await createRun(journal, scenario, text, 'embedded', new Date(), undefined, context.suffix);
     const index = new BackgroundIndex({ paths: context.paths, run: manifest.run });
     const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result));
+    observer.simulated?.(lived.windows);
     const checks = await withCauses(context.paths, journal, manifest.run,
       await evaluate(scenario, lived.results, lived.ending, lived.until, journal, manifest.run));
     const outcome = outcomeOf(manifest, 'embedded', checks, { ...lived, wallMs: Date.now() - startedMs });
@@ -52,7 +57,7 @@ export async function conductAndRecord(context: RecordingContext, scenario: Scen
   const journal = journalOf(servers);
   try {
     const manifest = await createRun(namedAsIn(context.paths.runs, journal), scenario, text, 'processes',
-      new Date());
+      new Date(), undefined, context.suffix);
     const results: StepResult[] = [];
     const onResult = (result: StepResult): void => {
       results.push(result);

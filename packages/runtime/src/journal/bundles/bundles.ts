@@ -12,7 +12,7 @@ export interface Bundles {
 }
 
 /** The bundles of a run, by digest. */
-export function bundlesOf({ lab }: Pick<RunManifest, 'lab'>): readonly string[] {
+export function bundlesOf({ lab }: { readonly lab: RunManifest['lab'] | LabSpec }): readonly string[] {
   const { sharedFolders = [] } = lab as unknown as LabSpec;
   return [...new Set(sharedFolders.flatMap(({ digest, parts }) => [digest, ...parts]))];
 }

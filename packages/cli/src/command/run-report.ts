@@ -1,0 +1,31 @@
+// What a single run and a batch report in the same way.
+
+import { type Outcome, fileWord, netreelLine, writeUserFile } from '@netreel/lab';
+import type { RunResult } from '@netreel/queue';
+import { EXIT, UserError } from '@netreel/scenario';
+import type { Scenario, StepResult } from '@netreel/world';
+import type { CommandContext } from './context.js';
+
+export const reproduceLine = (file: string, { seed }: Outcome): string =>
+  netreelLine('run', fileWord(file), '--seed', String(seed));
+
+export const resultJson = ({ outcome, ...where }: RunResult): object => ({ ...outcome, ...where });
+
+/** Needs the run's history in the home folder. */
+export async function runPage({ paths }: CommandContext, file: string, { name, lab }: Pick<Scenario, 'name' | 'lab'>,
+  outcome: Outcome, results: readonly StepResult[]): Promise<string> {
+  return (await import('../report/html.js')).htmlReport(paths,
+    { name, lab, outcome, reproduce: reproduceLine(file, outcome),
+      results: [...results].sort((a, b) => a.index - b.index) });
+}
+
+/** A report that cannot be written decides the exit status only if `status` is success. */
+export async function writeReport({ notice }: CommandContext, status: number, file: string | undefined,
+  text: () => string | Promise<string>): Promise<void> {
+  try {
+    if (file !== undefined) writeUserFile(file, await text());
+  } catch (error) {
+    if (status === EXIT.held || !(error instanceof UserError)) throw error;
+    notice(error.message);
+  }
+}

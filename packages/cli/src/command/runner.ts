@@ -1,0 +1,16 @@
+// Chooses where scenarios run when they do not run in this process.
+
+import { availableParallelism } from 'node:os';
+import { type ScenarioRunner, localRunner } from '@netreel/queue';
+import { RunStore } from '@netreel/store';
+import type { CommandContext } from './context.js';
+import type { RunOptions } from './run.js';
+import { interruption } from './submit.js';
+
+export async function openRunner(context: CommandContext, options: RunOptions): Promise<ScenarioRunner> {
+  if (options.on !== undefined) return (await import('./on-workers.js')).runnerOnWorkers(context, options);
+  const store = options.store === undefined ? undefined : await RunStore.openForWriting(options.store);
+  // Runs over processes share the Redis data of the home folder.
+  const parallel = options.mode === 'processes' ? 1 : options.parallel ?? availableParallelism();
+  return localRunner(context.paths, parallel, store, interruption());
+}

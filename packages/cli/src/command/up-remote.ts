@@ -1,0 +1,38 @@
+// netreel up --on: places a live lab on a worker, and prints the environment that reaches it.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { shellWord } from '@netreel/lab';
+import { placeLab } from '@netreel/queue';
+import { checkName } from '@netreel/runtime';
+import type { Scenario } from '@netreel/world';
+import { privateCredentials } from '../certificate/private.js';
+import type { CommandContext } from './context.js';
+import { interruption, submitOptions } from './submit.js';
+import { columns } from './table.js';
+import type { UpOptions } from './up.js';
+
+const DEFAULT_LIFETIME_MS = 3_600_000;
+
+/** Each side makes its own key, so that only certificates pass through Redis. */
+export async function upOnWorker(context: CommandContext, scenario: Scenario, text: string,
+  options: UpOptions): Promise<void> {
+  const { mode, pace, api, swarm = false } = options;
+  const client = privateCredentials('client');
+  const lab = await placeLab(submitOptions(context, options, interruption()), { kind: 'lab', text,
+    name: scenario.name, lab: scenario.lab, playsSteps: scenario.steps.length + (scenario.meanwhile?.length ?? 0) > 0,
+    options: { mode, pace, apiVersion: scenario.lab.apiVersion ?? api, swarm },
+    lifetimeMs: options.for ?? DEFAULT_LIFETIME_MS, clientAuthority: client.authority });
+  checkName('run', lab.run);
+  const folder = join(context.paths.home, 'remote', lab.run);
+  const exports = Object.entries({ DOCKER_HOST: Object.values(lab.hosts)[0]!, DOCKER_TLS_VERIFY: '1',
+    DOCKER_CERT_PATH: folder, NETREEL_URL: lab.console })
+    .map(([name, value]) => `export ${name}=${shellWord(value)}\n`).join('');
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const files = { 'ca.pem': lab.serverAuthority, 'cert.pem': client.certificate, 'key.pem': client.key, env: exports };
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content, { mode: 0o600 });
+  context.err(`${lab.run} is up on ${lab.worker} until ${lab.endsAt}\n${columns([...Object.entries(lab.hosts),
+    ['console', lab.console], ['store', lab.store], ['other shells', `. ${shellWord(join(folder, 'env'))}`]]
+    .map((row) => ['', ...row]))}`);
+  context.out(exports);
+}

@@ -1,0 +1,123 @@
+// Commands and options for many runs: batches, workers, `--on` and `--store`.
+
+import { readSize } from '@netreel/scenario';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { CommandContext } from '../command/context.js';
+import type { WorkerOptions } from '../command/worker.js';
+import { ageMs, port, seed } from './arguments.js';
+
+const STORE = 'a folder or s3://BUCKET/PREFIX';
+const NEED_ON = ['--priority', '--wait', '--no-fetch', '--for'];
+const HOUR_MS = 3_600_000;
+/** Node's timers overflow after 24.8 days. */
+const TIMEOUT_MAX_MS = 21 * 24 * HOUR_MS;
+
+/** Call it last: it adds options to the commands that exist. */
+export function addWorkers(program: Command, context: CommandContext): void {
+  const named = (name: string): Command => program.commands.find((command) => command.name() === name)!;
+  for (const name of ['run', 'explore', 'up']) addSubmitOptions(named(name));
+  named('run')
+    .option('--exclude <pattern>', 'leave a file, folder or pattern out of the batch; repeatable',
+      (pattern: string, before: readonly string[] = []) => [...before, pattern])
+    .addOption(new Option('--parallel <number>', 'scenarios of a batch at once (default: one per core)')
+      .argParser(between(1, 1024)).conflicts('on'))
+    .addOption(new Option('--no-fetch', 'with --on: leave histories in the workers\' store').conflicts('html'))
+    .addOption(new Option('--store <location>', `also upload each run to ${STORE}`).conflicts('on'));
+  named('up').option('--for <duration>', 'with --on: end the lab after this time (default: 1h)', timeoutMs);
+  // These refer to the submitter's machine, or are the worker's to choose.
+  named('up').options.find(({ long }) => long === '--on')!
+    .conflicts(['tcp', 'tls', 'consoleListen', 'console', 'open', 'real', 'inspect', 'name']);
+  for (const name of ['ls', 'rm', 'prune']) {
+    named(name).option('--store <location>', `act on the runs in ${STORE}`);
+  }
+  named('prune').option('--max-size <size>', 'delete only as many of the oldest runs as exceed this total', bytes);
+  for (const command of program.commands) addStoreSource(command, context);
+  addWorker(program, context);
+  program.command('workers')
+    .description('list the workers of a queue')
+    .requiredOption('--on <url>', 'the Redis that holds the queue')
+    .option('--json', 'print JSON')
+    .action(async (options) => (await import('../command/workers.js')).workersCommand(context, options));
+}
+
+function addSubmitOptions(command: Command): void {
+  command
+    .option('--on <url>', 'execute on the workers of this Redis')
+    .option('--priority <number>', 'with --on: 1 runs first, 100 last (default: 50; 60 for explore)', between(1, 100))
+    .option('--wait <duration>', 'with --on: how long to wait while no worker is available (default: 5m)', ageMs)
+    .hook('preAction', () => {
+      const stray = command.options.find((option) => NEED_ON.includes(option.long!)
+        && command.getOptionValueSource(option.attributeName()) === 'cli');
+      if (stray !== undefined && command.getOptionValue('on') === undefined) {
+        command.error(`error: ${stray.long} needs --on`);
+      }
+    });
+}
+
+/** Commands that read runs download them first, and then find them in the home folder. */
+function addStoreSource(command: Command, context: CommandContext): void {
+  const places = command.registeredArguments
+    .flatMap((argument, place) => (argument.name() === 'run' && !argument.variadic ? [place] : []));
+  if (places.length === 0) return;
+  command.option('--store <location>', `download the run from ${STORE}`)
+    .hook('preAction', async () => {
+      const { store } = command.opts<{ store?: string }>();
+      if (store === undefined) return;
+      // The environment may name a Redis journal.
+      command.setOptionValue('redis', undefined);
+      const { fetchRun } = await import('../command/stored.js');
+      for (const place of places) {
+        command.processedArgs[place] = await fetchRun(context, store, command.processedArgs[place] ?? 'last');
+      }
+    });
+}
+
+function addWorker(program: Command, context: CommandContext): void {
+  const duration = (flags: string, help: string, preset: string): Option =>
+    new Option(`${flags} <duration>`, help).argParser(timeoutMs).default(timeoutMs(preset), preset);
+  program.command('worker')
+    .description('execute the runs, searches and labs that are submitted with --on')
+    .addOption(new Option('--redis <url>', 'the Redis that holds the queue').env('NETREEL_REDIS').makeOptionMandatory())
+    .option('--parallel <number>', 'jobs at once (default: one per core)', between(0, 1024))
+    .option('--name <name>', 'shown to submitters, in logs and in metrics (default: the host name)')
+    .option('--store <location>', `keep runs in ${STORE} (default: store in the home folder, up to 2GB)`)
+    .option('--max-age <age>', 'delete stored runs older than this, such as 14d', ageMs)
+    .option('--max-runs <number>', 'delete the oldest stored runs beyond this count', seed)
+    .option('--max-size <size>', 'delete the oldest stored runs beyond this total, such as 50GB', bytes)
+    .addOption(new Option('--metrics <[address:]port>', 'serve /healthz, /readyz and /metrics').env('NETREEL_METRICS'))
+    .addOption(new Option('--log <level>', 'detail of the JSON log on standard error')
+      .choices(['silent', 'error', 'warn', 'info', 'debug']).default('info').env('NETREEL_LOG'))
+    .addOption(duration('--job-timeout', 'end a job after this much wall time', '1h'))
+    .addOption(duration('--stall-timeout', 'requeue the jobs of a worker that is silent for this long', '30s'))
+    .addOption(duration('--grace', 'after SIGTERM, let jobs finish for this long before requeuing them', '20s'))
+    .option('--labs <number>', 'live labs at once', between(0, 1024), 0)
+    .option('--lab-host <name>', 'name or address at which clients reach labs (default: the host name)')
+    .option('--lab-listen <address>', 'address that labs bind (default: --lab-host if an address, else 0.0.0.0)')
+    .addOption(new Option('--lab-ports <first-last>', 'a lab takes one port per host and one for its console')
+      .argParser(portRange).default([23760, 23959], '23760-23959'))
+    .addOption(duration('--lab-timeout', 'the longest --for of a lab', '24h'))
+    .action(async (options: WorkerOptions) => (await import('../command/worker.js')).workerCommand(context, options));
+}
+
+const between = (least: number, most: number) => (text: string): number => {
+  if (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
+  throw new InvalidArgumentError(`expected ${least} to ${most}`);
+};
+
+function timeoutMs(text: string): number {
+  const ms = Math.round(ageMs(text));
+  if (ms < 1_000 || ms > TIMEOUT_MAX_MS) throw new InvalidArgumentError('expected 1s to 21d');
+  return ms;
+}
+
+function bytes(text: string): number {
+  const size = readSize(text);
+  if (typeof size !== 'number') throw new InvalidArgumentError('expected a size with a unit, such as 500MB or 50GB');
+  return size;
+}
+
+function portRange(text: string): readonly [number, number] {
+  const [first = 0, last = 0, ...more] = text.split('-').map(port);
+  if (last <= first || more.length > 0) throw new InvalidArgumentError('expected a range, such as 23760-23959');
+  return [first, last];
+}

@@ -1,0 +1,58 @@
+// Executes one task in this process.
+
+import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { executeBatch } from '@netreel/explore';
+import { type LabStatus, LiveService, type Paths, type RunObserver, askControl, conductAndRecord, runAndRecord,
+  testBed, withJournal } from '@netreel/lab';
+import { isKept, keepBundle } from '@netreel/protocol';
+import { readScenario } from '@netreel/scenario';
+import { type PackedRun, packRun } from '@netreel/store';
+import type { LabTask, RunTask } from '../task.js';
+import type { ProcessMessage, ProcessRequest, ProcessResults } from './request.js';
+
+type Send = (message: ProcessMessage) => void;
+
+export async function execute(request: ProcessRequest, send: Send): Promise<ProcessResults[keyof ProcessResults]> {
+  const { task, files, filesFolder } = request;
+  for (const digest of files) if (!isKept(digest)) keepBundle(digest, readFileSync(join(filesFolder, digest)));
+  switch (task.kind) {
+    case 'run': return executeRun(task, request, send);
+    case 'trials': return executeBatch(task.batch);
+    case 'lab': return executeLab(task, request, send);
+  }
+}
+
+async function executeRun({ name, lab, text, mode, steps }: RunTask, { paths, forStore }: ProcessRequest,
+  send: Send): Promise<ProcessResults['run']> {
+  const notice = (line: string): void => send({ type: 'notice', text: line });
+  const scenario = { ...readScenario(name, text, lab.seed), lab };
+  let windows = 0;
+  const observer: RunObserver = { notice, result: (result) => { if (steps) send({ type: 'step', result }); },
+    simulated: (count) => { windows = count; } };
+  const record = mode === 'embedded' ? runAndRecord : conductAndRecord;
+  const outcome = await record({ paths, notice, ...(forStore ? { suffix: uniqueSuffix() } : {}) }, scenario, text,
+    observer);
+  return { outcome, windows, ...(forStore ? { packed: await pack(paths, outcome.run) } : {}) };
+}
+
+/** Resolves when the lab is down: by a client's order, or by SIGTERM. */
+async function executeLab({ name, lab, text, playsSteps, options }: LabTask, { paths, listen }: ProcessRequest,
+  send: Send): Promise<ProcessResults['lab']> {
+  const notice = (line: string): void => send({ type: 'notice', text: line });
+  const scenario = { ...(playsSteps ? readScenario(name, text, lab.seed) : testBed(1, lab.seed)), lab,
+    name: `${name.slice(0, 30)}${uniqueSuffix()}` };
+  const service = await LiveService.start(paths, scenario, text, { ...options, ...listen, console: true }, notice);
+  process.on('SIGTERM', () => { void service.down(); });
+  for (const failure of service.state.steps?.failures ?? []) notice(`a step failed: ${failure}`);
+  const status = await askControl(service.state.control, { do: 'status' });
+  send({ type: 'ready', run: service.state.run, console: (JSON.parse(status!.text) as LabStatus).console! });
+  await service.end;
+  const runs = await withJournal(paths, {}, notice, (journal) => journal.runs());
+  return Promise.all(runs.map(({ run }) => pack(paths, run)));
+}
+
+const uniqueSuffix = (): string => `-${randomBytes(4).toString('hex')}`;
+
+const pack = ({ home, runs }: Paths, run: string): Promise<PackedRun> => packRun(runs, run, join(home, `${run}.reel`));

@@ -1,0 +1,35 @@
+// The entry point of a job process: executes its parent's requests, one at a time.
+
+import { EXIT, UserError } from '@netreel/scenario';
+import { execute } from './execute.js';
+import type { ProcessMessage, ProcessRequest } from './request.js';
+
+const WRITES_MAX = 200;
+const WRITE_CHARACTERS_MAX = 10_000;
+
+const send = (message: ProcessMessage): void => { process.send!(message); };
+
+let writes = 0;
+
+// Output, such as an own check's, takes the same channel as the result, so that it arrives before the result.
+for (const stream of [process.stdout, process.stderr]) {
+  stream.write = (chunk: string | Uint8Array): boolean => {
+    if (++writes > WRITES_MAX + 1) return true;
+    send({ type: 'notice', text: writes > WRITES_MAX ? 'further output of this job is dropped'
+      : Buffer.from(chunk).toString().slice(0, WRITE_CHARACTERS_MAX).trimEnd() });
+    return true;
+  };
+}
+
+process.on('message', (request: ProcessRequest) => {
+  writes = 0;
+  void execute(request, send).then((value) => send({ type: 'done', value }), (error: Error) => {
+    if (error instanceof UserError) return send({ type: 'error', exit: error.exit, message: error.message });
+    // An error with a code, such as a full disk, is this machine's. The process ends, and a worker retries the job.
+    if ('code' in error) throw error;
+    send({ type: 'error', exit: EXIT.bug, message: `a bug, please report it: ${error.stack}` });
+  });
+});
+
+// The parent died. This process leads a group, which includes all that it started.
+process.on('disconnect', () => process.kill(-process.pid, 'SIGKILL'));

@@ -1,0 +1,33 @@
+// The messages between a job process and its parent.
+
+import type { Report } from '@netreel/explore';
+import type { LiveOptions, Outcome, Paths } from '@netreel/lab';
+import type { PackedRun } from '@netreel/store';
+import type { Completion, Progress, Task } from '../task.js';
+
+export interface ProcessRequest<T extends Task = Task> {
+  readonly task: T;
+  readonly paths: Paths;
+  /** The shared files to load, and the folder that holds them. */
+  readonly files: readonly string[];
+  readonly filesFolder: string;
+  /** The runs go to a store: they get unique names, and are packed into the home folder. */
+  readonly forStore: boolean;
+  /** For a lab. */
+  readonly listen?: Pick<LiveOptions, 'tcp' | 'consoleListen'>;
+}
+
+export interface ProcessResults {
+  readonly run: { readonly outcome: Outcome; readonly windows: number; readonly packed?: PackedRun };
+  readonly trials: readonly Report[];
+  /** Each reset of a lab starts another run. */
+  readonly lab: readonly PackedRun[];
+}
+
+export interface LabReady {
+  readonly type: 'ready';
+  readonly run: string;
+  readonly console: string;
+}
+
+export type ProcessMessage = Progress | LabReady | Completion;

@@ -1,0 +1,38 @@
+// A connection to the Redis that holds the queue.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { WrongAddress, connectRedis, redisAddress } from '@netreel/runtime';
+import { EXIT, UserError } from '@netreel/scenario';
+import type { Redis } from 'ioredis';
+
+export interface RedisLink {
+  /** May be a Cluster client, which takes the same commands. They wait while Redis is unreachable. */
+  readonly redis: Redis;
+  /** The URL without its password. */
+  readonly shown: string;
+}
+
+const CLOSE_MS = 5_000;
+const REFUSAL = /NOPERM|WRONGPASS|NOAUTH|OOM |MISCONF|WRONGTYPE|ACL |unknown command|Redis version|user executing/;
+
+export async function openLink(url: string): Promise<RedisLink> {
+  // Hides the password from the process list.
+  if (url.includes('@')) process.title = 'netreel';
+  try {
+    return { shown: redisAddress(url).shown, redis: await connectRedis(url) as Redis };
+  } catch (error) {
+    throw error instanceof WrongAddress ? new UserError(EXIT.wrong, error.message) : error;
+  }
+}
+
+/** Waits briefly for final commands. What they would have deleted also expires. */
+export async function bestEffort(work: Promise<unknown>): Promise<void> {
+  const done = new AbortController();
+  await Promise.race([work, sleep(CLOSE_MS, undefined, { signal: done.signal })]).catch(() => undefined);
+  done.abort();
+}
+
+/** The error to show if Redis rejects a command for good; undefined if a retry may succeed. */
+export function refusalOf({ shown }: RedisLink, { message }: Error): UserError | undefined {
+  return REFUSAL.test(message) ? new UserError(EXIT.wrong, `Redis at ${shown} refuses: ${message}`) : undefined;
+}

@@ -1,0 +1,68 @@
+// A worker's scratch folder: a home for each job, and a cache of shared files.
+
+import { mkdir, mkdtemp, readdir, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Paths, pathsOf } from '@netreel/lab';
+import { bundleFlaw } from '@netreel/protocol';
+import type { Redis } from 'ioredis';
+import { getBlob } from '../redis/blobs.js';
+import { KEYS } from '../redis/keys.js';
+
+const UNUSED_MS = 3_600_000;
+
+export class Workspace {
+  private readonly cached = new Map<string, { readonly loaded: Promise<void>; readonly usedMs: number }>();
+
+  private constructor(readonly folder: string, private readonly root: string) {}
+
+  static async create({ home, root }: Paths): Promise<Workspace> {
+    await mkdir(join(home, 'workers'), { recursive: true });
+    return new Workspace(await mkdtemp(join(home, 'workers', 'w')), root);
+  }
+
+  /** The home is deleted afterwards. */
+  async withHome<T>(work: (paths: Paths) => Promise<T>): Promise<T> {
+    const home = await mkdtemp(join(this.folder, 'j'));
+    return work(pathsOf(this.root, { NETREEL_HOME: home })).finally(() => remove(home));
+  }
+
+  /** Puts the bundles into `folder`, named by digest. */
+  async fetchFiles(redis: Redis, digests: readonly string[]): Promise<void> {
+    for (const digest of digests) {
+      const loaded = this.cached.get(digest)?.loaded ?? this.download(redis, digest);
+      this.cached.set(digest, { loaded, usedMs: Date.now() });
+      await loaded.catch((error: Error) => {
+        this.cached.delete(digest);
+        throw error;
+      });
+    }
+  }
+
+  /** Deletes unused files, and the folders of workers that were killed. Call it every few minutes. */
+  async sweep(): Promise<void> {
+    const now = new Date();
+    await utimes(this.folder, now, now);
+    for (const [digest, { usedMs }] of this.cached) {
+      if (now.getTime() - usedMs < UNUSED_MS) continue;
+      this.cached.delete(digest);
+      await remove(join(this.folder, digest));
+    }
+    for (const name of await readdir(join(this.folder, '..'))) {
+      const other = join(this.folder, '..', name);
+      if (now.getTime() - (await stat(other)).mtimeMs > 24 * UNUSED_MS) await remove(other);
+    }
+  }
+
+  close(): Promise<void> {
+    return remove(this.folder);
+  }
+
+  private async download(redis: Redis, digest: string): Promise<void> {
+    const bytes = await getBlob(redis, KEYS.files(digest));
+    const flaw = bytes === undefined ? 'Redis does not have them' : bundleFlaw(digest, bytes);
+    if (flaw !== undefined) throw new Error(`shared files ${digest}: ${flaw}`);
+    await writeFile(join(this.folder, digest), bytes!);
+  }
+}
+
+const remove = (path: string): Promise<void> => rm(path, { recursive: true, force: true, maxRetries: 3 });
