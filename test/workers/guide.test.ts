@@ -80,9 +80,11 @@ describeWith('redis', PAGE, () => {
       await until(() => read('worker.log').includes('lab ended'));
       expect(await type('netreel events last --store bucket')).toContain('ContainerStarted');
       const output = await type(SIGN_IN + lab + browser, { 'netreel down': `
+        echo 'input and output' | docker run -i --rm busybox cat
         docker --tlscert earlier/cert.pem --tlskey earlier/key.pem ps || echo 'other certificate refused'
         netreel up --wait 5s --on "$NETREEL_REDIS" || true
         netreel down` });
+      expect(output).toContain('input and output');
       expect(output).toMatch(/host2 +tcp:[^]* web\n[^]*other certificate refused[^]*slots .* are taken; gave up/);
       await until(() => read('worker.log').match(/lab ended/g)!.length === 2);
       expect(await type('netreel at last end --store bucket -- docker ps')).toMatch(/ web\n/);

@@ -44,6 +44,8 @@ export class DockerSocket {
       requireHostHeader: false };
     const server = 'tls' in place && place.tls !== undefined
       ? createTlsServer({ ...settings, ...place.tls, requestCert: true, rejectUnauthorized: true })
+        // docker closes its side of an attached stream and keeps reading. Plain HTTP servers allow that by default.
+        .on('secureConnection', (socket) => { socket.allowHalfOpen = true; })
       : createServer(settings);
     // Who asks by `nc -U` closes its side at once, and is answered. Node has this setting, its types do not.
     Object.assign(server, { httpAllowHalfOpen: true });
