@@ -1,6 +1,5 @@
 import { MILLISECOND, NEVER } from '@netreel/sim';
 import { LiveLoop, type LiveWorld } from '../src/index.js';
-import { until } from './bus-contract.js';
 
 /** A lab that has nothing to do but what is ordered. */
 class Orders implements LiveWorld {
@@ -34,6 +33,12 @@ class Orders implements LiveWorld {
 
 const turn = (): Promise<void> => new Promise((resolve) => { setImmediate(resolve); });
 
+/** Counts turns of the event loop, not wall time: a loop that was woken needs no timer. */
+async function expectOneWindow(world: Orders): Promise<void> {
+  for (let turns = 0; turns < 20 && world.lived === 0; turns++) await turn();
+  expect(world.lived).toBe(1);
+}
+
 describe('the loop of a live lab', () => {
   it('hears an order after one that came while it slept for under a millisecond', async () => {
     // The clock stands still, so what is due half a millisecond later keeps the loop in such short sleeps.
@@ -56,7 +61,7 @@ describe('the loop of a live lab', () => {
     nowMs = 10;
     world.order(5 * MILLISECOND);
     loop.wake();
-    await until(() => world.lived === 1, 1_000);
+    await expectOneWindow(world);
     loop.stop();
     await over;
   });
@@ -69,7 +74,7 @@ describe('the loop of a live lab', () => {
     });
     const loop = new LiveLoop(world, '1x', () => 0);
     const over = loop.run();
-    await until(() => world.lived === 1, 1_000);
+    await expectOneWindow(world);
     loop.stop();
     await over;
   });
