@@ -72,7 +72,7 @@ export class Search {
   readonly unexplained = new Map<FailureSignature, number>();
   /**
    * Failures that need several bugs. Usually one is the cause and is soon found alone, while the others only shift the
-   * timing. So a combination is reported when it recurs, or at the end if none of its bugs was found.
+   * timing. So a combination is reported at its second failure, or at the end if none of its bugs was found.
    */
   private readonly combinations = new Map<string, Suspect>();
   private readonly corpus = new Corpus();

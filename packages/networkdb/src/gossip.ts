@@ -34,11 +34,14 @@ export class Gossip {
   private readonly reaper: Reaper;
 
   private readonly host: GossipHost;
+  /** Whether a table changed since the timers were updated. */
+  private hasChanged = false;
 
   constructor(outside: GossipHost, private readonly tables: GossipTables) {
     const host = this.host = { ...outside, emit: (event: GossipEvent) => {
       this.exchange.synced.clear();
       this.sync.synced.clear();
+      this.hasChanged = true;
       outside.emit(event);
       this.forgetDerived(event);
     } };
@@ -166,7 +169,11 @@ export class Gossip {
       case 'MemberAliveSent': this.memberList.alive(message.node, message.incarnation); break;
       case 'MemberSuspectSent': this.memberList.suspect(message.node, message.incarnation, message.from); break;
       case 'MemberDeadSent': this.memberList.dead(message.node, message.incarnation, message.from); break;
-      case 'NetworkAttachmentsSent': this.attachments.receiveAll(message); break;
+      case 'NetworkAttachmentsSent':
+        this.attachments.receiveAll(message);
+        // In a large cluster these are most of the messages, and most of them are duplicates.
+        if (!this.hasChanged) return;
+        break;
       case 'TableEntriesSent':
         return this.entries.receive(message.network, message.entries as unknown as readonly TableEntry[], false);
       case 'StateSyncAsked': case 'StateSyncAnswered': case 'StateSyncReturned':
@@ -219,6 +226,7 @@ export class Gossip {
 
   /** Winds whatever has something to do: in a lab without overlays nothing has. */
   private updateTimers(): void {
+    this.hasChanged = false;
     this.prober.updateTimer();
     this.exchange.updateTimers();
     this.spread.updateTimers();

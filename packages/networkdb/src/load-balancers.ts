@@ -70,6 +70,11 @@ export class LoadBalancers {
     return [...this.records.keys()];
   }
 
+  /** Whether this very entry is what the endpoint announced last. */
+  has(entry: { readonly key: string }): boolean {
+    return this.records.get(entry.key) === entry;
+  }
+
   /** They will rest for a while. */
   share(): void {
     this.records.share();

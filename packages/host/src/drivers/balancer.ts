@@ -98,7 +98,9 @@ export class BalancerDriver {
     for (const endpoint of this.services.get(network)?.endpoints() ?? []) {
       if (!live.has(endpoint)) this.recordChanged(network, endpoint, undefined);
     }
-    for (const [endpoint, entry] of live) this.recordChanged(network, endpoint, entry);
+    for (const [endpoint, entry] of live) {
+      if (this.services.get(network)?.has(entry) !== true) this.recordChanged(network, endpoint, entry);
+    }
   }
 
   /** The host has nothing to do with the network any more. */
