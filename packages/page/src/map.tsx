@@ -18,6 +18,7 @@ const MARGIN = 16;
 const LARGEST = 1.3;
 /** A press that moves less is a click. */
 const CLICK_PIXELS = 4;
+const REDUCED_MOTION = matchMedia('(prefers-reduced-motion: reduce)');
 
 interface Stroke {
   readonly from: readonly [x: number, y: number];
@@ -109,7 +110,7 @@ class DrawnMap {
   private setTraffic(): void {
     if (this.layout === undefined) return;
     this.traffic.set(flows.value, this.layout, lossText, selected.value?.node);
-    if (!playing.value) this.drawAir();
+    if (!this.isAnimated) this.drawAir();
   }
 
   private draw(): void {
@@ -126,9 +127,13 @@ class DrawnMap {
     this.drawn = picture;
   }
 
+  /** Among hundreds of hosts, moving dots would only hide the tiles. */
+  private get isAnimated(): boolean {
+    return playing.peek() && this.layout?.detail !== 'tiles' && !REDUCED_MOTION.matches;
+  }
+
   private drawAir(nowMs = 0): void {
-    const isMoving = playing.value && !matchMedia('(prefers-reduced-motion: reduce)').matches;
-    this.traffic.draw(this.air, this.view, this.colours, nowMs, isMoving);
+    this.traffic.draw(this.air, this.view, this.colours, nowMs, this.isAnimated);
     if (this.stroke === undefined) return;
     this.air.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     this.air.strokeStyle = this.colours.bad;
@@ -142,7 +147,7 @@ class DrawnMap {
   }
 
   private tick(nowMs: number): void {
-    if (!playing.value) return;
+    if (!this.isAnimated) return;
     this.drawAir(nowMs);
     requestAnimationFrame((next) => this.tick(next));
   }

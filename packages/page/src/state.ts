@@ -138,7 +138,9 @@ const askFlows = latest(async () => {
   const { flows: found, ...known } = await askOf<Flows>(name, 'flows',
     { from: Math.max(0, Math.round(moment - GLANCE_NS)), to: Math.round(moment) })
     .catch(({ message }: Error): Flows => ({ flows: [], knownUntil: 0, trouble: message }));
-  if (found.length + flows.value.length > 0) flows.value = found;
+  // Every host announces its new links by IPv6, and containers without IPv6 discard that.
+  const shown = found.filter(({ from, lost }) => lost !== 'ipv6-off' || from[1] !== '');
+  if (shown.length + flows.value.length > 0) flows.value = shown;
   if (known.knownUntil !== losses.value.knownUntil || known.trouble !== losses.value.trouble) losses.value = known;
   // What is being re-executed is known soon.
   if (known.knownUntil < moment && known.trouble === '' && !isLive) retry = setTimeout(askFlows, 500);

@@ -44,11 +44,11 @@ export class Traffic {
     begin(context, view);
     const thick = 1 / Math.min(1, view.scale);
     for (const line of this.lines) drawLine(context, line, colours, thick, isMoving ? nowMs : undefined);
+    const losses = this.lines.filter(({ lost }) => lost !== '');
+    for (const { path } of losses) cross(context, ...path.at(0.5), 5.5 * thick, colours);
     const labels: Point[] = [];
-    for (const { path, label, lost } of this.lines) {
-      if (lost === '') continue;
+    for (const { path, label } of losses) {
       const [x, y] = path.at(0.5);
-      cross(context, x, y, 5.5 * thick, colours);
       if (labels.some(([left, top]) => Math.abs(left - x) < 150 * thick && Math.abs(top - y) < 17 * thick)) continue;
       labels.push([x, y]);
       drawLabel(context, label, [x + 10 * thick, y], colours, thick);

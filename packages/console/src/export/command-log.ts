@@ -141,8 +141,8 @@ export class CommandLog implements Known {
     const request = JSON.stringify([path, query['name']]);
     if ((this.firstRequests.get(line) ?? request) !== request) return;
     const last = this.entries.at(-1);
-    // One `compose up` or `stack deploy` makes the same request for several objects.
-    if (last?.command === line && /^docker (compose|stack) /.test(line)) return;
+    // One `stack deploy` makes the same request for several objects.
+    if (last?.command === line && line.startsWith('docker stack ')) return;
     this.firstRequests.set(line, request);
     this.entries.push({ at, command: line, endedAt: NEVER });
   }

@@ -42,8 +42,10 @@ export class PacketTeller {
     const last = loss ?? hops[hops.length - 1]!;
     // What is lost between two hosts was on its way to another one than the last that saw it.
     const beyond = loss === undefined ? undefined : /^on the wire to (.+)$/.exec(loss.place)?.[1];
+    // Bridges of different hosts use the same addresses.
+    const holder = this.holders.get(target);
     const to = beyond === undefined ? stationOf(last)
-      : this.holders.get(target) ?? [this.names.indexOf(beyond), ''] as const;
+      : holder !== undefined && this.names[holder[0]] === beyond ? holder : [this.names.indexOf(beyond), ''] as const;
     return { at: hops[0]!.at, text, from: stationOf(hops[0]!), to, lost: loss?.reason ?? '', hops,
       cause: { node: cause.causeNode, sequence: cause.causeSequence } };
   }
