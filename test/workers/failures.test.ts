@@ -73,7 +73,7 @@ describeWith('redis', 'workers', () => {
 
   it('a job survives a killed worker, a stopped worker, and a Redis that lost its data', async () => {
     const gate = gatedScenario(folder, 'tough');
-    const submitter = submit('run', gate.file);
+    const submitter = submit('run', gate.file, '--no-fetch', '--html', join(folder, 'tough.html'));
     await gate.reached();
     await worker.signal('SIGKILL');
     worker = await startWorker('second');
@@ -87,6 +87,8 @@ describeWith('redis', 'workers', () => {
     const { status, stdout } = await submitter.ended;
     expect(status).toBe(0);
     expect(stdout).toMatch(/interrupted on first; retrying on second[^]*worker +third/);
+    expect(readdirSync(join(folder, 'laptop', 'runs')).join()).not.toContain('tough');
+    expect(readFileSync(join(folder, 'tough.html'), 'utf8')).toContain('docker ps');
     expect(stdout.match(/docker ps/g)).toHaveLength(1);
     await until(() => gate.pids().every((pid, index) => index > 1 || isGone(pid)));
   });

@@ -11,7 +11,7 @@ export const reproduceLine = (file: string, { seed }: Outcome): string =>
 
 export const resultJson = ({ outcome, ...where }: RunResult): object => ({ ...outcome, ...where });
 
-/** Needs the run's history in the home folder. */
+/** The page embeds the console if the run is in the home folder. */
 export async function runPage({ paths }: CommandContext, file: string, { name, lab }: Pick<Scenario, 'name' | 'lab'>,
   outcome: Outcome, results: readonly StepResult[]): Promise<string> {
   return (await import('../report/html.js')).htmlReport(paths,

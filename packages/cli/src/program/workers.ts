@@ -21,7 +21,7 @@ export function addWorkers(program: Command, context: CommandContext): void {
       (pattern: string, before: readonly string[] = []) => [...before, pattern])
     .addOption(new Option('--parallel <number>', 'scenarios of a batch at once (default: one per core)')
       .argParser(between(1, 1024)).conflicts('on'))
-    .addOption(new Option('--no-fetch', 'with --on: leave histories in the workers\' store').conflicts('html'))
+    .option('--no-fetch', 'with --on: leave histories in the workers\' store')
     .addOption(new Option('--store <location>', `also upload each run to ${STORE}`).conflicts('on'));
   named('up').option('--for <duration>', 'with --on: end the lab after this time (default: 1h)', timeoutMs);
   // These refer to the submitter's machine, or are the worker's to choose.
