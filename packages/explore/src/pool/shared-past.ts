@@ -2,6 +2,7 @@
 // thing goes wrong. From there each run goes on in a copy of this process. The verdict is the same either way; which is
 // faster depends on the scenario and on the machine, so both are timed.
 
+import { setFlagsFromString } from 'node:v8';
 import { nodejs } from '@netreel/nodejs';
 import { UserError, ScenarioData, scenarioOf } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
@@ -13,6 +14,8 @@ import { ProcessCopy } from './process-copy.js';
 
 /** So many runs are timed either way. */
 const TIMED = 2;
+/** Optimised code ends with the copy that compiled it. In a shorter run it costs more than it saves. */
+const SHORT_RUN_MS = 500;
 
 interface Answer {
   readonly report: Report;
@@ -77,7 +80,8 @@ export class SharedPast {
     if (past.ahead !== undefined && at < past.ahead.at) this.turnBack(past);
     past.ahead ??= { at, copy: ProcessCopy.of(system, (question) => answered(system, past.life, question)) };
     past.ahead.at = at;
-    const answer = past.ahead.copy.ask(JSON.stringify(job));
+    const isShort = (this.copiedMs.at(-1) ?? Infinity) < SHORT_RUN_MS;
+    const answer = past.ahead.copy.ask(JSON.stringify({ job, isShort }));
     if (answer === undefined || answer === '') {
       if (answer === undefined) this.turnBack(past);
       return undefined;
@@ -103,10 +107,11 @@ export class SharedPast {
 /** In the copy that goes ahead: lives until the run's first trouble, and has another copy live the rest. */
 function answered(system: SystemCalls, life: Life, question: string): string {
   const since = workedMs();
-  const job = JSON.parse(question) as Job;
+  const { job, isShort } = JSON.parse(question) as { job: Job; isShort: boolean };
   const { meanwhile = [] } = readOf(job) as Scenario;
   life.liveUntil(firstMomentOf(job)!);
   const copy = ProcessCopy.of(system, () => {
+    if (isShort) setFlagsFromString('--no-turbofan');
     life.befall(meanwhile);
     const report = life.finish(job.until, job.stretches);
     return JSON.stringify({ report, workMs: workedMs() } satisfies Answer);
