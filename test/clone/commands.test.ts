@@ -55,6 +55,12 @@ it('starts a clone that was read over TLS, and forks it at its end', async () =>
     netreel fork last --at end --add 'host1: docker exec site wget -qO- localhost'`)).toContain('Welcome');
 });
 
+it('runs the steps of a file in a lab over processes', async () => {
+  expect(await type(`echo '{ hosts: 1, steps: [host1: docker volume create kept] }' > one.yaml
+    netreel up one.yaml --mode processes --detach --no-console; netreel docker host1 volume ls -q; netreel down`))
+    .toMatch(/ran 1 steps\n {2}eval.*\nkept\n/);
+});
+
 it('names the cause when engines cannot be read', async () => {
   const ended = await netreel(['agree', `tcp://127.0.0.1:${port}`, `unix://${folder}/none`, '--json'],
     { home, environment: { DOCKER_TLS_VERIFY: '' } });

@@ -31,3 +31,4 @@ export type { OperationKind } from './search/operations.js';
 export { shrunk, withFewerBugs } from './search/shrink.js';
 export type { Shrinking } from './search/shrink.js';
 export { repairs } from './search/repair.js';
+export { STEP_CALLS_FROM } from './operator.js';

@@ -53,3 +53,9 @@ export function isOfHostFiles(event: AnyRecord): boolean {
 export function isLastAnswer(record: HistoryRecord): boolean {
   return LAST.has(record.body.type);
 }
+
+/** In a live lab, the calls of its scenario's steps are numbered from here on, and those of clients below. */
+export const STEP_CALLS_FROM = 0x1_0000_0000_0000;
+
+export const isAnswerToStep = ({ body }: HistoryRecord): boolean =>
+  ((body as { call?: number }).call ?? 0) >= STEP_CALLS_FROM;

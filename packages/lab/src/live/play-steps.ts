@@ -1,12 +1,9 @@
 // Runs a scenario's steps in a live lab as fast as possible, before its clock starts to follow the wall clock.
 
 import { NEVER } from '@netreel/sim';
-import { type Scenario, ScenarioOperator } from '@netreel/world';
+import { STEP_CALLS_FROM, type Scenario, ScenarioOperator } from '@netreel/world';
 import type { FaultRegistry } from './fault-registry.js';
 import type { LiveLab } from './lab.js';
-
-/** Keeps the numbers of the steps' calls apart from those of clients. */
-const CALLS_BEFORE = 2 ** 30;
 
 export interface PlayedSteps {
   readonly count: number;
@@ -18,11 +15,11 @@ export async function playSteps(lab: LiveLab, scenario: Scenario, faults: FaultR
   Promise<PlayedSteps | undefined> {
   if (scenario.steps.length + (scenario.meanwhile?.length ?? 0) === 0) return undefined;
   const failures: string[] = [];
-  const script = new ScenarioOperator(scenario, CALLS_BEFORE);
+  const script = new ScenarioOperator(scenario, STEP_CALLS_FROM);
   script.onResult = (result) => {
     faults.noteStep(result);
-    const { step, complaints, stderr } = result;
-    if (complaints.length > 0) failures.push(`line ${step.line}: ${complaints[0]}  ${stderr.split('\n')[0]}`.trim());
+    const { step, complaints } = result;
+    if (complaints.length > 0) failures.push(`line ${step.line}: ${complaints[0]}`);
   };
   lab.addOperator(script);
   while (!script.done() && await lab.step(NEVER));

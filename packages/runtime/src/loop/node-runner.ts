@@ -6,6 +6,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Codec, type ControlMessage, type EnvelopeBatch, chainHash, genesisHash } from '@netreel/protocol';
 import { type Commit, type Envelope, type Json, type LabSpec, Machine, type SimTime,
   assert, formatTime } from '@netreel/sim';
+import { isAnswerToStep } from '@netreel/world/operator';
 import { wallClock } from '../clock.js';
 import type { Journal, NodeWriter, StoredCommit } from '../journal/journal.js';
 import { recordOf } from '../live/bytes-in-json.js';
@@ -325,11 +326,11 @@ export class NodeRunner {
   }
 
   private answer(window: number, { until, windows, records, frames, answers, arrivals }: WindowReport): Done {
-    // Told to clients here, they need go no further.
+    // Told to clients here, they need go no further, unless a scenario's step waits for one.
     const { waits, told } = this.clients?.tell(answers) ?? { waits: '', told: false };
     return { type: 'Done', node: this.node, window, until, windows, records, frames, waits, told,
       nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.chain,
-      answers: told ? [] : answers as unknown as Json,
+      answers: told && !answers.some(isAnswerToStep) ? [] : answers as unknown as Json,
       arrivals: this.sent.map((_, target) => arrivals.get(target) ?? 0),
       outside: this.options.factory.outside?.take(this.machine.index) ?? null };
   }
