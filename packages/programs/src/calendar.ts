@@ -48,6 +48,14 @@ export function calendarOf(unixSeconds: number): Calendar {
     hour: Math.floor(seconds / 3600) % 24, minute: Math.floor(seconds / 60) % 60, second: seconds % 60 };
 }
 
+/** Seconds since 1970 at the start of a day, not before 2024; undefined if there is no such day. `month` is from 0. */
+export function midnightOf(year: number, month: number, day: number): number | undefined {
+  if (month < 0 || month > 11 || day < 1 || day > daysOf(year, month)) return undefined;
+  let days = day - 1;
+  for (let at = FIRST_YEAR * 12; at < year * 12 + month; at++) days += daysOf(Math.floor(at / 12), at % 12);
+  return FIRST_SECONDS + days * DAY_SECONDS;
+}
+
 export function twoDigits(value: number): string {
   return String(value).padStart(2, '0');
 }

@@ -1,7 +1,8 @@
 // date: the moment, as virtual time has it. Busybox 1.35.
 
 import type { Operation } from '@netreel/sim';
-import { type Calendar, DAYS, MONTHS, calendarAt, calendarOf, clockText, twoDigits } from '../../calendar.js';
+import { type Calendar, DAYS, MONTHS, calendarAt, calendarOf, clockText, midnightOf,
+  twoDigits } from '../../calendar.js';
 import type { Sys } from '../../contract.js';
 import { busyboxOptions } from '../../usage.js';
 
@@ -46,17 +47,13 @@ function isoFormat(precision: string): string {
 
 /** `@SECONDS` or `2024-01-02 03:04:05`, not before the runs began. */
 function readDate(text: string): Calendar | undefined {
-  const seconds = /^@(\d+)$/.exec(text)?.[1];
+  const seconds = /^@(\d{1,12})$/.exec(text)?.[1];
   if (seconds !== undefined) return Number(seconds) < EARLIEST_SECONDS ? undefined : calendarOf(Number(seconds));
   const match = /^(\d{4})-(\d\d)-(\d\d)(?:[ T](\d\d):(\d\d)(?::(\d\d))?)?$/.exec(text);
   if (match === null || Number(match[1]) < 2024) return undefined;
   const [year, month, day, hour, minute, second] = match.slice(1).map((part) => Number(part ?? 0));
-  let midnight = EARLIEST_SECONDS;
-  for (let at = calendarOf(midnight); at.year < year! || at.month + 1 < month! || at.day < day!;
-    at = calendarOf(midnight)) {
-    if (at.year > year! || (at.year === year! && at.month + 1 > month!)) return undefined;
-    midnight += 86_400;
-  }
+  const midnight = midnightOf(year!, month! - 1, day!);
+  if (midnight === undefined) return undefined;
   return calendarOf(midnight + hour! * 3600 + minute! * 60 + second!);
 }
 
