@@ -7,11 +7,7 @@ module.exports = {
   modulePathIgnorePatterns: ['/dist/', '<rootDir>/.netreel/'],
   transform: { '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'es2022', parser: { syntax: 'typescript' },
     transform: { useDefineForClassFields: false } }, module: { type: 'commonjs' } }] },
-  moduleNameMapper: {
-    '^@netreel/([a-z-]+)$': '<rootDir>/packages/$1/src/index.ts',
-    '^@netreel/([a-z-]+)/([a-z-]+)$': '<rootDir>/packages/$1/src/$2.ts',
-    '^(\\.{1,2}/.*)\\.js$': '$1',
-  },
+  resolver: '<rootDir>/test/source-resolver.cjs',
   testEnvironment: '<rootDir>/test/plain-context.cjs',
   testSequencer: '<rootDir>/test/longest-first.cjs',
   testTimeout: 30_000,
