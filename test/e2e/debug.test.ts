@@ -150,7 +150,7 @@ it('has the recorded text of a file that has changed, and names the file', async
   const { scriptSource } = await client.post<{ scriptSource: string }>('Debugger.getScriptSource', script);
   expect(scriptSource).toContain('what.length * 10');
   client.close();
-  expect((await ended).stderr).toContain('price.js is another one than in this run');
+  expect((await ended).stderr).toContain('price.js differs from the file in this run');
 });
 
 it.each([
@@ -158,7 +158,7 @@ it.each([
   [[], 2, 'say which program by --program: programs of Node.js ran in api, client'],
   [['--program', 'client', '--at', '100s'], 3, "client's program /srv/client.js had ended by then, at "],
   [['--program', 'api', '--error'], 3, 'api caught all of its errors'],
-  [['--program', 'api', '--at', 'noon'], 2, '"noon" is no moment'],
+  [['--program', 'api', '--at', 'noon'], 2, '"noon" is not a moment'],
 ])('refuses %j', async (words, status, message) => {
   const ended = await netreel(['debug', 'last', ...words], { home });
   expect(ended.stderr).toContain(message);

@@ -148,7 +148,7 @@ describe('attach', () => {
   it('says why it cannot', async () => {
     expect((await call('attach', 'bridge', '--', 'true')).stderr).toContain('no lab is up');
     await call('up', '--pace', 'max', '--detach');
-    expect((await call('attach', 'bridge')).stderr).toContain('say behind -- what to run');
+    expect((await call('attach', 'bridge')).stderr).toContain('give the command after --');
     expect((await call('attach', 'nowhere', '--', 'true')).stderr).toContain('network nowhere not found');
     expect((await call('attach', 'bridge', '--', 'true')).stderr).toContain('need a lab of --pace 1x');
   });

@@ -64,7 +64,7 @@ describe('a recorded run', () => {
   it('verifies', async () => {
     const ended = await netreel(['verify', run], { home });
     expect([ended.status, ended.stderr]).toEqual([0, '']);
-    expect(ended.stdout).toMatch(/^✓ tour-\S+: \d+ records in \d+ commits lived again, every one equal; sha256:\w+\n$/);
+    expect(ended.stdout).toMatch(/^✓ tour-\S+: \d+ records in \d+ commits re-executed, every one equal; sha256:\w+\n$/);
   });
 
   it.each(scenarioNames())('of %s verifies', async (name) => {

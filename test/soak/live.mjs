@@ -144,7 +144,7 @@ console.log(`${calls} calls of ${values.clients} clients in ${Math.round(seconds
   `${Math.round(wallSeconds)} s on the wall, with ${faults} faults${
     values.kill ? `, ${kills} processes killed` : ''}; ` +
   `heap ${Math.round(early / 1e6)} MB after a quarter, ${Math.round(late / 1e6)} MB at the end`);
-if (difference === undefined) console.log(`✓ ${records} records lived again, every one equal`);
+if (difference === undefined) console.log(`✓ ${records} records re-executed, every one equal`);
 else console.log(`✗ the first difference: ${JSON.stringify(difference)}`);
 let failed = gaveUp || difference !== undefined;
 if (wantedMs > 0 && late > early * GROWTH_MAX) {

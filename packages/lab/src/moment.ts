@@ -14,7 +14,7 @@ export function momentOf(text: string, lab: Pick<LabSpec, 'epochSeconds'>): SimT
   const ms = readClockTime(text, beganMs + HALF_DAY_MS);
   if (ms === undefined) {
     throw new UserError(EXIT.wrong,
-      `${JSON.stringify(text)} is no moment; expected for example 12.5s, 2m or end, or a time such as 14:03`);
+      `${JSON.stringify(text)} is not a moment; expected for example 12.5s, 2m or end, or a time such as 14:03`);
   }
   const ns = (ms - beganMs) * MILLISECOND;
   if (ns >= 0 && ns < NEVER && Number.isSafeInteger(ns)) return ns;

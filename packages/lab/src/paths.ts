@@ -43,7 +43,7 @@ export function pathsOf(root: string, environment: NodeJS.ProcessEnv, cwd?: stri
 /** The same for a lab of that name, which runs beside the first. */
 export function pathsOfLab(paths: Paths, name: string): Paths {
   if (!/^[A-Za-z0-9][A-Za-z0-9_-]{0,30}$/.test(name)) throw new UserError(EXIT.wrong,
-    `${JSON.stringify(name)} is no name for a lab: expected up to 31 letters, digits, "-" and "_"`);
+    `${JSON.stringify(name)} is not a valid lab name: expected up to 31 letters, digits, "-" and "_"`);
   return { ...paths, lab: name, redis: join(paths.home, `redis-${name}`),
     ...(paths.beside === undefined ? {} : { beside: pathsOfLab(paths.beside, name) }) };
 }

@@ -21,7 +21,7 @@ it.each([
   ['a folder', at('folder'), 'it is a folder'],
   ['something in a file', at('file', 'x'), `${at('file')} is no folder`],
   ['a link to nowhere', at('dangling'), 'it is a link to something that is not there'],
-  ['a link to itself', at('loop'), 'its links lead in a circle'],
+  ['a link to itself', at('loop'), 'its symbolic links form a loop'],
   ['a place where the system lets nobody make a file', '/proc/x', 'no file can be made there'],
   ['a name that is too long', at('x'.repeat(300)), 'the name is too long'],
 ])('%s cannot be written, in one sentence with status 2', (_what, path, reason) => {
@@ -54,7 +54,7 @@ it('a home is a folder, or a place for one', () => {
   mustBeHome(at('folder'));
   mustBeHome(at('new', 'home'));
   expect(existsSync(at('new'))).toBe(false);
-  expect(() => mustBeHome(at('file'))).toThrow(`${at('file')} is no folder to keep runs in`);
+  expect(() => mustBeHome(at('file'))).toThrow(`${at('file')} is not a folder for runs`);
   expect(() => mustBeHome('/proc/home')).toThrow('/proc/home cannot hold any runs: no file can be made there');
 });
 

@@ -15,14 +15,14 @@ const REASONS: Readonly<Record<string, string>> = {
   EFBIG: 'the file would be too large',
   EISDIR: 'it is a folder',
   ENAMETOOLONG: 'the name is too long',
-  ELOOP: 'its links lead in a circle',
+  ELOOP: 'its symbolic links form a loop',
   EEXIST: 'it is there already',
   EMFILE: 'too many files are open',
   ENFILE: 'too many files are open',
   EIO: 'the disk fails',
   EBUSY: 'it is in use',
   ETXTBSY: 'it is in use',
-  ENXIO: 'nobody is at its other end',
+  ENXIO: 'no process has its other end open',
   EINVAL: 'the system does not allow it',
 };
 
@@ -95,7 +95,7 @@ export function mustBeHome(home: string): void {
   }
   try {
     if (missing === undefined) {
-      if (!statSync(folder).isDirectory()) throw new UserError(EXIT.wrong, `${home} is no folder to keep runs in`);
+      if (!statSync(folder).isDirectory()) throw new UserError(EXIT.wrong, `${home} is not a folder for runs`);
     } else {
       mkdirSync(missing);
       rmdirSync(missing);

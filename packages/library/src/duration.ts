@@ -16,8 +16,8 @@ export function nanosecondsOf(key: string, given: Duration): number {
 
 function ofMilliseconds(given: number): number | { readonly problem: string } {
   const ns = Math.round(given * MILLISECOND);
-  if (ns < 0) return { problem: `${given} is less than no time` };
-  return Number.isSafeInteger(ns) ? ns : { problem: `${given} is no number of milliseconds that a lab can live` };
+  if (ns < 0) return { problem: `${given} is negative` };
+  return Number.isSafeInteger(ns) ? ns : { problem: `${given} is not a valid number of milliseconds` };
 }
 
 /** In milliseconds, as programs count. */

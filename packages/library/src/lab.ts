@@ -258,7 +258,7 @@ export class Lab implements AsyncDisposable {
   private async pass(ns: number): Promise<void> {
     this.mustLive();
     if (!Number.isSafeInteger(this.driver.operator.until + ns)) {
-      throw new UserError(EXIT.wrong, 'a lab lives for 104 days at most');
+      throw new UserError(EXIT.wrong, 'a lab runs for 104 days at most');
     }
     await this.driver.ask<void>((operator, end) => operator.wait(ns, end));
   }

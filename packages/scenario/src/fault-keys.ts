@@ -12,7 +12,7 @@ export const faultDuration = duration.refine((ns) => ns <= 1_000 * HOUR, 'a faul
 const subnets = names.superRefine((typed, context) => {
   const wrong = typed.find((text) => subnetOf(text) === undefined);
   if (wrong !== undefined) context.addIssue({ code: 'custom',
-    message: `${JSON.stringify(wrong)} is no address; expected for example 10.0.1.2 or 10.0.1.0/24` });
+    message: `${JSON.stringify(wrong)} is not an address; expected for example 10.0.1.2 or 10.0.1.0/24` });
 });
 const port = whole(1, 65_535);
 

@@ -36,10 +36,10 @@ export function faultError(fault: FaultShape, known: KnownNodes): FaultError | u
     }
   }
   if (kindsIn(fault).length === 0) {
-    return { path: [], problem: `a fault says what happens; it is one of ${EFFECTS.join(', ')}` };
+    return { path: [], problem: `a fault needs a kind; it is one of ${EFFECTS.join(', ')}` };
   }
   if (fault.container !== undefined && fault.to !== undefined) {
-    return { path: ['to'], problem: 'a fault at the link of a container knows no other host; say direction instead' };
+    return { path: ['to'], problem: 'to cannot be combined with container; use direction instead' };
   }
   return unknownKind(fault, known) ?? unknownNode(fault, known);
 }

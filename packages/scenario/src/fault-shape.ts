@@ -10,9 +10,9 @@ const kinds = Object.fromEntries(Object.entries(FAULT_TABLE).map(([name, { value
 
 export const faultShape = z.strictObject({ ...kinds, ...FAULT_PARAMETERS, ...FAULT_SELECTORS }, {
   error: (issue) => (issue.code === 'invalid_type'
-    ? `a fault says what happens, for example { loss: 10% }; it is one of ${EFFECTS.join(', ')}` : undefined),
+    ? `a fault needs a kind, for example { loss: 10% }; it is one of ${EFFECTS.join(', ')}` : undefined),
 }).partial().extend({
-  for: faultDuration.refine((ns) => ns > 0, 'a fault lasts longer than no time at all; leave it out, and it stays ' +
+  for: faultDuration.refine((ns) => ns > 0, 'the duration must be above zero; without one, the fault stays ' +
     'until it is lifted').optional().describe('Duration (default: until the fault is removed)'),
   id: word.refine((name) => /^[\w.-]+$/.test(name), 'a fault is named by letters, digits, dots and dashes').optional()
     .describe('Name for lift and netreel fault rm'),

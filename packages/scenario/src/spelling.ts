@@ -42,18 +42,18 @@ export function readDuration(given: string | number): Spelled {
   if (comma !== undefined) return { problem: comma };
   const shown = JSON.stringify(given);
   if (new RegExp(`^(?:${NUMBER})$`).test(text)) return { problem: `${shown} has no unit; write ${text}s or ${text}ms` };
-  if (text.startsWith('-')) return { problem: `${shown} is less than no time` };
+  if (text.startsWith('-')) return { problem: `${shown} is negative` };
   const part = new RegExp(`(${NUMBER}) ?([a-z]+) ?`, 'y');
   let totalNs = 0;
   while (part.lastIndex < text.length) {
     const [, digits, unit = ''] = part.exec(text) ?? [];
     const unitNs = DURATIONS.get(unit);
     if (digits === undefined || unitNs === undefined) {
-      return { problem: `${shown} is no duration; expected for example 200us, 1.5s or 2m` };
+      return { problem: `${shown} is not a duration; expected for example 200us, 1.5s or 2m` };
     }
     totalNs += scaled(digits, unitNs);
   }
-  if (text === '') return { problem: `${shown} is no duration; expected for example 200us, 1.5s or 2m` };
+  if (text === '') return { problem: `${shown} is not a duration; expected for example 200us, 1.5s or 2m` };
   return Number.isSafeInteger(totalNs) ? totalNs : { problem: `${shown} is longer than a run can last: 104 days` };
 }
 
@@ -70,7 +70,7 @@ export function readShare(given: string | number, mostPercent = 100): Spelled {
   const bare = Number(text === '' ? NaN : text);
   const meant = bare > 0 && bare < 1 ? `; write ${Number((bare * 100).toFixed(4))}%`
     : bare >= 1 && bare <= mostPercent ? `; write ${text}%` : '; expected for example 10% or 0.5%';
-  return { problem: `${shown} is no share${meant}` };
+  return { problem: `${shown} is not a percentage${meant}` };
 }
 
 const BITS: ReadonlyMap<string, number> = new Map([['', 1], ['k', 1_000], ['m', 1_000_000], ['g', 1_000_000_000]]);
@@ -89,7 +89,7 @@ export function readBandwidth(given: string | number): Spelled {
   }
   const bits = digits === undefined ? 0 : scaled(digits, BITS.get(factor.toLowerCase())!);
   return Number.isSafeInteger(bits) && bits > 0 ? bits
-    : { problem: `${shown} is no bandwidth; expected for example 100Mbit or 10Gbit` };
+    : { problem: `${shown} is not a bandwidth; expected for example 100Mbit or 10Gbit` };
 }
 
 const BYTES: ReadonlyMap<string, number> = new Map([['', 1], ['k', 1_000], ['m', 1_000_000], ['g', 1_000_000_000],
@@ -103,7 +103,7 @@ export function readSize(given: string | number): Spelled {
   const [, digits, factor = ''] = new RegExp(`^(${NUMBER}) ?((?:[kmg]i?)?)(?:b|bytes?)$`, 'i').exec(text) ?? [];
   const bytes = digits === undefined ? NaN : scaled(digits, BYTES.get(factor.toLowerCase())!);
   return Number.isSafeInteger(bytes) ? bytes
-    : { problem: `${JSON.stringify(given)} is no size; expected for example 40kB or 20MB` };
+    : { problem: `${JSON.stringify(given)} is not a size; expected for example 40kB or 20MB` };
 }
 
 /** `50/s`, `50 / sec`, `10 per minute` as `50/s`; undefined for anything else. */

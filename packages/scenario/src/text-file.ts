@@ -7,7 +7,7 @@ import { EXIT, UserError } from './user-error.js';
 const FILE_MEGABYTES_MAX = 32;
 
 const REASONS: Readonly<Record<string, string>> = { ENOENT: 'no such file', EISDIR: 'it is a folder',
-  ENOTDIR: 'no such file', EACCES: 'it may not be read by you', ELOOP: 'its links lead in a circle' };
+  ENOTDIR: 'no such file', EACCES: 'you have no permission to read it', ELOOP: 'its symbolic links form a loop' };
 
 /** What the system calls the error when a file is not there at all. */
 export const isAbsent = (error: unknown): boolean => error instanceof UserError

@@ -78,7 +78,7 @@ describe('a mistake is told in the words of the file', () => {
       "in quotes: '! grep x f'"],
     ['another tag', step('host1: !docker ps'), "'!docker ps'"],
     ['a colon', step('host1: echo note: this'),
-      'F:3:21: a colon with a space behind it begins another value; put the ' +
+      'F:3:21: a colon followed by a space begins another value; put the ' +
       "value in quotes: host1: 'echo note: this'"],
     ['brackets', step('host1: [ -f /a ] && echo yes'), "put the value in quotes: host1: '[ -f /a ] && echo yes'"],
     ['a star', step('host1: *.txt'), 'F:3:12: nothing before this has the name &.txt'],
@@ -90,10 +90,10 @@ describe('a mistake is told in the words of the file', () => {
     ['a no-break space behind a colon', 'hosts:\u00a01\nsteps: []\n', 'F:1:7: a no-break space (U+00A0)'],
     ['a no-break space in a command', step('host1: docker\u00a0ps'),
       'a no-break space (U+00A0) stands in this command'],
-    ['a space that is missing', 'hosts:1\nsteps: []\n', 'F:1:7: a space is missing behind the colon: hosts: 1'],
+    ['a space that is missing', 'hosts:1\nsteps: []\n', 'F:1:7: a space is missing after the colon: hosts: 1'],
     ['a tab', 'hosts: 1\nsteps:\n\t- host1: date\n', 'F:3:1: a tab begins this line'],
     ['a key that stands twice', 'hosts: 1\nhosts: 2\n',
-      'F:2:1: the key hosts stands twice in this mapping; the first one is ' +
+      'F:2:1: the key hosts occurs twice in this mapping; the first one is ' +
       'in line 1'],
     ['a missing key', 'name: x\n', 'F:1:1: hosts is missing'],
     ['steps as a mapping', 'hosts: 1\nsteps:\n  host1: date\n', 'F:3:3: steps are a list: a dash stands in front'],

@@ -94,7 +94,7 @@ export const textMatch = text.transform((source, context) => {
     return { source, matches: (given: string) => (counted === undefined ? pattern.test(given)
       : counted.matches(given, new Steps(SEARCH_STEPS_MAX))) };
   } catch (error) {
-    context.addIssue({ code: 'custom', message: `${source} is no regular expression: ${(error as Error).message}` });
+    context.addIssue({ code: 'custom', message: `${source} is not a regular expression: ${(error as Error).message}` });
     return z.NEVER;
   }
 });

@@ -14,16 +14,16 @@ export const workloadShape = z.strictObject({
     .describe('Name that availability refers to'),
   from: word.describe('The container or host that sends the requests'),
   to: z.string().regex(/^(http:\/\/|tcp:\/\/[^/]+:\d+)[^\s'"]*$/,
-    'expected whom it asks, such as http://web/ or tcp://redis:6379').describe('http://web/ or tcp://redis:6379'),
+    'expected a target, such as http://web/ or tcp://redis:6379').describe('http://web/ or tcp://redis:6379'),
   rate: z.string().transform((given, context) => {
     const rate = readRate(given);
     if (rate !== undefined) return rate;
     context.addIssue({ code: 'custom',
-      message: `expected how often it asks, such as 50/s, not ${JSON.stringify(given)}` });
+      message: `expected a request rate, such as 50/s, not ${JSON.stringify(given)}` });
     return z.NEVER;
   }).default('10/s').describe('Requests per second (/s), minute (/m) or hour (/h) (default: 10/s)'),
-  for: duration.refine((ns) => ns > 0, 'a workload takes its time, such as 30s').describe('How long requests are sent'),
-  timeout: duration.refine((ns) => ns > 0, 'an answer takes its time, such as 1s').default(1_000_000_000)
+  for: duration.refine((ns) => ns > 0, 'expected a positive time, such as 30s').describe('How long requests are sent'),
+  timeout: duration.refine((ns) => ns > 0, 'expected a positive time, such as 1s').default(1_000_000_000)
     .describe('How long each request may take (default: 1s)'),
   send: text.refine((line) => !line.includes('\n'), 'one line, without a line break').optional()
     .describe('For tcp: a line to send; any reply counts as success'),

@@ -131,7 +131,7 @@ export class SourceFile {
         }
         const twin = entries.get(name);
         if (twin !== undefined) {
-          this.mistakes.add(this.fault(at.offset, `the key ${name} stands twice in this mapping; the first one is in ` +
+          this.mistakes.add(this.fault(at.offset, `the key ${name} occurs twice in this mapping; the first one is in ` +
             `line ${this.lineOf(twin.at.offset)}`));
         }
         entries.set(name, { key: name, at, value: written });

@@ -129,15 +129,15 @@ function reasonFor(value: string): { readonly offset: number; readonly reason: s
   const opener = OPENERS[value[0]!];
   if (opener !== undefined) return { offset: 0, reason: opener };
   const colon = value.search(/:(\s|$)/);
-  return colon < 0 ? { offset: 0, reason: 'YAML reads signs of this value as its own' }
-    : { offset: colon, reason: 'a colon with a space behind it begins another value' };
+  return colon < 0 ? { offset: 0, reason: 'this value contains YAML syntax' }
+    : { offset: colon, reason: 'a colon followed by a space begins another value' };
 }
 
 function wantsSpace({ start, text }: Line): YamlProblem | undefined {
   const [, head, key] = /^(\s*(?:- +)*)([A-Za-z][\w-]*):[^\s/]/.exec(text) ?? [];
   if (head === undefined || key === undefined) return undefined;
   const offset = start + head.length + key.length + 1;
-  return { offset, problem: `a space is missing behind the colon: ${key}: ${text.slice(offset - start).trim()}` };
+  return { offset, problem: `a space is missing after the colon: ${key}: ${text.slice(offset - start).trim()}` };
 }
 
 /** Where the text begins that a quote opens and none closes. */
@@ -150,7 +150,7 @@ function inOwnWords({ code, message }: YAMLParseError): string {
   switch (code) {
     case 'BLOCK_AS_IMPLICIT_KEY': return 'the next line is indented, so it belongs to this value; the keys of one ' +
       'mapping begin at the same column';
-    case 'MULTILINE_IMPLICIT_KEY': return 'expected KEY: VALUE; this line has no colon with a space behind it';
+    case 'MULTILINE_IMPLICIT_KEY': return 'expected KEY: VALUE; this line has no colon followed by a space';
     case 'BAD_INDENT': return /end with a/.test(message)
       ? `the list or mapping that began before lacks its closing ${message.slice(-1)}`
       : 'this line begins further left or right than the others of its list or mapping';
@@ -160,11 +160,11 @@ function inOwnWords({ code, message }: YAMLParseError): string {
     case 'MISSING_CHAR':
       if (/closing/.test(message)) return `a text that began with ${message.includes('"') ? '"' : "'"} lacks its ` +
         'closing quote';
-      if (/map keys need/.test(message)) return 'expected KEY: VALUE; this line has no colon with a space behind it';
+      if (/map keys need/.test(message)) return 'expected KEY: VALUE; this line has no colon followed by a space';
       if (/- indicator/.test(message)) return 'this line has no dash, and does not begin below the first letter of ' +
         'the item that it would belong to';
       break;
     default:
   }
-  return `this is no YAML: ${message.charAt(0).toLowerCase()}${message.slice(1)}`;
+  return `invalid YAML: ${message.charAt(0).toLowerCase()}${message.slice(1)}`;
 }

@@ -23,7 +23,7 @@ const IMAGE = 'netreel/attached';
 export async function attachCommand(context: CommandContext, network: string, words: readonly string[],
   options: AttachOptions): Promise<void> {
   if (words.length === 0) {
-    throw new UserError(EXIT.wrong, 'say behind -- what to run: netreel attach web -- curl http://db');
+    throw new UserError(EXIT.wrong, 'give the command after --: netreel attach web -- curl http://db');
   }
   const state = await mustFindLab(context.paths, context.notice);
   const host = options.host ?? Object.keys(state.hosts)[0]!;
@@ -32,7 +32,7 @@ export async function attachCommand(context: CommandContext, network: string, wo
   try {
     const rootless = options.rootless === true || process.getuid?.() !== 0;
     const answer = await askControl(state.control, { do: 'attach', host, container: container.id, rootless });
-    if (answer?.ok !== true) throw new UserError(EXIT.missing, answer?.text ?? 'the lab went away');
+    if (answer?.ok !== true) throw new UserError(EXIT.missing, answer?.text ?? 'the lab has stopped');
     const status = await runIn(Number(answer.text), words, rootless, options.tty === true, container);
     await container.end(status);
     context.exit(status);

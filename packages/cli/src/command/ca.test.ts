@@ -60,7 +60,7 @@ describe('the authority of labs', () => {
   });
 
   it.each(['a b', '', '-x', 'web..shop', 'a.*', 'https://web'])('refuses %j as a name', (name) => {
-    expect(() => issueCommand(context, [name], { out: folder })).toThrow('is no name of a host and no address');
+    expect(() => issueCommand(context, [name], { out: folder })).toThrow('is neither a host name nor an address');
   });
 
   it('overwrites nobody\'s file, and says where it cannot write', () => {

@@ -28,7 +28,7 @@ export interface IssueOptions {
 export function issueCommand(context: CommandContext, names: readonly string[], options: IssueOptions): void {
   for (const name of names) {
     if (isIP(name) === 0 && !DNS_NAME.test(name)) {
-      throw new UserError(EXIT.wrong, `${JSON.stringify(name)} is no name of a host and no address`);
+      throw new UserError(EXIT.wrong, `${JSON.stringify(name)} is neither a host name nor an address`);
     }
   }
   const [from, until] = [options.from, options.until]

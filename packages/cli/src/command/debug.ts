@@ -32,13 +32,13 @@ export async function debugCommand(context: CommandContext, reference: string, o
       printed: (text, isError) => (isError ? context.err : context.out)(text),
       paused: (moment, place) => context.err(`${formatTime(moment)} paused at ${shown(place)}\n`),
       changed: (file) => {
-        if (!file.includes('/node_modules/') && !changed.has(file)) notice(`${shown(file)} is another one than in ` +
+        if (!file.includes('/node_modules/') && !changed.has(file)) notice(`${shown(file)} differs from the file in ` +
           'this run: breakpoints have to be set in the text that the debugger shows');
         changed.add(file);
       },
       differs: (moment) => {
         isDifferent = true;
-        notice(`from ${formatTime(moment)} on this is no longer the recorded run, by what was done in the debugger; ` +
+        notice(`from ${formatTime(moment)} on this is no longer the recorded run, because the debugger changed it; ` +
           'the recording stays as it is');
       },
     });

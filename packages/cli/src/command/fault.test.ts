@@ -66,6 +66,6 @@ describe('a fault of a live lab', () => {
     expect(() => readFault({ loss: '5%', to: 'overlay' }, known))
       .toThrow('--to: no host "overlay" in this lab; there are host1, host2, router');
     for (const none of ['0', 0, '0s']) expect(() => readFault({ loss: '5%', for: none }, known))
-      .toThrow('--for: a fault lasts longer than no time at all; leave it out, and it stays until it is lifted');
+      .toThrow('--for: the duration must be above zero; without one, the fault stays until it is lifted');
   });
 });

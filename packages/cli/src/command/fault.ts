@@ -88,6 +88,6 @@ function drawn(option: string, value: unknown, hosts: readonly string[]): unknow
 export async function wishFaults(context: CommandContext, faults: FaultRequest): Promise<void> {
   const state = await mustFindLab(context.paths, context.notice);
   const answer = await askControl(state.control, { do: 'fault', faults });
-  if (answer?.ok !== true) throw new UserError(EXIT.missing, answer?.text ?? 'the lab went away');
+  if (answer?.ok !== true) throw new UserError(EXIT.missing, answer?.text ?? 'the lab has stopped');
   context.out(`${answer.text}\n`);
 }

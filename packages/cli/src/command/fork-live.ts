@@ -15,7 +15,7 @@ export async function forkLive(context: CommandContext, reference: string, optio
   }
   if (options.detach === true) return detach(context);
   if (options.seed !== undefined || options.add !== undefined) {
-    throw new UserError(EXIT.wrong, 'what differs in a lab that lives is what you do there: leave --seed and --add');
+    throw new UserError(EXIT.wrong, '--live cannot be combined with --seed or --add');
   }
   const past: LabPast = await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const plan = await readReplayPlan(journal, run);

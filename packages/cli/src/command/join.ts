@@ -32,7 +32,7 @@ export async function joinCommand(context: CommandContext, network: string, mach
   }) as { Id: string };
   const ask = async (request: Parameters<typeof askControl>[1]): Promise<string> => {
     const answer = await askControl(state.control, request);
-    if (answer?.ok !== true) throw new UserError(EXIT.missing, answer?.text ?? 'the lab went away');
+    if (answer?.ok !== true) throw new UserError(EXIT.missing, answer?.text ?? 'the lab has stopped');
     return answer.text;
   };
   try {

@@ -28,7 +28,7 @@ export async function serveCommand(context: CommandContext, reference: string | 
   const at = options.at;
   if (there !== undefined) {
     const moved = await askControl(there.control, { do: 'show', run: reference, at: options.at });
-    if (moved?.ok !== true) throw new UserError(EXIT.missing, moved?.text ?? 'the sockets went away');
+    if (moved?.ok !== true) throw new UserError(EXIT.missing, moved?.text ?? 'the sockets have closed');
     context.out(exportLines(JSON.parse(moved.text) as ServedState, options.host));
     return;
   }

@@ -45,7 +45,7 @@ function labObject({ name, run, mode, pace, apiVersion, hosts }: LabState, statu
 }
 
 function labRows({ run, mode, pace, hosts }: LabState, status: LabStatus | undefined): string[][] {
-  const lived = status === undefined ? '' : `, ${formatTime(status.virtualNs)} lived`;
+  const lived = status === undefined ? '' : `, ${formatTime(status.virtualNs)} elapsed`;
   const faults = (status?.faults ?? []).map(({ name, untilNs, what }) =>
     `${name}: ${what}${untilNs === null ? '' : ` (until ${formatTime(untilNs)})`}`);
   const ports = (status?.ports ?? []).map(({ host, port, protocol, localPort }) =>

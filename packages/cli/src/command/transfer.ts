@@ -46,7 +46,7 @@ export async function exportCommand(context: CommandContext, reference: string,
   mustBeWritable(file);
   const { withoutPayload: isBare = false } = options;
   if (isBare && options.device !== undefined) {
-    throw new UserError(EXIT.wrong, '--without-payload is for what crossed the underlay; leave --device');
+    throw new UserError(EXIT.wrong, '--without-payload is for what crossed the underlay; omit --device');
   }
   if (form === 'scenario' && (isBare || options.from !== undefined)) {
     throw new UserError(EXIT.wrong, '--scenario takes --to, but neither --from nor --without-payload');

@@ -80,7 +80,7 @@ function labFor(context: CommandContext, file: string | undefined,
   options: UpOptions): ReturnType<typeof readScenarioFile> {
   if (file !== undefined) {
     if (options.hosts !== undefined) {
-      throw new UserError(EXIT.wrong, `${file} says which hosts there are; leave --hosts`);
+      throw new UserError(EXIT.wrong, `${file} defines the hosts; omit --hosts`);
     }
     const { text } = readScenarioFile(file, undefined, liveSharing(context));
     return { scenario: withShared(readScenario(file, text, options.seed), context, options.share), text };
@@ -151,7 +151,7 @@ export async function downCommand(context: CommandContext): Promise<void> {
 export async function resetCommand(context: CommandContext): Promise<void> {
   const state = await mustFindLab(context.paths, context.notice);
   const answer = await askControl(state.control, { do: 'reset' });
-  if (answer?.ok !== true) throw new UserError(EXIT.unreachable, answer?.text ?? 'the lab went away');
+  if (answer?.ok !== true) throw new UserError(EXIT.unreachable, answer?.text ?? 'the lab has stopped');
 }
 
 export async function stepCommand(context: CommandContext, windows: number): Promise<void> {

@@ -32,7 +32,7 @@ export async function verifyCommand(context: CommandContext, reference: string,
       context.out(`${JSON.stringify(
         { run, equal: difference === undefined, commits, records, difference: difference ?? null })}\n`);
     } else if (difference === undefined) {
-      context.out(`✓ ${run}: ${records} records in ${commits} commits lived again, every one equal; ` +
+      context.out(`✓ ${run}: ${records} records in ${commits} commits re-executed, every one equal; ` +
         `${history}\n`);
     } else {
       context.out(`✗ ${run}: the first difference is on ${difference.node} at ${formatTime(difference.at)}, ` +

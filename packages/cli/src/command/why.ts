@@ -32,6 +32,6 @@ export function eventOf(lab: LabSpec, text: string): { readonly node: number; re
   const match = /^([\w-]+)\/(\d+)$/.exec(text);
   const node = lab.nodes.findIndex(({ name }) => name === match?.[1]);
   if (match === null || node < 0) throw new UserError(EXIT.wrong,
-    `${JSON.stringify(text)} is no record; expected NODE/NUMBER, for example ${lab.nodes[0]!.name}/12`);
+    `${JSON.stringify(text)} is not a record; expected NODE/NUMBER, for example ${lab.nodes[0]!.name}/12`);
   return { node, sequence: Number(match[2]) };
 }

@@ -13,7 +13,7 @@ export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
     `${outcome.verdict === 'held' ? '✓' : '✗'} ${held} checks held, ${failed.length} failed`,
     ...(failed.length === 0 || reproduce === undefined ? [] : [`again    ${reproduce}`]),
     `run      ${outcome.run}`,
-    `lived    ${formatTime(outcome.virtualNs)} of virtual time in ${(outcome.wallMs / 1000).toFixed(1)} s ` +
+    `ran      ${formatTime(outcome.virtualNs)} of virtual time in ${(outcome.wallMs / 1000).toFixed(1)} s ` +
       `(${outcome.mode})`,
     `events   ${outcome.events} records, ${outcome.frames} frames over the underlay`,
     `history  ${outcome.history}`,

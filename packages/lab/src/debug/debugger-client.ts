@@ -35,7 +35,7 @@ export interface ClientOwner {
 const ALONE = /^(?:NodeWorker|NodeRuntime|NodeTracing|Target)\./;
 /** Nobody wants to begin there. */
 const PACKAGES = '/node_modules/';
-const STANDS_STILL = 'the program can be asked only while it stands still, at a breakpoint or after Pause';
+const STANDS_STILL = 'the program can be inspected only while it is paused, at a breakpoint or after Pause';
 
 /** Undefined for what no debugger says. */
 function requestIn(text: string): Request | undefined {

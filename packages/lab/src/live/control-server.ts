@@ -16,7 +16,7 @@ export function serveControl(path: string,
       try {
         request = JSON.parse(line) as ControlRequest;
       } catch {
-        connection.end(`${JSON.stringify({ ok: false, text: 'that is no order' })}\n`);
+        connection.end(`${JSON.stringify({ ok: false, text: 'invalid request' })}\n`);
         return;
       }
       carryOut(request).catch((error: Error): ControlAnswer => ({ ok: false, text: error.message }))

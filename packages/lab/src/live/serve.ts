@@ -290,7 +290,7 @@ export class LiveService {
         // The answer goes out first: it is the last thing this process says.
         setImmediate(() => { void this.down(); });
         return { ok: true, text: this.state.run };
-      default: return { ok: false, text: 'an order that this lab does not know' };
+      default: return { ok: false, text: 'this lab does not know that request' };
     }
   }
 }

@@ -30,7 +30,7 @@ export async function* causeChain(lab: LabSpec, seeker: Seeker,
     if (record === undefined) {
       const { name } = lab.nodes[node]!;
       const events = netreelLine('events', ...runWords(seeker.run), '--node', name);
-      throw new UserError(EXIT.missing, `${name} has no record ${sequence}; \`${events}\` shows those there are`);
+      throw new UserError(EXIT.missing, `${name} has no record ${sequence}; \`${events}\` lists those that exist`);
     }
     const wanted = lab.nodes.flatMap(({ kind }, index) => (index === node || kind === 'overlay' ? [index] : []));
     const { fold } = await seeker.tablesAt(record.at, wanted);

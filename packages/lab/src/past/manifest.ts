@@ -9,7 +9,7 @@ import { EXIT, UserError } from '@netreel/scenario';
 export async function manifestOf(journal: Journal, run: string): Promise<RunManifest> {
   const manifest = await journal.manifest(run);
   if (manifest === undefined) throw new UserError(EXIT.missing,
-    `no run ${JSON.stringify(run)}; \`${netreelLine('ls')}\` shows those there are`);
+    `no run ${JSON.stringify(run)}; \`${netreelLine('ls')}\` lists those that exist`);
   if (readsSchema(manifest.schemaVersion)) return manifest;
   throw new UserError(EXIT.damaged,
     `run ${run} was recorded with schema ${manifest.schemaVersion} by netreel ${manifest.codeVersion}; ` +

@@ -139,7 +139,7 @@ export class ServedMoment {
         // The answer goes out first: it is the last thing this process says.
         setImmediate(() => { void this.close(); });
         return { ok: true, text: this.state.run };
-      default: return { ok: false, text: 'a recorded moment knows no such order' };
+      default: return { ok: false, text: 'a recorded moment does not support that' };
     }
   }
 }

@@ -97,5 +97,5 @@ export async function runNamed(journal: { runs(): Promise<readonly { readonly ru
   if (matching.length > 1) throw new UserError(EXIT.missing,
     `${reference} is the beginning of ${matching.length} runs: ${matching.join(', ')}`);
   throw new UserError(EXIT.missing, runs.length === 0 ? `no run ${reference}: nothing is recorded yet`
-    : `no run ${reference}; \`${netreelLine('ls', ...listedWith)}\` shows those there are`);
+    : `no run ${reference}; \`${netreelLine('ls', ...listedWith)}\` lists those that exist`);
 }

@@ -92,7 +92,7 @@ export class FolderReader {
       if (state.isDirectory()) return this.folder(path, name, state, draft);
     } catch (error) {
       if (!isClosed(error)) throw error;
-      this.omissions.push({ path: shown(path), reason: 'it may not be read by you' });
+      this.omissions.push({ path: shown(path), reason: 'you have no permission to read it' });
       return undefined;
     }
     this.omissions.push({ path: shown(path), reason: 'it is no file' });

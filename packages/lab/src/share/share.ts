@@ -51,7 +51,7 @@ function placed(wanted: readonly WantedFolder[], file: string, more: (whole: str
     const first = place ?? placeOf(source, whole);
     const other = taken.get(first);
     if (other !== undefined && other !== whole) {
-      throw new UserError(EXIT.wrong, `${other} and ${whole} would both be ${first}; say where they lie, such as ` +
+      throw new UserError(EXIT.wrong, `${other} and ${whole} would both be ${first}; give their paths, such as ` +
         `{ ${source}: ${first}-2 }`);
     }
     taken.set(first, whole);

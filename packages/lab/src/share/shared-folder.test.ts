@@ -148,7 +148,7 @@ it('lies where its name says, or where the scenario does', async () => {
     .toBeDefined();
   mkdirSync(join(folder, 'in', 'shop'), { recursive: true });
   const wrong = live([], `share: [./shop, ${folder}/in/shop]`);
-  await expect(wrong).rejects.toThrow('would both be /shop; say where they lie');
+  await expect(wrong).rejects.toThrow('would both be /shop; give their paths');
 });
 
 it('is told of where a container finds another folder than it was meant to', async () => {

@@ -7,7 +7,7 @@ import { type ControlTables, readStore, nodeAt, overlayNetworks } from '@netreel
 import type { Json, LabSpec, Operation, SimTime } from '@netreel/sim';
 import { STANDS_STILL } from './standstill.js';
 
-const AWAY: StoreAnswer<never> = { ok: false, kind: 'Unavailable', message: `${STANDS_STILL}nobody answers` };
+const AWAY: StoreAnswer<never> = { ok: false, kind: 'Unavailable', message: `${STANDS_STILL}no manager answers` };
 
 function* nobody(): Operation<StoreAnswer<never>> {
   return AWAY;

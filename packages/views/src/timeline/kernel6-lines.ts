@@ -3,8 +3,8 @@
 import type { Telling } from './kernel-lines.js';
 import { type Fields, type Names, macOf } from './names.js';
 
-const STATES: Readonly<Record<string, string>> = { tentative: ', if nobody else has it',
-  duplicate: ', which somebody else has' };
+const STATES: Readonly<Record<string, string>> = { tentative: ' (tentative)',
+  duplicate: ' (duplicate)' };
 
 const where = ({ destination, prefix }: Fields): string =>
   (Number(prefix) === 0 ? 'the IPv6 default route' : `${String(destination)}/${Number(prefix)}`);

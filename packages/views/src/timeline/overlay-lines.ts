@@ -30,7 +30,7 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
     return `$ ${String(line)} (${method} ${path.replace(/[0-9a-f]{64}/g, (id) => id.slice(0, 12))})`;
   },
   HostCommanded: ({ line }) => `$ ${String(line)}`,
-  HostInterrupted: ({ signal }) => `${String(signal)} to what was typed`,
+  HostInterrupted: ({ signal }) => `${String(signal)} to the command`,
   FaultOrdered: ({ rule }) => `fault ordered, ${ruleText(rule)}`,
   FaultLifted: ({ id }) => `fault ${String(id)} to be lifted`,
   ApiAnswered: ({ call, status, body }) => {
@@ -41,11 +41,11 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   ApiStreamed: ({ call, stream, text }) => `call ${Number(call)} told ${String(stream)} ${JSON.stringify(text)}`,
   ApiInputGiven: ({ call, text }) => `into call ${Number(call)} ${JSON.stringify(text)}`,
   ApiInputEnded: ({ call }) => `call ${Number(call)} gets no more input`,
-  ApiAbandoned: ({ call }) => `call ${Number(call)} is hung up on`,
-  HostCommandEnded: ({ exitCode }) => `what was typed ended with ${Number(exitCode)}`,
+  ApiAbandoned: ({ call }) => `call ${Number(call)} is abandoned`,
+  HostCommandEnded: ({ exitCode }) => `the command exited with ${Number(exitCode)}`,
   FaultAdded: ({ rule }) => `fault begins, ${ruleText(rule)}`,
   FaultRemoved: ({ id }) => `fault ${String(id)} lifted`,
-  SeedChanged: ({ seed }) => `from here on chance follows seed ${Number(seed)}`,
+  SeedChanged: ({ seed }) => `random numbers now follow seed ${Number(seed)}`,
   StoreNetworkCreated: ({ name }) => `network ${String(name)} ordered`,
   StoreNetworkAllocated: ({ network, vnis, subnets }, names) => `network ${names.network(network)} has ` +
     `${(subnets as readonly { subnet: string }[]).map((each) => each.subnet).join(', ')}, ` +
@@ -92,10 +92,10 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   'EndpointSent': ({ network, name, address }, names) =>
     `says ${String(name)} of ${names.network(network)} is ${ip(address)},`,
   'EndpointWithdrawn': ({ network }, names) => `says an endpoint of ${names.network(network)} is gone,`,
-  'BulkSyncAsked': ({ network }, names) => `tells all it knows of ${names.network(network)} and asks for the same,`,
-  'BulkSyncSent': ({ network }, names) => `tells all it knows of ${names.network(network)},`,
-  'MembershipAsked': () => 'tells who is on which network and asks for the same,',
-  'MembershipSent': () => 'tells who is on which network,',
+  'BulkSyncAsked': ({ network }, names) => `sends all entries of ${names.network(network)} and asks for the same,`,
+  'BulkSyncSent': ({ network }, names) => `sends all entries of ${names.network(network)},`,
+  'MembershipAsked': () => 'sends network memberships and asks for the same,',
+  'MembershipSent': () => 'sends network memberships,',
   ProbeSent: () => 'asks whether it is there,',
   ProbeMissed: () => 'got no answer either,',
   ProbeAnswered: () => 'is there,',
@@ -112,13 +112,13 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
       `${(joined as readonly number[])[place] === 1 ? 'is on' : 'left'} ${names.network(network)},`).join(' '),
   TableEntriesSent: ({ network, entries }, names) =>
     `says of ${names.network(network)}: ${entriesText(entries, names)},`,
-  StateSyncAsked: () => 'compares who is alive and on which network,',
-  StateSyncAnswered: ({ equal }) => (equal === true ? 'knows the same,' : 'tells who is alive and on which network,'),
-  StateSyncReturned: () => 'tells who is alive and on which network,',
+  StateSyncAsked: () => 'compares members and their networks,',
+  StateSyncAnswered: ({ equal }) => (equal === true ? 'knows the same,' : 'sends members and their networks,'),
+  StateSyncReturned: () => 'sends members and their networks,',
   TableSyncAsked: () => 'compares what is on the networks of both,',
   TableSyncAnswered: ({ tables }) =>
-    ((tables as readonly Json[] | null)?.length === 0 ? 'knows the same,' : 'tells all it knows,'),
-  TableSyncReturned: () => 'tells all it knows,',
+    ((tables as readonly Json[] | null)?.length === 0 ? 'knows the same,' : 'sends all entries,'),
+  TableSyncReturned: () => 'sends all entries,',
   StoreAsked: ({ operation, request }) => `asks the store, request ${Number(request)}: ${String(operation)}`,
   StoreAnswered: ({ request, body }) =>
     `answers request ${Number(request)}${(body as { ok?: boolean }).ok === false ? ' with a refusal' : ''}`,

@@ -20,7 +20,7 @@ export const PLUGIN_LINES: Readonly<Record<string, Telling>> = {
   WeaveAddressReleased: ({ address }) => `Weave: ${ip(address)} free again`,
   WeaveReset: () => 'Weave forgot everything',
   AgentRowsSent: ({ agent, rows }) => `agent ${String(agent)} sends ${(rows as readonly Json[]).length} rows,`,
-  WeaveGossipSent: ({ peer }) => `Weave peer ${String(peer)} tells what it knows,`,
+  WeaveGossipSent: ({ peer }) => `Weave peer ${String(peer)} sends its state,`,
   WeaveConnectionClosed: () => 'Weave hangs up,',
   WeaveSpaceAsked: () => 'Weave asks for free addresses,',
 };

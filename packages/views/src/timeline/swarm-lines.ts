@@ -24,7 +24,7 @@ function tasksOf(value: unknown, names: Names): string {
 
 function assignedText({ tasks, removed }: Readonly<Record<string, unknown>>, names: Names): string {
   const [given, taken] = [tasksOf(tasks, names), tasksOf(removed, names)];
-  const texts = [...(given === '' ? [] : [`is to see to ${given}`]), ...(taken === '' ? [] : [`is rid of ${taken}`])];
+  const texts = [...(given === '' ? [] : [`is assigned ${given}`]), ...(taken === '' ? [] : [`is rid of ${taken}`])];
   return texts.length === 0 ? 'has no tasks' : list(texts);
 }
 
@@ -43,7 +43,7 @@ const STORE_LINES: Readonly<Record<string, Telling>> = {
   StoreRestored: () => 'has the store of another manager',
   StoreForgotten: () => 'forgot the store',
   StoreServiceCreated: ({ name }) => `service ${String(name)} ordered`,
-  StoreServiceUpdated: ({ id }, names) => `service ${names.service(id)} is to be otherwise`,
+  StoreServiceUpdated: ({ id }, names) => `service ${names.service(id)} is updated`,
   StoreServiceAllocated: ({ id, endpoint }, names) => {
     const { addresses, ports } = endpoint as { readonly addresses: readonly { readonly address: number }[];
       readonly ports: readonly { readonly published: number; readonly protocol: string }[] };
@@ -82,7 +82,7 @@ const MEMBER_LINES: Readonly<Record<string, Telling>> = {
     `is a ${String(role)}; managers are ${nodesOf(managers, names)}`,
   SwarmMembershipEnded: () => 'is in no swarm any more',
   NetworkKeysLearned: () => 'has the keys of encrypted networks',
-  SwarmManagerLocked: () => 'cannot read its log before somebody unlocks it',
+  SwarmManagerLocked: () => 'cannot read its log until it is unlocked',
   SwarmManagerUnlocked: () => 'can read its log again',
   TasksAssigned: assignedText,
 };
@@ -118,14 +118,14 @@ const LOG_LINES: Readonly<Record<string, Telling>> = {
 
 const AGENT_LINES: Readonly<Record<string, Telling>> = {
   StoreRedirected: ({ request, leader }, names) => `does not lead: request ${Number(request)} is for ` +
-    `${Number(leader) < 0 ? 'nobody yet' : names.otherNode(leader)},`,
-  AgentSessionAsked: () => 'reports for work,',
+    `${Number(leader) < 0 ? 'no leader yet' : names.otherNode(leader)},`,
+  AgentSessionAsked: () => 'opens a session,',
   AgentSessionInvited: () => 'wants to hear from its agent,',
   AgentSessionGiven: ({ role }) => `takes its agent on as ${String(role)},`,
   AgentHeartbeatSent: () => 'is there,',
-  AgentHeartbeatAnswered: ({ known }) => (known === true ? 'has heard it,' : 'does not know it,'),
+  AgentHeartbeatAnswered: ({ known }) => (known === true ? 'acknowledges,' : 'does not know it,'),
   AssignmentsSent: (fields, names) => `says it ${assignedText(fields, names)},`,
-  AssignmentsTaken: () => 'has understood its tasks,',
+  AssignmentsTaken: () => 'acknowledges its tasks,',
   TaskLogsAsked: ({ tasks }, names) => `asks for the output of ${tasksOf(tasks, names)},`,
   TaskLogsSent: ({ task, lines }, names) => `sends ${count(lines, 'line', 'lines')} of ${names.task(task)},`,
   TaskLogsLeft: () => 'needs no more output,',

@@ -30,7 +30,7 @@ function filesOf(word: string): readonly string[] {
   const kind = statSync(path, { throwIfNoEntry: false });
   if (kind?.isDirectory() !== true) {
     throw new UserError(EXIT.wrong,
-      `--real ${word}: ${kind === undefined ? 'there is nothing' : 'that is no program'}`);
+      `--real ${word}: ${kind === undefined ? 'there is nothing' : 'not an executable'}`);
   }
   const programs = readdirSync(path).map((name) => join(path, name)).filter(isProgram);
   if (programs.length === 0) throw new UserError(EXIT.wrong, `--real ${word}: there is no program in that folder`);

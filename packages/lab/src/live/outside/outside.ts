@@ -137,7 +137,7 @@ export class Outside {
       if (this.waitedNs === 0) {
         const ms = Math.round(stood / MILLISECOND);
         this.notice('the lab could not keep up with real programs, and its time stood still for ' +
-          `${writeDuration(ms * MILLISECOND)}: what they say of delays is this machine's, too`);
+          `${writeDuration(ms * MILLISECOND)}: latencies that they measure include this pause`);
       }
       this.waitedNs += stood;
       this.admit(node, { type: 'OutsideWaited', connection: 0, ns: stood } as AnyRecord);

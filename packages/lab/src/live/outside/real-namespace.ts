@@ -122,7 +122,7 @@ function keptBy(keeper: ChildProcess): Promise<Kept> {
 
 const CAUSES: readonly (readonly [RegExp, string])[] = [
   [/unshare failed: Operation not permitted|uid_map|setgroups/, 'this machine lets only root make namespaces'],
-  [/mount .*failed|mount:/, 'this machine lets nobody mount files in a namespace of their own'],
+  [/mount .*failed|mount:/, 'this machine forbids mounts in user namespaces'],
   [/spawnSync ip ENOENT/, 'there is no `ip` here: install iproute2'],
   [/spawnSync bridge ENOENT/, 'there is no `bridge` here: install iproute2'],
   [/Unknown device type|not supported/, 'the kernel has no vxlan devices (module vxlan)'],

@@ -73,7 +73,7 @@ export class RealPrograms {
     const [name = '', ...words] = argv;
     const file = this.allowed.find((path) => path === name || basename(path) === name
       || `/usr/local/bin/${basename(path)}` === name);
-    if (file === undefined) throw new Error(`this lab may not run ${name}: name it behind \`netreel up --real\``);
+    if (file === undefined) throw new Error(`this lab may not run ${name}: allow it with \`netreel up --real\``);
     const bad = env.find((entry) => OF_LOADERS.test(entry.slice(0, entry.indexOf('='))));
     if (bad !== undefined) throw new Error(`${bad} would make ${name} run other code than its own`);
     const isRoot = process.getuid?.() === 0;
