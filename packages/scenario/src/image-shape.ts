@@ -21,21 +21,31 @@ const pairs = z.record(z.string(), text).or(z.array(word).transform(pairsOf));
 
 const healthcheck = z.strictObject({
   test: z.array(text).min(1).transform((words) => (/^(CMD|CMD-SHELL|NONE)$/.test(words[0]!) ? words
-    : ['CMD', ...words])).or(word.transform((line) => ['CMD-SHELL', line])),
-  interval: duration.optional(), timeout: duration.optional(), 'start-period': duration.optional(),
-  retries: whole(0).optional(),
+    : ['CMD', ...words])).or(word.transform((line) => ['CMD-SHELL', line])).describe('The command of the check'),
+  interval: duration.optional().describe('Time between checks'),
+  timeout: duration.optional().describe('Time limit of one check'),
+  'start-period': duration.optional().describe('Time after the start in which failures do not count'),
+  retries: whole(0).optional().describe('Consecutive failures that make the container unhealthy'),
 }).transform((check) => withoutUndefined({ test: check.test, intervalNs: check.interval, timeoutNs: check.timeout,
   startPeriodNs: check['start-period'], retries: check.retries }));
 
 const imageShape = z.strictObject({
   from: word.refine((name) => catalogueImage(name, true) !== undefined,
-    'expected an image of the catalogue, such as alpine:3.19, or stand-in').optional(),
-  entrypoint: command.optional(), command: command.optional(), environment: pairs.optional(),
-  expose: ports.optional(), listen: ports.optional(), user: text.optional(), workdir: path.optional(),
-  volumes: z.array(path).optional(), labels: pairs.optional(), healthcheck: healthcheck.optional(),
-  'stop-signal': word.refine((name) => /^[A-Z\d+-]+$/.test(name), 'expected a signal, such as SIGQUIT').optional(),
+    'expected an image of the catalogue, such as alpine:3.19, or stand-in').optional().describe('The base image'),
+  entrypoint: command.optional().describe('As ENTRYPOINT in a Dockerfile'),
+  command: command.optional().describe('As CMD'),
+  environment: pairs.optional().describe('As ENV'),
+  expose: ports.optional().describe('As EXPOSE'),
+  listen: ports.optional().describe('Ports on which the stand-in listens'),
+  user: text.optional().describe('As USER'),
+  workdir: path.optional().describe('As WORKDIR'),
+  volumes: z.array(path).optional().describe('As VOLUME'),
+  labels: pairs.optional().describe('As LABEL'),
+  healthcheck: healthcheck.optional().describe('As HEALTHCHECK'),
+  'stop-signal': word.refine((name) => /^[A-Z\d+-]+$/.test(name), 'expected a signal, such as SIGQUIT').optional()
+    .describe('As STOPSIGNAL'),
   files: z.record(z.string(), text).refine((files) => Object.keys(files).every((name) => /^\/.*[^/]$/.test(name)),
-    'expected absolute paths of files, such as /etc/app.conf').optional(),
+    'expected absolute paths of files, such as /etc/app.conf').optional().describe('File contents by path'),
 }).transform(({ 'stop-signal': stopSignal, ...rest }): ImageDescription => withoutUndefined({ ...rest, stopSignal }));
 
 /** Descriptions by image name. */

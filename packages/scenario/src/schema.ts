@@ -52,7 +52,7 @@ function stepSchema(): JsonSchema {
     description: 'A command for a host, by its name, or something else that is done',
     properties: {
       ...options,
-      fault: { $ref: '#/definitions/fault' },
+      fault: { $ref: '#/definitions/fault', description: 'Injects a fault' },
       lift: { ...written(lines.names), description: 'Names of faults to end, or all' },
       seed: { ...written(lines.seed), description: 'A new seed for all random numbers from here on' },
       wait: { ...written(lines.duration), description: 'Virtual time to wait' },

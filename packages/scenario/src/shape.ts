@@ -54,7 +54,7 @@ const finalCheck = z.literal('no-packet-without-reason').or(checkName);
 export const checkList = checkName.transform((name) => [name]).or(z.array(checkName).min(1));
 
 export const alwaysShape = checkName.transform((name) => ({ name, within: undefined as number | undefined }))
-  .or(z.record(checkName, z.strictObject({ within: duration }))
+  .or(z.record(checkName, z.strictObject({ within: duration.describe('How long a violation is tolerated') }))
     .refine((check) => Object.keys(check).length === 1, 'one check at a time, such as tables-agree: { within: 10s }')
     .transform((check) => {
       const [[name, { within }]] = Object.entries(check) as [[string, { within: number | undefined }]];
@@ -82,8 +82,8 @@ const quirk = oneOf(quirkNames as readonly string[], `a bug of Docker is named b
 /** To the names of the bugs that are mended; undefined for those that the imitated engine has not. */
 const behaviour = z.union([
   oneOf(['faithful', 'fixed']).transform((word) => (word === 'fixed' ? quirkNames : [])),
-  z.strictObject({ fixed: z.array(quirk) }).transform(({ fixed }) => fixed),
-  z.strictObject({ faithful: z.array(quirk) })
+  z.strictObject({ fixed: z.array(quirk).describe('Known bugs to switch off') }).transform(({ fixed }) => fixed),
+  z.strictObject({ faithful: z.array(quirk).describe('The only known bugs to reproduce') })
     .transform(({ faithful }) => quirkNames.filter((name) => !faithful.includes(name))),
 ], { error: 'behaviour is faithful (with all known bugs of Docker), fixed (without), { fixed: [NAME, …] } or ' +
   `{ faithful: [NAME, …] }; names are ${quirkNames.join(', ')}` });
