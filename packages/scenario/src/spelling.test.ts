@@ -14,7 +14,7 @@ describe('a duration', () => {
 
   it.each([
     ['soon', 'no duration; expected for example 200us'], ['', 'no duration'], ['10', 'has no unit; write 10s or 10ms'],
-    [10, 'has no unit'], ['1,5s', 'has a comma; write a decimal point'], ['-5s', 'less than no time'],
+    [10, 'has no unit'], ['1,5s', 'has a comma; write a decimal point'], ['-5s', 'is negative'],
     ['5 parsecs', 'no duration'], ['s5', 'no duration'], ['9999h', 'longer than a run can last'],
   ])('is not %j', (text, problem) => {
     expect(readDuration(text)).toEqual({ problem: expect.stringContaining(problem) as string });
