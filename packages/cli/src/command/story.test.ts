@@ -114,7 +114,7 @@ describe('why', () => {
     expect((await why('host1/1')).pop()).toBe('because  0s the node was booted');
   });
 
-  it.each([['host1', /is not a record; expected NODE\/NUMBER/], ['host9/1', /is no record/],
+  it.each([['host1', /is not a record; expected NODE\/NUMBER/], ['host9/1', /is not a record/],
     ['host1/99999', /host1 has no record 99999/]])('of %s is a mistake', async (event, message) => {
     await expect(why(event)).rejects.toThrow(message);
   });
