@@ -13,9 +13,9 @@ describe('a duration', () => {
   ])('%s', (text, ns) => expect(readDuration(text)).toBe(ns));
 
   it.each([
-    ['soon', 'no duration; expected for example 200us'], ['', 'no duration'], ['10', 'has no unit; write 10s or 10ms'],
+    ['soon', 'not a duration; expected for example 200us'], ['', 'not a duration'], ['10', 'has no unit; write 10s or 10ms'],
     [10, 'has no unit'], ['1,5s', 'has a comma; write a decimal point'], ['-5s', 'is negative'],
-    ['5 parsecs', 'no duration'], ['s5', 'no duration'], ['9999h', 'longer than a run can last'],
+    ['5 parsecs', 'not a duration'], ['s5', 'not a duration'], ['9999h', 'longer than a run can last'],
   ])('is not %j', (text, problem) => {
     expect(readDuration(text)).toEqual({ problem: expect.stringContaining(problem) as string });
   });
@@ -28,7 +28,8 @@ it.each([
 ])('%s is a share', (text, ppm) => expect(readShare(text)).toBe(ppm));
 
 it.each([
-  ['0.1', 'write 10%'], ['10', 'write 10%'], ['10,5%', 'has a comma'], ['110%', 'more than 100%'], ['most', 'no share'],
+  ['0.1', 'write 10%'], ['10', 'write 10%'], ['10,5%', 'has a comma'], ['110%', 'more than 100%'],
+  ['most', 'not a percentage'],
 ])('%s is none, and the message has what was meant', (text, problem) => {
   expect(readShare(text)).toEqual({ problem: expect.stringContaining(problem) as string });
 });
