@@ -13,7 +13,8 @@ describe('a duration', () => {
   ])('%s', (text, ns) => expect(readDuration(text)).toBe(ns));
 
   it.each([
-    ['soon', 'not a duration; expected for example 200us'], ['', 'not a duration'], ['10', 'has no unit; write 10s or 10ms'],
+    ['soon', 'not a duration; expected for example 200us'], ['', 'not a duration'],
+    ['10', 'has no unit; write 10s or 10ms'],
     [10, 'has no unit'], ['1,5s', 'has a comma; write a decimal point'], ['-5s', 'is negative'],
     ['5 parsecs', 'not a duration'], ['s5', 'not a duration'], ['9999h', 'longer than a run can last'],
   ])('is not %j', (text, problem) => {
