@@ -6,6 +6,7 @@ import { FAULT_PARAMETERS, type FaultParameter } from './fault-keys.js';
 import { ALWAYS_PPM, EFFECTS, type EffectName, FAULT_TABLE, type FaultKindRow,
   type FaultScope } from './fault-kinds.js';
 import type { FaultShape } from './fault-shape.js';
+import { choices } from './similar.js';
 
 /** What is wrong with a fault, and under which key. */
 export interface FaultError {
@@ -67,7 +68,7 @@ function unknownNode(fault: FaultShape, { hosts, nodes, place: lab }: KnownNodes
     const place = names.findIndex((name) => name !== ALL && !there.includes(name));
     if (place >= 0) {
       return { path: [...path, place],
-        problem: `no host ${JSON.stringify(names[place])} in ${lab}; there are ${there.join(', ')}` };
+        problem: `no host ${JSON.stringify(names[place])} in ${lab}; there are ${choices(there)}` };
     }
   }
   return undefined;

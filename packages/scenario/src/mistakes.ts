@@ -4,6 +4,8 @@ import { EXIT, UserError } from './user-error.js';
 
 /** More are too many to read. */
 const SHOWN_MAX = 20;
+/** One screen of 80 by 24: long lines wrap, and would scroll the first mistake away. */
+const SHOWN_CHARACTERS_MAX = 1_920;
 
 /** A name that nothing before it has: no mistake of its own, if what would have had the name could not be read. */
 export class UnknownName extends UserError {}
@@ -36,8 +38,9 @@ export class Mistakes {
         : Number(a[2]) - Number(b[2]) || Number(a[3]) - Number(b[3])))
       .map(({ line }) => line);
     if (lines.length === 0) return;
-    const rest = lines.length - SHOWN_MAX;
-    throw new UserError(EXIT.wrong, [...lines.slice(0, SHOWN_MAX), ...rest > 0 ? [`… and ${rest} more`]
-      : []].join('\n'));
+    const shown = lines.slice(0, SHOWN_MAX);
+    while (shown.length > 1 && shown.join('\n').length > SHOWN_CHARACTERS_MAX) shown.pop();
+    const rest = lines.length - shown.length;
+    throw new UserError(EXIT.wrong, [...shown, ...rest > 0 ? [`… and ${rest} more`] : []].join('\n'));
   }
 }

@@ -12,7 +12,7 @@ import { faultShape } from './fault-shape.js';
 import { UnknownName } from './mistakes.js';
 import type { ScenarioSource } from './position.js';
 import { checkList, lines, reachShape, stepOptions } from './shape.js';
-import { didYouMean } from './similar.js';
+import { choices, didYouMean } from './similar.js';
 import { REQUESTS_MAX, requestsOf, workloadShape, workloadStep } from './workload-shape.js';
 import { strangeSpaceIn } from './yaml-problem.js';
 
@@ -126,7 +126,7 @@ export class StepReader {
     const { source } = this;
     const { hosts } = this.known;
     if (host !== ROUTER && !hosts.includes(host)) throw source.error(path,
-      `no host ${JSON.stringify(host)} in this scenario; there are ${hosts.join(', ')}${
+      `no host ${JSON.stringify(host)} in this scenario; there are ${choices(hosts)}${
         didYouMean(host, [...hosts, ROUTER, ...Object.keys(this.acts)])}`);
     const command = this.commandLine(path, value);
     if (host === ROUTER && /^docker(\s|$)/.test(command)) {

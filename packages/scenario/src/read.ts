@@ -19,7 +19,7 @@ import { readImages } from './read-images.js';
 import { StepReader } from './read-step.js';
 import { type ScenarioShape, scenarioShape } from './shape.js';
 import type { ShareFolders } from './share.js';
-import { didYouMean } from './similar.js';
+import { choices, didYouMean } from './similar.js';
 import { isAbsent, readTextFile } from './text-file.js';
 import { checkTotals } from './totals.js';
 import { UserError } from './user-error.js';
@@ -139,7 +139,7 @@ function checksOf(source: ScenarioSource, shape: ScenarioShape, steps: readonly 
 
 function checkHost(source: ScenarioSource, path: Path, name: string, hosts: readonly string[]): void {
   if (!hosts.includes(name)) throw source.error(path,
-    `no host ${JSON.stringify(name)} in this scenario; there are ${hosts.join(', ')}${didYouMean(name, hosts)}`);
+    `no host ${JSON.stringify(name)} in this scenario; there are ${choices(hosts)}${didYouMean(name, hosts)}`);
 }
 
 /** What a search may do to a scenario. `between`: when faults begin, where the scenario does not say. */
