@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FAULT_KINDS, OPERATION_KINDS } from '@netreel/world';
+import { OPERATION_KINDS } from '@netreel/world';
 import { blocksOf, code, pageText } from './markdown.js';
 import { terminal } from './terminal.js';
 
@@ -14,6 +14,6 @@ it('the walk finds a bug, and the file that it writes fails again', async () => 
   expect(output).toMatch(/found something[^]*✗ derived-state[^]*still fails[^]*100 %/);
 }, 600_000);
 
-it('the page lists every fault and operation', () => {
-  expect([...FAULT_KINDS, ...OPERATION_KINDS].filter((kind) => !pageText(PAGE).includes(code(kind)))).toEqual([]);
+it('the page lists every operation', () => {
+  expect(OPERATION_KINDS.filter((kind) => !pageText(PAGE).includes(code(kind)))).toEqual([]);
 });

@@ -3,7 +3,7 @@
 import { scenarioSchema } from '@netreel/scenario';
 import ts from 'typescript-syntax';
 import { FAULT_PARAMETERS } from '../../packages/scenario/src/fault-keys.js';
-import { FAULT_TABLE } from '../../packages/scenario/src/fault-kinds.js';
+import { FAULT_PATTERNS, FAULT_TABLE } from '../../packages/scenario/src/fault-kinds.js';
 import { sourceOf, visit } from '../tidy/tree.js';
 import { code, escaped, table } from './markdown.js';
 
@@ -41,9 +41,12 @@ export function faultReference(): string {
   const isParameter = (key: string): boolean => key in FAULT_PARAMETERS || key.includes('.');
   const kinds = Object.entries(FAULT_TABLE).map(([name, { example, description, parameters = [] }]) =>
     [code(`${name}: ${example}`), description, parameters.map(code).join(', ') || 'none']);
+  const patterns = FAULT_PATTERNS.map(({ name, description, needsTwoHosts }) =>
+    [code(name), `${description}${needsTwoHosts ? '. Needs two hosts' : ''}`]);
   return ['## Kinds', table(['Example', 'Effect', 'Parameters'], kinds),
     '## Parameters', keyTable(others.filter(([key]) => isParameter(key))),
-    '## Selectors and duration', keyTable(others.filter(([key]) => !isParameter(key)))].join('\n\n');
+    '## Selectors and duration', keyTable(others.filter(([key]) => !isParameter(key))),
+    '## What a search draws', table(['Name in `explore.kinds`', 'Fault'], patterns)].join('\n\n');
 }
 
 export function checkReference(): string {

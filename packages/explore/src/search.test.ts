@@ -111,7 +111,8 @@ it('coverage over two generations is the same on one worker and on twenty', asyn
 it('the share of failing futures rises where the failure is made', async () => {
   const cut = new ScenarioText('cut.yaml', text.replace('explore:', 'meanwhile: [{ at: 20s, ' +
     'fault: { partition: [[host1, host3], [host2]], for: 30s } }]\nexplore:'));
-  const harmless: Budget = { ...budget, kinds: ['duplicate'], operations: [] };
+  const harmless: Budget =
+    { ...budget, kinds: budget.kinds.filter(({ name }) => name === 'duplicate'), operations: [] };
   const points = await likelihoods(new WrittenScenario(cut, scenarioOf(cut).lab), 1, localPool(),
     { moments: [1e9, 30e9], count: 4, check: 'derived-state', budget: harmless }, () => undefined);
   expect(points.map(({ failing }) => failing.share)).toEqual([0, 1]);

@@ -1,14 +1,17 @@
 // What a search may do to a scenario: the key `explore` of its file.
 
-import { DRIVERS, FAULT_KINDS, OPERATION_KINDS } from '@netreel/world';
+import { DRIVERS, OPERATION_KINDS } from '@netreel/world';
 import { z } from 'zod';
+import { FAULT_PATTERNS } from './fault-kinds.js';
 import { duration, names, oneOf, whole } from './values.js';
+
+const FAULT_KINDS = FAULT_PATTERNS.map(({ name }) => name);
 
 /** Both ends belong to it; one value alone is both. */
 const rangeOf = (value: z.ZodType<number>) =>
   z.union([value.transform((each): [number, number] => [each, each]), z.tuple([value, value])])
     .transform(([least, most]): readonly [number, number] => [least, most])
-    .refine(([least, most]) => least <= most, 'a range begins with its smaller end');
+    .refine(([least, most]) => least <= most, 'a range must begin with the smaller value');
 
 export const exploreShape = z.strictObject({
   faults: rangeOf(whole(0, 1000)).default([1, 6]).describe('Number of faults and operations in a run'),

@@ -1,9 +1,11 @@
 import { isAboutTraffic } from '@netreel/host';
+import { drawSchedule } from '@netreel/world';
 import { parse } from 'yaml';
-import { FAULT_TABLE } from './fault-kinds.js';
+import { FAULT_PATTERNS, FAULT_TABLE } from './fault-kinds.js';
 import { faultError, rulesOf } from './fault-rules.js';
 import { faultShape } from './fault-shape.js';
-import { knownOf } from './read.js';
+import { ScenarioText } from './position.js';
+import { knownOf, readBudget } from './read.js';
 
 const known = knownOf(['host1', 'host2', 'host3']);
 const written = (text: string) => faultShape.parse(parse(`{ ${text} }`));
@@ -19,4 +21,38 @@ it('orders the rules of a combined fault by scope, then by container, then by ki
   const fault = written('dns: slow, pause: host3, delay: 1s, loss: 1%, container: [a, b], partition: [host1, host2]');
   expect(rulesOf(fault, 'f', known).map(({ id }) => id))
     .toEqual(['f/0-1', 'f/1-0', 'f/loss', 'f/delay', 'f/loss-2', 'f/delay-2', 'f/pause', 'f/dns']);
+});
+
+describe('the faults that a search draws', () => {
+  function drawn(hosts: number, keys = ''): { readonly [key: string]: string[] }[] {
+    const text = `hosts: ${hosts}\nexplore: { faults: 10, operations: [], ${keys} }\n`;
+    const budget = readBudget(new ScenarioText('drawn.yaml', text), [0, 30e9]);
+    return Array.from({ length: 20 }, (_, seed) => drawSchedule(budget, seed)).flat()
+      .map(({ fault }) => fault as Record<string, string[]>);
+  }
+
+  it.each(Object.entries(FAULT_TABLE).flatMap(([kind, row]) => (row.drawn ?? []).map(({ name }) => [name, kind])))(
+    '%s is a valid fault of the kind %s', (name, kind) => {
+      for (const fault of drawn(3, `kinds: [${name}]`)) {
+        expect(fault).toHaveProperty(kind);
+        expect(faultError(faultShape.parse(fault), known)).toBeUndefined();
+      }
+    });
+
+  it('have ranks without gaps or twins', () => {
+    expect(FAULT_PATTERNS.map(({ rank }) => rank)).toEqual(FAULT_PATTERNS.map((_, place) => place + 1));
+  });
+
+  it('need no second host in a lab of one', () => {
+    const faults = JSON.stringify(drawn(1));
+    expect(faults).toContain('power-loss');
+    expect(faults).not.toMatch(/partition|TableSyncAsked|null|host2/);
+  });
+
+  it('cut the only allowed victim off from the others', () => {
+    for (const { partition, to } of drawn(3, 'kinds: [partition, one-way], hosts: host2')) {
+      if (partition === undefined) expect(['host1', 'host3']).toContain(to![0]);
+      else expect(partition.map((side) => side.length).sort()).toEqual([1, 2]);
+    }
+  });
 });

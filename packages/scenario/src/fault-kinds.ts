@@ -1,8 +1,9 @@
-// The table of fault kinds. The scenario key, the option of `netreel fault add`, the editor schema, the reference page
-// and the rules that nodes receive all follow from a kind's row.
+// The table of fault kinds. The scenario key, the option of `netreel fault add`, the editor schema, the reference page,
+// the rules that nodes receive and the faults that `explore` draws all follow from a kind's row.
 
 import type { FaultEffect, FaultRule } from '@netreel/host';
 import { MILLISECOND, SECOND } from '@netreel/sim';
+import type { FaultPattern } from '@netreel/world';
 import { z } from 'zod';
 import { type FaultOptions, type FaultParameter, count, faultDuration } from './fault-keys.js';
 import { bandwidth, names, oneOf, percentage, share, whole } from './values.js';
@@ -14,6 +15,13 @@ export type PartialRule = Pick<FaultRule, 'effect'>
 /** Where rules apply: between nodes, there or at containers' veths, to whole hosts, or in the embedded DNS. */
 export type FaultScope = 'underlay' | 'traffic' | 'host' | 'dns';
 
+/** One way in which `explore` draws a kind. */
+export interface PatternRow extends FaultPattern {
+  /** Its place among all patterns. The schedules of a seed depend on it, so a new pattern takes the next number. */
+  readonly rank: number;
+  readonly description: string;
+}
+
 export interface FaultKindRow<Value extends z.ZodType = z.ZodType> {
   readonly scope: FaultScope;
   readonly description: string;
@@ -23,6 +31,7 @@ export interface FaultKindRow<Value extends z.ZodType = z.ZodType> {
   readonly parameters?: readonly FaultParameter[];
   /** The value is a list of hosts, which must exist. */
   readonly namesHosts?: true;
+  readonly drawn?: readonly PatternRow[];
   rules(value: z.output<Value>, options: FaultOptions): PartialRule[];
 }
 
@@ -32,16 +41,19 @@ const QUEUE_LENGTH = 1000;
 const SLOW_DNS_NS = 2 * SECOND;
 const DNS_FAILURES = { servfail: 'SERVFAIL', nxdomain: 'NXDOMAIN', silent: 'silence', slow: '', stale: '',
   partial: '' } as const;
+const SHARES = ['5%', '10%', '20%', '40%', '80%'];
 
 const row = <Value extends z.ZodType>(kind: FaultKindRow<Value>): FaultKindRow<Value> => kind;
 
-const discarding = (effect: FaultEffect, description: string) => row({
-  scope: 'traffic', description, value: count.or(oneOf(['all'])), example: 'all',
+const discarding = (effect: FaultEffect, description: string, drawn: readonly PatternRow[] = []) => row({
+  scope: 'traffic', description, drawn, value: count.or(oneOf(['all'])), example: 'all',
   rules: (count) => [{ effect, ...(count === 'all' ? {} : { count }) }],
 });
 
-const onHosts = (effect: FaultEffect, description: string) => row({
+/** Its pattern has the name of its key. */
+const onHosts = (effect: FaultEffect, description: string, pattern: Omit<PatternRow, 'draw'>) => row({
   scope: 'host', description, value: names, example: 'host1', namesHosts: true, rules: (from) => [{ effect, from }],
+  drawn: [{ ...pattern, draw: ({ victim }) => ({ [pattern.name]: [victim] }) }],
 });
 
 const onContainers = (action: 'kill' | 'pause', description: string) => row({
@@ -57,12 +69,31 @@ export const FAULT_TABLE = {
     value: z.array(names).min(2, 'a partition has two groups or more'), example: '[[host1], [host2, host3]]',
     rules: (groups) => groups.flatMap((from, a) => groups.flatMap((to, b): PartialRule[] =>
       (a === b ? [] : [{ id: `${a}-${b}`, effect: { kind: 'loss' }, from, to }]))),
+    drawn: [
+      { name: 'partition', rank: 1, needsTwoHosts: true, description: 'Two groups of hosts are cut apart',
+        draw: ({ sides }) => ({ partition: sides() }) },
+      { name: 'control-cut', rank: 3, needsTwoHosts: true, description: 'A partition of engines; tunnels still work',
+        draw: ({ sides }) => ({ partition: sides(), plane: 'control' }) },
+      { name: 'data-cut', rank: 4, needsTwoHosts: true, description: 'A partition of tunnels; engines still talk',
+        draw: ({ sides }) => ({ partition: sides(), plane: 'data' }) },
+    ],
   }),
-  drop: discarding({ kind: 'loss' }, 'Drop all matching messages, or the next N of each sender'),
+  drop: discarding({ kind: 'loss' }, 'Drop all matching messages, or the next N of each sender', [
+    { name: 'one-way', rank: 2, needsTwoHosts: true, description: 'Messages from one host to another are dropped',
+      draw: ({ victim, peer }) => ({ drop: 'all', from: [victim], to: [peer()] }) },
+    { name: 'lost-news', rank: 7, weight: 2, needsTwoHosts: true, description: 'Gossip is dropped',
+      draw: ({ stream, gossip }) => ({ drop: stream.chance(3, 4) ? 'all' : 1 + stream.below(5), ...gossip() }) },
+  ]),
   reject: discarding({ kind: 'reset' }, 'Like drop, and answer TCP with a reset'),
   loss: row({
     scope: 'traffic', description: 'Drop this percentage of messages', value: share, example: '10%',
     rules: (chancePpm) => [{ effect: { kind: 'loss' }, chancePpm }],
+    drawn: [
+      { name: 'loss', rank: 5, description: 'A host loses 5 to 80 % of what it sends',
+        draw: ({ victim, pick }) => ({ loss: pick(SHARES), from: [victim] }) },
+      { name: 'udp-loss', rank: 6, description: 'A host loses 5 to 80 % of the UDP that it sends',
+        draw: ({ victim, pick }) => ({ loss: pick(SHARES), protocol: 'udp', from: [victim] }) },
+    ],
   }),
   bursts: row({
     scope: 'traffic', description: 'Drop messages in bursts (Gilbert-Elliott model)',
@@ -81,16 +112,30 @@ export const FAULT_TABLE = {
     parameters: ['jitter', 'distribution', 'correlation'],
     rules: (delayNs, { jitter = 0, distribution = 'uniform', correlation = 0 }) =>
       [{ effect: { kind: 'delay', delayNs, jitterNs: jitter, distribution, correlationPpm: correlation } }],
+    drawn: [
+      { name: 'late-news', rank: 8, weight: 6, needsTwoHosts: true, overtakes: true, description: 'Gossip is delayed',
+        draw: ({ pick, gossip }) => ({ delay: pick(['500ms', '2s', '5s', '10s']), ...gossip() }) },
+      { name: 'delay', rank: 10, description: 'What a host sends is delayed by 20 ms to 3 s',
+        draw: ({ victim, pick }) => ({ delay: pick(['20ms', '200ms', '1s', '3s']), from: [victim] }) },
+    ],
   }),
   duplicate: row({
     scope: 'traffic', description: 'Deliver this percentage of messages twice', value: share, example: '5%',
     parameters: ['after'],
     rules: (chancePpm, { after = 0 }) => [{ effect: { kind: 'duplicate', delayNs: after }, chancePpm }],
+    drawn: [{ name: 'duplicate', rank: 12, description: 'What a host sends is duplicated',
+      draw: ({ victim, pick }) => ({ duplicate: pick(SHARES), after: pick(['1ms', '1s', '5s']), from: [victim] }) }],
   }),
   reorder: row({
     scope: 'traffic', description: 'Hold back this percentage of messages, so that later ones overtake them',
     value: share, example: '5%', parameters: ['by'],
     rules: (chancePpm, { by = MILLISECOND }) => [{ effect: { kind: 'reorder', delayNs: by }, chancePpm }],
+    drawn: [
+      { name: 'mixed-news', rank: 9, weight: 2, needsTwoHosts: true, description: 'Gossip is reordered',
+        draw: ({ pick, gossip }) => ({ reorder: pick(['50%', '80%']), by: pick(['1s', '5s']), ...gossip() }) },
+      { name: 'reorder', rank: 11, description: 'What a host sends is reordered',
+        draw: ({ victim, pick }) => ({ reorder: pick(SHARES), by: pick(['10ms', '500ms', '2s']), from: [victim] }) },
+    ],
   }),
   corrupt: row({
     scope: 'traffic', description: 'Change bytes in this percentage of frames', value: share, example: '1%',
@@ -116,15 +161,18 @@ export const FAULT_TABLE = {
       failure: DNS_FAILURES[mode], delayNs: by, stale: mode === 'stale', missing: mode === 'partial' ? 1 : 0,
       names: about === undefined ? [] : [about], clients: container } }],
   }),
-  'power-loss': onHosts({ kind: 'power-loss' }, 'Power off these hosts; they boot from disk when the fault ends'),
-  pause: onHosts({ kind: 'pause' }, 'Suspend these hosts as SIGSTOP would; overdue timers fire when the fault ends'),
+  'power-loss': onHosts({ kind: 'power-loss' }, 'Power off these hosts; they boot from disk when the fault ends',
+    { name: 'power-loss', rank: 13, description: 'A host loses power' }),
+  pause: onHosts({ kind: 'pause' }, 'Suspend these hosts as SIGSTOP would; overdue timers fire when the fault ends',
+    { name: 'pause', rank: 15, weight: 4, description: 'A host is suspended' }),
   clock: row({
     scope: 'host', description: 'Set the clock rate of the hosts in from; below 100% is slow', example: '90%',
-    value: percentage.refine((ppm) => ppm >= 10_000, 'a clock goes at 1% or more; use pause to stop a host'),
+    value: percentage.refine((ppm) => ppm >= 10_000, 'the clock rate must be 1% or more; use pause to stop a host'),
     rules: (ratePpm) => [{ effect: { kind: 'clock', ratePpm } }],
   }),
   'kill-engine': onHosts({ kind: 'engine-killed' },
-    'Kill dockerd on these hosts; containers keep running without DNS and proxies until it restarts'),
+    'Kill dockerd on these hosts; containers keep running without DNS and proxies until it restarts',
+    { name: 'kill-engine', rank: 14, description: 'A host\'s engine is killed' }),
   kill: onContainers('kill', 'Kill these containers'),
   freeze: onContainers('pause', 'Pause these containers'),
   'link-down': row({
@@ -136,6 +184,8 @@ export const FAULT_TABLE = {
   neighbours: row({
     scope: 'host', description: 'Limit the size of the neighbour table (gc_thresh3)', value: count, example: '128',
     rules: (rows) => [{ effect: { kind: 'neighbour-limit', rows } }],
+    drawn: [{ name: 'neighbour-limit', rank: 16, description: 'A host\'s neighbour table holds only 1 to 32 rows',
+      draw: ({ stream, victim }) => ({ neighbours: 1 << stream.below(6), from: [victim] }) }],
   }),
   exhaust: row({
     scope: 'host', description: 'Leave no free ports, or no free addresses on network (default: bridge)',
@@ -147,3 +197,7 @@ export const FAULT_TABLE = {
 
 export type EffectName = keyof typeof FAULT_TABLE;
 export const EFFECTS = Object.keys(FAULT_TABLE) as EffectName[];
+
+/** All patterns, by rank. */
+export const FAULT_PATTERNS: readonly PatternRow[] =
+  EFFECTS.flatMap((kind) => FAULT_TABLE[kind].drawn ?? []).sort((a, b) => a.rank - b.rank);

@@ -9,6 +9,7 @@ import { ownCheck } from './own-check.js';
 import { type Path, checked } from './checked.js';
 import type { Include } from './expand.js';
 import { exploreShape } from './explore-shape.js';
+import { FAULT_PATTERNS } from './fault-kinds.js';
 import type { KnownNodes } from './fault-rules.js';
 import { labOf } from './lab.js';
 import { Mistakes } from './mistakes.js';
@@ -148,7 +149,8 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
   const hosts = Object.keys(shape.hosts);
   const explore = shape.explore ?? exploreShape.parse({});
   explore.hosts?.forEach((name, place) => checkHost(source, ['explore', 'hosts', place], name, hosts));
-  if (explore.kinds.length > 0 && kindsFor(explore.kinds, hosts.length).length === 0) {
+  const kinds = explore.kinds.map((name) => FAULT_PATTERNS.find((pattern) => pattern.name === name)!);
+  if (kinds.length > 0 && kindsFor(kinds, hosts.length).length === 0) {
     throw source.error(['explore', 'kinds'], `${explore.kinds.join(', ')}: needs two hosts, and this scenario has one`);
   }
   const reader = new StepReader(source, knownOf(hosts));
@@ -159,6 +161,6 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
   const addresses = Object.fromEntries(scenarioOf(source).lab.nodes
     .map((node) => [node.name, formatIpv4(node.address)]));
   return { count: explore.faults, between: explore.between ?? between, lastingNs: explore.lasting,
-    hosts: explore.hosts ?? hosts, kinds: explore.kinds, operations: explore.operations,
+    hosts: explore.hosts ?? hosts, kinds, operations: explore.operations,
     cluster, drivers, addresses, steps: explore.steps as readonly WrittenStep[] };
 }

@@ -4,7 +4,7 @@ import { RandomStream, SECOND, writeDuration } from '@netreel/sim';
 import { GRAIN_NS, type Range, clamped, inGrains, lengthOf, pause, pick } from './choice.js';
 import { clusterAfter, hostOf } from './cluster.js';
 import { type WrittenStep, inOrderOfTime, momentOf, pinned } from './happening.js';
-import { type FaultKind, drawFault, newsKinds } from './kinds.js';
+import { type FaultPattern, drawFault, newsKinds } from './kinds.js';
 import { OPERATIONS } from './operations.js';
 import { type Action, type Budget, type Plan, drawPlan } from './plan.js';
 
@@ -41,7 +41,7 @@ function commandsOf(action: Action, budget: Budget): WrittenStep[] {
 }
 
 /** A fault does most while something changes, so three in four are aimed at a command. */
-function faultOf({ fault, victims, at, seed }: Extract<Action, { fault: FaultKind }>, budget: Budget,
+function faultOf({ fault, victims, at, seed }: Extract<Action, { fault: FaultPattern }>, budget: Budget,
   operations: readonly (readonly WrittenStep[])[]): WrittenStep {
   const stream = new RandomStream(seed, 'explore/fault');
   const lengthNs = lengthOf(stream, budget.lastingNs);
@@ -49,7 +49,7 @@ function faultOf({ fault, victims, at, seed }: Extract<Action, { fault: FaultKin
     pinned({ fault: { ...drawFault(fault, stream, budget.cluster.hosts, hosts), for: writeDuration(ns) } }, from);
   const commands = operations.flat();
   if (stream.chance(1, 4) || commands.length === 0) return step(at, victims, lengthNs);
-  const reordering = fault === 'late-news' ? overtaking(stream, budget, operations) : undefined;
+  const reordering = fault.overtakes === true ? overtaking(stream, budget, operations) : undefined;
   if (reordering !== undefined) return reordering;
   const command = pick(stream, commands);
   const host = hostOf(command, budget.cluster) ?? '';

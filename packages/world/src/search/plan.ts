@@ -4,7 +4,7 @@
 import { RandomStream, type SimTime } from '@netreel/sim';
 import { type Range, between, clamped, inGrains, pause, pick, someOf } from './choice.js';
 import type { WrittenStep } from './happening.js';
-import { type FaultKind, kindsFor } from './kinds.js';
+import { type FaultPattern, kindsFor } from './kinds.js';
 import type { Scope } from './operation.js';
 import { OPERATIONS, type OperationKind } from './operations.js';
 
@@ -15,13 +15,13 @@ export interface Budget extends Scope {
   /** When they begin. */
   readonly between: Range;
   readonly lastingNs: Range;
-  readonly kinds: readonly FaultKind[];
+  readonly kinds: readonly FaultPattern[];
   readonly operations: readonly OperationKind[];
   /** The user's own operations. */
   readonly steps: readonly WrittenStep[];
 }
 
-type Choice = { readonly fault: FaultKind; readonly victims: readonly string[] }
+type Choice = { readonly fault: FaultPattern; readonly victims: readonly string[] }
   | { readonly operation: OperationKind } | { readonly step: WrittenStep };
 
 /** `seed` decides the details. */
@@ -30,11 +30,9 @@ export type Plan = readonly Action[];
 
 const SEEDS = 0x1_0000_0000;
 
-/** Kinds whose effect depends on the order of messages need more tries. All others have the weight 1. */
-const WEIGHTS: { readonly [kind in FaultKind | OperationKind]?: number } =
-  { 'late-news': 6, 'lost-news': 2, 'mixed-news': 2, 'pause': 4, 'replace': 3, 'move': 4, 'come-and-go': 3 };
-const weighted = <T extends FaultKind | OperationKind>(kinds: readonly T[]): T[] =>
-  kinds.flatMap((kind) => new Array<T>(WEIGHTS[kind] ?? 1).fill(kind));
+/** Operations whose effect depends on the order of messages need more tries. All others have the weight 1. */
+const WEIGHTS: { readonly [kind in OperationKind]?: number } = { 'replace': 3, 'move': 4, 'come-and-go': 3 };
+const weighted = (choice: Choice, weight = 1): Choice[] => new Array<Choice>(weight).fill(choice);
 
 /** Each plan keeps to a random subset of kinds and hosts (swarm testing): narrow plans find more than broad ones. */
 export function drawPlan(budget: Budget, seed: number): Plan {
@@ -42,8 +40,9 @@ export function drawPlan(budget: Budget, seed: number): Plan {
   const victims = someOf(stream, budget.hosts);
   const faults = someOf(stream, kindsFor(budget.kinds, budget.cluster.hosts.length));
   const operations = someOf(stream, budget.operations.filter((kind) => OPERATIONS[kind].isPossible(budget)));
-  const groups: Choice[][] = [weighted(faults).map((fault) => ({ fault, victims })),
-    [...weighted(operations).map((operation) => ({ operation })), ...budget.steps.map((step) => ({ step }))],
+  const groups: Choice[][] = [faults.flatMap((fault) => weighted({ fault, victims }, fault.weight)),
+    [...operations.flatMap((operation) => weighted({ operation }, WEIGHTS[operation])),
+      ...budget.steps.map((step) => ({ step }))],
   ].filter((group) => group.length > 0);
   const moment = momentsOf(stream, budget.between);
   return Array.from({ length: groups.length === 0 ? 0 : between(stream, budget.count) },

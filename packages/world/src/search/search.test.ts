@@ -2,7 +2,7 @@ import { SECOND, parseDuration } from '@netreel/sim';
 import { clusterOf } from './cluster.js';
 import { drawSchedule } from './draw.js';
 import { type Trial, type WrittenStep, momentOf } from './happening.js';
-import { FAULT_KINDS } from './kinds.js';
+import type { FaultPattern } from './kinds.js';
 import { OPERATION_KINDS } from './operations.js';
 import { type Budget, drawPlan, mutatePlan } from './plan.js';
 import { shrunk, withFewerBugs } from './shrink.js';
@@ -11,8 +11,13 @@ import { simplerForms } from './simpler.js';
 const hosts = ['host1', 'host2', 'host3'];
 const steps: WrittenStep[] = [{ host1: 'docker run -d --name web --network ov nginx' },
   { host3: 'docker run -d --name=db redis' }, { wait: '60s' }];
+const kinds: FaultPattern[] = [
+  { name: 'partition', draw: ({ sides }) => ({ partition: sides() }) },
+  { name: 'late-news', overtakes: true, draw: ({ gossip }) => ({ delay: '2s', ...gossip() }) },
+  { name: 'loss', draw: ({ victim, pick }) => ({ loss: pick(['5%', '80%']), from: [victim] }) },
+];
 const budget: Budget = { count: [40, 40], between: [10 * SECOND, 40 * SECOND], lastingNs: [SECOND, 20 * SECOND], hosts,
-  kinds: FAULT_KINDS, steps: [{ host1: 'docker restart web' }],
+  kinds, steps: [{ host1: 'docker restart web' }],
   operations: [], drivers: [], addresses: {}, cluster: clusterOf(hosts, steps) };
 
 /** Shrinks `trial` while `fails` says so; counts how often it was asked. */
@@ -34,21 +39,6 @@ describe('a drawn schedule', () => {
   it('follows from its seed alone', () => {
     expect(drawSchedule(budget, 7)).toEqual(drawSchedule(budget, 7));
     expect(drawSchedule(budget, 7)).not.toEqual(drawSchedule(budget, 8));
-  });
-
-  it('has what can happen to one host alone where there is no other', () => {
-    const alone = { ...budget, hosts: ['host1'], cluster: clusterOf(['host1'], steps) };
-    const drawn = Array.from({ length: 50 }, (_, seed) => JSON.stringify(drawSchedule(alone, seed))).join();
-    expect(drawn).toContain('power-loss');
-    expect(drawn).not.toMatch(/partition|TableSyncAsked|null|host2/);
-  });
-
-  it('cuts a host that is to suffer alone off from the others', () => {
-    const one = { ...budget, kinds: ['partition', 'one-way'] as const, steps: [], hosts: ['host2'] };
-    for (const { fault } of drawSchedule(one, 3) as unknown as { fault: { partition?: string[][]; to?: string[] } }[]) {
-      if (fault.partition === undefined) expect(['host1', 'host3']).toContain(fault.to![0]);
-      else expect(fault.partition.map((side) => side.length).sort()).toEqual([1, 2]);
-    }
   });
 
   it('keeps to its budget, in order of time', () => {
