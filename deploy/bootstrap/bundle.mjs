@@ -27,8 +27,10 @@ const STARTED = {
   conductor: 'services/conductor/src/main.ts',
   'host-agent': 'services/host-agent/src/main.ts',
   overlay: 'services/overlay/src/main.ts',
+  'source-trace': 'packages/runtime/src/source-trace.ts',
 };
 const LIBRARY = 'packages/library/src/index.ts';
+const TARGET = 'node20.19';
 
 /** Sources instead of compiled files: only in modules of the standard kind can be seen what nothing uses. */
 const sources = {
@@ -89,26 +91,21 @@ export async function bundle() {
   const { checkedOut } = load('./commit.js');
   const { layerDigests } = createRequire(join(root, 'packages', 'engine', 'dist', 'index.js'))('./image/layers.js');
   const { build, transform } = createRequire(join(root, 'package.json'))('esbuild');
-  const target = 'node20.19';
   const { metafile, outputFiles } = await build({ absWorkingDir: root, outdir, write: false, metafile: true,
     entryPoints: Object.fromEntries([['library', join(root, LIBRARY)],
       ...Object.entries(STARTED).map(([name, file]) => [`code-${name}`, join(root, file)])]),
-    bundle: true, splitting: true, format: 'esm', chunkNames: 'chunk-[hash]', platform: 'node', target,
+    bundle: true, splitting: true, format: 'esm', chunkNames: 'chunk-[hash]', platform: 'node', target: TARGET,
     plugins: [sources, named, withoutPrograms, asCommonJs], minifySyntax: true, legalComments: 'eof',
     // All but koffi are optional parts of BullMQ that Netreel does not use.
     external: ['koffi', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
-    logLevel: 'error',
+    logLevel: 'error', sourcemap: 'external', sourcesContent: false,
     tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false, esModuleInterop: true } },
     define: { NETREEL_BUNDLE: JSON.stringify(buildHash()), NETREEL_COMMIT: JSON.stringify(checkedOut(root) ?? ''),
       NETREEL_SOURCES: JSON.stringify(hashSources(root)),
       NETREEL_LAYERS: JSON.stringify(layerDigests()) } });
   const made = `${outdir}.${process.pid}`;
   mkdirSync(made);
-  await Promise.all(outputFiles.map(async ({ path, text }) => {
-    const { code } = await transform(toScript(text),
-      { format: 'cjs', platform: 'node', target, minifyWhitespace: true, legalComments: 'eof' });
-    writeFileSync(join(made, basename(path)), withLateBuiltins(code));
-  }));
+  await writeScripts(outputFiles, made, transform);
   for (const name of Object.keys(STARTED)) {
     writeFileSync(join(made, `${name}.js`), `module.exports = require('./load.js').load('code-${name}.js');\n`);
   }
@@ -121,6 +118,20 @@ export async function bundle() {
   writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));
   listSources(metafile, join(made, 'sources'));
   replaceWith(made);
+}
+
+/** Writes each module as a script, beside a source map that nothing reads until a stack trace is printed. */
+async function writeScripts(outputFiles, folder, transform) {
+  const bytesOf = new Map(outputFiles.map(({ path, contents }) => [path, Buffer.from(contents)]));
+  await Promise.all(outputFiles.filter(({ path }) => path.endsWith('.js')).map(async ({ path, text }) => {
+    const mapUrl = `data:application/json;base64,${bytesOf.get(`${path}.map`).toString('base64')}`;
+    const { code, map } = await transform(`${toScript(text)}//# sourceMappingURL=${mapUrl}\n`,
+      { format: 'cjs', platform: 'node', target: TARGET, minifyWhitespace: true, legalComments: 'eof',
+        sourcemap: 'external', sourcesContent: false });
+    writeFileSync(join(folder, basename(path)), withLateBuiltins(code));
+    // The semicolon skips the line that withLateBuiltins adds.
+    writeFileSync(join(folder, `${basename(path)}.map`), map.replace('"mappings": "', '$&;'));
+  }));
 }
 
 /**

@@ -99,4 +99,17 @@ process.on('exit', () => {
   }
 });
 
+// Runs before any listener, so that each sees the sources' files and lines.
+process.on('uncaughtExceptionMonitor', (error) => {
+  try {
+    error.stack = load('code-source-trace.js').sourceTrace(error.stack);
+  } catch {
+    // Not an Error, or the bundle is gone: it is reported as it is.
+  }
+  if (process.listenerCount('uncaughtException') > 0 || !require('node:worker_threads').isMainThread) return;
+  // Node would end in the same way, but quote the failing line first, which here is a whole minified file.
+  console.error(error);
+  process.exit(1);
+});
+
 exports.load = load;

@@ -31,9 +31,10 @@ function readIndex(room) {
 
 const originOf = (room, name) => originsOf(room).get(name) ?? `${room}/index`;
 
-/** The text of a source that asks each file for its names, no index. */
+/** The text of a source that asks each file for its names, no index. Lines keep their numbers. */
 export function withoutIndexes(text) {
-  return text.replace(/^import \{([^}]*)\}\s*from '@netreel\/([\w-]+)';$/gm, (_, names, room) =>
+  return text.replace(/^import \{([^}]*)\}\s*from '@netreel\/([\w-]+)';$/gm, (statement, names, room) =>
     words(names).filter((name) => !name.startsWith('type '))
-      .map((name) => `import { ${name} } from '@netreel/${originOf(room, name.split(' ')[0])}';`).join(' '));
+      .map((name) => `import { ${name} } from '@netreel/${originOf(room, name.split(' ')[0])}';`).join(' ')
+      + statement.replace(/[^\n]/g, ''));
 }

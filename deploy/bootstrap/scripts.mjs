@@ -22,14 +22,21 @@ export function toScript(text) {
 /** Those that Node has loaded by itself. */
 const EARLY = ['buffer', 'events', 'fs', 'path'];
 
-/** Parts of Node are loaded when something of them is used: a short command needs few. In text without white space. */
+/**
+ * Parts of Node are loaded when something of them is used: a short command needs few. In text without white space. The
+ * result has one more line at its top, and all else keeps its column, as the source map requires.
+ */
 export function withLateBuiltins(code) {
+  let loaders = '';
   let late = code;
   for (const [declaration, name, module] of code.matchAll(/\bvar (import_node_\w+)=require\("node:([\w/]+)"\);/g)) {
     if (EARLY.includes(module)) continue;
-    late = `let $${name};const ${name}=()=>$${name}??=require("node:${module}");`
-      + late.replace(declaration, '').replace(new RegExp(`\\bnew ${name}\\.(\\w+)`, 'g'), `new(${name}.$1)`)
-        .replace(new RegExp(`\\b${name}\\b`, 'g'), `${name}()`);
+    const loader = name.replace('import_', '$');
+    loaders += `let $${loader};const ${loader}=()=>$${loader}??=require("node:${module}");`;
+    late = late.replace(declaration, ' '.repeat(declaration.length))
+      .replace(new RegExp(`\\bnew ${name}\\.(\\w+)`, 'g'),
+        (call, member) => `new(${loader}().${member})`.padEnd(call.length))
+      .replace(new RegExp(`\\b${name}\\b`, 'g'), () => `${loader}()`.padEnd(name.length));
   }
-  return late;
+  return `${loaders}\n${late}`;
 }

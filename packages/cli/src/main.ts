@@ -91,7 +91,7 @@ async function statusOf(error: unknown, err: (text: string) => void): Promise<nu
   }
   const { CommanderError } = await import('commander');
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.held : EXIT.wrong;
-  const { BusRefused, BusUnreachable, JournalFault } = await import('@netreel/runtime');
+  const { BusRefused, BusUnreachable, JournalFault, sourceTrace } = await import('@netreel/runtime');
   if (error instanceof JournalFault) {
     err(`netreel: ${error.message}\n`);
     return JOURNAL_STATUS[error.code];
@@ -105,6 +105,7 @@ async function statusOf(error: unknown, err: (text: string) => void): Promise<nu
     err(`netreel: ${fault.message}\n`);
     return fault.exit;
   }
-  err(`netreel: a bug, please report it: ${error instanceof Error ? error.stack ?? error.message : String(error)}\n`);
+  const trace = error instanceof Error ? error.stack ?? error.message : String(error);
+  err(`netreel: a bug, please report it: ${sourceTrace(trace)}\n`);
   return EXIT.bug;
 }

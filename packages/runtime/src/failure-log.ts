@@ -2,6 +2,7 @@
 // meet the same one a million times.
 
 import { type ContainedFailure, formatTime } from '@netreel/sim';
+import { sourceTrace } from './source-trace.js';
 
 /** Each line about one begins so: whoever started this process passes it on. */
 export const FAILURE_MARK = 'netreel: a bug ended ';
@@ -14,7 +15,7 @@ export function failureLog(write = (text: string): void => { process.stderr.writ
     const stack = error instanceof Error ? error.stack ?? error.message : String(error);
     if (known.has(stack) || known.size === DIFFERENT_MAX) return;
     known.add(stack);
-    write(`${FAILURE_MARK}${what} on ${node} at ${formatTime(at)}; the lab goes on. Please report it with this:\n`
-      + `${stack}\n`);
+    write(`${FAILURE_MARK}${what} on ${node} at ${formatTime(at)}; the lab continues. Please report it:\n`
+      + `${sourceTrace(stack)}\n`);
   };
 }

@@ -12,6 +12,7 @@ export type { WallClock } from './clock.js';
 export { bundle } from './bundle.js';
 export { buildHash } from './build.js';
 export { FAILURE_MARK, failureLog } from './failure-log.js';
+export { sourceTrace } from './source-trace.js';
 export { createLog } from './log.js';
 export type { Log, LogLevel } from './log.js';
 export { redisJournal } from './journal/redis/redis.js';

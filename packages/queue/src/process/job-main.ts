@@ -1,5 +1,6 @@
 // The entry point of a job process: executes its parent's requests, one at a time.
 
+import { sourceTrace } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/scenario';
 import { execute } from './execute.js';
 import type { ProcessMessage, ProcessRequest } from './request.js';
@@ -27,7 +28,7 @@ process.on('message', (request: ProcessRequest) => {
     if (error instanceof UserError) return send({ type: 'error', exit: error.exit, message: error.message });
     // An error with a code, such as a full disk, is this machine's. The process ends, and a worker retries the job.
     if ('code' in error) throw error;
-    send({ type: 'error', exit: EXIT.bug, message: `a bug, please report it: ${error.stack}` });
+    send({ type: 'error', exit: EXIT.bug, message: `a bug, please report it: ${sourceTrace(error.stack ?? '')}` });
   });
 });
 

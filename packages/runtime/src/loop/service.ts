@@ -9,6 +9,7 @@ import { TimeTried, wallClock } from '../clock.js';
 import { type Journal, JournalFault, type RunManifest } from '../journal/journal.js';
 import { redisJournal } from '../journal/redis/redis.js';
 import { type Log, createLog } from '../log.js';
+import { sourceTrace } from '../source-trace.js';
 import { startMonitoring } from '../monitoring.js';
 import { WrongAddress, natsAddress } from '../server-address.js';
 import { NodeSilent } from './orders.js';
@@ -56,7 +57,7 @@ export async function runService(role: Role, load: () => ServiceConfig): Promise
     const { message, stack } = error instanceof Error ? error : new Error(String(error));
     // The reason for exiting is logged at every level, `silent` included.
     log.level = 'fatal';
-    log.fatal({ status, ...(known === undefined ? { stack } : {}) }, message);
+    log.fatal({ status, ...(known === undefined ? { stack: sourceTrace(stack ?? '') } : {}) }, message);
     return exit(status);
   };
   // Node's own status for this is 1, which from a conductor means that a check failed.
