@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
+import { freePort } from '../../packages/runtime/src/servers.js';
 import { blocksOf } from './markdown.js';
 import { isInstalled, terminal } from './terminal.js';
 
@@ -18,12 +19,6 @@ async function greetingServer() {
   const server = createServer((socket) => socket.end('from this machine\n')).listen(0, '127.0.0.1');
   await once(server, 'listening');
   return { port: (server.address() as AddressInfo).port, close: () => once(server.close(), 'close') };
-}
-
-async function freePort(): Promise<number> {
-  const { port, close } = await greetingServer();
-  await close();
-  return port;
 }
 
 describe('a recorded tour', () => {

@@ -1,14 +1,12 @@
 // The blocks of docs/library.md fit the types that somebody gets who installed netreel.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { blocksOf } from '../docs/markdown.js';
 
 const root = join(__dirname, '../..');
-
-const blocksOf = (page: string): string[] =>
-  [...readFileSync(join(root, page), 'utf8').matchAll(/^```ts\n(.*?)^```$/gms)].map(([, block]) => block!);
 
 /** What the compiler says of blocks, each a file of its own. */
 function complaintsAbout(blocks: readonly string[]): string {
@@ -29,7 +27,7 @@ function complaintsAbout(blocks: readonly string[]): string {
 const WRONG = 'import { startLab } from \'netreel\';\nvoid startLab().then((lab) => lab.fault({ los: \'10%\' }));\n';
 
 it('docs/library.md compiles, and a wrong block beside it does not', () => {
-  const blocks = blocksOf('docs/library.md');
+  const blocks = blocksOf('docs/library.md', 'ts');
   expect(blocks.length).toBeGreaterThan(3);
   expect(complaintsAbout([WRONG, ...blocks]).trim().split(/\n(?=\S)/))
     .toEqual([expect.stringMatching(/^block-1\.ts\(2,[^]*'los' does not exist in type 'Fault'/)]);

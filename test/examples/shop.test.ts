@@ -1,49 +1,107 @@
-// The worked example does what its page says: a partition makes a customer pay twice, and the mended program does not.
+// The shop as README.md, its own page and docs/debugging.md walk through it: a partition makes a customer pay twice,
+// the debugger shows why, and the idempotent program does not. Each test continues where the one before it ended.
 
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { freePort } from '../../packages/runtime/src/servers.js';
+import { blocksOf } from '../docs/markdown.js';
+import { terminal } from '../docs/terminal.js';
+import { ROOT } from '../e2e/command.js';
 
-const root = join(__dirname, '../..');
-let folder: string;
+jest.setTimeout(600_000);
+
+const PAGE = 'examples/shop/README.md';
+const DEBUGGING = 'docs/debugging.md';
+const TWICE = '50 orders at 100 cents, 5100 cents charged';
+const ONCE = '50 orders at 100 cents, 5000 cents charged';
+
+const { folder, type } = terminal();
+const shop = join(folder, 'examples/shop');
 
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'netreel-shop-'));
-  cpSync(join(root, 'examples/shop'), join(folder, 'shop'), { recursive: true,
-    filter: (path) => !path.includes('node_modules') });
-  const installed = spawnSync('npm', ['ci', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'],
-    { cwd: join(folder, 'shop'), encoding: 'utf8' });
-  expect(installed.stderr).toBe('');
-}, 240_000);
+  cpSync(join(ROOT, 'examples/shop'), shop, { recursive: true, filter: (path) => !path.includes('node_modules') });
+});
 
-afterAll(() => rmSync(folder, { recursive: true }));
+const linesOf = (block: string): string[] => block.trimEnd().split('\n').map((line) => line.replace(/ +#.*/, ''));
+const typed = new Set<string>();
 
-/** What a scenario of the example prints, with its text changed. */
-function run(file: string, change: (text: string) => string = (text) => text): string {
-  const path = join(folder, 'shop', file);
-  writeFileSync(path, change(readFileSync(path, 'utf8')));
+/** Types the lines that no earlier page had, and prints `exit N` after each. */
+function typeNew(blocks: readonly string[], replaced: Readonly<Record<string, string>> = {}): Promise<string> {
+  const lines = [...new Set(blocks.flatMap(linesOf))].filter((line) => !typed.has(line));
+  for (const line of lines) typed.add(line);
   // Optimising compilers cost more than so short a run gains.
-  return spawnSync(process.execPath, ['--liftoff-only', '--no-opt', join(root, 'netreel'), 'run', path],
-    { encoding: 'utf8', env: { ...process.env, NETREEL_HOME: join(folder, 'home') } }).stdout;
+  return type(['set +e', 'export npm_config_prefer_offline=true npm_config_audit=false',
+    ...lines.map((line) => `${line.replace('./netreel', 'node --liftoff-only --no-opt netreel')}; echo "exit $?"`),
+  ].join('\n'), replaced);
 }
 
-it('charges what was ordered while all is well', () => {
-  expect(run('shop.yaml')).toContain('50 orders at 100 cents, 5000 cents charged');
-}, 240_000);
+const statusesOf = (output: string): number[] => [...output.matchAll(/^exit (\d+)$/gm)].map(([, n]) => Number(n));
 
-it('charges twice when the answer to a COMMIT is lost', () => {
-  expect(run('paid-twice.yaml')).toContain('50 orders at 100 cents, 5100 cents charged');
-}, 240_000);
+it('README.md: the shop passes without faults, and the search finds the second payment', async () => {
+  const output = await typeNew(blocksOf('README.md', 'sh').filter((block) => block.includes('examples/shop')));
+  expect(statusesOf(output)).toEqual([0, 0, 1]);
+  expect(output).toMatch(new RegExp(`${ONCE}[^]*${TWICE}[^]*partition:`));
+});
 
-it('re-executes a run without the flow cache to the same history', () => {
-  const runs = join(folder, 'home', 'runs');
-  const [reel = ''] = readdirSync(runs).filter((name) => name.endsWith('.reel')).sort();
-  expect(spawnSync(process.execPath, [join(root, 'netreel'), 'verify', reel.replace('.reel', '')],
-    { env: { ...process.env, NETREEL_HOME: join(folder, 'home') } }).status).toBe(0);
-}, 240_000);
+it('its page: the answer to a COMMIT is lost', async () => {
+  const output = await typeNew(blocksOf(PAGE, 'sh'));
+  expect(statusesOf(output)).toEqual([1, 0]);
+  expect(output).toMatch(new RegExp(`${TWICE}[^]*\\.5432 > .* length 18[^]*lost, on the wire to host2`));
+});
 
-it('charges once with the mended program', () => {
-  expect(run('paid-twice.yaml', (text) => text.replace('payments: payments.js', 'payments: payments-once.js')))
-    .toContain('50 orders at 100 cents, 5000 cents charged');
-}, 240_000);
+it('re-executes that run without the flow cache to the same history', async () => {
+  expect(await type('./netreel verify last')).toContain('every one equal');
+});
+
+/** Types the commands of a transcript into `node inspect`, each once the output that precedes it has come. */
+async function inspect(port: number, transcript: string): Promise<void> {
+  const client = spawn(process.execPath, ['inspect', `127.0.0.1:${port}`], { cwd: folder });
+  const closed = once(client, 'close');
+  let output = '';
+  for (const pipe of [client.stdout, client.stderr]) pipe.on('data', (bytes: Buffer) => { output += String(bytes); });
+  try {
+    for (const line of transcript.trimEnd().split('\n').slice(1)) {
+      if (line.startsWith('debug> ')) {
+        await until(() => output.includes('debug> '));
+        output = '';
+        client.stdin.write(`${line.slice('debug> '.length)}\n`);
+      } else await until(() => output.includes(line)).catch(() => expect(output).toContain(line));
+    }
+  } finally {
+    client.kill();
+    await closed;
+  }
+}
+
+async function until(isDone: () => boolean | Promise<boolean>): Promise<void> {
+  for (let tries = 0; !await isDone(); tries++) {
+    if (tries === 3_000) throw new Error('it did not happen');
+    await setTimeout(50);
+  }
+}
+
+it('docs/debugging.md: the debugger stops between the two payments', async () => {
+  const port = await freePort();
+  const blocks = blocksOf(DEBUGGING, 'sh').filter((block) => block.includes('netreel debug')).reverse();
+  const session = typeNew(blocks, { '--at 25s': `--at 25s --port ${port}` });
+  await until(() => fetch(`http://127.0.0.1:${port}/json`).then(({ ok }) => ok, () => false));
+  await inspect(port, blocksOf(DEBUGGING, 'text').find((block) => block.startsWith('$ node inspect'))!);
+  const output = await session;
+  expect(statusesOf(output)).toEqual([0, 0]);
+  expect(output).toMatch(/order 4, attempt 1: Query read timeout[^]*Debugger listening on ws:/);
+});
+
+it('docs/debugging.md: a live lab accepts a debugger', async () => {
+  const block = blocksOf(DEBUGGING, 'sh').find((each) => each.includes('netreel up'))!;
+  expect(await type(`${block}./netreel down`, { '--inspect': '--inspect 0' })).toContain('Debugger listening on ws:');
+});
+
+it('charges once with the idempotent program', async () => {
+  const file = join(shop, 'once.yaml');
+  const scenario = readFileSync(join(shop, 'paid-twice.yaml'), 'utf8');
+  writeFileSync(file, scenario.replace('payments: payments.js', 'payments: payments-once.js'));
+  expect(await typeNew([`./netreel run ${file}`])).toContain(ONCE);
+});
