@@ -154,8 +154,8 @@ it('has the recorded text of a file that has changed, and names the file', async
 });
 
 it.each([
-  [['--program', 'apu'], 3, 'no container apu in this run; did you mean api?; programs of Node.js ran in api, client'],
-  [[], 2, 'say which program by --program: programs of Node.js ran in api, client'],
+  [['--program', 'apu'], 3, 'no container apu in this run; did you mean api?; Node.js programs ran in api, client'],
+  [[], 2, 'choose a program with --program: Node.js programs ran in api, client'],
   [['--program', 'client', '--at', '100s'], 3, "client's program /srv/client.js had ended by then, at "],
   [['--program', 'api', '--error'], 3, 'api caught all of its errors'],
   [['--program', 'api', '--at', 'noon'], 2, '"noon" is not a moment'],

@@ -33,7 +33,7 @@ meanwhile:
         await until(() => agent.sleeping.length > 0);
         process.kill(agent.pid!, 'SIGKILL');
       } });
-    expect(notices).toContain('host1 died (SIGKILL); a copy of it goes on');
+    expect(notices).toContain('host1 died (SIGKILL); a standby copy takes over');
     expect(run.history).toBe((await golden(file)).history);
     expect(results.map(({ step }) => step.kind)).toEqual(Array(4).fill('command'));
   });

@@ -41,7 +41,7 @@ describe('a lab that is up', () => {
     expect((await call('env', 'host2')).stdout).toBe(`export DOCKER_HOST=${state().hosts['host2']}\n`);
     expect(await call('env', 'host9')).toMatchObject({ status: 3,
       stderr: 'netreel: no host host9 in this lab; there are host1, host2\n' });
-    expect((await call('up')).stderr).toMatch(/^netreel: a lab is up already/);
+    expect((await call('up')).stderr).toMatch(/^netreel: a lab is already up/);
     expect((await call('ls')).stdout).toMatch(/embedded +1 +live /);
   });
 

@@ -133,7 +133,7 @@ const modes = (mode: string) => (): void => {
 
   it('is told of by export, which can leave out what it said', async () => {
     const [whole, bare] = ['whole', 'bare'].map((name) => join(home, `${mode}-${name}.json`)) as [string, string];
-    expect((await call('export', 'last', '--json', whole)).stderr).toContain('holds what real programs sent');
+    expect((await call('export', 'last', '--json', whole)).stderr).toContain('holds real traffic');
     expect((await call('export', 'last', '--json', bare, '--without-payload')).stderr).toBe('');
     const said = Buffer.from('all of it, in order').toString('hex');
     expect([whole, bare].map((file) => readFileSync(file, 'utf8').includes(said))).toEqual([true, false]);
@@ -174,7 +174,7 @@ describe('a lab without real programs', () => {
     await docker('host1', 'run', '-d', '--name', 'web', '-p', `${port}:80`, 'nginx');
     expect((await docker('host1', 'port', 'web')).stdout).toContain(`0.0.0.0:${port}`);
     await expect(page(port)).rejects.toThrow('ECONNREFUSED');
-    expect(readFileSync(join(home, 'live.log'), 'utf8').includes('at pace max its time runs ahead of real clients'))
+    expect(readFileSync(join(home, 'live.log'), 'utf8').includes('at pace max virtual time runs ahead'))
       .toBe(option === '--pace=max');
   });
 

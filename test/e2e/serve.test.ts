@@ -35,10 +35,10 @@ afterAll(async () => {
 it('are there as soon as the command comes back, move, and leave nothing behind', async () => {
   const served = await call('serve', 'last', '--at', '2s', '--detach');
   expect(served).toMatchObject({ status: 0, stderr: '' });
-  expect(served.stdout).toMatch(/^# two-\S+ as it stood at 2\.000000s; /);
+  expect(served.stdout).toMatch(/^# two-\S+ at 2\.000000s; /);
   expect(await names(socketOf(served))).toEqual(['/first']);
   const moved = await call('serve', 'last', '--at', 'end', '--host', 'host2');
-  expect(moved.stdout).toMatch(/as it stood at the end; /);
+  expect(moved.stdout).toMatch(/ at the end; /);
   expect(await names(socketOf(moved))).toEqual(['/second']);
   expect(await names(socketOf(served))).toEqual([]);
   expect(await call('serve', 'nothing', '--at', '1s')).toMatchObject({ status: 3,

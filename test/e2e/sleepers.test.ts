@@ -31,7 +31,7 @@ describeWithServers('kill -9 of a process that left copies of itself behind', ()
       await until(() => heirs.length > length);
     };
     const { run, ending, commits } = await runProcesses(FILE, folder, cluster, { groups: GROUPS, sleepersMs: 20,
-      onNotice: (notice) => { if (notice.includes('a copy of it goes on')) heirs.push(notice); },
+      onNotice: (notice) => { if (notice.includes('a standby copy takes over')) heirs.push(notice); },
       onStep: (index, lab) => DEADLY_STEPS.includes(index) && die(lab) });
     expect(heirs).toHaveLength(DEADLY_STEPS.length);
     expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);

@@ -108,7 +108,7 @@ describeWithServers('a run', () => {
       for (const name of ['host1', 'host2', 'overlay']) signal(lab, name, 'SIGKILL');
       await kept;
     } }, { sleepersMs: NO_COPIES });
-    expect(notices.join('\n')).toMatch(/lost .* the run is executed again from its inputs/);
+    expect(notices.join('\n')).toMatch(/lost .* the run is re-executed from its inputs/);
   });
 
   it('goes on with a replica that lagged behind', async () => {

@@ -34,7 +34,7 @@ describe('the home folder', () => {
   it('is not taken from another user, unless somebody acts for that user', () => {
     const home = at('shared', '.netreel');
     const own = process.getuid!();
-    expect(() => mustBeOwn(home, {}, own + 1)).toThrow(`${home} belongs to another user (${own}); name the folder`);
+    expect(() => mustBeOwn(home, {}, own + 1)).toThrow(`${home} belongs to another user (${own}); set NETREEL`);
     expect(() => mustBeOwn(home, {}, own)).not.toThrow();
     expect(() => mustBeOwn(join(folder, 'missing'), {}, own + 1)).not.toThrow();
   });

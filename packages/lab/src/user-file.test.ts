@@ -19,10 +19,10 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 it.each([
   ['a folder that is not there', at('no', 'such', 'x'), `there is no folder ${at('no')}`],
   ['a folder', at('folder'), 'it is a folder'],
-  ['something in a file', at('file', 'x'), `${at('file')} is no folder`],
-  ['a link to nowhere', at('dangling'), 'it is a link to something that is not there'],
+  ['something in a file', at('file', 'x'), `${at('file')} is not a folder`],
+  ['a link to nowhere', at('dangling'), 'it is a dangling symbolic link'],
   ['a link to itself', at('loop'), 'its symbolic links form a loop'],
-  ['a place where the system lets nobody make a file', '/proc/x', 'no file can be made there'],
+  ['a place where the system lets nobody make a file', '/proc/x', 'no file can be created there'],
   ['a name that is too long', at('x'.repeat(300)), 'the name is too long'],
 ])('%s cannot be written, in one sentence with status 2', (_what, path, reason) => {
   for (const write of [() => mustBeWritable(path), () => writeUserFile(path, 'text')]) {
@@ -55,7 +55,7 @@ it('a home is a folder, or a place for one', () => {
   mustBeHome(at('new', 'home'));
   expect(existsSync(at('new'))).toBe(false);
   expect(() => mustBeHome(at('file'))).toThrow(`${at('file')} is not a folder for runs`);
-  expect(() => mustBeHome('/proc/home')).toThrow('/proc/home cannot hold any runs: no file can be made there');
+  expect(() => mustBeHome('/proc/home')).toThrow('/proc/home cannot store runs: no file can be created there');
 });
 
 it('a bug stays a bug', () => {

@@ -16,10 +16,10 @@ const REASONS: Readonly<Record<string, string>> = {
   EISDIR: 'it is a folder',
   ENAMETOOLONG: 'the name is too long',
   ELOOP: 'its symbolic links form a loop',
-  EEXIST: 'it is there already',
+  EEXIST: 'it already exists',
   EMFILE: 'too many files are open',
   ENFILE: 'too many files are open',
-  EIO: 'the disk fails',
+  EIO: 'the disk reports an I/O error',
   EBUSY: 'it is in use',
   ETXTBSY: 'it is in use',
   ENXIO: 'no process has its other end open',
@@ -41,7 +41,7 @@ export function pathError(error: unknown, action?: 'read' | 'written'): UserErro
 
 function reasonOf(code: string, file: string | undefined, done: string): string | undefined {
   if (file === undefined || (code !== 'ENOENT' && code !== 'ENOTDIR')) return REASONS[code];
-  if (isThere(file, lstatSync)) return 'it is a link to something that is not there';
+  if (isThere(file, lstatSync)) return 'it is a dangling symbolic link';
   // The first folder on the way that is missing, or is none.
   let folder = dirname(file);
   let missing: string | undefined;
@@ -49,9 +49,9 @@ function reasonOf(code: string, file: string | undefined, done: string): string 
     missing = folder;
     folder = dirname(folder);
   }
-  if (!statSync(folder).isDirectory()) return `${folder} is no folder`;
+  if (!statSync(folder).isDirectory()) return `${folder} is not a folder`;
   if (missing !== undefined) return `there is no folder ${missing}`;
-  return done === 'written' ? 'no file can be made there' : 'no such file';
+  return done === 'written' ? 'no file can be created there' : 'no such file';
 }
 
 function isThere(path: string, look: (path: string) => unknown): boolean {
@@ -71,8 +71,8 @@ export function mustBeOwn(home: string, environment: NodeJS.ProcessEnv, user = p
   const owner = lstatSync(home, { throwIfNoEntry: false })?.uid;
   const isSudo = user === 0 && environment['SUDO_UID'] === String(owner);
   if (user === undefined || owner === undefined || owner === user || isSudo) return;
-  throw new UserError(EXIT.wrong, `${home} belongs to another user (${owner}); name the folder to keep runs in by ` +
-    'NETREEL_HOME, be it this one');
+  throw new UserError(EXIT.wrong, `${home} belongs to another user (${owner}); set NETREEL_HOME to the ` +
+    'folder for runs, which may be this one');
 }
 
 /** Refuses a home folder that is there and cannot be written. */
@@ -81,7 +81,7 @@ export function mustTakeRuns(home: string): void {
     accessSync(home, constants.W_OK | constants.X_OK);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code !== 'ENOENT') throw new UserError(EXIT.wrong, `${home} cannot hold any runs: ${REASONS[code!] ?? code!}`);
+    if (code !== 'ENOENT') throw new UserError(EXIT.wrong, `${home} cannot store runs: ${REASONS[code!] ?? code!}`);
   }
 }
 
@@ -102,7 +102,7 @@ export function mustBeHome(home: string): void {
     }
   } catch (error) {
     const reason = pathError(error, 'written')?.message.replace(/^.* cannot be written: /s, '');
-    throw reason === undefined ? error : new UserError(EXIT.wrong, `${home} cannot hold any runs: ${reason}`);
+    throw reason === undefined ? error : new UserError(EXIT.wrong, `${home} cannot store runs: ${reason}`);
   }
 }
 

@@ -174,7 +174,7 @@ describe('the end of a lab', () => {
     void ended.hosts[0]!.run('ping 192.168.65.1');
     await ended.wait('1s');
     await ended.end();
-    expect((await thrown(line)).message).toBe('the lab ended before this line did: sleep 1000');
+    expect((await thrown(line)).message).toBe('the lab ended before this command did: sleep 1000');
     expect((await thrown(ended.hosts[0]!.run('hostname'))).message).toBe('the lab has ended');
     await ended.end();
   });

@@ -148,7 +148,7 @@ export class Lab implements AsyncDisposable {
     const id = words.id ?? `fault-${this.faultCount + 1}`;
     const { operator } = this.driver;
     if ((this.faults.get(id) ?? 0) > operator.until) {
-      throw new UserError(EXIT.wrong, `fault.id: there is a fault ${id} already; lift it first`);
+      throw new UserError(EXIT.wrong, `fault.id: fault ${id} already exists; lift it first`);
     }
     this.faultCount++;
     const until = forNs === undefined ? NEVER : operator.soonest + forNs;
@@ -225,12 +225,12 @@ export class Lab implements AsyncDisposable {
 
   private async type(node: number, line: string, within: Duration | undefined): Promise<Result> {
     this.mustLive();
-    if (typeof line !== 'string') throw new UserError(EXIT.wrong, `expected a line for a shell, not ${typeof line}`);
+    if (typeof line !== 'string') throw new UserError(EXIT.wrong, `expected a shell command, not ${typeof line}`);
     const limitNs = within === undefined ? this.planned.limitNs : nanosecondsOf('within', within);
     const result = await this.driver.ask<Omit<Result, 'at'> | undefined>((operator, end) =>
       operator.type(node, line, limitNs, end));
     if (result === undefined && this.ending !== undefined) {
-      throw new UserError(EXIT.wrong, `the lab ended before this line did: ${line}`);
+      throw new UserError(EXIT.wrong, `the lab ended before this command did: ${line}`);
     }
     const { exit, stdout, stderr } = result ?? { exit: -1, stdout: '', stderr: '' };
     return { exit, stdout, stderr, at: this.now };

@@ -22,13 +22,13 @@ type Form = (value: unknown) => string | undefined;
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isTable = (value: unknown): value is object => typeof value === 'object' && value !== null
   && !Array.isArray(value);
-const text: Form = (value) => (isText(value) ? undefined : 'expected a text');
+const text: Form = (value) => (isText(value) ? undefined : 'expected a string');
 const words: Form = (value) => (isText(value) || (Array.isArray(value) && value.every(isText)) ? undefined
-  : 'expected a text, or a list of texts');
+  : 'expected a string or a list of strings');
 const paths: Form = (value) => (Array.isArray(value) && value.every((each) => isText(each) && each.startsWith('/'))
   ? undefined : 'expected a list of absolute paths');
 const texts: Form = (value) => (isTable(value) && Object.values(value).every(isText) ? undefined
-  : 'expected texts by name, { name: \'text\' }');
+  : 'expected strings by name, { name: \'text\' }');
 
 const FORMS: { readonly [key in keyof Image]-?: Form } = {
   from: text, entrypoint: words, command: words, environment: texts, user: text, volumes: paths, labels: texts,
@@ -102,7 +102,7 @@ function healthOf(name: string, healthcheck: NonNullable<Image['healthcheck']>):
   }
   const { test, retries, interval, timeout, startPeriod } = healthcheck;
   if (retries !== undefined && !(Number.isInteger(retries) && retries > 0)) {
-    throw wrong(`${name}.healthcheck.retries`, `expected a whole number from 1 on, not ${JSON.stringify(retries)}`);
+    throw wrong(`${name}.healthcheck.retries`, `expected a whole number of 1 or more, not ${JSON.stringify(retries)}`);
   }
   const spans = Object.entries({ interval, timeout, startPeriod }).filter(([, span]) => span !== undefined)
     .map(([each, span]) => [`${each}Ns`, nanosecondsOf(`images.${name}.healthcheck.${each}`, span!)]);

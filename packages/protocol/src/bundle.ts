@@ -23,15 +23,15 @@ export function bundleFlaw(digest: string, bundle: Uint8Array): string | undefin
   const length = bundle.length < HEAD_BYTES ? -1
     : Buffer.from(bundle.buffer, bundle.byteOffset, HEAD_BYTES).readUInt32LE();
   let at = HEAD_BYTES + length;
-  if (length < 0 || at > bundle.length) return 'it ends too early';
-  if (contentHash(bundle.subarray(HEAD_BYTES, at)) !== digest) return 'its listing is another one';
+  if (length < 0 || at > bundle.length) return 'it is truncated';
+  if (contentHash(bundle.subarray(HEAD_BYTES, at)) !== digest) return 'its listing does not match its digest';
   const seen = new Set<string>();
   for (const [name, sizeBytes, expected] of filesIn(listingOf(bundle), '')) {
     if (seen.has(expected)) continue;
     seen.add(expected);
     if (contentHash(bundle.subarray(at, at += sizeBytes)) !== expected) return `${name || 'the file'} was changed`;
   }
-  return at === bundle.length ? undefined : 'it has other files than it lists';
+  return at === bundle.length ? undefined : 'its files differ from its listing';
 }
 
 function* filesIn(listed: Listed, path: string): Generator<readonly [name: string, sizeBytes: number, digest: string]> {

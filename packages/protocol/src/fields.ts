@@ -54,7 +54,7 @@ export function readInteger(reader: Reader): number {
   let value = 0;
   let scale = 1;
   for (;;) {
-    if (pos >= len) throw new Flaw(`a number breaks off at byte ${pos}`);
+    if (pos >= len) throw new Flaw(`a number is truncated at byte ${pos}`);
     const byte = buf[pos++]!;
     value += (byte & 127) * scale;
     if (byte < 128) break;

@@ -74,7 +74,7 @@ function addressOf(text: string, schemes: Schemes, shape: string): ServerAddress
   for (const part of parts) {
     const next = readOne(part, address, schemes, shape);
     if (address !== undefined && (next.tls !== address.tls || next.database !== address.database)) {
-      throw new WrongAddress(`${address.shown} and ${next.shown} are to be reached in different ways: several ` +
+      throw new WrongAddress(`${address.shown} and ${next.shown} differ: several ` +
         'addresses need one scheme and one database');
     }
     address = address === undefined ? next : { ...address, user: address.user || next.user,
@@ -160,16 +160,16 @@ export function tlsTrouble(error: unknown): string | undefined {
   const { code = '', message = '' } = error as { code?: string; message?: string };
   const said = `${code} ${message}`;
   if (UNTRUSTED.test(said) || /self.signed|unable to (verify|get)/i.test(message)) {
-    return 'its certificate is signed by nobody whom this machine trusts: name the authority\'s file in ' +
+    return 'its certificate is not signed by a trusted CA: name the CA\'s file in ' +
       'NODE_EXTRA_CA_CERTS';
   }
   if (said.includes('CERT_HAS_EXPIRED')) return 'its certificate has expired: renew it';
   if (said.includes('ALTNAME_INVALID')) {
-    return 'its certificate is for another name: use the name that it is for, or give it one for this';
+    return 'its certificate is for another name: connect by that name, or issue one for this name';
   }
-  if (/WRONG_VERSION_NUMBER|packet length too long/i.test(said)) return 'it speaks no TLS: address it without';
+  if (/WRONG_VERSION_NUMBER|packet length too long/i.test(said)) return 'it does not speak TLS: use a URL without TLS';
   if (/certificate required|bad certificate|handshake failure/i.test(said)) {
-    return 'it wants a certificate of its clients, which is not supported: let it take users and passwords';
+    return 'it requires a client certificate, which is not supported: configure users and passwords instead';
   }
   return undefined;
 }

@@ -280,6 +280,6 @@ describe('a damaged file whose good parts are wanted', () => {
       const kept = reelFile(path, { salvage: (damage) => damages.push(damage) });
       expect(await numbers(kept, 'r', 'host1')).toEqual([1, 2, 3]);
       expect(await numbers(kept, 'r', 'host2')).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
-      expect(damages[0]).toMatch(/offset \d+: expected .* bytes with check sum/);
+      expect(damages[0]).toMatch(/offset \d+: expected .* bytes with checksum/);
     });
 });

@@ -38,14 +38,14 @@ describeWith('nats', 'a NATS server', () => {
     expect(await refusal(at('ann:p@ss/w%rd@'))).toBe('let in');
     const shown = at('');
     expect(await refusal(at('ann:secret@'))).toBe(
-      `NATS at ${shown}: it does not take this user and password: look for them in its settings`);
-    expect(await refusal(shown)).toMatch(/it wants to know who we are: write nats:\/\/USER:PASSWORD@HOST:PORT/);
+      `NATS at ${shown}: it rejects this user and password: check its configuration`);
+    expect(await refusal(shown)).toMatch(/it requires credentials: write nats:\/\/USER:PASSWORD@HOST:PORT/);
   });
 
   it('that wants a token gets the one of the address', async () => {
     const at = await server(['--auth', 't0ken']);
     expect(await refusal(at('t0ken@'))).toBe('let in');
-    expect(await refusal(at('other@'))).toMatch(/it does not take this token/);
+    expect(await refusal(at('other@'))).toMatch(/it rejects this token/);
   });
 
   it('without TLS is not spoken to in clear text where TLS was asked for', async () => {
@@ -87,14 +87,14 @@ describeWith('nats', 'a NATS server', () => {
     await bus.close();
     writeFileSync(settings, 'max_payload: 1024\n');
     const tiny = await server(['--config', settings]);
-    expect(await refusal(tiny(''))).toMatch(/takes messages of 1024 bytes only: set its max_payload to 4096 or more/);
+    expect(await refusal(tiny(''))).toMatch(/limits messages to 1024 bytes: set its max_payload to 4096 or more/);
   });
 
   (hasOpenssl ? it : it.skip)('with TLS is spoken to over TLS, by name and by address, whether it was asked for or not',
     async () => {
     const { authority, certificate, key } = makeCertificates(folder);
     const at = await server(['--tls', '--tlscert', certificate, '--tlskey', key]);
-    expect(await refusal(at('', 'tls'))).toMatch(/signed by nobody whom this machine trusts: name the authority/);
+    expect(await refusal(at('', 'tls'))).toMatch(/not signed by a trusted CA: name the CA/);
     const dial = join(folder, 'dial.cjs');
     writeFileSync(dial, `const { natsBus } = require(${JSON.stringify(join(__dirname, '..', 'dist', 'index.js'))});
       Promise.all(process.argv.slice(2).map((url) => natsBus(url, { patienceMs: 300 }).then((bus) => bus.close())))

@@ -37,8 +37,8 @@ describeWith('redis', 'a Redis server', () => {
     expect(await refusal(join(test.dataDir, 'redis.sock'))).toBe('taken');
     expect(await refusal(`${at('')}/3`)).toBe('taken');
     expect(await admin.config('GET', 'databases')).toEqual(['databases', '16']);
-    expect(await refusal(`${at('')}/16`)).toBe(`refused: Redis at ${at('')}: it has no such database: leave out what ` +
-      'stands behind the port');
+    expect(await refusal(`${at('')}/16`)).toBe(`refused: Redis at ${at('')}: it has no such database: omit the ` +
+      'number after the port');
   });
 
   it('that wants a password gets the one of the address', async () => {
@@ -47,9 +47,9 @@ describeWith('redis', 'a Redis server', () => {
       expect(await refusal(at(':p%40ss%2Fw%25rd@'))).toBe('taken');
       expect(await refusal(at('p@ss/w%rd@'))).toBe('taken');
       expect(await refusal(at(''))).toBe(
-        `refused: Redis at ${at('')}: it wants a password: write redis://USER:PASSWORD@HOST:PORT`);
+        `refused: Redis at ${at('')}: it requires a password: write redis://USER:PASSWORD@HOST:PORT`);
       expect(await refusal(at(':secret@'))).toBe(
-        `refused: Redis at ${at('')}: it does not take this user and password: look for them in its settings`);
+        `refused: Redis at ${at('')}: it rejects this user and password: check its configuration`);
     } finally {
       await admin.config('SET', 'requirepass', '');
     }
@@ -66,7 +66,7 @@ describeWith('redis', 'a Redis server', () => {
     const other = redisJournal(at('bob:pass@'), IMPATIENT);
     const writer = await other.writer('allowed', 'host1');
     await expect(writer.append(commits(6, 7))).rejects.toMatchObject({ code: 'refused',
-      message: expect.stringMatching(/^Redis at \S+: its access rules \(ACL\) forbid this user/) as string });
+      message: expect.stringMatching(/^Redis at \S+: its access rules \(ACL\) deny this user/) as string });
     await other.close();
   });
 
@@ -87,7 +87,7 @@ describeWith('redis', 'a Redis server', () => {
     await admin.config('SET', 'maxmemory', '1');
     try {
       expect(await refusal(at(''))).toBe(
-        `not-now: Redis at ${at('')}: its memory is full: make room, or raise its maxmemory`);
+        `not-now: Redis at ${at('')}: its memory is full: delete data, or raise its maxmemory`);
     } finally {
       await admin.config('SET', 'maxmemory', '0');
     }
@@ -105,12 +105,12 @@ async function answering(line: string, work: (url: string) => Promise<void>): Pr
 it('a Redis in protected mode is told by what it says before it hangs up', () =>
   answering('-DENIED Redis is running in protected mode because protected mode is enabled', async (url) => {
     expect(await refusal(url)).toBe(`refused: Redis at ${url}: it is in protected mode and answers only its own ` +
-      'machine: give it a password (requirepass) and name it here');
+      'machine: set a password (requirepass) and put it into the URL');
   }));
 
 it('a Redis that is too old is told by its version; a fork of Redis by the version that it is like', () => {
   const unfit = (version: string): string | undefined => factsOf(`# Server\r\nredis_version:${version}\r\n`).unfit;
-  expect(unfit('6.0.16')).toBe('it is of version 6.0.16: name one of 6.2 or newer');
+  expect(unfit('6.0.16')).toBe('it has version 6.0.16: use 6.2 or newer');
   for (const version of ['6.2.0', '7.0.15', '10.0.1']) expect(unfit(version)).toBeUndefined();
   expect(factsOf('').unfit).toBeUndefined();
 });

@@ -56,11 +56,11 @@ function problemOf(issue: z.core.$ZodIssue, at: Path, value: unknown): string {
   if (value === null) return `${name} is empty`;
   switch (issue.code) {
     case 'invalid_type': return `expected ${KINDS[issue.expected] ?? issue.expected}, not ${shown(value)}`;
-    case 'invalid_value': return `${shown(value)} is none of ${issue.values.join(', ')}${
+    case 'invalid_value': return `${shown(value)} is not one of ${issue.values.join(', ')}${
       didYouMean(String(value), issue.values.map(String))}`;
     case 'too_small': return `expected ${unitOf(issue.origin)}${String(issue.minimum)} or more, not ${shown(value)}`;
     case 'too_big': return `expected ${unitOf(issue.origin)}${String(issue.maximum)} or less, not ${shown(value)}`;
-    case 'invalid_union': return `${shown(value)} cannot stand here`;
+    case 'invalid_union': return `${shown(value)} is not allowed here`;
     default: return issue.message.charAt(0).toLowerCase() + issue.message.slice(1);
   }
 }

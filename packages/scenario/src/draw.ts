@@ -23,7 +23,7 @@ export function draw(wish: unknown, stream: RandomStream, hosts: readonly string
   const to = isCount ? Number(high) : readDuration(high);
   if (typeof from !== 'number') return from;
   if (typeof to !== 'number') return to;
-  if (to < from) return { problem: `${JSON.stringify(text)} begins with its greater end` };
+  if (to < from) return { problem: `${JSON.stringify(text)} must begin with the smaller value` };
   const value = between(from, to, stream);
   return { value: isCount ? value : `${value}ns` };
 }

@@ -98,7 +98,7 @@ export class Expansion {
     const given = entryOf(item, kind)!.value;
     const known = kind === 'each' || kind === 'repeat' ? [kind, 'do'] : [kind, 'with'];
     const strange = item.entries.find(({ key }) => !known.includes(key));
-    if (strange !== undefined) throw wrongAt(strange.at, `beside ${kind} there is only ${known[1]}`);
+    if (strange !== undefined) throw wrongAt(strange.at, `${kind} can be combined only with ${known[1]}`);
     if (kind === 'use' || kind === 'include') {
       const body = kind === 'use' ? this.template(this.expand(given, scope, depth))
         : this.included(this.expand(given, scope, depth));
@@ -123,7 +123,7 @@ export class Expansion {
   private roundsOf(kind: 'each' | 'repeat', given: Written, scope: Scope, depth: number): readonly Scope[] {
     if (kind === 'repeat') {
       const count = readWhole(textOf(this.expand(given, scope, depth)));
-      if (typeof count !== 'number' || count < 0) throw wrongAt(given.at, 'expected how often, such as 3');
+      if (typeof count !== 'number' || count < 0) throw wrongAt(given.at, 'expected a count, such as 3');
       this.countRounds(count, given);
       return Array.from({ length: count }, () => scope);
     }
@@ -145,7 +145,7 @@ export class Expansion {
   /** Before they are made; `kept`: whether they are these, or may yet become more. */
   private countRounds(count: number, { at }: Written, kept = true): void {
     if (this.rounds + count > ITEMS_MAX) {
-      throw wrongAt(at, `${count} rounds are too many; the loops of a scenario have ${ITEMS_MAX} at most`);
+      throw wrongAt(at, `${count} iterations are too many; a scenario's loops have at most ${ITEMS_MAX}`);
     }
     if (kept) this.rounds += count;
   }
@@ -161,7 +161,7 @@ export class Expansion {
       throw wrongAt(written.at, 'expected a list, hosts, or a range such as 1 to 5');
     }
     // `1 to 0` is how often a loop runs that need not run at all.
-    if (to < from - 1) throw wrongAt(written.at, `a range begins with its smaller end: ${to} to ${from}`);
+    if (to < from - 1) throw wrongAt(written.at, `a range must begin with the smaller value: ${to} to ${from}`);
     this.countRounds(to - from + 1, written, false);
     return Array.from({ length: to - from + 1 }, (_, place) => valueAt(from + place));
   }
@@ -191,7 +191,7 @@ export class Expansion {
 
   private deeper(written: Written, depth: number): number {
     if (depth < DEPTH_MAX) return depth + 1;
-    throw wrongAt(written.at, `templates and files within each other deeper than ${DEPTH_MAX}`);
+    throw wrongAt(written.at, `templates and files are nested more than ${DEPTH_MAX} deep`);
   }
 
   private counted(item: Written): Written {
@@ -217,7 +217,7 @@ export class Expansion {
     for (const [all, name] of text.matchAll(VARIABLE)) length += (valueOf(name!) ?? all).length - all.length;
     if (length !== text.length) this.letters += length;
     if (this.letters > LETTERS_MAX) throw wrongAt(at,
-      `variables make more than ${LETTERS_MAX / 1_000_000} million letters`);
+      `variables expand to more than ${LETTERS_MAX / 1_000_000} million characters`);
     return { kind: 'value', at, value: isLine ? lineWithWritten(text, valueOf)
       : text.replace(VARIABLE, (all, name: string) => valueOf(name) ?? all) };
   }
@@ -225,7 +225,7 @@ export class Expansion {
   private spend(values: number, at: Place): void {
     this.values += values;
     if (this.values > VALUES_MAX) throw wrongAt(at,
-      `variables, templates and loops make more than ${VALUES_MAX} values`);
+      `variables, templates and loops expand to more than ${VALUES_MAX} values`);
   }
 }
 

@@ -7,7 +7,7 @@ import { duration, flag, names, oneOf, share, text, whole } from './values.js';
 
 export const count = whole(1);
 /** Longer ones would reach beyond the end of virtual time. */
-export const faultDuration = duration.refine((ns) => ns <= 1_000 * HOUR, 'a fault lasts and delays 1000h at most');
+export const faultDuration = duration.refine((ns) => ns <= 1_000 * HOUR, 'times in a fault are limited to 1000h');
 
 const subnets = names.superRefine((typed, context) => {
   const wrong = typed.find((text) => subnetOf(text) === undefined);

@@ -14,7 +14,7 @@ export const faultShape = z.strictObject({ ...kinds, ...FAULT_PARAMETERS, ...FAU
 }).partial().extend({
   for: faultDuration.refine((ns) => ns > 0, 'the duration must be above zero; without one, the fault stays ' +
     'until it is lifted').optional().describe('Duration (default: until the fault is removed)'),
-  id: word.refine((name) => /^[\w.-]+$/.test(name), 'a fault is named by letters, digits, dots and dashes').optional()
+  id: word.refine((name) => /^[\w.-]+$/.test(name), 'a fault name has letters, digits, dots and dashes').optional()
     .describe('Name for lift and netreel fault rm'),
 });
 

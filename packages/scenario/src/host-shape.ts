@@ -39,7 +39,7 @@ export const hostsShape = whole(1, HOSTS_MAX).transform((count) => plainHosts(ho
   .refine((hosts) => Object.keys(hosts).length > 0, 'a scenario needs a host, for example hosts: { host1: {} }')
   .refine((hosts) => Object.keys(hosts).length <= HOSTS_MAX, `a lab has at most ${HOSTS_MAX} hosts`)
   .refine((hosts) => Object.keys(hosts).every(isHostName),
-    'a host is named by lower-case letters, digits and dashes, and not router or overlay')
+    'a host name consists of lower-case letters, digits and dashes, and is not router or overlay')
   .describe('A number (host1, host2 …), a list of names, or a mapping from names to settings');
 
 const latency = duration.refine((ns) => ns > 0, 'a latency must be more than 0');

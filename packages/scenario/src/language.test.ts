@@ -73,7 +73,7 @@ describe('a mistake in what was written out is told where it was written', () =>
     ['in a loop', 'steps:\n  - repeat: 2\n    do:\n      - host7: date\n', /^lab\.yaml:6:16: no host "host7"/],
     ['in an included file', 'steps:\n  - include: wrong.yaml\n', /^wrong\.yaml:2:12: no host "host9"/],
     ['a file that is not there', 'steps:\n  - include: none.yaml\n', /^lab\.yaml:4:14: no file "none.yaml" to include/],
-    ['a file within itself', 'steps:\n  - include: round.yaml\n', /^round\.yaml:1:\d+: .* deeper than 30/],
+    ['a file within itself', 'steps:\n  - include: round.yaml\n', /^round\.yaml:1:\d+: .* more than 30 deep/],
     ['a template that is not there', 'steps:\n  - use: crowd\n',
       /^lab\.yaml:4:10: no template "crowd"; there are none/],
     ['a loop without steps', 'steps:\n  - repeat: 3\n', /^lab\.yaml:4:5: repeat needs steps: do/],
@@ -81,13 +81,14 @@ describe('a mistake in what was written out is told where it was written', () =>
       /^lab\.yaml:4:\d+: nothing can be drawn from "often"/],
     ['too many to pick', 'steps:\n  - fault: { pause: { random: 4 of hosts } }\n',
       /^lab\.yaml:4:\d+: cannot pick 4 of 3/],
-    ['an unknown event', 'never: [peace]\n', /^lab\.yaml:3:9: expected an event that histories have/],
+    ['an unknown event', 'never: [peace]\n', /^lab\.yaml:3:9: expected an event type/],
     ['an unknown workload', 'availability: { of: crowd }\n', /^lab\.yaml:3:21: no workload "crowd"; there are none/],
     ['an unknown phase', 'steps:\n  - workload: { name: w, from: host1, to: http://web/, for: 1s }\n' +
       'availability:\n  - { of: w, during: chaos }\n', /^lab\.yaml:6:\d+: no phase "chaos"; there are none/],
     ['a workload without an end', 'steps:\n  - workload: { name: w, from: host1, to: http://web/ }\n',
       /^lab\.yaml:4:\d+: /],
-    ['an unknown container', 'steps:\n  - reachable: [web]\n', /^lab\.yaml:4:\d+: no container "web" was made by name/],
+    ['an unknown container', 'steps:\n  - reachable: [web]\n',
+      /^lab\.yaml:4:\d+: no container "web" was named/],
   ])('%s', (_what, text, expected) => expect(complaint(text)).toMatch(expected));
 });
 

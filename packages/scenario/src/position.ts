@@ -134,6 +134,6 @@ function noMapping(written: Written): string {
   const keys = 'a scenario has keys, such as hosts: 2 and steps:';
   if (written.kind === 'list') return `${keys}; this file is a list: put steps: in front, and indent it`;
   const [, space] = strangeSpaceIn(textOf(written)) ?? [];
-  if (space !== undefined) return `${space} stands in this line; type a plain one`;
-  return `${keys}; this file has the text ${JSON.stringify(textOf(written).slice(0, 40))} alone`;
+  if (space !== undefined) return `this line contains ${space}; type a plain one`;
+  return `${keys}; this file has only the text ${JSON.stringify(textOf(written).slice(0, 40))}`;
 }

@@ -16,7 +16,7 @@ const AGREEMENT_NS = 10_000_000_000;
 /** Checks by name, and those of the user's own by `FILE.ts#NAME`. */
 export function readChecks(source: ScenarioSource, path: Path, names: readonly string[]): NamedCheck[] {
   const historical = names.find((name) => Object.hasOwn(HISTORY_CHECKS, name));
-  if (historical !== undefined) throw source.error(path, `${historical} follows a whole run: list it under always`);
+  if (historical !== undefined) throw source.error(path, `${historical} covers a whole run: list it under always`);
   return names.map((name, place) => readNamed(source, [...path, place], name));
 }
 

@@ -40,7 +40,7 @@ const OPTIONS_OF: Readonly<Record<string, readonly string[]>> = { check: ['withi
 
 /** What to write where YAML cut a command off. */
 const COMMENT_BEGINS =
-  '; for YAML a comment begins at " #": put the whole command in single quotes, or on a line of its own behind |';
+  '; for YAML a comment begins at " #": put the whole command in single quotes, or on a line of its own after |';
 
 export class StepReader {
   /** Names of the faults so far. */
@@ -97,11 +97,11 @@ export class StepReader {
   readMeanwhile(path: Path, written: Record<string, unknown>): Step[] {
     return this.read(path, written).map((step) => {
       if (step.at === undefined) throw this.source.error(path,
-        'what happens meanwhile needs its moment, for example at: 12s');
+        'a step under meanwhile needs a time, for example at: 12s');
       if (step.kind === 'command') return { ...step, background: true };
       if (step.kind === 'fault' || step.kind === 'lift' || step.kind === 'seed') return step;
       throw this.source.error(path,
-        `meanwhile come commands, faults, lifts and seeds; ${step.kind} is a step for its own`);
+        `meanwhile takes commands, faults, lifts and seeds; put ${step.kind} under steps`);
     });
   }
 
@@ -163,7 +163,7 @@ export class StepReader {
     const [, name] = strangeSpaceIn(command.replace(/'[^']*'|"(?:\\.|[^"\\])*"|\\./g, '')) ?? [];
     if (name !== undefined) {
       throw source.error(path,
-        `${name} stands in this command, which no shell parts words by; type a plain one, or put ` +
+        `this command contains ${name}, which does not separate shell words; type a plain one, or put ` +
         'the word in quotes');
     }
     return command;
@@ -202,7 +202,7 @@ export class StepReader {
   private workload(path: Path, head: Head, value: unknown): Step {
     const workload = checked(this.source, path, workloadShape, value);
     if (this.workloads.has(workload.name)) {
-      throw this.source.error([...path, 'name'], `there is a workload ${workload.name} before this one`);
+      throw this.source.error([...path, 'name'], `an earlier workload is already named ${workload.name}`);
     }
     this.workloads.add(workload.name);
     const requests = requestsOf(workload);
@@ -242,8 +242,8 @@ export class StepReader {
     if (container !== undefined && this.known.hosts.includes(host!)) return [host!, container];
     const found = this.containers.get(name);
     if (found !== undefined) return [found, name];
-    throw new UnknownName(EXIT.wrong, this.source.error(path, `no container ${JSON.stringify(name)} was made by name ` +
-      `before this step; say HOST/CONTAINER${didYouMean(name, [...this.containers.keys()])}`).message);
+    throw new UnknownName(EXIT.wrong, this.source.error(path, `no container ${JSON.stringify(name)} was named ` +
+      `before this step; write HOST/CONTAINER${didYouMean(name, [...this.containers.keys()])}`).message);
   }
 }
 

@@ -28,7 +28,7 @@ export const stepOptions = z.strictObject({
   background: flag.optional().describe('Start the next step without waiting for this command'),
   expect: expectation.optional().describe('What the command must print and return'),
   within: duration.optional().describe('Retry every second for this long until the expectation holds'),
-  save: z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, 'a saved output is named by letters, digits and _').optional()
+  save: z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, 'a variable name consists of letters, digits and _').optional()
     .describe('Keep standard output; later commands use it as ${NAME}'),
 });
 
@@ -36,7 +36,7 @@ const steps = z.array(z.record(z.string(), z.unknown(), { error: ({ input }) =>
   `expected a step of a scenario, such as host1: docker ps, not ${typeof input === 'string' ? JSON.stringify(input)
     : input === null ? 'nothing' : 'this'}` }),
 { error: ({ input }) => (typeof input === 'object' && input !== null
-  ? 'steps are a list: a dash stands in front of each, such as - host1: docker ps' : undefined) });
+  ? 'steps are a list: put a dash before each, such as - host1: docker ps' : undefined) });
 
 export const lines = { duration, names, seed: whole(0), steps, word };
 
@@ -70,14 +70,14 @@ export const happeningShape = z.string().transform((event) => ({ event })).or(z.
 }))
   .transform((given): { event: string; on?: string[] | undefined; about?: string | undefined;
     times?: number | undefined } => ({ ...given, event: recordName(given.event) }))
-  .refine(({ event }) => EVENTS.has(event), 'expected an event that histories have, such as network peer left; ' +
+  .refine(({ event }) => EVENTS.has(event), 'expected an event type, such as network peer left; ' +
     '`netreel events RUN` shows them');
 
 /** Pings from each to each. */
 export const reachShape = names.transform((from) => ({ from, to: undefined as string[] | undefined }))
   .or(z.strictObject({ from: names.describe('Containers or hosts that ping'), to: names.describe('Their targets') }));
 
-const quirk = oneOf(quirkNames as readonly string[], `a bug of Docker is named by one of ${quirkNames.join(', ')}`);
+const quirk = oneOf(quirkNames as readonly string[], `known Docker bugs are ${quirkNames.join(', ')}`);
 
 /** To the names of the bugs that are mended; undefined for those that the imitated engine has not. */
 const behaviour = z.union([
@@ -100,7 +100,7 @@ export const scenarioShape = z.strictObject({
     .describe('Files that commands can read, as a mapping from path to content'),
   images: imagesShape.optional()
     .describe('Images beside the catalogue: any (stand-ins for unknown names), a file, descriptions, or a list'),
-  share: shareShape.optional().describe('Folders of this machine that every host has: ./shop lies there as /shop'),
+  share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),
   shared: sharedShape.optional().describe('Digests of the shared folders; written by netreel into recorded runs'),
   hosts: hostsShape,
   underlay: underlayShape,

@@ -17,7 +17,7 @@ export interface WantedFolder {
 /** Reads folders. `text`: the scenario. Throws a UserError for what cannot be shared. */
 export type ShareFolders = (wanted: readonly WantedFolder[], file: string, text: string) => readonly SharedFolder[];
 
-const PLACES = 'a place on the hosts begins with /, such as share: { ./shop: /srv/shop }';
+const PLACES = 'a path on the hosts begins with /, such as share: { ./shop: /srv/shop }';
 const place = word.refine((path) => path.startsWith('/'), PLACES).transform((path) => posix.resolve('/', path));
 
 const beside = word.transform((source): WantedFolder => ({ source }));

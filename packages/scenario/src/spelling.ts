@@ -17,7 +17,7 @@ const NUMBER = String.raw`\d[\d_]*(?:\.\d+)?|\.\d+`;
 
 /** `1,5` is one and a half to some and fifteen to others. */
 function commaProblem(text: string): string | undefined {
-  return /\d,\d/.test(text) ? `${JSON.stringify(text)} has a comma; write a decimal point, and thousands without a mark`
+  return /\d,\d/.test(text) ? `${JSON.stringify(text)} has a comma; write a decimal point, and no thousands separator`
     : undefined;
 }
 

@@ -19,8 +19,8 @@ export function readTextFile(file: string): string {
   try {
     const { size } = statSync(file);
     if (size > FILE_MEGABYTES_MAX * 1_000_000) {
-      throw new UserError(EXIT.wrong, `${file}: ${Math.round(size / 1_000_000)} MB are too much for a scenario; ` +
-        `a file has ${FILE_MEGABYTES_MAX} MB at most`);
+      throw new UserError(EXIT.wrong, `${file}: ${Math.round(size / 1_000_000)} MB is too large for a scenario; ` +
+        `the limit is ${FILE_MEGABYTES_MAX} MB`);
     }
     bytes = readFileSync(file);
   } catch (error) {

@@ -13,7 +13,7 @@ export function checkTotals(source: ScenarioSource, steps: readonly Step[]): voi
     if (step.at !== undefined && step.at > ns) ns = step.at;
     ns += step.kind === 'wait' ? step.ns : step.kind === 'check' ? step.withinNs : 0;
     if (ns > HOURS_MAX * HOUR) {
-      throw source.error(['steps'], `with the step in line ${step.line} the waits come to more than ${HOURS_MAX}h`);
+      throw source.error(['steps'], `with the step in line ${step.line} the waits add up to more than ${HOURS_MAX}h`);
     }
   }
 }

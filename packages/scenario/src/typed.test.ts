@@ -74,29 +74,29 @@ describe('a mistake is told in the words of the file', () => {
   const step = (text: string): string => `${HEAD}  - ${text}\n`;
   it.each([
     ['a tag', step('host1: ! grep x f'),
-      "F:3:12: YAML reads ! as the type of a value, and it would be lost; put the text " +
+      "F:3:12: YAML reads ! as a tag, and it would be lost; put the text " +
       "in quotes: '! grep x f'"],
     ['another tag', step('host1: !docker ps'), "'!docker ps'"],
     ['a colon', step('host1: echo note: this'),
       'F:3:21: a colon followed by a space begins another value; put the ' +
       "value in quotes: host1: 'echo note: this'"],
     ['brackets', step('host1: [ -f /a ] && echo yes'), "put the value in quotes: host1: '[ -f /a ] && echo yes'"],
-    ['a star', step('host1: *.txt'), 'F:3:12: nothing before this has the name &.txt'],
+    ['a star', step('host1: *.txt'), 'F:3:12: no anchor &.txt is defined'],
     ['an apostrophe', step("host1: 'echo it's'"), "write host1: 'echo it''s'"],
     ['a comment within a command', step('host1: echo "issue #12 is open"'), 'for YAML a comment begins at " #"'],
-    ['an escape', step('host1: "grep \\d f"'), "\\d means nothing within double quotes; write host1: 'grep \\d f'"],
+    ['an escape', step('host1: "grep \\d f"'), "\\d is not a valid escape in double quotes; write host1: 'grep \\d f'"],
     ['a quote that nothing closes', step("host1: 'date"), "F:3:12: a text that began with ' lacks its closing quote"],
     ['a bracket that nothing closes', step('reachable: [a, b'), 'F:3:16: nothing closes this ['],
-    ['a no-break space behind a colon', 'hosts:\u00a01\nsteps: []\n', 'F:1:7: a no-break space (U+00A0)'],
+    ['a no-break space behind a colon', 'hosts:\u00a01\nsteps: []\n', 'F:1:7: found a no-break space (U+00A0)'],
     ['a no-break space in a command', step('host1: docker\u00a0ps'),
-      'a no-break space (U+00A0) stands in this command'],
+      'this command contains a no-break space (U+00A0)'],
     ['a space that is missing', 'hosts:1\nsteps: []\n', 'F:1:7: a space is missing after the colon: hosts: 1'],
     ['a tab', 'hosts: 1\nsteps:\n\t- host1: date\n', 'F:3:1: a tab begins this line'],
     ['a key that stands twice', 'hosts: 1\nhosts: 2\n',
       'F:2:1: the key hosts occurs twice in this mapping; the first one is ' +
       'in line 1'],
     ['a missing key', 'name: x\n', 'F:1:1: hosts is missing'],
-    ['steps as a mapping', 'hosts: 1\nsteps:\n  host1: date\n', 'F:3:3: steps are a list: a dash stands in front'],
+    ['steps as a mapping', 'hosts: 1\nsteps:\n  host1: date\n', 'F:3:3: steps are a list: put a dash before'],
     ['a command without a host', step('docker ps'), 'such as host1: docker ps, not "docker ps"'],
     ['a list of commands', step('host1: [date, date]'), 'F:3:12: expected a command line; each step has one'],
     ['a comma within a mapping', step('{ host1: echo a, b }'), 'a comma within { } begins another key, here "b"'],
@@ -119,22 +119,22 @@ describe('a mistake is told in the words of the file', () => {
 
 describe('what a file asks for is counted before it is done', () => {
   it.each([
-    ['rounds', `${HEAD}  - repeat: 1000000000\n    do: [{ host1: date }]\n`, 'F:3:13: 1000000000 rounds are too many'],
+    ['rounds', `${HEAD}  - repeat: 1000000000\n    do: [{ host1: date }]\n`, 'F:3:13: 1000000000 iterations are too'],
     ['loops within each other',
       `${HEAD}  - each: { a: 1 to 1000, b: 1 to 1000, c: 1 to 1000 }\n    do: [{ host1: date }]\n`,
-      'rounds are too many'],
+      'iterations are too many'],
     ['loops around each other',
       `${HEAD}  - repeat: 1000\n    do:\n      - repeat: 1000\n        do:\n          - repeat: 1000\n` +
-      '            do: []\n', 'rounds are too many'],
+      '            do: []\n', 'iterations are too many'],
     ['references to references', `${Array.from({ length: 40 }, (_, place) => `a${place}: &a${place} [${place === 0 ? 'x'
-      : `*a${place - 1}, *a${place - 1}`}]\n`).join('')}hosts: 1\n`, 'references repeat more than 1000000 values'],
+      : `*a${place - 1}, *a${place - 1}`}]\n`).join('')}hosts: 1\n`, 'aliases expand to more than 1000000 values'],
     ['variables of variables', `hosts: 1\nvars:\n  v0: xxxxxxxxxx\n${Array.from({ length: 40 }, (_, place) =>
-      `  v${place + 1}: "\${v${place}}\${v${place}}"\n`).join('')}`, 'million letters'],
+      `  v${place + 1}: "\${v${place}}\${v${place}}"\n`).join('')}`, 'million characters'],
     ['lists of lists', `hosts: 1\nvars:\n  v0: [x, x]\n${Array.from({ length: 40 }, (_, place) =>
-      `  v${place + 1}: ["\${v${place}}", "\${v${place}}"]\n`).join('')}`, 'make more than 2000000 values'],
+      `  v${place + 1}: ["\${v${place}}", "\${v${place}}"]\n`).join('')}`, 'expand to more than 2000000 values'],
     ['brackets', `hosts: ${'['.repeat(10_000)}`, 'F:1:108: nested deeper than 100 levels'],
     ['requests', `${HEAD}  - workload: { name: w, from: host1, to: http://web/, rate: 999999/s, for: 100h }\n`,
       'a workload has 50000 at most'],
-    ['waits', `${HEAD}  - repeat: 10\n    do: [{ wait: 1000h }]\n`, 'the waits come to more than 2400h'],
+    ['waits', `${HEAD}  - repeat: 10\n    do: [{ wait: 1000h }]\n`, 'the waits add up to more than 2400h'],
   ])('%s', (_what, text, expected) => expect(complaint(text)).toContain(expected));
 });

@@ -30,7 +30,7 @@ export const percentage = spelled((given) => readShare(given, 999));
 /** A text, whatever YAML takes it for. */
 export const text = z.union([z.string(), z.number(), z.boolean()]).transform(String);
 /** The same, but not empty. */
-export const word = text.refine((given) => given.trim() !== '', 'expected a text; this one is empty');
+export const word = text.refine((given) => given.trim() !== '', 'expected a non-empty string');
 
 /** A whole number within these bounds. */
 export const whole = (least: number, most = Number.MAX_SAFE_INTEGER) =>
@@ -69,7 +69,7 @@ export const oneOf = <const W extends string>(words: readonly W[], problem?: str
     const found = words.find((each) => each.toLowerCase() === meant);
     if (found !== undefined) return found;
     const near = similar(meant, words);
-    context.addIssue({ code: 'custom', message: problem ?? `${JSON.stringify(given)} is none of ${words.join(', ')}${
+    context.addIssue({ code: 'custom', message: problem ?? `${JSON.stringify(given)} is not one of ${words.join(', ')}${
       near === undefined ? '' : `; did you mean ${near}?`}` });
     return z.NEVER;
   }));

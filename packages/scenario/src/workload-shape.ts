@@ -10,7 +10,7 @@ import { duration, share, text, word } from './values.js';
 const latency = duration.optional().describe('Highest allowed latency at this percentile');
 
 export const workloadShape = z.strictObject({
-  name: z.string().regex(/^[a-z][\w-]*$/i, 'a workload is named by letters, digits and dashes')
+  name: z.string().regex(/^[a-z][\w-]*$/i, 'a workload name consists of letters, digits and dashes')
     .describe('Name that availability refers to'),
   from: word.describe('The container or host that sends the requests'),
   to: z.string().regex(/^(http:\/\/|tcp:\/\/[^/]+:\d+)[^\s'"]*$/,

@@ -59,7 +59,7 @@ export class SourceFile {
       throw new UserError(EXIT.wrong, `${this.name}: this file is empty${comments}`);
     }
     if (second !== undefined) {
-      throw this.fault((second.contents as Node).range![0], 'a second document begins here, behind ---; ' +
+      throw this.fault((second.contents as Node).range![0], 'a second document begins here, after ---; ' +
         'a file holds one scenario');
     }
     const written = this.written(first.contents as Node | null, 0);
@@ -90,13 +90,13 @@ export class SourceFile {
       const meant = this.anchors.get(node.source);
       if (meant === undefined) {
         this.mistakes.add(this.fault(at.offset,
-          `nothing before this has the name &${node.source}; a text that begins ` +
+          `no anchor &${node.source} is defined before this; a text that begins ` +
           'with * goes in quotes'));
         return { kind: 'value', at, value: null };
       }
       this.repeated += sizeOf(meant);
       if (this.repeated > VALUES_MAX) {
-        throw this.fault(at.offset, `references repeat more than ${VALUES_MAX} values`);
+        throw this.fault(at.offset, `aliases expand to more than ${VALUES_MAX} values`);
       }
       return meant;
     }
@@ -127,7 +127,7 @@ export class SourceFile {
         const name = String(isScalar(key) ? key.value : key);
         const [space, called] = strangeSpaceIn(name) ?? [];
         if (space === 0 || space === name.length - 1) {
-          this.mistakes.add(this.fault(at.offset + space, `${called} stands here; type a plain space`));
+          this.mistakes.add(this.fault(at.offset + space, `found ${called}; type a plain space`));
         }
         const twin = entries.get(name);
         if (twin !== undefined) {
@@ -150,7 +150,7 @@ export class SourceFile {
     let start = this.text.lastIndexOf('!', Math.max(0, (node.range?.[0] ?? 1) - 1));
     while (this.text[start - 1] === '!') start--;
     const whole = this.text.slice(start, Math.max(end, start + 1)).trim();
-    this.mistakes.add(this.fault(start, `YAML reads ${whole.split(/\s/)[0]} as the type of a value, and it would be ` +
+    this.mistakes.add(this.fault(start, `YAML reads ${whole.split(/\s/)[0]} as a tag, and it would be ` +
       `lost; put the text in quotes: ${quoted(whole.split('\n')[0]!)}`));
   }
 }
@@ -158,7 +158,7 @@ export class SourceFile {
 function mergedEntries(written: Written): readonly WrittenEntry[] {
   if (written.kind === 'mapping') return written.entries;
   if (written.kind === 'list') return written.items.flatMap(mergedEntries);
-  throw wrongAt(written.at, '<< takes over the keys of a mapping, such as <<: *name');
+  throw wrongAt(written.at, '<< merges the keys of a mapping, such as <<: *name');
 }
 
 const isEmpty = (contents: unknown): boolean => contents === null || (isScalar(contents) && contents.source === ''

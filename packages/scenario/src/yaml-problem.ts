@@ -67,13 +67,13 @@ function strangeSpace({ start, text }: Line): YamlProblem | undefined {
   // Within a value it is a letter as any other.
   const [at, name] = strangeSpaceIn(text.replace(/^(\s*(?:- +)*[^:\uff1a]*:[ \t]).*/, '$1')) ?? [];
   if (at === undefined) return undefined;
-  const plain = text[at] === '\uff1a' ? 'a plain colon with a space behind it' : 'a plain space';
-  return { offset: start + at, problem: `${name} stands here; type ${plain}` };
+  const plain = text[at] === '\uff1a' ? 'a plain colon followed by a space' : 'a plain space';
+  return { offset: start + at, problem: `found ${name}; type ${plain}` };
 }
 
 function markdownFence({ start, text }: Line): YamlProblem | undefined {
   return /^\s*(```|~~~)/.test(text)
-    ? { offset: start, problem: 'this line belongs to a page of Markdown, not to the scenario; take it out' }
+    ? { offset: start, problem: 'this line is Markdown, not YAML; remove it' }
       : undefined;
 }
 
@@ -103,7 +103,7 @@ function wantsQuotes({ start, text }: Line): YamlProblem | undefined {
   if (quote !== undefined) {
     const [escape] = quote === '"' ? /\\[^0abt\tnvfre "/\\N_LPxuU]/.exec(bare) ?? [] : [];
     const reason = escape === undefined ? `the text ends at its second ${quote}`
-      : `${escape} means nothing within double quotes`;
+      : `${escape} is not a valid escape in double quotes`;
     return { offset: from, problem: `${reason}; write ${key}: ${quoted(inner!)}` };
   }
   const closing = { '[': ']', '{': '}' }[bare[0]!];
@@ -116,10 +116,11 @@ function wantsQuotes({ start, text }: Line): YamlProblem | undefined {
 
 const OPENERS: Readonly<Record<string, string>> = {
   '[': 'a value that begins with [ is a list', '{': 'a value that begins with { is a mapping',
-  '*': 'a value that begins with * refers to another one', '&': 'a value that begins with & is given a name',
-  '!': 'a value that begins with ! is given a type', '|': 'a value that begins with | is the text of the next lines',
-  '>': 'a value that begins with > is the text of the next lines', '%': 'no value begins with %',
-  '@': 'no value begins with @', '`': 'no value begins with `', ',': 'no value begins with a comma',
+  '*': 'a value that begins with * is an alias', '&': 'a value that begins with & is an anchor',
+  '!': 'a value that begins with ! is a tag', '|': 'a value that begins with | is a block of text on the next lines',
+  '>': 'a value that begins with > is a block of text on the next lines', '%': 'a plain value cannot begin with %',
+  '@': 'a plain value cannot begin with @', '`': 'a plain value cannot begin with `',
+  ',': 'a plain value cannot begin with a comma',
   "'": 'the text ends at its closing quote, and more follows',
     '"': 'the text ends at its closing quote, and more follows',
 };
@@ -153,10 +154,10 @@ function inOwnWords({ code, message }: YAMLParseError): string {
     case 'MULTILINE_IMPLICIT_KEY': return 'expected KEY: VALUE; this line has no colon followed by a space';
     case 'BAD_INDENT': return /end with a/.test(message)
       ? `the list or mapping that began before lacks its closing ${message.slice(-1)}`
-      : 'this line begins further left or right than the others of its list or mapping';
-    case 'BAD_DQ_ESCAPE': return `${message.replace('Invalid escape sequence ', '')} means nothing within double ` +
+      : 'this line is indented differently from the others of its list or mapping';
+    case 'BAD_DQ_ESCAPE': return `${message.replace('Invalid escape sequence ', '')} is not a valid escape in double ` +
       'quotes; write single quotes around the text, or two backslashes';
-    case 'BAD_ALIAS': return 'a value that begins with * refers to another one, by its name; put a text in quotes';
+    case 'BAD_ALIAS': return 'a value that begins with * is an alias; put a text in quotes';
     case 'MISSING_CHAR':
       if (/closing/.test(message)) return `a text that began with ${message.includes('"') ? '"' : "'"} lacks its ` +
         'closing quote';

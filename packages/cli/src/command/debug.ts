@@ -42,7 +42,7 @@ export async function debugCommand(context: CommandContext, reference: string, o
           'the recording stays as it is');
       },
     });
-    notice(isDifferent ? 'the end; nothing of this was recorded' : 'the end, as recorded');
+    notice(isDifferent ? 'the run has ended; this session was not recorded' : 'the end, as recorded');
   });
 }
 

@@ -27,7 +27,7 @@ export async function diffCommand(context: CommandContext, first: string, second
       context.out(`✓ equal: ${historyHash(chains)}\n`);
       return;
     }
-    context.out(`✗ ${a.run} and ${b.run} part at ${formatTime(parting.at)} on ${names[parting.node]!}\n`);
+    context.out(`✗ ${a.run} and ${b.run} diverge at ${formatTime(parting.at)} on ${names[parting.node]!}\n`);
     await tell(context, a, names, parting, parting.first);
     await tell(context, b, names, parting, parting.second);
     context.out(`node by node:\n${partings.map((each, node) => nodeLine(names[node]!, each)).join('')}`);
@@ -61,5 +61,5 @@ async function tell(context: CommandContext, side: Side, names: readonly string[
   }
   const reached = [...consequences.reached].map(([other, { records, first }]) =>
     `${names[other]!} (${records}, from ${formatTime(first.record.at)})`);
-  context.out(`  from it follow ${consequences.total - 1} records: ${reached.join(', ')}\n`);
+  context.out(`  it causes ${consequences.total - 1} records: ${reached.join(', ')}\n`);
 }

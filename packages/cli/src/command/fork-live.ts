@@ -11,7 +11,7 @@ import { detach, stayUp } from './up.js';
 export async function forkLive(context: CommandContext, reference: string, options: ForkOptions): Promise<void> {
   const there = await findOwnLab(context.paths, context.notice);
   if (there !== undefined) {
-    throw new UserError(EXIT.wrong, `a lab is up already (${there.run}); \`${netreelLine('down')}\` ends it`);
+    throw new UserError(EXIT.wrong, `a lab is already up (${there.run}); \`${netreelLine('down')}\` ends it`);
   }
   if (options.detach === true) return detach(context);
   if (options.seed !== undefined || options.add !== undefined) {

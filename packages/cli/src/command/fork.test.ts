@@ -84,7 +84,7 @@ describe('a fork', () => {
     expect(linesOf(second)).toContain('hostname');
     expect((await verifyRun(journal, second.manifest.run)).difference).toBeUndefined();
     const { text } = await home.run((context) => diffCommand(context, first.manifest.run, second.manifest.run, {}));
-    expect(text).toMatch(/ part at 6\.000000s on host1/);
+    expect(text).toMatch(/ diverge at 6\.000000s on host1/);
   });
 
   it('has what happened beside the steps once, whenever it is made, and knows what steps saved', async () => {
@@ -113,7 +113,7 @@ meanwhile:
   });
 
   it.each<[string, ForkOptions, RegExp]>([
-    ['without a difference', { at: '2s' }, /nothing would be different/],
+    ['without a difference', { at: '2s' }, /would equal the original/],
     ['at a moment that the run did not see', { at: '9h', seed: 1 }, /a fork needs a moment within the run/],
     ['with words that are no step', { at: '2s', add: ['dance'] }, /expected a step of a scenario/],
     ['with a step on a host that is not there', { at: '2s', add: ['host9: ps'] }, /no host "host9"/],
@@ -135,10 +135,10 @@ describe('diff', () => {
     const { text, status } = await diff(run, fork.manifest.run);
     expect(status).toBe(1);
     const lines = text.trimEnd().split('\n');
-    expect(lines[0]).toBe(`✗ ${run} and ${fork.manifest.run} part at 4.250000s on host2`);
+    expect(lines[0]).toBe(`✗ ${run} and ${fork.manifest.run} diverge at 4.250000s on host2`);
     expect(text).toMatch(new RegExp(`${run}\n {2}has nothing there`));
     expect(text).toMatch(/ {2}4\.250000s host2\/\d+ \$ docker run -d --name late busybox \(POST \S+\)/);
-    expect(text).toMatch(/ {2}from it follow \d+ records: host2 \(\d+, from 4\.250000s\)/);
+    expect(text).toMatch(/ {2}it causes \d+ records: host2 \(\d+, from 4\.250000s\)/);
     expect(text).toMatch(/node by node:\n {2}host1 +(equal|differs)/);
     expect(text).toMatch(/\n {2}host2 +differs at 4\.250000s, record \d+/);
   });

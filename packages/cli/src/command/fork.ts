@@ -27,7 +27,7 @@ export async function forkCommand(context: CommandContext, reference: string, op
   if (options.live === true) return forkLive(context, reference, options);
   const { add = [], alone = false, seed } = options;
   if (seed === undefined && add.length === 0 && !alone) throw new UserError(EXIT.wrong,
-    'nothing would be different: give --seed, --add or --alone');
+    'the fork would equal the original: give --seed, --add or --alone');
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const plan = await readReplayPlan(journal, run);
     const at = await forkMoment(journal, plan, options.at);

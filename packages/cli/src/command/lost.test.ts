@@ -45,8 +45,8 @@ describe('why a packet was lost', () => {
   });
 
   it('keeps to the span and to the hosts that were asked about', async () => {
-    expect(await whyLost('', { to: '0.5s' })).toBe('no such packet was lost\n');
-    expect(await whyLost('icmp and host 10.0.1.4', { host: ['host1'] })).toBe('no such packet was lost\n');
+    expect(await whyLost('', { to: '0.5s' })).toBe('no matching packet was lost\n');
+    expect(await whyLost('icmp and host 10.0.1.4', { host: ['host1'] })).toBe('no matching packet was lost\n');
     await expect(whyLost('', { host: ['host7'] })).rejects.toThrow('no node host7');
     await expect(whyLost('quickly')).rejects.toThrow('syntax error');
   });

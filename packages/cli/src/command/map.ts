@@ -29,7 +29,7 @@ export async function mapCommand(context: CommandContext, reference: string, mom
     }
     const film = await filmOf(journal, run, opened.lab, at);
     writeUserFile(options.html, film.page());
-    context.out(`${options.html}: ${film.scenes.length} changes to go through\n`);
+    context.out(`${options.html}: ${film.scenes.length} changes\n`);
   });
 }
 

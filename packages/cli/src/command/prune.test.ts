@@ -57,7 +57,7 @@ describe('deleting runs', () => {
     const [two] = await runs();
     const state = join(home.folder, 'live.json');
     writeFileSync(state, JSON.stringify({ pid: process.pid, run: two }));
-    await expect(home.run((context) => removeCommand(context, ['two']))).rejects.toThrow(`the lab that is up writes`);
+    await expect(home.run((context) => removeCommand(context, ['two']))).rejects.toThrow(`the live lab is recording`);
     expect((await home.run((context) => pruneCommand(context, { keep: 0 }))).text).toBe('no runs to delete\n');
     writeFileSync(state, '');
   });

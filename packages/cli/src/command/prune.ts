@@ -23,7 +23,7 @@ export async function removeCommand(context: CommandContext, references: readonl
     }
     const live = labsUp(paths).find(({ run }) => runs.has(run));
     if (live !== undefined) throw new UserError(EXIT.wrong,
-      `the lab that is up writes ${live.run}; \`${
+      `the live lab is recording ${live.run}; \`${
         netreelLine('down', ...(live.name === undefined ? [] : ['--name', live.name]))}\` ends it`);
     for (const run of runs) context.out(`${run} deleted, ${sizeText(await removeRun(paths, journal, run))}\n`);
   });

@@ -57,6 +57,6 @@ function exportLines({ run, moment, hosts }: ServedState, wanted: string | undef
   if (hosts[chosen] === undefined) throw new UserError(EXIT.missing,
     `no host ${chosen} in run ${run}; there are ${names.join(', ')}`);
   const line = (name: string): string => `export DOCKER_HOST=${shellWord(hosts[name]!)}`;
-  return [`# ${run} as it stood at ${moment}; \`${netreelLine('serve', '--end')}\` ends it`, line(chosen),
+  return [`# ${run} at ${moment}; \`${netreelLine('serve', '--end')}\` ends it`, line(chosen),
     ...names.filter((name) => name !== chosen).map((name) => `# ${name}: ${line(name)}`), ''].join('\n');
 }

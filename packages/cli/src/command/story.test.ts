@@ -29,7 +29,7 @@ const where = async (pattern: RegExp): Promise<string> =>
   (await told({ kind: ['all'] })).find((line) => pattern.test(line))!.trim().split(/ +/)[1]!;
 
 describe('a story', () => {
-  it('tells what happened in words, with names of that moment', async () => {
+  it('shows its timeline in words, with names of that moment', async () => {
     const text = (await told({})).join('\n');
     expect(text).toMatch(/ host1\/\d+ +\$ docker run -d --name web --network ov busybox sleep 1000 \(POST /);
     expect(text).toMatch(/ overlay\/\d+ +network ov has 10\.0\.1\.0\/24, VNI 4097/);
@@ -41,7 +41,7 @@ describe('a story', () => {
 
   it('names what brought a line about, and the typed line behind it', async () => {
     const text = (await told({})).join('\n');
-    expect(text).toMatch(/host1\/\d+ +web is to be on ov +<- overlay\/\d+ \$ docker run -d --name web /);
+    expect(text).toMatch(/host1\/\d+ +web configured for ov +<- overlay\/\d+ \$ docker run -d --name web /);
   });
 
   it('has the same lines from any moment on', async () => {
@@ -132,8 +132,8 @@ steps:
   - wait: 3s
 `);
     const { text } = await home.run((context) => replayCommand(context, service, {}));
-    for (const line of ['host1 leads in term 1', 'service web ordered', 'task web.2 goes to host1',
-      'task web.1 is running', 'container web.1.', 'task web.2 is to be removed', 'task web.2 forgotten',
+    for (const line of ['host1 leads in term 1', 'service web created', 'task web.2 assigned to host1',
+      'task web.1 is running', 'container web.1.', 'task web.2 is to be removed', 'task web.2 removed',
       'docker events: service web: create']) expect(text).toContain(line);
     expect(text).not.toMatch(/ log: |\{"|=\[/);
     const log = await home.run((context) => replayCommand(context, service, { kind: ['log'] }));

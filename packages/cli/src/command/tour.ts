@@ -13,8 +13,8 @@ export async function tourCommand(context: CommandContext, mode: 'embedded' | 'p
   const { out } = context;
   const hosts = scenario.lab.nodes.filter((node) => node.kind === 'host').map((node) => node.name);
   out(mode === 'processes'
-    ? `\nThe tour: ${hosts.join(', ')}, each in its own process; overlay and conductor beside them; ` +
-      'NATS between them, Redis keeps the history.\n'
+    ? `\nThe tour: ${hosts.join(', ')}, each in its own process, plus the overlay service and the conductor. ` +
+      'NATS connects them, and Redis stores the history.\n'
     : `\nThe tour: ${hosts.join(', ')}, all in this one process.\n`);
   const printer = stepPrinter(out, context.colour, scenario.steps.length);
   const outcome = mode === 'processes' ? await conductAndRecord(context, scenario, text, printer)
@@ -30,7 +30,7 @@ export async function tourCommand(context: CommandContext, mode: 'embedded' | 'p
   out(equal ? `✓ equal, byte for byte (${((Date.now() - startedMs) / 1000).toFixed(1)} s)\n`
     : '✗ the two histories differ\n');
   if (outcome.verdict === 'held' && equal) {
-    out(`\nGo on with:\n  ${netreelLine('ls')}\n  ${netreelLine('events', outcome.run)} | less\n` +
+    out(`\nTry next:\n  ${netreelLine('ls')}\n  ${netreelLine('events', outcome.run)} | less\n` +
       `  ${netreelLine('at', outcome.run, '20s')} -- docker network inspect user-network\n` +
       `  ${netreelLine('verify', outcome.run)}\n`);
   }

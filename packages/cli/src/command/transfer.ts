@@ -42,11 +42,11 @@ export async function exportCommand(context: CommandContext, reference: string,
     `export needs one of ${FORMS.map((form) => `--${form} FILE`).join(', ')}`);
   const form = forms[0]!;
   const file = options[form]!;
-  if (existsSync(file)) throw new UserError(EXIT.wrong, `${file} is there already`);
+  if (existsSync(file)) throw new UserError(EXIT.wrong, `${file} already exists`);
   mustBeWritable(file);
   const { withoutPayload: isBare = false } = options;
   if (isBare && options.device !== undefined) {
-    throw new UserError(EXIT.wrong, '--without-payload is for what crossed the underlay; omit --device');
+    throw new UserError(EXIT.wrong, '--without-payload applies only to the underlay; omit --device');
   }
   if (form === 'scenario' && (isBare || options.from !== undefined)) {
     throw new UserError(EXIT.wrong, '--scenario takes --to, but neither --from nor --without-payload');
@@ -80,7 +80,7 @@ async function writeScenario(context: CommandContext, journal: Journal, run: str
 async function tellOfPayload(context: CommandContext, journal: Journal, run: string, file: string): Promise<void> {
   const summary = await journal.summary(run) as Partial<Outcome> | undefined;
   if ((summary?.realBytes ?? 0) === 0) return;
-  context.notice(`${file} holds what real programs sent into the lab, secrets too; --without-payload leaves it out`);
+  context.notice(`${file} holds real traffic, which may include secrets; --without-payload omits it`);
 }
 
 interface ExportSpan { readonly from: SimTime; readonly upTo: SimTime }
@@ -122,7 +122,7 @@ async function exportCapture(journal: Journal, run: string, file: string, span: 
   if (packets > 0) return;
   rmSync(file);
   throw new UserError(EXIT.missing, `no frame passed ${devices.join(', ')}; \`--device all\` captures every device, ` +
-    'and shows what they are called');
+    'and shows their names');
 }
 
 async function* underlayCapture(lab: LabSpec, journal: Journal, run: string, span: ExportSpan,
@@ -210,7 +210,7 @@ export async function importCommand(context: CommandContext, file: string): Prom
   try {
     const [manifest] = await journal.runs();
     if (manifest === undefined) {
-      throw new UserError(EXIT.damaged, notices.pop() ?? `${file}: holds no run that can be read`);
+      throw new UserError(EXIT.damaged, notices.pop() ?? `${file}: holds no readable run`);
     }
     const { run } = await manifestOf(journal, manifest.run);
     await journal.nodes(run);
@@ -218,7 +218,7 @@ export async function importCommand(context: CommandContext, file: string): Prom
       const [first] = damages;
       const { nodes } = manifest.lab as unknown as LabSpec;
       const kept = await keepGood(journal, files, run, nodes.map(({ name }) => name));
-      throw new UserError(EXIT.damaged, `${first}; what is good is kept as ${kept}`);
+      throw new UserError(EXIT.damaged, `${first}; the intact part is kept as ${kept}`);
     }
     notices.forEach(context.notice);
     // Every commit is looked at before anything of it is kept.

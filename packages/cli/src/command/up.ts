@@ -62,7 +62,7 @@ export async function upCommand(context: CommandContext, file: string | undefine
 export async function mustBeDown(context: CommandContext): Promise<void> {
   const there = await findOwnLab(context.paths, context.notice);
   if (there !== undefined) {
-    throw new UserError(EXIT.wrong, `a lab is up already (${there.run}); \`${
+    throw new UserError(EXIT.wrong, `a lab is already up (${there.run}); \`${
       netreelLine('down', ...labWords(context.paths))}\` ends it, and --name starts another one beside it`);
   }
 }
@@ -141,7 +141,7 @@ export async function downCommand(context: CommandContext): Promise<void> {
   await askControl(state.control, { do: 'down' });
   const deadlineMs = wallClock.nowMs() + UP_MS;
   while (labsUp(context.paths).some(({ pid }) => pid === state.pid)) {
-    if (wallClock.nowMs() > deadlineMs) throw new UserError(EXIT.unreachable, `the lab (${state.pid}) does not end`);
+    if (wallClock.nowMs() > deadlineMs) throw new UserError(EXIT.unreachable, `the lab (${state.pid}) did not stop`);
     await wallClock.sleep(LOOK_AGAIN_MS);
   }
   context.out(`${state.run} is down; its history is kept\n`);

@@ -9,7 +9,7 @@ import type { CommandContext } from './context.js';
 
 /** Of programs: clock, chance, files and network are the lab's, and the same each time. */
 const USUAL_CAUSES = 'usual causes: another version of Node.js, or a limit of the machine ' +
-  '(processor time in one step, a full heap)\n';
+  '(CPU time in one step, a full heap)\n';
 
 /** What is left can be told after so long. */
 const TELLING_MS = 3_000;

@@ -39,7 +39,7 @@ export async function whyLostCommand(context: CommandContext, reference: string,
     } else {
       for (const trace of shown) await print(context, journal, plan, names, trace);
       const more = losses.length - shown.length;
-      context.out(losses.length === 0 ? 'no such packet was lost\n'
+      context.out(losses.length === 0 ? 'no matching packet was lost\n'
         : `${losses.length} lost${more > 0 ? `, ${more} of them not shown` : ''}\n`);
     }
     context.exit(losses.length === 0 ? EXIT.missing : EXIT.held);

@@ -23,7 +23,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
       writeErr: context.err,
       outputError: (text, write) => write(text.replace(/^error: /, 'netreel: ')),
     })
-    .showHelpAfterError(`(${netreelLine('--help')} shows what there is)`);
+    .showHelpAfterError(`(${netreelLine('--help')} lists the commands)`);
   addLive(program, context, behind);
   addRuns(program, context);
   addCluster(program, context);

@@ -11,7 +11,7 @@ export function addRealEngines(program: Command, context: CommandContext): void 
   const clone = program.command('clone').argument('<url...>', URLS)
     .description('rebuild a real cluster as a scenario, without its secrets; only reads')
     .addOption(new Option('--up', 'start the clone as a live lab in the background').conflicts('json'))
-    .option('--pcap <[host=]file...>', 'captures that show who talks to whom, and how often')
+    .option('--pcap <[host=]file...>', 'packet captures from which to derive the traffic between containers')
     .addOption(new Option('--no-workloads', 'do not generate traffic between containers').conflicts('pcap'))
     .action(async (urls: string[], options) =>
       (await import('../command/clone.js')).cloneCommand(context, urls, options));
@@ -23,7 +23,7 @@ export function addRealEngines(program: Command, context: CommandContext): void 
     .action(async (urls: string[], options) =>
       (await import('../command/agree.js')).agreeCommand(context, urls, options));
   const record = program.command('record').argument('[url...]', `${URLS}. Without URLs: replay what was recorded`)
-    .description('record the changes of a real cluster, and replay any stretch of them as a run; only reads')
+    .description('record the changes of a real cluster, and replay any period as a run; only reads')
     .option('--for <duration>', 'stop recording after this long (default: at Ctrl-C)', positiveMs)
     .option('--ring <duration>', 'keep only this much of the past, and do not replay at the end', positiveMs)
     .option('--dir <folder>', 'folder of the recording (default: recording in the .netreel folder)')

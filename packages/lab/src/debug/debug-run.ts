@@ -74,5 +74,5 @@ function execute(plan: ReplayPlan, choice: Choice, stop: Stop, folder: string | 
   const reexecution = new Reexecution(plan, { debugging: programs, onDifference: (at) => observer.differs(at) });
   programs.hosts = reexecution.maker.nodes;
   reexecution.runUntil(Infinity);
-  if (programs.count === 0) throw new UserError(EXIT.missing, `${choice.name} ran no program of Node.js`);
+  if (programs.count === 0) throw new UserError(EXIT.missing, `${choice.name} ran no Node.js program`);
 }

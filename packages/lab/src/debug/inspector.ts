@@ -24,7 +24,7 @@ export class Inspector {
     await thread.terminate();
     const code = message.type === 'refused' ? message.code : '';
     throw new UserError(EXIT.unreachable, code === 'EADDRINUSE'
-      ? `port ${port} is taken; leave --port out for a free one` : `no debugger can connect: ${code}`);
+      ? `port ${port} is taken; omit --port to get a free one` : `no debugger can connect: ${code}`);
   }
 
   get port(): number {

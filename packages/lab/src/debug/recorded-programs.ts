@@ -47,7 +47,7 @@ export class RecordedPrograms {
     const known = [...new Set(programs.map(({ host, container }) => `${host}/${container}`))];
     if (name === undefined && known.length !== 1) {
       throw new UserError(known.length === 0 ? EXIT.missing : EXIT.wrong, known.length === 0
-        ? 'no container of this run had a program of Node.js' : `say which program by --program: ${this.listed()}`);
+        ? 'no container of this run ran a Node.js program' : `choose a program with --program: ${this.listed()}`);
     }
     const fits = (host: string, container: string): boolean => isMeant(name ?? known[0]!, host, container);
     const chosen = programs.filter(({ host, container }) => fits(host, container));
@@ -70,7 +70,7 @@ export class RecordedPrograms {
       === new Set(names).size;
     const shown = new Set([...this.programs.values()].map(({ host, container }) =>
       (isClear ? container : `${host}/${container}`)));
-    return shown.size === 0 ? 'none had a program of Node.js' : `programs of Node.js ran in ${[...shown].join(', ')}`;
+    return shown.size === 0 ? 'none ran a Node.js program' : `Node.js programs ran in ${[...shown].join(', ')}`;
   }
 }
 

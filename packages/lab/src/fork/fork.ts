@@ -77,7 +77,7 @@ export function sharedPast(plan: ReplayPlan, fork: RunFork): (commit: Commit, no
     links[node] = chainHash(links[node]!, historyCodec.encodeCommit(commit, false));
     if (plan.links[node]![commit.number - 1] === links[node]) return;
     const { run, codeVersion, nodeVersion } = plan.manifest;
-    throw new UserError(EXIT.failed, `the past of ${run} comes out differently on ${commit.node} at ` +
+    throw new UserError(EXIT.failed, `the re-execution of ${run} diverges on ${commit.node} at ` +
       `${formatTime(commit.from)}: it was recorded by netreel ${codeVersion} on Node ${nodeVersion}`);
   };
 }

@@ -16,6 +16,6 @@ describe('a command that needs a lab', () => {
 
   it('says why the last one could not go on', async () => {
     writeFileSync(join(home, 'live.log'), 'host1 is up\nnetreel: no room on the disk; the lab ends here\n');
-    await expect(asked()).rejects.toThrow(/ \(the last one said: no room on the disk; the lab ends here\)$/);
+    await expect(asked()).rejects.toThrow(/ \(the last one failed with: no room on the disk; the lab ends here\)$/);
   });
 });

@@ -33,7 +33,7 @@ export async function mustFindLab(paths: Paths, notice: (text: string) => void):
   const { lab = '' } = paths;
   const start = netreelLine('up', ...labWords(paths), '--detach');
   throw new UserError(EXIT.missing, `no lab ${lab === '' ? '' : `${lab} `}is up; \`${start}\` starts one${
-    why === undefined ? '' : ` (the last one said: ${why})`}`);
+    why === undefined ? '' : ` (the last one failed with: ${why})`}`);
 }
 
 /** Why the last detached lab could not go on; undefined when it was ended on purpose. */

@@ -24,5 +24,5 @@ export async function formSwarm(hosts: Readonly<Record<string, string>>, apiVers
 function bodyOf(host: string, { status, body }: ApiAnswer): Json {
   if (status >= 200 && status < 300) return body as Json;
   const { message = `status ${status}` } = body as { message?: string };
-  throw new UserError(EXIT.unreachable, `${host} is in no swarm: ${message}`);
+  throw new UserError(EXIT.unreachable, `${host} could not join the swarm: ${message}`);
 }

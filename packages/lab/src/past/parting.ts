@@ -16,7 +16,7 @@ export async function partingsOf(a: Side, b: Side):
 Promise<{ readonly partings: readonly (Parting | undefined)[]; readonly chains: Map<string, string> }> {
   const [ours, theirs] = [a, b].map(({ lab }) => lab.nodes.map(({ name }) => name).join(', '));
   if (ours !== theirs) {
-    throw new UserError(EXIT.failed, `${a.run} and ${b.run} are of different labs: ${ours!} and ${theirs!}`);
+    throw new UserError(EXIT.failed, `${a.run} and ${b.run} have different nodes: ${ours!} and ${theirs!}`);
   }
   const names = a.lab.nodes.map(({ name }) => name);
   const chains = new Map<string, string>();

@@ -102,7 +102,7 @@ export class Seeker implements MarkedRun {
       // A later commit of a node vouches for the mark by its hash; without one the mark has to be looked up.
       const isVouched = wanted.every((node) => numbers[node]! > mark.nodes[node]!.number);
       if (isVouched || await this.isOwn(mark, marks[place - 1]!)) return { fold, lastAt, records, numbers };
-      throw new JournalFault('damaged', `run ${this.run}: the checkpoint is of another history`);
+      throw new JournalFault('damaged', `run ${this.run}: the checkpoint belongs to another history`);
     }
     return undefined;
   }

@@ -35,7 +35,7 @@ export async function mustHaveReached(journal: Journal, run: string, lab: LabSpe
   const summary = await journal.summary(run) as unknown as Outcome | undefined;
   const until = summary?.virtualNs ?? await lastRecordAt(journal, run, names);
   if (at > until) throw new UserError(EXIT.missing, `run ${run} ${summary === undefined ? 'is recorded until'
-    : 'ended after'} ${formatTime(until)}; \`${netreelLine('replay', ...runWords(run))}\` tells what happened`);
+    : 'ended after'} ${formatTime(until)}; \`${netreelLine('replay', ...runWords(run))}\` shows its timeline`);
 }
 
 async function lastRecordAt(journal: Journal, run: string, names: readonly string[]): Promise<SimTime> {

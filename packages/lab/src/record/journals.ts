@@ -65,7 +65,7 @@ export async function withRun<T>(paths: Paths, choice: JournalChoice, reference:
     try {
       const [manifest] = await journal.runs();
       if (manifest === undefined) {
-        throw new UserError(EXIT.damaged, troubles.pop() ?? `${reference}: holds no run that can be read`);
+        throw new UserError(EXIT.damaged, troubles.pop() ?? `${reference}: holds no readable run`);
       }
       noteReference(manifest.run, [fileWord(reference)]);
       report = notice;
@@ -95,7 +95,7 @@ export async function runNamed(journal: { runs(): Promise<readonly { readonly ru
   const matching = runs.filter((run) => run.startsWith(reference));
   if (matching.length === 1) return matching[0]!;
   if (matching.length > 1) throw new UserError(EXIT.missing,
-    `${reference} is the beginning of ${matching.length} runs: ${matching.join(', ')}`);
+    `${reference} is a prefix of ${matching.length} runs: ${matching.join(', ')}`);
   throw new UserError(EXIT.missing, runs.length === 0 ? `no run ${reference}: nothing is recorded yet`
     : `no run ${reference}; \`${netreelLine('ls', ...listedWith)}\` lists those that exist`);
 }

@@ -45,7 +45,7 @@ export function namedAsIn(folder: string, journal: Journal): Pick<Journal, 'crea
     bundles: journal.bundles,
     create: (manifest) => {
       const path = join(folder, `${manifest.run}.reel`);
-      return existsSync(path) ? Promise.reject(new JournalFault('exists', `${path} exists already`))
+      return existsSync(path) ? Promise.reject(new JournalFault('exists', `${path} already exists`))
         : journal.create(manifest);
     },
   };

@@ -150,7 +150,7 @@ class ProcessRun {
       gaveUp: (why) => this.finish(new UserError(EXIT.unreachable, why)),
       ended: () => {
         if (isConductor) this.finish(this.conducted ?? new UserError(EXIT.unreachable,
-          'the conductor was ended before the run was over; what was recorded so far is kept'));
+          'the conductor was stopped before the run ended; what was recorded so far is kept'));
       },
     }, sleepers);
     this.byName.set(name, child);
@@ -163,13 +163,13 @@ class ProcessRun {
     try {
       said = JSON.parse(line) as Said;
     } catch {
-      this.finish(new UserError(EXIT.damaged, `the conductor printed a line that is none of its own: ${
+      this.finish(new UserError(EXIT.damaged, `the conductor printed an unexpected line: ${
         JSON.stringify(line.slice(0, 80))}; something else writes to its standard output`));
       return;
     }
     const { result, ended, waits, cause, anew } = said;
     if (waits !== undefined) this.waits(waits, cause);
-    if (anew !== undefined) this.options.onNotice(`${anew}; the run is executed again from its inputs`);
+    if (anew !== undefined) this.options.onNotice(`${anew}; the run is re-executed from its inputs`);
     if (ended !== undefined) this.conducted = ended;
     if (result === undefined || this.told.has(result.index)) return;
     this.told.add(result.index);

@@ -157,8 +157,8 @@ export class ServiceProcess {
   private async recover(death: string): Promise<void> {
     const standby = await this.waker?.wake();
     if (this.stopping) return;
-    this.events.notice(`${death}; ${standby === undefined ? 'it is started again and recovers from the journal'
-      : 'a copy of it goes on'}`);
+    this.events.notice(`${death}; ${standby === undefined ? 'it restarts and recovers from the journal'
+      : 'a standby copy takes over'}`);
     this.continueWith(standby);
   }
 

@@ -70,7 +70,7 @@ export class Reexecution {
 
   private refuse(commit: Commit): never {
     const { run, codeVersion, nodeVersion } = this.plan.manifest;
-    throw new UserError(EXIT.failed, `run ${run} comes out differently on ${commit.node} at ` +
+    throw new UserError(EXIT.failed, `the re-execution of ${run} diverges on ${commit.node} at ` +
       `${formatTime(commit.from)}: it was recorded by netreel ${codeVersion} on Node ${nodeVersion}; ` +
       `\`${netreelLine('verify', ...runWords(run))}\` shows the difference`);
   }

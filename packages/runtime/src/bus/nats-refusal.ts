@@ -6,7 +6,7 @@ import { type ServerAddress, tlsTrouble } from '../server-address.js';
 import { BusRefused } from './bus.js';
 
 /** Large messages travel in parts that need headers. */
-const OLDEST = 'the oldest that will do is 2.2';
+const OLDEST = '2.2 or newer is required';
 /** Less than that would make a part of every line. */
 const PAYLOAD_BYTES_MIN = 4_096;
 
@@ -18,25 +18,25 @@ export function natsRefusal({ shown, user, password }: ServerAddress, error: unk
     case 'AUTHORIZATION_VIOLATION':
     case 'BAD_AUTHENTICATION':
       return refused(user === '' && password === ''
-        ? 'it wants to know who we are: write nats://USER:PASSWORD@HOST:PORT, or nats://TOKEN@HOST:PORT'
-        : `it does not take this ${user === '' ? 'token' : 'user and password'}: look for them in its settings`);
+        ? 'it requires credentials: write nats://USER:PASSWORD@HOST:PORT, or nats://TOKEN@HOST:PORT'
+        : `it rejects this ${user === '' ? 'token' : 'user and password'}: check its configuration`);
     case 'ACCOUNT_EXPIRED':
-    case 'AUTHENTICATION_EXPIRED': return refused('what lets this user in has expired: renew it');
+    case 'AUTHENTICATION_EXPIRED': return refused('the credentials have expired: renew them');
     case 'SERVER_OPT_NA':
-      if (message.includes('tls')) return refused('it offers no TLS: write nats:// instead of tls://, or give it some');
+      if (message.includes('tls')) return refused('it offers no TLS: write nats:// instead of tls://, or enable it');
       break;
     default: break;
   }
-  if (/unexpected response from server/.test(message)) return refused('what answers there is no NATS server');
+  if (/unexpected response from server/.test(message)) return refused('the server at this address is not NATS');
   const trouble = tlsTrouble(error) ?? (chainedError === undefined ? undefined : tlsTrouble(chainedError));
   return trouble === undefined ? undefined : refused(trouble);
 }
 
 export function versionRefusal({ shown }: ServerAddress, info: NatsConnection['info']): BusRefused | undefined {
   if (info === undefined) return undefined;
-  if (!info.headers) return new BusRefused(`NATS at ${shown} is of version ${info.version}: ${OLDEST}`);
+  if (!info.headers) return new BusRefused(`NATS at ${shown} has version ${info.version}: ${OLDEST}`);
   if (info.max_payload >= PAYLOAD_BYTES_MIN) return undefined;
-  return new BusRefused(`NATS at ${shown} takes messages of ${info.max_payload} bytes only: set its max_payload to ` +
+  return new BusRefused(`NATS at ${shown} limits messages to ${info.max_payload} bytes: set its max_payload to ` +
     `${PAYLOAD_BYTES_MIN} or more`);
 }
 

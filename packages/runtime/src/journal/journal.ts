@@ -170,7 +170,7 @@ export class JournalFault extends Error {
 export function checkName(what: 'run' | 'node', name: string): void {
   if (!/^[A-Za-z0-9][A-Za-z0-9_-]{0,127}$/.test(name)) {
     throw new JournalFault('bad-name',
-      `not a name for a ${what}: ${JSON.stringify(name)} (letters, digits, "-" and "_" only)`);
+      `invalid ${what} name: ${JSON.stringify(name)} (letters, digits, "-" and "_" only)`);
   }
 }
 

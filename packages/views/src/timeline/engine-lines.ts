@@ -25,66 +25,66 @@ function portOf({ address, port, protocol }: Fields): string {
 }
 
 export const ENGINE_LINES: Readonly<Record<string, Telling>> = {
-  NetworkCreated: ({ name, driver }) => `network ${String(name)} made (${String(driver)})`,
+  NetworkCreated: ({ name, driver }) => `network ${String(name)} created (${String(driver)})`,
   NetworkRemoved: ({ id }, names) => `network ${names.network(id)} removed`,
   AddressAssigned: ({ network, address }, names) => `${ip(address)} of ${names.network(network)} taken`,
-  AddressReleased: ({ network, address }, names) => `${ip(address)} of ${names.network(network)} free again`,
-  ContainerCreated: ({ name }) => `container ${String(name)} made`,
-  ContainerRenamed: ({ id, name }, names) => `container ${names.container(id)} is called ${String(name)}`,
+  AddressReleased: ({ network, address }, names) => `${ip(address)} of ${names.network(network)} released`,
+  ContainerCreated: ({ name }) => `container ${String(name)} created`,
+  ContainerRenamed: ({ id, name }, names) => `container ${names.container(id)} renamed to ${String(name)}`,
   ContainerRemoved: ({ id }, names) => `container ${names.container(id)} removed`,
-  SandboxCreated: ({ container }, names) => `sandbox of ${names.container(container)} made`,
+  SandboxCreated: ({ container }, names) => `sandbox of ${names.container(container)} created`,
   SandboxRemoved: ({ container }, names) => `sandbox of ${names.container(container)} gone`,
   ContainerStarted: ({ id, pid }, names) => `container ${names.container(id)} runs, pid ${Number(pid)}`,
   ContainerDied: ({ id, exitCode, error }, names) =>
     `container ${names.container(id)} ended with ${Number(exitCode)}${cause(error)}`,
   ContainerPaused: ({ id }, names) => `container ${names.container(id)} paused`,
-  ContainerUnpaused: ({ id }, names) => `container ${names.container(id)} goes on`,
-  ContainerUpdated: ({ id }, names) => `container ${names.container(id)} has other settings`,
+  ContainerUnpaused: ({ id }, names) => `container ${names.container(id)} unpaused`,
+  ContainerUpdated: ({ id }, names) => `container ${names.container(id)} updated`,
   EndpointConfigured: ({ container, network }, names) =>
-    `${names.container(container)} is to be on ${names.network(network)}`,
+    `${names.container(container)} configured for ${names.network(network)}`,
   EndpointForgotten: ({ container, network }, names) =>
-    `${names.container(container)} is no longer to be on ${names.network(network)}`,
+    `${names.container(container)} no longer configured for ${names.network(network)}`,
   EndpointJoined: (fields, names) => `${names.container(fields['container'])} is on ` +
     `${names.network(fields['network'])}: ${String(fields['interface'])} has ${cidr(fields)}`,
   ServiceBindingChanged: ({ container, binding }, names) => (binding === 'enabled'
-    ? `${names.container(container)} takes part in its service` : `${names.container(container)} leaves its service`),
+    ? `${names.container(container)} joins its service` : `${names.container(container)} leaves its service`),
   EndpointLeft: ({ container, network }, names) => `${names.container(container)} left ${names.network(network)}`,
   GatewayChosen: ({ container, gateway }, names) => (Number(gateway) === 0
-    ? `${names.container(container)} has no way out` : `${names.container(container)} goes out through ${ip(gateway)}`),
+    ? `${names.container(container)} has no default route` : `${names.container(container)} routes via ${ip(gateway)}`),
   Address6Assigned: ({ network, address }, names) => `${String(address)} of ${names.network(network)} taken`,
-  Address6Released: ({ network, address }, names) => `${String(address)} of ${names.network(network)} free again`,
+  Address6Released: ({ network, address }, names) => `${String(address)} of ${names.network(network)} released`,
   HealthChecked: ({ container, exitCode, status }, names) =>
-    `${names.container(container)} is ${String(status)}: its check ended with ${String(exitCode)}`,
+    `${names.container(container)} is ${String(status)}: its health check exited with ${String(exitCode)}`,
   NoticePosted: ({ kind, action, actor, attributes }, names) => `docker events: ${String(kind)} ` +
     `${(attributes as { readonly name?: string }).name ?? names.container(actor)}: ${String(action)}`,
-  DefaultPoolPassed: ({ place }) => `default pool ${Number(place) + 1} is passed over`,
-  FolderShared: ({ path, digest }) => `${String(path)} is there, as ${String(digest).slice(0, 12)}`,
-  EngineRestarted: () => 'the engine starts again',
-  ExecForgotten: ({ container }, names) => `an exec in ${names.container(container)} is forgotten`,
+  DefaultPoolPassed: ({ place }) => `default pool ${Number(place) + 1} skipped`,
+  FolderShared: ({ path, digest }) => `${String(path)} shared, digest ${String(digest).slice(0, 12)}`,
+  EngineRestarted: () => 'the engine restarts',
+  ExecForgotten: ({ container }, names) => `an exec in ${names.container(container)} removed`,
   HostPortTaken: (fields) => `port ${portOf(fields)} of the host is taken`,
   HostPortReleased: (fields) => `port ${portOf(fields)} of the host is free`,
   PortsPublished: ({ container, ports, exposed }, names) => {
     const list = (ports as unknown as readonly PublishedPort[]).map(({ hostAddress, hostPort, port, protocol }) =>
       `${portOf({ address: hostAddress, port: hostPort, protocol })} to ${port}`);
     return list.length === 0 ? `${names.container(container)} exposes ${(exposed as readonly string[]).join(', ')}`
-      : `${names.container(container)} is reached by ${list.join(', ')}`;
+      : `${names.container(container)} publishes ${list.join(', ')}`;
   },
-  PortsWithdrawn: ({ container }, names) => `${names.container(container)} is reached by no port of the host any more`,
+  PortsWithdrawn: ({ container }, names) => `${names.container(container)} no longer publishes ports`,
   EndpointRenamed: ({ container, names: texts }, names) =>
-    `${names.container(container)} answers to ${(texts as readonly string[]).join(', ')}`,
+    `${names.container(container)} has the DNS names ${(texts as readonly string[]).join(', ')}`,
   FileWritten: ({ container, path }, names) => `${String(path)} of ${names.container(container)} written`,
-  FileStored: ({ tree, path, kind }, names) => `${String(path)} ${kind === 'mode' ? 'has other permissions'
+  FileStored: ({ tree, path, kind }, names) => `${String(path)} ${kind === 'mode' ? 'has new permissions'
     : 'written'} in ${treeName(tree, names)}`,
-  FileGrown: ({ tree, path }, names) => `${String(path)} grows in ${treeName(tree, names)}`,
+  FileGrown: ({ tree, path }, names) => `${String(path)} appended to in ${treeName(tree, names)}`,
   FilePatched: ({ tree, path }, names) => `${String(path)} written in ${treeName(tree, names)}`,
-  FileMoved: ({ tree, from, to }, names) => `${String(from)} is ${String(to)} now in ${treeName(tree, names)}`,
-  FileDated: ({ tree, path }, names) => `${String(path)} has another date in ${treeName(tree, names)}`,
+  FileMoved: ({ tree, from, to }, names) => `${String(from)} renamed to ${String(to)} in ${treeName(tree, names)}`,
+  FileDated: ({ tree, path }, names) => `${String(path)} has a new modification time in ${treeName(tree, names)}`,
   FileRemoved: ({ tree, path }, names) => `${String(path)} removed in ${treeName(tree, names)}`,
-  VolumeCreated: ({ name }) => `volume ${String(name)} made`,
+  VolumeCreated: ({ name }) => `volume ${String(name)} created`,
   VolumeRemoved: ({ name }) => `volume ${String(name)} removed`,
   ImageStored: ({ image }) => `image ${imageName(image)} stored`,
-  ImageTagged: ({ name, id }) => (id === '' ? `no image is called ${String(name)} any more`
-    : `image ${imageName(id)} is called ${String(name)}`),
+  ImageTagged: ({ name, id }) => (id === '' ? `image tag ${String(name)} removed`
+    : `image ${imageName(id)} tagged ${String(name)}`),
   ImageRemoved: ({ id }) => `image ${imageName(id)} removed`,
   LayerStored: ({ digest }) => `layer ${imageName(digest)} stored`,
   ExecCreated: ({ container, spec }, names) =>
@@ -95,7 +95,7 @@ export const ENGINE_LINES: Readonly<Record<string, Telling>> = {
   ContainerMemoryExhausted: ({ id }, names) => `${names.container(id)} ran out of memory`,
   ProgramMarked: ({ container, program, calls, ended, limit }) => `${String(container)}'s program ${String(program)} ` +
     `${ended === true ? 'ended after' : 'has made'} ${Number(calls)} calls` +
-    `${limit === '' ? '' : `, for want of ${String(limit)}`}`,
+    `${limit === '' ? '' : `, at its limit of ${String(limit)}`}`,
   OutputWritten: ({ container, stream, text }, names) =>
     `${names.container(container)} ${stream === 'stderr' ? 'complains' : 'prints'} ${JSON.stringify(text)}`,
 };

@@ -16,9 +16,9 @@ const onward = (fields: Fields, names: Names): string => {
 const flood = (mac: unknown): string => (Number(mac) === 0 ? 'everything else' : macOf(mac));
 
 export const KERNEL_LINES: Readonly<Record<string, Telling>> = {
-  NetnsAdded: ({ netns }, names) => `namespace of ${names.place(netns)} made`,
+  NetnsAdded: ({ netns }, names) => `namespace of ${names.place(netns)} created`,
   NetnsDeleted: ({ netns }, names) => `namespace of ${names.place(netns)} gone`,
-  LinkAdded: ({ link, kind, mac }, names) => `${String(kind)} ${names.link(link)} made, ${macOf(mac)}`,
+  LinkAdded: ({ link, kind, mac }, names) => `${String(kind)} ${names.link(link)} created, ${macOf(mac)}`,
   VlanNumbered: ({ link, vlan }, names) => `${names.link(link)} is VLAN ${Number(vlan)}`,
   MacvlanModeSet: ({ link, mode }, names) => `${names.link(link)} is in mode ${String(mode)}`,
   LinkDeleted: ({ link }, names) => `${names.link(link)} deleted`,
@@ -29,7 +29,7 @@ export const KERNEL_LINES: Readonly<Record<string, Telling>> = {
   LinkMoved: ({ link }, names) => `moved: now ${names.link(link)}`,
   LinkEnslaved: ({ link, master }, names) =>
     `${names.link(link)}${names.behind(link)} is a port of ${names.link(master)}`,
-  LinkReleased: ({ link }, names) => `${names.link(link)} is no port any more`,
+  LinkReleased: ({ link }, names) => `${names.link(link)} left its bridge`,
   LinkMacSet: ({ link, mac }, names) => `${names.link(link)} has MAC ${macOf(mac)}`,
   LinkMtuSet: ({ link, mtu }, names) => `${names.link(link)} has MTU ${Number(mtu)}`,
   AddressAdded: (fields, names) => `${names.link(fields['link'])} has address ${cidr(fields)}`,
@@ -39,12 +39,12 @@ export const KERNEL_LINES: Readonly<Record<string, Telling>> = {
     `${names.place(fields['netns'])} no longer reaches ${where(fields)}${onward(fields, names)}`,
   NeighbourChanged: ({ link, address, mac, state }, names) =>
     `${names.link(link)}: ${ip(address)} ${Number(mac) === 0 ? '' : `is at ${macOf(mac)}, `}${String(state)}`,
-  NeighbourDeleted: ({ link, address }, names) => `${names.link(link)}: ${ip(address)} forgotten`,
+  NeighbourDeleted: ({ link, address }, names) => `${names.link(link)}: ${ip(address)} removed`,
   FdbLearned: ({ bridge, mac, port }, names) =>
     `${names.link(bridge)} learned ${macOf(mac)} behind ${names.link(port)}${names.behind(port)}`,
   FdbMoved: ({ bridge, mac, port }, names) =>
     `${names.link(bridge)}: ${macOf(mac)} moved behind ${names.link(port)}${names.behind(port)}`,
-  FdbAged: ({ bridge, mac }, names) => `${names.link(bridge)} forgot ${macOf(mac)}, silent for too long`,
+  FdbAged: ({ bridge, mac }, names) => `${names.link(bridge)} aged out ${macOf(mac)}`,
   FdbAdded: ({ link, mac, remote }, names) => `${names.link(link)}: ${flood(mac)} goes to tunnel end ${ip(remote)}`,
   FdbDeleted: ({ link, mac, remote }, names) =>
     `${names.link(link)}: ${flood(mac)} no longer goes to tunnel end ${ip(remote)}`,
@@ -68,12 +68,12 @@ export const KERNEL_LINES: Readonly<Record<string, Telling>> = {
       `${ip(target)}:${Number(targetPort)}, ${String(state)}`,
   FlowChanged: ({ flow, state, replied }) =>
     `flow ${Number(flow)} is ${String(state)}${replied === true ? ', answered' : ''}`,
-  FlowExpired: ({ flow }) => `flow ${Number(flow)} is over`,
+  FlowExpired: ({ flow }) => `flow ${Number(flow)} ended`,
   AssociationAdded: ({ source, target, spi }) =>
-    `what ${ip(source)} seals for ${ip(target)} with ${Number(spi).toString(16)} can be opened`,
-  AssociationDeleted: ({ target, spi }) => `association ${Number(spi).toString(16)} for ${ip(target)} is gone`,
-  OutboundAssociationSet: ({ target, spi }) => (Number(spi) === 0 ? `tunnels to ${ip(target)} send in clear`
-    : `encrypted tunnels to ${ip(target)} seal with ${Number(spi).toString(16)}`),
+    `IPsec association ${Number(spi).toString(16)} from ${ip(source)} to ${ip(target)} added`,
+  AssociationDeleted: ({ target, spi }) => `IPsec association ${Number(spi).toString(16)} to ${ip(target)} removed`,
+  OutboundAssociationSet: ({ target, spi }) => (Number(spi) === 0 ? `tunnels to ${ip(target)} are unencrypted`
+    : `encrypted tunnels to ${ip(target)} use SPI ${Number(spi).toString(16)}`),
   VirtualServiceAdded: ({ netns, service, mark, address, port }, names) =>
     `${names.place(netns)} balances service ${Number(service)}: ` +
       `${Number(mark) === 0 ? `${ip(address)}:${Number(port)}` : `firewall mark ${Number(mark)}`}`,
@@ -89,5 +89,5 @@ export const KERNEL_LINES: Readonly<Record<string, Telling>> = {
       `${ip(server)}:${Number(serverPort)}`,
   BalancedConnectionChanged: ({ connection, state }) =>
     `balanced connection ${Number(connection)} is ${String(state)}`,
-  BalancedConnectionExpired: ({ connection }) => `balanced connection ${Number(connection)} is over`,
+  BalancedConnectionExpired: ({ connection }) => `balanced connection ${Number(connection)} ended`,
 };

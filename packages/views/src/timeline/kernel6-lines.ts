@@ -18,14 +18,14 @@ export const KERNEL6_LINES: Readonly<Record<string, Telling>> = {
   Address6Added: ({ link, address, prefix, state }, names) =>
     `${names.link(link)} has address ${String(address)}/${Number(prefix)}${STATES[String(state)] ?? ''}`,
   Address6Changed: ({ link, address, state }, names) =>
-    `${names.link(link)} has address ${String(address)}${STATES[String(state)] ?? ' for sure'}`,
+    `${names.link(link)} has address ${String(address)}${STATES[String(state)] ?? ', no longer tentative'}`,
   Address6Deleted: ({ link, address }, names) => `${names.link(link)} lost address ${String(address)}`,
   Route6Added: (fields, names) => `${names.place(fields['netns'])} reaches ${where(fields)}${onward(fields, names)}`,
   Route6Deleted: (fields, names) =>
     `${names.place(fields['netns'])} no longer reaches ${where(fields)}${onward(fields, names)}`,
   Neighbour6Changed: ({ link, address, mac, state }, names) =>
     `${names.link(link)}: ${String(address)} ${Number(mac) === 0 ? '' : `is at ${macOf(mac)}, `}${String(state)}`,
-  Neighbour6Deleted: ({ link, address }, names) => `${names.link(link)}: ${String(address)} forgotten`,
+  Neighbour6Deleted: ({ link, address }, names) => `${names.link(link)}: ${String(address)} removed`,
   Forwarding6Set: ({ netns, enabled }, names) =>
     `${names.place(netns)} forwards ${enabled === true ? 'packets' : 'no packets'} of IPv6`,
   Socket6Bound: ({ netns, protocol, address, port }, names) =>

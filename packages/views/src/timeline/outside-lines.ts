@@ -12,9 +12,9 @@ export const OUTSIDE_LINES: Readonly<Record<string, Telling>> = {
     `${whichEnd(fields)} begins, to ${ip(fields['address'])}:${String(fields['port'])}/${String(fields['protocol'])}`,
   OutsideSent: (fields) => `${whichEnd(fields)}: its program sent ${sizeOf(fields['payload'])}`,
   OutsideRead: (fields) => `${whichEnd(fields)}: its program has read ${String(fields['total'])} B`,
-  OutsideClosed: (fields) => `${whichEnd(fields)}: its program ${fields['reset'] === true ? 'broke it off'
-    : 'sends nothing more'}`,
-  OutsideWaited: ({ ns }) => `the lab could not keep up, and stood still for ${(Number(ns) / 1e6).toFixed(0)} ms`,
+  OutsideClosed: (fields) => `${whichEnd(fields)}: its program ${fields['reset'] === true ? 'reset it'
+    : 'closed its side'}`,
+  OutsideWaited: ({ ns }) => `the lab could not keep up, and paused for ${(Number(ns) / 1e6).toFixed(0)} ms`,
   InterfacesLent: (fields, names) =>
     `${attached(fields)} has the interfaces of ${names.container(fields['container'])}`,
   InterfacesReturned: (fields) => `${attached(fields)} is gone`,

@@ -31,29 +31,29 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   },
   HostCommanded: ({ line }) => `$ ${String(line)}`,
   HostInterrupted: ({ signal }) => `${String(signal)} to the command`,
-  FaultOrdered: ({ rule }) => `fault ordered, ${ruleText(rule)}`,
-  FaultLifted: ({ id }) => `fault ${String(id)} to be lifted`,
+  FaultOrdered: ({ rule }) => `fault requested, ${ruleText(rule)}`,
+  FaultLifted: ({ id }) => `fault ${String(id)} removal requested`,
   ApiAnswered: ({ call, status, body }) => {
     const message = (body as { message?: string } | null)?.message;
     return `call ${Number(call)} answered ${Number(status)}${message === undefined ? '' : `: ${message}`}`;
   },
-  ApiBegun: ({ call, status }) => `call ${Number(call)} begins to be answered, ${Number(status)}`,
+  ApiBegun: ({ call, status }) => `call ${Number(call)} starts its response, ${Number(status)}`,
   ApiStreamed: ({ call, stream, text }) => `call ${Number(call)} told ${String(stream)} ${JSON.stringify(text)}`,
   ApiInputGiven: ({ call, text }) => `into call ${Number(call)} ${JSON.stringify(text)}`,
-  ApiInputEnded: ({ call }) => `call ${Number(call)} gets no more input`,
+  ApiInputEnded: ({ call }) => `call ${Number(call)} input closed`,
   ApiAbandoned: ({ call }) => `call ${Number(call)} is abandoned`,
   HostCommandEnded: ({ exitCode }) => `the command exited with ${Number(exitCode)}`,
   FaultAdded: ({ rule }) => `fault begins, ${ruleText(rule)}`,
   FaultRemoved: ({ id }) => `fault ${String(id)} lifted`,
   SeedChanged: ({ seed }) => `random numbers now follow seed ${Number(seed)}`,
-  StoreNetworkCreated: ({ name }) => `network ${String(name)} ordered`,
+  StoreNetworkCreated: ({ name }) => `network ${String(name)} created in the store`,
   StoreNetworkAllocated: ({ network, vnis, subnets }, names) => `network ${names.network(network)} has ` +
     `${(subnets as readonly { subnet: string }[]).map((each) => each.subnet).join(', ')}, ` +
     `VNI ${(vnis as readonly number[]).join(', ')}`,
   StoreNetworkRemoved: ({ id }, names) => `network ${names.network(id)} removed`,
   StoreAddressTaken: ({ network, address, host }, names) =>
-    `${ip(address)} of ${names.network(network)} given to ${names.otherNode(host)}`,
-  StoreAddressReleased: ({ network, address }, names) => `${ip(address)} of ${names.network(network)} free again`,
+    `${ip(address)} of ${names.network(network)} allocated to ${names.otherNode(host)}`,
+  StoreAddressReleased: ({ network, address }, names) => `${ip(address)} of ${names.network(network)} released`,
   StoreRequestDecided: ({ host, request }, names) =>
     `request ${Number(request)} of ${names.otherNode(host)} decided`,
   NetworkPeerJoined: ({ network, node, address }, names) =>
@@ -63,25 +63,25 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
     `${names.network(network)} is ${ip(address)} at ${macOf(mac)} on ${names.otherNode(node)}`,
   PeerEndpointForgotten: ({ network, node }, names) =>
     `knows: an endpoint of ${names.otherNode(node)} is gone from ${names.network(network)}`,
-  NetworkRowsDropped: ({ network }, names) => `left ${names.network(network)} and forgot who is on it`,
-  GossipClusterEntered: () => 'gossips from now on',
-  GossipClusterLeft: () => 'gossips no more',
+  NetworkRowsDropped: ({ network }, names) => `left ${names.network(network)} and dropped its tables`,
+  GossipClusterEntered: () => 'starts gossip',
+  GossipClusterLeft: () => 'stops gossip',
   MemberStateChanged: ({ node, state }, names) => `knows: ${names.otherNode(node)} is ${String(state)}`,
-  MemberForgotten: ({ node }, names) => `forgot ${names.otherNode(node)}, which did not come back`,
-  MemberRowsDropped: ({ node }, names) => `forgot all that ${names.otherNode(node)} wrote`,
+  MemberForgotten: ({ node }, names) => `dropped ${names.otherNode(node)}, which did not return`,
+  MemberRowsDropped: ({ node }, names) => `dropped all entries of ${names.otherNode(node)}`,
   TableEntriesWritten: ({ network, entries }, names) =>
     `knows of ${names.network(network)}: ${entriesText(entries, names)}`,
-  PeerEndpointReaped: ({ network }, names) => `an old deletion on ${names.network(network)} forgotten`,
+  PeerEndpointReaped: ({ network }, names) => `a tombstone on ${names.network(network)} expired`,
   NetworkPeerReaped: ({ network, node }, names) =>
-    `forgot that ${names.otherNode(node)} was on ${names.network(network)}`,
+    `dropped the membership of ${names.otherNode(node)} in ${names.network(network)}`,
   OldNamesStayed: ({ network, names: left }, names) => ((left as readonly Json[]).length === 0
-    ? `no old names of ${names.network(network)} are answered any more`
-    : `still answers old names of ${names.network(network)}: ` +
+    ? `no longer answers stale names of ${names.network(network)}`
+    : `still answers stale names of ${names.network(network)}: ` +
       (left as readonly { readonly name: string }[]).map(({ name }) => name).join(', ')),
   PowerLost: () => 'has no power',
   PowerReturned: () => 'has power again',
   CalmBroken: () => 'messages may get lost from now on',
-  TombstonesReaped: ({ network }, names) => `old deletions on ${names.network(network)} forgotten`,
+  TombstonesReaped: ({ network }, names) => `tombstones on ${names.network(network)} expired`,
   FrameCrossed: ({ frame, segments, segmentBytes }) => {
     if (Number(segments) > 1) return `${Number(segments)} TCP segments of ${Number(segmentBytes)} bytes`;
     const { start, end } = frame as FrameBytes;
@@ -96,14 +96,14 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   'BulkSyncSent': ({ network }, names) => `sends all entries of ${names.network(network)},`,
   'MembershipAsked': () => 'sends network memberships and asks for the same,',
   'MembershipSent': () => 'sends network memberships,',
-  ProbeSent: () => 'asks whether it is there,',
-  ProbeMissed: () => 'got no answer either,',
+  ProbeSent: () => 'sends a probe,',
+  ProbeMissed: () => 'reports a failed indirect probe,',
   ProbeAnswered: () => 'is there,',
-  ProbeRequested: ({ node }, names) => `wants to know whether ${names.otherNode(node)} is there,`,
-  StreamProbeSent: () => 'asks over TCP whether it is there,',
+  ProbeRequested: ({ node }, names) => `asks for an indirect probe of ${names.otherNode(node)},`,
+  StreamProbeSent: () => 'sends a probe over TCP,',
   StreamProbeAnswered: () => 'is there, by TCP,',
   MemberAliveSent: ({ node }, names) => `says ${names.otherNode(node)} is alive,`,
-  MemberSuspectSent: ({ node }, names) => `says ${names.otherNode(node)} does not answer,`,
+  MemberSuspectSent: ({ node }, names) => `suspects ${names.otherNode(node)},`,
   MemberDeadSent: ({ node }, names) => `says ${names.otherNode(node)} is gone,`,
   'NetworkAttachmentSent': ({ network, node, joined }, names) =>
     `says ${names.otherNode(node)} ${joined === true ? 'is on' : 'left'} ${names.network(network)},`,
@@ -113,11 +113,11 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   TableEntriesSent: ({ network, entries }, names) =>
     `says of ${names.network(network)}: ${entriesText(entries, names)},`,
   StateSyncAsked: () => 'compares members and their networks,',
-  StateSyncAnswered: ({ equal }) => (equal === true ? 'knows the same,' : 'sends members and their networks,'),
+  StateSyncAnswered: ({ equal }) => (equal === true ? 'is in sync,' : 'sends members and their networks,'),
   StateSyncReturned: () => 'sends members and their networks,',
-  TableSyncAsked: () => 'compares what is on the networks of both,',
+  TableSyncAsked: () => 'compares the tables of shared networks,',
   TableSyncAnswered: ({ tables }) =>
-    ((tables as readonly Json[] | null)?.length === 0 ? 'knows the same,' : 'sends all entries,'),
+    ((tables as readonly Json[] | null)?.length === 0 ? 'is in sync,' : 'sends all entries,'),
   TableSyncReturned: () => 'sends all entries,',
   StoreAsked: ({ operation, request }) => `asks the store, request ${Number(request)}: ${String(operation)}`,
   StoreAnswered: ({ request, body }) =>

@@ -11,7 +11,7 @@ export function programsNamed(words: readonly string[]): readonly string[] {
     const other = files.get(basename(file));
     if (other !== undefined && other !== file) {
       throw new UserError(EXIT.wrong,
-        `--real: ${other} and ${file} have one name; containers could not tell them apart`);
+        `--real: ${other} and ${file} have the same name; allow only one of them`);
     }
     files.set(basename(file), file);
   }
@@ -30,7 +30,7 @@ function filesOf(word: string): readonly string[] {
   const kind = statSync(path, { throwIfNoEntry: false });
   if (kind?.isDirectory() !== true) {
     throw new UserError(EXIT.wrong,
-      `--real ${word}: ${kind === undefined ? 'there is nothing' : 'not an executable'}`);
+      `--real ${word}: ${kind === undefined ? 'no such file or folder' : 'not an executable'}`);
   }
   const programs = readdirSync(path).map((name) => join(path, name)).filter(isProgram);
   if (programs.length === 0) throw new UserError(EXIT.wrong, `--real ${word}: there is no program in that folder`);

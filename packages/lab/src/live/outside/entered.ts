@@ -23,7 +23,7 @@ export class Entered {
     child.stdin?.on('error', () => undefined);
     this.ended = new Promise((resolve, reject) => {
       child.on('error', ({ code, message }: NodeJS.ErrnoException) => reject(new UserError(EXIT.missing,
-        code === 'ENOENT' ? 'there is no nsenter here: install util-linux' : message)));
+        code === 'ENOENT' ? 'nsenter was not found: install util-linux' : message)));
       child.on('exit', (code, signal) => this.whenSilent(() => {
         for (const output of outputs) output.destroy();
         resolve(code ?? (signal === 'SIGKILL' ? 137 : 143));

@@ -47,5 +47,5 @@ async function bindBoth<L extends Bindable>(wanted: number, make: () => L): Prom
 
 function reasonOf({ code }: NodeJS.ErrnoException, port: number): string | undefined {
   if (code === 'EADDRINUSE') return `port ${port} is taken`;
-  return code === 'EACCES' ? `port ${port} needs rights that you do not have` : undefined;
+  return code === 'EACCES' ? `port ${port} is privileged` : undefined;
 }

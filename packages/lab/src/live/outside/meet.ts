@@ -25,7 +25,7 @@ export function meetOutside(lab: LiveLab, spec: LabSpec,
     lab.onOutside = (_, { kind }) => {
       if (hasSaid || kind !== 'published') return;
       hasSaid = true;
-      notice('published ports are open inside of the lab only: at pace max its time runs ahead of real clients');
+      notice('published ports are open only inside the lab: at pace max virtual time runs ahead of real clients');
     };
     return undefined;
   }

@@ -136,7 +136,7 @@ export class Outside {
     if (stood > 0) {
       if (this.waitedNs === 0) {
         const ms = Math.round(stood / MILLISECOND);
-        this.notice('the lab could not keep up with real programs, and its time stood still for ' +
+        this.notice('the lab could not keep up with real programs, and virtual time paused for ' +
           `${writeDuration(ms * MILLISECOND)}: latencies that they measure include this pause`);
       }
       this.waitedNs += stood;
@@ -199,7 +199,7 @@ export class Outside {
   private turnedAway(): void {
     if (this.hasTurnedAway) return;
     this.hasTurnedAway = true;
-    this.notice('too many real clients at once: further ones are turned away');
+    this.notice('too many real clients at once: further connections are reset');
   }
 
   private keyOf(node: number, { protocol, address, port }: OpenPort): string {

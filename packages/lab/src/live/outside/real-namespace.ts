@@ -111,7 +111,7 @@ function keptBy(keeper: ChildProcess): Promise<Kept> {
   return new Promise((resolve, reject) => {
     keeper.on('error', ({ code, message }: NodeJS.ErrnoException) =>
       reject(new UserError(EXIT.missing,
-        code === 'ENOENT' ? 'there is no unshare here: install util-linux' : message)));
+        code === 'ENOENT' ? 'unshare was not found: install util-linux' : message)));
     keeper.on('close', () => reject(new UserError(EXIT.missing, whyNot(said))));
     keeper.on('message', (message, handle) => {
       if (typeof message === 'string') sockets.set(message as KeptSocket, handle as Socket);
@@ -121,14 +121,14 @@ function keptBy(keeper: ChildProcess): Promise<Kept> {
 }
 
 const CAUSES: readonly (readonly [RegExp, string])[] = [
-  [/unshare failed: Operation not permitted|uid_map|setgroups/, 'this machine lets only root make namespaces'],
+  [/unshare failed: Operation not permitted|uid_map|setgroups/, 'this machine lets only root create namespaces'],
   [/mount .*failed|mount:/, 'this machine forbids mounts in user namespaces'],
-  [/spawnSync ip ENOENT/, 'there is no `ip` here: install iproute2'],
-  [/spawnSync bridge ENOENT/, 'there is no `bridge` here: install iproute2'],
+  [/spawnSync ip ENOENT/, '`ip` was not found: install iproute2'],
+  [/spawnSync bridge ENOENT/, '`bridge` was not found: install iproute2'],
   [/Unknown device type|not supported/, 'the kernel has no vxlan devices (module vxlan)'],
 ];
 
 function whyNot(said: string): string {
   const cause = CAUSES.find(([pattern]) => pattern.test(said))?.[1];
-  return `no namespace for a real process: ${cause ?? (said.trim() || 'it ended at once')}`;
+  return `cannot create a namespace for the program: ${cause ?? (said.trim() || 'it ended at once')}`;
 }

@@ -85,7 +85,7 @@ export class RealProcesses {
   private async given<B extends Borrower>(number: number, lease: Lease<B>, lent: Lent | undefined, make: Make<B>):
   Promise<B> {
     const { node, container } = lease;
-    if (lent === undefined) throw new UserError(EXIT.missing, `container ${container} does not run`);
+    if (lent === undefined) throw new UserError(EXIT.missing, `container ${container} is not running`);
     try {
       const borrower = await make(lent, {
         frame: (place, payload, segment) => this.order(node, { type: 'InterfaceSent', lease: number,

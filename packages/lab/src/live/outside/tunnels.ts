@@ -70,7 +70,7 @@ function bound({ here, port }: TunnelEnds, message: (bytes: Buffer, address: str
   const socket = createSocket('udp4');
   return new Promise((resolve, reject) => {
     socket.on('error', ({ code, message: text }: NodeJS.ErrnoException) => reject(new UserError(EXIT.missing,
-      code === 'EADDRINUSE' ? `port ${port} of ${here} is taken: choose another one by --port` : text)));
+      code === 'EADDRINUSE' ? `port ${port} of ${here} is taken: choose another with --port` : text)));
     socket.on('message', (bytes, { address }) => message(bytes, address));
     socket.bind(port, here, () => resolve(socket));
   });
@@ -80,7 +80,7 @@ function bound({ here, port }: TunnelEnds, message: (bytes: Buffer, address: str
 export function addressTowards(there: string): Promise<string> {
   const socket = createSocket('udp4');
   return new Promise((resolve, reject) => {
-    socket.once('error', ({ message }) => reject(new UserError(EXIT.missing, `no way to ${there}: ${message}`)));
+    socket.once('error', ({ message }) => reject(new UserError(EXIT.missing, `no route to ${there}: ${message}`)));
     // Sends nothing.
     socket.connect(9, there, () => {
       resolve(socket.address().address);

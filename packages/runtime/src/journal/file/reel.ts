@@ -201,7 +201,7 @@ export class Reel {
     if (head === undefined) {
       // A power cut may leave room that was set aside and never written: zeros to the end.
       if (this.read(offset, size - offset).every((byte) => byte === 0)) return undefined;
-      this.fault(offset, 'an entry whose head fits its check sum');
+      this.fault(offset, 'an entry whose header matches its checksum');
     }
     const start = offset + ENTRY_HEAD_BYTES;
     const end = start + head.sizeBytes;
@@ -209,7 +209,7 @@ export class Reel {
     const payload = this.read(start, head.sizeBytes);
     if (crc32(payload) !== head.payloadSum) {
       if (end === size) return undefined;
-      this.fault(start, `${head.sizeBytes} bytes with check sum ${head.payloadSum}, found ${crc32(payload)}`);
+      this.fault(start, `${head.sizeBytes} bytes with checksum ${head.payloadSum}, found ${crc32(payload)}`);
     }
     if (holdsEntries(head.kind)) this.takePacked(payload, { ...head, offset: start });
     else this.take(head.kind, payload, start, undefined);

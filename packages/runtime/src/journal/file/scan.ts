@@ -33,7 +33,7 @@ export function* scanReel(path: string, from: number, until: number,
       const head = decodeHead(headBytes);
       if (head === undefined) {
         if (headBytes.every((byte) => byte === 0)) return;
-        throw new JournalFault('damaged', `${path}: offset ${at}: expected an entry whose head fits its check sum`);
+        throw new JournalFault('damaged', `${path}: offset ${at}: expected an entry whose header matches its checksum`);
       }
       const start = at + ENTRY_HEAD_BYTES;
       offset = start + head.sizeBytes;
@@ -131,7 +131,7 @@ function placed({ node, number, from, chain, bytesAt }: CommitHead, payload: Buf
 
 function checked(path: string, start: number, head: EntryHead, payload: Buffer): Buffer {
   if (crc32(payload) === head.payloadSum) return payload;
-  throw new JournalFault('damaged', `${path}: offset ${start}: expected ${head.sizeBytes} bytes with check sum ` +
+  throw new JournalFault('damaged', `${path}: offset ${start}: expected ${head.sizeBytes} bytes with checksum ` +
     `${head.payloadSum}, found ${crc32(payload)}`);
 }
 

@@ -10,26 +10,26 @@ type Explained = readonly [reply: RegExp, passes: boolean, why: string];
 
 /** By the first word of the reply, which stands for its kind; from a script it may stand further behind. */
 const REPLIES: readonly Explained[] = [
-  [/^LOADING\b/, true, 'it is still loading its data: wait until it has'],
-  [/^MISCONF\b/, true, 'it cannot write to its disk: make room there, its log says more'],
-  [/^OOM\b|-OOM /, true, 'its memory is full: make room, or raise its maxmemory'],
-  [/^READONLY\b|-READONLY /, true, 'it is a replica and takes no data: name the master'],
+  [/^LOADING\b/, true, 'it is still loading its data: wait until it is ready'],
+  [/^MISCONF\b/, true, 'it cannot write to its disk: free disk space, and see its log'],
+  [/^OOM\b|-OOM /, true, 'its memory is full: delete data, or raise its maxmemory'],
+  [/^READONLY\b|-READONLY /, true, 'it is a read-only replica: use the address of its master'],
   [/^MASTERDOWN\b/, true, 'it is a replica and its master is gone: start that one, or make this one the master'],
-  [/^CLUSTERDOWN\b/, true, 'its cluster is down: start the nodes that are missing, or have others take their slots'],
-  [/^TRYAGAIN\b/, true, 'its cluster moves slots: wait until it has'],
-  [/^NOREPLICAS\b/, true, 'too few of its replicas are there: start them, or lower its min-replicas-to-write'],
+  [/^CLUSTERDOWN\b/, true, 'its cluster is down: start the missing nodes, or reassign their slots'],
+  [/^TRYAGAIN\b/, true, 'its cluster is migrating slots: wait until it is done'],
+  [/^NOREPLICAS\b/, true, 'too few of its replicas are connected: start them, or lower its min-replicas-to-write'],
   [/^(BUSY|UNKILLABLE)\b/, true, 'a script keeps it busy: wait, or end it with SCRIPT KILL'],
-  [/^NOAUTH\b/, false, 'it wants a password: write redis://USER:PASSWORD@HOST:PORT'],
+  [/^NOAUTH\b/, false, 'it requires a password: write redis://USER:PASSWORD@HOST:PORT'],
   [/^WRONGPASS\b|^ERR (invalid password|AUTH )|without any password configured/i, false,
-    'it does not take this user and password: look for them in its settings'],
+    'it rejects this user and password: check its configuration'],
   [/^DENIED\b.*protected mode/s, false,
-    'it is in protected mode and answers only its own machine: give it a password (requirepass) and name it here'],
+    'it is in protected mode and answers only its own machine: set a password (requirepass) and put it into the URL'],
   [/^NOPERM\b|can't run this command|^ERR .*\bACL\b/, false,
-    'its access rules (ACL) forbid this user what was asked: use the account of this node or role, or allow it ' +
+    'its access rules (ACL) deny this user the command: use the account of this node or role, or allow it ' +
     '~netreel:* and +@all -@admin -@dangerous'],
-  [/^ERR unknown command/i, false, 'it lacks a command that a run needs: name a Redis of 6.2 or newer with all'],
-  [/^ERR .*(DB index|SELECT is not allowed)/, false, 'it has no such database: leave out what stands behind the port'],
-  [/^ERR max number of clients/, true, 'it has as many clients as it takes: end some, or raise its maxclients'],
+  [/^ERR unknown command/i, false, 'it lacks a command that a run needs: use Redis 6.2+ with all commands'],
+  [/^ERR .*(DB index|SELECT is not allowed)/, false, 'it has no such database: omit the number after the port'],
+  [/^ERR max number of clients/, true, 'it has reached its client limit: close some, or raise its maxclients'],
 ];
 
 export function refusalOf(reply: string): Refusal | undefined {
@@ -72,10 +72,10 @@ export function factsOf(info: string): ServerFacts {
     isCluster: facts.get('cluster_enabled') === '1',
     isReplica: facts.get('role') === 'slave',
     unfit: facts.get('redis_mode') === 'sentinel' ? 'it is a Sentinel: write redis+sentinel://HOST:PORT/MASTER'
-      : isOld ? `it is of version ${version}: name one of ${OLDEST.join('.')} or newer` : undefined,
+      : isOld ? `it has version ${version}: use ${OLDEST.join('.')} or newer` : undefined,
     // Others evict only what was given a time to live, and nothing here is.
     forgets: policy.startsWith('allkeys-')
-      ? `it drops old data when its memory is full (maxmemory-policy ${policy}), and runs would vanish: set noeviction`
+      ? `it evicts data when its memory is full (maxmemory-policy ${policy}), and runs would vanish: set noeviction`
       : undefined,
   };
 }
