@@ -72,6 +72,19 @@ export interface Packets {
   readonly trouble: string;
 }
 
+/** Where a page is in a run. */
+export interface ShownMoment {
+  readonly at: number;
+  /** It plays, or follows a live lab. */
+  readonly isMoving: boolean;
+}
+
+/** How far a fork is prepared. */
+export interface ForkProgress {
+  readonly reached: number;
+  readonly isBusy: boolean;
+}
+
 export interface CaptureFile {
   readonly name: string;
   readonly base64: string;

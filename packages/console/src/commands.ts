@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import type { Paths } from '@netreel/lab';
 import type { CommandResult } from './api.js';
+import type { RunSource } from './runs.js';
 
 const DOCKER = ['kill', 'pause', 'restart', 'rm', 'service scale', 'service update', 'start', 'stop', 'unpause'];
 /** Commands that act on a live lab, with any options. */
@@ -34,16 +35,26 @@ export function isAllowed(words: unknown): words is readonly string[] {
     : !word.startsWith('-') || options.includes(word.split('=')[0]!)));
 }
 
-/** Whether the command's first argument is a run. */
-export const readsRun = (words: readonly string[]): boolean => RUN_COMMANDS.has(words[0]!);
+/** A command that reads a run has to find it where this console found it. */
+export function located({ choice: { redis }, reference }: RunSource, words: readonly string[]): readonly string[] {
+  if (!RUN_COMMANDS.has(words[0]!)) return words;
+  return [...words.map((word, place) => (place === 1 ? reference ?? word : word)),
+    ...(redis === undefined ? [] : [redis === true ? '--redis' : `--redis=${redis}`])];
+}
+
+/** The arguments and the environment of Node.js for `netreel WORDS`. `lab` is empty for the unnamed one. */
+export function netreelCall({ root, home }: Paths, lab: string, words: readonly string[]):
+{ readonly words: readonly string[]; readonly env: NodeJS.ProcessEnv } {
+  return { words: [...process.execArgv, join(root, 'netreel'), ...words],
+    env: { ...process.env, NETREEL_HOME: home, NETREEL_LAB: lab, NETREEL_URL: '' } };
+}
 
 /** `words` are the arguments of `netreel`; `lab` is the name of the lab that they act on, empty for the unnamed one. */
-export function runCommand({ root, home }: Paths, lab: string, words: readonly string[],
+export function runCommand(paths: Paths, lab: string, words: readonly string[],
   signal: AbortSignal): Promise<CommandResult> {
+  const call = netreelCall(paths, lab, words);
   return new Promise((resolve) => {
-    execFile(process.execPath, [...process.execArgv, join(root, 'netreel'), ...words],
-      { timeout: TIMEOUT_MS, maxBuffer: OUTPUT_BYTES_MAX, signal,
-        env: { ...process.env, NETREEL_HOME: home, NETREEL_LAB: lab, NETREEL_URL: '' } },
+    execFile(process.execPath, call.words, { timeout: TIMEOUT_MS, maxBuffer: OUTPUT_BYTES_MAX, signal, env: call.env },
       (error, stdout, written) => {
         const status = error === null ? 0 : typeof error.code === 'number' ? error.code : undefined;
         const stderr = status === undefined ? `${written}${error!.message}\n` : written;

@@ -2,8 +2,9 @@
 
 import { connect } from 'node:net';
 import { type LabState, addressOf, labsUp } from '@netreel/lab';
-import type { CommandResult, LabInfo } from './api.js';
-import { ALLOWED_COMMANDS, isAllowed, readsRun, runCommand } from './commands.js';
+import type { WebSocket } from 'ws';
+import type { CommandResult, LabInfo, ShownMoment } from './api.js';
+import { ALLOWED_COMMANDS, isAllowed, located, runCommand } from './commands.js';
 import { type ApiRequest, HttpError, type Route } from './route.js';
 import { statusOf } from './runs.js';
 import { openTerminal } from './terminal.js';
@@ -18,6 +19,10 @@ export const LAB_ROUTES: readonly Route[] = [
     takes: { words: 'the arguments of `netreel`, as a list',
       lab: 'the lab to act on, `""` for the unnamed one (default: this console\'s)' },
     returns: '`{ status, stdout, stderr, isOk, text }`; `text` is both streams together', answer: command },
+  { method: 'WebSocket', path: '/standby/RUN',
+    about: 'While it is open, [prepares](console.md#forking) `fork RUN --at MOMENT --live --detach` for ' +
+      '`/api/command`. Send `{ "at": MOMENT, "isMoving": false }`, or `true` for a moment that goes on moving.',
+    returns: '`{ reached, isBusy }` as the re-execution proceeds', connect: prepareForks },
   { method: 'WebSocket', path: '/docker/HOST',
     about: 'One connection to the Docker socket of a host. Send its bytes as binary messages; an empty message ends ' +
       'the input.',
@@ -52,14 +57,31 @@ async function labInfo(request: ApiRequest): Promise<LabInfo> {
   return { name, run, mode, pace, apiVersion, hosts: Object.keys(hosts), virtualNs, faults, ports };
 }
 
-function command({ source: { paths, choice: { redis }, reference }, body, signal }: ApiRequest):
-Promise<CommandResult> {
-  const { words, lab = paths.lab ?? '' } = body;
+async function command({ source, runs, body, signal }: ApiRequest): Promise<CommandResult> {
+  const { words, lab = source.paths.lab ?? '' } = body;
   if (!isAllowed(words)) throw new HttpError(400, 'the console does not run this command');
   if (typeof lab !== 'string') throw new HttpError(400, 'lab: expected a name');
-  if (!readsRun(words)) return runCommand(paths, lab, words, signal);
-  // The command has to find the run where this console found it.
-  const located = words.map((word, place) => (place === 1 ? reference ?? word : word));
-  if (redis !== undefined) located.push(redis === true ? '--redis' : `--redis=${redis}`);
-  return runCommand(paths, lab, located, signal);
+  // If a standby fails, the command itself says why.
+  return await runs.standbys.fork(words, lab) ?? runCommand(source.paths, lab, located(source, words), signal);
+}
+
+async function prepareForks(socket: WebSocket, { runs, parameters, signal }: ApiRequest): Promise<void> {
+  const run = parameters.text('RUN');
+  const show = runs.standbys.open(run, (progress) => socket.send(JSON.stringify(progress)));
+  const opening = runs.get(run);
+  socket.on('close', () => show(undefined)).on('message', (data: Buffer) => {
+    const moment = momentIn(data.toString());
+    if (moment === undefined) socket.close(1008, 'expected { "at": nanoseconds, "isMoving": true or false }');
+    else opening.then(() => { if (!signal.aborted) show(moment); }, () => undefined);
+  });
+  await opening;
+}
+
+function momentIn(text: string): ShownMoment | undefined {
+  try {
+    const { at, isMoving } = JSON.parse(text) as Record<string, unknown>;
+    return typeof at === 'number' && at >= 0 ? { at: Math.round(at), isMoving: isMoving === true } : undefined;
+  } catch {
+    return undefined;
+  }
 }

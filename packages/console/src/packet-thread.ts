@@ -1,20 +1,29 @@
-// Traces the packets of a recorded run beside the server.
+// Traces the packets of a run beside the server.
 
+import { on } from 'node:events';
 import { parentPort, workerData } from 'node:worker_threads';
-import { type JournalChoice, type Paths, readReplayPlan, withRun } from '@netreel/lab';
+import { Follower, type JournalChoice, type LabState, type Paths, readReplayPlan, withRun } from '@netreel/lab';
 import { tracePackets } from './trace-packets.js';
 
-export interface PacketOrder {
+export interface RunPlace {
   readonly paths: Paths;
   readonly choice: JournalChoice;
   /** As `withRun` takes it. */
   readonly reference: string;
-  readonly from: number;
 }
 
-const { paths, choice, reference, from } = workerData as PacketOrder;
+/** With `lab`, the thread answers each message with that lab's latest packets. */
+export type PacketOrder = RunPlace & ({ readonly from: number; readonly until: number } | { readonly lab: LabState });
+
+const order = workerData as PacketOrder;
+const port = parentPort!;
 
 // A failure reaches the server as the thread's error event.
-void withRun(paths, choice, reference, () => undefined, readReplayPlan).then((plan) => {
-  for (const news of tracePackets(plan, from)) parentPort!.postMessage(news);
+void withRun(order.paths, order.choice, order.reference, () => undefined, async (journal, run) => {
+  if ('lab' in order) {
+    const follower = await Follower.open(journal, order.lab);
+    for await (const _ of on(port, 'message')) port.postMessage(await follower.take());
+    return;
+  }
+  for (const news of tracePackets(await readReplayPlan(journal, run), order.from, order.until)) port.postMessage(news);
 });

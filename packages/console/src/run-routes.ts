@@ -7,6 +7,7 @@ import type { Difference, EventLines, Flows, Packets } from './api.js';
 import { captureOf } from './capture.js';
 import { causesFor } from './causes.js';
 import { exportScenario } from './export/scenario.js';
+import { PACKET_LAG_NS } from './live-packets.js';
 import type { PacketList } from './packets.js';
 import { type ApiRequest, HttpError, type Parameters, type Route } from './route.js';
 import type { ServedRun } from './runs.js';
@@ -15,8 +16,6 @@ import { TABLES, namespacesAt, shellAt, tableAt } from './tables.js';
 const LINES_MAX = 500;
 const PACKETS_MAX = 2_000;
 const PARTS_MAX = 4_000;
-/** How far the packets of a live lab may lag behind its clock. */
-const PACKET_LAG_NS = 2_000_000_000;
 /** A client with more unsent updates is disconnected, and starts over. */
 const UNSENT_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -60,7 +59,7 @@ export const RUN_ROUTES: readonly Route[] = [
     takes: SPAN, returns: '`{ flows: [{ from, to, count, lost }], knownUntil, trouble }`',
     answer: ofRun(flowsBetween) },
   { method: 'GET', path: '/api/runs/RUN/packets',
-    about: 'Packets with their hops. A recorded run is re-executed for them: ask again while `knownUntil` is before ' +
+    about: 'Packets with their hops. The past is re-executed for them: ask again while `knownUntil` is before ' +
       '`to` and `trouble` is empty.',
     takes: { ...SPAN, text: 'only packets whose tcpdump line contains it', lost: '`1`: only lost packets',
       most: `keep the last so many (default 400, at most ${PACKETS_MAX})` },
@@ -121,7 +120,7 @@ async function follow(socket: WebSocket, { runs, parameters, signal }: ApiReques
   socket.send(JSON.stringify(run.head));
   socket.on('close', run.feed.follow((growth) => {
     // A lab traces packets only as long as it is asked, and a page in the background hardly asks.
-    if (growth.isLive) run.packets(growth.end).catch(() => undefined);
+    if (growth.isLive) run.packets(growth.end, growth.end).catch(() => undefined);
     if (socket.bufferedAmount > UNSENT_BYTES_MAX) socket.close(1013, 'too slow');
     else socket.send(JSON.stringify(growth));
   }));
@@ -136,7 +135,7 @@ function eventsAround(run: ServedRun, { parameters }: ApiRequest): Promise<Event
 }
 
 async function flowsBetween(run: ServedRun, { parameters }: ApiRequest): Promise<Flows> {
-  const packets = await run.packets(parameters.number('from', 0));
+  const packets = await run.packets(...spanOf(run, parameters));
   const { knownUntil, trouble } = packets;
   const [from, to] = packetSpanOf(run, packets, parameters);
   const known = packets.flowsBetween(from, to);
@@ -146,7 +145,7 @@ async function flowsBetween(run: ServedRun, { parameters }: ApiRequest): Promise
 }
 
 async function packetsBetween(run: ServedRun, { parameters }: ApiRequest): Promise<Packets> {
-  const packets = await run.packets(parameters.number('from', 0));
+  const packets = await run.packets(...spanOf(run, parameters));
   const text = parameters.text('text').toLowerCase();
   const isLost = parameters.text('lost') === '1';
   const found = packets.between(...packetSpanOf(run, packets, parameters),

@@ -6,8 +6,10 @@ import type { Journal } from '@netreel/runtime';
 import { type LabClock, RunFeed } from './feed.js';
 import type { RunHead, RunList } from './api.js';
 import { Crossings } from './crossings.js';
-import { ExecutedPackets, LivePackets, type PacketList, type PacketSource } from './packets.js';
+import { LivePackets } from './live-packets.js';
+import { ExecutedPackets, type PacketList, type PacketSource } from './packets.js';
 import { HttpError } from './route.js';
+import { Standbys } from './standbys.js';
 
 /** Beyond so many, the least recently used runs that no client follows are closed. */
 const OPEN_MOST = 4;
@@ -43,20 +45,23 @@ export class ServedRun {
       new RunFeed(await RunIndex.open(opened.seeker), outcome?.virtualNs ?? 0, lab && clockOf(lab)), source);
   }
 
-  /** `from`: the start of the span that will be asked for. */
-  async packets(from: number): Promise<PacketList> {
-    // Once its lab is down, a run can be executed again.
-    if (this.isOfLive && !this.feed.isLive) this.source = undefined;
+  /** The list that has the packets of a span, or will have them. */
+  packets(from: number, to: number): Promise<PacketList> {
+    // Once its lab is down, a run is like any other.
+    if (this.isOfLive && !this.feed.isLive) {
+      this.source?.close();
+      this.source = undefined;
+    }
     this.source ??= this.packetSource();
-    await this.source.update(from);
-    return this.source.list;
+    return this.source.listFor(from, to);
   }
 
   private packetSource(): PacketSource {
     const { paths, choice, reference = this.opened.manifest.run } = this.from;
-    const lab = labsUp(paths).find(({ run }) => run === this.opened.manifest.run);
+    const lab = this.feed.isLive ? labsUp(paths).find(({ run }) => run === this.opened.manifest.run) : undefined;
+    const order = { paths, choice, reference };
     this.isOfLive = lab !== undefined;
-    return lab === undefined ? new ExecutedPackets({ paths, choice, reference }) : new LivePackets(lab);
+    return lab === undefined ? new ExecutedPackets(order) : new LivePackets(lab, order, () => this.feed.end);
   }
 
   close(): void {
@@ -68,8 +73,11 @@ export class ServedRun {
 export class ServedRuns {
   /** The one that was asked for last stands last. */
   private readonly open = new Map<string, Promise<ServedRun>>();
+  readonly standbys: Standbys;
 
-  constructor(private readonly source: RunSource) {}
+  constructor(private readonly source: RunSource) {
+    this.standbys = new Standbys(source);
+  }
 
   async list(): Promise<RunList> {
     const { journal, paths } = this.source;
@@ -95,6 +103,7 @@ export class ServedRuns {
   }
 
   closeAll(): void {
+    this.standbys.close();
     for (const run of [...this.open.keys()]) this.close(run);
   }
 

@@ -16,8 +16,8 @@ const LONGEST_WAY_NS = 500_000_000;
 /** How many packets are held in memory. */
 export const PACKETS_MAX = 300_000;
 
-/** Yields the packets after `from`, a second at a time, until the run ends or there are `PACKETS_MAX`. */
-export function* tracePackets(plan: ReplayPlan, from: number): Generator<PacketNews> {
+/** Yields the packets after `from`, a second at a time, up to `to`, the end of the run or `PACKETS_MAX`. */
+export function* tracePackets(plan: ReplayPlan, from: number, to = Infinity): Generator<PacketNews> {
   const reexecution = new Reexecution(plan);
   const names = plan.lab.nodes.map(({ name }) => name);
   const observer = new TracingObserver(namesOf(plan.lab, reexecution), (node) => names[node]!);
@@ -28,7 +28,7 @@ export function* tracePackets(plan: ReplayPlan, from: number): Generator<PacketN
     const knownUntil = reexecution.runUntil(until) ? until - LONGEST_WAY_NS : Infinity;
     const packets = teller.takeUntil(knownUntil);
     yield { packets, knownUntil };
-    if (knownUntil === Infinity) return;
+    if (knownUntil >= to) return;
     count += packets.length;
   }
 }

@@ -1,6 +1,7 @@
 export { type DebugObserver, type DebugWish, debugRun } from './debug/debug-run.js';
 export { OpenDebugging } from './debug/open-debugging.js';
 export { forkMoment, forkedOperator, sharedPast } from './fork/fork.js';
+export { STANDBY_FOLDER, Standby } from './fork/standby.js';
 export { fileWord, netreelLine, noteCall, runWords, shellWord } from './invocation.js';
 export { CONSOLE_TOKEN } from './live/console-door.js';
 export { askControl } from './live/control.js';
@@ -12,6 +13,7 @@ export { addressOf, findLab, findOwnLab, mustFindLab } from './live/find.js';
 export { type ListenAddress, certifies, checkedTlsFiles, isLoopback, listenAddress,
   originOf } from './live/listen-address.js';
 export type { LivePacketNews } from './live/live-packets.js';
+export type { PreparedLab } from './live/embedded-lab.js';
 export type { LabPast } from './live/past.js';
 export { programsNamed } from './live/outside/allowed-programs.js';
 export { freePort } from './live/outside/free-port.js';
@@ -70,6 +72,7 @@ export { Recorder } from './record/record.js';
 export { concludeRun, conductAndRecord, runAndRecord, outcomeOf } from './record/record-run.js';
 export type { RunObserver } from './record/record-run.js';
 export { captureDevices } from './reexecute/capturing.js';
+export { Follower } from './reexecute/follower.js';
 export { TracingObserver, namesOf } from './reexecute/packet-observer.js';
 export { readReplayPlan, mustBeSameCode } from './reexecute/recorded-inputs.js';
 export type { ReplayPlan } from './reexecute/recorded-inputs.js';

@@ -1,5 +1,6 @@
 // Where the panels get their data: from the console's server, or from the report file that holds them.
 
+import { signal } from '@preact/signals';
 import type { Growth, RunHead } from '@netreel/console';
 
 export type Query = Readonly<Record<string, string | number>>;
@@ -19,6 +20,9 @@ export interface Backend {
   /** Returns the function that stops following. */
   follow(run: string, follower: Follower): () => void;
 }
+
+/** The server that a run was followed from does not answer. */
+export const isOffline = signal(false);
 
 export let backend: Backend;
 

@@ -1,10 +1,10 @@
 // The command that the last gesture stands for. It is shown before anything is done, to be copied or run.
 
 import { batch, computed, signal } from '@preact/signals';
-import type { ExportedScenario, Printed } from '@netreel/console';
+import type { ExportedScenario, ForkProgress, Printed } from '@netreel/console';
 import { ask, askOf, backend } from './backend.js';
 import { download } from './download.js';
-import { at, open, refreshRuns, run, runName, runs } from './state.js';
+import { at, go, open, playing, refreshRuns, run, runName, runs } from './state.js';
 import { typed } from './words.js';
 
 /** As behind `netreel`. */
@@ -18,6 +18,8 @@ export const sides = signal<readonly (readonly string[])[] | undefined>(undefine
 /** The lab that the command acts on, or starts; empty for the unnamed one. */
 export const commandLab = signal('');
 export const isRunning = signal(false);
+export const isForkProposed = computed(() => command.value?.[0] === 'fork' && printed.value === undefined);
+export const forkProgress = signal<ForkProgress | undefined>(undefined);
 
 export const written = (words: readonly string[], lab = ''): string =>
   `${lab === '' ? '' : `NETREEL_LAB=${lab} `}netreel ${words.map(quoted).join(' ')}`;
@@ -40,9 +42,16 @@ export function propose(words: readonly string[] | undefined,
 export function proposeFork(): void {
   const taken = runs.value.live.map(({ name }) => name ?? '');
   const free = ['', ...taken.map((_, place) => `fork${place + 1}`)].find((name) => !taken.includes(name));
-  const moment = Math.max(1, Math.min(at.value, run.value!.lastWindow));
-  propose(['fork', runName.value!, '--at', typed(moment), '--live', '--detach'], free);
+  propose(undefined);
+  // The moment stops, as every panel shows what the fork starts from.
+  playing.value = false;
+  go(at.value);
+  propose(['fork', runName.value!, '--at', typed(forkAt()), '--live', '--detach'], free);
 }
+
+/** The moment of the proposed fork, or of the one that would be proposed now. */
+export const forkAt = (): number => (isForkProposed.value ? Math.round(parseFloat(command.value![3]!) * 1e9)
+  : Math.max(1, Math.min(Math.round(at.value), run.value!.lastWindow)));
 
 export function saveScenario(): void {
   propose(['export', runName.value!, '--scenario', `${runName.value!}.yaml`], '');

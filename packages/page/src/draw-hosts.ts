@@ -36,13 +36,14 @@ export function drawHosts(context: CanvasRenderingContext2D, view: View, colours
   if (!isNear && drawn !== undefined && keys.every((key) => key === 'hosts' || picture[key] === drawn[key])) {
     for (const card of layout.cards) {
       if (picture.hosts.get(card.node) === drawn.hosts.get(card.node)) continue;
-      context.clearRect(card.x - CARD_MARGIN, card.y - CARD_MARGIN, card.width + 2 * CARD_MARGIN,
+      context.fillStyle = colours.ground;
+      context.fillRect(card.x - CARD_MARGIN, card.y - CARD_MARGIN, card.width + 2 * CARD_MARGIN,
         card.height + 2 * CARD_MARGIN);
       painter.draw(card);
     }
     return;
   }
-  begin(context, view);
+  begin(context, view, colours.ground);
   if (isNear) {
     for (const band of layout.bands) {
       context.fillStyle = tint(band.hue, colours, 0.1);

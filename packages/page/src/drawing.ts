@@ -36,12 +36,17 @@ export function coloursOf(element: Element): Colours {
 export const tint = (hue: number, { isDark }: Colours, alpha: number): string =>
   `hsl(${hue} ${isDark ? '70% 66%' : '62% 36%'} / ${alpha})`;
 
-/** An empty canvas that is drawn on in the map's own measure. */
-export function begin(context: CanvasRenderingContext2D, { scale, x, y }: View): void {
+/** An empty canvas that is drawn on in the map's own measure; transparent without `ground`. */
+export function begin(context: CanvasRenderingContext2D, { scale, x, y }: View, ground?: string): void {
   const { canvas } = context;
   const ratio = devicePixelRatio;
   context.setTransform(1, 0, 0, 1, 0, 0);
-  context.clearRect(0, 0, canvas.width, canvas.height);
+  if (ground === undefined) {
+    context.clearRect(0, 0, canvas.width, canvas.height);
+  } else {
+    context.fillStyle = ground;
+    context.fillRect(0, 0, canvas.width, canvas.height);
+  }
   context.setTransform(ratio * scale, 0, 0, ratio * scale, ratio * x, ratio * y);
   context.textBaseline = 'middle';
 }

@@ -2,7 +2,7 @@
 
 import { signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
-import { backend } from './backend.js';
+import { backend, isOffline } from './backend.js';
 import { dismiss } from './command.js';
 import { toggleComparison } from './comparison.js';
 import { Header, toggleCut } from './header.js';
@@ -10,7 +10,7 @@ import { Inspector } from './inspector.js';
 import { MapView } from './map.js';
 import { Outline } from './outline.js';
 import { step, toggle } from './player.js';
-import { at, selected, trouble } from './state.js';
+import { at, runName, selected, trouble } from './state.js';
 import { Timeline, zoomTime } from './timeline.js';
 import { type Word, t } from './words.js';
 
@@ -45,14 +45,33 @@ export function Frame({ panels }: { readonly panels: Partial<Record<Word, Compon
   const Panel = panels[panel.value]!;
   return <>
     <Header />
-    {trouble.value !== '' && <p class="trouble" role="alert">{trouble.value}
+    {isOffline.value && <p class="trouble" role="alert">{t('gone')} {t('reopen')}{' '}
+      <code>netreel console {runName.value}</code></p>}
+    {trouble.value !== '' && !isOffline.value && <p class="trouble" role="alert">{trouble.value}
       <button class="plain" aria-label={t('close')} onClick={() => { trouble.value = ''; }}>✕</button></p>}
     <Outline /><MapView /><Inspector />
     <section class="time" aria-label={t('moment')}><Timeline /></section>
     {backend.isReport ? <div class="dock"><Panel /></div> : <main class="dock">
-      <div role="tablist">{(Object.keys(panels) as Word[]).map((name) => <button key={name} role="tab"
-        aria-selected={panel.value === name} onClick={() => { panel.value = name; }}>{t(name)}</button>)}</div>
-      <Panel />
+      <div role="tablist" onKeyDown={switchTab}>{(Object.keys(panels) as Word[]).map((name) =>
+        <button key={name} role="tab" aria-selected={panel.value === name} tabIndex={panel.value === name ? 0 : -1}
+          onMouseDown={keepFocus} onClick={() => { panel.value = name; }}>{t(name)}</button>)}</div>
+      <div role="tabpanel" aria-label={t(panel.value)}><Panel /></div>
     </main>}
   </>;
+}
+
+/** After a click on a tab the arrow keys go on moving the moment. */
+function keepFocus(event: MouseEvent): void {
+  event.preventDefault();
+}
+
+function switchTab(event: KeyboardEvent): void {
+  const tab = event.target as HTMLElement;
+  const list = tab.parentElement!;
+  const next = event.key === 'ArrowRight' ? tab.nextElementSibling ?? list.firstElementChild
+    : event.key === 'ArrowLeft' ? tab.previousElementSibling ?? list.lastElementChild : null;
+  if (!(next instanceof HTMLElement)) return;
+  event.stopPropagation();
+  next.focus();
+  next.click();
 }

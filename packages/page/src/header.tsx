@@ -1,7 +1,7 @@
 // Which run, which moment, and what is done with it as a whole.
 
 import { computed } from '@preact/signals';
-import { backend } from './backend.js';
+import { backend, isOffline } from './backend.js';
 import { dismiss, isCutting, proposeFork, saveScenario } from './command.js';
 import { isComparing, toggleComparison } from './comparison.js';
 import { eventGroups } from './events.js';
@@ -34,8 +34,8 @@ export function toggleCut(): void {
   else isCutting.value = true;
 }
 
-const mode = computed(() =>
-  (run.value?.isLive === true ? 'live' : run.value?.isRead === true ? 'recorded' : 'reading'));
+const mode = computed(() => (isOffline.value ? 'offline'
+  : run.value?.isLive === true ? 'live' : run.value?.isRead === true ? 'recorded' : 'reading'));
 
 export function Header() {
   const isEmpty = runName.value === undefined;

@@ -2,24 +2,24 @@
 
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import type { Station } from '@netreel/console';
 import { backend } from './backend.js';
-import { canRun, carryOut, command, commandLab, dismiss, isCutting, isRunning, printed, propose, proposeFork,
-  written } from './command.js';
+import { canRun, carryOut, command, commandLab, dismiss, forkAt, forkProgress, isCutting, isForkProposed, isRunning,
+  printed, propose, proposeFork, written } from './command.js';
 import { Comparison, isComparing } from './comparison.js';
 import { activeFaults, faultText, lossText } from './faults.js';
 import type { HostView } from './host-history.js';
+import { stationName } from './names.js';
 import { isRealImage } from './occupants.js';
 import { placeName, serviceOf } from './run-history.js';
 import { Scale, ServicePanel } from './service-panel.js';
-import { at, flows, following, go, hosts, losses, nameOf, run, selected } from './state.js';
-import { t } from './words.js';
+import { at, flows, following, go, hosts, isAwaited, losses, run, selected } from './state.js';
+import { count, t } from './words.js';
 
 const LOSSES_SHOWN = 8;
 
 const selectedHost = computed(() => (selected.value === undefined ? undefined : hosts.value.get(selected.value.node)));
 const noLossText = computed(() => losses.value.trouble
-  || t(losses.value.knownUntil < at.value && run.value?.isLive !== true ? 'executing' : 'nothingLost'));
+  || t(isAwaited(losses.value.knownUntil, at.value) ? 'executing' : 'nothingLost'));
 
 export function Inspector() {
   const [host, place = ''] = [selectedHost.value, selected.value?.container];
@@ -50,14 +50,14 @@ function Now() {
         {following.value && <Act label={t('lift')} words={['fault', 'rm', fault.name]} />}</li>)}</ul>}
     <h2>{t('lost')}</h2>
     {lost.length === 0 ? <p class="hint">{noLossText.value}</p>
-      : <ul>{lost.slice(0, LOSSES_SHOWN).map(({ from, to, lost: reason, count }) => <li key={`${from}${to}${reason}`}>
-        <b class="bad">{count} ×</b> {stationName(from)} → {stationName(to)}{' '}
-        <small>{lossText(reason)}</small></li>)}</ul>}
+      : <ul>{lost.slice(0, LOSSES_SHOWN).map(({ from, to, lost: reason, count: times }) =>
+        <li key={`${from}${to}${reason}`}><b class="bad">{times} ×</b> {stationName(from)} → {stationName(to)}{' '}
+          <small>{lossText(reason)}</small></li>)}
+      {lost.length > LOSSES_SHOWN && <li class="muted">
+        + {count(lost.slice(LOSSES_SHOWN).reduce((sum, flow) => sum + flow.count, 0))}</li>}</ul>}
     {!backend.isReport && <p class="hint">{t('chooseOnMap')}</p>}
   </>;
 }
-
-const stationName = ([node, container]: Station): string => (container === '' ? nameOf(node) : placeName(container));
 
 const Act = ({ label, words }: { readonly label: string; readonly words: readonly string[] }) =>
   (backend.isReport ? null : <button onClick={() => propose(words)}>{label}</button>);
@@ -125,6 +125,7 @@ function CommandPanel({ words }: { readonly words: readonly string[] }) {
   return <div class="command">
     <code tabIndex={0}>{line}</code>
     {!canRun.value && <p>{t('forkFirst')}</p>}
+    {isForkProposed.value && <Preparation />}
     <div class="acts">
       {canRun.value
         ? <button class="main" disabled={isRunning.value} onClick={() => void carryOut()}>{t('run')}</button>
@@ -135,4 +136,10 @@ function CommandPanel({ words }: { readonly words: readonly string[] }) {
     {printed.value !== undefined
       && <pre class={printed.value.isOk ? '' : 'bad'} role="status" tabIndex={0}>{printed.value.text}</pre>}
   </div>;
+}
+
+function Preparation() {
+  if (isRunning.value) return <p><progress aria-label={t('running')} /></p>;
+  return forkProgress.value?.isBusy !== true ? null : <p>{t('preparing')}
+    <progress aria-label={t('preparing')} max={forkAt()} value={forkProgress.value.reached} /></p>;
 }

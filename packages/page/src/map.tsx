@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { backend } from './backend.js';
 import { isCutting, partition, sides } from './command.js';
 import { baseline } from './comparison.js';
-import { type Colours, type View, coloursOf } from './drawing.js';
+import { type Colours, type View, begin, coloursOf } from './drawing.js';
 import { type Picture, drawHosts } from './draw-hosts.js';
 import { activeFaults, faultsByHost, lossText } from './faults.js';
 import { type Box, type Layout, layoutOf } from './layout.js';
@@ -62,7 +62,8 @@ class DrawnMap {
 
   constructor(private readonly box: HTMLElement, private readonly still: HTMLCanvasElement,
     private readonly moving: HTMLCanvasElement) {
-    this.ground = still.getContext('2d')!;
+    // Without a GPU, blending a transparent canvas costs more than drawing on it.
+    this.ground = still.getContext('2d', { alpha: false })!;
     this.air = moving.getContext('2d')!;
     this.colours = coloursOf(box);
     this.size.observe(box);
@@ -91,7 +92,7 @@ class DrawnMap {
       canvas.width = width * devicePixelRatio;
       canvas.height = height * devicePixelRatio;
     }
-    if (run.value === undefined || width === 0) return;
+    if (run.value === undefined || width === 0) return this.draw();
     const histories = [run.value, otherRun.value].flatMap((each) => each?.history ?? []);
     this.layout = layoutOf(run.value.nodes, histories, showsInner.value, { width, height });
     if (this.isFitted) this.fit();
@@ -120,7 +121,7 @@ class DrawnMap {
   }
 
   private drawStill(): void {
-    if (this.layout === undefined) return;
+    if (this.layout === undefined) return begin(this.ground, this.view, this.colours.ground);
     const picture = { layout: this.layout, hosts: hosts.value, search: search.value.trim(), before: baseline.value,
       selected: selected.value, faults: faultsByHost.value, sides: sides.value };
     drawHosts(this.ground, this.view, this.colours, picture, this.drawn);

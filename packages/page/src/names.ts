@@ -1,6 +1,8 @@
 import { computed } from '@preact/signals';
+import type { Station } from '@netreel/console';
 import { placeName } from './run-history.js';
-import { hosts, selected } from './state.js';
+import { hosts, nameOf, selected } from './state.js';
+import { t } from './words.js';
 
 /** The selected container as docker knows it: a place of a service is filled by a task with a longer name. */
 export const containerName = computed(() => {
@@ -9,3 +11,12 @@ export const containerName = computed(() => {
   return [...host?.networks.flatMap(({ endpoints }) => endpoints) ?? [], ...host?.apart ?? []]
     .find(({ container }) => placeName(container) === chosen!.container)?.container;
 });
+
+/** A sender or receiver of packets. The balancers of a network go by that network's name. */
+export function stationName([node, name]: Station): string {
+  if (name === '') return nameOf(node);
+  const { networks = [] } = hosts.peek().get(node) ?? {};
+  const isBalancer = networks.some((network) => network.name === name && network.services.length > 0)
+    && !networks.some(({ endpoints }) => endpoints.some(({ container }) => container === name));
+  return isBalancer ? `${name} ${t('balancer')}` : placeName(name);
+}

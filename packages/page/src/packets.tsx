@@ -7,8 +7,9 @@ import { askOf } from './backend.js';
 import { download } from './download.js';
 import { Causes } from './events.js';
 import { lossText } from './faults.js';
-import { placeName, serviceOf } from './run-history.js';
-import { GLANCE_NS, at, losses, nameOf, playing, run, selected, showTrouble } from './state.js';
+import { stationName } from './names.js';
+import { serviceOf } from './run-history.js';
+import { GLANCE_NS, at, isAwaited, losses, nameOf, playing, run, selected, showTrouble } from './state.js';
 import { seen } from './timeline.js';
 import { useAnswer } from './use-answer.js';
 import { count, seconds, t } from './words.js';
@@ -25,7 +26,6 @@ const text = signal('');
 const chosen = signal<Packet | undefined>(undefined);
 
 const keyOf = ([node, container]: Station): string => `${node}/${container}`;
-const labelOf = ([node, container]: Station): string => (container === '' ? nameOf(node) : placeName(container));
 
 export function Packets() {
   const { value } = useAnswer(() => playing.value ? undefined : { from: Math.max(0, Math.round(at.value - GLANCE_NS)),
@@ -35,7 +35,7 @@ export function Packets() {
     ({ ...await askOf<Found>(name, 'packets', { from, to, text, lost }), from, to }));
   if (value === undefined || value instanceof Error) return <p class="hint">{value?.message ?? t('executing')}</p>;
   const { trouble, knownUntil, packets: all, from, to } = value;
-  const none = trouble || t(knownUntil < to && run.peek()?.isLive !== true ? 'executing' : 'noPackets');
+  const none = trouble || t(isAwaited(knownUntil, to) ? 'executing' : 'noPackets');
   const packets = all.filter(isShown);
   const shown = packets.find((packet) => packet === chosen.value) ?? packets.find(({ lost }) => lost !== '')
     ?? packets[0];
@@ -82,7 +82,7 @@ function Chart({ all, shown }: { readonly all: readonly Packet[]; readonly shown
   return <div class="sequence" tabIndex={0} role="group" aria-label={t('packets')}>
     <div class="heads" style={{ width: px(width) }}>{stations.map((station, column) =>
       <span key={keyOf(station)} style={{ left: px(SIDE + column * COLUMN), width: px(COLUMN) }}>
-        <b>{labelOf(station)}</b><small>{station[1] === '' ? '' : nameOf(station[0])}</small></span>)}</div>
+        <b>{stationName(station)}</b><small>{station[1] === '' ? '' : nameOf(station[0])}</small></span>)}</div>
     <div class="arrows" style={{ height: px(packets.length * ROW + 6), width: px(width) }}>
       {stations.map((station, column) =>
         <hr key={keyOf(station)} style={{ left: px(SIDE + (column + 0.5) * COLUMN) }} />)}
@@ -111,7 +111,7 @@ function Arrow({ packet, row, isHere, from, to }: ArrowProps) {
     style={{ top: px(row * ROW) }}
     onClick={() => { chosen.value = packet; }}>
     <time>{seconds(packet.at, 6)}</time>
-    <span class="unseen">{labelOf(packet.from)} → {labelOf(packet.to)} {packet.lost}</span>
+    <span class="unseen">{stationName(packet.from)} → {stationName(packet.to)} {packet.lost}</span>
     <span class={to < from ? 'shaft left' : 'shaft'} style={style}><em>{brief(packet.text)}</em></span>
   </button>;
 }
@@ -133,7 +133,7 @@ const FLAGS: Readonly<Record<string, string>> = { 'S': 'SYN', 'F': 'FIN', 'R': '
 /** `SYN`, `PSH ACK 61 B`, `A? web.`: what fits on an arrow. */
 function brief(line: string): string {
   const tcp = /Flags \[([^\]]+)\].*length (\d+)/.exec(line);
-  if (tcp === null) return withoutMacs(line).replace(/^\S+ > \S+: /, '').slice(0, 40);
+  if (tcp === null) return withoutMacs(line).replace(/^\S+ > \S+: |, (id|length) \d+/g, '');
   const flags = [...tcp[1]!].map((flag) => FLAGS[flag] ?? flag).join(' ');
   return tcp[2] === '0' ? flags : `${flags} ${tcp[2]} B`;
 }

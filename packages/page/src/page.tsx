@@ -13,6 +13,7 @@ import { Frame, panel, pressed } from './frame.js';
 import { Logs } from './logs.js';
 import { Packets } from './packets.js';
 import { server } from './server.js';
+import { prepareForks } from './standby.js';
 import { open, refreshRuns, runName, showTrouble } from './state.js';
 import { Tables } from './tables.js';
 import { language } from './words.js';
@@ -39,6 +40,7 @@ effect(() => {
     history.replaceState(null, '', `?${new URLSearchParams({ run: runName.value })}`);
   }
 });
+prepareForks();
 render(<Frame panels={PANELS} />, document.getElementById('page')!);
 refreshRuns().then(({ live, runs }) => {
   const name = query.get('run') ?? live[0]?.run ?? runs.at(-1)?.run;

@@ -5,11 +5,17 @@ export type Point = readonly [x: number, y: number];
 export class Path {
   private readonly lengths: readonly number[];
   private readonly length: number;
+  /** The share of its length at which a loss is drawn. */
+  readonly middle: number;
 
   /** `isBent`: its corners are round; else the points are close enough together. */
   constructor(private readonly points: readonly Point[], private readonly isBent: boolean) {
     this.lengths = points.slice(1).map(([x, y], place) => Math.hypot(x - points[place]![0], y - points[place]![1]));
     this.length = this.lengths.reduce((sum, each) => sum + each, 0);
+    const half = this.lengths.length / 2;
+    // Of the corners, not of the length: between hosts that is on the underlay, where no text is in the way.
+    this.middle = this.lengths.reduce((sum, each, place) => sum + each * Math.max(0, Math.min(1, half - place)), 0)
+      / (this.length || 1);
   }
 
   /** An arc from one place to another. */

@@ -1,7 +1,7 @@
 // The backend that asks the console's server. The token comes in the address's fragment and leaves the address bar.
 
 import type { Growth, RunHead } from '@netreel/console';
-import type { Backend, Query } from './backend.js';
+import { type Backend, type Query, isOffline } from './backend.js';
 import { t } from './words.js';
 
 const TOKEN = 'netreel-token';
@@ -36,12 +36,14 @@ export const server: Backend = {
       socket = connect(`follow/${encodeURIComponent(run)}`);
       socket.onmessage = ({ data }) => {
         const news = JSON.parse(data as string) as RunHead | Growth;
+        isOffline.value = false;
         if ('nodes' in news) follower.head(news);
         else follower.growth(news);
       };
       socket.onclose = ({ code, reason }) => {
         const isRefused = code === 1008 || code === 1011;
-        follower.trouble(isRefused ? reason : t('gone'));
+        if (isRefused) follower.trouble(reason);
+        isOffline.value = !isRefused;
         if (!isRefused) retry = setTimeout(open, RECONNECT_MS);
       };
     };

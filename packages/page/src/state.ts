@@ -23,6 +23,7 @@ export type Hosts = ReadonlyMap<number, HostView>;
 /** Traffic of so long before the moment is shown: a glance. */
 export const GLANCE_NS = 500_000_000;
 const FLOWS_EVERY_MS = 120;
+const LIVE_LAG_NS = 2_000_000_000;
 
 export const runs = signal<RunList>({ live: [], runs: [] });
 export const run = signal<ShownRun | undefined>(undefined);
@@ -51,6 +52,10 @@ export const nameOf = (node: number): string => run.peek()?.nodes[node]?.name ??
 /** The selected host, or the first. */
 export const hostName = computed(() =>
   nameOf(selected.value?.node ?? run.value?.nodes.findIndex(({ kind }) => kind === 'host') ?? 0));
+
+/** Whether packets of a moment are still being re-executed. Those of a live lab always lag a little. */
+export const isAwaited = (knownUntil: number, moment: number): boolean =>
+  knownUntil < moment - (run.peek()?.isLive === true ? LIVE_LAG_NS : 0);
 
 export function showTrouble({ message }: Error): void {
   trouble.value = message;

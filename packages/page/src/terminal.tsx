@@ -1,7 +1,7 @@
 // A shell in a container of a lab that is up; at a recorded moment, lines typed on a host and what they would have
 // printed then.
 
-import { signal } from '@preact/signals';
+import { effect, signal } from '@preact/signals';
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal as Screen } from '@xterm/xterm';
 import { useEffect, useRef } from 'preact/hooks';
@@ -23,8 +23,16 @@ function LiveShell({ host, container }: { readonly host: string; readonly contai
   useEffect(() => {
     const style = getComputedStyle(place.current!);
     const colour = (name: string): string => style.getPropertyValue(`--${name}`).trim();
-    const screen = new Screen({ fontSize: 13, screenReaderMode: true, cursorBlink: true,
-      theme: { background: colour('panel'), foreground: colour('text'), cursor: colour('accent') } });
+    const screen = new Screen({ fontSize: 13, screenReaderMode: true, cursorBlink: true });
+    const stopTheme = effect(() => {
+      void isDark.value;
+      queueMicrotask(() => {
+        screen.options.theme = { background: colour('panel'), foreground: colour('text'), cursor: colour('accent'),
+          selectionBackground: colour('here') };
+      });
+    });
+    // Tab belongs to the shell, so the keyboard needs another way out.
+    screen.attachCustomKeyEventHandler(({ key, shiftKey }) => key !== 'Tab' || !shiftKey);
     const fit = new FitAddon();
     screen.loadAddon(fit);
     screen.open(place.current!);
@@ -33,6 +41,7 @@ function LiveShell({ host, container }: { readonly host: string; readonly contai
       if (page.readyState === WebSocket.OPEN) page.send(JSON.stringify(message));
     };
     page.onmessage = ({ data }) => screen.write(data as string);
+    page.onclose = ({ reason }) => screen.write(`\r\n${reason || t('ended')}`);
     // The shell is there once it has printed its prompt.
     page.addEventListener('message', () => send({ size: [screen.cols, screen.rows] }), { once: true });
     screen.onData((typed) => send({ typed }));
@@ -42,11 +51,13 @@ function LiveShell({ host, container }: { readonly host: string; readonly contai
     screen.focus();
     return () => {
       size.disconnect();
+      stopTheme();
+      page.onclose = page.onmessage = null;
       page.close();
       screen.dispose();
     };
-  }, [isDark.value]);
-  return <div class="shell" ref={place} />;
+  }, []);
+  return <div class="shell" ref={place} role="group" aria-label={`${container}. ${t('leaveShell')}`} />;
 }
 
 interface Asked extends Printed {

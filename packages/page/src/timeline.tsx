@@ -19,6 +19,8 @@ const FAULT = 19;
 const FAULT_ROWS_MOST = 2;
 const LIVE_SPAN_NS = 60e9;
 const PART_PIXELS = 3;
+/** Room for the text beside a tick. */
+const TICK_TEXT = 36;
 
 type Span = readonly [from: number, to: number];
 
@@ -69,7 +71,7 @@ function Mark({ moment, isBaseline = false }: { readonly moment: number; readonl
   const percent = 100 * (moment - from) / (to - from);
   if (percent < 0 || percent > 100) return null;
   return <div class={isBaseline ? 'mark baseline' : 'mark'} aria-hidden="true"
-    style={{ left: `calc(${SIDE}px + (100% - ${SIDE + MARGIN}px) * ${percent / 100})` }}>
+    style={{ translate: `calc(${SIDE}px + (100cqw - ${SIDE + MARGIN}px) * ${percent / 100})` }}>
     <b style={{ translate: `${percent > 94 ? -88 : -50}%` }}>{seconds(moment)}</b></div>;
 }
 
@@ -172,6 +174,7 @@ class DrawnTimeline {
       const x = this.x(tick);
       this.context.fillStyle = line;
       this.context.fillRect(x, TOP - 4, 1, height);
+      if (x > SIDE + this.width - TICK_TEXT) continue;
       write(this.context, x + 4, 9, { text: `${Number((tick / 1e9).toFixed(6))} s`, font: `11px ${FONT}`,
         colour: muted });
     }

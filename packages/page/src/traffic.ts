@@ -33,10 +33,17 @@ export class Traffic {
   /** `reason` says in words why something was lost; of many lines those of `focus` are drawn first. */
   set(flows: readonly Flow[], layout: Layout, reason: (lost: string) => string, focus?: number): void {
     const router = new Router(layout);
-    this.lines = chosen(merged(flows), focus).flatMap((line) => {
+    const lines = merged(flows);
+    // Among many hosts a reason is written once, with all that it cost.
+    const totals = new Map<string, number>();
+    for (const { lost, count } of lines) totals.set(lost, count + (totals.get(lost) ?? 0));
+    this.lines = chosen(lines, focus).flatMap((line) => {
       const path = router.path(line.from, line.to);
-      return path === undefined ? []
-        : [{ ...line, path, label: line.lost === '' ? '' : `${line.count} × ${reason(line.lost)}` }];
+      if (path === undefined) return [];
+      const count = layout.detail === 'full' ? line.count : totals.get(line.lost);
+      totals.delete(line.lost);
+      const label = line.lost === '' || count === undefined ? '' : `${count} × ${reason(line.lost)}`;
+      return [{ ...line, path, label }];
     });
   }
 
@@ -45,10 +52,11 @@ export class Traffic {
     const thick = 1 / Math.min(1, view.scale);
     for (const line of this.lines) drawLine(context, line, colours, thick, isMoving ? nowMs : undefined);
     const losses = this.lines.filter(({ lost }) => lost !== '');
-    for (const { path } of losses) cross(context, ...path.at(0.5), 5.5 * thick, colours);
+    for (const { path } of losses) cross(context, ...path.at(path.middle), 5.5 * thick, colours);
     const labels: Point[] = [];
     for (const { path, label } of losses) {
-      const [x, y] = path.at(0.5);
+      if (label === '') continue;
+      const [x, y] = path.at(path.middle);
       if (labels.some(([left, top]) => Math.abs(left - x) < 150 * thick && Math.abs(top - y) < 17 * thick)) continue;
       labels.push([x, y]);
       drawLabel(context, label, [x + 10 * thick, y], colours, thick);
@@ -136,7 +144,7 @@ function edgesOf(card: Card, container: string): { readonly left: number; readon
 
 function drawLine(context: CanvasRenderingContext2D, { path, lost, count, isBoth }: DrawnLine, colours: Colours,
   thick: number, nowMs: number | undefined): void {
-  const end = lost === '' ? 1 : 0.5;
+  const end = lost === '' ? 1 : path.middle;
   context.strokeStyle = context.fillStyle = lost === '' ? colours.accent : colours.bad;
   context.globalAlpha = lost === '' ? 0.55 : 0.9;
   context.lineWidth = Math.min(5, 1.2 + Math.log2(count) * 0.5) * thick;

@@ -37,6 +37,8 @@ const ENGLISH = {
   interrupted: 'Interrupted', aborted: 'Aborted', knownBug: 'Known bug', enough: 'Enough to reproduce it',
   noKnownBug: 'None: it also fails with all known bugs fixed.', open: 'Open', runIt: 'Run it',
   whenLikely: 'When did it become likely?', likelyHint: 'Share of random futures that fail, by when they branch off:',
+  preparing: 'Re-executing the past for this fork…', ended: 'The shell has ended.', offline: 'Disconnected',
+  leaveShell: 'Shift+Tab leaves the terminal.', reopen: 'If the lab is down, this opens its recording:',
   notInReport: 'Not in this report. Open the run with netreel console.',
 } as const;
 
@@ -74,6 +76,8 @@ const KOREAN: Readonly<Record<Word, string>> = {
   interrupted: '중단됨', aborted: '비정상 종료', knownBug: '알려진 버그', enough: '최소 재현 조건',
   noKnownBug: '없음: 알려진 버그를 모두 수정해도 실패합니다.', open: '열기', runIt: '다시 실행',
   whenLikely: '언제 가능성이 높아졌나요?', likelyHint: '분기 시점별로 실패한 무작위 실행의 비율:',
+  preparing: '포크를 위해 과거를 재현하는 중 …', ended: '셸이 종료되었습니다.', offline: '연결 끊김',
+  leaveShell: 'Shift+Tab 키로 터미널에서 나갑니다.', reopen: '랩이 종료되었다면 다음 명령으로 기록을 여세요:',
   notInReport: '이 보고서에는 없습니다. netreel console 명령으로 실행을 여세요.',
 };
 

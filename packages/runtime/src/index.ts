@@ -31,6 +31,7 @@ export type { Losses, LossCounts, LossyBus } from './bus/lossy.js';
 export { allControl, controlSubject, envelopesFor, envelopeSubject, matches } from './bus/subjects.js';
 export { threadedJournal } from './journal/thread/threaded.js';
 export type { JournalListeners, JournalPlace } from './journal/place.js';
+export { DraftReel } from './journal/file/draft.js';
 export { fileJournal, reelFile } from './journal/file/file.js';
 export type { FileJournalOptions } from './journal/file/file.js';
 export { recordedWindows } from './journal/windows.js';

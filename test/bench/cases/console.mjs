@@ -1,6 +1,7 @@
 // The console: opening a long run from its index, forking, and playing a large lab in Chromium.
 
 import { execFileSync, spawnSync } from 'node:child_process';
+import { on, once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -10,19 +11,20 @@ import { ConsoleServer } from '../../../packages/console/dist/index.js';
 import { RunIndex, createRun, folderBytes, openRun, pathsOf } from '../../../packages/lab/dist/index.js';
 import { fileJournal } from '../../../packages/runtime/dist/index.js';
 import { churnAt, churnCommits, churnLab } from '../lab/churn.mjs';
+import { measurePlaying } from '../lab/playing.mjs';
 import { measureAsync } from '../measure.mjs';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const EVENTS_A_COMMIT = 20;
 const EVENTS_A_CALL = 20_000;
-const FRAMES = 300;
+const WebSocket = createRequire(join(ROOT, 'packages/console/package.json'))('ws');
 
 const CASES = { '10,000,000 records': openLongRun, '1,000 hosts': playLargeLab, fork };
 export const variants = Object.keys(CASES);
 export const notes = {
   '10,000,000 records': 'the history of the seek bench; open: from a new server to the timeline and the last events',
-  '1,000 hosts': `${FRAMES} frames at 1440 x 900 without a GPU, while containers start, ping and lose packets`,
-  fork: 'the tour, forked into a live lab at 5 s',
+  '1,000 hosts': 'at 1440 x 900 without a GPU, while containers start, ping and lose packets; CPU: of a frame at 60 Hz',
+  fork: 'a swarm after an hour of 10 requests a second; fork: from the click until the new run can be shown',
 };
 
 const scenario = (hosts) => `name: large
@@ -36,15 +38,32 @@ steps:
   - wait: 2s
 `;
 
+const swarmScenario = (seconds) => `name: hour
+hosts: 3
+steps:
+  - host1: docker network create -d overlay --attachable front
+  - host1: docker service create -d --name web --network front --replicas 3 nginx
+  - host2: docker run -dit --name client --network front busybox
+  - wait: 2s
+  - workload: { name: visitors, from: client, to: http://web/, rate: 10/s, for: ${seconds}s }
+  - wait: ${seconds}s
+`;
+
 const netreel = ({ home }, ...words) => execFileSync(join(ROOT, 'netreel'), words,
   { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'ignore', 'inherit'] });
+
+function record(paths, text) {
+  writeFileSync(join(paths.home, 'bench.yaml'), text);
+  netreel(paths, 'run', join(paths.home, 'bench.yaml'));
+}
 
 async function withServer(paths, work) {
   const server = await ConsoleServer.start({ paths, journal: fileJournal(paths.runs), choice: {},
     address: { host: '127.0.0.1', port: 0 }, report: console.error });
   const url = new URL(server.addressFor());
-  const get = async (path) => {
-    const response = await fetch(`${url.origin}/api/${path}`, { headers: { 'x-netreel-token': url.hash.slice(1) } });
+  const get = async (path, body) => {
+    const response = await fetch(`${url.origin}/api/${path}`, { headers: { 'x-netreel-token': url.hash.slice(1) },
+      ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }) });
     if (!response.ok) throw new Error(await response.text());
     return response.json();
   };
@@ -77,36 +96,33 @@ async function openLongRun(paths, quick) {
 async function playLargeLab(paths, quick) {
   const executablePath = spawnSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).stdout.trim();
   if (executablePath === '') return { skipped: 'no chromium on the path' };
-  writeFileSync(join(paths.home, 'large.yaml'), scenario(quick ? 100 : 1_000));
-  netreel(paths, 'run', join(paths.home, 'large.yaml'));
-  const browser = await createRequire(join(ROOT, 'test/console/package.json'))('playwright-core').chromium
-    .launch({ executablePath, args: ['--disable-gpu'] });
-  return withServer(paths, async (_, url) => {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
-    page.setDefaultTimeout(240_000);
-    await page.goto(url.href);
-    await page.locator('.inspector li b').first().waitFor();
-    const session = await page.context().newCDPSession(page);
-    await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-    const busySeconds = async () =>
-      (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value;
-    await page.keyboard.press('Space');
-    const before = await busySeconds();
-    const { result: frames, wallUs } = await measureAsync(() => page.evaluate(`(async () => {
-      let frames = 0;
-      do await new Promise(requestAnimationFrame);
-      while (++frames < ${FRAMES} && document.querySelector('[aria-label=Pause]') !== null);
-      return frames;
-    })()`));
-    return { framesPerSecond: frames / wallUs * 1e6, frameCpuMs: (await busySeconds() - before) * 1000 / frames };
-  }).finally(() => browser.close());
+  record(paths, scenario(quick ? 100 : 1_000));
+  return withServer(paths, (_, url) => measurePlaying(executablePath, url.href));
 }
 
-async function fork(paths) {
-  netreel(paths, 'run', join(ROOT, 'tour.yaml'));
-  const { wallUs } = await measureAsync(() => netreel(paths, 'fork', 'last', '--at', '5s', '--live', '--detach'));
+/** A fork from the start, and forks that the console prepared: at the shown moment, and ten seconds before it. */
+async function fork(paths, quick) {
+  const seconds = quick ? 120 : 3_600;
+  record(paths, swarmScenario(seconds));
+  const cold = await measureAsync(() => netreel(paths, 'fork', 'last', '--at', `${seconds}s`, '--live', '--detach'));
   netreel(paths, 'down');
-  return { forkMs: wallUs / 1000 };
+  return withServer(paths, async (get, url) => {
+    const { runs: [{ run: name }] } = await get('runs');
+    const socket = new WebSocket(`ws://${url.host}/standby/${name}`, ['netreel', url.hash.slice(1)]);
+    await once(socket, 'open');
+    socket.send(JSON.stringify({ at: seconds * 1e9, isMoving: false }));
+    for await (const [data] of on(socket, 'message')) if (!JSON.parse(data).isBusy) break;
+    const forkAt = async (moment) => {
+      const { wallUs } = await measureAsync(async () => {
+        await get('command', { words: ['fork', name, '--at', `${moment}s`, '--live', '--detach'] });
+        await get(`runs/${(await get('lab')).run}/density`);
+      });
+      netreel(paths, 'down');
+      return wallUs / 1000;
+    };
+    return { commandMs: cold.wallUs / 1000, forkMs: await forkAt(seconds),
+      tenSecondsBackMs: await forkAt(seconds - 10) };
+  });
 }
 
 export async function run(variant, { quick }) {

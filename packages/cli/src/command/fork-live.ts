@@ -1,8 +1,8 @@
 // netreel fork RUN --at MOMENT --live: a lab that lives on from a recorded moment, with a Docker socket for each host.
 
 import type { RunFork } from '@netreel/runtime';
-import { netreelLine, findOwnLab, type LabPast, LiveService, testBed, readReplayPlan, forkMoment,
-  withRun } from '@netreel/lab';
+import { netreelLine, findOwnLab, type LabPast, LiveService, type PreparedLab, testBed, readReplayPlan,
+  forkMoment, withRun } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 import type { ForkOptions } from './fork.js';
@@ -23,10 +23,14 @@ export async function forkLive(context: CommandContext, reference: string, optio
     const fork: RunFork = { from: run, at, add: [], alone: true };
     return { plan, fork };
   });
+  await stayUp(context, await startFork(context, past, options.pace ?? '1x'));
+}
+
+/** `prepared`: the lab, if it has re-executed `past` already. */
+export function startFork({ paths, notice }: CommandContext, past: LabPast, pace: '1x' | 'max',
+  prepared?: PreparedLab): Promise<LiveService> {
   const { lab, manifest } = past.plan;
   const scenario = { ...testBed(1), name: manifest.name, lab, steps: [] };
-  await stayUp(context, await LiveService.start(context.paths, scenario, '', { mode: 'embedded',
-    pace: options.pace ?? '1x', outside: { ports: true, open: [] }, console: true,
-    apiVersion: lab.apiVersion ?? '1.41' },
-  context.notice, past));
+  return LiveService.start(paths, scenario, '', { mode: 'embedded', pace, outside: { ports: true, open: [] },
+    console: true, apiVersion: lab.apiVersion ?? '1.41' }, notice, past, prepared);
 }

@@ -21,9 +21,14 @@ export interface ForkOptions extends JournalChoice {
   readonly live?: boolean;
   readonly detach?: boolean;
   readonly pace?: '1x' | 'max';
+  /** Only a console gives it: the folder of a fork that it prepares. */
+  readonly standby?: string;
 }
 
 export async function forkCommand(context: CommandContext, reference: string, options: ForkOptions): Promise<void> {
+  if (options.standby !== undefined && process.send !== undefined) {
+    return (await import('./fork-standby.js')).forkStandby(context, reference, options.standby, options);
+  }
   if (options.live === true) return forkLive(context, reference, options);
   const { add = [], alone = false, seed } = options;
   if (seed === undefined && add.length === 0 && !alone) throw new UserError(EXIT.wrong,

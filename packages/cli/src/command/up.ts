@@ -122,7 +122,9 @@ export async function detach(context: CommandContext, words?: readonly string[])
   }, words)));
 }
 
-async function greeting({ name, hosts, run, pace, control, steps, debugger: inspector }: LabState): Promise<string> {
+/** What a lab says once it is up. */
+export async function greeting({ name, hosts, run, pace, control, steps, debugger: inspector }: LabState):
+Promise<string> {
   const names = Object.keys(hosts);
   const listed = names.length <= HOSTS_LISTED ? names.join(', ') : `${names[0]} and ${names.length - 1} more`;
   const status = await askControl(control, { do: 'status' });

@@ -32,19 +32,7 @@ export function addRuns(program: Command, context: CommandContext): void {
     .addOption(mode().default('processes'))
     .action(async (options: { mode: 'embedded' | 'processes' }) =>
       (await import('../command/tour.js')).tourCommand(context, options.mode));
-  program.command('fork').argument('<run>')
-    .description('branch a new run from a moment of a recorded one')
-    .requiredOption('--at <moment>', 'virtual time at which the runs diverge')
-    .addOption(redis())
-    .option('--seed <number>', 'use another seed from that moment on', seed)
-    .option('--add <step...>', 'add scenario steps, such as "host1: docker rm -f a" or "fault: { loss: 10% }"')
-    .option('--alone', 'run only the added steps, not the rest of the scenario')
-    .option('--live', 'continue as a live lab, with a Docker socket for each host')
-    .addOption(new Option('--pace <pace>', 'with --live: the pace, as for up').choices(['1x', 'max']))
-    .option('-d, --detach', 'with --live: run in the background; return when every host answers')
-    .option('--json', 'print the result as one JSON object on the last line')
-    .action(async (run: string, options: ForkOptions) =>
-      (await import('../command/fork.js')).forkCommand(context, run, options));
+  addFork(program, context);
   program.command('explore').argument('<file>', 'a scenario')
     .description('run a scenario under many fault schedules and shrink each failure to a minimal one')
     .option('--runs <number>', 'number of schedules to try', seed, 1000)
@@ -78,4 +66,21 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--json', 'print JSON')
     .action(async (run: string, options) =>
       (await import('../command/verify.js')).verifyCommand(context, run, options));
+}
+
+function addFork(program: Command, context: CommandContext): void {
+  program.command('fork').argument('<run>')
+    .description('branch a new run from a moment of a recorded one')
+    .requiredOption('--at <moment>', 'virtual time at which the runs diverge')
+    .addOption(redis())
+    .option('--seed <number>', 'use another seed from that moment on', seed)
+    .option('--add <step...>', 'add scenario steps, such as "host1: docker rm -f a" or "fault: { loss: 10% }"')
+    .option('--alone', 'run only the added steps, not the rest of the scenario')
+    .option('--live', 'continue as a live lab, with a Docker socket for each host')
+    .addOption(new Option('--pace <pace>', 'with --live: the pace, as for up').choices(['1x', 'max']))
+    .addOption(new Option('--standby <folder>').hideHelp())
+    .option('-d, --detach', 'with --live: run in the background; return when every host answers')
+    .option('--json', 'print the result as one JSON object on the last line')
+    .action(async (run: string, options: ForkOptions) =>
+      (await import('../command/fork.js')).forkCommand(context, run, options));
 }

@@ -12,6 +12,8 @@ export type ControlRequest =
   | { readonly do: 'status' }
   /** Answered with `LivePacketNews` as JSON. */
   | { readonly do: 'packets' }
+  /** Answered with `LabProgress` as JSON. */
+  | { readonly do: 'progress' }
   | { readonly do: 'down' }
   | { readonly do: 'reset' }
   | { readonly do: 'step'; readonly windows: number }

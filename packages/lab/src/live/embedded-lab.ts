@@ -19,31 +19,45 @@ import type { Closed, LabMaker, LiveLab } from './lab.js';
 import type { NextPorts } from './outside/free-ports.js';
 import { type LabPast, comparing, forksOf, runPast } from './past.js';
 
+/** A lab that has re-executed its past already. */
+export interface PreparedLab {
+  readonly lab: LiveLab;
+  /** Stores how its run ended, and closes the run's file. */
+  finish(outcome: Outcome | undefined): Promise<void>;
+}
+
 export class EmbeddedLabs implements LabMaker {
   private readonly journal: Journal;
   private index: BackgroundIndex | undefined;
 
-  /** `past`: what each lab begins with; none if not given. `isDebugged`: debuggers may come. */
+  /** `past`: what each lab begins with. `isDebugged`: debuggers may come. `prepared`: the first lab. */
   constructor(private readonly paths: Paths, notice: (text: string) => void, private readonly past?: LabPast,
-    private readonly isDebugged = false) {
+    private readonly isDebugged = false, private prepared?: PreparedLab) {
     this.journal = fileJournal(paths.runs, { report: notice });
   }
 
   async open(planned: Parameters<LabMaker['open']>[0], text: string): Promise<LiveLab> {
+    const lab = this.prepared?.lab ?? await this.create(planned, text);
+    this.index = new BackgroundIndex({ paths: this.paths, run: lab.manifest.run });
+    return lab;
+  }
+
+  private async create(planned: Parameters<LabMaker['open']>[0], text: string): Promise<LiveLab> {
     const { past, journal } = this;
     // What has a past has its dates.
     const lab = past?.plan.lab ?? planned.lab;
     const manifest = await createRun(journal, { name: planned.name, lab }, text, 'embedded', new Date(),
       past && forksOf(past));
     const opened = new EmbeddedLab(manifest, lab, await Recorder.open(lab, manifest.run, journal), past,
-      this.isDebugged);
+      past?.plan.cutOffs.forkedAt(past.fork.at) ?? new CutOffs(), this.isDebugged);
     await opened.begin();
-    this.index = new BackgroundIndex({ paths: this.paths, run: manifest.run });
     return opened;
   }
 
   async finish(run: string, outcome: Outcome | undefined): Promise<void> {
-    if (outcome !== undefined) await this.journal.finish(run, outcome as never);
+    if (this.prepared !== undefined) await this.prepared.finish(outcome);
+    else if (outcome !== undefined) await this.journal.finish(run, outcome as never);
+    this.prepared = undefined;
     await this.index?.finish();
   }
 
@@ -52,23 +66,22 @@ export class EmbeddedLabs implements LabMaker {
   }
 }
 
-class EmbeddedLab implements LiveLab {
+export class EmbeddedLab implements LiveLab {
   clock: () => SimTime = () => 0;
   onInput: () => void = () => undefined;
   onOutside: LiveLab['onOutside'] = () => undefined;
   private readonly operator = new LiveOperator();
   private operators: Operator = this.operator;
   private readonly desks = new Map<number, CallDesk>();
-  private readonly world: World;
+  readonly world: World;
   readonly maker: NodeMaker;
   private leaving: (readonly [node: number, news: OutsideNews])[] = [];
   private calls = 0;
 
-  constructor(readonly manifest: RunManifest, private readonly lab: LabSpec, private readonly recorder: Recorder,
-    private readonly past: LabPast | undefined, isDebugged: boolean) {
+  constructor(public manifest: RunManifest, private readonly lab: LabSpec, private readonly recorder: Recorder,
+    private readonly past: LabPast | undefined, cutOffs: CutOffs, isDebugged = false) {
     const debugging = isDebugged ? new OpenDebugging(lab, () => this.maker.nodes, () => true) : undefined;
-    const maker = this.maker = new NodeMaker({
-      nodejs: nodejsRepeating(past?.plan.cutOffs.forkedAt(past.fork.at) ?? new CutOffs(), debugging) });
+    const maker = this.maker = new NodeMaker({ nodejs: nodejsRepeating(cutOffs, debugging) });
     maker.onFailure = failureLog();
     this.world = new World(lab, { become: (machine) => maker.become(machine), 
       sink: past === undefined ? recorder.sink : comparing(past, recorder.sink) });

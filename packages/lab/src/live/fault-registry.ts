@@ -4,6 +4,7 @@ import { type FaultRule, describeFault } from '@netreel/host';
 import { type AnyRecord, type LabSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
 import type { LiveLab } from './lab.js';
+import type { LabPast } from './past.js';
 
 /** What a command wants done about faults; the book answers with what holds then. */
 export interface FaultRequest {
@@ -58,6 +59,20 @@ export class FaultRegistry {
     if (step.kind !== 'fault' || step.rules[0] === undefined) return;
     const until = step.forNs === undefined ? NEVER : from + step.forNs;
     this.entries.set(step.rules[0].id.split('/')[0]!, { rules: step.rules, from, until });
+  }
+
+  /** Keeps track of the faults that a fork inherits. */
+  notePast({ plan, fork }: LabPast): void {
+    // Every node gets every order.
+    for (const { node, at: from, body } of plan.inputs) {
+      if (node !== 0 || from >= fork.at) continue;
+      if (body.type === 'FaultLifted') this.entries.delete((body as unknown as { id: string }).id.split('/')[0]!);
+      if (body.type !== 'FaultOrdered') continue;
+      const { rule } = body as unknown as { rule: FaultRule };
+      const name = rule.id.split('/')[0]!;
+      const others = this.entries.get(name)?.rules.filter(({ id, until }) => id !== rule.id && until > from) ?? [];
+      this.entries.set(name, { rules: [...others, rule], from, until: rule.until });
+    }
   }
 
   /** What holds now. */

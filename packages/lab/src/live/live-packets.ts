@@ -23,9 +23,22 @@ function harmless(observer: TracingObserver): PacketObserver {
 /** What a console is told at each question. */
 export interface LivePacketNews {
   readonly packets: readonly Packet[];
+  /** Since then the lab has been watched without a gap. */
+  readonly knownFrom: number;
   /** Of later packets it is not known yet what became of them. */
   readonly knownUntil: number;
 }
+
+/** How far a lab has come. */
+export interface LabProgress {
+  /** Every window that begins before it is in the journal. */
+  readonly storedNs: number;
+  /** No further window begins before it: in a quiet lab time goes by without one. */
+  readonly quietNs: number;
+}
+
+export const progressOf = (lab: LiveLab): LabProgress =>
+  ({ storedNs: lab.until(), quietNs: Math.max(lab.until(), Math.min(lab.clock(), lab.dueAt())) });
 
 /** After so long a packet has arrived, or was lost. */
 const LONGEST_WAY_NS = 200_000_000;
@@ -38,24 +51,20 @@ export class LivePackets {
   private teller: PacketTeller | undefined;
   private stop: (() => void) | undefined;
   private patience: NodeJS.Timeout | undefined;
+  private knownFrom = 0;
 
-  constructor(private readonly lab: LiveLab, private readonly names: readonly string[]) {}
+  constructor(private readonly watchPackets: NonNullable<LiveLab['watchPackets']>,
+    private readonly names: readonly string[]) {}
 
-  /** What is known since the last question; undefined where packets cannot be watched. */
-  take(): LivePacketNews | undefined {
-    if (this.lab.watchPackets === undefined) return undefined;
+  /** What is known since the last question. */
+  take({ storedNs, quietNs }: LabProgress): LivePacketNews {
     clearTimeout(this.patience);
     this.patience = setTimeout(() => this.end(), PATIENCE_MS);
     this.patience.unref();
+    if (this.teller === undefined) this.knownFrom = storedNs;
     this.teller ??= this.watch();
-    // In a quiet lab time goes by without a window.
-    const { lab } = this;
-    const knownUntil = Math.max(lab.until(), Math.min(lab.clock(), lab.dueAt())) - LONGEST_WAY_NS;
-    const packets = this.teller.takeUntil(knownUntil);
-    if (packets.length <= PACKETS_MOST) return { packets, knownUntil };
-    const lost = packets.filter((packet) => packet.lost !== '').slice(-PACKETS_MOST);
-    const others = packets.filter((packet) => packet.lost === '').slice(lost.length - PACKETS_MOST);
-    return { packets: [...lost, ...others].sort((one, other) => one.at - other.at), knownUntil };
+    const knownUntil = quietNs - LONGEST_WAY_NS;
+    return { packets: abridged(this.teller.takeUntil(knownUntil)), knownFrom: this.knownFrom, knownUntil };
   }
 
   end(): void {
@@ -66,10 +75,18 @@ export class LivePackets {
 
   private watch(): PacketTeller {
     let found!: TracingObserver;
-    this.stop = this.lab.watchPackets!((names) => {
+    this.stop = this.watchPackets((names) => {
       found = new TracingObserver(names, (node) => this.names[node]!);
       return harmless(found);
     });
     return new PacketTeller(this.names, found.traces);
   }
+}
+
+function abridged(packets: readonly Packet[]): readonly Packet[] {
+  if (packets.length <= PACKETS_MOST) return packets;
+  const lost = packets.filter((packet) => packet.lost !== '').slice(-PACKETS_MOST);
+  const others = packets.filter((packet) => packet.lost === '');
+  return [...lost, ...others.slice(Math.max(0, others.length + lost.length - PACKETS_MOST))]
+    .sort((one, other) => one.at - other.at);
 }

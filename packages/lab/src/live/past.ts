@@ -2,7 +2,8 @@
 // programs then.
 
 import type { RunFork } from '@netreel/runtime';
-import { type CommitSink, type World, RecordedOperator } from '@netreel/world';
+import type { CommitSink, World } from '@netreel/world';
+import { runInputs } from '../reexecute/growing-plan.js';
 import type { ReplayPlan } from '../reexecute/recorded-inputs.js';
 import { sharedPast } from '../fork/fork.js';
 
@@ -23,13 +24,7 @@ export function comparing({ plan, fork }: LabPast, sink: CommitSink): CommitSink
   };
 }
 
-/** Runs a fresh world up to the fork; `store` is called now and then with what came of it. */
+/** Runs a world on up to the fork; `store` is called now and then with what came of it. */
 export async function runPast(world: World, { plan, fork }: LabPast, store: () => Promise<void>): Promise<void> {
-  const past = new RecordedOperator(plan.inputs.filter(({ at }) => at < fork.at), fork.at);
-  for (let windows = 1; world.until < fork.at && world.step(past, fork.at) === undefined; windows++) {
-    if (windows % WINDOWS_TOGETHER === 0) await store();
-  }
-  await store();
+  await runInputs(world, plan.inputs.filter(({ at }) => at < fork.at), fork.at, store);
 }
-
-const WINDOWS_TOGETHER = 256;

@@ -14,7 +14,7 @@ import type { Outcome } from '../record/outcome.js';
 import type { ControlAnswer, ControlRequest, LabStatus } from './control.js';
 import { serveControl } from './control-server.js';
 import { ConsoleDoor } from './console-door.js';
-import { EmbeddedLabs } from './embedded-lab.js';
+import { EmbeddedLabs, type PreparedLab } from './embedded-lab.js';
 import { FaultRegistry } from './fault-registry.js';
 import { LAB_ENDS } from './find.js';
 import { formSwarm } from './form-swarm.js';
@@ -22,7 +22,7 @@ import type { LabMaker, LiveLab } from './lab.js';
 import type { LabPast } from './past.js';
 import type { ListenAddress } from './listen-address.js';
 import { type PlayedSteps, playSteps } from './play-steps.js';
-import { LivePackets } from './live-packets.js';
+import { LivePackets, progressOf } from './live-packets.js';
 import { type OutsideOptions, meetOutside } from './outside/meet.js';
 import { withFreePorts } from './outside/free-ports.js';
 import type { Outside } from './outside/outside.js';
@@ -70,7 +70,7 @@ export class LiveService {
   private console: ConsoleDoor | undefined;
   private inspector: Inspector | undefined;
   private played: PlayedSteps | undefined;
-  private packets!: LivePackets;
+  private packets: LivePackets | undefined;
   private ended: () => void = () => undefined;
   private ending: Promise<void> | undefined;
   /** Kept when the lab is down. */
@@ -79,11 +79,11 @@ export class LiveService {
 
   private constructor(private readonly paths: Paths, private readonly scenario: Scenario,
     private readonly text: string, private readonly options: LiveOptions,
-    private readonly notice: (text: string) => void) {}
+    private readonly notice: (text: string) => void, private readonly past?: LabPast) {}
 
   static async start(paths: Paths, scenario: Scenario, text: string, options: LiveOptions,
-    notice: (text: string) => void, past?: LabPast): Promise<LiveService> {
-    const service = new LiveService(paths, scenario, text, options, notice);
+    notice: (text: string) => void, past?: LabPast, prepared?: PreparedLab): Promise<LiveService> {
+    const service = new LiveService(paths, scenario, text, options, notice, past);
     const folder = socketFolder(paths);
     const listening = service.listening(folder);
     try {
@@ -91,7 +91,8 @@ export class LiveService {
       if (inspect !== undefined) {
         service.inspector = await Inspector.open('netreel', inspect === true ? undefined : inspect);
       }
-      service.labs = options.mode === 'embedded' ? new EmbeddedLabs(paths, notice, past, inspect !== undefined)
+      service.labs = options.mode === 'embedded'
+        ? new EmbeddedLabs(paths, notice, past, inspect !== undefined, prepared)
         : await ProcessLabs.start(paths, listening, notice, (why) => service.fail(why));
       await service.begin();
       await service.listen(folder, listening);
@@ -149,8 +150,10 @@ export class LiveService {
     const spec = { epochSeconds, ...planned, isLive: true, ...this.meeting() };
     const lab = await this.labs.open({ name, lab: spec }, this.text);
     this.lab = lab;
-    this.packets = new LivePackets(lab, planned.nodes.map((node) => node.name));
+    this.packets = lab.watchPackets
+      && new LivePackets(lab.watchPackets.bind(lab), planned.nodes.map((node) => node.name));
     this.faults = new FaultRegistry(lab, planned);
+    if (this.past !== undefined) this.faults.notePast(this.past);
     // Published ports open once there is a clock for their traffic.
     const early: Parameters<LiveLab['onOutside']>[] = [];
     lab.onOutside = (...news) => { early.push(news); };
@@ -181,7 +184,7 @@ export class LiveService {
     clearTimeout(patience);
     this.finishing = false;
     this.outside?.end();
-    this.packets.end();
+    this.packets?.end();
     const realBytes = this.outside?.figures().sentBytes ?? 0;
     const { manifest } = this.lab;
     const closed = await this.lab.close();
@@ -271,10 +274,11 @@ export class LiveService {
         return { ok: true, text: JSON.stringify(status) };
       }
       case 'packets': {
-        const news = this.packets.take();
-        return news === undefined ? { ok: false, text: 'packets of a lab over processes are known once it is down' }
+        const news = this.packets?.take(progressOf(this.lab));
+        return news === undefined ? { ok: false, text: 'the packets of this lab are in other processes' }
           : { ok: true, text: JSON.stringify(news) };
       }
+      case 'progress': return { ok: true, text: JSON.stringify(progressOf(this.lab)) };
       case 'step':
         this.loop.step(request.windows);
         return { ok: true, text: '' };

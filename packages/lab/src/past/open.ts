@@ -17,14 +17,18 @@ export interface OpenedRun {
   readonly seeker: Seeker;
 }
 
-/** `netreel at` keeps its waymarks in `seek/RUN/COPY-BUILD` of the home folder. */
+/** Reads the manifest and the files of a run, and none of its commits. */
 export async function openRun(paths: Paths, journal: Journal, run: string): Promise<OpenedRun> {
   const manifest = await manifestOf(journal, run);
   const lab = manifest.lab as unknown as LabSpec;
   await bringFiles(journal, manifest);
+  return { manifest, lab, seeker: new Seeker(journal, run, lab, new Waymarks(marksFolder(paths, journal, run))) };
+}
+
+/** Waymarks and index of a run are in `seek/RUN/COPY-BUILD` of the home folder. */
+export function marksFolder(paths: Paths, journal: Journal, run: string): string {
   const copy = createHash('sha256').update(journal.copyId(run)).digest('hex').slice(0, 12);
-  const marks = new Waymarks(join(paths.seek, run, `${copy}-${buildKey()}`));
-  return { manifest, lab, seeker: new Seeker(journal, run, lab, marks) };
+  return join(paths.seek, run, `${copy}-${buildKey()}`);
 }
 
 /** A host of a run as it stood at a moment. */

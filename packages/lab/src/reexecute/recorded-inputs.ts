@@ -2,7 +2,7 @@
 // so that a long run needs memory for little more than what was typed.
 
 import { CutOffs } from '@netreel/nodejs';
-import { type Journal, type RunManifest, bringFiles, buildHash } from '@netreel/runtime';
+import { type Journal, type RunManifest, type StoredCommit, bringFiles, buildHash } from '@netreel/runtime';
 import type { AnyRecord, Commit, LabSpec, SimTime } from '@netreel/sim';
 import type { Order } from '@netreel/world';
 import { netreelLine, runWords } from '../invocation.js';
@@ -25,31 +25,46 @@ export interface ReplayPlan {
   readonly cutOffs: CutOffs;
 }
 
+/** A plan that commits are still added to. */
+export interface OpenPlan extends ReplayPlan {
+  readonly inputs: Order[];
+  readonly links: readonly string[][];
+  lastFrom: SimTime;
+  records: number;
+}
+
 /** Reads it; a fault when another version of the code recorded the run. `heard` is shown each commit. */
 export async function readReplayPlan(journal: Journal, run: string,
   heard?: (commit: Commit) => void): Promise<ReplayPlan> {
+  const plan = await emptyPlan(journal, run);
+  for await (const [node, stored] of checkedCommits(journal, run, plan.lab)) {
+    const commit = addCommit(plan, node, stored);
+    heard?.(commit);
+  }
+  return plan;
+}
+
+/** The plan of a run before its first commit. */
+export async function emptyPlan(journal: Journal, run: string): Promise<OpenPlan> {
   const manifest = await manifestOf(journal, run);
   mustBeSameCode(manifest);
   mustHavePrograms(manifest);
   await bringFiles(journal, manifest);
   const lab = manifest.lab as unknown as LabSpec;
-  const inputs: Order[] = [];
-  const links = lab.nodes.map((): string[] => []);
-  const cutOffs = new CutOffs();
-  let lastFrom = 0;
-  let records = 0;
-  for await (const [node, stored] of checkedCommits(journal, run, lab)) {
-    links[node]!.push(stored.chain);
-    if (stored.from > lastFrom) lastFrom = stored.from;
-    const commit = decodeStored(run, lab.nodes[node]!.name, stored);
-    records += commit.records.length;
-    cutOffs.learn(commit);
-    heard?.(commit);
-    for (const record of commit.records) {
-      if (record.kind === 'input') inputs.push({ node, at: record.at, body: alone(record.body) });
-    }
+  return { manifest, lab, inputs: [], links: lab.nodes.map(() => []), lastFrom: 0, records: 0, cutOffs: new CutOffs() };
+}
+
+/** Adds a node's next commit, and returns it decoded. */
+export function addCommit(plan: OpenPlan, node: number, stored: StoredCommit): Commit {
+  plan.links[node]!.push(stored.chain);
+  if (stored.from > plan.lastFrom) plan.lastFrom = stored.from;
+  const commit = decodeStored(plan.manifest.run, plan.lab.nodes[node]!.name, stored);
+  plan.records += commit.records.length;
+  plan.cutOffs.learn(commit);
+  for (const record of commit.records) {
+    if (record.kind === 'input') plan.inputs.push({ node, at: record.at, body: alone(record.body) });
   }
-  return { manifest, lab, inputs, links, lastFrom, records, cutOffs };
+  return commit;
 }
 
 /** What a real program sent lies among the bytes of its commit: all of that would stay in memory with it. */
