@@ -250,8 +250,9 @@ export class Machine {
 
   /** An input from outside, to act at `at`: not before the end of the last window. */
   admit(at: SimTime, body: AnyRecord): void {
-    assert(at >= this.ranUntil,
-      `input at ${at} reaches ${this.name} behind its window, which ended at ${this.ranUntil}`);
+    if (at < this.ranUntil) {
+      assert(false, `input at ${at} reaches ${this.name} behind its window, which ended at ${this.ranUntil}`);
+    }
     this.agenda.push(at, RANK.input, this.index, this.inputs++, this.inputHandler, body, this.index, 0);
   }
 
@@ -267,7 +268,7 @@ export class Machine {
 
   /** Lives through everything due before `until`. */
   run(until: SimTime): void {
-    assert(until >= this.ranUntil, `${this.name} ran until ${this.ranUntil} already`);
+    if (until < this.ranUntil) assert(false, `${this.name} ran until ${this.ranUntil} already`);
     inCalendarOf(this.lab, () => {
       // What nobody else contains ends with the event that it followed from.
       if (this.onFailure === undefined) this.live(until);

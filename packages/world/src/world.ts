@@ -79,9 +79,7 @@ export class World {
       planner.expects(order.node, order.at);
     }
     // Who takes part is settled before anybody runs: what is sent in a window only matters after it.
-    const nodes: number[] = [];
-    for (let node = 0; node < this.machines.length; node++) if (planner.takesPart(node, window)) nodes.push(node);
-    for (const node of nodes) this.live(node, window.from, window.until, operator);
+    for (const node of planner.participants(window)) this.live(node, window.from, window.until, operator);
     this.windows++;
     this.until = window.until;
     operator.windowEnded(window.until);

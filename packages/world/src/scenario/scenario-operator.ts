@@ -21,6 +21,8 @@ interface Running {
 /** How long `within` waits before it asks again. */
 const RETRY_NS = SECOND;
 
+const NO_ORDERS: readonly Order[] = [];
+
 const QUIET: ReadonlySet<Step['kind']> = new Set(['wait', 'phase', 'gather', 'check']);
 
 /** A background command nobody expects anything of may run for ever. */
@@ -101,11 +103,9 @@ export class ScenarioOperator implements Operator {
     // Instant steps (faults) free the way for the next one within the same window.
     while (this.nextStepAt() < until) this.startStep(this.scenario.steps[this.next]!, this.nextStepAt());
     while (this.meanwhileAt() < until) this.startMeanwhile();
-    const due = this.orders.filter((order) => order.at < until);
-    const later = this.orders.filter((order) => order.at >= until);
-    this.orders.length = 0;
-    for (const order of later) this.orders.push(order);
-    return due;
+    let due = 0;
+    while (due < this.orders.length && this.orders[due]!.at < until) due++;
+    return due === 0 ? NO_ORDERS : this.orders.splice(0, due);
   }
 
   observe(node: number, record: HistoryRecord): void {
@@ -170,6 +170,7 @@ export class ScenarioOperator implements Operator {
   /** When the oldest running step that has to end has taken too long. */
   private limitAt(): SimTime {
     let at = NEVER;
+    if (this.running.size === 0) return at;
     for (const running of this.running.values()) {
       if (mustEnd(running.step) && this.limitOf(running) < at) at = this.limitOf(running);
     }
