@@ -1,7 +1,7 @@
 // Making entries of tables, and the digests by which two hosts see at once that they know the same.
 
 import { MINUTE, type SimTime } from '@netreel/sim';
-import type { GossipTables, TableEntry, TableName, TableValues } from './tables.js';
+import { TABLE_NAMES, type GossipTables, type TableEntry, type TableName, type TableValues, isLive } from './tables.js';
 
 /** How long a tombstone keeps late entries of its key out. */
 export const TOMBSTONE_LIFE_NS = 30 * MINUTE;
@@ -38,6 +38,21 @@ export function added(digest: number, print: number): number {
 
 export function taken(digest: number, print: number): number {
   return (digest - print + PRINT_SPAN) % PRINT_SPAN;
+}
+
+/** Of the entries of a network that count: equal on hosts that know the same. */
+export function liveDigest(tables: GossipTables, network: string): number {
+  const row = tables.networks.get(network)!;
+  let isAllLive = row.unnoticed.size === 0;
+  for (const { state } of tables.members.values()) isAllLive &&= state !== 'dead';
+  if (isAllLive) return row.digest;
+  let digest = 0;
+  for (const table of TABLE_NAMES) {
+    for (const entry of row.entries[table].values()) {
+      if (isLive(tables, row, entry)) digest = added(digest, entry.print);
+    }
+  }
+  return digest;
 }
 
 /** Of who is alive and who is on which network. */

@@ -3,8 +3,8 @@
 import type { RandomStream } from '@netreel/sim';
 
 /** `count` of the items, or all of them, in a random order. */
-export function sample<T>(items: readonly T[], count: number, chance: RandomStream): readonly T[] {
-  if (items.length <= 1) return items;
+export function sample<T>(items: ArrayLike<T>, count: number, chance: RandomStream): readonly T[] {
+  if (items.length <= 1) return Array.from(items);
   const taken: T[] = [];
   // The last item moves to where one was taken. Noted, not done: three of 500 are no reason for a copy of 500.
   const places: number[] = [];

@@ -117,6 +117,11 @@ export class EntryMap extends ConvergentMap<string, TableEntry> {
   }
 }
 
+/** The entries of a table by their keys, with gaps where some were removed. Valid until the table changes. */
+export function listOf(table: ReadonlyMap<string, TableEntry>): readonly (TableEntry | undefined)[] {
+  return table instanceof EntryMap ? table.inOrder() : [...table.values()];
+}
+
 /** Tables that were kept somewhere as plain objects are what they were again. */
 export function reviveGossipTables({ networks }: GossipTables): void {
   for (const { entries } of networks.values()) {

@@ -60,6 +60,12 @@ export abstract class ConvergentMap<K extends string | number, R extends object>
     return super.values();
   }
 
+  /** All rows by their keys, with gaps: for loops over many. Valid until the table changes. */
+  inOrder(): readonly (R | undefined)[] {
+    this.arrange();
+    return this.rows;
+  }
+
   /** Takes the room of a table with the very same rows, if there is one. For tables that will rest for a while. */
   share(): void {
     if (this.room !== undefined || this.size < SHARED_FROM) return;
@@ -85,6 +91,9 @@ export abstract class ConvergentMap<K extends string | number, R extends object>
     const revived = super.revive(kept);
     this.room = undefined;
     this.ordered = 0;
+    // Tables that were written together may still share them.
+    this.rows = this.rows.slice();
+    this.slots = this.slots?.slice();
     return revived;
   }
 
@@ -96,35 +105,64 @@ export abstract class ConvergentMap<K extends string | number, R extends object>
     this.slots = this.slots?.slice();
   }
 
+  /** Rows that came since are sorted, and each finds its place by halving: the others' keys are not looked at. */
   private arrange(): void {
-    const { used, rows, ordered } = this;
-    if (ordered === used) return;
+    if (this.ordered === this.used) return;
+    if (this.size < this.used) this.compact();
+    const { used, ordered } = this;
     const keys: K[] = [];
-    for (let place = ordered; place < used; place++) if (rows[place] !== undefined) keys.push(this.keyAt(place));
+    for (let place = ordered; place < used; place++) keys.push(this.keyAt(place));
     sort(keys);
-    // One that is pushed to would have room for half as many more.
-    const merged = new Array<R | undefined>(this.size);
-    let [to, next] = [0, 0];
-    for (let place = 0; place < ordered; place++) {
-      if (rows[place] === undefined) continue;
-      const key = this.keyAt(place);
-      while (next < keys.length && keys[next]! < key) merged[to++] = this.get(keys[next++]!);
-      merged[to++] = rows[place];
+    const order: number[] = [];
+    let place = 0;
+    for (const key of keys) {
+      for (const end = this.placeFor(key, place); place < end; place++) order.push(place);
+      order.push(this.find(key));
     }
-    while (next < keys.length) merged[to++] = this.get(keys[next++]!);
-    this.take(merged);
+    while (place < ordered) order.push(place++);
+    this.reorder(order);
+    this.ordered = used;
+  }
+
+  /** The first ordered place from `from` on whose key is greater. */
+  private placeFor(key: K, from: number): number {
+    let [low, step] = [from, 1];
+    while (low + step <= this.ordered && this.keyAt(low + step - 1) < key) {
+      low += step;
+      step *= 2;
+    }
+    for (step >>= 1; step > 0; step >>= 1) {
+      if (low + step <= this.ordered && this.keyAt(low + step - 1) < key) low += step;
+    }
+    return low;
   }
 
   /** Without room for more, nor gaps. */
   private compact(): void {
-    this.take(this.rows.filter((row) => row !== undefined));
+    const order: number[] = [];
+    let ordered = 0;
+    for (let place = 0; place < this.used; place++) {
+      if (this.rows[place] === undefined) continue;
+      order.push(place);
+      if (place < this.ordered) ordered++;
+    }
+    this.reorder(order);
+    this.ordered = ordered;
   }
 
-  private take(rows: (R | undefined)[]): void {
-    this.rows = rows;
-    this.used = rows.length;
-    this.ordered = rows.length;
-    if (this.slots !== undefined) this.index();
+  /** `order`: the present place of each row. The slots follow their rows, so that no key is hashed again. */
+  private reorder(order: readonly number[]): void {
+    const { rows, slots } = this;
+    // One that is pushed to would have room for half as many more.
+    const moved = new Array<R | undefined>(order.length);
+    const numbers = new Array<number>(this.used + 1).fill(0);
+    for (let place = 0; place < order.length; place++) {
+      moved[place] = rows[order[place]!];
+      numbers[order[place]! + 1] = place + 1;
+    }
+    if (slots !== undefined) for (let slot = 0; slot < slots.length; slot++) slots[slot] = numbers[slots[slot]!]!;
+    this.rows = moved;
+    this.used = order.length;
   }
 }
 

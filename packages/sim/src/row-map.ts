@@ -91,11 +91,8 @@ export abstract class RowMap<K extends string | number, R> implements Table<K, R
     for (let place = 0; place < this.used; place++) if (this.rows[place] !== undefined) yield this.keyAt(place);
   }
 
-  *values(): MapIterator<R> {
-    for (let place = 0; place < this.used; place++) {
-      const row = this.rows[place];
-      if (row !== undefined) yield row;
-    }
+  values(): MapIterator<R> {
+    return new Rows(this as unknown as Listed<R>) as unknown as MapIterator<R>;
   }
 
   [Symbol.iterator](): MapIterator<[K, R]> {
@@ -136,7 +133,7 @@ export abstract class RowMap<K extends string | number, R> implements Table<K, R
     if (to > LISTED) this.index();
   }
 
-  private find(key: K): number {
+  protected find(key: K): number {
     const { slots } = this;
     if (slots === undefined) {
       for (let place = 0; place < this.used; place++) {
@@ -156,7 +153,7 @@ export abstract class RowMap<K extends string | number, R> implements Table<K, R
   }
 
   /** Enters all rows anew, with room for half as many more. */
-  protected index(): void {
+  private index(): void {
     const { used } = this;
     let capacity = 16;
     while (capacity * 2 < used * 3 + 3) capacity *= 2;
@@ -184,6 +181,29 @@ export abstract class RowMap<K extends string | number, R> implements Table<K, R
       gap = slot;
     }
     slots[gap] = 0;
+  }
+}
+
+interface Listed<R> {
+  readonly rows: readonly (R | undefined)[];
+  readonly used: number;
+}
+
+/** A loop over it compiles to one over the list; each step of a generator would be a call and an object. */
+class Rows<R> implements IterableIterator<R> {
+  private place = 0;
+
+  constructor(private readonly map: Listed<R>) {}
+
+  next(): IteratorResult<R> {
+    const { rows, used } = this.map;
+    let value: R | undefined;
+    while (value === undefined && this.place < used) value = rows[this.place++];
+    return { value, done: value === undefined } as IteratorResult<R>;
+  }
+
+  [Symbol.iterator](): this {
+    return this;
   }
 }
 

@@ -16,7 +16,15 @@ const BROADCAST_BYTES = 70;
 /** A member as it travels. */
 export type SentMember = { readonly node: number; readonly state: MemberState; readonly incarnation: number };
 
-type ByState = { readonly [state in MemberState]: number[] };
+/** Indexes of hosts, ascending. Each host has such a list of all others: a long one takes two bytes for each. */
+export type Nodes = readonly number[] | Uint16Array;
+
+type ByState = { readonly [state in MemberState]: Nodes };
+
+/** A typed array is dearer to make than a short list. */
+const TYPED_FROM = 256;
+/** Of the maps that hosts share, which nobody changes. */
+const sortedMembers = new WeakMap<GossipTables['members'], ByState>();
 
 /** What follows when a host comes or goes. */
 export interface MemberListCallbacks {
@@ -46,13 +54,13 @@ export class MemberList {
   }
 
   /** Other hosts in one of the states, by index. */
-  others(...states: readonly MemberState[]): readonly number[] {
+  others(...states: readonly MemberState[]): Nodes {
     const others = this.states();
-    if (states.length === 1) return others[states[0]!];
+    if (states.every((state, place) => place === 0 || others[state].length === 0)) return others[states[0]!];
     const key = states.join();
     let list = this.lists.get(key);
     if (list === undefined) {
-      this.lists.set(key, list = states.flatMap((state) => others[state]).sort((a, b) => a - b));
+      this.lists.set(key, list = states.flatMap((state) => [...others[state]]).sort((a, b) => a - b));
     }
     return list;
   }
@@ -72,11 +80,10 @@ export class MemberList {
   }
 
   /** Hosts that broadcasts go to. */
-  listeners(): readonly number[] {
-    const { alive, suspect, dead } = this.states();
-    if (dead.length === 0) return suspect.length === 0 ? alive : this.others('alive', 'suspect');
+  listeners(): Nodes {
+    if (this.states().dead.length === 0) return this.others('alive', 'suspect');
     const latest = this.host.now() - GOSSIP_TO_THE_DEAD_NS;
-    return this.others('alive', 'suspect', 'dead').filter((node) => {
+    return [...this.others('alive', 'suspect', 'dead')].filter((node) => {
       const { state, since } = this.tables.members.get(node)!;
       return state !== 'dead' || since > latest;
     });
@@ -154,10 +161,14 @@ export class MemberList {
   }
 
   private sorted(): ByState {
-    const others: ByState = { alive: [], suspect: [], dead: [], left: [] };
-    for (const { node, state } of this.tables.members.values()) if (node !== this.host.node) others[state].push(node);
-    for (const list of Object.values(others)) list.sort((a, b) => a - b);
-    return others;
+    const { members, sharesMembers } = this.tables;
+    let all = sharesMembers ? sortedMembers.get(members) : undefined;
+    if (all === undefined) {
+      all = byStateOf(members);
+      if (sharesMembers) sortedMembers.set(members, all);
+    }
+    const own = members.get(this.host.node);
+    return own === undefined ? all : { ...all, [own.state]: without(all[own.state], own.node) };
   }
 
   private refute(accused: number): void {
@@ -189,6 +200,21 @@ export class MemberList {
     this.host.cancel(suspicion.ticket);
     this.suspicions.delete(node);
   }
+}
+
+function byStateOf(members: GossipTables['members']): ByState {
+  const lists: { [state in MemberState]: number[] } = { alive: [], suspect: [], dead: [], left: [] };
+  for (const { node, state } of members.values()) lists[state].push(node);
+  const sorted = (nodes: number[]): Nodes =>
+    (nodes.length < TYPED_FROM ? nodes.sort((a, b) => a - b) : new Uint16Array(nodes).sort());
+  return { alive: sorted(lists.alive), suspect: sorted(lists.suspect), dead: sorted(lists.dead),
+    left: sorted(lists.left) };
+}
+
+function without(nodes: Nodes, node: number): Nodes {
+  if (!(nodes instanceof Uint16Array)) return nodes.filter((each) => each !== node);
+  const place = nodes.indexOf(node);
+  return nodes.slice().copyWithin(place, place + 1).subarray(0, -1);
 }
 
 function isGone({ state }: MemberRow): boolean {

@@ -3,7 +3,7 @@
 // do not answer in time doubts itself first: its health gets worse, and it waits longer before it suspects another one
 // (Dadgar and others, "Lifeguard", 2017, section IV-A).
 
-import { MILLISECOND, SECOND, type Handler, type SimTime, type Ticket } from '@netreel/sim';
+import { MILLISECOND, SECOND, type Handler, type RandomStream, type SimTime, type Ticket } from '@netreel/sim';
 import { PeriodicTimer } from '../periodic-timer.js';
 import type { GossipMessage } from '../messages.js';
 import type { GossipHost } from '../host.js';
@@ -35,6 +35,7 @@ type ProbeMessage = Extract<GossipMessage, { probe: number }>;
 export class Prober {
   private readonly timer: PeriodicTimer;
   private readonly pending = new Map<number, Probe>();
+  private order: RandomStream | undefined;
   private count = 0;
   private health = 0;
   /** The question of this host's own that is open. */
@@ -95,7 +96,7 @@ export class Prober {
     if (others.length === 0 || this.own !== undefined) return;
     // Each host once in a cycle, each cycle from another place on.
     const cycle = Math.floor(round / others.length);
-    const start = this.host.random('gossip/probe').at(cycle) % others.length;
+    const start = (this.order ??= this.host.random('gossip/probe')).at(cycle) % others.length;
     const node = others[(start + round) % others.length]!;
     const probe = this.own = this.ask(node, -1, 0);
     const member = this.tables.members.get(node)!;
@@ -129,7 +130,7 @@ export class Prober {
 
   private probeIndirectly(probe: Probe): void {
     const { host } = this;
-    const able = this.members.others('alive').filter((node) => node !== probe.node);
+    const able = [...this.members.others('alive')].filter((node) => node !== probe.node);
     const helpers = sample(able, HELPERS, host.random('gossip/helpers'));
     probe.silentHelpers = helpers.length;
     probe.hadHelpers = helpers.length > 0;

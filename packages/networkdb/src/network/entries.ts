@@ -6,7 +6,8 @@ import { Broadcasts, type Reading } from '../broadcasts.js';
 import { sizeOf, tombstone, written } from '../entry.js';
 import type { GossipHost } from '../host.js';
 import {
-  EntryMap, TABLE_NAMES, isNewer, isOn, type GossipTables, type TableEntry, type TableName, type TableValues,
+  EntryMap, TABLE_NAMES, isNewer, isOn, listOf, type Entries, type GossipTables, type TableEntry, type TableName,
+  type TableValues,
 } from '../tables.js';
 import type { Attachments } from './attachments.js';
 import { countGone, type Gone } from './gone.js';
@@ -38,6 +39,23 @@ interface Sums {
 function count(sums: Sums, entry: TableEntry, sign: 1 | -1): void {
   sums.sizeBytes += sign * sizeOf(entry);
   if (entry.value === null) countGone(sums.gone, entry, sign);
+}
+
+/** Leaves out most of a sync's entries that are known, without a lookup: both sides list a table by its keys. */
+function notIn(known: Entries, entries: readonly TableEntry[]): TableEntry[] {
+  const others: TableEntry[] = [];
+  let table: TableName | undefined;
+  let own: readonly (TableEntry | undefined)[] = [];
+  let place = 0;
+  for (const entry of entries) {
+    if (entry !== own[place]) {
+      if (entry.table !== table) [table, own, place] = [entry.table, listOf(known[entry.table]), 0];
+      while (place < own.length && own[place] !== entry && (own[place]?.key ?? '') < entry.key) place++;
+    }
+    if (entry === own[place]) place++;
+    else others.push(entry);
+  }
+  return others;
 }
 
 export class TableEntries {
@@ -89,8 +107,8 @@ export class TableEntries {
     if (!this.attachments.isOwn(network)) return;
     const known = this.tables.networks.get(network)!.entries;
     // Nearly always it is known, and by hosts of one process the very same object.
-    const believed = entries.filter((entry) => known[entry.table].get(entry.key) !== entry
-      && this.isBelieved(network, entry, bySync));
+    const believed = (bySync ? notIn(known, entries) : entries).filter((entry) =>
+      known[entry.table].get(entry.key) !== entry && this.isBelieved(network, entry, bySync));
     if (believed.length === 0) return;
     if (bySync || host.isFixed('leaves-race-entries')) return this.learn(network, believed, bySync);
     host.schedule(host.now() + RACE_NS, { fire: () => this.learn(network,

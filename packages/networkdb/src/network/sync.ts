@@ -5,7 +5,7 @@ import { SECOND, suspended, type Handler, type Json, type Operation, type Ticket
 import { SyncedPeers } from '../synced-peers.js';
 import type { GossipMessage } from '../messages.js';
 import type { GossipHost } from '../host.js';
-import { TABLE_NAMES, isOn, type GossipNetworkRow, type GossipTables, type TableEntry } from '../tables.js';
+import { TABLE_NAMES, isOn, listOf, type GossipNetworkRow, type GossipTables, type TableEntry } from '../tables.js';
 import type { Attachments, SentAttachment } from './attachments.js';
 import type { TableEntries } from './entries.js';
 import { minuteOf, readGone, sameMinutes, writeGone } from './gone.js';
@@ -220,8 +220,9 @@ export class TableSync {
 function entriesOf(row: GossipNetworkRow, sameGone: ReadonlySet<number>): readonly TableEntry[] {
   const entries: TableEntry[] = [];
   for (const table of TABLE_NAMES) {
-    for (const entry of row.entries[table].values()) {
-      if (entry.value !== null || !sameGone.has(minuteOf(entry))) entries.push(entry);
+    for (const entry of listOf(row.entries[table])) {
+      if (entry === undefined) continue;
+      if (sameGone.size === 0 || entry.value !== null || !sameGone.has(minuteOf(entry))) entries.push(entry);
     }
   }
   return entries;
