@@ -27,20 +27,20 @@ export interface LabCheck {
   see?(placed: Placed): void;
   /**
    * What is wrong now; undefined when all is well. Begins with a few words and a colon that stay the same for the same
-   * kind of trouble.
+   * kind of trouble. `events`: all watched events since it was last asked, where they are known.
    */
-  complaint(fold: LabFold, changed: ReadonlySet<number>): string | undefined;
+  complaint(fold: LabFold, changed: ReadonlySet<number>, events?: readonly Placed[]): string | undefined;
 }
 
 /** Gossip, endpoints (not what is only wished of them), addresses that managers gave, tunnel rows, and faults. */
 const WATCHED = new RegExp('^(Peer|Network|Member|Table|Tombstones|GossipCluster|Endpoint(?!Configured)' +
   '|Fdb(Added|Deleted)|Neighbour|OldNames|StoreAddress|StoreTaskRemoved|Fault(Added|Removed))');
 
-/** A check, the nodes that changed since it was last asked, and the last event that changed one. */
+/** A check, the nodes that changed since it was last asked, and the events that changed them. */
 interface Watcher {
   readonly check: LabCheck;
   readonly changed: Set<number>;
-  last?: Placed;
+  events: Placed[];
 }
 
 const UNWATCHED: readonly Watcher[] = [];
@@ -58,7 +58,7 @@ export class CheckWatch {
   private quietAt: SimTime = 0;
 
   constructor(private readonly fold: LabFold, private readonly checks: readonly LabCheck[]) {
-    this.watchers = checks.map((check) => ({ check, changed: new Set() }));
+    this.watchers = checks.map((check) => ({ check, changed: new Set(), events: [] }));
   }
 
   /** Whether `see` needs records of this type. The default ones also name the cause for checks at one moment. */
@@ -75,7 +75,7 @@ export class CheckWatch {
     for (const watcher of watchers) {
       watcher.check.see?.(placed);
       if (kind !== 'event') continue;
-      watcher.last = placed;
+      watcher.events.push(placed);
       watcher.changed.add(placed.node);
       this.hasChanged = true;
     }
@@ -90,22 +90,24 @@ export class CheckWatch {
       if (watcher.changed.size === 0) continue;
       this.ask(watcher);
       watcher.changed.clear();
+      watcher.events = [];
     }
   }
 
   /** A violated check is asked on until it holds again: that tells slow convergence from lasting damage. */
-  private ask({ check, changed, last }: Watcher): void {
+  private ask({ check, changed, events }: Watcher): void {
     const violation = this.found.get(check);
     if (violation?.recoveredAt !== undefined) return;
-    const detail = complaintOf(check, this.fold, changed);
+    const detail = complaintOf(check, this.fold, changed, events);
     const pending = this.pending.get(check);
-    const { at } = last!.record;
+    const last = events.at(-1)!;
+    const { at } = last.record;
     if (violation !== undefined) {
       if (detail === undefined && check.see === undefined) this.found.set(check, { ...violation, recoveredAt: at });
     } else if (detail === undefined) this.pending.delete(check);
     else if (pending === undefined || kindOf(pending.violation.detail) !== kindOf(detail)) {
       // One trouble may turn into another: the last is reported, as the lab had time to repair the first.
-      this.pending.set(check, { since: pending?.since ?? at, violation: { at, detail, cause: last! } });
+      this.pending.set(check, { since: pending?.since ?? at, violation: { at, detail, cause: last } });
     }
   }
 
@@ -153,9 +155,10 @@ export class CheckWatch {
 }
 
 /** What a check complains of. One that throws has told nothing of the lab: that is its complaint, and others go on. */
-export function complaintOf(check: LabCheck, fold: LabFold, changed: ReadonlySet<number>): string | undefined {
+export function complaintOf(check: LabCheck, fold: LabFold, changed: ReadonlySet<number>, events?: readonly Placed[]):
+string | undefined {
   try {
-    return check.complaint(fold, changed);
+    return check.complaint(fold, changed, events);
   } catch (error) {
     return `the check broke off: ${error instanceof Error ? error.message : String(error)}`;
   }

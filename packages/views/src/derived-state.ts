@@ -5,53 +5,48 @@ import { type HostTables, balancerSandboxOf, sandboxOf } from '@netreel/host';
 import { derivedRows, isLive, isOn } from '@netreel/networkdb';
 import { formatIpv4, formatMac } from '@netreel/wire';
 import type { LabCheck } from './check-watch.js';
-import type { LabFold } from './lab-fold.js';
-import { NodeMemo } from './node-memo.js';
-import { hasTunnelRows } from './tunnel-rows.js';
-
-type Host = ReturnType<LabFold['hosts']>[number];
-
-/** An endpoint of a container that runs and may be found. */
-interface Running {
-  readonly id: string;
-  readonly network: string;
-  readonly address: number;
-  readonly name: string;
-}
+import { KnownNames } from './checks/known-names.js';
+import type { FoldedHost as Host } from './lab-fold.js';
+import { type Look, NetworkNotes, NodeMemo, writtenSince } from './node-memo.js';
+import { TunnelRows } from './tunnel-rows.js';
 
 /** DNS, balancers and tunnels of every host follow from what it knows, and what it knows is what runs. */
 export function derivedState(withinNs: number): LabCheck {
-  let hosts: readonly Host[] = [];
-  const hostOf = (node: number): Host => hosts.find((host) => host.node === node)!;
-  const derived = new NodeMemo((node) => wrongDerived(hostOf(node)));
-  const tunnels = new NodeMemo((node) => tunnelIds(hostOf(node)));
-  const names = new NodeMemo((node) => wrongNames(hostOf(node), hosts, running));
-  const running = new Map<number, readonly Running[]>();
+  const hosts = new Map<number, Host>();
+  const hostOf = (node: number): Host | undefined => hosts.get(node);
+  const rows = new TunnelRows();
+  const withoutBackends = new NetworkNotes<true>();
+  const known = new KnownNames();
+  const derived = new NodeMemo((node, look) => firstComplaint(hostOf(node)!, (host, network) =>
+    wrongTunnel(look, host, network, rows) ?? wrongBackends(look, host, network, withoutBackends)
+      ?? oldNames(host, network)));
+  const tunnels = new NodeMemo((node) => tunnelIds(hostOf(node)!));
+  const names = new NodeMemo((node, look) => firstComplaint(hostOf(node)!, (host, network) =>
+    known.complaint(look, host, network, hostOf)));
   let told: string | undefined;
-  const complaint = (fold: LabFold, changed: ReadonlySet<number>): string | undefined => {
-    hosts = fold.hosts();
+  const complaint: LabCheck['complaint'] = (fold, changed, events) => {
+    const all = fold.hosts();
+    const toRead = hosts.size === 0 ? all : all.filter(({ node }) => changed.has(node));
     // Managers that are no hosts change their tables for every address that they give.
-    if (running.size > 0 && !hosts.some(({ node }) => changed.has(node))) return told;
-    for (const memo of [derived, tunnels, names]) memo.changed(changed);
-    for (const host of hosts) {
-      if (running.has(host.node) && !changed.has(host.node)) continue;
-      const now = runningOn(host);
-      // What runs concerns every host; most changes of tables leave that as it is.
-      if (!areSame(now, running.get(host.node))) names.changed(new Set(fold.nodes.keys()));
-      running.set(host.node, now);
-    }
-    for (const { node } of hosts) {
+    if (toRead.length === 0) return told;
+    if (hosts.get(all[0]!.node) !== all[0]) for (const host of all) hosts.set(host.node, host);
+    derived.changed(changed, events);
+    tunnels.changed(changed);
+    names.changed(changed, events);
+    // What runs concerns every host; most changes of tables leave that as it is.
+    if (toRead.filter((host) => known.read(host)).length > 0) names.changed(hosts.keys(), []);
+    for (const { node } of all) {
       const wrong = derived.of(node) ?? names.of(node);
       if (wrong !== undefined) return told = wrong;
     }
-    return told = twoTunnels(hosts, (node) => tunnels.of(node));
+    return told = twoTunnels(all, (node) => tunnels.of(node));
   };
   return { name: 'derived-state', withinNs, complaint };
 }
 
-function wrongDerived(host: Host): string | undefined {
+function firstComplaint(host: Host, about: (host: Host, network: string) => string | undefined): string | undefined {
   for (const network of networksOf(host)) {
-    const wrong = wrongTunnel(host, network) ?? wrongBackends(host, network) ?? oldNames(host, network);
+    const wrong = about(host, network);
     if (wrong !== undefined) return wrong;
   }
   return undefined;
@@ -66,10 +61,10 @@ function tunnelOf({ kernel }: HostTables, network: string) {
     .find((link) => link.kind === 'vxlan');
 }
 
-function wrongTunnel({ node, name, tables }: Host, network: string): string | undefined {
+function wrongTunnel(look: Look, { node, name, tables }: Host, network: string, rows: TunnelRows): string | undefined {
   const device = tunnelOf(tables, network);
   if (device === undefined) return `missing tunnel: ${name} is on network ${network}`;
-  if (hasTunnelRows(tables.gossip, network, node, device)) return undefined;
+  if (rows.areExact(look, tables.gossip, network, device)) return undefined;
   const wanted = derivedRows(tables.gossip, network, node);
   const where = `on ${name} for network ${network}`;
   const ends = new Map(wanted.forwarding.map(({ mac, remote }) => [mac, remote]));
@@ -111,7 +106,8 @@ function twoTunnels(hosts: readonly Host[], idsOf: (node: number) => ReadonlyMap
 }
 
 /** The real servers of a network's balancer are the tasks that the host knows of; those about to stop get nothing. */
-function wrongBackends({ name, tables }: Host, network: string): string | undefined {
+function wrongBackends(look: Look, { name, tables }: Host, network: string, withoutBackends: NetworkNotes<true>):
+string | undefined {
   const { kernel, engine, gossip } = tables;
   const isMesh = engine.networks.get(network)?.ingress === true;
   const namespace = balancerSandboxOf({ id: network, ingress: isMesh });
@@ -119,10 +115,13 @@ function wrongBackends({ name, tables }: Host, network: string): string | undefi
   const where = `on ${name} for network ${network}`;
   const row = gossip.networks.get(network)!;
   const wanted = new Map<number, boolean>();
-  for (const entry of row.entries.endpoint_table.values()) {
+  const hasNone = withoutBackends.before(look, row) === true
+    && writtenSince(look, network, 'endpoint_table').every(({ value }) => value === null || value.vip === 0);
+  for (const entry of hasNone ? [] : row.entries.endpoint_table.values()) {
     if (entry.value === null || entry.value.vip === 0 || entry.value['service'] === '') continue;
     if (isLive(gossip, row, entry)) wanted.set(entry.value.address, entry.value['disabled'] === true);
   }
+  if (wanted.size === 0) withoutBackends.keep(look, row, true);
   const missing = new Set(wanted.keys());
   for (const { servers } of kernel.balancers.get(namespace)?.services.values() ?? []) {
     for (const { address, weight } of servers) {
@@ -140,62 +139,4 @@ function wrongBackends({ name, tables }: Host, network: string): string | undefi
 function oldNames({ name, tables }: Host, network: string): string | undefined {
   const [old] = tables.oldNames.get(network) ?? [];
   return old && `old name: ${name} answers that ${old.name} is ${formatIpv4(old.address)} on network ${network}`;
-}
-
-function runningOn({ tables: { engine, gossip } }: Host): readonly Running[] {
-  const running: Running[] = [];
-  for (const { id, address, container, network } of engine.endpoints.values()) {
-    const row = engine.containers.get(container);
-    if (row?.status !== 'running' || row.binding === 'waiting' || !gossip.networks.has(network)) continue;
-    running.push({ id, network, address, name: row.name });
-  }
-  return running;
-}
-
-function areSame(now: readonly Running[], before: readonly Running[] | undefined): boolean {
-  return now.length === before?.length
-    && now.every(({ id, address }, place) => id === before[place]!.id && address === before[place]!.address);
-}
-
-/** A host answers for the endpoints that run, wherever they do. */
-function wrongNames(host: Host, hosts: readonly Host[], running: ReadonlyMap<number, readonly Running[]>):
-string | undefined {
-  const { gossip } = host.tables;
-  for (const network of networksOf(host)) {
-    const row = gossip.networks.get(network)!;
-    const records = row.entries.endpoint_table;
-    const where = `on ${host.name} for network ${network}`;
-    let found = 0;
-    for (const { node, name: home } of hosts) {
-      for (const { id, address, name, network: on } of running.get(node)!) {
-        if (on !== network) continue;
-        const known = records.get(id);
-        if (known === undefined || !isLive(gossip, row, known)) {
-          return `missing name: ${where} of ${name}, which runs on ${home}`;
-        }
-        if (known.value!.address !== address || known.node !== node) {
-          return `wrong name: ${where} of ${name} on ${home}`;
-        }
-        found++;
-      }
-    }
-    for (const known of records.values()) if (isLive(gossip, row, known)) found--;
-    const phantom = found < 0 ? phantomName(host, network, hosts, running) : undefined;
-    if (phantom !== undefined) return `phantom name: ${where} ${phantom}`;
-  }
-  return undefined;
-}
-
-/** A name of what is on no host; one that does not run just now may have it. */
-function phantomName({ tables }: Host, network: string, hosts: readonly Host[],
-  running: ReadonlyMap<number, readonly Running[]>): string | undefined {
-  const row = tables.gossip.networks.get(network)!;
-  for (const entry of row.entries.endpoint_table.values()) {
-    // Nearly always it is where it is said to be.
-    if (hosts.find(({ node }) => node === entry.node)?.tables.engine.endpoints.has(entry.key) === true) continue;
-    if (!isLive(tables.gossip, row, entry)) continue;
-    if ([...running.values()].some((each) => each.some(({ id }) => id === entry.key))) continue;
-    return `${entry.value!.name} at ${formatIpv4(entry.value!.address)}`;
-  }
-  return undefined;
 }

@@ -1,14 +1,14 @@
 // Checks that hold over a whole lab at every moment, computed from recorded histories alone.
 
-import { TABLE_NAMES, derivedRows, hasFailed, isLive, isOn, type GossipTables, type TableEntry,
+import { TABLE_NAMES, derivedRows, hasFailed, isLive, isOn, liveDigest, type GossipTables, type TableEntry,
   type TableName } from '@netreel/networkdb';
 import { type HostTables, sandboxOf } from '@netreel/host';
 import { type LabSpec, formatTime } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
 import type { LabCheck, Violation } from './check-watch.js';
 import type { LabFold, NodeTables } from './lab-fold.js';
-import { NodeMemo } from './node-memo.js';
-import { hasTunnelRows } from './tunnel-rows.js';
+import { type Look, NodeMemo } from './node-memo.js';
+import { TunnelRows } from './tunnel-rows.js';
 
 /**
  * All hosts on an overlay know the same endpoints, and each one's tunnel device has the rows that follow from what it
@@ -19,18 +19,19 @@ export function tablesAgree(withinNs: number): LabCheck {
   // Only the first complaint of a row of them is told: what is said later need not be worked out anew.
   let told: string | undefined;
   const prints = new NodeMemo((node) => printsOf(hostTables(asked!, node).gossip, node));
-  const tunnels = new NodeMemo((node) => wrongTunnelRows(asked!, node));
+  const rows = new TunnelRows();
+  const tunnels = new NodeMemo((_, look) => wrongTunnelRows(asked!, look, rows));
   return {
     name: 'tables-agree',
     withinNs,
-    complaint: (fold, changed) => {
+    complaint: (fold, changed, events) => {
       const hosts = fold.hosts().map(({ node }) => node);
       // Managers that are no hosts change their tables for every address that they give.
       if (asked === fold && !hosts.some((node) => changed.has(node))) return told;
       asked = fold;
       prints.changed(changed);
-      tunnels.changed(changed);
-      if (!printsAgree(hosts.map((node) => prints.of(node)))) return told ??= disagreement(fold);
+      tunnels.changed(changed, events);
+      if (!printsAgree(hosts.map((node) => prints.of(node)))) return told ??= disagreement(fold, prints);
       told = undefined;
       for (const node of hosts) told ??= tunnels.of(node);
       return told;
@@ -44,15 +45,7 @@ function hostTables(fold: LabFold, node: number): HostTables {
 
 /** A number for what a host knows of each network that it is on: equal where the entries are. */
 function printsOf(tables: GossipTables, node: number): ReadonlyMap<string, number> {
-  return new Map(membershipsOf(tables, node).map((network) => {
-    const row = tables.networks.get(network)!;
-    let print = 0;
-    // A sum does not depend on the order.
-    for (const table of TABLE_NAMES) {
-      for (const entry of row.entries[table].values()) if (isLive(tables, row, entry)) print += entry.print;
-    }
-    return [network, print];
-  }));
+  return new Map(membershipsOf(tables, node).map((network) => [network, liveDigest(tables, network)]));
 }
 
 function printsAgree(hosts: readonly ReadonlyMap<string, number>[]): boolean {
@@ -66,13 +59,14 @@ function printsAgree(hosts: readonly ReadonlyMap<string, number>[]): boolean {
   return true;
 }
 
-function disagreement(fold: LabFold): string | undefined {
-  const first = new Map<string, { readonly name: string; readonly tables: GossipTables }>();
+function disagreement(fold: LabFold, prints: NodeMemo<ReadonlyMap<string, number>>): string | undefined {
+  const first = new Map<string, { readonly name: string; readonly tables: GossipTables; readonly print: number }>();
   for (const { node, name, tables } of fold.hosts()) {
     for (const network of membershipsOf(tables.gossip, node)) {
       const other = first.get(network);
-      if (other === undefined) first.set(network, { name, tables: tables.gossip });
-      else {
+      const print = prints.of(node).get(network)!;
+      if (other === undefined) first.set(network, { name, tables: tables.gossip, print });
+      else if (other.print !== print) {
         for (const table of TABLE_NAMES) {
           const more = [...onlyIn(table, other.tables, tables.gossip, network, other.name),
             ...onlyIn(table, tables.gossip, other.tables, network, name)];
@@ -92,9 +86,9 @@ function* onlyIn(table: TableName, tables: GossipTables, others: GossipTables, n
   name: string): Generator<string> {
   const row = tables.networks.get(network)!;
   const other = others.networks.get(network)!;
-  for (const [key, entry] of row.entries[table] as ReadonlyMap<string, TableEntry>) {
+  for (const entry of (row.entries[table] as ReadonlyMap<string, TableEntry>).values()) {
     if (!isLive(tables, row, entry)) continue;
-    const known = other.entries[table].get(key);
+    const known = other.entries[table].get(entry.key);
     if (known !== undefined && known.print === entry.print && isLive(others, other, known)) continue;
     const value = entry.value!;
     yield `${name} knows ${'vtep' in value ? `${formatIpv4(value.address)} behind ${formatIpv4(value.vtep as number)}`
@@ -102,7 +96,8 @@ function* onlyIn(table: TableName, tables: GossipTables, others: GossipTables, n
   }
 }
 
-function wrongTunnelRows(fold: LabFold, node: number): string | undefined {
+function wrongTunnelRows(fold: LabFold, look: Look, quick: TunnelRows): string | undefined {
+  const { node } = look;
   const { name } = fold.lab.nodes[node]!;
   const tables = hostTables(fold, node);
   for (const network of membershipsOf(tables.gossip, node)) {
@@ -110,7 +105,7 @@ function wrongTunnelRows(fold: LabFold, node: number): string | undefined {
     const device = namespace?.links.map((link) => tables.kernel.links.get(link)!)
       .find((link) => link.kind === 'vxlan');
     if (device === undefined) return `no tunnel device: ${name} is on network ${network}`;
-    if (hasTunnelRows(tables.gossip, network, node, device)) continue;
+    if (quick.areExact(look, tables.gossip, network, device)) continue;
     const wanted = derivedRows(tables.gossip, network, node);
     const rows = [...device.base.remotes.values()].reduce((sum, ends) => sum + ends.length, 0);
     if (rows !== wanted.forwarding.length
