@@ -29,10 +29,13 @@ export function nodeLabelOf(key: string): string | undefined {
 
 /** Whether a node meets all of them. No node meets one that swarm does not understand. */
 export function meetsAll(node: SwarmNodeRow, constraints: readonly string[]): boolean {
-  return constraints.every((text) => {
-    const constraint = parseConstraint(text);
-    return constraint !== undefined && meets(node, constraint);
-  });
+  return meeting(constraints)(node);
+}
+
+/** The same for many nodes: the constraints are read once. */
+export function meeting(constraints: readonly string[]): (node: SwarmNodeRow) => boolean {
+  const parsed = constraints.map(parseConstraint);
+  return (node) => parsed.every((constraint) => constraint !== undefined && meets(node, constraint));
 }
 
 function meets(node: SwarmNodeRow, { key, isEqual, value }: Constraint): boolean {

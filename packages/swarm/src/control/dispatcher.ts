@@ -280,7 +280,7 @@ export class Dispatcher implements LeaderController {
       [id, textAt(this.host.tables.secrets.get(id)?.spec ?? {}, 'Data')]);
     const templated = wanted.flatMap(([id]) =>
       (this.host.tables.secrets.get(id)?.spec['Templating'] === undefined ? [] : [id]));
-    const asks = templated.length > 0 || JSON.stringify(task.spec).includes('.Service.Labels');
+    const asks = templated.length > 0 || namesServiceLabels(task.spec);
     const labels = asks ? service?.spec['Labels'] : undefined;
     const serviceName = service?.name ?? '';
     const endpoint = service?.endpoint ?? { mode: 'dnsrr', addresses: [], ports: [] };
@@ -310,6 +310,15 @@ export class Dispatcher implements LeaderController {
     session.resend = undefined;
     this.assign(session);
   }
+}
+
+/** By template, which the tasks of a service share. */
+const namingLabels = new WeakMap<TaskRow['spec'], boolean>();
+
+function namesServiceLabels(spec: TaskRow['spec']): boolean {
+  let isNaming = namingLabels.get(spec);
+  if (isNaming === undefined) namingLabels.set(spec, isNaming = JSON.stringify(spec).includes('.Service.Labels'));
+  return isNaming;
 }
 
 /** An agent is told of a task once it has a node, until nothing of it is left. */

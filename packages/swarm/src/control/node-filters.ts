@@ -1,8 +1,10 @@
 // What keeps a task off a node, in the order in which swarmkit's scheduler looks, and how it says so.
 
+import { derivedFromNodes } from '../store/derived.js';
 import { listAt, placementOf, reservationOf, tableAt, textAt, type Placement } from '../store/service/spec.js';
 import type { JsonTable, SwarmNodeRow, TaskRow } from '../store/swarm-objects.js';
-import { meetsAll } from './constraint.js';
+import type { StoreTables } from '../store/tables.js';
+import { meeting } from './constraint.js';
 import { hostPortsOf, type NodeLoad } from './node-loads.js';
 
 export type Filter = 'ready' | 'resources' | 'plugins' | 'constraints' | 'platforms' | 'ports' | 'replicas';
@@ -18,12 +20,15 @@ export interface Requirements {
   readonly eligible: ReadonlySet<SwarmNodeRow>;
 }
 
-/** `known`: eligible nodes by constraints, which many services have in common. */
-export function requirementsOf(task: TaskRow, nodes: Iterable<SwarmNodeRow>,
-  known = new Map<string, ReadonlySet<SwarmNodeRow>>()): Requirements {
+/** Sets of eligible nodes that are kept: many services have their constraints in common. */
+const CONSTRAINTS_KEPT = 4096;
+
+export function requirementsOf(task: TaskRow, tables: StoreTables): Requirements {
   const placement = placementOf(task.spec);
   const key = JSON.stringify(placement.constraints);
-  const eligible = known.get(key) ?? new Set([...nodes].filter((node) => meetsAll(node, placement.constraints)));
+  const known = derivedFromNodes(tables).eligible;
+  const eligible = known.get(key) ?? new Set([...tables.nodes.values()].filter(meeting(placement.constraints)));
+  if (known.size >= CONSTRAINTS_KEPT) known.clear();
   known.set(key, eligible);
   return { placement, reserved: reservationOf(task.spec), hostPorts: hostPortsOf(task), eligible,
     hasPlugins: hasPlugins(task.spec), hasPlatform: hasPlatform(task.spec) };

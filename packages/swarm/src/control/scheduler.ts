@@ -50,14 +50,13 @@ export class Scheduler implements LeaderController {
     const planned = this.loads.plan();
     // Tasks of one service have one template, and need the same.
     const requirements = new Map<TaskRow['spec'], Requirements>();
-    const eligible = new Map<string, Requirements['eligible']>();
     for (const id of this.waiting) {
       const task = tables.tasks.get(id);
       if (task === undefined || !isUnassigned(task)) {
         this.waiting.delete(id);
         continue;
       }
-      const required = requirements.get(task.spec) ?? requirementsOf(task, tables.nodes.values(), eligible);
+      const required = requirements.get(task.spec) ?? requirementsOf(task, tables);
       requirements.set(task.spec, required);
       // A task of a global service belongs to its node.
       const isPreassigned = task.node !== '';

@@ -3,6 +3,7 @@
 import { unreachable, type RecordOf } from '@netreel/sim';
 import { inSubnet } from '@netreel/wire';
 import { networkEvents, type StoreEvent } from '../events.js';
+import { forgetDerived } from './derived.js';
 import type { OverlayNetworkSpec, SubnetSpec } from './objects.js';
 import { poolOf } from './pool.js';
 import { evolveSwarm } from './swarm-evolve.js';
@@ -13,6 +14,7 @@ import { TakenAddresses, heldBy, type HeldAddress, type StoreTables } from './ta
 export const ANSWERS_KEPT = 256;
 
 export function evolveStore(tables: StoreTables, event: StoreEvent): void {
+  forgetDerived(tables, event.type);
   tables.version++;
   if (Object.hasOwn(networkEvents, event.type)) evolveNetworks(tables, event as NetworkEvent);
   else evolveSwarm(tables, event as SwarmEvent);

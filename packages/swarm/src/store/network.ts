@@ -5,6 +5,7 @@ import { inSubnet, parseCidr, parseIpv4 } from '@netreel/wire';
 import type { StoreEvent } from '../events.js';
 import { allocate, occupancyOf, type Allocation } from './allocate.js';
 import type { Decision, DecisionContext } from './decide.js';
+import { derivedFromNetworks } from './derived.js';
 import { swarmId } from './identity.js';
 import { networksOf, portsOf } from './service/spec.js';
 import type { OverlayNetwork, OverlayNetworkSpec, StoreRefusal } from './objects.js';
@@ -69,8 +70,8 @@ export function removeNetwork(tables: StoreTables, idOrName: string): Decision {
 }
 
 /** All networks as hosts see them, in the order of their creation. */
-export function overlayNetworks(tables: StoreTables): OverlayNetwork[] {
-  return [...tables.networks.values()].map(shown);
+export function overlayNetworks(tables: StoreTables): readonly OverlayNetwork[] {
+  return derivedFromNetworks(tables).listed ??= [...tables.networks.values()].map(shown);
 }
 
 export function listNetworks(tables: StoreTables): Decision {

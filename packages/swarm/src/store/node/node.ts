@@ -3,7 +3,8 @@
 import type { Json } from '@netreel/sim';
 import type { StoreEvent } from '../../events.js';
 import { digestOf } from '../cluster/identity.js';
-import type { Decision, DecisionContext } from '../decide.js';
+import type { Decision, DecisionContext, RaftStatus } from '../decide.js';
+import { derivedFromNodes } from '../derived.js';
 import { swarmId } from '../identity.js';
 import type { StoreBodies, StoreRefusal } from '../objects.js';
 import { grpcRefusal, refusal } from '../refusal.js';
@@ -53,12 +54,20 @@ export type ListedNode = SwarmNodeRow & {
 };
 
 export function listNodes(tables: StoreTables, { raftStatus }: DecisionContext): Decision {
-  const listed = [...tables.nodes.values()].map((row): ListedNode => {
+  const derived = derivedFromNodes(tables);
+  const managers = JSON.stringify(raftStatus);
+  if (derived.listed?.managers !== managers) {
+    derived.listed = { managers, rows: listedNodes(tables, raftStatus) as unknown as Json };
+  }
+  return { events: [], answer: { ok: true, value: derived.listed.rows } };
+}
+
+function listedNodes(tables: StoreTables, raftStatus: RaftStatus): readonly ListedNode[] {
+  return [...tables.nodes.values()].map((row): ListedNode => {
     const votes = raftStatus.voters.includes(row.index) && nodeAt(tables, row.index) === row;
     return { ...row, managing: votes ? { leader: raftStatus.leader === row.index,
       reachable: !raftStatus.unreachable.includes(row.index) } : null };
   });
-  return { events: [], answer: { ok: true, value: listed as unknown as Json } };
 }
 
 /** A new role takes effect once the member list of the managers follows it. */
@@ -111,7 +120,6 @@ export function managingNodes(tables: StoreTables): readonly SwarmNodeRow[] {
 
 /** The node of the lab by its index; undefined when it is in the cluster no more. One that came back has a new row. */
 export function nodeAt(tables: StoreTables, index: number): SwarmNodeRow | undefined {
-  let found: SwarmNodeRow | undefined;
-  for (const row of tables.nodes.values()) if (row.index === index) found = row;
-  return found;
+  return (derivedFromNodes(tables).byIndex ??= new Map(Array.from(tables.nodes.values(), (row) => [row.index, row])))
+    .get(index);
 }

@@ -16,7 +16,9 @@ export function reportTasks(tables: StoreTables, body: StoreBodies['ReportTasks'
     if (row === undefined || node === undefined || row.node !== node.id || isBefore(status.state, row.status.state)) {
       continue;
     }
-    if (JSON.stringify(status) !== JSON.stringify(row.status)) events.push(statusEvent(task, status));
+    if (status.state !== row.status.state || JSON.stringify(status) !== JSON.stringify(row.status)) {
+      events.push(statusEvent(task, status));
+    }
   }
   return { events, answer: { ok: true, value: null } };
 }
