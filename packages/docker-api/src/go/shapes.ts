@@ -233,8 +233,8 @@ interface Misfit {
 
 function find(value: Json | undefined, given: string, struct: string, path: string): Misfit | undefined {
   if (value === null || value === undefined) return undefined;
-  const type = given.replace(/^\*/, '');
-  const named = /^([\w.]+)=(.+)$/.exec(type);
+  const type = given.startsWith('*') ? given.slice(1) : given;
+  const named = type.includes('=') ? /^([\w.]+)=(.+)$/.exec(type) : null;
   if (named !== null) {
     const found = find(value, named[2]!, struct, path);
     return found?.path === path ? { ...found, type: named[1]! } : found;

@@ -31,6 +31,7 @@ export function eachOf(list: Json | undefined, change: (row: JsonObject) => Json
 
 /** A document without some members. */
 export function omit(document: JsonObject, names: readonly string[]): JsonObject {
+  if (!names.some((name) => Object.hasOwn(document, name))) return document;
   return Object.fromEntries(Object.entries(document).filter(([name]) => !names.includes(name)));
 }
 

@@ -84,7 +84,8 @@ export class Container implements ContainerFields {
   set output(output: Facts['output']) { (this.whole ?? this.wake()).output = output; }
   get outputEnds(): Facts['outputEnds'] { return (this.whole ?? this.unpacked()).outputEnds; }
   set outputEnds(outputEnds: Facts['outputEnds']) { (this.whole ?? this.wake()).outputEnds = outputEnds; }
-  get health(): Facts['health'] { return (this.whole ?? this.unpacked()).health; }
+  /** One that has it is never packed. */
+  get health(): Facts['health'] { return this.whole?.health; }
   set health(health: Facts['health']) { (this.whole ?? this.wake()).health = health; }
 
   /** It runs, and most run on for long; or it has ended, and nobody will start it again. */
@@ -106,7 +107,11 @@ export class Container implements ContainerFields {
       patterns.set(host, pattern);
     }
     this.packed = pattern.packed(whole, names);
-    if (this.packed !== undefined) this.whole = undefined;
+    if (this.packed === undefined) return;
+    this.whole = undefined;
+    // Its start reads on.
+    read = this;
+    facts = whole;
   }
 
   /** What `kept` was before it was written and read back as a plain object. */
