@@ -58,7 +58,7 @@ it('a life has one schedule where something comes behind the wait, or is asked i
 
 it('lives become longer as less fails', () => {
   const length = new SeriesLength();
-  for (const [schedules, wasCutShort, count] of [[20, false, 8], [6, true, 6], [1, true, 1]] as const) {
+  for (const [schedules, wasCutShort, count] of [[50, false, 24], [6, true, 6], [1, true, 1]] as const) {
     length.saw(schedules, wasCutShort);
     length.adapt();
     expect(length.count).toBe(count);

@@ -78,9 +78,11 @@ export class Series {
       const repaired = this.isPossible ? repairs(drawn, cluster).map((step) => pinned(step, repairedAt)) : [];
       all.push(...repaired);
       const alone = this.trial(bugs, own, 1);
-      const isAlone = all.length === own.length;
-      schedules.push({ seed, plan, drawn: drawn.length, alone,
-        together: isAlone ? undefined : this.trial(bugs, all, schedules.length + 1) });
+      const [steps, count] = [all.length, schedules.length + 1];
+      const together = (): Trial | undefined =>
+        (steps === own.length ? undefined : this.trial(bugs, all.slice(0, steps), count));
+      // Made when asked for, which is only of the last one, or of one that failed.
+      schedules.push({ seed, plan, drawn: drawn.length, alone, get together() { return together(); } });
       stretches.push({ until, running: cluster.containers.map(({ host, name }) => [host, name]) });
     }
     const { alone, together = alone } = schedules.at(-1)!;
@@ -121,4 +123,4 @@ export class SeriesLength {
 }
 
 /** From there on the start is a small part of a life. */
-const MOST = 8;
+const MOST = 24;

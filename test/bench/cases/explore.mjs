@@ -21,7 +21,7 @@ export const variants = [SEARCH, FIXED, SERVICES, EXPRESS, WAIT];
 export const notes = {
   [SEARCH]: '5 hosts, 50 containers, 60 s of virtual time, each run with other faults and operations; three checks '
     + 'after every change; setting up included',
-  [FIXED]: 'the same without known bugs, so that up to eight schedules share a lab',
+  [FIXED]: 'the same without known bugs, so that up to 24 schedules share a lab',
   [SERVICES]: 'examples/shop: three services of Node.js, a PostgreSQL and a customer on three hosts, each run with '
     + 'another partition',
   [EXPRESS]: 'a chain of three services on three hosts, twenty requests through it, one or two faults in each run',
