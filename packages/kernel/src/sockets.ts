@@ -121,6 +121,8 @@ export interface StreamSocket extends Readable {
 /** One of TCP. */
 export interface TcpSocket extends StreamSocket {
   readonly id: number;
+  /** As `receive`, into an array of the caller's, which saves one for each call: how many bytes; 0 at the end. */
+  receiveInto(target: Uint8Array): number | undefined;
   /** Port 0: the next free ephemeral port. */
   bind(address: Address, port: number): Errno | undefined;
   /** Begins to connect. It has come about when `connected`; when it failed there is an error to take. */

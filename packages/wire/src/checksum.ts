@@ -34,19 +34,21 @@ export function internetChecksum(buffer: Uint8Array, start: number, end: number,
 
 /** {@link internetChecksum} for bytes that have a view, as frames do. Reads whole words, which is much faster. */
 export function wordChecksum(view: DataView, start: number, end: number, initial = 0): number {
-  // `total` wraps around; the sum of the lower halves is what is left of it without the upper ones.
+  // `total` wraps around; the sum of the lower halves is what is left of it without the upper ones. Words are read in
+  // the processor's order, and the sum is swapped once (RFC 1071 section 2 B).
   let total = 0;
   let upper = 0;
   let at = start;
   for (const last = end - 16; at <= last; at += 16) {
-    const first = view.getInt32(at);
-    const second = view.getInt32(at + 4);
-    const third = view.getInt32(at + 8);
-    const fourth = view.getInt32(at + 12);
+    const first = view.getInt32(at, true);
+    const second = view.getInt32(at + 4, true);
+    const third = view.getInt32(at + 8, true);
+    const fourth = view.getInt32(at + 12, true);
     total = (total + first + second + third + fourth) | 0;
     upper = (upper + (first >>> 16) + (second >>> 16) + (third >>> 16) + (fourth >>> 16)) | 0;
   }
-  let sum = fold(upper) + fold(total - (upper << 16)) + initial;
+  const swapped = fold(fold(upper) + fold((total - (upper << 16)) | 0));
+  let sum = (((swapped & 0xff) << 8) | (swapped >>> 8)) + initial;
   for (; at + 1 < end; at += 2) sum += view.getUint16(at);
   if (at < end) sum += view.getUint8(at) << 8;
   return ~fold(sum) & 0xffff;

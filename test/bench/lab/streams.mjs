@@ -47,11 +47,13 @@ export function listen({ host, netns }, onConnection) {
  * Sends without end; `received` counts what the other side reads. Both stretches are of bytes: in a tenth of a virtual
  * second a bridge without a speed of its own carries seven gigabytes.
  */
-export function measureBulk({ lab, client, server, address }, { warmUpBytes, bytes }) {
+export function measureBulk({ lab, client, server, address }, { warmUpBytes, bytes, freshArrays }) {
   let received = 0;
+  const sink = new Uint8Array(PIECE_BYTES);
+  const read = (socket) => (freshArrays ? socket.receive()?.length : socket.receiveInto(sink));
   listen(server, (socket) => {
     socket.onReadable = () => {
-      for (let piece = socket.receive(); piece !== undefined; piece = socket.receive()) received += piece.length;
+      for (let count = read(socket); count !== undefined; count = read(socket)) received += count;
     };
   });
   const content = new Uint8Array(PIECE_BYTES).map((_, index) => index * 7);

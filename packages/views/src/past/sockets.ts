@@ -50,7 +50,7 @@ export class StillSockets implements SocketFactory {
       localAddress: 0, localPort: 0, remoteAddress: 0, remotePort: 0,
       bind: () => undefined, readable: () => false, writable: () => false, close: () => undefined,
       abort: () => undefined, takeError: () => undefined, send: () => 'ENOTCONN', receive: () => undefined,
-      shutdown: () => 'ENOTCONN',
+      receiveInto: () => undefined, shutdown: () => 'ENOTCONN',
       connect: (address, port) => {
         leaves(`connect to ${formatAddress(address)}:${port}`);
         return 'ENETUNREACH';

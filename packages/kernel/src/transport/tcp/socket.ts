@@ -138,17 +138,22 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   }
 
   receive(mostBytes = 65_536): Uint8Array | undefined {
+    const count = Math.min(this.connection?.receiveRing.length ?? 0, mostBytes);
+    const bytes = count <= 0 || this.closed ? NOTHING : this.tcp.payloads.take(count);
+    return this.receiveInto(bytes) === undefined ? undefined : bytes;
+  }
+
+  receiveInto(target: Uint8Array): number | undefined {
     const { connection } = this;
     if (connection === undefined || this.closed) return undefined;
     const ring = connection.receiveRing;
-    const count = Math.min(ring.length, mostBytes);
-    if (count <= 0) return this.atEnd() ? NOTHING : undefined;
-    const bytes = this.tcp.payloads.take(count);
-    ring.copy(0, count, bytes, 0);
+    const count = Math.min(ring.length, target.length);
+    if (count === 0) return this.atEnd() ? 0 : undefined;
+    ring.copy(0, count, target, 0);
     ring.drop(count);
     if (ring.length === 0 && connection.finReceived) ring.clear();
     announceRoom(connection, count);
-    return bytes;
+    return count;
   }
 
   readable(): boolean {

@@ -14,6 +14,8 @@ const TCP_BLOCK_BYTES = 128 * 1024;
 const MOST_BITS_PER_SECOND = 10_000_000_000;
 /** One buffer for all: what is sent is never looked at. */
 const BLOCK = new Uint8Array(TCP_BLOCK_BYTES);
+/** Nor is what is received. */
+const SINK = new Uint8Array(64 * 1024);
 
 export interface Peer { readonly address: Address; readonly port: number }
 
@@ -92,12 +94,12 @@ export class Flow {
 
   /** Takes all that has arrived on a connection. */
   drain(): void {
-    for (let piece = this.tcp!.receive(); piece !== undefined; piece = this.tcp!.receive()) {
-      if (piece.length === 0) {
+    for (let count = this.tcp!.receiveInto(SINK); count !== undefined; count = this.tcp!.receiveInto(SINK)) {
+      if (count === 0) {
         this.broken = true;
         return;
       }
-      this.bytes += piece.length;
+      this.bytes += count;
     }
     if (this.tcp!.takeError() !== undefined) this.broken = true;
   }
