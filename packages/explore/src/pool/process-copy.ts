@@ -2,7 +2,7 @@
 // had in memory when it was made, and nothing that it does is seen here.
 
 import { closeSync, readFileSync } from 'node:fs';
-import { type SystemCalls, memorySpans } from '@netreel/runtime';
+import { type SystemCalls, forkProcess } from '@netreel/runtime';
 import { readFrame, writeFrame } from './frames.js';
 
 /** More than any run takes. A program of a user's that computes without end is ended by whoever lives it again. */
@@ -18,9 +18,7 @@ export class ProcessCopy {
   /** `answer` is called there for each question. */
   static of(system: SystemCalls, answer: (question: string) => string): ProcessCopy {
     const [here, there] = system.socketPair();
-    // V8 keeps its heap from copies.
-    for (const [start, length] of memorySpans()) system.sharePages(start, length);
-    const copy = system.fork();
+    const copy = forkProcess(system);
     if (copy !== 0) {
       closeSync(there);
       return new ProcessCopy(system, copy, here);

@@ -10,15 +10,21 @@ import { type SystemCalls, memorySpans } from './system-calls.js';
 
 /** True in the copy. To be called from the event loop's own turn (`setImmediate`), never while it hands out news. */
 export function duplicate(system: SystemCalls): boolean {
+  if (forkProcess(system) !== 0) return false;
+  system.renewLoop();
+  endConnections(system);
+  return true;
+}
+
+/** fork(2) with V8's heap, and without waiters that the copy lacks. Returns the copy's process id, or 0 in the copy. */
+export function forkProcess(system: SystemCalls): number {
   const conditions = conditionsOfThreads(system);
   const spans = memorySpans();
   // V8 keeps its heap from copies. Between here and the copy it should need no new page: one would be missing there.
   for (let index = 0; index < spans.length; index++) system.sharePages(spans[index]![0], spans[index]![1]);
-  if (system.fork() !== 0) return false;
-  system.renewLoop();
-  for (const address of conditions) system.renewCondition(address);
-  endConnections(system);
-  return true;
+  const copy = system.fork();
+  if (copy === 0) for (const address of conditions) system.renewCondition(address);
+  return copy;
 }
 
 /** Numbers of the call by which a thread sleeps until a word in memory changes (futex), on x64 and arm64. */
