@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { freePort } from '../../packages/runtime/src/servers.js';
@@ -56,6 +56,17 @@ describe('a live lab', () => {
   const hasNamespaces = spawnSync('unshare', ['-rnm', 'true']).status === 0;
   (hasNamespaces ? itWith('curl', 'ip') : it.skip)('docs/real-traffic.md attaches a program', async () => {
     expect(await type(blockWith('docs/real-traffic.md', 'netreel attach'))).toContain('Welcome to nginx');
+  });
+
+  (hasNamespaces ? itWith('docker-compose', 'curl', 'ip') : it.skip)('docs/real-traffic.md mixes images', async () => {
+    const port = await freePort();
+    writeFileSync(join(folder, 'web.js'), 'require("http").createServer((_, to) => to.end("real web")).listen(80);');
+    writeFileSync(join(folder, 'compose.yaml'), blocksOf('docs/real-traffic.md', 'yaml compose.yaml')[0]!
+      .replace(/nginx -c .*/, 'node web.js').replace('8080', String(port)));
+    expect(await type(`./netreel up --real node --real curl --detach; trap './netreel down' EXIT
+      eval "$(./netreel env)"; docker-compose up -d
+      curl -sS --retry 60 --retry-delay 1 --retry-all-errors http://localhost:${port}
+      ./netreel docker host1 ps --format '{{.Image}}'`)).toMatch(/real web[^]*nginx/);
   });
 
   // test/e2e/joined-machine.test.ts runs the script on another kernel namespace.

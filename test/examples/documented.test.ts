@@ -1,12 +1,18 @@
-// The blocks of docs/library.md fit the types that somebody gets who installed netreel.
+// The library's examples in README.md and docs/library.md compile against its public types, and run.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import ts from 'typescript-syntax';
+import { freePort } from '../../packages/runtime/src/servers.js';
 import { blocksOf } from '../docs/markdown.js';
+import { isWhole, terminal } from '../docs/terminal.js';
 
 const root = join(__dirname, '../..');
+/** The README shows the body of a test. */
+const BLOCKS = [...blocksOf('docs/library.md', 'ts'),
+  ...blocksOf('README.md', 'ts').map((block) => `${block.replace('\n\n', '\ntest("README", async () => {\n')}});`)];
 
 /** What the compiler says of blocks, each a file of its own. */
 function complaintsAbout(blocks: readonly string[]): string {
@@ -26,9 +32,40 @@ function complaintsAbout(blocks: readonly string[]): string {
 
 const WRONG = 'import { startLab } from \'netreel\';\nvoid startLab().then((lab) => lab.fault({ los: \'10%\' }));\n';
 
-it('docs/library.md compiles, and a wrong block beside it does not', () => {
-  const blocks = blocksOf('docs/library.md', 'ts');
-  expect(blocks.length).toBeGreaterThan(3);
-  expect(complaintsAbout([WRONG, ...blocks]).trim().split(/\n(?=\S)/))
+it('they compile, and a wrong block beside them does not', () => {
+  expect(BLOCKS.length).toBeGreaterThan(3);
+  expect(complaintsAbout([WRONG, ...BLOCKS]).trim().split(/\n(?=\S)/))
     .toEqual([expect.stringMatching(/^block-1\.ts\(2,[^]*'los' does not exist in type 'Fault'/)]);
 }, 240_000);
+
+describe('in a project', () => {
+  const { folder, type } = terminal();
+  const install = (project: string): void => symlinkSync(root, join(folder, project, 'node_modules/netreel'));
+
+  beforeAll(() => {
+    for (const name of ['node_modules', 'shop']) mkdirSync(join(folder, 'project', name), { recursive: true });
+    symlinkSync(join(root, 'tour.yaml'), join(folder, 'project/tour.yaml'));
+    writeFileSync(join(folder, 'project/shop/server.js'),
+      'require("http").createServer((_, response) => response.end("open")).listen(process.env.PORT);');
+  });
+
+  it('they pass in Jest', async () => {
+    install('project');
+    const port = String(await freePort());
+    const compilerOptions = { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.CommonJS };
+    writeFileSync(join(folder, 'project/blocks.test.js'), BLOCKS.map((block) => block.replace(/8080(?=:80|'\))/g, port))
+      .map((block) => `(() => {\n${ts.transpileModule(block, { compilerOptions }).outputText}})();\n`).join(''));
+    const config = JSON.stringify({ transform: {}, testTimeout: 200_000, watchman: false, cacheDirectory: 'cache' });
+    expect(await type(`cd project; node "${root}/node_modules/jest/bin/jest.js" --config '${config}'`))
+      .toContain(`${BLOCKS.length} passed, ${BLOCKS.length} total`);
+  }, 240_000);
+
+  (isWhole ? it : it.skip)('the one for testcontainers gets a page', async () => {
+    await type('npm install --prefix other --no-save --ignore-scripts --no-audit testcontainers@11.7.1');
+    install('other');
+    const block = blocksOf('docs/library.md', 'js')[0]!.replace('await fetch', 'const response = $&');
+    writeFileSync(join(folder, 'other/web.mjs'), `const lab = await (await import('netreel')).startLab();
+      ${block}console.log(await response.text());\nawait lab.end();`);
+    expect(await type('cd other; node web.mjs')).toContain('Welcome to nginx');
+  }, 600_000);
+});

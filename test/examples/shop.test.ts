@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { freePort } from '../../packages/runtime/src/servers.js';
 import { blocksOf } from '../docs/markdown.js';
-import { terminal } from '../docs/terminal.js';
+import { isWhole, terminal } from '../docs/terminal.js';
 import { ROOT } from '../e2e/command.js';
 
 jest.setTimeout(600_000);
@@ -40,10 +40,11 @@ function typeNew(blocks: readonly string[], replaced: Readonly<Record<string, st
 
 const statusesOf = (output: string): number[] => [...output.matchAll(/^exit (\d+)$/gm)].map(([, n]) => Number(n));
 
-it('README.md: the shop passes without faults, and the search finds the second payment', async () => {
-  const output = await typeNew(blocksOf('README.md', 'sh').filter((block) => block.includes('examples/shop')));
-  expect(statusesOf(output)).toEqual([0, 0, 1]);
-  expect(output).toMatch(new RegExp(`${ONCE}[^]*${TWICE}[^]*partition:`));
+it(`README.md: the shop passes without faults, and the search ${isWhole ? 'finds the bug' : 'starts'}`, async () => {
+  const blocks = blocksOf('README.md', 'sh').filter((block) => block.includes('examples/shop'));
+  const output = await typeNew(blocks, isWhole ? {} : { '--runs 40': '--runs 1 --parallel 1 --no-shrink --no-record' });
+  expect(statusesOf(output).slice(0, 2)).toEqual([0, 0]);
+  expect(output).toMatch(new RegExp(isWhole ? `${ONCE}[^]*${TWICE}[^]*partition:[^]*exit 1` : `${ONCE}[^]*: 1 runs, `));
 });
 
 it('its page: the answer to a COMMIT is lost', async () => {
