@@ -11,13 +11,13 @@ steps:
     title: A container on the default bridge
   - host1: docker run -dit --name box2 busybox
   - host1: docker inspect -f '{{.NetworkSettings.IPAddress}}' box1 box2
-    title: docker0 gives addresses in sequence
+    title: docker0 assigns addresses in sequence
     expect: { stdout: "/^172.17.0.2\n172.17.0.3$/m" }
   - host1: docker exec box1 ping -c 2 172.17.0.3
-    title: By address they reach each other
+    title: They reach each other by address
     expect: { stdout: ", 0% packet loss" }
   - host1: docker exec box1 ping -c 1 box2
-    title: By name they do not, on the default bridge
+    title: Names do not resolve on the default bridge
     expect: { exit: 1, stderr: "bad address 'box2'" }
   - host1: ifconfig
     title: The host has docker0 and a veth for each container
@@ -35,16 +35,16 @@ steps:
     expect: { exit: 1, stdout: "100% packet loss" }
   - host1: for link in $(ip link show master docker0 | grep -o 'veth[0-9a-f]*'); do ip link set $link up; done
   - host1: docker exec box1 ping -c 1 172.17.0.3
-    title: Up again, they talk again
+    title: With the link up, they reach each other again
     expect: { stdout: ", 0% packet loss" }
 
   # --- a user-defined bridge: names ---
   - host1: docker network create user-network
-    title: A network of one's own
+    title: A user-defined network
   - host1: docker run -dit --name container1 --network user-network busybox
   - host1: docker run -dit --name container2 --network user-network busybox
   - host1: docker exec container1 ping -c 2 container2
-    title: On it containers know each other by name
+    title: Its containers resolve each other's names
     expect: { stdout: "PING container2 (172.18.0.3)", not: "100% packet loss" }
   - host1: docker exec container2 ping -c 2 container1
     expect: { stdout: "PING container1 (172.18.0.2)", not: "100% packet loss" }
@@ -53,10 +53,10 @@ steps:
   - host1: docker network inspect -f '{{range .IPAM.Config}}{{.Subnet}} {{.Gateway}}{{end}} {{len .Containers}}' user-network
     expect: { stdout: "172.18.0.0/16 172.18.0.1 2" }
   - host1: docker network rm user-network
-    title: A network in use is not removed
+    title: A network in use cannot be removed
     expect: { exit: 1, stderr: "has active endpoints" }
   - host1: docker exec box1 ping -c 1 -W 1 172.18.0.2
-    title: The two bridges are apart
+    title: The two bridges are isolated
     expect: { exit: 1, stdout: "100% packet loss" }
 
   # --- live connect and disconnect ---
@@ -104,7 +104,7 @@ steps:
     title: Fifty bytes of each frame belong to the tunnel
     expect: { stdout: "mtu 1450" }
   - host2: tcpdump -c 2 -n -i eth0 udp port 4789
-    title: On the wire between the hosts it is VXLAN, with the network's number
+    title: On the wire between the hosts it is VXLAN, with the network's VNI
     background: true
     expect: { stdout: "/VXLAN, flags \\[I\\].*vni 4097[^]*ICMP echo re/" }
   - host1: docker exec ov1 ping -c 1 ov2
@@ -119,7 +119,7 @@ steps:
     expect: { exit: 1, stdout: "100% packet loss" }
   - wait: 6s
   - host1: docker exec ov1 ping -c 1 ov2
-    title: Whole again
+    title: The partition has healed
     expect: { stdout: ", 0% packet loss" }
 
 always:

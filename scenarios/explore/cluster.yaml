@@ -1,5 +1,5 @@
 # A plain cluster: three managers, two overlays, two services, a container on each host. All of Docker's known bugs are
-# in it, and a search is told nothing of them, only what must hold:
+# switched on. The search gets only the checks, and no hint about any bug:
 #   netreel explore scenarios/explore/cluster.yaml --runs 1000
 name: plain cluster
 hosts: { host1: {}, host2: {}, host3: {} }

@@ -1,7 +1,7 @@
 # A10: the address that somebody wrote down (kubernetes-sigs/kind#148)
 #
-# What one sees: after a restart of the machine, or of two containers, a program talks to the wrong one, or to nobody.
-# Why: the address of a container is the lowest free one at the moment when it starts. Whoever starts first has it.
+# Symptom: after a reboot, or a restart of two containers, a program connects to the wrong container or to none.
+# Cause: a container gets the lowest free address when it starts, so addresses depend on the start order.
 name: A10 the address that was written down
 hosts: { host1: {} }
 steps:
@@ -11,14 +11,14 @@ steps:
   - host1: docker exec control hostname -i
     save: address
   - host1: docker exec worker sh -c 'echo ${address} > /server; wget -qO- http://$(cat /server)'
-    title: The worker writes down where its server is
+    title: The worker stores its server's address
     expect: { stdout: Welcome to nginx }
   - host1: docker stop -t 0 control worker
   - host1: docker start worker control
-    title: The worker is up first this time,
+    title: This time the worker starts first,
   - host1: docker exec worker sh -c 'wget -qO- http://$(cat /server)'
-    title: and asks itself
+    title: and connects to itself
     expect: { exit: 1, stderr: refused }
   - host1: docker exec worker wget -qO- http://control
-    title: The name would have done
+    title: Connecting by name works
     expect: { stdout: Welcome to nginx }

@@ -1,8 +1,9 @@
 # A11: the alias that nobody has any more (moby/moby#38575, moby/moby#44009)
 #
-# What one sees: the aliases of a service were changed. The new one is not found, and the old one is, even when the service is gone.
-# Why: names of a service's address come to DNS with its first task and go with its last, as those two are called. A rolling
-# update of several tasks always leaves some.
+# Symptom: after a service's aliases are changed, the new one does not resolve. The old one does, even after the
+# service is removed.
+# Cause: DNS adds a service's names with its first task and removes them with its last, using the aliases of those two
+# tasks. A rolling update of several tasks never removes the last one.
 name: A11 the alias that nobody has
 hosts: { host1: {} }
 behaviour: { faithful: [old-service-names-stay] }
@@ -14,12 +15,12 @@ steps:
   - host1: docker exec client ping -c 1 www
     expect: { stdout: 10.9.0.2 }
   - host1: docker service update -q --no-resolve-image --network-rm ov --network-add name=ov,alias=web api
-    title: From now on it is to be called web
+    title: The alias is changed to web
   - host1: docker exec client ping -c 1 web
-    title: Nobody knows that name,
+    title: The new alias does not resolve,
     expect: { exit: 1, stderr: bad address }
   - host1: docker service rm api
   - wait: 30s
   - host1: docker exec client nslookup www
-    title: and the old one leads to an address where nobody is
+    title: and the old one resolves to an unused address
     expect: { stdout: 10.9.0.2 }

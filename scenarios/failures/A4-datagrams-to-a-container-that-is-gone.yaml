@@ -1,9 +1,9 @@
 # A4: datagrams go on to a container that is gone (moby/moby#8795)
 #
-# What one sees: a service of UDP (syslog, DNS, metrics) was replaced. Who asks anew reaches the new container; who has been
-# sending all the time does not, for as long as he goes on.
-# Why: the kernel remembers where it sent a flow, and every datagram keeps that memory alive. Docker changed the rules, which
-# are asked for new flows only.
+# Symptom: a UDP server (syslog, DNS, metrics) was replaced. New clients reach the new container; clients that kept
+# sending never do.
+# Cause: conntrack keeps the NAT decision of a flow, and every datagram refreshes the entry. Docker changed the NAT
+# rules, which apply only to new flows.
 name: A4 datagrams to a container that is gone
 hosts: { host1: {}, host2: {} }
 behaviour: { faithful: [flows-outlive-containers] }
@@ -26,9 +26,9 @@ steps:
     title: A new container takes over, with another address
   - wait: 30s
   - host1: docker logs new
-    title: Half a minute later it has heard nothing,
+    title: After 30 s it has received nothing from the old client,
     expect: { stdout: /^$/ }
   - host2: docker run --rm logs sh -c 'echo hello | nc -u -w 1 192.168.65.11 5000'
   - host1: docker logs new
-    title: but from somebody who has just begun
+    title: but a new client reaches it
     expect: { stdout: /^hello\n$/ }

@@ -1,9 +1,9 @@
 # A5: a host with another address (moby/moby#30455, moby/moby#25432, docker-archive/classicswarm#2933)
 #
-# What one sees: a worker was given another address. It is listed as ready, gets tasks and starts them, and nobody reaches
-# them; their names come and go.
-# Why: the worker asks managers for work, which goes well from everywhere. But gossip and tunnels go to the address that it had
-# when it joined, and nothing follows.
+# Symptom: a worker's address has changed. It is listed as ready and starts tasks, but they are unreachable, and their
+# names come and go.
+# Cause: the worker connects to the managers, which works from any address. Gossip and tunnels still use the address
+# that it had when it joined.
 name: A5 a host with another address
 hosts: { host1: {}, host2: {}, host3: {} }
 steps:
@@ -23,13 +23,13 @@ steps:
     title: The worker gets another address
   - wait: 30s
   - host1: docker exec client ping -c 1 -W 2 ${address}
-    title: Its containers cannot be reached,
+    title: Its containers are unreachable,
     expect: { exit: 1 }
   - host1: docker node ls --format '{{.Hostname}} {{.Status}}'
-    title: and it is ready
+    title: but it is listed as ready
     expect: { stdout: host2 Ready }
   - host2: ip address add 192.168.65.12/24 dev eth0
-    title: With its old address, too,
+    title: With its old address added again,
   - host1: docker exec client ping -c 1 web
-    title: all is as it was
+    title: everything works
     within: 60s

@@ -1,9 +1,9 @@
 # A7: a crowd of questions for the names of the world (moby/moby#22185, moby/libnetwork#2082)
 #
-# What one sees: the name server of the company is a little slow today. Most programs do not notice; in a busy container some
-# names cannot be found, others each time.
-# Why: Docker's own name server in the container passes such questions on, 1,024 at a time. It says nothing to those that come
-# while it is full.
+# Symptom: the upstream DNS server is slow. Most programs do not notice, but in a busy container lookups fail at
+# random.
+# Cause: Docker's embedded DNS server forwards at most 1,024 queries at a time, and drops further ones without a
+# reply.
 name: A7 a crowd of questions
 hosts: { host1: {} }
 steps:
@@ -11,12 +11,12 @@ steps:
   - host1: docker run -dit --name quiet --network net busybox
   - host1: docker run -dit --name busy --network net busybox
   - fault: { delay: 3s, protocol: udp, port: 53, from: router }
-    title: The name server outside takes three seconds
+    title: The upstream server takes three seconds
   - host1: docker exec busy nslookup -type=a no.such.host
-    title: "Who asks now and then gets his answer, here that there is no such name"
+    title: A single query gets its answer, here NXDOMAIN
     expect: { exit: 1, stdout: NXDOMAIN }
   - host1: docker exec busy sh -c 'for n in $(seq 1100); do nslookup -type=a no.such.host & sleep 0.001; done > /tmp/answers 2>&1; wait; grep -c "timed out" /tmp/answers'
-    title: Of 1,100 who ask within a second more than seventy get none
+    title: Of 1,100 queries within a second, more than seventy get none
     expect: { stdout: "/^7\\d\\b/" }
   - host1: docker exec busy nslookup -type=a quiet
-    title: Names of containers are found all the time
+    title: Container names still resolve

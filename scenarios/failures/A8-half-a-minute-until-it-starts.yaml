@@ -1,9 +1,9 @@
 # A8: half a minute until it starts (moby/moby#51701, moby/moby#47396)
 #
-# What one sees: a host is new, or was drained, and gets several containers at once. Some start at once, others half a minute
-# later, and their names are unknown until then.
-# Why: who comes to a network asks another host what is known there, and waits for the answer. Docker keeps one question for
-# each host: the second one took the place of the first, whose answer nobody waited for any more.
+# Symptom: a new or drained host gets several containers at once. Some start immediately, others 30 s later, and their
+# names do not resolve until then.
+# Cause: a host that joins a network requests a bulk sync from a peer and waits for the reply. Docker tracks one
+# request per peer, so the second replaces the first, which then waits for its timeout.
 name: A8 half a minute until it starts
 hosts: { host1: {}, host2: {} }
 behaviour: { faithful: [sync-answers-mixed-up] }
@@ -14,7 +14,7 @@ steps:
   - host1: docker network connect back here
   - wait: 2s
   - fault: { delay: 300ms, kind: table sync answered, for: 10s }
-    title: host1 takes its time to answer
+    title: host1 answers slowly
   - host2: docker run -dit --name web --network front busybox
     background: true
   - host2: docker run -dit --name db --network back busybox
@@ -25,5 +25,5 @@ steps:
     expect: { stdout: db, not: web }
   - wait: 25s
   - host2: docker ps --format '{{.Names}}'
-    title: The other one has waited for an answer that had come long ago
+    title: The other one waited for a reply that had already arrived
     expect: { stdout: web }

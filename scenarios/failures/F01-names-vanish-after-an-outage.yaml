@@ -1,8 +1,9 @@
 # F01: names vanish for good after a short outage (moby/moby#53141)
 #
-# What one sees: a host loses the network for half a minute and comes back. Its containers answer by address, but their
-# names are unknown to the others for hours, until somebody updates the service by force.
-# Why: the others took the host for dead and dropped what it had written. When it came back nobody told its names anew.
+# Symptom: a host is cut off for 30 s and returns. Its containers answer by address, but other hosts cannot resolve
+# their names for hours, until the service is updated with --force.
+# Cause: the other hosts declared it dead and dropped its gossip entries. When it returned, it did not announce its
+# names again.
 # hosts differ in the end: the names stay away: that is the bug
 name: F01 names vanish after an outage
 hosts: { host1: {}, host2: {}, host3: {} }
@@ -20,7 +21,7 @@ steps:
     title: host3 is cut off for half a minute
   - wait: 120s
   - host1: docker exec client ping -c 1 ${address}
-    title: A minute and a half after it came back its container answers by address
+    title: 90 s after its return, its container answers by address
   - host1: docker exec client ping -c 1 db
     title: but not by name
     expect: { exit: 1, stderr: bad address }

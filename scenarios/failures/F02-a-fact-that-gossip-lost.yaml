@@ -1,8 +1,8 @@
 # F02: a fact that gossip lost (moby/moby#53437)
 #
-# What one sees: one host knows nothing of what another one has on a network, while all the rest of them do.
-# Why: that a host is on a network is told as news, a few times, and not again. Whoever missed it refuses all entries of
-# that host, however often others bring them, until chance has the two talk to each other.
+# Symptom: one host lacks all of another host's endpoints on a network, while all other hosts have them.
+# Cause: a host announces that it joined a network only by a few broadcasts. A peer that misses them rejects all
+# entries of that host, also from third hosts, until the two happen to sync with each other.
 name: F02 a fact that gossip lost
 hosts: 8
 behaviour: { faithful: [attachments-told-once] }
@@ -11,16 +11,16 @@ steps:
   - each: { host: hosts }
     do:
       - ${host}: docker run -dit --name on-${host} --network ov busybox
-        title: Everybody is on the network, but for host2
+        title: All hosts but host2 are on the network
   - host2: docker rm -f on-host2
   - wait: 5s
   - fault: { drop: all, kind: [NetworkAttachmentsSent], to: [host1], for: 20s }
-    title: host1 misses the news that host2 joins
+    title: host1 misses the broadcast that host2 joins
   - host2: docker run -dit --name db --network ov busybox
   - wait: 60s
     title: Two syncs later
   - host3: docker exec on-host3 ping -c 1 db
     title: host3 knows the new container
   - host1: docker exec on-host1 ping -c 1 db
-    title: host1 does not believe in it
+    title: host1 rejects its entry
     expect: { exit: 1, stderr: bad address }

@@ -1,8 +1,8 @@
 # F04: the record that comes back from the dead (moby/moby#49932)
 #
-# What one sees: the name of a container that was removed appears again on some hosts.
-# Why: the news that it is gone came before the news that it is there. A host that did not know it had nothing to
-# delete, forgot about it, and believed the older news when it came at last.
+# Symptom: the name of a removed container resolves again on some hosts.
+# Cause: the delete overtook the create. A host that did not know the entry kept no tombstone, and accepted the create
+# when it arrived.
 name: F04 back from the dead
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: { faithful: [unknown-deletes-forgotten] }
@@ -13,14 +13,14 @@ steps:
   - host3: docker run -dit --name other --network ov busybox
   - wait: 5s
   - fault: { delay: 5s, kind: [TableEntriesSent], to: [host3], for: 1500ms }
-    title: News of containers reaches host3 late
+    title: Gossip about containers reaches host3 late
   - host2: docker run -dit --name ghost --network ov busybox
   - wait: 2s
   - host2: docker rm -f ghost
-    title: The container is gone before host3 heard of it
+    title: The container is removed before host3 hears of it
   - wait: 5s
   - host1: docker exec client nslookup ghost
     title: host1 knows that it is gone
     expect: { exit: 1 }
   - host3: docker exec other nslookup ghost
-    title: host3 sees it rise
+    title: host3 resolves it again

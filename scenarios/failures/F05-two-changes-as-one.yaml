@@ -1,8 +1,8 @@
 # F05: two changes arrive as one (moby/moby#50393)
 #
-# What one sees: a container got another name. On other hosts it still has the old one, too.
-# Why: for other hosts the old name is deleted and the new one created. Gossip tells both as one change, and who expected two
-# saw the creation alone.
+# Symptom: a container was renamed, but other hosts still resolve its old name too.
+# Cause: a rename deletes one gossip entry and creates another. Gossip merges both into one change, and the receiver
+# handles only the create.
 # hosts differ in the end: the old name stays on one: that is the bug
 name: F05 two changes as one
 hosts: { host1: {}, host2: {} }

@@ -1,8 +1,8 @@
 # F06: traffic for a reused address goes to the old host (moby/moby#35401, moby/moby#50236)
 #
-# What one sees: name and address are right, yet what one host sends ends at a host where the container is no more.
-# Why: the MAC follows from the address. The host heard that the address is on host3 before it heard that it left host2: the
-# new row of the tunnel was refused since there was one, and the old one stayed.
+# Symptom: DNS and the address are correct, but one host sends the traffic to the host where the address was before.
+# Cause: the MAC is derived from the address. The sender learned that the address is on host3 before it learned that
+# it had left host2. The new forwarding row was rejected because one existed, and the old row stayed.
 # hosts differ in the end: the old row stays behind: that is the bug
 name: F06 a reused address
 hosts: { host1: {}, host2: {}, host3: {} }
@@ -16,11 +16,11 @@ steps:
   - wait: 5s
   - host1: docker exec client ping -c 1 10.9.0.77
   - fault: { delay: 8s, kind: [TableEntriesSent], to: [host1], for: 2s }
-    title: That a container went reaches host1 late
+    title: The removal of a container reaches host1 late
   - host2: docker rm -f old
   - wait: 2s
   - host3: docker run -dit --name new --network ov --ip 10.9.0.77 busybox
-    title: Its address is given to another, on host3
+    title: Its address is reused on host3
   - wait: 60s
   - host1: docker exec client nslookup new
     title: host1 knows the name

@@ -1,9 +1,9 @@
 # F07: the learned row and the silent container (moby/libnetwork#1792, moby/moby#33076)
 #
-# What one sees: a container moved to another host and kept its address. One host does not reach it, until the container itself
-# says something; then all is well.
-# Why: tunnels learn from what comes out of them where somebody is. Late packets of the old container came after the news that
-# it is gone; what was learned from them stands in the way of what the driver knows.
+# Symptom: a container moved to another host and kept its address. One host cannot reach it until the container itself
+# sends a packet.
+# Cause: vxlan devices learn MACs from incoming frames. Late packets of the old container arrived after its removal,
+# and the learned row blocks the driver's static one.
 name: F07 the silent container
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: { faithful: [learned-rows-refuse-static] }
@@ -30,6 +30,6 @@ steps:
     title: host3 sends to host2
     expect: { exit: 1 }
   - host1: docker exec app ping -c 1 client
-    title: The container says one word to host3,
+    title: The container sends one packet to host3,
   - host3: docker exec client ping -c 1 -W 1 app
-    title: and is found from there
+    title: and host3 reaches it

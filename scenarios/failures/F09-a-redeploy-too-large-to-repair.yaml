@@ -1,10 +1,10 @@
 # F09: a redeploy that is too large to repair (moby/moby#52661)
 #
-# What one sees: all tasks of a large cluster were replaced at once. Requests from some hosts fail since, for half an hour,
-# then all is well again though nobody changed anything.
-# Why: so much news at once overruns a host, and what it misses the next bulk sync should bring. But that holds all entries of
-# the network, and those that were deleted in the last half hour, too: after a redeploy it is larger than the 20 MB that may
-# be sent, and fails, each time. The lab's limit is a thousandth of that, as are its services.
+# Symptom: after all tasks of a large cluster are replaced at once, requests from some hosts fail for half an hour,
+# then recover without any change.
+# Cause: a host misses some of the many broadcasts, which the next bulk sync should repair. A sync holds all entries
+# of the network, including the tombstones of the last 30 minutes. After a redeploy it exceeds the limit of 20 MB and
+# fails every time. This lab scales the limit and the services down by a factor of 1,000.
 name: F09 a redeploy too large to repair
 hosts: 4
 behaviour: { faithful: [large-syncs-refused] }
@@ -20,7 +20,7 @@ steps:
   - host4: docker exec far wget -q -T 2 -O - http://web
     expect: { stdout: Welcome to nginx }
   - fault: { drop: all, kind: [TableEntriesSent], to: [host4], for: 20s }
-    title: host4 is too busy to hear the news
+    title: host4 misses the broadcasts
   - host1: docker service update -d --force web
     title: while every task is replaced
   - wait: 5m
@@ -31,7 +31,7 @@ steps:
     title: host4 knows none of the new tasks
     expect: { exit: 1 }
   - wait: 30m
-    title: Deleted entries are remembered for half an hour
+    title: Tombstones are kept for half an hour
   - host4: docker exec far wget -q -T 2 -O - http://web
     title: Without them a sync is small enough
     expect: { stdout: Welcome to nginx }

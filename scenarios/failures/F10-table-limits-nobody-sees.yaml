@@ -1,9 +1,9 @@
 # F10: table limits that nobody sees (moby/libnetwork#1522, moby/moby#44973)
 #
-# What one sees: a cluster has grown for months. Now one host does not reach some containers, others each time; from all
-# other hosts they answer.
-# Why: a Linux host remembers 1,024 neighbours at the most, all its containers and networks together. Whoever comes late
-# finds no place. (Here the limit is 15, to make the story short.)
+# Symptom: in a cluster that has grown for months, one host cannot reach some containers, different ones each time.
+# All other hosts reach them.
+# Cause: Linux keeps at most 1,024 neighbour entries for all namespaces of a host together, and cannot add more. This
+# lab lowers the limit to 15.
 name: F10 table limits that nobody sees
 hosts: { host1: {}, host2: {}, host3: {} }
 steps:
@@ -22,7 +22,7 @@ steps:
     title: One neighbour too many
     expect: { exit: 1 }
   - host3: docker exec other ping -c 1 -W 1 c8
-    title: The container is well, as any other host can tell
+    title: Other hosts reach the container
   - lift: all
     title: net.ipv4.neigh.default.gc_thresh3 is raised
   - host1: docker exec here ping -c 1 -W 1 c8

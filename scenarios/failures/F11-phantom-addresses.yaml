@@ -1,8 +1,8 @@
 # F11: phantom addresses in a service's DNS (moby/moby#38575)
 #
-# What one sees: a service was told to do without a virtual address. Its name still leads to the old one as well, where nobody
-# answers: every so many requests fail.
-# Why: a host takes that name out of its DNS with the last task of the service. A rolling update always leaves some.
+# Symptom: a service was switched to DNS round robin. Its name still resolves to the old virtual address too, so some
+# requests fail.
+# Cause: a host removes that DNS record with the service's last task. A rolling update never removes the last one.
 # hosts differ in the end: the old address stays in the answers: that is the bug
 name: F11 phantom addresses
 hosts: { host1: {}, host2: {} }
@@ -21,13 +21,13 @@ steps:
     expect: { stdout: Welcome to nginx }
     within: 20s
   - host1: docker service update -d --endpoint-mode dnsrr web
-    title: From now on its name is to lead to its tasks
+    title: The service is switched to dnsrr
   - wait: 120s
   - host2: docker exec client nslookup tasks.web
     title: Three tasks run
   - host2: docker exec client nslookup web
-    title: The name leads to them, and to the old address, too
+    title: The name resolves to them, and to the old virtual address,
     expect: { stdout: "/Address: 10\\.9\\.0\\.2\\s/" }
   - host2: docker exec client wget -q -T 2 -O - http://10.9.0.2
-    title: where nobody is
+    title: which does not answer
     expect: { exit: 1 }

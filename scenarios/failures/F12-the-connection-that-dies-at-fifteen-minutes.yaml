@@ -1,9 +1,9 @@
 # F12: the connection that dies at fifteen minutes (moby/moby#31208)
 #
-# What one sees: a program keeps a connection to its database open. After a quiet quarter of an hour its next question
-# fails, although both are well, and the database goes on to count the connection.
-# Why: the name of the service stands for a virtual address that no machine has. The balancer on the way remembers which
-# connection belongs to which container, and forgets it after 900 s without a packet.
+# Symptom: a program keeps a connection to its database open. After 15 idle minutes its next query fails, although
+# both ends are healthy and the database still counts the connection.
+# Cause: the service's name resolves to a virtual address. IPVS maps each connection to a task, and drops that entry
+# after 900 s without a packet.
 name: F12 the connection that dies at fifteen minutes
 hosts: { host1: {}, host2: {} }
 step-limit: 1000s
@@ -23,10 +23,10 @@ steps:
     title: A pause of 890 s does no harm
     expect: { stdout: "/one\ntwo/" }
   - host1: docker exec app sh -c '(echo one; sleep 910; echo two; sleep 60) | nc -w 9 db 5432'
-    title: After one of 910 s the question is answered with a reset
+    title: After 910 s the query is answered with a reset
     expect: { exit: 1, stdout: one, not: two, stderr: reset by peer }
   - host2: docker ps -q --filter name=db
     save: db
   - host2: docker exec ${db} netstat -tn
-    title: The database heard of nothing, and keeps its end open
+    title: The database keeps its end open
     expect: { stdout: ESTABLISHED }

@@ -1,8 +1,8 @@
 # F13: requests go to a task that is about to stop (moby/moby#30321, moby/libnetwork#2617)
 #
-# What one sees: requests are lost in rolling updates, on some hosts only.
-# Why: a task that is about to stop gets nothing new. A host that came to the network just then took the first that it heard of
-# the task for good news.
+# Symptom: rolling updates lose requests, but only from some hosts.
+# Cause: a stopping task is disabled in the load balancers. A host that joins the network just then treats the first
+# entry that it sees for the task as an enabled backend.
 name: F13 requests to a stopping task
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: { faithful: [stopping-tasks-let-in] }
@@ -21,14 +21,14 @@ steps:
     expect: { stdout: 2/2 }
     within: 30s
   - host1: docker service scale -d web=1
-    title: One of two tasks is told to stop, and has time to
+    title: One of two tasks is stopping, with a long grace period
   - wait: 5s
   - host3: docker run -dit --name late --network ov busybox
-    title: host3 comes to the network just now
+    title: host3 joins the network just now
   - wait: 5s
   - host1: docker exec near sh -c 'for n in 1 2 3 4; do wget -q -O - http://web; done | sort -u | wc -l'
-    title: From host1 all requests go to the one that stays
+    title: From host1 all requests go to the remaining task
     expect: { stdout: '1' }
   - host3: docker exec late sh -c 'for n in 1 2 3 4; do wget -q -O - http://web; done | sort -u | wc -l'
-    title: from host3 every other goes to the one that stops
+    title: From host3 every second request goes to the stopping task
     expect: { stdout: '2' }

@@ -1,7 +1,8 @@
 # F14: a healthy task without a name (moby/moby#34596)
 #
-# What one sees: now and then a task runs, is healthy, and nobody finds it by name. Its service waits for it for ever.
-# Why: names are published when a task becomes healthy. This one was before its host listened for it.
+# Symptom: occasionally a running, healthy task has no DNS name, and its service waits for it for ever.
+# Cause: a task's name is published when it becomes healthy. This task became healthy before its host subscribed to
+# that event.
 name: F14 healthy without a name
 hosts: { host1: {}, host2: {} }
 behaviour: { faithful: [early-health-unheard] }

@@ -1,8 +1,8 @@
 # F15: two services have one address after a leader change (moby/swarmkit#2468, moby/moby#35675)
 #
-# What one sees: a service answers with the pages of another.
-# Why: a new leader learned from the store which services there are, but not that their virtual addresses are taken. The next
-# service got one of them.
+# Symptom: requests to one service are answered by another.
+# Cause: a new leader restored the services from the store, but did not mark their virtual addresses as allocated. It
+# gave one of them to the next service.
 name: F15 two owners of an address
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: { faithful: [service-addresses-untold] }
@@ -34,5 +34,5 @@ steps:
     title: It has the address of the old one
     expect: { stdout: 10.9.0.2/24 }
   - host2: docker exec client wget -q -T 2 -O - http://web
-    title: Who asks for the old one gets pages of the new one
+    title: Requests to the old one reach the new one
     expect: { stdout: I am another }

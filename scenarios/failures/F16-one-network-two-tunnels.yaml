@@ -1,7 +1,8 @@
 # F16: the same network with two VXLAN ids (moby/swarmkit#1773, moby/moby#28493)
 #
-# What one sees: some hosts cannot talk to others on one network. Names are right, and nothing else is wrong.
-# Why: a new leader gave the network another id. Hosts that were on it keep the old one, hosts that come to it take the new.
+# Symptom: some hosts cannot reach others on one network. DNS is correct, and other networks work.
+# Cause: a new leader allocated another VXLAN id for the network. Hosts that were on it keep the old id; hosts that
+# join use the new one.
 # hosts differ in the end: the tunnels keep their different ids: that is the bug
 name: F16 one network, two tunnels
 hosts: { host1: {}, host2: {}, host3: {} }
@@ -21,12 +22,12 @@ steps:
     title: The leader is cut off, and another manager leads
   - wait: 100s
   - host1: docker exec one ping -c 1 two
-    title: Who was there before still understands each other
+    title: Hosts that were on the network still reach each other
   - host3: docker run -dit --name three --network ov busybox
-    title: host3 comes to the network for the first time
+    title: host3 joins the network for the first time
   - wait: 5s
   - host3: docker exec three nslookup one
-    title: It knows the others by name
+    title: It resolves the others' names
   - host3: docker exec three ping -c 1 -W 2 one
-    title: and cannot reach them
+    title: but cannot reach them
     expect: { exit: 1 }

@@ -1,7 +1,7 @@
 # F17: silent starvation for addresses (moby/moby#43052)
 #
-# What one sees: some tasks of a service stay new for ever. No command says why.
-# Why: the network is full. Each task takes an address of it, and so do each service and each host, which nobody counts.
+# Symptom: some tasks of a service stay in state new, and no command shows an error.
+# Cause: the subnet is exhausted. Besides each task, each service and each host takes one of its addresses.
 name: F17 no addresses left
 hosts: { host1: {}, host2: {} }
 steps:
@@ -10,15 +10,15 @@ steps:
     save: token
   - host2: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable --subnet 10.9.0.0/28 ov
-    title: A small network, with 13 addresses beside the gateway's
+    title: A small network, with 13 addresses besides the gateway's
   - host1: docker run -dit --name one --network ov busybox
   - host2: docker run -dit --name two --network ov busybox
   - host1: docker service create -d --no-resolve-image --name web --network ov --replicas 10 nginx
     title: Two containers and ten tasks should fit
   - wait: 60s
   - host1: docker service ls --format '{{.Replicas}}'
-    title: Two tasks do not come, as the service and both hosts have addresses, too
+    title: Two tasks get no address, because the service and both hosts have one too
     expect: { stdout: 8/10 }
   - host1: docker service ps --format '{{.CurrentState}}, error {{.Error}}.' web
-    title: They stay new, and no reason is given
+    title: They stay new, without an error
     expect: { stdout: "New about a minute ago, error ." }

@@ -1,9 +1,9 @@
 # F18: two gossip islands (moby/moby#33346, moby/libnetwork#2134)
 #
-# What one sees: Docker was restarted on the manager, and from then on containers there and on the workers do not know each
-# other, although every host reaches every other.
-# Why: a manager that is told to end takes its leave of the others, and they forget it. When it is back it knows nobody to turn
-# to but itself, and workers wait to be asked.
+# Symptom: after Docker restarts on the manager, its containers and those on the workers cannot find each other,
+# although all hosts are connected.
+# Cause: a manager that shuts down leaves the gossip cluster, and the workers forget it. After the restart its only
+# gossip seed is itself, and workers do not rejoin on their own.
 # hosts differ in the end: the islands stay apart: that is the bug
 name: F18 two gossip islands
 hosts: { host1: {}, host2: {}, host3: {} }
@@ -32,5 +32,5 @@ steps:
     title: nor does the manager know theirs
     expect: { exit: 1, stderr: bad address }
   - host1: docker node ls --format '{{.Hostname}} {{.Status}}'
-    title: Swarm finds nothing wrong
+    title: Swarm reports nothing
     expect: { not: Down }

@@ -1,9 +1,9 @@
 # F19: a moment away, and every task is there twice (moby/moby#32416, #34384)
 #
-# What one sees: a worker was away for a moment. Its containers were well all the time, and yet swarm started others in
-# their place; for a while there are both. Later two of three managers are gone, and nothing can be changed any more.
-# Why: a worker says every five seconds that it is there. Who misses three of these is taken for dead, and its tasks go
-# elsewhere; it hears of that when it is back, and stops its own then. Changes need more than half of the managers.
+# Symptom: after a worker's short outage, swarm starts replacements for its healthy containers, and for a while both
+# run. Later two of three managers fail, and nothing can be changed.
+# Cause: a worker sends a heartbeat every five seconds. After three missed ones the manager declares it down and
+# reschedules its tasks; the worker stops its own only when it reconnects. Changes need a majority of the managers.
 name: F19 every task twice
 hosts: { manager1: {}, manager2: {}, manager3: {}, worker1: {}, worker2: {} }
 steps:
@@ -29,21 +29,21 @@ steps:
     title: worker2 does not reach the managers
   - wait: 19s
   - worker2: docker ps --format '{{.Names}}'
-    title: "Its container is well,"
+    title: Its container keeps running,
     expect: { stdout: web. }
   - worker1: docker ps --format '{{.Names}}'
-    title: and another one was started in its place
+    title: and a replacement was started
     expect: { stdout: "/web.*\\nweb/" }
   - wait: 15s
   - worker2: docker ps --format '{{.Names}}'
-    title: "It is back, and its own was stopped: an idle worker, and nobody moves anything back"
+    title: The worker is back and has stopped its task; swarm does not rebalance
     expect: { not: web }
   - fault: { power-loss: [manager2, manager3] }
-    title: Two of three managers are gone
+    title: Two of three managers fail
   - wait: 20s
   - manager1: docker service scale -d web=3
-    title: Nothing can be changed any more
+    title: Changes are refused
     expect: { exit: 1, stderr: The swarm does not have a leader }
   - worker1: docker ps --format '{{.Names}}'
-    title: What runs goes on to run
+    title: Running tasks keep running
     expect: { stdout: "/web.*\\nweb/" }

@@ -1,7 +1,7 @@
 # F21: small packets work, large ones hang (moby/libnetwork#2661)
 #
-# What one sees: ping and short answers pass; long pages, TLS and pulls hang.
-# Why: the overlay takes the path for 1500 bytes wide, it is narrower, and nobody tells the sender.
+# Symptom: ping and short responses work; long pages, TLS and pulls hang.
+# Cause: the overlay assumes a path MTU of 1500. The real one is smaller, and no ICMP error tells the sender.
 name: F21 small packets work, large ones hang
 hosts: { host1: {}, host2: {} }
 steps:
@@ -10,22 +10,22 @@ steps:
   - host2: docker run -d --name server --network ov nginx
   - host2: docker exec server sh -c 'seq 2000 > /usr/share/nginx/html/long.txt'
   - host1: docker exec client ping -c 1 -s 1400 server
-    title: All is well, with large packets too
+    title: Large packets pass
     within: 5s
   - fault: { mtu: 1420, id: narrow }
-    title: The path between the hosts is now narrower than it says
+    title: The path MTU between the hosts shrinks
   - host1: docker exec client ping -c 1 -W 1 -s 100 server
-    title: A small ping finds nothing wrong
+    title: A small ping works
   - host1: docker exec client ping -c 1 -W 1 -s 1400 server
-    title: A large one is lost, without any message
+    title: A large ping is lost, without an error
     expect: { exit: 1 }
   - host1: docker exec client wget -q -T 5 -O - http://server
-    title: A short page comes, so it cannot be the network, people say
+    title: A short page loads
     expect: { stdout: Welcome to nginx }
   - host1: docker exec client wget -q -T 5 -O - http://server/long.txt
-    title: A long one hangs as soon as it has something to carry
+    title: A long page hangs
     expect: { exit: 1 }
   - lift: narrow
-    title: The path is as wide as it says
+    title: The path MTU is restored
   - host1: docker exec client sh -c 'wget -q -O - http://server/long.txt | wc -l'
     expect: { stdout: '2000' }

@@ -1,9 +1,9 @@
 # F22: each side has another key (moby/libnetwork#2462, #1453)
 #
-# What one sees: on an encrypted network two hosts do not reach each other any more, hours after the last change. Networks
-# without encryption work between the same two.
-# Why: managers hand out a new key every twelve hours, and the oldest of three goes. A host that misses two of them seals
-# with a key that nobody else has. (Here it misses the messages themselves.)
+# Symptom: two hosts stop reaching each other on an encrypted network, hours after the last change. Unencrypted
+# networks between them work.
+# Cause: managers add a key every twelve hours and drop the oldest of three. A host that misses two rotations encrypts
+# with a key that its peers no longer have. In this lab a fault drops those messages.
 name: F22 each side has another key
 hosts: { host1: {}, host2: {} }
 steps:
@@ -18,7 +18,7 @@ steps:
   - host2: docker run -dit --name there --network sealed busybox
   - host2: docker network connect plain there
   - host1: docker exec here ping -c 1 there.sealed
-    title: Both networks work, sealed and plain
+    title: The encrypted and the plain network both work
     within: 5s
   - repeat: 2
     do:
@@ -29,5 +29,5 @@ steps:
   - host1: docker exec here ping -c 1 -W 1 there.plain
     title: A day later the plain network works
   - host1: docker exec here ping -c 1 -W 1 there.sealed
-    title: and the sealed one is silent
+    title: but the encrypted one does not
     expect: { exit: 1 }

@@ -1,16 +1,16 @@
 # F23: names and addresses of the dead (weaveworks/weave#1867, weaveworks/weave#2023, weaveworks/weave#1593)
 #
-# What one sees, with Weave as the network's driver: a name leads to a container that was removed long ago. And after all routers
-# were reset, one after the other, no container gets an address, although all of them are connected.
-# Why: a router was started again so quickly that some peers saw it change and never go, and nobody contradicts what they
-# still know of its containers. And addresses belong to routers: one that is reset leaves its own to a peer that has some
-# itself. The last one of the old ones finds none, and takes all to the grave.
+# Symptom: with Weave, a name resolves to a container that was removed long ago. And after all routers are reset in
+# turn, no container gets an address, although all routers are connected.
+# Cause: a router restarted so quickly that some peers never saw it leave, so they keep its old DNS entries. Address
+# ranges belong to routers, and a router that is reset hands its ranges to a peer that owns some. The last old router
+# finds no such peer, and all ranges are lost with it.
 name: F23 names and addresses of the dead
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: { faithful: [names-of-an-earlier-life, ranges-left-to-the-dead] }
 steps:
   - fault: { drop: all, port: 6783, from: host1, to: host3, id: there }
-    title: host1 and host3 know each other by host2 alone
+    title: host1 and host3 are connected only through host2
   - fault: { drop: all, port: 6783, from: host3, to: host1, id: back }
   - each: { host: hosts }
     do:
@@ -20,28 +20,28 @@ steps:
   - host3: docker exec client ping -c 1 shop
     within: 20s
   - fault: { partition: [[host2], [host3]], for: 5s }
-    title: host3 hears nothing for a moment,
+    title: host3 is cut off for a moment,
   - host1: systemctl stop weave
-    title: and meanwhile the router of host1 is started again, and a container removed
+    title: while host1's router restarts and a container is removed
   - host1: docker rm -f shop
   - lift: [there, back]
   - host1: systemctl start weave
   - wait: 120s
   - host3: docker exec client nslookup shop
-    title: Two minutes later the name is still there,
+    title: Two minutes later the name still resolves,
   - host3: docker exec client ping -c 1 -W 2 shop
-    title: and nobody behind it
+    title: but its address does not answer
     expect: { exit: 1, stdout: 100% packet loss }
   - host3: docker rm -f client
   - each: { host: hosts }
     do:
       - ${host}: weave reset
-        title: One router after the other is reset
+        title: The routers are reset in turn
       - ${host}: systemctl start weave
       - wait: 2s
   - host1: weave status ipam
-    title: All addresses belong to one that is no more
+    title: All ranges belong to a router that no longer exists
     expect: { stdout: unreachable! }
   - host1: docker run -d --name new --network mesh nginx
-    title: Nobody gets one
+    title: No container gets an address
     expect: { exit: 125, stderr: all IP ranges owned by unreachable peers }

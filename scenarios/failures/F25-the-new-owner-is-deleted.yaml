@@ -1,10 +1,9 @@
 # F25: the new owner of an address is deleted (cilium/cilium#19958, cilium/cilium#20243)
 #
-# What one sees, with Cilium as the network's driver: a host was started again, and one of its containers cannot be reached from
-# other hosts, for good. All others can.
-# Why: two containers came back with each other's address. Other hosts heard that the first has the address of the second, and
-# wrote it down; then that the second has another one than before, and deleted what they had of its old address. That was
-# the first one's by then.
+# Symptom: with Cilium, one container of a rebooted host stays unreachable from other hosts. All its other containers
+# are reachable.
+# Cause: two containers came back with each other's address. Other hosts first recorded the new address of one. They
+# then handled the change of the other by deleting its old address, which by then belonged to the first.
 name: F25 the new owner is deleted
 hosts: { host1: {}, host2: {} }
 behaviour: { faithful: [addresses-unmapped-by-key] }

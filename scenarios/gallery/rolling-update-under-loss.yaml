@@ -1,9 +1,9 @@
-# A service is updated one task after the other while the network loses every twentieth packet. Clients must not notice.
+# A rolling update under 5 % packet loss. Clients must not notice.
 #
-# Write 10% below and some seeds have a client that gives up. The update is not to blame: a request for a published port crosses
-# up to two hosts and back before it is connected, so that one try in three fails, TCP tries at 0, 1, 3 and 7 seconds, and what is lost
-# after such a beginning is missed late, too. Of a hundred requests one has no luck within ten seconds.
-# `netreel why-lost last tcp` shows each lost packet.
+# With 10% below, a client times out for some seeds, and not because of the update. A connection to a published port
+# crosses up to two hosts and back, so one attempt in three fails. TCP retries at 1, 3 and 7 seconds, and after such a
+# start it detects further losses late. About one request in a hundred takes over ten seconds. `netreel why-lost last
+# tcp` shows each lost packet.
 name: rolling update under loss
 hosts: { host1: {}, host2: {}, host3: {} }
 steps:

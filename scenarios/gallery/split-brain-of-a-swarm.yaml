@@ -1,5 +1,5 @@
-# Three managers, and the network between them breaks. Swarm has no split brain: whoever is not in the majority stops
-# deciding. What it does instead, and what that means for whoever types there.
+# A partition between three managers. Swarm has no split brain: a manager without a majority refuses changes. The
+# steps show what a client sees on each side.
 name: split brain of a swarm
 hosts: { host1: {}, host2: {}, host3: {} }
 steps:
@@ -14,19 +14,19 @@ steps:
     title: The leader is cut off from the two others
   - wait: 20s
   - host2: docker node ls
-    title: "The two are a majority: they choose a new leader and go on"
+    title: The other two are a majority, and elect a new leader
     expect: { stdout: Leader }
   - host2: docker service scale -d web=5
-    title: Changes are possible there
+    title: They accept changes
   - host1: docker service scale -d web=1
-    title: The old leader is alone. It refuses, rather than decide something else
+    title: The old leader refuses changes
     expect: { exit: 1 }
   - host1: docker ps
-    title: What runs there runs on
+    title: Its tasks keep running
     expect: { stdout: web }
   - lift: split
-    title: Together again
+    title: The partition heals,
   - host1: docker service ls
-    title: there is one truth, that of the majority
+    title: and all managers have the majority's state
     within: 60s
     expect: { stdout: 5/5 }

@@ -1,5 +1,5 @@
-# Each host answers names from its own copy of what hosts tell each other. While they cannot talk, one of them answers
-# with what was true before.
+# Each host answers DNS queries from its own copy of the gossip tables. During a partition, one host gives stale
+# answers.
 name: stale DNS after a partition
 hosts: { host1: {}, host2: {}, host3: {} }
 steps:
@@ -15,16 +15,16 @@ steps:
   - host2: docker rm -f db
     title: Meanwhile the database is removed
   - host3: docker exec other ping -c 1 db
-    title: host3 has heard of it
+    title: host3 no longer resolves it
     within: 5s
     expect: { exit: 1, stderr: bad address }
   - host1: docker exec client nslookup db
-    title: "host1 has not: its DNS still names an address where nobody is"
+    title: host1 still resolves it, to an unused address
   - host1: docker exec client ping -c 1 -W 1 db
     expect: { exit: 1, stdout: 100% packet loss }
   - lift: cut
-    title: The hosts hear each other again
+    title: The partition heals,
   - host1: docker exec client nslookup db
-    title: and the name goes, a moment later
+    title: and host1 drops the name
     within: 60s
     expect: { exit: 1 }

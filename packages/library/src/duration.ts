@@ -3,7 +3,7 @@
 import { EXIT, UserError, readDuration } from '@netreel/scenario';
 import { MILLISECOND } from '@netreel/sim';
 
-/** A span of virtual time: a number of milliseconds, or a text with its unit, such as `'200us'`, `'1.5s'` or `'2m'`. */
+/** A span of virtual time: a number of milliseconds, or a string with a unit, such as `'200us'`, `'1.5s'` or `'2m'`. */
 export type Duration = number | `${number}${'ns' | 'us' | 'ms' | 's' | 'm' | 'h'}`;
 
 /** In nanoseconds; a mistake is told under `key`. */

@@ -5,7 +5,7 @@ import { formatTime } from '@netreel/sim';
 
 /** The result of a command line. */
 export interface Result {
-  /** Exit status: 0 when all went well; -1 when the line did not end in time. */
+  /** Exit status: 0 on success; -1 after a timeout. */
   readonly exit: number;
   /** What it wrote to standard output, with the newline at its end. */
   readonly stdout: string;
@@ -29,10 +29,10 @@ export interface FailurePlace {
   readonly isRepeatable: boolean;
 }
 
-/** A line on a host that ended with another exit status than 0, or did not end in time. Thrown by {@link Host.run}. */
+/** A command that exited with a status other than 0, or timed out. Thrown by {@link Host.run}. */
 export class CommandFailed extends Error {
   override readonly name = 'CommandFailed';
-  /** Exit status; -1 when the line did not end in time. */
+  /** Exit status; -1 after a timeout. */
   readonly exit: number;
   /** What it wrote to standard output. */
   readonly stdout: string;
@@ -43,7 +43,7 @@ export class CommandFailed extends Error {
   /** The lab's seed: the same test with it fails in the same way. */
   readonly seed: number;
 
-  /** `host` and `line`: where it was typed, and what. */
+  /** `host` and `line`: where the command ran, and its text. */
   constructor(readonly host: string, readonly line: string, result: Result, place: FailurePlace) {
     const said = lastLines(result.stderr === '' ? result.stdout : result.stderr);
     const end = result.exit === -1 ? 'did not end in time' : `exit status ${result.exit}`;

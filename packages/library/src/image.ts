@@ -3,25 +3,25 @@
 import type { Duration } from './duration.js';
 import type { Program } from './program.js';
 
-/** A text is run by `/bin/sh -c`, a list as it is: what CMD and ENTRYPOINT of a Dockerfile make of both. */
+/** A string runs in `/bin/sh -c` and a list directly, as with CMD and ENTRYPOINT in a Dockerfile. */
 export type CommandWords = string | readonly string[];
 
-/** An image that a lab's hosts have from the start. All may be left out. */
+/** An image that a lab's hosts have from the start. All keys are optional. */
 export interface Image {
-  /** An image that netreel knows, such as `'alpine:3.19'`, or `'scratch'`; `'busybox'` by default. */
+  /** A built-in image, such as `'alpine:3.19'`, or `'scratch'`; `'busybox'` by default. */
   readonly from?: string;
-  /** Programs by name, which lie in `/usr/local/bin`, or by absolute path. */
+  /** Programs by name, installed in `/usr/local/bin`, or by absolute path. */
   readonly programs?: { readonly [name: string]: Program };
-  /** Texts by absolute path. A text that begins with `#!` may be run. */
+  /** File contents by absolute path. A file that begins with `#!` is executable. */
   readonly files?: { readonly [path: string]: string };
   /** Defaults to that of the base image. */
   readonly entrypoint?: CommandWords;
   /** Defaults to the image's only program, else to the command of the base image. */
   readonly command?: CommandWords;
   readonly environment?: { readonly [name: string]: string };
-  /** Ports that containers listen at: numbers for TCP, or texts such as `'53/udp'`. */
+  /** Ports that containers listen on: numbers for TCP, or strings such as `'53/udp'`. */
   readonly expose?: readonly (number | string)[];
-  /** A name or number, with a group behind a colon if wanted. */
+  /** A name or number, optionally followed by a colon and a group. */
   readonly user?: string;
   /** The working directory: an absolute path. */
   readonly workdir?: string;
@@ -31,13 +31,13 @@ export interface Image {
   /** The signal of `docker stop`. */
   readonly stopSignal?: string;
   readonly healthcheck?: {
-    /** Ends with 0 while the container is healthy. */
+    /** Exits with 0 while the container is healthy. */
     readonly test: CommandWords;
     /** 30 seconds by default. */
     readonly interval?: Duration;
     /** 30 seconds by default. */
     readonly timeout?: Duration;
-    /** How long failures do not count. */
+    /** Time after the start in which failures do not count. */
     readonly startPeriod?: Duration;
     /** Failures in a row until it is unhealthy: 3 by default. */
     readonly retries?: number;

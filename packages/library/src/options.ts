@@ -17,7 +17,7 @@ export interface LabOptions {
   readonly seed?: number;
   /** Name of the recording; the running test's name by default. */
   readonly name?: string;
-  /** Files in `/` of every host, texts by path: what `docker build`, `docker compose` and `cat` find. */
+  /** Files in `/` of every host, as contents by path; for `docker build`, `docker stack deploy` and shell commands. */
   readonly files?: { readonly [path: string]: string };
   /**
    * Folders of this machine that every host has, as they are when the lab starts: for `docker run -v`, `docker build`
@@ -31,13 +31,13 @@ export interface LabOptions {
   readonly images?: Images | 'any';
   /** The network between the hosts. */
   readonly underlay?: {
-    /** From any node to any other: 200 us by default. */
+    /** One-way delay between any two nodes: 200 us by default. */
     readonly latency?: Duration;
     /** Of each path, in bits a second, such as `'1Gbit'`: 10 Gbit by default. */
     readonly bandwidth?: string;
-    /** Bytes of the longest IP packet, 576 to 9,000: 1,500 by default. */
+    /** Maximum size of an IP packet in bytes, 576 to 9,000: 1,500 by default. */
     readonly mtu?: number;
-    /** Paths that differ from the others. */
+    /** Pairs of nodes with their own latency. */
     readonly links?: readonly { readonly between: readonly [string, string]; readonly latency: Duration }[];
   };
   /** The known Docker bugs to reproduce: those of engine 20.10 by default. */

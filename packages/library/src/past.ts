@@ -10,7 +10,7 @@ import type { Result } from './failures.js';
 import { nearestPlaces } from './recording.js';
 import type { Tables } from './tables.js';
 
-/** A host as it stood at a moment of a recorded run. */
+/** A host at a moment of a recorded run. */
 export interface HostThen {
   /**
    * Runs a read-only command, such as `docker ps` or `ip route`, and returns its standard output. Throws when its exit
@@ -25,13 +25,13 @@ export interface HostThen {
 export interface Moment {
   /** A host by its name; the first by default. Its methods throw if it does not exist. */
   host(name?: string): HostThen;
-  /** The tables of all nodes then. */
+  /** The tables of all nodes at this moment. */
   tables(): Promise<Tables>;
 }
 
 /** A recorded run. */
 export interface RecordedRun {
-  /** A moment: milliseconds since the start, a text such as `'10s'`, or `'end'`. Throws if it is invalid. */
+  /** A moment: milliseconds since the start, a string such as `'10s'`, or `'end'`. Throws if it is invalid. */
   at(moment: Duration | 'end'): Moment;
 }
 

@@ -1,10 +1,10 @@
 // Programs of one's own, which run in the containers of a lab: generator functions over the system calls of a small
 // Linux. They wait by `yield*`, and know no other time than that of their lab.
 
-/** How a piece of work waits; made by what {@link Sys} offers. */
+/** What a coroutine yields to wait; the calls of {@link Sys} create it. */
 export type Suspension = (resume: (value?: unknown) => void) => void;
 
-/** A piece of work that may wait: `const line = yield* sys.readLine()`. Generator functions return one. */
+/** A coroutine that may wait: `const line = yield* sys.readLine()`. Generator functions return one. */
 export interface Operation<T> {
   next(value?: unknown): IteratorResult<Suspension, T>;
   return(value: T): IteratorResult<Suspension, T>;
@@ -36,13 +36,13 @@ interface Socket {
   close(): void;
 }
 
-/** One end of a TCP connection. Nothing here waits. */
+/** One end of a TCP connection. No method blocks. */
 export interface TcpSocket extends Socket {
   connect(address: Address, port: number): Errno | undefined;
   readonly connected: boolean;
-  /** How many bytes there was room for. */
+  /** Returns the number of bytes that fit into the send buffer. */
   send(bytes: Uint8Array): number | Errno;
-  /** What has arrived; empty at the end of the stream; undefined while there is nothing. */
+  /** The received bytes; empty at the end of the stream; undefined if none have arrived. */
   receive(): Uint8Array | undefined;
   readonly remoteAddress: Address;
   readonly remotePort: number;
@@ -55,22 +55,22 @@ export interface UdpSocket extends Socket {
   receive(): { readonly source: Address; readonly sourcePort: number; readonly payload: Uint8Array } | undefined;
 }
 
-/** The files that a process sees, as texts by absolute path. Writes return an error message on failure. */
+/** The files that a process sees, as strings by absolute path. Writes return an error message on failure. */
 export interface Files {
   read(path: string): string | undefined;
   write(path: string, content: string): string | undefined;
   append(path: string, text: string): string | undefined;
-  /** Names in a folder, sorted; undefined when it is none. */
+  /** Names in a folder, sorted; undefined if it is not a folder. */
   list(path: string): readonly string[] | undefined;
   makeFolder(path: string): string | undefined;
   remove(path: string): string | undefined;
 }
 
-/** For a program that another one runs. */
+/** Standard streams of a child program. */
 export interface RunOptions {
-  /** Its standard input; that of the program which runs it if absent. */
+  /** Its standard input; the parent's by default. */
   readonly input?: string;
-  /** Takes what it writes, which else goes where the other program's output goes. */
+  /** Receives its output, which by default goes to the parent's. */
   readonly stdout?: (text: string) => void;
   readonly stderr?: (text: string) => void;
   readonly env?: ReadonlyMap<string, string>;
@@ -94,9 +94,9 @@ export interface Sys {
   readLine(): Operation<string | undefined>;
   readAll(): Operation<string>;
 
-  /** Lets nanoseconds pass. */
+  /** Waits for this many nanoseconds. */
   sleep(ns: number): Operation<void>;
-  /** Waits until one of the sockets can be read, or until a moment (`Infinity` for none). Whether one can. */
+  /** Waits until one of the sockets is readable, or until a deadline (`Infinity` for none). False on timeout. */
   waitReadable(sockets: readonly { onReadable: (() => void) | undefined; readable(): boolean }[],
     until: number): Operation<boolean>;
 
@@ -107,7 +107,7 @@ export interface Sys {
   catchSignal(signal: Signal, handler: () => void): void;
   /** Runs another program, such as `['wget', '-qO-', 'http://db']`, and gives its exit status; 127 if there is none. */
   run(argv: readonly string[], options?: RunOptions): Operation<number>;
-  /** Starts another program beside this one; undefined if there is none of that name. */
+  /** Starts a program in the background; undefined if it does not exist. */
   spawn(argv: readonly string[], options?: RunOptions):
     { readonly pid: number; readonly exitCode: number | undefined; wait(): Operation<number> } | undefined;
   kill(pid: number, signal: Signal): boolean;

@@ -3,19 +3,19 @@
 import { REASONS, type Sys as RealSys, serve as serveText, serveRequests, wantsToStay } from '@netreel/programs';
 import type { Operation, Signal, Sys } from './program.js';
 
-/** What a server sends back. */
+/** A server's reply. */
 export interface Answer {
   readonly reply: string | Uint8Array;
   /** The incomplete rest of the input; it is passed again with the next data. */
   readonly rest: string;
-  /** Whether the connection ends with this. */
+  /** Whether to close the connection after the reply. */
   readonly close: boolean;
 }
 
 /** A TCP server that answers synchronously. */
 export interface Service {
   readonly port: number;
-  /** Takes all that has arrived and was not answered yet. */
+  /** Receives all input that has not been answered yet. */
   readonly answer: (text: string) => Answer;
   /** Its message when it cannot bind the port. */
   readonly refused?: (reason: string) => string;
@@ -37,14 +37,14 @@ export interface HttpRequest {
   readonly body: string;
 }
 
-/** A text is the body of a 200. */
+/** A string is the body of a response with status 200. */
 export type HttpAnswer = string | {
   readonly status?: number;
   readonly headers?: { readonly [name: string]: string };
   readonly body?: string;
 };
 
-/** Serves HTTP on a port until the program is told to stop: `(sys) => serveHttp(sys, 80, () => 'hello\n')`. */
+/** Serves HTTP on a port until the program gets a stop signal: `(sys) => serveHttp(sys, 80, () => 'hello\n')`. */
 export function serveHttp(sys: Sys, port: number, answer: (request: HttpRequest) => HttpAnswer): Operation<number> {
   return serve(sys, { port, answer: (text) => serveRequests(text, (request) => {
     const given = answer(request);

@@ -1,6 +1,6 @@
 // What checks of one's own see of a lab.
 
-/** What a host's Docker engine has. */
+/** The tables of a host's Docker engine. */
 export interface EngineTables {
   /** By id. */
   readonly containers: ReadonlyMap<string, { readonly id: string; readonly name: string }>;
@@ -10,6 +10,6 @@ export interface EngineTables {
 
 /** The tables of all nodes at one moment. */
 export interface Tables {
-  /** Those of a host; undefined when there is none of that name. */
+  /** The tables of a host; undefined if it does not exist. */
   host(name: string): { readonly engine: EngineTables } | undefined;
 }

@@ -4,7 +4,7 @@ import { UserError as Thrown } from '@netreel/scenario';
 
 /** A mistake in options, faults, names or files. Its message begins with the key, or with the file and line. */
 export interface UserError extends Error {
-  /** The exit status that the command line has for such a mistake. */
+  /** The exit status of the command line for this error. */
   readonly exit: number;
 }
 

@@ -43,7 +43,7 @@ function orVariable(schema: JsonSchema): JsonSchema {
 }
 
 const STEPS = { type: 'array', items: { $ref: '#/definitions/step' } };
-const VALUES = { type: 'object', description: 'Variables: ${NAME} stands for their values' };
+const VALUES = { type: 'object', description: 'Variables, used as ${NAME}' };
 
 function stepSchema(): JsonSchema {
   const options = (written(stepOptions)['properties'] ?? {}) as JsonSchema;

@@ -11,7 +11,7 @@ export async function listCommand(context: CommandContext,
   const store = options.store === undefined ? undefined : await (await import('./stored.js')).openStore(options.store);
   const listings = await (store?.listings(context.notice) ?? journalListings(context, options));
   if (options.json === true) return context.out(`${JSON.stringify(listings)}\n`);
-  context.out(columns([['RUN', 'MODE', 'SEED', 'VERDICT', 'LIVED', 'EVENTS', 'HISTORY'],
+  context.out(columns([['RUN', 'MODE', 'SEED', 'VERDICT', 'DURATION', 'EVENTS', 'HISTORY'],
     ...listings.map(({ run, mode, seed, verdict, virtualNs, events, history }) => [run, mode, String(seed), verdict,
       ...(history === '' ? ['-', '-', '-'] : [formatTime(virtualNs), String(events), history.slice(0, 19)])])]));
 }
