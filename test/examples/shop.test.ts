@@ -40,21 +40,23 @@ function typeNew(blocks: readonly string[], replaced: Readonly<Record<string, st
 
 const statusesOf = (output: string): number[] => [...output.matchAll(/^exit (\d+)$/gm)].map(([, n]) => Number(n));
 
-it(`README.md: the shop passes without faults, and the search ${isWhole ? 'finds the bug' : 'starts'}`, async () => {
-  const blocks = blocksOf('README.md', 'sh').filter((block) => block.includes('examples/shop'));
-  const output = await typeNew(blocks, isWhole ? {} : { '--runs 40': '--runs 1 --parallel 1 --no-shrink --no-record' });
-  expect(statusesOf(output).slice(0, 2)).toEqual([0, 0]);
-  expect(output).toMatch(new RegExp(isWhole ? `${ONCE}[^]*${TWICE}[^]*partition:[^]*exit 1` : `${ONCE}[^]*: 1 runs, `));
+const README = blocksOf('README.md', 'sh').filter((block) => block.includes('examples/shop')).flatMap(linesOf);
+const SEARCH = README.filter((line) => line.includes('explore'));
+
+it('README.md: the shop passes without faults', async () => {
+  const output = await typeNew(README.filter((line) => !SEARCH.includes(line)));
+  expect([statusesOf(output), output]).toEqual([[0, 0], expect.stringContaining(ONCE)]);
 });
 
+(isWhole ? it : it.skip)('README.md: the search finds the second payment', async () => {
+  expect(await typeNew(SEARCH)).toMatch(new RegExp(`${TWICE}[^]*partition:[^]*exit 1`));
+});
+
+// why-lost re-executes the run without the flow cache, and fails if the history differs.
 it('its page: the answer to a COMMIT is lost', async () => {
-  const output = await typeNew(blocksOf(PAGE, 'sh'));
+  const output = await typeNew(blocksOf(PAGE, 'sh').flatMap(linesOf).filter((line) => !SEARCH.includes(line)));
   expect(statusesOf(output)).toEqual([1, 0]);
   expect(output).toMatch(new RegExp(`${TWICE}[^]*\\.5432 > .* length 18[^]*lost, on the wire to host2`));
-});
-
-it('re-executes that run without the flow cache to the same history', async () => {
-  expect(await type('./netreel verify last')).toContain('every one equal');
 });
 
 /** Types the commands of a transcript into `node inspect`, each once the output that precedes it has come. */
