@@ -133,8 +133,8 @@ export interface RemoteEndpoint {
 export interface StoreClient {
   createNetwork(spec: OverlayNetworkSpec): Operation<StoreAnswer<OverlayNetwork>>;
   removeNetwork(id: string): Operation<StoreAnswer<null>>;
-  /** All overlay networks. */
-  networks(): Operation<StoreAnswer<readonly OverlayNetwork[]>>;
+  /** All overlay networks; with `reference`, at least those that it may mean. */
+  networks(reference?: string): Operation<StoreAnswer<readonly OverlayNetwork[]>>;
   /** The next address in turn (serial), or the one asked for. `owner` names the endpoint. */
   takeAddress(network: string, owner: string, wanted: number | undefined):
     Operation<StoreAnswer<{ readonly address: number }>>;

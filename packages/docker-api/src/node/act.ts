@@ -82,7 +82,7 @@ function* update(engine: Engine, request: ApiRequest, reference: string): Operat
 function* withNode(engine: Engine, reference: string,
   act: (engine: Engine, node: JsonObject) => Operation<ApiAnswer>): Operation<ApiAnswer> {
   let found: JsonObject | Refusal | undefined;
-  const listed = yield* askLeader(engine, 'ListNodes', null, (rows) => {
+  const listed = yield* askLeader(engine, 'ListNodes', { reference }, (rows) => {
     found = pickNode((rows as readonly Json[]).map(asObject), reference);
     return isRefusal(found) ? refused(found) : answer(200, null);
   });

@@ -53,7 +53,7 @@ export function findNetwork(tables: EngineTables, reference: string): NetworkRow
 export function* findAnywhere(core: EngineCore, reference: string): Operation<NetworkRow | OverlayNetwork | Refusal> {
   const local = findNetwork(core.tables, reference);
   if (!isRefusal(local) || local.kind !== 'NotFound') return local;
-  const answer = fromStore(yield* core.port.store.networks());
+  const answer = fromStore(yield* core.port.store.networks(reference));
   // No store within reach: nobody here knows such a network.
   if (isRefusal(answer)) return local;
   return pickNetwork(answer.value, reference);

@@ -60,9 +60,10 @@ export class StoreClientAgent {
     return this.call<null, 'RemoveNetwork'>('RemoveNetwork', { network });
   }
 
-  /** All overlay networks, ingress among them, in the order of their creation. */
-  networks(): Operation<StoreAnswer<readonly OverlayNetwork[]>> {
-    return this.call<readonly OverlayNetwork[], 'ListNetworks'>('ListNetworks', null);
+  /** All overlay networks, ingress among them, in the order of their creation; or those that `reference` may mean. */
+  networks(reference?: string): Operation<StoreAnswer<readonly OverlayNetwork[]>> {
+    return this.call<readonly OverlayNetwork[], 'ListNetworks'>('ListNetworks',
+      reference === undefined ? null : { reference });
   }
 
   /** `owner` names the endpoint; asking again for an owner that holds an address gives that one. */

@@ -41,7 +41,7 @@ type Decider<K extends StoreOperation> = (tables: StoreTables, body: StoreBodies
 const deciders: { readonly [K in StoreOperation]: Decider<K> } = {
   CreateNetwork: createNetwork,
   RemoveNetwork: (tables, body) => removeNetwork(tables, body.network),
-  ListNetworks: (tables) => listNetworks(tables),
+  ListNetworks: listNetworks,
   TakeAddress: takeAddress,
   ReleaseAddress: releaseAddress,
   GetCluster: (tables) => getCluster(tables),
@@ -49,7 +49,7 @@ const deciders: { readonly [K in StoreOperation]: Decider<K> } = {
   JoinNode: joinNode,
   ReadyToManage: (tables) => ({ events: [], answer: { ok: true, value: { cluster: tables.cluster!.id } } }),
   LeaveNode: leaveNode,
-  ListNodes: (tables, _body, context) => listNodes(tables, context),
+  ListNodes: listNodes,
   UpdateNode: updateNode,
   RemoveNode: removeNode,
   CreateService: createService,

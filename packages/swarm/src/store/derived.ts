@@ -1,15 +1,12 @@
-// What is put together from all rows of a table and asked for again and again: by each task of a large deployment, or
-// for each of its nodes. It is kept until an event changes that table.
+// What is put together from all rows of a table and asked for again and again: for each task or service of a large
+// deployment. It is kept until an event changes that table.
 
-import type { Json } from '@netreel/sim';
 import type { OverlayNetwork } from './objects.js';
 import type { SwarmNodeRow } from './swarm-objects.js';
 import type { StoreTables } from './tables.js';
 
 interface OfNodes {
   byIndex?: ReadonlyMap<number, SwarmNodeRow> | undefined;
-  /** With the state of the managers that it shows. */
-  listed?: { readonly managers: string; readonly rows: Json };
   /** By the constraints that they meet. */
   readonly eligible: Map<string, ReadonlySet<SwarmNodeRow>>;
 }

@@ -10,6 +10,16 @@ describe('networks of the store', () => {
     expect(ingress!.id).toMatch(/^[0-9a-z]{25}$/);
   });
 
+  it('lists only the networks that a reference may mean', () => {
+    const bench = new StoreBench();
+    const { id } = bench.create('ov');
+    bench.create(id.slice(0, 12));
+    const names = (reference: string): string[] =>
+      bench.value<{ name: string }[]>(0, 'ListNetworks', { reference }).map(({ name }) => name);
+    expect([names(id), names('ov'), names(id.slice(0, 12)), names('other')])
+      .toEqual([['ov'], ['ov'], ['ov', id.slice(0, 12)], []]);
+  });
+
   it('gives subnets and VNIs in turn and reuses neither soon', () => {
     const bench = new StoreBench();
     const shown = ['ov1', 'ov2', 'ov3'].map((name) => bench.create(name));

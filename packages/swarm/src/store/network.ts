@@ -8,9 +8,9 @@ import type { Decision, DecisionContext } from './decide.js';
 import { derivedFromNetworks } from './derived.js';
 import { swarmId } from './identity.js';
 import { networksOf, portsOf } from './service/spec.js';
-import type { OverlayNetwork, OverlayNetworkSpec, StoreRefusal } from './objects.js';
+import type { OverlayNetwork, OverlayNetworkSpec, Sought, StoreRefusal } from './objects.js';
 import { grpcRefusal, refusal } from './refusal.js';
-import { findNetwork, type StoreNetworkRow, type StoreTables } from './tables.js';
+import { findNetwork, rowsMeant, type StoreNetworkRow, type StoreTables } from './tables.js';
 
 const NAME_LENGTH_MAX = 63;
 
@@ -74,8 +74,10 @@ export function overlayNetworks(tables: StoreTables): readonly OverlayNetwork[] 
   return derivedFromNetworks(tables).listed ??= [...tables.networks.values()].map(shown);
 }
 
-export function listNetworks(tables: StoreTables): Decision {
-  return { events: [], answer: { ok: true, value: overlayNetworks(tables) } };
+export function listNetworks(tables: StoreTables, sought: Sought): Decision {
+  const value = sought === null ? overlayNetworks(tables)
+    : rowsMeant(tables.networks, sought.reference, ({ name }) => name).map(shown);
+  return { events: [], answer: { ok: true, value } };
 }
 
 function shown(row: StoreNetworkRow): OverlayNetwork {

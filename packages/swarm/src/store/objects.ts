@@ -53,11 +53,14 @@ export type StoreRefusal = {
 /** What an asker gets: a value, or Docker's own error. */
 export type StoreAnswer<T> = { readonly ok: true; readonly value: T } | StoreRefusal;
 
+/** All rows, or only those with this id, this name, or an id that begins so: an answer stands in the history. */
+export type Sought = null | { readonly reference: string };
+
 /** What can be asked of the store, with the body of each. */
 export type StoreBodies = {
   CreateNetwork: OverlayNetworkSpec;
   RemoveNetwork: { readonly network: string };
-  ListNetworks: null;
+  ListNetworks: Sought;
   /** `wanted` null: the next in turn. */
   TakeAddress: { readonly network: string; readonly owner: string; readonly wanted: number | null };
   ReleaseAddress: { readonly network: string; readonly address: number };
@@ -70,7 +73,7 @@ export type StoreBodies = {
   /** The asking node has the role of a manager and can be told everything of the cluster that is answered. */
   ReadyToManage: null;
   LeaveNode: { readonly node: string };
-  ListNodes: null;
+  ListNodes: Sought;
   UpdateNode: { readonly node: string; readonly version: number; readonly spec: SwarmNodeSpec };
   RemoveNode: { readonly node: string; readonly force: boolean };
   /** `spec`: the API's ServiceSpec with networks by id. Answers the service's id. */

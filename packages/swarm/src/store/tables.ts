@@ -124,6 +124,14 @@ export function findNetwork(tables: StoreTables, idOrName: string): StoreNetwork
   return tables.networks.get(idOrName) ?? tables.networks.get(tables.names.get(idOrName) ?? '');
 }
 
+/** The row with this id; else all with this name, or with an id that begins so. */
+export function rowsMeant<R extends { readonly id: string }>(rows: ReadonlyMap<string, R>, reference: string,
+  nameOf: (row: R) => string): readonly R[] {
+  const exact = rows.get(reference);
+  return exact !== undefined ? [exact]
+    : [...rows.values()].filter((row) => nameOf(row) === reference || row.id.startsWith(reference));
+}
+
 /** The networks of every engine that services may use too: tasks get no address there. */
 export type PredefinedNetwork = 'host' | 'bridge';
 

@@ -3,13 +3,13 @@
 import type { Json } from '@netreel/sim';
 import type { StoreEvent } from '../../events.js';
 import { digestOf } from '../cluster/identity.js';
-import type { Decision, DecisionContext, RaftStatus } from '../decide.js';
+import type { Decision, DecisionContext } from '../decide.js';
 import { derivedFromNodes } from '../derived.js';
 import { swarmId } from '../identity.js';
-import type { StoreBodies, StoreRefusal } from '../objects.js';
+import type { Sought, StoreBodies, StoreRefusal } from '../objects.js';
 import { grpcRefusal, refusal } from '../refusal.js';
 import type { NodeRole, NodeState, SwarmNodeRow, SwarmNodeSpec } from '../swarm-objects.js';
-import type { StoreTables } from '../tables.js';
+import { type StoreTables, rowsMeant } from '../tables.js';
 
 /** A node comes in with one of the cluster's tokens; which one says as what. */
 export function joinNode(tables: StoreTables, body: StoreBodies['JoinNode'], context: DecisionContext): Decision {
@@ -53,21 +53,15 @@ export type ListedNode = SwarmNodeRow & {
   readonly managing: { readonly leader: boolean; readonly reachable: boolean } | null;
 };
 
-export function listNodes(tables: StoreTables, { raftStatus }: DecisionContext): Decision {
-  const derived = derivedFromNodes(tables);
-  const managers = JSON.stringify(raftStatus);
-  if (derived.listed?.managers !== managers) {
-    derived.listed = { managers, rows: listedNodes(tables, raftStatus) as unknown as Json };
-  }
-  return { events: [], answer: { ok: true, value: derived.listed.rows } };
-}
-
-function listedNodes(tables: StoreTables, raftStatus: RaftStatus): readonly ListedNode[] {
-  return [...tables.nodes.values()].map((row): ListedNode => {
+export function listNodes(tables: StoreTables, sought: Sought, { raftStatus }: DecisionContext): Decision {
+  const rows = sought === null ? [...tables.nodes.values()]
+    : rowsMeant(tables.nodes, sought.reference, ({ hostname }) => hostname);
+  const listed = rows.map((row): ListedNode => {
     const votes = raftStatus.voters.includes(row.index) && nodeAt(tables, row.index) === row;
     return { ...row, managing: votes ? { leader: raftStatus.leader === row.index,
       reachable: !raftStatus.unreachable.includes(row.index) } : null };
   });
+  return { events: [], answer: { ok: true, value: listed as unknown as Json } };
 }
 
 /** A new role takes effect once the member list of the managers follows it. */
