@@ -13,6 +13,9 @@ const NETREEL = join(ROOT, 'netreel');
 
 const COMMANDS = {
   nodeMs: [process.execPath, '-e', '0'],
+  // What any client of a Docker socket in Node.js pays: one request, and its answer printed.
+  nodeHttpMs: [process.execPath, '-e', `require('node:http').get({ socketPath: process.env.DOCKER_HOST.slice(7),
+    path: '/containers/json' }, (answer) => answer.pipe(process.stdout))`],
   helpMs: [NETREEL, '--help'],
   lsMs: [NETREEL, 'ls'],
   dockerPsMs: [NETREEL, 'docker', 'host1', 'ps'],
@@ -40,6 +43,7 @@ export async function run(_variant, { quick }) {
   const taken = Object.fromEntries(Object.keys(COMMANDS).map((name) => [name, []]));
   try {
     spawnSync(NETREEL, ['up', '--hosts', '1', '--detach'], { env });
+    [env.DOCKER_HOST] = /unix:\/\/[^'\n]+/.exec(spawnSync(NETREEL, ['env', 'host1'], { env, encoding: 'utf8' }).stdout);
     for (let round = 0; round <= (quick ? 1 : 5); round++) {
       for (const [name, words] of Object.entries(COMMANDS)) {
         const ms = cpuMs(words, env);

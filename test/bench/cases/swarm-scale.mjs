@@ -2,8 +2,10 @@
 // long a minute of the lab's time takes afterwards.
 
 import { totalmem } from 'node:os';
-import { SwarmLab } from '../lab/swarm.mjs';
-import { measure } from '../measure.mjs';
+import { Recorder } from '../../../packages/lab/dist/index.js';
+import { withReel } from '../lab/reel.mjs';
+import { SwarmLab, swarmSpec } from '../lab/swarm.mjs';
+import { measure, measureAsync } from '../measure.mjs';
 
 const MINUTE = 60_000_000_000;
 const A_SERVICE = 100;
@@ -18,9 +20,14 @@ const sizes = {
   million: { full: { hosts: 10_000, networks: 1000, tasks: 1_000_000 }, quick: { hosts: 20, networks: 2, tasks: 400 } },
 };
 
-export const variants = Object.keys(sizes);
+const RECORDED = 'deployed, recorded';
+/** Virtual time between two appends to the journal. */
+const BATCH_NS = 100_000_000;
+
+export const variants = [...Object.keys(sizes), RECORDED];
 export const notes = {
   deployed: '500 hosts, 100 overlays on 10 hosts each, 1,000 services of 100 tasks; recording off',
+  [RECORDED]: 'the same as deployed, into a file; until the end of the first minute',
   redeployed: '25 hosts, one overlay, 100 services of 100 tasks, all replaced at once by `service update --force`; '
     + 'recording off',
   million: '10,000 hosts, 1,000 overlays on 10 hosts each, 10,000 services of 100 tasks, from boot until all run; '
@@ -60,7 +67,11 @@ function servicesOf(lab, { hosts, networks, tasks }) {
 function untilAllRun(lab, tasks) {
   const isCurrent = ({ status, service, specVersion, desired }) => status.state === 'running' && desired === 'running'
     && specVersion === lab.store.services.get(service).specVersion;
-  const running = () => [...lab.store.tasks.values()].filter(isCurrent).length;
+  const running = () => {
+    let count = 0;
+    for (const task of lab.store.tasks.values()) if (isCurrent(task)) count++;
+    return count;
+  };
   if (!lab.waitFor(() => running() === tasks, PATIENCE_SECONDS)) throw new Error(`${running()} of ${tasks} tasks run`);
 }
 
@@ -104,11 +115,38 @@ export function started(size) {
     return made;
   });
   return { cpuSeconds: cpuUs / 1e6, wallSeconds: wallUs / 1e6, heapMb: heapBytes() / 1e6,
-    virtualSeconds: lab.now / 1e9 };
+    peakResidentMb: process.resourceUsage().maxRSS / 1000, virtualSeconds: lab.now / 1e9 };
+}
+
+function recorded(size) {
+  const spec = swarmSpec(size.hosts);
+  return withReel(spec, async (journal, name, sizeBytes) => {
+    const recorder = await Recorder.open(spec, name, journal);
+    const lab = new SwarmLab(size.hosts, { sink: recorder.sink });
+    const specs = servicesOf(lab, size);
+    await recorder.flush();
+    const deployed = await measureAsync(() => {
+      deploy(lab, specs, size.tasks);
+      return recorder.flush();
+    });
+    const minute = await measureAsync(async () => {
+      let stored;
+      for (const end = lab.now + MINUTE; lab.now < end;) {
+        lab.wait(BATCH_NS);
+        await stored;
+        stored = recorder.flush();
+        await new Promise((resolve) => { setImmediate(resolve); });
+      }
+      await stored;
+    });
+    return { tasksPerCpuSecond: size.tasks / deployed.cpuUs * 1e6, cpuSecondsFirstMinute: minute.cpuUs / 1e6,
+      wallSecondsFirstMinute: minute.wallUs / 1e6, fileMb: sizeBytes() / 1e6 };
+  });
 }
 
 export function run(variant, { quick }) {
-  const size = sizes[variant][quick ? 'quick' : 'full'];
+  const size = sizes[variant === RECORDED ? 'deployed' : variant][quick ? 'quick' : 'full'];
+  if (variant === RECORDED) return recorded(size);
   if (variant === 'million') {
     return quick || totalmem() >= MILLION_NEEDS_BYTES ? started(size) : { skipped: 'needs 20 GB of memory' };
   }

@@ -61,17 +61,19 @@ class Caller {
   }
 }
 
+/** `joined`: by an overlay service. `more`: of the lab's spec. */
+export function swarmSpec(hosts, { joined = true, seed = 7, ...more } = {}) {
+  const nodes = Array.from({ length: hosts }, (_, index) => ({ name: `host${String(index + 1).padStart(4, '0')}`,
+    kind: 'host', address: FIRST_ADDRESS + index, mac: 0x0200_0000_0001 + index }));
+  if (joined) nodes.push({ name: 'overlay', kind: 'overlay', address: FIRST_ADDRESS + hosts, mac: 0x0200_0000_ffff });
+  return defineLab({ name: 'bench', seed, nodes, underlay: { latencyNs: 200_000, bitsPerSecond: 0, mtu: 1500,
+    subnet: 0xc0a8_0000, prefix: 16, gateway: 0, pairs: [] }, ...more });
+}
+
 export class SwarmLab {
-  /**
-   * `joined`: by an overlay service; else see {@link form}. `sink` gets every commit; without one nothing is recorded.
-   * `more`: of the lab's spec.
-   */
-  constructor(hosts, { joined = true, sink, seed = 7, ...more } = {}) {
-    const nodes = Array.from({ length: hosts }, (_, index) => ({ name: `host${String(index + 1).padStart(4, '0')}`,
-      kind: 'host', address: FIRST_ADDRESS + index, mac: 0x0200_0000_0001 + index }));
-    if (joined) nodes.push({ name: 'overlay', kind: 'overlay', address: FIRST_ADDRESS + hosts, mac: 0x0200_0000_ffff });
-    this.lab = defineLab({ name: 'bench', seed, nodes, underlay: { latencyNs: 200_000, bitsPerSecond: 0, mtu: 1500,
-      subnet: 0xc0a8_0000, prefix: 16, gateway: 0, pairs: [] }, ...more });
+  /** `sink` gets every commit; without one nothing is recorded. Hosts that are not `joined` need {@link form}. */
+  constructor(hosts, { sink, ...options } = {}) {
+    this.lab = swarmSpec(hosts, options);
     this.maker = new NodeMaker();
     this.world = new World(this.lab, { become: (machine) => this.maker.become(machine),
       ...(sink === undefined ? { recording: isAnswerEvent } : { sink }) });
