@@ -36,13 +36,15 @@ export function receiveSegment(connection: Connection, segment: Segment): void {
   if (connection.finQueued && connection.una === connection.streamEnd) finAcknowledged(connection);
   if (isClosed(connection)) return;
   const news = takeText(connection, segment);
-  if (isClosed(connection)) return;
-  pushOut(connection);
-  acknowledge(connection);
-  const { owner } = connection;
-  if (owner === undefined) return;
-  if (news) owner.wakeReader();
-  if (hasRoom(connection)) owner.wakeWriter();
+  if (!isClosed(connection)) {
+    pushOut(connection);
+    acknowledge(connection);
+    const { owner } = connection;
+    if (news) owner?.wakeReader();
+    if (hasRoom(connection)) owner?.wakeWriter();
+  }
+  // The frame is released next.
+  connection.receiveRing.settle();
 }
 
 /** Asked by a call, because the compiler does not see that others change the state. */
@@ -142,7 +144,8 @@ function takeBytes(connection: Connection, segment: Segment): void {
     }
     return;
   }
-  receiveRing.append(segment.buffer, from, from + count);
+  if (receiveRing.length === 0 && outOfOrder.count === 0) receiveRing.borrow(segment.buffer, from, from + count);
+  else receiveRing.append(segment.buffer, from, from + count);
   connection.rcvNxt = plus(rcvNxt, count);
   connection.receiveSpace.grow(count, connection.mss);
   if (connection.stamps && segment.options.stamped && count >= connection.mss - MOST_OPTION_BYTES) {

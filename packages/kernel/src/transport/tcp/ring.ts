@@ -11,6 +11,9 @@ export class Ring {
   length = 0;
   private bytes: Uint8Array = NONE;
   private head = 0;
+  /** While set, all bytes stand here instead, from `lentFrom` on. */
+  private lent: Uint8Array | undefined = undefined;
+  private lentFrom = 0;
 
   constructor(private readonly buffers: Buffers) {}
 
@@ -20,9 +23,28 @@ export class Ring {
     this.length += to - from;
   }
 
+  /**
+   * As `append`, to a ring that holds nothing, also not behind its end. The bytes stay in `source` until `settle`: a
+   * reader that takes them at once saves a copy.
+   */
+  borrow(source: Uint8Array, from: number, to: number): void {
+    this.lent = source;
+    this.lentFrom = from;
+    this.length = to - from;
+  }
+
+  /** Copies in what is left of borrowed bytes. */
+  settle(): void {
+    const { lent, lentFrom, length } = this;
+    if (lent === undefined) return;
+    this.lent = undefined;
+    if (length > 0) this.place(0, lent, lentFrom, lentFrom + length);
+  }
+
   /** Puts bytes at `offset` from the first one, which may lie beyond the end; `length` stays. */
   place(offset: number, source: Uint8Array, from: number, to: number): void {
     const count = to - from;
+    this.settle();
     this.reserve(offset + count);
     const size = this.bytes.length;
     const at = (this.head + offset) & (size - 1);
@@ -34,6 +56,8 @@ export class Ring {
   /** Copies `count` bytes from `offset` on to `target`. */
   copy(offset: number, count: number, target: Uint8Array, to: number): void {
     if (count === 0) return;
+    const { lent, lentFrom } = this;
+    if (lent !== undefined) return target.set(lent.subarray(lentFrom + offset, lentFrom + offset + count), to);
     const size = this.bytes.length;
     const at = (this.head + offset) & (size - 1);
     const first = count < size - at ? count : size - at;
@@ -43,13 +67,15 @@ export class Ring {
 
   /** Forgets the first `count` bytes. */
   drop(count: number): void {
-    if (this.bytes.length > 0) this.head = (this.head + count) & (this.bytes.length - 1);
+    if (this.lent !== undefined) this.lentFrom += count;
+    else if (this.bytes.length > 0) this.head = (this.head + count) & (this.bytes.length - 1);
     this.length -= count;
   }
 
   /** Forgets all, and gives back what it was kept in. */
   clear(): void {
     this.length = 0;
+    this.lent = undefined;
     if (this.bytes.length === 0) return;
     this.buffers.give(this.bytes);
     this.bytes = NONE;

@@ -18,6 +18,21 @@ describe('bytes over a connection', () => {
     expect(wire.host.kernel.pool.taken).toBe(0);
   });
 
+  it('that a reader leaves in a segment are still there once its frame has carried others', () => {
+    const wire = new Wire();
+    const [client, server] = wire.pair();
+    const content = bytesOfLength(5000);
+    const read = new Uint8Array(5000);
+    server.onReadable = () => {
+      server.onReadable = undefined;
+      expect(server.receiveInto(read.subarray(0, 100))).toBe(100);
+    };
+    pour(client, content);
+    wire.pass(SECOND);
+    expect([server.receiveInto(read.subarray(100)), server.receiveInto(read)]).toEqual([4900, 0]);
+    expect(read).toEqual(content);
+  });
+
   it.each([
     ['RFC 6675: with SACK', true], ['RFC 6582: without SACK (NewReno)', false],
   ])('%s, 10 MB arrive whole though every hundredth frame is lost both ways', (_, sack) => {
