@@ -1,14 +1,14 @@
 // What a host derives from its copy of the gossip tables, compared with those tables; and the tables compared with what
 // really runs. Every complaint begins with a phrase of its own, by which one failure is told from another.
 
-import { type HostTables, balancerSandboxOf, sandboxOf } from '@netreel/host';
+import { balancerSandboxOf } from '@netreel/host';
 import { derivedRows, isLive, isOn } from '@netreel/networkdb';
 import { formatIpv4, formatMac } from '@netreel/wire';
 import type { LabCheck } from './check-watch.js';
 import { KnownNames } from './checks/known-names.js';
 import type { FoldedHost as Host } from './lab-fold.js';
 import { type Look, NetworkNotes, NodeMemo, writtenSince } from './node-memo.js';
-import { TunnelRows } from './tunnel-rows.js';
+import { TunnelRows, tunnelOf } from './tunnel-rows.js';
 
 /** DNS, balancers and tunnels of every host follow from what it knows, and what it knows is what runs. */
 export function derivedState(withinNs: number): LabCheck {
@@ -54,11 +54,6 @@ function firstComplaint(host: Host, about: (host: Host, network: string) => stri
 
 function networksOf({ node, tables: { gossip } }: Host): string[] {
   return [...gossip.networks.keys()].filter((network) => isOn(gossip, network, node)).sort();
-}
-
-function tunnelOf({ kernel }: HostTables, network: string) {
-  return kernel.netns.get(sandboxOf({ id: network }))?.links.map((link) => kernel.links.get(link)!)
-    .find((link) => link.kind === 'vxlan');
 }
 
 function wrongTunnel(look: Look, { node, name, tables }: Host, network: string, rows: TunnelRows): string | undefined {

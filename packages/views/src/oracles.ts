@@ -2,13 +2,13 @@
 
 import { TABLE_NAMES, derivedRows, hasFailed, isLive, isOn, liveDigest, type GossipTables, type TableEntry,
   type TableName } from '@netreel/networkdb';
-import { type HostTables, sandboxOf } from '@netreel/host';
+import type { HostTables } from '@netreel/host';
 import { type LabSpec, formatTime } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
 import type { LabCheck, Violation } from './check-watch.js';
 import type { LabFold, NodeTables } from './lab-fold.js';
 import { type Look, NodeMemo } from './node-memo.js';
-import { TunnelRows } from './tunnel-rows.js';
+import { TunnelRows, tunnelOf } from './tunnel-rows.js';
 
 /**
  * All hosts on an overlay know the same endpoints, and each one's tunnel device has the rows that follow from what it
@@ -101,9 +101,7 @@ function wrongTunnelRows(fold: LabFold, look: Look, quick: TunnelRows): string |
   const { name } = fold.lab.nodes[node]!;
   const tables = hostTables(fold, node);
   for (const network of membershipsOf(tables.gossip, node)) {
-    const namespace = tables.kernel.netns.get(sandboxOf({ id: network }));
-    const device = namespace?.links.map((link) => tables.kernel.links.get(link)!)
-      .find((link) => link.kind === 'vxlan');
+    const device = tunnelOf(tables, network);
     if (device === undefined) return `no tunnel device: ${name} is on network ${network}`;
     if (quick.areExact(look, tables.gossip, network, device)) continue;
     const wanted = derivedRows(tables.gossip, network, node);

@@ -1,7 +1,7 @@
 // A quick look at the tunnel device of one host: by far most often it has exactly the rows that follow from gossip, and
 // checks ask after every change. Whoever is told otherwise looks closely, and finds out what is wrong.
 
-import type { HostTables } from '@netreel/host';
+import { type HostTables, sandboxOf } from '@netreel/host';
 import { type GossipTables, type TableEntry, isLive } from '@netreel/networkdb';
 import { macFromIpv4 } from '@netreel/wire';
 import { type Look, NetworkNotes, writtenSince } from './node-memo.js';
@@ -11,6 +11,15 @@ const DOCKER_PREFIX = 0x0242;
 const ADDRESS_SPAN = 0x1_0000_0000;
 
 export type Link = HostTables['kernel']['links'] extends ReadonlyMap<number, infer Row> ? Row : never;
+
+/** The VXLAN device of an overlay on a host. */
+export function tunnelOf({ kernel }: HostTables, network: string): Link | undefined {
+  for (const index of kernel.netns.get(sandboxOf({ id: network }))?.links ?? []) {
+    const link = kernel.links.get(index)!;
+    if (link.kind === 'vxlan') return link;
+  }
+  return undefined;
+}
 
 type Peer = TableEntry<'overlay_peer_table'>;
 
