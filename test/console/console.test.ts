@@ -121,6 +121,9 @@ inBrowser('a recorded run', () => {
     await button('Lost only').click();
     await see('.trace li.lost', 'on the wire to host1: partition');
     await see('.causes', 'docker exec client load');
+    await select('web');
+    await see('.arrow.lost', 'client → web');
+    await page.keyboard.press('Escape');
     await expectAccessible();
     const bytes = await downloaded('pcapng');
     // The magic number of a section, and a datagram to the port of VXLAN.
@@ -239,7 +242,13 @@ inBrowser('a live lab', () => {
     await select('box');
     await showTab('Logs');
     await see('.tables pre', '64 bytes from 192.168.65.12');
+    await showTab('Terminal');
+    await page.locator('.xterm textarea').pressSequentially('echo $((6 * 7))x\n');
+    await see('.xterm-rows', '42x');
     await expectAccessible();
+    await page.keyboard.press('Shift+Tab');
+    await page.keyboard.press('ArrowLeft');
+    await see('[role=tab][aria-selected=true]', 'Logs');
     expect(String(await downloaded('Export'))).toMatch(/docker run -d --name box busybox ping[^]*partition/);
     const before = await page.getByLabel('Runs').inputValue();
     await button('Fork from here').click();
@@ -247,9 +256,9 @@ inBrowser('a live lab', () => {
     await page.waitForURL(({ searchParams }) => searchParams.get('run') !== before);
     await showTab('Packets');
     await see('.arrow', 'echo reply');
-    await page.close();
-    // Watching changes nothing: without a console the same history comes out.
     await call('down', '--name', 'mine');
+    await see('[role=alert]', 'netreel console lab-');
+    // Watching changes nothing: without a console the same history comes out.
     expect(await call('verify', before)).toMatchObject({ status: 0 });
   });
 });

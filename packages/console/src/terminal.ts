@@ -28,8 +28,10 @@ export async function openTerminal(page: WebSocket, { hosts, apiVersion }: LabSt
   const client = new DockerClient(address.replace('unix://', ''), apiVersion);
   const post = (path: string, body: object | null, query = {}): ReturnType<DockerClient['send']>['answer'] =>
     client.send({ method: 'POST', path, query, body: body as never }).answer;
+  // What is typed before the shell is there waits for it.
+  page.pause();
   const made = await post(`/containers/${container}/exec`, { AttachStdin: true, AttachStdout: true,
-    AttachStderr: true, Tty: true, Cmd: SHELL });
+    AttachStderr: true, Tty: true, Cmd: SHELL }).finally(() => page.resume());
   const { Id: exec, message } = made.body as { readonly Id?: string; readonly message?: string };
   if (exec === undefined) {
     page.send(`${message ?? 'no shell there'}\r\n`);

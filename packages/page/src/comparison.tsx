@@ -5,6 +5,7 @@ import type { Difference } from '@netreel/console';
 import { askOf, backend } from './backend.js';
 import { Causes } from './events.js';
 import { faultText, faultsAt } from './faults.js';
+import { byName } from './layout.js';
 import { allOccupants, stateText } from './occupants.js';
 import { at, compareWith, compared, faults, go, hosts, nameOf, otherRun, refreshRuns, run, runName, runs,
   selected, showTrouble } from './state.js';
@@ -28,7 +29,7 @@ const differences = computed(() => [...hosts.value].flatMap(([node, host]) => {
   return [...new Set([...before.keys(), ...now.keys()])]
     .map((container) => ({ node, container, was: stateText(before.get(container)), is: stateText(now.get(container)) }))
     .filter(({ was, is }) => was !== is);
-}));
+}).sort((one, other) => byName.compare(nameOf(one.node), nameOf(other.node))));
 
 export function toggleComparison(): void {
   compareWith(isComparing.value ? undefined : at.value);

@@ -23,6 +23,9 @@ export interface Picture {
 
 const FAR: Readonly<Record<Layout['detail'], number>> = { full: 0.5, names: 0.62, tiles: Infinity };
 
+/** In a place that is empty at the moment only the name is written. */
+const ABSENT: Occupant = { status: '', address: '', ports: '' };
+
 /** Around a card, for its outline. */
 const CARD_MARGIN = 3.5;
 
@@ -67,7 +70,7 @@ class HostPainter {
 
   draw(card: Card): void {
     const host = this.picture.hosts.get(card.node);
-    const fault = this.picture.faults.get(card.name) ?? this.picture.faults.get('');
+    const fault = [card.name, ''].flatMap((name) => this.picture.faults.get(name) ?? []).join(', ') || undefined;
     this.frame(card, host, fault);
     if (this.isNear) this.title(card, host, fault);
     else this.name(card, host, fault);
@@ -142,7 +145,7 @@ class HostPainter {
     const isHidden = search !== '' && !name.includes(search) && !card.name.includes(search);
     const isChosen = selected?.node === card.node && selected.container === name;
     const differs = before !== 'same' && stateText(before) !== stateText(guest);
-    context.globalAlpha = isHidden ? 0.15 : 1;
+    context.globalAlpha = isHidden ? 0.15 : guest === undefined && !isChosen && !differs ? 0.6 : 1;
     const isService = guest?.backends !== undefined;
     outline(context, place, isService ? place.height / 2 : this.isNear ? 5 : 3);
     if (isUp) {
@@ -157,7 +160,7 @@ class HostPainter {
       context.stroke();
       context.setLineDash([]);
     }
-    if (this.isNear && guest !== undefined && place.width * view.scale > 50) this.label(name, place, guest, isUp);
+    if (this.isNear && place.width * view.scale > 50) this.label(name, place, guest ?? ABSENT, isUp);
     context.globalAlpha = 1;
   }
 

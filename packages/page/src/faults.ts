@@ -2,7 +2,8 @@
 
 import { computed } from '@preact/signals';
 import type { FaultSpan } from '@netreel/console';
-import { at, faults } from './state.js';
+import { placeName } from './run-history.js';
+import { at, faults, nameOf, run } from './state.js';
 
 const NAMED_MAX = 4;
 
@@ -20,13 +21,18 @@ export const activeFaults = computed(() => {
 /** What strikes each host at the moment, in a few words; '' is for all hosts. */
 export const faultsByHost = computed<ReadonlyMap<string, string>>(() => {
   const found = new Map<string, string>();
-  for (const { kind, hosts } of activeFaults.value) {
-    for (const host of hosts.length === 0 ? [''] : hosts) {
-      found.set(host, found.has(host) ? `${found.get(host)!}, ${kind}` : kind);
+  for (const { kind, hosts, container } of activeFaults.value) {
+    const text = container === undefined ? kind : `${kind} ${container}`;
+    for (const host of hosts.length > 0 ? hosts : container === undefined ? [''] : hostsOf(container)) {
+      found.set(host, found.has(host) ? `${found.get(host)!}, ${text}` : text);
     }
   }
   return found;
 });
+
+/** The hosts that a container was ever on. */
+const hostsOf = (container: string): string[] => [...run.peek()!.history.ever].flatMap(([node, networks]) =>
+  ([...networks.values()].some(({ containers }) => containers.has(placeName(container))) ? [nameOf(node)] : []));
 
 /** `partition host1 | host2, host3 +997`. */
 export const faultText = ({ kind, where }: FaultSpan): string =>
@@ -40,6 +46,9 @@ function abridged(list: string): string {
 /** Why a packet was lost: a fault by what it does, the kernel's reasons by their names. */
 export function lossText(reason: string): string {
   const name = /^fault ([^/]+)/.exec(reason)?.[1];
-  return faults.value.findLast((fault) => fault.name === name && fault.from <= at.peek())?.kind
+  // At a container's own link the kernel does not learn which fault it was.
+  const isMeant = (fault: FaultSpan): boolean =>
+    (reason === 'fault' ? fault.container !== undefined && !fault.kind.startsWith('delay') : fault.name === name);
+  return faults.value.findLast((fault) => isMeant(fault) && fault.from <= at.peek())?.kind
     ?? reason.replaceAll('-', ' ');
 }

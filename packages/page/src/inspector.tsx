@@ -8,7 +8,7 @@ import { canRun, carryOut, command, commandLab, dismiss, forkAt, forkProgress, i
 import { Comparison, isComparing } from './comparison.js';
 import { activeFaults, faultText, lossText } from './faults.js';
 import type { HostView } from './host-history.js';
-import { stationName } from './names.js';
+import { routeName } from './names.js';
 import { isRealImage } from './occupants.js';
 import { placeName, serviceOf } from './run-history.js';
 import { Scale, ServicePanel } from './service-panel.js';
@@ -37,8 +37,7 @@ export function Inspector() {
 /** The moment as a whole, before anything is selected. */
 function Now() {
   const holding = activeFaults.value;
-  const lost = flows.value.filter(({ from, to, lost: reason }) => reason !== '' && from.join('/') !== to.join('/'))
-    .sort((one, other) => other.count - one.count);
+  const lost = flows.value.filter((flow) => flow.lost !== '').sort((one, other) => other.count - one.count);
   const failed = run.value?.checks.filter(({ held }) => !held) ?? [];
   return <>
     {failed.length > 0 && <><h2 class="bad">{t('failedChecks')}</h2><ul>{failed.map(({ name, detail, at: moment }) =>
@@ -51,7 +50,7 @@ function Now() {
     <h2>{t('lost')}</h2>
     {lost.length === 0 ? <p class="hint">{noLossText.value}</p>
       : <ul>{lost.slice(0, LOSSES_SHOWN).map(({ from, to, lost: reason, count: times }) =>
-        <li key={`${from}${to}${reason}`}><b class="bad">{times} ×</b> {stationName(from)} → {stationName(to)}{' '}
+        <li key={`${from}${to}${reason}`}><b class="bad">{times} ×</b> {routeName(from, to)}{' '}
           <small>{lossText(reason)}</small></li>)}
       {lost.length > LOSSES_SHOWN && <li class="muted">
         + {count(lost.slice(LOSSES_SHOWN).reduce((sum, flow) => sum + flow.count, 0))}</li>}</ul>}
@@ -122,13 +121,15 @@ const Fact = ({ name, children }: { readonly name: string; readonly children: Co
 
 function CommandPanel({ words }: { readonly words: readonly string[] }) {
   const line = written(words, commandLab.value);
+  const isForked = words[0] === 'fork' && printed.value?.isOk === true;
   return <div class="command">
-    <code tabIndex={0}>{line}</code>
+    <code tabIndex={0}>{line.split(' ').map((word, place) => <>{place > 0 && ' '}<span>{word}</span></>)}</code>
     {!canRun.value && <p>{t('forkFirst')}</p>}
     {isForkProposed.value && <Preparation />}
     <div class="acts">
       {canRun.value
-        ? <button class="main" disabled={isRunning.value} onClick={() => void carryOut()}>{t('run')}</button>
+        ? <button class="main" disabled={isRunning.value || isForked} onClick={() => void carryOut()}>
+          {t('run')}</button>
         : <button onClick={proposeFork}>{t('fork')}</button>}
       <button onClick={() => void navigator.clipboard.writeText(line)}>{t('copy')}</button>
       <button aria-label={t('close')} onClick={dismiss}>✕</button>
@@ -141,5 +142,5 @@ function CommandPanel({ words }: { readonly words: readonly string[] }) {
 function Preparation() {
   if (isRunning.value) return <p><progress aria-label={t('running')} /></p>;
   return forkProgress.value?.isBusy !== true ? null : <p>{t('preparing')}
-    <progress aria-label={t('preparing')} max={forkAt()} value={forkProgress.value.reached} /></p>;
+    <progress aria-label={t('preparing')} max={forkAt()} value={forkProgress.value.reached || undefined} /></p>;
 }

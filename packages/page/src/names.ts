@@ -12,6 +12,10 @@ export const containerName = computed(() => {
     .find(({ container }) => placeName(container) === chosen!.container)?.container;
 });
 
+/** `web → db`; one name for a packet that was lost where it was sent. */
+export const routeName = (from: Station, to: Station): string =>
+  (from.join('/') === to.join('/') ? stationName(from) : `${stationName(from)} → ${stationName(to)}`);
+
 /** A sender or receiver of packets. The balancers of a network go by that network's name. */
 export function stationName([node, name]: Station): string {
   if (name === '') return nameOf(node);

@@ -1,6 +1,7 @@
 // The picture as a list: what a screen reader reads, and what a keyboard walks through.
 
 import { computed } from '@preact/signals';
+import { faultsByHost } from './faults.js';
 import type { HostView } from './host-history.js';
 import { byName, hostsInOrder } from './layout.js';
 import { allOccupants } from './occupants.js';
@@ -49,7 +50,8 @@ function HostEntry({ node, host, isMany }: HostEntryProps) {
     .sort(([one], [other]) => byName.compare(one, other));
   const isHere = selected.value?.node === node;
   const isOpen = !isMany || isHere || wanted !== '';
-  const light = !host.hasPower ? 'bad' : host.faults.length > 0 ? 'warn' : 'good';
+  const light = !host.hasPower ? 'bad' : faultsByHost.value.has(host.name) || faultsByHost.value.has('') ? 'warn'
+    : 'good';
   return <li>
     <button class="host" aria-current={isHere && selected.value?.container === ''} aria-expanded={isOpen}
       onClick={() => { selected.value = { node, container: '' }; }}>
@@ -58,7 +60,8 @@ function HostEntry({ node, host, isMany }: HostEntryProps) {
     {isOpen && <ul>{shown.map(([name, { status, isReal }]) => <li key={name}>
       <button aria-current={isHere && selected.value?.container === name}
         onClick={() => { selected.value = { node, container: name }; }}>
-        {name}<small>{status !== 'running' ? status : isReal === true ? t('real') : ''}</small></button></li>)}</ul>}
+        <span title={name}>{name}</span>
+        <small>{status !== 'running' ? status : isReal === true ? t('real') : ''}</small></button></li>)}</ul>}
   </li>;
 }
 

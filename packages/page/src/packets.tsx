@@ -7,15 +7,16 @@ import { askOf } from './backend.js';
 import { download } from './download.js';
 import { Causes } from './events.js';
 import { lossText } from './faults.js';
-import { stationName } from './names.js';
-import { serviceOf } from './run-history.js';
-import { GLANCE_NS, at, isAwaited, losses, nameOf, playing, run, selected, showTrouble } from './state.js';
+import { routeName, stationName } from './names.js';
+import { placeName, serviceOf } from './run-history.js';
+import { GLANCE_NS, at, isAwaited, isNoise, losses, nameOf, playing, run, selected, showTrouble } from './state.js';
 import { seen } from './timeline.js';
 import { useAnswer } from './use-answer.js';
 import { count, seconds, t } from './words.js';
 
 const ROW = 22;
-const COLUMN = 118;
+/** Few columns are wider. */
+const COLUMN = { least: 118, most: 260, together: 880 };
 const SIDE = 110;
 const COLUMNS_MOST = 40;
 
@@ -64,10 +65,14 @@ async function saveCapture(): Promise<void> {
 }
 
 /** What went from a place to itself has no arrow; of a selected place only its own packets are shown. */
-function isShown({ from, to, hops }: Packet): boolean {
-  if (keyOf(from) === keyOf(to)) return false;
+function isShown(packet: Packet): boolean {
+  const { from, to, hops, lost } = packet;
+  if (isNoise(packet) || (lost === '' && keyOf(from) === keyOf(to))) return false;
   const wanted = selected.value;
-  return wanted === undefined || hops.some(({ node, place }) => node === wanted.node
+  if (wanted === undefined) return true;
+  // A lost packet has no hop at its receiver.
+  const isReceiver = to[0] === wanted.node && ['', placeName(to[1])].includes(wanted.container);
+  return isReceiver || hops.some(({ node, place }) => node === wanted.node
     && place.includes(serviceOf(wanted.container) === undefined ? wanted.container : 'balancer of'));
 }
 
@@ -78,15 +83,16 @@ function Chart({ all, shown }: { readonly all: readonly Packet[]; readonly shown
     .sort((one, other) => one[0] - other[0] || one[1].localeCompare(other[1]));
   const columns = new Map(stations.map((station, column) => [keyOf(station), column]));
   const packets = all.filter(({ from, to }) => columns.has(keyOf(from)) && columns.has(keyOf(to)));
-  const width = SIDE + stations.length * COLUMN;
+  const step = Math.round(Math.max(COLUMN.least, Math.min(COLUMN.most, COLUMN.together / stations.length)));
+  const width = SIDE + stations.length * step;
   return <div class="sequence" tabIndex={0} role="group" aria-label={t('packets')}>
     <div class="heads" style={{ width: px(width) }}>{stations.map((station, column) =>
-      <span key={keyOf(station)} style={{ left: px(SIDE + column * COLUMN), width: px(COLUMN) }}>
+      <span key={keyOf(station)} style={{ left: px(SIDE + column * step), width: px(step) }}>
         <b>{stationName(station)}</b><small>{station[1] === '' ? '' : nameOf(station[0])}</small></span>)}</div>
     <div class="arrows" style={{ height: px(packets.length * ROW + 6), width: px(width) }}>
       {stations.map((station, column) =>
-        <hr key={keyOf(station)} style={{ left: px(SIDE + (column + 0.5) * COLUMN) }} />)}
-      {packets.map((packet, row) => <Arrow key={row} packet={packet} row={row} isHere={packet === shown}
+        <hr key={keyOf(station)} style={{ left: px(SIDE + (column + 0.5) * step) }} />)}
+      {packets.map((packet, row) => <Arrow key={row} packet={packet} row={row} isHere={packet === shown} step={step}
         from={columns.get(keyOf(packet.from))!} to={columns.get(keyOf(packet.to))!} />)}
     </div>
   </div>;
@@ -96,22 +102,24 @@ interface ArrowProps {
   readonly packet: Packet;
   readonly row: number;
   readonly isHere: boolean;
+  /** The width of a column. */
+  readonly step: number;
   readonly from: number;
   readonly to: number;
 }
 
-function Arrow({ packet, row, isHere, from, to }: ArrowProps) {
+function Arrow({ packet, row, isHere, step, from, to }: ArrowProps) {
   const isLost = packet.lost !== '';
-  const whole = Math.abs(to - from) * COLUMN;
-  const left = SIDE + (Math.min(from, to) + 0.5) * COLUMN;
+  const whole = Math.max(1, Math.abs(to - from)) * step;
+  const left = SIDE + (Math.min(from, to) + 0.5) * step;
   // What was lost ends just short of its receiver, on no column.
-  const style = isLost ? { left: px(to < from ? left + COLUMN / 3 : left), width: px(whole - COLUMN / 3) }
+  const style = isLost ? { left: px(to < from ? left + step / 4 : left), width: px(whole - step / 4) }
     : { left: px(left), width: px(whole) };
   return <button class={['arrow', isLost ? 'lost' : '', isHere ? 'chosen' : ''].join(' ')}
     style={{ top: px(row * ROW) }}
     onClick={() => { chosen.value = packet; }}>
     <time>{seconds(packet.at, 6)}</time>
-    <span class="unseen">{stationName(packet.from)} → {stationName(packet.to)} {packet.lost}</span>
+    <span class="unseen">{routeName(packet.from, packet.to)} {packet.lost}</span>
     <span class={to < from ? 'shaft left' : 'shaft'} style={style}><em>{brief(packet.text)}</em></span>
   </button>;
 }
@@ -119,7 +127,7 @@ function Arrow({ packet, row, isHere, from, to }: ArrowProps) {
 function Hops({ packet }: { readonly packet: Packet }) {
   const arrows = { in: '→', out: '←', lost: '✕' };
   return <div class="trace" tabIndex={0} role="group" aria-label={t('hops')}>
-    <h2>{t('hops')}</h2>
+    <h2>{t('hops')}{packet.lost !== '' && <span class="bad"> ✕ {lossText(packet.lost)}</span>}</h2>
     <p class="mono">{withoutMacs(packet.text)}</p>
     <ol>{packet.hops.map(({ at: moment, node, direction, place, reason }, hop) => <li key={hop} class={direction}>
       <time>+{((moment - packet.at) / 1000).toFixed(0)} µs</time><b>{nameOf(node)}</b>

@@ -53,6 +53,9 @@ export const nameOf = (node: number): string => run.peek()?.nodes[node]?.name ??
 export const hostName = computed(() =>
   nameOf(selected.value?.node ?? run.value?.nodes.findIndex(({ kind }) => kind === 'host') ?? 0));
 
+/** Every host announces its new links by IPv6, and containers without IPv6 discard that. */
+export const isNoise = ({ from, lost }: Pick<Flow, 'from' | 'lost'>): boolean => lost === 'ipv6-off' && from[1] === '';
+
 /** Whether packets of a moment are still being re-executed. Those of a live lab always lag a little. */
 export const isAwaited = (knownUntil: number, moment: number): boolean =>
   knownUntil < moment - (run.peek()?.isLive === true ? LIVE_LAG_NS : 0);
@@ -143,8 +146,7 @@ const askFlows = latest(async () => {
   const { flows: found, ...known } = await askOf<Flows>(name, 'flows',
     { from: Math.max(0, Math.round(moment - GLANCE_NS)), to: Math.round(moment) })
     .catch(({ message }: Error): Flows => ({ flows: [], knownUntil: 0, trouble: message }));
-  // Every host announces its new links by IPv6, and containers without IPv6 discard that.
-  const shown = found.filter(({ from, lost }) => lost !== 'ipv6-off' || from[1] !== '');
+  const shown = found.filter((flow) => !isNoise(flow));
   if (shown.length + flows.value.length > 0) flows.value = shown;
   if (known.knownUntil !== losses.value.knownUntil || known.trouble !== losses.value.trouble) losses.value = known;
   // What is being re-executed is known soon.

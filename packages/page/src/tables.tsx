@@ -1,6 +1,7 @@
 // Tables of the selected host or container at the moment, with what differs from the moment that is compared.
 
 import { computed, signal } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
 import type { Namespace, Printed } from '@netreel/console';
 import { askOf } from './backend.js';
 import { isComparing } from './comparison.js';
@@ -44,6 +45,12 @@ export function Tables() {
   });
   const rows = value instanceof Error ? [] : value;
   const changes = rows.filter(({ mark }) => mark !== '').length;
+  const box = useRef<HTMLPreElement>(null);
+  // In a long table the first change comes into view. Not scrollIntoView: in a narrow window that moves the page.
+  useEffect(() => {
+    const row = box.current?.querySelector<HTMLElement>('.plus, .minus');
+    if (row) box.current!.scrollTop = row.offsetTop - 2 * row.offsetHeight;
+  }, [rows.findIndex(({ mark }) => mark !== ''), chosen.value]);
   const owner = [hostName.value, container.value].filter((name) => name !== '').join(', ');
   return <section class="tables" aria-label={t('tables')}>
     <div class="tools">
@@ -54,7 +61,7 @@ export function Tables() {
         {changes === 0 ? t('same') : `${changes} ${t('changed')}`}</output>}
     </div>
     {rows.length === 0 ? <p class="hint">{value instanceof Error ? value.message : t('empty')}</p>
-      : <pre tabIndex={0}>{rows.map(({ text, mark }, row) => <div key={row}
+      : <pre ref={box} tabIndex={0}>{rows.map(({ text, mark }, row) => <div key={row}
         class={{ '': '', '+': 'plus', '-': 'minus' }[mark]}>{mark === '' ? ' ' : mark} {text}</div>)}</pre>}
   </section>;
 }

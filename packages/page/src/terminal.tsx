@@ -37,9 +37,10 @@ function LiveShell({ host, container }: { readonly host: string; readonly contai
     screen.loadAddon(fit);
     screen.open(place.current!);
     const page = connect(`terminal/${encodeURIComponent(run.value!.run)}`, { host, container });
-    const send = (message: object): void => {
+    const opened = new Promise((resolve) => { page.onopen = resolve; });
+    const send = (message: object): void => void opened.then(() => {
       if (page.readyState === WebSocket.OPEN) page.send(JSON.stringify(message));
-    };
+    });
     page.onmessage = ({ data }) => screen.write(data as string);
     page.onclose = ({ reason }) => screen.write(`\r\n${reason || t('ended')}`);
     // The shell is there once it has printed its prompt.

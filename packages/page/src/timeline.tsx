@@ -169,7 +169,7 @@ class DrawnTimeline {
 
   private drawTicks({ line, muted }: Colours, height: number): void {
     const [from, to] = seen();
-    const each = tickLength((to - from) / this.width * 90);
+    const each = tickLength((to - from) / this.width * 70);
     for (let tick = Math.ceil(from / each) * each; tick <= to; tick += each) {
       const x = this.x(tick);
       this.context.fillStyle = line;

@@ -4,7 +4,7 @@
 import type { Flow, Station } from '@netreel/console';
 import { type Colours, FONT, type View, begin, outline } from './drawing.js';
 import { type Card, type Layout, UNDERLAY_HEIGHT } from './layout.js';
-import { Path, type Point } from './path.js';
+import { Path } from './path.js';
 import { placeName, serviceOf } from './run-history.js';
 
 /** Both directions in one, as long as nothing was lost. */
@@ -18,7 +18,16 @@ interface Line {
 
 interface DrawnLine extends Line {
   readonly path: Path;
-  readonly label: string;
+  /** The reason of a loss in words, and how many packets its label counts; 0 for no label. */
+  readonly why: string;
+  readonly total: number;
+}
+
+interface Label {
+  readonly x: number;
+  readonly y: number;
+  /** By reason. */
+  readonly totals: Map<string, number>;
 }
 
 /** More lines than that are a tangle. */
@@ -36,14 +45,14 @@ export class Traffic {
     const lines = merged(flows);
     // Among many hosts a reason is written once, with all that it cost.
     const totals = new Map<string, number>();
-    for (const { lost, count } of lines) totals.set(lost, count + (totals.get(lost) ?? 0));
+    for (const { lost, count } of lines) totals.set(reason(lost), count + (totals.get(reason(lost)) ?? 0));
     this.lines = chosen(lines, focus).flatMap((line) => {
       const path = router.path(line.from, line.to);
       if (path === undefined) return [];
-      const count = layout.detail === 'full' ? line.count : totals.get(line.lost);
-      totals.delete(line.lost);
-      const label = line.lost === '' || count === undefined ? '' : `${count} × ${reason(line.lost)}`;
-      return [{ ...line, path, label }];
+      const why = reason(line.lost);
+      const total = layout.detail === 'full' ? line.count : totals.get(why) ?? 0;
+      totals.delete(why);
+      return [{ ...line, path, why, total }];
     });
   }
 
@@ -53,21 +62,27 @@ export class Traffic {
     for (const line of this.lines) drawLine(context, line, colours, thick, isMoving ? nowMs : undefined);
     const losses = this.lines.filter(({ lost }) => lost !== '');
     for (const { path } of losses) cross(context, ...path.at(path.middle), 5.5 * thick, colours);
-    const labels: Point[] = [];
-    for (const { path, label } of losses) {
-      if (label === '') continue;
-      const [x, y] = path.at(path.middle);
-      if (labels.some(([left, top]) => Math.abs(left - x) < 150 * thick && Math.abs(top - y) < 17 * thick)) continue;
-      labels.push([x, y]);
-      drawLabel(context, label, [x + 10 * thick, y], colours, thick);
-    }
+    const right = (context.canvas.width / devicePixelRatio - view.x) / view.scale;
+    for (const label of labelsOf(losses, thick)) drawLabel(context, label, right, colours, thick);
   }
+}
+
+/** Labels that would cover each other become one. */
+function labelsOf(losses: readonly DrawnLine[], thick: number): readonly Label[] {
+  const labels: Label[] = [];
+  for (const { path, why, total } of losses.filter((line) => line.total > 0)) {
+    const [x, y] = path.at(path.middle);
+    let label = labels.find((each) => Math.abs(each.x - x) < 150 * thick && Math.abs(each.y - y) < 17 * thick);
+    if (label === undefined) labels.push(label = { x, y, totals: new Map() });
+    label.totals.set(why, total + (label.totals.get(why) ?? 0));
+  }
+  return labels;
 }
 
 function merged(flows: readonly Flow[]): readonly Line[] {
   const lines = new Map<string, Line>();
   for (const { from, to, lost, count } of flows) {
-    if (from.join('/') === to.join('/')) continue;
+    if (lost === '' && from.join('/') === to.join('/')) continue;
     const back = lost === '' ? lines.get(`${to.join('/')} ${from.join('/')} `) : undefined;
     if (back === undefined) {
       lines.set(`${from.join('/')} ${to.join('/')} ${lost}`, { from, to, lost, count, isBoth: false });
@@ -162,10 +177,13 @@ function drawLine(context: CanvasRenderingContext2D, { path, lost, count, isBoth
   }
 }
 
-function drawLabel(context: CanvasRenderingContext2D, label: string, [x, y]: Point, colours: Colours,
+/** `right`: where the map ends. */
+function drawLabel(context: CanvasRenderingContext2D, { x: at, y, totals }: Label, right: number, colours: Colours,
   thick: number): void {
+  const label = [...totals].map(([why, total]) => `${total} × ${why}`).join(', ');
   context.font = `600 ${11.5 * thick}px ${FONT}`;
   const width = context.measureText(label).width + 10 * thick;
+  const x = at + 10 * thick + width > right ? at - 10 * thick - width : at + 10 * thick;
   context.fillStyle = colours.panel;
   outline(context, { x, y: y - 8.5 * thick, width, height: 17 * thick }, 4 * thick);
   context.fill();

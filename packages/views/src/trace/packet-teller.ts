@@ -19,8 +19,8 @@ export interface Packet {
 }
 
 export class PacketTeller {
-  /** Whose an address is: the container that took packets for it in. */
-  private readonly holders = new Map<number, Station>();
+  /** By address, then by node: the container that took packets for it in. Bridges of all hosts share addresses. */
+  private readonly holders = new Map<number, Map<number, Station>>();
 
   constructor(private readonly names: readonly string[], private readonly traces: Traces) {}
 
@@ -29,7 +29,8 @@ export class PacketTeller {
     const traces = this.traces.take(until);
     for (const { hops, target } of traces) {
       const last = hops[hops.length - 1]!;
-      if (last.direction === 'in' && ownerOf(last.place) !== '') this.holders.set(target, stationOf(last));
+      if (last.direction !== 'in' || ownerOf(last.place) === '') continue;
+      this.holders.set(target, (this.holders.get(target) ?? new Map()).set(last.node, stationOf(last)));
     }
     return traces.map((trace) => this.packetOf(trace)).sort((one, other) => one.at - other.at);
   }
@@ -39,15 +40,25 @@ export class PacketTeller {
     const loss = lossOf(trace);
     const seen = all.filter((hop) => hop.direction !== 'lost' || hop === loss);
     const hops = seen.length === 0 ? all : seen;
-    const last = loss ?? hops[hops.length - 1]!;
-    // What is lost between two hosts was on its way to another one than the last that saw it.
-    const beyond = loss === undefined ? undefined : /^on the wire to (.+)$/.exec(loss.place)?.[1];
-    // Bridges of different hosts use the same addresses.
-    const holder = this.holders.get(target);
-    const to = beyond === undefined ? stationOf(last)
-      : holder !== undefined && this.names[holder[0]] === beyond ? holder : [this.names.indexOf(beyond), ''] as const;
+    const to = loss === undefined ? stationOf(hops[hops.length - 1]!) : this.receiverOf(target, loss, hops);
     return { at: hops[0]!.at, text, from: stationOf(hops[0]!), to, lost: loss?.reason ?? '', hops,
       cause: { node: cause.causeNode, sequence: cause.causeSequence } };
+  }
+
+  /** What a fault swallowed was on its way to another place than the last that saw it. */
+  private receiverOf(target: number, loss: Hop, hops: readonly Hop[]): Station {
+    const holders = this.holders.get(target);
+    const beyond = /^on the wire to (.+)$/.exec(loss.place)?.[1];
+    if (beyond !== undefined) {
+      const node = this.names.indexOf(beyond);
+      return holders?.get(node) ?? [node, ''];
+    }
+    const before = hops[hops.indexOf(loss) - 1];
+    // A stack that refuses a packet names no device.
+    const here = stationOf(before?.direction === 'in' && before.node === loss.node && ownerOf(loss.place) === ''
+      ? before : loss);
+    if (loss.reason !== 'fault' || holders === undefined) return here;
+    return holders.get(loss.node) ?? (holders.size === 1 ? [...holders.values()][0]! : here);
   }
 }
 

@@ -19,6 +19,13 @@ describe('faults on the timeline', () => {
       where: 'host1 | host2', hosts: ['host1', 'host2'] }]);
   });
 
+  it('a delay of one container names its length and that container', () => {
+    const faults = new FaultSpans();
+    faults.add(0, { ...rule('delay', '', ''), effect: { kind: 'delay', delayNs: 50_000_000 } as never,
+      inside: { container: 'box' } as never }, RECORD);
+    expect(faults.spans).toMatchObject([{ kind: 'delay 50ms', where: 'box', container: 'box' }]);
+  });
+
   it('a name that is used again is another fault', () => {
     const faults = new FaultSpans();
     faults.add(0, rule('fault-1', 'host1', '', 300_000), RECORD);

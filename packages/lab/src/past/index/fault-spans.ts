@@ -1,6 +1,7 @@
 // Faults as people gave them. A partition is two rules, and every node records each: here it is one span.
 
 import type { FaultRule } from '@netreel/host';
+import { writeDuration } from '@netreel/sim';
 
 export interface FaultSpan {
   /** `fault-1`, as `netreel fault rm` knows it. */
@@ -14,6 +15,8 @@ export interface FaultSpan {
   readonly where: string;
   /** Hosts that it strikes; empty for all. */
   readonly hosts: readonly string[];
+  /** On those hosts it strikes only this container. */
+  readonly container?: string | undefined;
 }
 
 /** Nodes of a live lab hear of a fault within that time. */
@@ -39,7 +42,8 @@ export class FaultSpans {
   }
 
   get spans(): readonly FaultSpan[] {
-    return this.all.map(({ name, from, until, kind, where, hosts }) => ({ name, from, until, kind, where, hosts }));
+    return this.all.map(({ name, from, until, kind, where, hosts, container }) =>
+      ({ name, from, until, kind, where, hosts, container }));
   }
 
   add(at: number, rule: FaultRule, record: FaultSpanState['record']): void {
@@ -67,12 +71,20 @@ export class FaultSpans {
 
 const nameOf = (id: string): string => id.split('/')[0]!;
 
-function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where' | 'hosts'> {
-  const [{ effect, chancePpm, to }] = rules as [FaultRule];
+function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where' | 'hosts' | 'container'> {
+  const [{ effect, chancePpm, to, inside }] = rules as [FaultRule];
   const sides = [...new Set(rules.map((rule) => rule.from.join(', ')))];
   const isPartition = rules.length > 1 && effect.kind === 'loss' && sides.length > 1;
   const share = chancePpm > 0 && chancePpm < MILLION ? ` ${chancePpm / (MILLION / 100)}%` : '';
   const target = to.length === 0 || isPartition ? '' : ` to ${to.join(', ')}`;
-  return { kind: isPartition ? 'partition' : `${effect.kind}${share}`, where: `${sides.join(' | ')}${target}`.trim(),
-    hosts: [...new Set(rules.flatMap((rule) => rule.from))] };
+  const container = effect.kind === 'container' ? effect.container : inside?.container || undefined;
+  return { kind: isPartition ? 'partition' : `${effectName(effect)}${share}`, container,
+    where: container ?? inside?.network ?? `${sides.join(' | ')}${target}`.trim(),
+    hosts: [...new Set(rules.flatMap(({ from }) => from))] };
+}
+
+function effectName(effect: FaultRule['effect']): string {
+  if (effect.kind === 'delay') return `delay ${writeDuration(effect.delayNs)}`;
+  if (effect.kind === 'mtu') return `mtu ${effect.mtu}`;
+  return effect.kind === 'container' ? effect.action : effect.kind;
 }
