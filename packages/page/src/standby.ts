@@ -21,7 +21,8 @@ export function prepareForks(): void {
       const isMoving = !isForkProposed.value && (following.value || playing.value);
       const moment: ShownMoment = { at: forkAt(), isMoving };
       // A moment that is being dragged is not worth a re-execution.
-      const isDue = isMoving ? ++looks % LOOKS_WHILE_MOVING === 0 : moment.at === last;
+      const isDue = isMoving ? looks % LOOKS_WHILE_MOVING === 0 : moment.at === last;
+      looks = isMoving ? looks + 1 : 0;
       last = moment.at;
       if (isDue && JSON.stringify(moment) !== told) socket.send(told = JSON.stringify(moment));
     }, LOOK_EVERY_MS);

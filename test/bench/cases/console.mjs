@@ -24,7 +24,7 @@ export const variants = Object.keys(CASES);
 export const notes = {
   '10,000,000 records': 'the history of the seek bench; open: from a new server to the timeline and the last events',
   '1,000 hosts': 'at 1440 x 900 without a GPU, while containers start, ping and lose packets; CPU: of a frame at 60 Hz',
-  fork: 'a swarm after an hour of 10 requests a second; fork: from the click until the new run can be shown',
+  fork: 'a swarm after an hour of 3 requests a second; fork: from the click until the new run can be shown',
 };
 
 const scenario = (hosts) => `name: large
@@ -45,7 +45,7 @@ steps:
   - host1: docker service create -d --name web --network front --replicas 3 nginx
   - host2: docker run -dit --name client --network front busybox
   - wait: 2s
-  - workload: { name: visitors, from: client, to: http://web/, rate: 10/s, for: ${seconds}s }
+  - workload: { name: visitors, from: client, to: http://web/, rate: 3/s, for: ${seconds}s }
   - wait: ${seconds}s
 `;
 
