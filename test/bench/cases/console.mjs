@@ -1,6 +1,6 @@
 // The console: opening a long run from its index, forking, and playing a large lab in Chromium.
 
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { on, once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -61,13 +61,27 @@ async function withServer(paths, work) {
   const server = await ConsoleServer.start({ paths, journal: fileJournal(paths.runs), choice: {},
     address: { host: '127.0.0.1', port: 0 }, report: console.error });
   const url = new URL(server.addressFor());
-  const get = async (path, body) => {
+  return work(getterOf(url), url).finally(() => server.close());
+}
+
+/** The command's own server: only the build that wrote an index reads it. */
+async function withCommand({ home }, work) {
+  const server = spawn(join(ROOT, 'netreel'), ['console'],
+    { env: { ...process.env, NETREEL_HOME: home }, stdio: ['ignore', 'pipe', 'inherit'] });
+  const url = new URL(String(await once(server.stdout, 'data')).trim());
+  return work(getterOf(url), url).finally(() => {
+    server.kill();
+    return once(server, 'exit');
+  });
+}
+
+function getterOf(url) {
+  return async (path, body) => {
     const response = await fetch(`${url.origin}/api/${path}`, { headers: { 'x-netreel-token': url.hash.slice(1) },
       ...(body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) }) });
     if (!response.ok) throw new Error(await response.text());
     return response.json();
   };
-  return work(get, url).finally(() => server.close());
 }
 
 async function openLongRun(paths, quick) {
@@ -97,7 +111,7 @@ async function playLargeLab(paths, quick) {
   const executablePath = spawnSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).stdout.trim();
   if (executablePath === '') return { skipped: 'no chromium on the path' };
   record(paths, scenario(quick ? 100 : 1_000));
-  return withServer(paths, (_, url) => measurePlaying(executablePath, url.href));
+  return withCommand(paths, (_, url) => measurePlaying(executablePath, url.href));
 }
 
 /** A fork from the start, and forks that the console prepared: at the shown moment, and ten seconds before it. */
@@ -106,7 +120,7 @@ async function fork(paths, quick) {
   record(paths, swarmScenario(seconds));
   const cold = await measureAsync(() => netreel(paths, 'fork', 'last', '--at', `${seconds}s`, '--live', '--detach'));
   netreel(paths, 'down');
-  return withServer(paths, async (get, url) => {
+  return withCommand(paths, async (get, url) => {
     const { runs: [{ run: name }] } = await get('runs');
     const socket = new WebSocket(`ws://${url.host}/standby/${name}`, ['netreel', url.hash.slice(1)]);
     await once(socket, 'open');
