@@ -98,6 +98,14 @@ beforeAll(async () => {
   beforeSecond = `${Number(/:(\d+\.\d{3})\d*Z order 2/.exec(stdout)![1]) - 0.5}s`;
 });
 
+it('stops in the last request for --at end', async () => {
+  const { client, ended } = await debug('--program', 'api', '--at', 'end');
+  expect((await client.until('Runtime.runIfWaitingForDebugger'))[0]).toBe(`${urlOf('api.mjs')}:5`);
+  expect(await client.value('[orders.length, request.url]')).toEqual([2, '/cake']);
+  expect(await client.until('Debugger.resume')).toEqual(['closed']);
+  expect((await ended).status).toBe(0);
+});
+
 it('stops at a moment, steps, and goes on to the recorded end', async () => {
   const { client, ended } = await debug('--program', 'api', '--at', beforeSecond);
   const [first] = await client.until('Runtime.runIfWaitingForDebugger');

@@ -2,8 +2,7 @@
 
 import { relative } from 'node:path';
 import { type JournalChoice, debugRun, manifestOf, momentOf, withRun } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
-import { type LabSpec, NEVER, formatTime } from '@netreel/sim';
+import { type LabSpec, formatTime } from '@netreel/sim';
 import type { CommandContext } from './context.js';
 
 export interface DebugOptions extends JournalChoice {
@@ -18,7 +17,6 @@ export async function debugCommand(context: CommandContext, reference: string, o
   const { notice } = context;
   await withRun(context.paths, options, reference, notice, async (journal, run) => {
     const at = momentOf(options.at ?? '0', (await manifestOf(journal, run)).lab as unknown as LabSpec);
-    if (at === NEVER) throw new UserError(EXIT.wrong, 'nothing runs at the end; --at takes a moment such as 12.5s');
     let isDifferent = false;
     const changed = new Set<string>();
     await debugRun(journal, run, { program: options.program, at, untilError: options.error === true,

@@ -3,19 +3,20 @@
 
 import type { Journal } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/scenario';
-import { type SimTime, formatTime } from '@netreel/sim';
+import { NEVER, type SimTime, formatTime } from '@netreel/sim';
 import { type ReplayPlan, readReplayPlan } from '../reexecute/recorded-inputs.js';
 import { Reexecution } from '../reexecute/reexecution.js';
 import { DebuggedPrograms, type Stop } from './debugged-programs.js';
 import { type UncaughtError, firstUncaught } from './first-uncaught.js';
 import { Inspector } from './inspector.js';
+import { lastLineAt } from './last-line.js';
 import { RealFiles } from './real-files.js';
 import { type Choice, RecordedPrograms } from './recorded-programs.js';
 
 export interface DebugWish {
   /** A container; the only one with a program of Node.js if not said. */
   readonly program?: string | undefined;
-  /** Where the program stops first: at the first line that it runs from then on, */
+  /** Where the program stops first: at the first line that it runs from then on (NEVER: in its last moment), */
   readonly at: SimTime;
   /** or at the first error behind that which no code of it catches. */
   readonly untilError: boolean;
@@ -40,15 +41,16 @@ export interface DebugObserver {
 export async function debugRun(journal: Journal, run: string, wish: DebugWish, observer: DebugObserver): Promise<void> {
   const recorded = new RecordedPrograms();
   const plan = await readReplayPlan(journal, run, (commit) => recorded.learn(commit));
-  const choice = recorded.choose(wish.program, wish.at);
-  const error = wish.untilError ? mustFail(plan, choice, wish.at) : undefined;
+  const choice = recorded.choose(wish.program, wish.at === NEVER ? 0 : wish.at);
+  const at = wish.at === NEVER ? lastLineAt(plan, choice) : wish.at;
+  const error = wish.untilError ? mustFail(plan, choice, at) : undefined;
   const inspector = await Inspector.open(`${run}: ${choice.name}`, wish.port);
   try {
     observer.listening(inspector.url);
     if (error !== undefined) inspector.awaitError(error.text);
     await inspector.ready();
     observer.attached();
-    execute(plan, choice, error ?? { at: wish.at }, wish.folder, inspector, observer);
+    execute(plan, choice, error ?? { at }, wish.folder, inspector, observer);
   } finally {
     await inspector.close();
   }

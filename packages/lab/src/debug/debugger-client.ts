@@ -4,7 +4,7 @@
 import { Session } from 'node:inspector';
 import { PROGRAM_ORIGIN } from '@netreel/nodejs';
 import type { WebSocket } from 'ws';
-import { type ParsedScript, ProgramScripts } from './program-scripts.js';
+import { PACKAGES, type ParsedScript, ProgramScripts } from './program-scripts.js';
 
 interface Request {
   readonly id: number;
@@ -33,8 +33,6 @@ export interface ClientOwner {
 
 /** Domains about other threads and processes: there are none that a program could have. */
 const ALONE = /^(?:NodeWorker|NodeRuntime|NodeTracing|Target)\./;
-/** Nobody wants to begin there. */
-const PACKAGES = '/node_modules/';
 const STANDS_STILL = 'the program can be inspected only while it is paused, at a breakpoint or after Pause';
 
 /** Undefined for what no debugger says. */

@@ -11,13 +11,15 @@ import type { FromThread, ThreadSettings, ToThread } from './inspector-messages.
 /** Where Node.js itself listens, and where debuggers look first. */
 const USUAL_PORT = 9229;
 
+/** Scripts that no debugger steps into. */
+export const SKIPPED = ['^node:', `^${pathToFileURL(SIMULATOR).href.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}`];
+
 export class Inspector {
   private constructor(private readonly thread: Worker, readonly url: string) {}
 
   /** `port`: that one, or the usual one if it is free, or any. */
   static async open(title: string, port?: number): Promise<Inspector> {
-    const workerData: ThreadSettings = { title, ports: port === undefined ? [USUAL_PORT, 0] : [port],
-      skipped: ['^node:', `^${escaped(pathToFileURL(SIMULATOR).href)}`] };
+    const workerData: ThreadSettings = { title, ports: port === undefined ? [USUAL_PORT, 0] : [port], skipped: SKIPPED };
     const thread = new Worker(join(__dirname, 'inspector-thread.js'), { workerData, execArgv: [], env: {} });
     const [message] = await once(thread, 'message') as [FromThread];
     if (message.type === 'listening') return new Inspector(thread, message.url);
@@ -63,5 +65,3 @@ export class Inspector {
     this.thread.postMessage(message);
   }
 }
-
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');

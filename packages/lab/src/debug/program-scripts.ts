@@ -3,6 +3,9 @@
 
 import { LIBRARY_FILE, STEP_BEGINS, STEP_ENDS } from '@netreel/nodejs';
 
+/** Nobody wants to begin there. */
+export const PACKAGES = '/node_modules/';
+
 export interface ParsedScript {
   readonly scriptId: string;
   readonly url: string;
