@@ -1,7 +1,6 @@
 // netreel record: follows real engines. The simulation is loaded only for a replay, to keep the recorder small.
 
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { ClusterRecorder, type ConnectionOptions, withEngines } from '@netreel/clone';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
@@ -26,15 +25,15 @@ export async function recordCommand(context: CommandContext, urls: readonly stri
   if (option !== undefined) throw new UserError(EXIT.wrong, `--${option} ${reason}`);
   const stretch = urls.length === 0 ? {} : { from: (await follow(context, urls, folder, options)).toISOString() };
   if (ring !== undefined) return;
+  // For a recorder, the launcher has switched the compilers off.
+  const { setFlagsFromString } = await import('node:v8');
+  for (const flag of ['--opt', '--sparkplug']) setFlagsFromString(flag);
   await (await import('./record-replay.js')).replayStretch(context, folder, { ...options, ...stretch });
 }
 
 /** Returns when the recording began. */
 function follow({ notice }: CommandContext, urls: readonly string[], folder: string, options: RecordOptions):
   Promise<Date> {
-  // The launcher lets the young generation grow to 128 MB, which suits simulations only.
-  setFlagsFromString('--semi-space-growth-factor=1');
-  setFlagsFromString('--optimize-for-size');
   return withEngines(urls, options, async (engines) => {
     const recorder = await ClusterRecorder.start(engines, { folder, ringMs: options.ring, notice });
     const began = new Date();
