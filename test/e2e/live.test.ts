@@ -38,7 +38,8 @@ describe('a lab that is up', () => {
     expect(up).toMatchObject({ status: 0, stderr: '' });
     expect(up.stdout).toMatch(/^hosts host1, host2 up at pace max, recorded as lab-/);
     expect(await api('host2', 'GET', '/_ping')).toEqual({ status: 200, text: 'OK' });
-    expect((await call('env', 'host2')).stdout).toBe(`export DOCKER_HOST=${state().hosts['host2']}\n`);
+    expect((await call('env', 'host2')).stdout)
+      .toBe(`export DOCKER_HOST=${state().hosts['host2']}\nexport DOCKER_BUILDKIT=0\n`);
     expect(await call('env', 'host9')).toMatchObject({ status: 3,
       stderr: 'netreel: no host host9 in this lab; there are host1, host2\n' });
     expect((await call('up')).stderr).toMatch(/^netreel: a lab is already up/);
@@ -142,12 +143,13 @@ describe('a second lab', () => {
   });
 
   it('is found by env, with the first host for want of a name', async () => {
-    const socket = (lab: string): string => `export DOCKER_HOST=unix://${join(home, lab, 'host1.sock')}\n`;
+    const socket = (lab: string): string =>
+      `export DOCKER_HOST=unix://${join(home, lab, 'host1.sock')}\nexport DOCKER_BUILDKIT=0\n`;
     expect((await call('env')).stdout).toBe(socket('live'));
     const other = (await call('env', '--name', 'other')).stdout;
     expect(other.startsWith(socket('live-other'))).toBe(true);
     expect(other).toContain('# host1; the others are host2, host3: eval "$(./netreel env --name other host2)"');
-    expect((await call('env', '--unset')).stdout).toBe('unset DOCKER_HOST\n');
+    expect((await call('env', '--unset')).stdout).toBe('unset DOCKER_HOST DOCKER_BUILDKIT\n');
     expect(await call('docker', '--help')).toMatchObject({ status: 0,
       stdout: expect.stringContaining('netreel docker [options] <host> [words...]') as string });
   });

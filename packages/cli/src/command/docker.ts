@@ -15,13 +15,14 @@ export async function dockerCommand(context: CommandContext, host: string, words
 export async function envCommand(context: CommandContext, host: string | undefined,
   options: { readonly unset?: boolean }): Promise<void> {
   if (options.unset === true) {
-    context.out('unset DOCKER_HOST\n');
+    context.out('unset DOCKER_HOST DOCKER_BUILDKIT\n');
     return;
   }
   const state = await mustFindLab(context.paths, context.notice);
   const names = Object.keys(state.hosts);
   const chosen = host ?? names[0]!;
-  context.out(`export DOCKER_HOST=${shellWord(addressOf(state, chosen))}\n`);
+  // Clients build with BuildKit unless they are told not to, whatever the engine says, and a lab has none.
+  context.out(`export DOCKER_HOST=${shellWord(addressOf(state, chosen))}\nexport DOCKER_BUILDKIT=0\n`);
   if (host === undefined && names.length > 1) context.out(`# ${chosen}; the others are ${names.slice(1).join(', ')}: ` +
     `eval "$(${netreelLine('env', ...labWords(context.paths), names[1]!)})"\n`);
 }

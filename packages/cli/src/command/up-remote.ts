@@ -26,7 +26,7 @@ export async function upOnWorker(context: CommandContext, scenario: Scenario, te
   checkName('run', lab.run);
   const folder = join(context.paths.home, 'remote', lab.run);
   const exports = Object.entries({ DOCKER_HOST: Object.values(lab.hosts)[0]!, DOCKER_TLS_VERIFY: '1',
-    DOCKER_CERT_PATH: folder, NETREEL_URL: lab.console })
+    DOCKER_CERT_PATH: folder, DOCKER_BUILDKIT: '0', NETREEL_URL: lab.console })
     .map(([name, value]) => `export ${name}=${shellWord(value)}\n`).join('');
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const files = { 'ca.pem': lab.serverAuthority, 'cert.pem': client.certificate, 'key.pem': client.key, env: exports };
