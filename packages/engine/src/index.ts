@@ -52,10 +52,11 @@ export { DefaultPools } from './ipam/pools.js';
 export { ZERO_TIME, humanDuration, rfc3339, rfc3339Fixed, secondsOf, secondsOfDate,
   unixNanoseconds, unixSeconds } from './time.js';
 export { DEFAULT_PATH, registryImage, registryImages } from './image/registry.js';
+export { capabilitiesOf } from './container/settings.js';
 export { STAND_INS, catalogueImage } from './image/catalogue.js';
 export { describedConfig } from './image/describe.js';
 export { exposedPort } from './image/row.js';
-export { familiarName, fullReference, referenceFlaw, splitReference } from './image/reference.js';
+export { familiarName, fullReference, parseReference, referenceFlaw, splitReference } from './image/reference.js';
 export { containerSizes } from './file/files.js';
 export { imageArchive } from './image/archive.js';
 export type { ArchivedImage } from './image/archive.js';

@@ -17,6 +17,8 @@ export interface Confines {
   readonly processes: number;
   readonly sharedMemoryBytes: number;
   readonly limits: ResourceLimits;
+  /** The numbers of the capabilities that root has in it, capabilities(7). */
+  readonly capabilities: readonly number[];
   /** Programs cannot get more rights than the one that starts them has. */
   readonly noNewPrivileges: boolean;
   /** `net.core.somaxconn` to its value. */

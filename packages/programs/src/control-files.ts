@@ -72,6 +72,17 @@ export function mountsFile(confines: Confines | undefined): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
+/** /proc/PID/mountinfo. Programs find their container's id in the roots of its control groups and of /etc/hostname. */
+export function mountInfoFile(confines: Confines | undefined): string {
+  return mountsFile(confines).trimEnd().split('\n').map((line, place) => {
+    const [source, target = '', type, options] = line.split(' ');
+    const root = confines === undefined ? '/' : type === 'cgroup' ? `/docker/${confines.id}`
+      : /^\/etc\/(?:resolv\.conf|hostname|hosts)$/.test(target)
+        ? `/var/lib/docker/containers/${confines.id}${target.slice('/etc'.length)}` : '/';
+    return `${place + 2} ${place === 0 ? 1 : 2} 0:${place + 1} ${root} ${target} ${options!} - ${type!} ${source!} rw\n`;
+  }).join('');
+}
+
 /** What /sys tells of processors and pages. */
 const SYSTEM_FILES: ReadonlyMap<string, string> = new Map([
   ...['online', 'possible', 'present'].map((name): [string, string] =>

@@ -28,7 +28,12 @@ export interface SearchPlace {
   readonly path: string;
   readonly cwd: string;
   readonly packages: readonly string[];
+  /** How many scripts have led here, each as the interpreter of the one before. */
+  readonly scripts?: number;
 }
+
+/** The limit of execve(2), which ends a loop of interpreters. */
+const SCRIPTS_MAX = 4;
 
 export const DEFAULT_SEARCH_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -123,8 +128,9 @@ function* missingApplet(sys: Sys, name: string | undefined): Operation<number> {
 function script(programs: ReadonlyMap<string, Program>, file: string, text: string, place: SearchPlace): Program
   | undefined {
   const [, interpreter, argument] = /^#!\s*(\S+)(?:[ \t]+([^\n]*\S))?/.exec(text) ?? [];
-  if (interpreter === undefined) return undefined;
-  const program = programAt(programs, interpreter, place);
+  const { scripts = 0 } = place;
+  if (interpreter === undefined || scripts > SCRIPTS_MAX) return undefined;
+  const program = programAt(programs, interpreter, { ...place, scripts: scripts + 1 });
   if (program === undefined) return undefined;
   return (sys, argv) => program(sys, [interpreter, ...(argument === undefined ? [] : [argument]), file,
     ...argv.slice(1)]);

@@ -5,7 +5,7 @@ import { type Confines, processorsIn } from './confines.js';
 import type { ProcessRow, Sys } from './contract.js';
 import type { ProcessStart } from './process-start.js';
 import { followedPath } from './files.js';
-import { groupsFile, mountsFile } from './control-files.js';
+import { groupsFile, mountInfoFile, mountsFile } from './control-files.js';
 import { PROCESSORS } from './machine.js';
 import { type ResourceLimits, limitsFile } from './resource-limits.js';
 
@@ -45,14 +45,23 @@ const STATES = { S: 'sleeping', T: 'stopped' } as const;
 type Made = (row: ProcessRow, process: SeenProcess) => string;
 const commOf = ({ command }: ProcessRow): string => (command[0] ?? '').split('/').at(-1)!.slice(0, COMM_MAX);
 
+const ALL_CAPABILITIES = '000001ffffffffff';
+const hexMask = (bits: readonly number[]): string =>
+  bits.reduce((mask, bit) => mask | (1n << BigInt(bit)), 0n).toString(16).padStart(16, '0');
+const ID_MAP = '         0          0 4294967295\n';
+
 function status(row: ProcessRow, { confines }: SeenProcess): string {
   const four = (id: number): string => [id, id, id, id].join('\t');
   const processors = processorsIn(confines?.cpuSet ?? '', PROCESSORS);
   const mask = processors.reduce((bits, index) => bits | (1 << index), 0).toString(16);
+  const bounding = confines === undefined ? ALL_CAPABILITIES : hexMask(confines.capabilities);
+  const held = row.uid === 0 ? bounding : hexMask([]);
   return [`Name:\t${commOf(row)}`, 'Umask:\t0022', `State:\t${row.state} (${STATES[row.state]})`, `Tgid:\t${row.pid}`,
     'Ngid:\t0', `Pid:\t${row.pid}`, `PPid:\t${row.parentPid}`, 'TracerPid:\t0', `Uid:\t${four(row.uid)}`,
     `Gid:\t${four(row.gid)}`, 'FDSize:\t64', `NSpid:\t${row.pid}`, 'VmPeak:\t    2048 kB', 'VmSize:\t    2048 kB',
-    'VmRSS:\t    1024 kB', 'Threads:\t1', `NoNewPrivs:\t${confines?.noNewPrivileges === true ? 1 : 0}`,
+    'VmRSS:\t    1024 kB', 'Threads:\t1', `CapInh:\t${hexMask([])}`, `CapPrm:\t${held}`, `CapEff:\t${held}`,
+    `CapBnd:\t${bounding}`, `CapAmb:\t${hexMask([])}`, `NoNewPrivs:\t${confines?.noNewPrivileges === true ? 1 : 0}`,
+    `Seccomp:\t${bounding === ALL_CAPABILITIES ? 0 : 2}`,
     `Cpus_allowed:\t${mask}`,
     `Cpus_allowed_list:\t${confines?.cpuSet || `0-${PROCESSORS - 1}`}`, 'Mems_allowed_list:\t0', ''].join('\n');
 }
@@ -67,13 +76,17 @@ const FILES: ReadonlyMap<string, Made> = new Map<string, Made>([
   ['cgroup', (_row, { confines }) => groupsFile(confines)],
   ['cmdline', ({ command }) => command.map((word) => `${word}\0`).join('')],
   ['comm', (row) => `${commOf(row)}\n`],
+  ['cpuset', (_row, { confines }) => (confines === undefined ? '/\n' : `/docker/${confines.id}\n`)],
   ['environ', (_row, { env }) => [...env].map(([name, value]) => `${name}=${value}\0`).join('')],
+  ['gid_map', () => ID_MAP],
   ['limits', (_row, { limits }) => limitsFile(limits)],
+  ['mountinfo', (_row, { confines }) => mountInfoFile(confines)],
   ['mounts', (_row, { confines }) => mountsFile(confines)],
   ['oom_score_adj', () => '0\n'],
   ['stat', stat],
   ['statm', () => '512 256 256 64 0 64 0\n'],
   ['status', status],
+  ['uid_map', () => ID_MAP],
 ]);
 const DESCRIPTORS = ['0', '1', '2'];
 const LINKS: ReadonlyMap<string, (process: SeenProcess) => string> = new Map<string, (process: SeenProcess) => string>([

@@ -35,7 +35,7 @@ function attachmentShape(tables: EngineTables, row: ContainerRow, config: Endpoi
   const endpoint = networkId === '' ? undefined : endpointBetween(tables, row.id, networkId);
   const implied = isRunning(row) && (network?.driver === 'host' || network?.driver === 'null');
   const { Gateway, IPAddress, IPPrefixLen, IPv6Gateway, GlobalIPv6Address, GlobalIPv6PrefixLen,
-    MacAddress } = addressShape(endpoint);
+    MacAddress }: JsonObject = { ...addressShape(endpoint), ...(networkId === '' ? config.sentAddresses : {}) };
   return {
     IPAMConfig: ipamConfig(config, network?.driver === 'overlay' ? endpoint : undefined),
     Links: config.links.length > 0 || sentEmpty.includes('Links') ? config.links : null,

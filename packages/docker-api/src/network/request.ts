@@ -29,7 +29,7 @@ export function endpointConfig(settings: JsonObject): EndpointConfig {
   const ipam = asObject(settings['IPAMConfig']);
   return { ...PLAIN_ENDPOINT, aliases: textsOf(settings, 'Aliases') ?? [], ipv4Address: textOf(ipam, 'IPv4Address'),
     ipv6Address: textOf(ipam, 'IPv6Address'), ...(isObject(settings['IPAMConfig']) ? { ipamSent: true } : {}),
-    ...sentEmpty(settings), ...linkLocal(textsOf(ipam, 'LinkLocalIPs') ?? []),
+    ...sentEmpty(settings), ...sentAddresses(settings), ...linkLocal(textsOf(ipam, 'LinkLocalIPs') ?? []),
       links: textsOf(settings, 'Links') ?? [],
     driverOptions: tableOf(settings, 'DriverOpts'), macAddress: textOf(settings, 'MacAddress') };
 }
@@ -39,6 +39,20 @@ const LISTS = ['Aliases', 'Links', 'DriverOpts'];
 function sentEmpty(settings: JsonObject): Pick<EndpointConfig, 'sentEmpty'> {
   const empty = emptyMembers(settings, LISTS);
   return empty.length === 0 ? {} : { sentEmpty: empty };
+}
+
+/** Before API 1.44 an endpoint shows the MAC that it was sent until it is joined, and does not use it. */
+export function withUnusedMac({ MacAddress: mac = null, ...settings }: JsonObject): JsonObject {
+  return { ...settings, UnusedMacAddress: mac };
+}
+
+const ADDRESSES = ['Gateway', 'IPAddress', 'IPPrefixLen', 'IPv6Gateway', 'GlobalIPv6Address', 'GlobalIPv6PrefixLen',
+  'MacAddress'];
+
+function sentAddresses(settings: JsonObject): Pick<EndpointConfig, 'sentAddresses'> {
+  const sent = ADDRESSES.map((name) => [name, settings[name] || settings[`Unused${name}`]] as const)
+    .filter(([, value]) => Boolean(value));
+  return sent.length === 0 ? {} : { sentAddresses: Object.fromEntries(sent) as Record<string, string | number> };
 }
 
 /** Only where there are any: most endpoints have none, and there are many endpoints. */

@@ -4,6 +4,7 @@ import type { Json } from '@netreel/sim';
 import { failure } from '../answer.js';
 import type { ApiRequest } from '../http.js';
 import { asObject, isObject, textOf, type JsonObject } from '../json.js';
+import { withUnusedMac } from '../network/request.js';
 import type { Asking, Change } from './change.js';
 import { eachOf, inside, lacking, omit, within, withBody, withoutQuery } from './edit.js';
 
@@ -46,9 +47,9 @@ function refuseNetworks(request: ApiRequest): ReturnType<Asking> {
     : failure(400, `Container cannot be connected to network endpoints: ${networks.sort().join(', ')}`);
 }
 
-const withoutEndpointMacs = withBody(inside(['NetworkingConfig', 'EndpointsConfig'], (endpoints) =>
+const withUnusedMacs = withBody(inside(['NetworkingConfig', 'EndpointsConfig'], (endpoints) =>
   Object.fromEntries(Object.keys(endpoints).map((network) => [network,
-    within(endpoints, network, lacking('MacAddress'))[network]]))));
+    within(endpoints, network, withUnusedMac)[network]]))));
 
 /** A check says how often it runs at the start; 0 stands for the engine's own interval. */
 const withStartInterval = withBody(inside(['Healthcheck'], (check) => ({ StartInterval: 0, ...check })));
@@ -86,7 +87,7 @@ export const CONTAINER_CHANGES: readonly Change[] = [
   { since: '1.44', routes: CREATE, asked: { before: withBody(inside(['Healthcheck'], lacking('StartInterval'))),
     from: withStartInterval } },
   { since: '1.44', routes: CREATE, asked: { before: refuseNetworks } },
-  { since: '1.44', routes: CREATE, asked: { before: withoutEndpointMacs }, told: { from: (answer, request) => {
+  { since: '1.44', routes: CREATE, asked: { before: withUnusedMacs }, told: { from: (answer, request) => {
     const body = asObject(answer.body);
     const warnings = Array.isArray(body['Warnings']) ? body['Warnings'] as readonly Json[] : [];
     return textOf(asObject(request.body), 'MacAddress') === '' ? answer

@@ -29,9 +29,9 @@ function isShown({ type, anonymous }: MountSpec): boolean {
   return type !== 'tmpfs' || !anonymous;
 }
 
-function mountShape({ type, name, source, target, readOnly, mode }: MountSpec): JsonObject {
+function mountShape({ type, name, source, target, readOnly, mode, shown = target }: MountSpec): JsonObject {
   switch (type) {
-    case 'volume': return { Type: 'volume', Name: name, Source: mountpointOf(name), Destination: target,
+    case 'volume': return { Type: 'volume', Name: name, Source: mountpointOf(name), Destination: shown,
       Driver: 'local', Mode: mode, RW: !readOnly, Propagation: '' };
     case 'bind': return { Type: 'bind', Source: source, Destination: target, Mode: mode, RW: !readOnly,
       Propagation: 'rprivate' };

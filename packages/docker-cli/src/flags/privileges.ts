@@ -15,6 +15,12 @@ export function readLimit(text: string): Json {
   return { Name: name, Hard: Number(hard), Soft: Number(soft) };
 }
 
+/** Of two with one name the later counts; they are sent in the order of their names. */
+export function readLimits(texts: readonly string[]): Json[] {
+  const byName = new Map(texts.map((text) => [text.split('=')[0]!, text]));
+  return [...byName.keys()].sort().map((name) => readLimit(byName.get(name)!));
+}
+
 /** What containers may do more, and what less than others: what is added is not dropped, and all is all. */
 export function capabilities(toAdd: readonly string[], toDrop: readonly string[]):
   { readonly CapabilityAdd: readonly string[]; readonly CapabilityDrop: readonly string[] } {

@@ -4,7 +4,7 @@
 import type { Json } from '@netreel/sim';
 import type { FlagCheck } from '../flags/declare.js';
 import { type Flags, pairsOf } from '../flags/flags.js';
-import { capabilities, capabilityOf, readLimit } from '../flags/privileges.js';
+import { capabilities, capabilityOf, readLimit, readLimits } from '../flags/privileges.js';
 import { dig, jsonRecord, listOf, recordOf, textOf, type JsonRecord } from '../json.js';
 import { refuse } from '../refusal.js';
 
@@ -12,7 +12,7 @@ export function privileges(flags: Flags): JsonRecord {
   return {
     ...capabilities(flags.list('cap-add'), flags.list('cap-drop')), ...some('Groups', flags.list('group')),
     ...(flags.list('sysctl').length === 0 ? {} : { Sysctls: jsonRecord(pairsOf(flags.list('sysctl'))) }),
-    ...some('Ulimits', flags.list('ulimit').map(readLimit)),
+    ...some('Ulimits', readLimits(flags.list('ulimit'))),
   };
 }
 

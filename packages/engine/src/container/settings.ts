@@ -13,6 +13,8 @@ const CAPABILITIES = new Set(`
   SYS_PACCT SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL
   SETFCAP MAC_OVERRIDE MAC_ADMIN SYSLOG WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE`
   .trim().split(/\s+/));
+const DEFAULT_CAPABILITIES = `CHOWN DAC_OVERRIDE FOWNER FSETID KILL SETGID SETUID SETPCAP NET_BIND_SERVICE NET_RAW
+  SYS_CHROOT MKNOD AUDIT_WRITE SETFCAP`.split(/\s+/);
 const LOG_DRIVERS = ['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local', 'logentries', 'none',
   'splunk', 'syslog'];
 const JSON_FILE_OPTIONS = ['max-file', 'max-size', 'compress', 'labels', 'labels-regex', 'env', 'env-regex', 'tag'];
@@ -130,4 +132,13 @@ function textsIn(value: unknown): readonly string[] {
 
 function tableIn(value: unknown): { readonly [key: string]: unknown } {
   return typeof value === 'object' && value !== null ? value as { readonly [key: string]: unknown } : {};
+}
+
+/** The numbers of the capabilities that a container's root has. */
+export function capabilitiesOf({ privileged, sent }: ContainerSpec['host']): readonly number[] {
+  const added = textsIn(sent['CapAdd']).map(capability);
+  const dropped = textsIn(sent['CapDrop']).map(capability);
+  const isKept = (name: string): boolean => !dropped.includes(name)
+    && (added.includes('ALL') || (DEFAULT_CAPABILITIES.includes(name) && !dropped.includes('ALL')));
+  return [...CAPABILITIES].flatMap((name, number) => (privileged || added.includes(name) || isKept(name) ? [number] : []));
 }

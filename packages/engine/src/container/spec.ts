@@ -87,6 +87,8 @@ export type EndpointConfig = {
   readonly ipamSent?: true;
   /** Members of the request that had nothing in them, as Docker calls them: shown empty, not as null. */
   readonly sentEmpty?: readonly string[];
+  /** Addresses of the request, as Docker calls them. They are shown until the network is joined, and ask for nothing. */
+  readonly sentAddresses?: Readonly<Record<string, string | number>>;
   /** Further addresses of the interface, those of IPv4 with 16 bits of network. */
   readonly linkLocalIps?: readonly string[];
   /** `target:alias`, private names on this network. */

@@ -50,7 +50,7 @@ export function wantedMounts(core: EngineCore, { volumes, host }: Asked, image: 
   }
   for (const path of [...volumes, ...keysOf(image.config.Volumes)]) {
     const mount = plainMount('volume', path);
-    if (!wanted.has(mount.target)) wanted.set(mount.target, mount);
+    if (!wanted.has(mount.target)) wanted.set(mount.target, path.startsWith('/') ? mount : { ...mount, shown: path });
   }
   return [...wanted.values()];
 }
@@ -88,6 +88,7 @@ export function createMounts(core: EngineCore, wanted: readonly (WantedMount | M
       makeHostFolder(core, source);
     }
     made.push({ type, name, source: type === 'bind' ? source : '', target, readOnly, mode,
+      ...(mount.shown === undefined ? {} : { shown: mount.shown }),
       anonymous: type === 'volume' ? source === '' : type === 'tmpfs' && mount.makeSource });
   }
   return made;

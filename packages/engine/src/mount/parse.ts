@@ -11,6 +11,7 @@ export interface WantedMount {
   /** A volume's name, empty for one of its own; or the host's path. */
   readonly source: string;
   readonly target: string;
+  readonly shown?: string;
   readonly readOnly: boolean;
   readonly mode: string;
   /** Whether the host's path is made when it is missing (-v), or must be there (--mount). */

@@ -13,6 +13,8 @@ export type MountSpec = {
   /** A volume made up for this container: it goes with it when `rm -v` says so. Or a tmpfs that inspect does not
    * list, as it was asked for by --tmpfs. */
   readonly anonymous: boolean;
+  /** The target as it was typed, if that was a relative path. */
+  readonly shown?: string;
 };
 
 export const NO_MOUNTS: readonly MountSpec[] = [];

@@ -1,6 +1,6 @@
 // A container's HostConfig as its processes find it: control groups, resource limits, settings of the kernel, mounts.
 
-import { type ContainerRow, adaptedHost, sysctlsOf } from '@netreel/engine';
+import { type ContainerRow, adaptedHost, capabilitiesOf, sysctlsOf } from '@netreel/engine';
 import type { Confines, ResourceLimit } from '@netreel/programs';
 
 /** One of HostConfig.Ulimits. */
@@ -25,6 +25,7 @@ export function confinesOf(row: ContainerRow): Confines {
     cpuPeriodUs: number('CpuPeriod') || PERIOD_US, cpuShares: number('CpuShares'),
     cpuSet: typeof sent['CpusetCpus'] === 'string' ? sent['CpusetCpus'] : '', processes: Number(PidsLimit ?? 0),
     sharedMemoryBytes: Number(ShmSize), limits: limitsOf(sent['Ulimits']), settings: new Map(sysctlsOf(row)),
+    capabilities: capabilitiesOf(host),
     noNewPrivileges: Array.isArray(sent['SecurityOpt']) && sent['SecurityOpt'].some(isNoNewPrivileges),
     mounts: mounts.map(({ target, readOnly }) => ({ target, readOnly })),
   };

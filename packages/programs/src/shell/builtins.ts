@@ -188,8 +188,7 @@ function* unset({ state, argv, expander }: BuiltinCall): Operation<number> {
 
 function* setOptions({ state, argv, streams }: BuiltinCall): Operation<number> {
   if (argv.length === 1) {
-    const own = new Map([['IFS', ' \t\n'], ['OPTIND', '1'], ['PS1', '\\w \\$ '], ['PS2', '> '],
-      ['PS4', '+ '], ...state.variables]);
+    const own = new Map([['PS1', '\\w \\$ '], ...state.variables]);
     for (const [name, value] of [...own].sort(([a], [b]) =>
       (a < b ? -1 : 1))) streams.stdout(`${name}='${value}'\n`);
     return 0;

@@ -32,6 +32,9 @@ export interface Descriptor {
 const OPTION_LETTERS: ReadonlyMap<string, string> = new Map([['errexit', 'e'], ['nounset', 'u'], ['xtrace', 'x'],
   ['allexport', 'a']]);
 
+const PROMPTS = [['PS2', '> '], ['PS4', '+ ']] as const;
+const OWN_PATH = '/sbin:/usr/sbin:/bin:/usr/bin';
+
 /** Variables below that are not counted one by one. */
 const LONG_TEXT = 16_384;
 
@@ -108,6 +111,10 @@ export class ShellState {
       state.variables.set(variable, value);
       state.exported.add(variable);
     }
+    // POSIX section 2.5.3. Scripts save IFS and restore it, so it has to have a value.
+    state.variables.set('IFS', ' \t\n').set('OPTIND', '1');
+    for (const [variable, value] of PROMPTS) if (!sys.env.has(variable)) state.variables.set(variable, value);
+    if (!sys.env.has('PATH')) state.share('PATH', OWN_PATH);
     state.startedAt = sys.now();
     state.share('PWD', sys.cwd);
     state.variables.set('PPID', String(sys.processes().find(({ pid }) => pid === sys.pid)?.parentPid ?? 0));

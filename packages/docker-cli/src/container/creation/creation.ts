@@ -83,13 +83,14 @@ function attachments(flags: Flags, detached: boolean): Attachments {
   };
 }
 
-/** `-v SOURCE:TARGET` is a bind; `-v TARGET` alone an anonymous volume. */
+/** `-v SOURCE:TARGET` is a bind; `-v TARGET` alone an anonymous volume, and so is `v:/v`, a path on a drive. */
 function readVolumes(typed: readonly string[]): { binds: readonly string[]; volumes: Json } {
   const unique = [...new Set(typed)];
   if (unique.includes('')) refuse('invalid empty volume spec');
+  const isBind = (spec: string): boolean => spec.replace(/^[a-z]:/i, '').includes(':');
   return {
-    binds: unique.filter((each) => each.includes(':')),
-    volumes: jsonRecord(unique.filter((each) => !each.includes(':')).sort().map((each) => [each, {}])),
+    binds: unique.filter(isBind),
+    volumes: jsonRecord(unique.filter((each) => !isBind(each)).sort().map((each) => [each, {}])),
   };
 }
 

@@ -3,7 +3,7 @@
 import type { Json } from '@netreel/sim';
 import { type Flags, pairsOf } from '../../flags/flags.js';
 import { readMount } from '../../flags/mount.js';
-import { capabilityOf, readLimit } from '../../flags/privileges.js';
+import { capabilityOf, readLimits } from '../../flags/privileges.js';
 import { readValue } from '../../flags/value.js';
 import { jsonRecord, type JsonRecord } from '../../json.js';
 import { refuse } from '../../refusal.js';
@@ -69,7 +69,7 @@ function resources(flags: Flags): JsonRecord {
     ...(flags.integer('kernel-memory') === 0 ? {} : { KernelMemory: flags.integer('kernel-memory') }),
     MemoryReservation: flags.integer('memory-reservation'), MemorySwap: flags.integer('memory-swap'),
     MemorySwappiness: flags.integer('memory-swappiness'), OomKillDisable: flags.bool('oom-kill-disable'),
-    PidsLimit: flags.integer('pids-limit'), Ulimits: flags.list('ulimit').map(readLimit),
+    PidsLimit: flags.integer('pids-limit'), Ulimits: readLimits(flags.list('ulimit')),
       CpuCount: flags.integer('cpu-count'),
     CpuPercent: flags.integer('cpu-percent'), IOMaximumIOps: flags.integer('io-maxiops'),
     IOMaximumBandwidth: flags.integer('io-maxbandwidth'),

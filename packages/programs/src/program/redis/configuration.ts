@@ -11,6 +11,9 @@ const WHOLE_LINE: ReadonlySet<string> = new Set(['save', 'bind', 'client-output-
   'replicaof', 'slaveof', 'latency-tracking-info-percentiles']);
 /** Directives that CONFIG does not show. */
 const OTHERS: ReadonlySet<string> = new Set(['include', 'loadmodule', 'user', 'rename-command', 'sentinel']);
+/** Directives of earlier versions, which Redis still accepts and ignores. */
+const OBSOLETE: ReadonlySet<string> = new Set(['list-max-ziplist-entries', 'list-max-ziplist-value',
+  'lua-replicate-commands']);
 
 export interface Configuration {
   readonly settings: Settings;
@@ -52,6 +55,7 @@ export function readConfiguration(sys: Sys, argv: readonly string[], version: st
 
 /** Undefined when a line was understood. */
 function follow(settings: Settings, name: string, values: readonly string[], saves: string[]): string | undefined {
+  if (OBSOLETE.has(name)) return undefined;
   if (OTHERS.has(name)) return `${name} is not part of the simulated redis-server`;
   if (name === 'cluster-enabled' && values[0]?.toLowerCase()
     === 'yes') return 'The simulated redis-server has no cluster mode';
