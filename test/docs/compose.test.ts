@@ -25,3 +25,7 @@ test('a container reaches the engine as docs/programs.md shows', () => {
   const { stdout } = new TestLab(labOf(1)).shell('host1', blocksOf('docs/programs.md', 'sh')[0]!);
   expect(stdout).toContain('"Names":["/proxy"]');
 });
+
+test('Traefik routes as docs/proxies.md shows', () => {
+  expect(new TestLab(labOf(1)).shell('host1', blocksOf('docs/proxies.md', 'sh')[0]!).stdout).toContain('Welcome to nginx');
+});

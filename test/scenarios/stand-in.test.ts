@@ -116,10 +116,21 @@ test('nc -z works in Alpine, and with images: any in busybox too', () => {
 
 test('every server of the catalogue starts, listens on its ports, and stops by its own signal', () => {
   const { run } = start();
-  for (const { names: [name], expose } of STAND_INS.filter((entry) => entry.expose !== undefined)) {
+  for (const { names: [name], expose } of STAND_INS.filter((entry) => entry.expose && !entry.programs)) {
     const output = run(`id=$(docker run -d ${name}:2.1-alpine); docker stop $id; docker wait $id; docker logs $id`);
     for (const text of ['\n0\n', ...expose!]) expect(output).toContain(text);
   }
+});
+
+test('an interpreter that names itself is no endless loop', () => {
+  expect(start().run('docker run busybox sh -c "echo \'#!/loop\' > /loop; chmod +x /loop; /loop; echo next"'))
+    .toMatch(/loop.*\nnext|next\n.*loop/);
+});
+
+test('redis ignores the directives of earlier versions', () => {
+  const { run } = start();
+  expect(run('docker run -d --name old redis --list-max-ziplist-entries 64; docker exec old redis-cli ping'))
+    .toContain('PONG');
 });
 
 test('a task that another service of a compose project waits for exits', () => {

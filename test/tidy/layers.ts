@@ -88,8 +88,9 @@ export const DOORS: Readonly<Record<string, Door>> = {
   'ws': { rooms: ['console', 'lab'] },
   '@types/ws': { rooms: ['console', 'lab'] },
   'sucrase': { room: 'scenario' },
-  // Scenarios are read there, compose files by docker's own command line.
-  'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'docker-cli'] },
+  // Scenarios are read there, compose files by docker's own command line, Traefik's files by that program.
+  'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'docker-cli', 'programs'] },
+  'smol-toml': { room: 'programs', file: 'packages/programs/src/program/traefik/settings.ts' },
   'zod': { rooms: ['scenario', 'cli', 'store', 'queue'] },
 };
 

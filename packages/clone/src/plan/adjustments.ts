@@ -1,7 +1,7 @@
 // What a clone changes so that it reaches the real state. A trial run shows where that is needed: a program may exit
 // without its files or secrets, and the scheduler may pick other nodes.
 
-import { catalogueImage } from '@netreel/engine';
+import { STAND_INS, catalogueImage, parseReference } from '@netreel/engine';
 import { type Cluster, type Container, type Option, type Runnable, hasOption, isUp, valuesOf } from '../cluster.js';
 import type { Difference } from '../compare.js';
 import { HIDDEN } from '../privacy/vocabulary.js';
@@ -10,6 +10,10 @@ import { SCRIPTED_CHECK } from './commands.js';
 import { endpointKey, fixedOverlayAddresses } from './overlay-addresses.js';
 
 export const STAND_IN = 'stand-in';
+
+/** Traefik and HAProxy do nothing without their configuration, which a clone never has. */
+const isProxy = (image: string): boolean => STAND_INS.some(({ names, programs }) =>
+  programs !== undefined && names.includes(parseReference(image).repository));
 
 export class Adjustments {
   placesTasks = false;
@@ -30,7 +34,7 @@ export class Adjustments {
 
   /** Whether the scenario describes the image as a stand-in with the real metadata. */
   describes(image: string): boolean {
-    return this.replacedImages.has(image) || catalogueImage(image, true) === undefined;
+    return this.replacedImages.has(image) || catalogueImage(image, true) === undefined || isProxy(image);
   }
 
   isStandIn(image: string): boolean {

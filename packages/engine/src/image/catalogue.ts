@@ -10,11 +10,15 @@ import { firstImages, pullableTags, registryImage } from './registry.js';
 import type { ImageRow } from './row.js';
 import { isUsualTag, nearestTag } from './tags.js';
 
+/** Simulated programs by path. */
+type Programs = Readonly<Record<string, string>>;
+
 /** One repository of `stand-ins.json`. */
 export interface CatalogueEntry extends ImageDescription {
   readonly names: readonly string[];
   /** The GitHub repository whose Dockerfile the metadata was read from. */
   readonly source: string;
+  readonly programs?: Programs;
   /** The first variant whose regular expression matches the tag replaces the keys that it has. */
   readonly variants?: readonly (ImageDescription & { readonly tags: string })[];
 }
@@ -25,8 +29,7 @@ export const STAND_INS = data as unknown as readonly CatalogueEntry[];
 interface Addition extends Pick<ImageDescription, 'files' | 'environment'> {
   /** A regular expression for `NAME:TAG`. */
   readonly names: string;
-  /** Simulated programs by path. */
-  readonly programs?: { readonly [path: string]: string };
+  readonly programs?: Programs;
 }
 
 const ADDITIONS = additions as unknown as readonly Addition[];
@@ -73,7 +76,8 @@ export function catalogueImage(reference: string, anyTag: boolean): RemoteImage 
   const entry = STAND_INS.find(({ names }) => names.includes(repository));
   if (entry === undefined) return undefined;
   const description = { ...entry, ...entry.variants?.find(({ tags }) => new RegExp(tags).test(tag)) };
-  return describedImage(name, catalogueImage(description.from ?? STAND_IN, true)!, description);
+  const base = catalogueImage(description.from ?? STAND_IN, true)!;
+  return describedImage(name, base, { ...description, files: { ...description.files, ...programFiles(entry.programs) } });
 }
 
 /** Kept, since a search pulls the same few images in thousands of labs. */
@@ -82,11 +86,15 @@ const completed = new Map<string, RemoteImage>();
 function withAdditions(name: string, row: ImageRow): RemoteImage {
   const wanted = ADDITIONS.filter(({ names }) => new RegExp(names).test(name));
   const key = [row.id, ...wanted.map(({ names }) => names)].join();
-  const image = completed.get(key) ?? wanted.reduce((base: RemoteImage, { programs = {}, files, environment = {} }) =>
-    describedImage('additions', base, { environment, files: { ...files, ...Object.fromEntries(Object.entries(programs)
-      .map(([path, program]) => [path, programText(program)])) } }), { row, ownLayers: [] });
+  const image = completed.get(key) ?? wanted.reduce((base: RemoteImage, { programs, files, environment = {} }) =>
+    describedImage('additions', base, { environment, files: { ...files, ...programFiles(programs) } }),
+  { row, ownLayers: [] });
   completed.set(key, image);
   return image;
+}
+
+function programFiles(programs: Programs = {}): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(programs).map(([path, program]) => [path, programText(program)]));
 }
 
 function builtIn(name: string): RemoteImage | undefined {

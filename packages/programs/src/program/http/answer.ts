@@ -1,10 +1,11 @@
-// Reading an HTTP answer piece by piece. RFC 9112 sections 4 to 7.
+// Reading an HTTP answer, or a request that a proxy passes on, piece by piece. RFC 9112 sections 4 to 7.
 
 import type { Errno, StreamSocket } from '@netreel/kernel';
 import type { Operation, SimTime } from '@netreel/sim';
 import type { Sys } from '../../contract.js';
 import { receiveSome } from '../stream/stream.js';
 import { TextReader } from '../stream/text-bytes.js';
+import { type HttpRequest, readHead } from './server.js';
 
 /** Beyond, a head is no head. */
 const HEAD_BYTES_MAX = 256 * 1024;
@@ -37,22 +38,15 @@ export class AnswerReader {
 
   constructor(private readonly sys: Sys, private readonly socket: StreamSocket, readonly until: () => SimTime) {}
 
-  /** Answers that only say `continue` are passed over. */
-  *head(headOnly: boolean): Operation<HttpHead | ReadFailure> {
+  /** Answers that only say `continue` are passed over. `maySwitch`: the request asked for another protocol. */
+  *head(headOnly: boolean, maySwitch = false): Operation<HttpHead | ReadFailure> {
     for (;;) {
-      const lines: string[] = [];
-      for (;;) {
-        const line = yield* this.line(lines.length === 0);
-        if (typeof line !== 'object') return line;
-        this.headBytes += line.text.length + 2;
-        if (line.text === '') break;
-        lines.push(line.text);
-        if (this.headBytes > HEAD_BYTES_MAX) return 'malformed';
-      }
+      const lines = yield* this.headLines();
+      if (typeof lines === 'string') return lines;
       const match = /^HTTP\/(\d(?:\.\d)?) (\d{3})/.exec(lines[0] ?? '');
       if (match === null) return 'malformed';
       const status = Number(match[2]);
-      if (status >= 100 && status < 200) continue;
+      if (status >= 100 && status < 200 && !(maySwitch && status === 101)) continue;
       const fields = new Map<string, string>();
       for (const line of lines.slice(1)) {
         const cut = line.indexOf(':');
@@ -64,6 +58,23 @@ export class AnswerReader {
       this.framing = this.framingOf(head, headOnly);
       return head;
     }
+  }
+
+  /** The head of the next request on this connection. */
+  *request(): Operation<HttpRequest | ReadFailure> {
+    [this.headBytes, this.bodyBytes, this.length] = [0, 0, undefined];
+    const lines = yield* this.headLines();
+    if (typeof lines === 'string') return lines;
+    const request = readHead(lines.join('\n'));
+    if (request === undefined) return 'malformed';
+    const framing = this.framingOf({ status: 0, field: request.field }, false);
+    this.framing = framing.kind === 'close' ? { kind: 'none' } : framing;
+    return request;
+  }
+
+  /** What has been read ahead, for the protocol that takes the connection over. */
+  get unread(): Uint8Array {
+    return this.buffer;
   }
 
   /** The next bytes of the body; empty at its end. */
@@ -87,7 +98,19 @@ export class AnswerReader {
     }
   }
 
-  private framingOf(head: HttpHead, headOnly: boolean): Framing {
+  private *headLines(): Operation<string[] | ReadFailure> {
+    const lines: string[] = [];
+    for (;;) {
+      const line = yield* this.line(lines.length === 0);
+      if (typeof line !== 'object') return line;
+      this.headBytes += line.text.length + 2;
+      if (line.text === '') return lines;
+      lines.push(line.text);
+      if (this.headBytes > HEAD_BYTES_MAX) return 'malformed';
+    }
+  }
+
+  private framingOf(head: Pick<HttpHead, 'status' | 'field'>, headOnly: boolean): Framing {
     const length = head.field('content-length');
     if (length !== undefined && /^\d+$/.test(length)) this.length = Number(length);
     if (headOnly || head.status === 204 || head.status === 304) return { kind: 'none' };
@@ -141,6 +164,7 @@ export class AnswerReader {
         this.buffer = bytes.subarray(cut + 1);
         return { text: new TextReader().read(bytes.subarray(0, cut)).replace(/\r$/, '') };
       }
+      if (bytes.length > HEAD_BYTES_MAX) return 'malformed';
       const failure = yield* this.fill();
       if (failure === 'cut' && first) return this.buffer.length === 0 ? 'empty' : 'malformed';
       if (failure !== undefined) return failure;

@@ -4,6 +4,7 @@ import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
 import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
+import { nextByWeight } from '../proxy/round-robin.js';
 import { type Directive, named } from './configuration.js';
 
 /** FastCGI and uwsgi servers are stand-ins here, which speak HTTP. */
@@ -29,10 +30,7 @@ export class Upstream {
     const live = this.peers.filter((peer) => !tried.has(peer) && (this.peers.length === 1 || peer.failsMax === 0
       || peer.fails < peer.failsMax || now - peer.failedAt > peer.failTimeoutNs));
     const group = live.every(({ isBackup }) => isBackup) ? live : live.filter(({ isBackup }) => !isBackup);
-    for (const peer of group) peer.credit += peer.weight;
-    const [best] = group.sort((a, b) => b.credit - a.credit);
-    if (best !== undefined) best.credit -= group.reduce((sum, { weight }) => sum + weight, 0);
-    return best;
+    return nextByWeight(group);
   }
 }
 

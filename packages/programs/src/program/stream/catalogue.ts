@@ -2,6 +2,7 @@
 
 import type { Program } from '../../contract.js';
 import { curl } from '../http/curl/curl.js';
+import { haproxy } from '../haproxy/haproxy.js';
 import { httpd } from '../http/httpd.js';
 import { nginx } from '../nginx/nginx.js';
 import { wget } from '../http/wget.js';
@@ -15,6 +16,7 @@ import { redisCli } from '../redis/redis-cli.js';
 import { redisServer } from '../redis/redis-server.js';
 import { pgIsReady, postgres, postgresClient } from '../service/postgres.js';
 import { standIn } from '../stand-in/stand-in.js';
+import { traefik } from '../traefik/traefik.js';
 import { nc, ncFull } from './nc.js';
 import { ncOpenbsd } from './nc-openbsd.js';
 import { telnet } from './telnet.js';
@@ -27,7 +29,7 @@ export const streamPrograms: readonly (readonly [string, Program])[] = [
   ['postgres', postgres],
   ...['psql', 'createdb', 'dropdb'].map((name) => [name, postgresClient(name)] as const),
   ['redis-cli', redisCli], ['redis-server', redisServer], ['telnet', telnet],
-  ['stand-in', standIn], ['wget', wget],
+  ['haproxy', haproxy], ['stand-in', standIn], ['traefik', traefik], ['wget', wget],
 ];
 
 export const streamPackages: ReadonlyMap<string, ReadonlyMap<string, Program>> = new Map([

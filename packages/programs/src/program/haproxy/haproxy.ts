@@ -1,0 +1,98 @@
+// haproxy: its command line and its start.
+
+import type { Operation } from '@netreel/sim';
+import type { Sys } from '../../contract.js';
+import { absolutePath } from '../../files.js';
+import { Listeners, splitAddress } from '../proxy/listen.js';
+import { Backend } from './backend.js';
+import { startChecks } from './checks.js';
+import { type Section, readSections } from './configuration.js';
+import { Frontend } from './frontend.js';
+
+export function* haproxy(sys: Sys, argv: readonly string[]): Operation<number> {
+  if (argv.includes('-v') || argv.includes('-vv')) {
+    sys.stdout('HAProxy version simulated\n');
+    return 0;
+  }
+  const files = filesOf(sys, argv.filter((_, at) => argv[at - 1] === '-f'));
+  const sections = typeof files === 'string' ? files : readSections(files, sys.env);
+  if (typeof sections === 'string') return alert(sys, sections);
+  const backends = new Map(sections.filter(({ kind }) => kind === 'backend' || kind === 'listen')
+    .map((section) => [section.name, new Backend(section)]));
+  const frontends = sections.filter(({ kind }) => kind === 'frontend' || kind === 'listen');
+  const flaw = missingBackend(frontends, backends) ?? (yield* resolveServers(sys, backends, argv.includes('-dr')));
+  if (flaw !== undefined) return alert(sys, flaw);
+  if (argv.includes('-c')) {
+    sys.stdout('Configuration file is valid\n');
+    return 0;
+  }
+  const listeners = new Listeners(sys, 'haproxy');
+  const refused = bind(listeners, frontends, backends);
+  if (refused !== undefined) return alert(sys, refused);
+  for (const backend of backends.values()) startChecks(sys, backend);
+  yield* listeners.serveUntil(['SIGUSR1', 'SIGTERM', 'SIGINT']);
+  return 0;
+}
+
+function alert(sys: Sys, text: string): number {
+  sys.stderr(`[ALERT]    (${sys.pid}) : ${text}\n`);
+  return 1;
+}
+
+/** A folder stands for its files that end with .cfg. */
+function filesOf({ files, cwd }: Sys, given: readonly string[]): ReadonlyMap<string, string> | string {
+  const texts = new Map<string, string>();
+  for (const path of given.map((each) => absolutePath(cwd, each))) {
+    const names = files.list(path)?.filter((name) => name.endsWith('.cfg')).sort();
+    for (const file of names?.map((name) => `${path}/${name}`) ?? [path]) {
+      const text = files.read(file);
+      if (text === undefined) return `Cannot open configuration file/directory ${file} : No such file or directory`;
+      texts.set(file, text);
+    }
+  }
+  return texts;
+}
+
+function missingBackend(frontends: readonly Section[], backends: ReadonlyMap<string, Backend>): string | undefined {
+  for (const section of frontends) {
+    for (const keyword of ['default_backend', 'use_backend']) {
+      const name = section.all(keyword).map(({ words }) => words[0] ?? '')
+        .find((each) => !backends.has(each) && !each.includes('%['));
+      if (name !== undefined) return `Proxy '${section.name}': unable to find required ${keyword}: '${name}'.`;
+    }
+  }
+  return undefined;
+}
+
+/** A lab knows no names of the internet: a server with a dotted name is down instead. */
+function* resolveServers(sys: Sys, backends: ReadonlyMap<string, Backend>, isLenient: boolean):
+  Operation<string | undefined> {
+  for (const [name, backend] of backends) {
+    yield* backend.resolveNames(sys, backend.servers);
+    const lost = backend.servers.find(({ host, address }) => !host.includes('.') && address === undefined
+      && !backend.servers.some((other) => other.host === host && other.address !== undefined));
+    if (lost === undefined || isLenient || lost.value('init-addr')?.includes('none') === true) continue;
+    return `[${lost.place}] : 'server ${name}/${lost.name}' : could not resolve address '${lost.host}'.`;
+  }
+  return undefined;
+}
+
+/** A port is bound once, for all addresses. */
+function bind(listeners: Listeners, frontends: readonly Section[], backends: ReadonlyMap<string, Backend>):
+  string | undefined {
+  const ports = new Set<number>();
+  for (const section of frontends) {
+    const frontend = new Frontend(section, backends);
+    for (const { words, place } of section.all('bind')) {
+      for (const address of (words[0] ?? '').split(',').filter((each) => !/^(?:\/|unix@|abns@|quic)/.test(each))) {
+        const port = splitAddress(address)?.port;
+        if (port === undefined) return `parsing [${place}] : 'bind' : missing or invalid port in '${address}'`;
+        const refused = ports.has(port) ? undefined
+          : listeners.listen(port, (own, socket) => frontend.serve(own, socket, words.includes('ssl')));
+        if (refused !== undefined) return `Binding [${place}] for ${section.name}: cannot bind socket (${refused})`;
+        ports.add(port);
+      }
+    }
+  }
+  return ports.size === 0 ? 'No enabled listener found (check for \'bind\' directives) ! Exiting.' : undefined;
+}

@@ -1,0 +1,77 @@
+// traefik: its static configuration, its subcommands and its start.
+
+import { type Operation, SECOND } from '@netreel/sim';
+import type { Sys } from '../../contract.js';
+import { absolutePath } from '../../files.js';
+import { dial, plainRequest, statusOf } from '../proxy/forward.js';
+import { Listeners, splitAddress } from '../proxy/listen.js';
+import { EntryPoint } from './entry-point.js';
+import { internalSettings, pingEntryPoint } from './internal.js';
+import { startProviders } from './providers.js';
+import { Routing } from './routing.js';
+import { type Entry, Settings, fileSettings, optionSettings, variableSettings } from './settings.js';
+import { currentOptions } from './version-1.js';
+
+const PLACES = ['/etc/traefik/traefik', '/root/.config/traefik', 'traefik']
+  .flatMap((place) => ['toml', 'yaml', 'yml'].map((ending) => `${place}.${ending}`));
+const PING_TIMEOUT_NS = 5 * SECOND;
+
+export function* traefik(sys: Sys, argv: readonly string[]): Operation<number> {
+  if (argv[1] === 'version') {
+    sys.stdout('Version:      simulated\n');
+    return 0;
+  }
+  const options = staticConfiguration(sys, argv.slice(1));
+  if (typeof options === 'string') return fail(sys, options);
+  if (argv[1] === 'healthcheck') return yield* healthCheck(sys, options);
+  const routing = new Routing(sys, options);
+  const listeners = new Listeners(sys, 'traefik');
+  for (const [name, settings] of options.sections('entryPoints')) {
+    const address = settings.get('address') ?? '';
+    if (address.endsWith('/udp') || address === '') continue;
+    const port = splitAddress(address.replace(/\/tcp$/, ''))?.port;
+    const entryPoint = port === undefined ? undefined : new EntryPoint(name, port, options, routing);
+    const refused = entryPoint === undefined ? 'missing port in address'
+      : listeners.listen(port!, (own, socket) => entryPoint.serve(own, socket));
+    if (refused !== undefined) return fail(sys, `error while building entryPoint ${name}: ${address}: ${refused}`);
+  }
+  routing.update('internal', internalSettings(options));
+  startProviders(sys, options.under('providers'), routing);
+  yield* listeners.serveUntil(['SIGTERM', 'SIGINT']);
+  return 0;
+}
+
+function fail(sys: Sys, text: string): number {
+  sys.stderr(`ERR Command error: ${text}\n`);
+  return 1;
+}
+
+/** A file, options or variables: the first of these that is there. Only version 1 adds options to its file. */
+function staticConfiguration({ files, cwd, env }: Sys, words: readonly string[]): Settings | string {
+  const options = optionSettings(words);
+  const path = [options.get('configFile') ?? options.get('c') ?? [], PLACES].flat()
+    .map((each) => absolutePath(cwd, each)).find((each) => files.stat(each)?.kind === 'file');
+  const file = path === undefined ? undefined : fileSettings(path, files.read(path) ?? '');
+  if (path !== undefined && file === undefined) return `${path} is not valid YAML or TOML of at most 256 KB`;
+  const both = new Settings([...file?.entries ?? [], ...options.entries]);
+  const given = both.isOn('docker') ? currentOptions(both)
+    : file ?? (options.entries.length > 0 ? options : variableSettings(env));
+  const implied: Entry[] = [];
+  if (given.sections('entryPoints').size === 0) implied.push(['entryPoints.http.address', ':80']);
+  if (given.isOn('api.insecure') || (given.isOn('ping') && pingEntryPoint(given) === 'traefik')) {
+    implied.push(['entryPoints.traefik.address', ':8080']);
+  }
+  return new Settings([...implied, ...given.entries]);
+}
+
+function* healthCheck(sys: Sys, options: Settings): Operation<number> {
+  const port = splitAddress(options.get(`entryPoints.${pingEntryPoint(options)}.address`) ?? '')?.port;
+  if (!options.isOn('ping') || port === undefined) {
+    sys.stdout('Error calling healthcheck: please enable `ping` to use health check\n');
+    return 1;
+  }
+  const socket = yield* dial(sys, '127.0.0.1', port, PING_TIMEOUT_NS);
+  const status = yield* statusOf(sys, socket, plainRequest('HEAD', '/ping', `:${port}`), PING_TIMEOUT_NS);
+  sys.stdout(status === 200 ? `OK: http://:${port}/ping\n` : `Bad healthcheck status: ${status}\n`);
+  return status === 200 ? 0 : 1;
+}
