@@ -27,5 +27,6 @@ test('a container reaches the engine as docs/programs.md shows', () => {
 });
 
 test('Traefik routes as docs/proxies.md shows', () => {
-  expect(new TestLab(labOf(1)).shell('host1', blocksOf('docs/proxies.md', 'sh')[0]!).stdout).toContain('Welcome to nginx');
+  expect(new TestLab(labOf(1)).shell('host1', blocksOf('docs/proxies.md', 'sh')[0]!).stdout)
+    .toContain('Welcome to nginx');
 });

@@ -99,11 +99,12 @@ test('traefik 1 reads the labels of its time', () => {
   expect(run('curl -s -H "Host: b.test" localhost/v1/x')).toBe('one /x /v1');
 });
 
-test.each(['--providers.swarm', '--providers.docker.swarmMode'])('traefik %s routes to tasks on all nodes', (option) => {
+test.each(['--providers.swarm', '--providers.docker.swarmMode'])('traefik %s finds all tasks', (option) => {
   const { run } = start(2);
   run(run('docker swarm init').match(/docker swarm join --token.*/)![0], 'host2');
   run(`docker network create -d overlay mesh
-    docker service create -q --name app --replicas 2 --network mesh ${labels('http.services.app.loadbalancer.server.port=80')} traefik/whoami
+    docker service create -q --name app --replicas 2 --network mesh \\
+      ${labels('http.services.app.loadbalancer.server.port=80')} traefik/whoami
     docker service create -q --name proxy --network mesh -p 80:80 --constraint node.role==manager \\
       --mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock traefik ${option}`);
   const names = (): number => new Set(run('for n in 1 2 3; do curl -s -H "Host: app" 192.168.65.12; done')

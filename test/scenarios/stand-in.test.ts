@@ -133,6 +133,22 @@ test('redis ignores the directives of earlier versions', () => {
     .toContain('PONG');
 });
 
+test.each([['postgres', '-e POSTGRES_PASSWORD=x postgres:16-alpine', 'pg_isready', 'accepting'],
+  ['redis', 'redis:7', 'redis-cli save', 'OK']])('a server runs as its account %s', (user, image, ask, said) => {
+  const { run } = start();
+  run(`docker run -d --name db -u ${user} ${image}; sleep 20`);
+  expect(run(`docker exec db sh -c 'whoami; ${ask}'`)).toMatch(new RegExp(`^${user}\n.*${said}`));
+});
+
+test('a proxy finds a stand-in that starts just after it, on the port that only its configuration names', () => {
+  const { run } = start({ any: true, described: {} });
+  const project = '--network net -l com.docker.compose.project=p';
+  run(`docker network create net; docker pull app; echo 'server { location / { proxy_pass http://api:7001; } }' > /a
+    docker run -d ${project} -p 80:80 -v /a:/etc/nginx/conf.d/default.conf nginx
+    sleep 1; docker run -d ${project} --name api app; sleep 1`);
+  expect(run('curl -s localhost')).toContain('"port":7001');
+});
+
 test('a task that another service of a compose project waits for exits', () => {
   const { run } = start({ any: true, described: {} });
   const label = '-l com.docker.compose.project=p -l com.docker.compose.';

@@ -79,7 +79,8 @@ export function mountInfoFile(confines: Confines | undefined): string {
     const root = confines === undefined ? '/' : type === 'cgroup' ? `/docker/${confines.id}`
       : /^\/etc\/(?:resolv\.conf|hostname|hosts)$/.test(target)
         ? `/var/lib/docker/containers/${confines.id}${target.slice('/etc'.length)}` : '/';
-    return `${place + 2} ${place === 0 ? 1 : 2} 0:${place + 1} ${root} ${target} ${options!} - ${type!} ${source!} rw\n`;
+    const ids = `${place + 2} ${place === 0 ? 1 : 2} 0:${place + 1}`;
+    return `${ids} ${root} ${target} ${options!} - ${type!} ${source!} rw\n`;
   }).join('');
 }
 

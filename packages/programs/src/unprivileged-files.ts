@@ -1,7 +1,7 @@
 // What somebody who is not root may change: files have no owners here, so whatever lies in or below a folder that is
 // open to all (/tmp, a volume made so) counts as one's own, and everything else as root's.
 
-import { STAND_IN_FILE, type SimTime } from '@netreel/sim';
+import { STAND_IN_FILE, type SimTime, UNOWNED_FILE } from '@netreel/sim';
 import type { Credentials, FileStat, FileTree, TextSource } from './contract.js';
 
 const DENIED = 'Permission denied';
@@ -10,8 +10,9 @@ const OTHERS_READ = 0o004;
 
 /** A tree as whoever has these credentials finds it. */
 export function filesFor({ files, credentials }: { files: FileTree; credentials: Credentials }): FileTree {
-  // A stand-in does not know which folders the real image gives to its user.
-  return credentials.uid === 0 || files.stat(STAND_IN_FILE) !== undefined ? files : new UnprivilegedFiles(files);
+  // Stand-ins and simulated servers do not know which folders the real image gives to its user.
+  return credentials.uid === 0 || [STAND_IN_FILE, UNOWNED_FILE].some((path) => files.stat(path) !== undefined) ? files
+    : new UnprivilegedFiles(files);
 }
 
 class UnprivilegedFiles implements FileTree {

@@ -77,4 +77,4 @@ export import SoleMap = soleMap.SoleMap;
 export import SharedRows = sharedRows.SharedRows;
 export import TextMap = textMap.TextMap;
 export type { ImageDescription, LabImages } from './lab-images.js';
-export const { STAND_IN_FILE } = labImages;
+export const { STAND_IN_FILE, UNOWNED_FILE } = labImages;

@@ -37,3 +37,6 @@ export interface LabImages {
 
 /** Marks an image as a stand-in. It lists the ports of {@link ImageDescription.listen}, one a line. */
 export const STAND_IN_FILE = '/etc/netreel/stand-in';
+
+/** Marks an image in which every user may write every file: the real one gives folders to its server's account. */
+export const UNOWNED_FILE = '/etc/netreel/unowned';

@@ -140,5 +140,6 @@ export function capabilitiesOf({ privileged, sent }: ContainerSpec['host']): rea
   const dropped = textsIn(sent['CapDrop']).map(capability);
   const isKept = (name: string): boolean => !dropped.includes(name)
     && (added.includes('ALL') || (DEFAULT_CAPABILITIES.includes(name) && !dropped.includes('ALL')));
-  return [...CAPABILITIES].flatMap((name, number) => (privileged || added.includes(name) || isKept(name) ? [number] : []));
+  return [...CAPABILITIES].flatMap((name, number) =>
+    (privileged || added.includes(name) || isKept(name) ? [number] : []));
 }

@@ -87,7 +87,7 @@ export type EndpointConfig = {
   readonly ipamSent?: true;
   /** Members of the request that had nothing in them, as Docker calls them: shown empty, not as null. */
   readonly sentEmpty?: readonly string[];
-  /** Addresses of the request, as Docker calls them. They are shown until the network is joined, and ask for nothing. */
+  /** Addresses of the request, as Docker calls them. They are only shown, until the network is joined. */
   readonly sentAddresses?: Readonly<Record<string, string | number>>;
   /** Further addresses of the interface, those of IPv4 with 16 bits of network. */
   readonly linkLocalIps?: readonly string[];

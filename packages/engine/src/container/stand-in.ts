@@ -25,6 +25,10 @@ const LOCAL_ADDRESS = /(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1?\]|(?:^|[\s=])
 const PORT_OPTION = /(?:^|\s)(?:--port[= ]|(?:HTTP_|SERVER_|APP_)?PORT=)(\d{2,5})\b/g;
 const LOCAL_URL = /(?:^|\s|http:\/\/)(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?:[/"']|$| \D)/;
 const PEER_ADDRESS = /(?<![\w.-])([\w.-]+):(\d{2,5})\b/g;
+const PLAIN_URL = /http:\/\/([\w.-]+)(?=[/;"'\s])/g;
+const PROXY_FOLDERS = ['/etc/nginx', '/etc/nginx/conf.d', '/etc/nginx/templates', '/usr/local/etc/haproxy',
+  '/etc/traefik', '/etc/traefik/dynamic'];
+const CONFIGURATION_CHARACTERS_MAX = 64 * 1024;
 
 export function standInPlan(core: EngineCore, row: ContainerRow): StandInPlan {
   const { spec } = row;
@@ -33,7 +37,7 @@ export function standInPlan(core: EngineCore, row: ContainerRow): StandInPlan {
   const ingress = [...row.attachments.values()].flatMap(({ task }) => task?.ports ?? [])
     .map((port) => port.replace(/^(\w+)\/\d+:(\d+)$/, '$2/$1'));
   const ports = validPorts([...spec.exposedPorts, ...Object.keys(spec.host.portBindings), ...ingress, ...described]);
-  const mentioned = [...ownPorts(row), ...portsUsedBy(peers, row)].map((port) => `${port}/tcp`);
+  const mentioned = [...ownPorts(row), ...portsUsedBy(core, peers, row)].map((port) => `${port}/tcp`);
   return { image: spec.image, isJob: isJob(row, peers), ports,
     guessedPorts: validPorts(mentioned).filter((port) => !ports.includes(port)) };
 }
@@ -75,11 +79,20 @@ function ownPorts({ spec }: ContainerRow): readonly string[] {
     ...(/curl|wget/.test(check) && LOCAL_URL.test(check) ? ['80'] : [])];
 }
 
-/** From addresses such as `http://api:3000` in the variables and command lines of the project. */
-function portsUsedBy(peers: readonly ContainerRow[], row: ContainerRow): readonly string[] {
+/** From addresses such as `http://api:3000` in the project's variables, command lines and proxy configurations. */
+function portsUsedBy(core: EngineCore, peers: readonly ContainerRow[], row: ContainerRow): readonly string[] {
   const names = new Set([row.name, ...[...row.attachments.values()].flatMap(({ aliases, task }) =>
     [...aliases, ...task?.names ?? [], ...task?.vipNames ?? []])]);
   const texts = new Set(peers.flatMap(({ spec }) => [...spec.env, ...commandLine(spec)]));
-  return [...[...texts].join(' ').matchAll(PEER_ADDRESS)].filter(([, name]) => names.has(name!))
-    .map(([, , port]) => port!);
+  const services = new Map(peers.map((peer) => [peer.spec.labels[`${COMPOSE}.service`] ?? peer.spec.image, peer]));
+  const configured = [...services.values()].flatMap((peer) => proxyConfiguration(core, peer)).join('\n');
+  return [...[...texts, configured].join(' ').matchAll(PEER_ADDRESS), ...configured.matchAll(PLAIN_URL)]
+    .filter(([, name]) => names.has(name!)).map(([, , port = '80']) => port);
+}
+
+function proxyConfiguration(core: EngineCore, row: ContainerRow): readonly string[] {
+  const files = containerSpace(core, row);
+  return PROXY_FOLDERS.flatMap((folder) => (files.list(folder) ?? []).map((name) => `${folder}/${name}`))
+    .filter((path) => /\.(?:conf|cfg|template|toml|ya?ml)$/.test(path))
+    .map((path) => (files.read(path) ?? '').slice(0, CONFIGURATION_CHARACTERS_MAX));
 }

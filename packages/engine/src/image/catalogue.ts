@@ -1,10 +1,12 @@
 // Which image a name stands for: one that the lab describes, one with simulated programs, or a stand-in.
 
-import type { ImageDescription, LabImages } from '@netreel/sim';
+import { type ImageDescription, type LabImages, UNOWNED_FILE } from '@netreel/sim';
+import { textIn } from '../file/content.js';
+import { namesOf, nodeAt } from '../file/node.js';
 import additions from './data/additions.json';
 import data from './data/stand-ins.json';
 import { type RemoteImage, describedImage } from './describe.js';
-import { programText } from './layers.js';
+import { programText, registryLayerOf } from './layers.js';
 import { parseReference } from './reference.js';
 import { firstImages, pullableTags, registryImage } from './registry.js';
 import type { ImageRow } from './row.js';
@@ -25,10 +27,18 @@ export interface CatalogueEntry extends ImageDescription {
 
 export const STAND_INS = data as unknown as readonly CatalogueEntry[];
 
+/** The user, and group, that the image has for its server. */
+interface Account {
+  readonly name: string;
+  readonly id: number;
+  readonly home: string;
+}
+
 /** What simulated images get beside their layers, which never change because histories refer to them by digest. */
 interface Addition extends Pick<ImageDescription, 'files' | 'environment'> {
   /** A regular expression for `NAME:TAG`. */
   readonly names: string;
+  readonly account?: Account;
   readonly programs?: Programs;
 }
 
@@ -77,7 +87,8 @@ export function catalogueImage(reference: string, anyTag: boolean): RemoteImage 
   if (entry === undefined) return undefined;
   const description = { ...entry, ...entry.variants?.find(({ tags }) => new RegExp(tags).test(tag)) };
   const base = catalogueImage(description.from ?? STAND_IN, true)!;
-  return describedImage(name, base, { ...description, files: { ...description.files, ...programFiles(entry.programs) } });
+  return describedImage(name, base,
+    { ...description, files: { ...description.files, ...programFiles(entry.programs) } });
 }
 
 /** Kept, since a search pulls the same few images in thousands of labs. */
@@ -86,11 +97,22 @@ const completed = new Map<string, RemoteImage>();
 function withAdditions(name: string, row: ImageRow): RemoteImage {
   const wanted = ADDITIONS.filter(({ names }) => new RegExp(names).test(name));
   const key = [row.id, ...wanted.map(({ names }) => names)].join();
-  const image = completed.get(key) ?? wanted.reduce((base: RemoteImage, { programs, files, environment = {} }) =>
-    describedImage('additions', base, { environment, files: { ...files, ...programFiles(programs) } }),
-  { row, ownLayers: [] });
+  const image = completed.get(key) ?? (wanted.length === 0 ? { row, ownLayers: [] }
+    : describedImage('additions', { row, ownLayers: [] }, {
+      environment: Object.fromEntries(wanted.flatMap(({ environment = {} }) => Object.entries(environment))),
+      files: Object.fromEntries(wanted.flatMap(({ programs, files, account }) =>
+        Object.entries({ ...files, ...programFiles(programs), ...account && accountFiles(row, account) }))) }));
   completed.set(key, image);
   return image;
+}
+
+function accountFiles({ layers }: ImageRow, { name, id, home }: Account): Readonly<Record<string, string>> {
+  const before = (path: string): string => {
+    const file = layers.map((digest) => nodeAt(registryLayerOf(digest)!.tree, namesOf(path))).filter(Boolean).at(-1);
+    return file?.kind === 'file' ? textIn(file.content) : '';
+  };
+  return { '/etc/passwd': `${before('/etc/passwd')}${name}:x:${id}:${id}::${home}:/bin/sh\n`,
+    '/etc/group': `${before('/etc/group')}${name}:x:${id}:\n`, [UNOWNED_FILE]: '' };
 }
 
 function programFiles(programs: Programs = {}): Readonly<Record<string, string>> {

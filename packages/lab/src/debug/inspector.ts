@@ -12,7 +12,8 @@ import type { FromThread, ThreadSettings, ToThread } from './inspector-messages.
 const USUAL_PORT = 9229;
 
 /** Scripts that no debugger steps into. */
-export const SKIPPED = ['^node:', `^${pathToFileURL(SIMULATOR).href.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}`];
+export const SKIPPED = ['^node:',
+  `^${pathToFileURL(SIMULATOR).href.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}`];
 
 export class Inspector {
   private constructor(private readonly thread: Worker, readonly url: string) {}

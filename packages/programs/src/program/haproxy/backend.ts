@@ -4,10 +4,10 @@ import type { TcpSocket } from '@netreel/kernel';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
 import type { Sys } from '../../contract.js';
-import { resolve } from '../../dns/resolver.js';
 import { dial } from '../proxy/forward.js';
 import { splitAddress } from '../proxy/listen.js';
 import { nextByWeight } from '../proxy/round-robin.js';
+import { resolveAtStart } from '../proxy/start-up.js';
 import type { Line, Section } from './configuration.js';
 
 const TEMPLATE_SERVERS_MAX = 1000;
@@ -71,7 +71,7 @@ export class Backend {
   /** Servers of one name that have `resolvers` share its addresses out, and keep theirs while it is listed. */
   *resolveNames(sys: Sys, servers: readonly Server[]): Operation<void> {
     for (const host of new Set(servers.map((server) => server.host))) {
-      const found = yield* resolve(sys, host);
+      const found = yield* resolveAtStart(sys, host);
       if (!found.ok && found.failure === 'try-again') continue;
       const addresses = found.ok ? found.addresses.map(formatAddress) : [];
       const named = servers.filter((server) => server.host === host);

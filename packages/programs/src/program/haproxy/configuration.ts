@@ -78,6 +78,7 @@ export function readSections(files: ReadonlyMap<string, string>, environment: Re
 function unquoted(word: string, environment: ReadonlyMap<string, string>): string {
   const plain = word.replace(PART, (_, double?: string, single?: string, escaped?: string) =>
     double?.replace(/\\(["\\])/g, '$1') ?? single ?? escaped!);
-  return word.startsWith('\'') ? plain : plain.replace(VARIABLE, (_, name?: string, otherwise?: string, bare?: string) =>
+  if (word.startsWith('\'')) return plain;
+  return plain.replace(VARIABLE, (_, name?: string, otherwise?: string, bare?: string) =>
     environment.get(name ?? bare!) ?? otherwise ?? '');
 }

@@ -122,7 +122,8 @@ function act(words: readonly string[], subject: Subject): OwnAnswer | undefined 
 
 /** Also `%[path,regsub(^/prefix,text)]`, the usual way to strip a prefix. */
 function pathFrom(format: string, subject: Subject): string {
-  const [, prefix, isSlashOptional, text = ''] = /^%\[path,regsub\(\^([\w/-]+?)(\/\?)?,([^,)]*)[^)]*\)\]$/.exec(format) ?? [];
+  const [, prefix, isSlashOptional, text = ''] = /^%\[path,regsub\(\^([\w/-]+?)(\/\?)?,([^,)]*)[^)]*\)\]$/
+    .exec(format) ?? [];
   if (prefix === undefined) return formatted(format, subject);
   const path = pathOf(subject.visit);
   const rest = path.slice(prefix.length);

@@ -3,8 +3,8 @@
 import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
 import type { Sys } from '../../contract.js';
-import { resolve } from '../../dns/resolver.js';
 import { nextByWeight } from '../proxy/round-robin.js';
+import { resolveAtStart } from '../proxy/start-up.js';
 import { type Directive, named } from './configuration.js';
 
 /** FastCGI and uwsgi servers are stand-ins here, which speak HTTP. */
@@ -72,7 +72,7 @@ export function* resolveUpstreams(sys: Sys, configuration: readonly Directive[])
     const peers: Peer[] = [];
     for (const { words, place } of servers.filter((server) => !server.words.includes('down'))) {
       const peer = peerOf(words);
-      const found = words.includes('resolve') ? undefined : yield* resolve(sys, peer.host);
+      const found = words.includes('resolve') ? undefined : yield* resolveAtStart(sys, peer.host);
       // A lab knows no names of the internet: those fail with each request instead.
       if (found?.ok === false && !/[.:]/.test(peer.host)) {
         return `host not found in upstream "${peer.host}" in ${place}`;

@@ -95,7 +95,8 @@ function* relay(sys: Sys, client: TcpSocket, request: HttpRequest, answer: Serve
 }
 
 function* switchOver(sys: Sys, client: TcpSocket, reader: AnswerReader, answer: ServerAnswer): Operation<boolean> {
-  yield* sendAll(sys, client, bytesOf(answer.headers.set('Connection', 'Upgrade').after(`HTTP/1.1 101 ${answer.reason}`)));
+  const head = answer.headers.set('Connection', 'Upgrade').after(`HTTP/1.1 101 ${answer.reason}`);
+  yield* sendAll(sys, client, bytesOf(head));
   yield* sendAll(sys, client, answer.reader.unread);
   yield* sendAll(sys, answer.socket, reader.unread);
   yield* tunnel(sys, client, answer.socket);

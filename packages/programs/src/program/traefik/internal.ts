@@ -18,7 +18,8 @@ export function internalSettings(options: Settings): Settings {
   const router = (name: string, rule: string, entryPoint: string, priority: string): Entry[] =>
     Object.entries({ rule, priority, entryPoints: entryPoint, service: name })
       .map(([key, value]) => [`http.routers.${name}.${key}`, value]);
-  return new Settings([...options.isOn('ping') ? router('ping', 'PathPrefix(`/ping`)', pingEntryPoint(options), FIRST) : [],
+  return new Settings([
+    ...options.isOn('ping') ? router('ping', 'PathPrefix(`/ping`)', pingEntryPoint(options), FIRST) : [],
     ...options.isOn('api.insecure') ? router('api', 'PathPrefix(`/`)', 'traefik', '1') : []]);
 }
 

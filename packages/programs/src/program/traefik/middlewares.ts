@@ -17,7 +17,8 @@ export function beforeService(middleware: Settings, visit: Visit): OwnAnswer | u
   if (ranges.length > 0 && !ranges.some((range) => isWithin(visit.client, range))) return ownAnswer(403, 'Forbidden');
   const scheme = middleware.get('redirectScheme.scheme');
   if (scheme !== undefined && scheme !== visit.headers.get('x-forwarded-proto')) {
-    return redirectTo(visit, scheme, middleware.get('redirectScheme.port'), middleware.isOn('redirectScheme.permanent'));
+    return redirectTo(visit, scheme, middleware.get('redirectScheme.port'),
+      middleware.isOn('redirectScheme.permanent'));
   }
   const prefix = middleware.list('stripPrefix.prefixes').find((each) => path.startsWith(each));
   if (prefix !== undefined) {

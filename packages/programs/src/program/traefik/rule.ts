@@ -81,7 +81,8 @@ function fromTemplate(template: string, segment: string): string {
 }
 
 const host = anyOf((given, visit) => hostOf(visit) === given.toLowerCase().replace(/\.$/, ''));
-const header = ([name = '', value]: readonly string[]): Predicate<Visit> => ({ headers }) => headers.get(name) === value;
+const header = ([name = '', value]: readonly string[]): Predicate<Visit> =>
+  ({ headers }) => headers.get(name) === value;
 const headerPattern = ([name = '', source = '']: readonly string[]): Predicate<Visit> | undefined =>
   matching([source], ({ headers }: Visit) => headers.get(name));
 const clientAddress = anyOf((given, { client }) => isWithin(client, given));

@@ -79,7 +79,8 @@ export function fileSettings(path: string, text: string): Settings | undefined {
   if (text.length > FILE_CHARACTERS_MAX) return undefined;
   const plain = text.replace(/^\uFEFF/, '');
   try {
-    const tree: unknown = path.endsWith('.toml') ? parseToml(plain) : parseYaml(plain, { merge: true, logLevel: 'error' });
+    const tree: unknown = path.endsWith('.toml') ? parseToml(plain)
+      : parseYaml(plain, { merge: true, logLevel: 'error' });
     return new Settings(flattened(tree, []));
   } catch {
     return undefined;

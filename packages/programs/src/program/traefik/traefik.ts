@@ -12,7 +12,7 @@ import { Routing } from './routing.js';
 import { type Entry, Settings, fileSettings, optionSettings, variableSettings } from './settings.js';
 import { currentOptions } from './version-1.js';
 
-const PLACES = ['/etc/traefik/traefik', '/root/.config/traefik', 'traefik']
+const placesOf = (home = ''): readonly string[] => ['/etc/traefik/traefik', `${home}/.config/traefik`, 'traefik']
   .flatMap((place) => ['toml', 'yaml', 'yml'].map((ending) => `${place}.${ending}`));
 const PING_TIMEOUT_NS = 5 * SECOND;
 
@@ -49,7 +49,7 @@ function fail(sys: Sys, text: string): number {
 /** A file, options or variables: the first of these that is there. Only version 1 adds options to its file. */
 function staticConfiguration({ files, cwd, env }: Sys, words: readonly string[]): Settings | string {
   const options = optionSettings(words);
-  const path = [options.get('configFile') ?? options.get('c') ?? [], PLACES].flat()
+  const path = [options.get('configFile') ?? options.get('c') ?? [], placesOf(env.get('HOME'))].flat()
     .map((each) => absolutePath(cwd, each)).find((each) => files.stat(each)?.kind === 'file');
   const file = path === undefined ? undefined : fileSettings(path, files.read(path) ?? '');
   if (path !== undefined && file === undefined) return `${path} is not valid YAML or TOML of at most 256 KB`;
