@@ -87,6 +87,13 @@ if (!hasSsh) console.warn('ssh, sshd or docker is missing: ssh:// is not tested'
     .toContain('"agree":true,"hosts":["host1","host2"]');
 });
 
+/** What the recorder may need beyond a Node.js that has loaded its HTTP client; with V8's defaults it needs 10 MB. */
+const RECORDER_KB = 7_500;
+const residentIn = (status: string): number => Number(/VmRSS:\s*(\d+)/.exec(status)![1]);
+const residentKb = (pid: number): number => residentIn(readFileSync(`/proc/${pid}/status`, 'utf8'));
+const idleKb = (): number => residentIn(execFileSync('node',
+  ['-p', 'require("node:http"), fs.readFileSync("/proc/self/status", "utf8")'], { encoding: 'utf8' }));
+
 it('replays an incident as docs/replay-an-incident.md says', async () => {
   const [record, replay, look, fork] = blocksOf('docs/replay-an-incident.md', 'sh');
   const recorder = spawn('sh', ['-c', `exec ./${record!.replace(HOSTS, sockets.join(' '))}`],
@@ -100,6 +107,7 @@ it('replays an incident as docs/replay-an-incident.md says', async () => {
   try {
     await cluster.type('netreel docker host1 exec web echo PLANTED; netreel docker host1 rename web broken');
     while (recorder.exitCode === null && !recorded().includes('broken')) await sleep(100);
+    if (process.platform === 'linux') expect(residentKb(recorder.pid!) - idleKb()).toBeLessThan(RECORDER_KB);
   } finally {
     recorder.kill();
   }

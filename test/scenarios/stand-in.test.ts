@@ -149,6 +149,11 @@ test('a proxy finds a stand-in that starts just after it, on the port that only 
   expect(run('curl -s localhost')).toContain('"port":7001');
 });
 
+test('a script finds the files that it asked openssl for', () => {
+  expect(start().run('docker run php sh -c "openssl req -keyout a.key -out /tmp/a.crt; ls a.key /tmp/a.crt | wc -l"'))
+    .toMatch(/^2\n/);
+});
+
 test('a task that another service of a compose project waits for exits', () => {
   const { run } = start({ any: true, described: {} });
   const label = '-l com.docker.compose.project=p -l com.docker.compose.';

@@ -2,6 +2,7 @@
 
 import type { Operation } from '@netreel/sim';
 import type { Sys } from '../../contract.js';
+import { absolutePath } from '../../files.js';
 import { servePorts } from './server.js';
 
 /** Programs that start the command behind their options; those of `USER_SWITCH` take a user first. */
@@ -20,13 +21,21 @@ export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
   const context = sys.seen().confines?.standIn?.();
   if (context === undefined || context.isJob || SET_UP.has(name) || argv.some((word) => QUESTION.test(word))) {
     context?.answered();
+    if (name === 'openssl') leaveEmptyFiles(sys, argv);
     sys.stderr(`netreel: ${name} is not simulated; its stand-in does nothing and exits with 0\n`);
     return 0;
   }
   return yield* servePorts(sys, { ...context, guessedPorts: [...context.guessedPorts, ...configuredPorts(sys, argv)] });
 }
 
-/** Lines such as HAProxy's `bind *:80` in the files that the command line names. */
+/** Scripts go on to copy or protect the keys and certificates that they asked for. */
+function leaveEmptyFiles({ files, cwd }: Sys, argv: readonly string[]): void {
+  for (const path of argv.filter((_, at) => /^-(?:key)?out$/.test(argv[at - 1] ?? ''))) {
+    files.append(absolutePath(cwd, path), '');
+  }
+}
+
+/** Lines such as `bind *:80` in the files that the command line names. */
 function configuredPorts({ files }: Sys, argv: readonly string[]): readonly string[] {
   return argv.flatMap((word) => /(?:^|=)(\/.*\.(?:cfg|conf|toml|ya?ml))$/.exec(word)?.[1] ?? [])
     .flatMap((path) => [...(files.read(path) ?? '').matchAll(/^[ \t]*(?:bind|listen|address)\b[^\n#]*?:(\d{2,5})\b/gm)])
