@@ -154,6 +154,11 @@ test('a script finds the files that it asked openssl for', () => {
     .toMatch(/^2\n/);
 });
 
+test('a start script reads the size of the memory from getconf', () => {
+  expect(start().run('docker run php bash -c \'echo $(($(getconf _PHYS_PAGES) * $(getconf PAGE_SIZE) >> 20))\''))
+    .toMatch(/^4096\n/);
+});
+
 test('a task that another service of a compose project waits for exits', () => {
   const { run } = start({ any: true, described: {} });
   const label = '-l com.docker.compose.project=p -l com.docker.compose.';

@@ -23,6 +23,7 @@ export { serve } from './program/service/serve.js';
 export { connectTo, receiveSome, sendAll } from './program/stream/stream.js';
 export { APK, APT } from './program/package/installed.js';
 export { absolutePath, followedPath } from './files.js';
+export { mayWriteAnywhere } from './unprivileged-files.js';
 export { EmbeddedDns } from './dns/embedded-dns.js';
 export type { EmbeddedDnsOptions, NameSource, NameTrouble } from './dns/embedded-dns.js';
 export { DnsServer } from './dns/dns-server.js';

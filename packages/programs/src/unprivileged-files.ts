@@ -10,9 +10,12 @@ const OTHERS_READ = 0o004;
 
 /** A tree as whoever has these credentials finds it. */
 export function filesFor({ files, credentials }: { files: FileTree; credentials: Credentials }): FileTree {
-  // Stand-ins and simulated servers do not know which folders the real image gives to its user.
-  return credentials.uid === 0 || [STAND_IN_FILE, UNOWNED_FILE].some((path) => files.stat(path) !== undefined) ? files
-    : new UnprivilegedFiles(files);
+  return mayWriteAnywhere({ files, credentials }) ? files : new UnprivilegedFiles(files);
+}
+
+/** Stand-ins and simulated servers do not know which folders the real image gives to its user. */
+export function mayWriteAnywhere({ files, credentials }: { files: FileTree; credentials: Credentials }): boolean {
+  return credentials.uid === 0 || [STAND_IN_FILE, UNOWNED_FILE].some((path) => files.stat(path) !== undefined);
 }
 
 class UnprivilegedFiles implements FileTree {

@@ -20,7 +20,8 @@ export class Inspector {
 
   /** `port`: that one, or the usual one if it is free, or any. */
   static async open(title: string, port?: number): Promise<Inspector> {
-    const workerData: ThreadSettings = { title, ports: port === undefined ? [USUAL_PORT, 0] : [port], skipped: SKIPPED };
+    const workerData: ThreadSettings = { title, ports: port === undefined ? [USUAL_PORT, 0] : [port],
+      skipped: SKIPPED };
     const thread = new Worker(join(__dirname, 'inspector-thread.js'), { workerData, execArgv: [], env: {} });
     const [message] = await once(thread, 'message') as [FromThread];
     if (message.type === 'listening') return new Inspector(thread, message.url);

@@ -1,6 +1,6 @@
 // What all calls about files have in common: the tree, the paths that lead into it, and the errors of what does not.
 
-import { type FileTree, followedPath } from '@netreel/programs';
+import { type FileTree, followedPath, mayWriteAnywhere } from '@netreel/programs';
 import { foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { type Asked, FileErrors } from './errors.js';
@@ -65,7 +65,7 @@ export class Places {
 
   /** Whether this program may write there: what is open to all, or lies below it, is one's own. */
   mayWrite(path: string): boolean {
-    if (this.node.sys.credentials.uid === 0) return true;
+    if (mayWriteAnywhere(this.node.sys)) return true;
     for (let at = path; ; at = at.slice(0, Math.max(at.lastIndexOf('/'), 1))) {
       if (((this.tree.stat(at)?.mode ?? 0) & OTHERS_WRITE) !== 0) return true;
       if (at.length <= 1) return false;

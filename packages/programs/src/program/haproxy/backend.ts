@@ -4,6 +4,7 @@ import type { TcpSocket } from '@netreel/kernel';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
 import type { Sys } from '../../contract.js';
+import { resolve } from '../../dns/resolver.js';
 import { dial } from '../proxy/forward.js';
 import { splitAddress } from '../proxy/listen.js';
 import { nextByWeight } from '../proxy/round-robin.js';
@@ -34,6 +35,10 @@ export class Server {
 
   get place(): string {
     return this.options.place;
+  }
+
+  get mayBeMissing(): boolean {
+    return this.value('init-addr')?.includes('none') === true;
   }
 
   get weight(): number {
@@ -71,10 +76,10 @@ export class Backend {
   /** Servers of one name that have `resolvers` share its addresses out, and keep theirs while it is listed. */
   *resolveNames(sys: Sys, servers: readonly Server[]): Operation<void> {
     for (const host of new Set(servers.map((server) => server.host))) {
-      const found = yield* resolveAtStart(sys, host);
+      const named = servers.filter((server) => server.host === host);
+      const found = yield* (named[0]!.mayBeMissing ? resolve(sys, host) : resolveAtStart(sys, host));
       if (!found.ok && found.failure === 'try-again') continue;
       const addresses = found.ok ? found.addresses.map(formatAddress) : [];
-      const named = servers.filter((server) => server.host === host);
       for (const server of named) if (!addresses.includes(server.address ?? '')) server.address = undefined;
       for (const server of named) {
         server.address ??= addresses.find((address) => !server.has('resolvers')

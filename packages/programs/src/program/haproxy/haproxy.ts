@@ -71,7 +71,7 @@ function* resolveServers(sys: Sys, backends: ReadonlyMap<string, Backend>, isLen
     yield* backend.resolveNames(sys, backend.servers);
     const lost = backend.servers.find(({ host, address }) => !host.includes('.') && address === undefined
       && !backend.servers.some((other) => other.host === host && other.address !== undefined));
-    if (lost === undefined || isLenient || lost.value('init-addr')?.includes('none') === true) continue;
+    if (lost === undefined || isLenient || lost.mayBeMissing) continue;
     return `[${lost.place}] : 'server ${name}/${lost.name}' : could not resolve address '${lost.host}'.`;
   }
   return undefined;

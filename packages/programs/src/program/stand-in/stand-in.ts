@@ -3,6 +3,7 @@
 import type { Operation } from '@netreel/sim';
 import type { Sys } from '../../contract.js';
 import { absolutePath } from '../../files.js';
+import { getconf } from '../system/machine.js';
 import { servePorts } from './server.js';
 
 /** Programs that start the command behind their options; those of `USER_SWITCH` take a user first. */
@@ -16,6 +17,7 @@ const QUESTION = /^(?:--?version|version|--help)$/;
 
 export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
   const name = argv[0]!.slice(argv[0]!.lastIndexOf('/') + 1);
+  if (name === 'getconf') return yield* getconf(sys, argv);
   const launched = launchedBy(name, argv.slice(1));
   if (launched.length > 0) return yield* sys.exec(launched);
   const context = sys.seen().confines?.standIn?.();

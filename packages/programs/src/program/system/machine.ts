@@ -1,4 +1,4 @@
-// uname, arch, nproc, free, uptime and sysctl: the machine below. Busybox 1.35.
+// uname, arch, nproc, getconf, free, uptime and sysctl: the machine below. Busybox 1.35.
 
 import { type Operation, SECOND } from '@netreel/sim';
 import { calendarAt, clockText } from '../../calendar.js';
@@ -24,6 +24,19 @@ export function* uname(sys: Sys, argv: readonly string[]): Operation<number> {
 export function* arch(sys: Sys): Operation<number> {
   sys.stdout('x86_64\n');
   return 0;
+}
+
+const PAGE_BYTES = 4096;
+const CONFIGURATION: ReadonlyMap<string, number> = new Map(Object.entries({ PAGESIZE: PAGE_BYTES, PAGE_SIZE: PAGE_BYTES,
+  _PHYS_PAGES: (MEMORY.totalKb * 1024) / PAGE_BYTES, _AVPHYS_PAGES: (MEMORY.freeKb * 1024) / PAGE_BYTES,
+  _NPROCESSORS_ONLN: PROCESSORS, _NPROCESSORS_CONF: PROCESSORS, LONG_BIT: 64, CLK_TCK: 100 }));
+
+/** The variables by which start scripts size their server. Words of the GNU C library. */
+export function* getconf(sys: Sys, [, name = '']: readonly string[]): Operation<number> {
+  const value = CONFIGURATION.get(name);
+  if (value === undefined) sys.stderr(`getconf: Unrecognized variable \`${name}'\n`);
+  else sys.stdout(`${value}\n`);
+  return value === undefined ? 2 : 0;
 }
 
 export function* nproc(sys: Sys): Operation<number> {
