@@ -90,7 +90,7 @@ class Calculation {
     }
     if ('-+!~'.includes(token)) {
       const value = this.nesting.within(() => this.unary(), () => this.tooDeep());
-      return token === '-' ? -value : token === '+' ? value : token === '!' ? (value === 0 ? 1 : 0) : ~value;
+      return token === '-' ? -value : token === '+' ? value : token === '!' ? (value === 0 ? 1 : 0) : -value - 1;
     }
     if (token === '(') {
       const value = this.choice();
@@ -121,17 +121,17 @@ class Calculation {
     switch (operator) {
       case '||': return truth(a !== 0 || b !== 0);
       case '&&': return truth(a !== 0 && b !== 0);
-      case '|': return a | b;
-      case '^': return a ^ b;
-      case '&': return a & b;
+      case '|': return Number(wide(a) | wide(b));
+      case '^': return Number(wide(a) ^ wide(b));
+      case '&': return Number(wide(a) & wide(b));
       case '==': return truth(a === b);
       case '!=': return truth(a !== b);
       case '<=': return truth(a <= b);
       case '>=': return truth(a >= b);
       case '<': return truth(a < b);
       case '>': return truth(a > b);
-      case '<<': return a << b;
-      case '>>': return a >> b;
+      case '<<': return Number(BigInt.asIntN(64, wide(a) << (wide(b) & 63n)));
+      case '>>': return Number(wide(a) >> (wide(b) & 63n));
       case '+': return a + b;
       case '-': return a - b;
       case '*': return a * b;
@@ -144,3 +144,6 @@ class Calculation {
     }
   }
 }
+
+/** JavaScript's own bit operations have 32 bits, and sizes in bytes need more. */
+const wide = (value: number): bigint => BigInt.asIntN(64, BigInt(Number.isFinite(value) ? Math.trunc(value) : 0));
