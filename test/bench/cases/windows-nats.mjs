@@ -45,17 +45,19 @@ async function conduct(variant, servers, quick) {
   const warmUp = quick ? 100 : 400;
   const windows = quick ? 300 : 1_500;
   await conductor.conduct(NOBODY, warmUp * LATENCY_NS);
-  const pids = [process, servers.redis, servers.nats, ...children].map(({ pid }) => pid);
-  const before = { windows: conductor.windows, grants: conductor.grants, cpuUs: cpuUsOf(pids) };
+  const parts = Object.entries({ conductor: [process], agents: children, redis: [servers.redis], nats: [servers.nats] });
+  const cpuUs = () => parts.map(([, processes]) => cpuUsOf(processes.map(({ pid }) => pid)));
+  const before = { windows: conductor.windows, grants: conductor.grants, cpuUs: cpuUs() };
   const { wallUs } = await measureAsync(() => conductor.conduct(NOBODY, (warmUp + windows) * LATENCY_NS));
   const lived = conductor.windows - before.windows;
-  const cpuUsPerWindow = (cpuUsOf(pids) - before.cpuUs) / lived;
+  const shares = cpuUs().map((us, index) => [`${parts[index][0]}CpuUs`, (us - before.cpuUs[index]) / lived]);
+  const cpuUsPerWindow = shares.reduce((sum, [, us]) => sum + us, 0);
   await conductor.stop('the bench is over');
   await Promise.all(ends);
   await bus.close();
   await journal.close();
   return { windowsPerSecond: lived / wallUs * 1e6, wallUsPerWindow: wallUs / lived, cpuUsPerWindow,
-    windowsPerGrant: lived / (conductor.grants - before.grants), repeatedGrants: conductor.repeats };
+    ...Object.fromEntries(shares), windowsPerGrant: lived / (conductor.grants - before.grants), repeatedGrants: conductor.repeats };
 }
 
 export async function run(variant, { quick }) {
