@@ -164,8 +164,15 @@ export interface Golden {
   readonly steps: number;
 }
 
-/** The same scenario in this one process, without any server. */
-export async function golden(file: string): Promise<Golden> {
+const goldens = new Map<string, Promise<Golden>>();
+
+/** The same scenario in this one process, without any server. It runs once per file. */
+export function golden(file: string): Promise<Golden> {
+  if (!goldens.has(file)) goldens.set(file, runGolden(file));
+  return goldens.get(file)!;
+}
+
+async function runGolden(file: string): Promise<Golden> {
   const { scenario, text } = readScenarioFile(file);
   const journal = memoryJournal();
   const { run } = await createRun(journal, scenario, text, 'embedded', new Date());

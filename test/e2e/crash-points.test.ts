@@ -1,6 +1,5 @@
-// A node that crashes at any append, before it or behind it, comes back and goes on; the history is the same and
-// nothing
-// is stored twice.
+// A node that crashes at any append, before or after it, comes back and goes on. The history is the same, and nothing is
+// stored twice.
 
 import { lossyBus, memoryBus, memoryJournal } from '@netreel/runtime';
 import { join } from 'node:path';
@@ -26,17 +25,14 @@ async function liveWith(file: string, node: string, points: readonly CrashPoint[
 }
 
 describe.each(['host1', 'overlay', 'router'])('%s', (node) => {
-  it.each(['before', 'after'] as const)('crashes %s every append, one run each', async (where) => {
-    const expected = await golden(ROUGH);
-    const index = ['host1', 'host2', 'host3', 'overlay', 'router'].indexOf(node);
+  it.each(['before', 'after'] as const)('crashes %s appends all through a run', async (where) => {
+    const { history, commits } = await golden(ROUGH);
+    const count = commits[['host1', 'host2', 'host3', 'overlay', 'router'].indexOf(node)]!;
     // Every append of the router, which has few; a spread over those of the others.
-    const count = expected.commits[index]!;
     const step = Math.max(1, Math.floor(count / 12));
-    for (let commit = 1; commit <= count; commit += step) {
-      const lived = await liveWith(ROUGH, node, [{ commit, where }]);
-      expect({ commit, ...lived }).toMatchObject({ commit, ending: 'done', history: expected.history,
-        commits: expected.commits, crashes: 1 });
-    }
+    const points = Array.from({ length: Math.ceil(count / step) }, (_, place) => ({ commit: 1 + place * step, where }));
+    expect(await liveWith(ROUGH, node, points))
+      .toMatchObject({ ending: 'done', history, commits, crashes: points.length });
   });
 });
 

@@ -63,7 +63,11 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
   const operator = new ScenarioOperator(scenario);
   const gathered = conductor.takeUp(operator, journal);
   const lives = lab.nodes.map((node) => live(node.name));
-  const conducted = gathered.then(() => conductor.conduct(operator));
+  const conducted = gathered.then(async () => {
+    const ending = await conductor.conduct(operator);
+    await conductor.settle();
+    return ending;
+  });
   const ending = await Promise.race([conducted, Promise.all(lives).then(() => 'nodes ended first')]);
   // A lost farewell is said again until everybody has heard it.
   const farewell = setInterval(() => { void conductor.stop('the run is over'); }, 20);

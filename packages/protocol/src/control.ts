@@ -14,14 +14,16 @@ export const controlMessages = defineRecords({
    * {@link ClientOrder} stands for one that the node's own process holds. `commits`: how many the node has told of.
    * `senders`: how many commits of each source hold what is expected of it, so that nobody reads more of them.
    * `horizon`: nothing else is due before it, so the node may go on with further windows that end by then.
+   * `storesLater`: the node may answer before it has stored a window of which nothing leaves it. `unstored`: where the
+   * windows of its last commits begin, as far as it has not reported them stored.
    */
   Grant: {
     number: 353,
     fields: { node: 'text', window: 'int', from: 'ns', until: 'ns', expected: 'ints', inputs: 'json', commits: 'int',
-      senders: 'ints', horizon: 'ns' },
+      senders: 'ints', horizon: 'ns', storesLater: 'flag', unstored: 'ints' },
   },
   /**
-   * Node: the window was run and its commit (`commits` so far, the last with link `chain`) is durable. `sent`:
+   * Node: the window was run. Of `commits` so far, the last with link `chain`, `stored` are durable. `sent`:
    * envelopes to each target so far; `arrivals`: when the first one of this window reaches each target, 0 for none.
    * `waits`: whom the clients of the node's own process keep waiting, as in {@link Asked}; `told`: one was answered.
    * `outside`: what leaves the node for real programs of the user's machine, or null. `windows`: how many it ran; the
@@ -31,14 +33,19 @@ export const controlMessages = defineRecords({
     number: 354,
     fields: { node: 'text', window: 'int', nextAt: 'ns', sent: 'ints', records: 'int', commits: 'int', chain: 'text',
       answers: 'json', arrivals: 'ints', frames: 'int', waits: 'text', told: 'flag', outside: 'json', windows: 'int',
-      until: 'ns' },
+      until: 'ns', stored: 'int' },
   },
   /**
    * Conductor: where are you? The node first lives what its journal holds, and has its journal hold what it lived.
    * `anew`: it forgets what it lived, and begins at 0. `expected`: as in Grant, or empty. `until`: it lives on to
-   * there, where everybody was before, and has nothing to record; 0 for where it is.
+   * there, where everybody was before, and has nothing to record; 0 for where it is. `commits` and `unstored`: as in
+   * Grant, or 0 and empty.
    */
-  Locate: { number: 355, fields: { node: 'text', window: 'int', anew: 'flag', expected: 'ints', until: 'ns' } },
+  Locate: {
+    number: 355,
+    fields: { node: 'text', window: 'int', anew: 'flag', expected: 'ints', until: 'ns', commits: 'int',
+      unstored: 'ints' },
+  },
   /** Node: its last window was [from, until), both 0 before the first; the rest as in Done. */
   Located: {
     number: 356,

@@ -48,6 +48,8 @@ export interface ServerProgram {
 const START_MS = 60_000;
 const STOP_MS = 5_000;
 const ATTEMPTS = 4;
+/** For NATS: with more threads, Go wakes another one for each message, which costs more than passing it on. */
+const ONE_THREAD = { GOMAXPROCS: '1' };
 /** The project's folder of unpacked servers, seen from the bundle, or from this package's `src` or `dist`. */
 const UNPACKED = join(__dirname, ...(bundle === undefined ? ['..', '..', '..'] : ['..']), '.netreel', 'servers', 'usr');
 
@@ -120,7 +122,7 @@ async function startOn(kind: ServerKind, program: ServerProgram, options: Server
   const name = `netreel-${process.pid}-${++started}`;
   const [file, ...words] = [...endsWithParent(), program.file, ...serverArguments(kind, options, port, name)];
   const child = spawn(file!, words, {
-    stdio: 'ignore', env: { ...process.env, ...program.environment }, cwd: options.dataDir,
+    stdio: 'ignore', env: { ...process.env, ...program.environment, ...ONE_THREAD }, cwd: options.dataDir,
   });
   const gone = new Promise<string>((resolve) => {
     child.once('error', (error) => resolve(error.message));

@@ -1,5 +1,4 @@
-// Windows a second with every node in a process of its own: grants and envelopes over NATS, every commit in Redis
-// before it is told.
+// Windows a second with every node in a process of its own: grants and envelopes over NATS, commits in Redis.
 
 import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -12,14 +11,18 @@ import { LATENCY_NS, littleLab } from '../lab/little-node.mjs';
 import { NOBODY } from '../lab/nobody.mjs';
 import { measureAsync } from '../measure.mjs';
 
-const ALONE = '4 node processes, one busy';
-const NODES = { '2 node processes': 2, '4 node processes': 4, '8 node processes': 8, [ALONE]: 4 };
 const NODE_PROCESS = fileURLToPath(new URL('../lab/node-process.mjs', import.meta.url));
+const SHARED = 'servers, nodes and conductor share the machine';
 
-export const variants = Object.keys(NODES);
-export const notes = Object.fromEntries(variants.map((variant) =>
-  [variant, `${variant === ALONE ? 'one node commits one event' : 'every node commits one event and one envelope'} in `
-    + 'each window; servers, nodes and conductor share the machine']));
+const ring = (count) => [`${count} node processes`,
+  { count, load: {}, note: 'every node commits one event and one envelope in each window' }];
+const local = (count) => [`${count} node processes, few envelopes`, { count, load: { sendsEvery: 50 },
+  note: 'every node commits one event in each window, and one envelope in 50' }];
+const VARIANTS = Object.fromEntries([...[2, 4, 8].map(ring), ...[2, 4, 8].map(local),
+  ['4 node processes, one busy', { count: 4, load: { alone: true }, note: 'one node commits one event in each window' }]]);
+
+export const variants = Object.keys(VARIANTS);
+export const notes = Object.fromEntries(variants.map((variant) => [variant, `${VARIANTS[variant].note}; ${SHARED}`]));
 
 /** CPU time of all threads of these processes, from the Linux scheduler; NaN on other systems. */
 function cpuUsOf(pids) {
@@ -29,7 +32,7 @@ function cpuUsOf(pids) {
 }
 
 async function conduct(variant, servers, quick) {
-  const count = NODES[variant];
+  const { count, load } = VARIANTS[variant];
   const journal = redisJournal(servers.redis.url);
   const lab = littleLab(count);
   await journal.create(
@@ -37,7 +40,7 @@ async function conduct(variant, servers, quick) {
     nodeVersion: process.version, lab, scenario: '', seed: 7, mode: 'processes' });
   const bus = await natsBus(servers.nats.url);
   const children = lab.nodes.map(({ name }) => spawn(process.execPath,
-    [NODE_PROCESS, servers.redis.url, servers.nats.url, String(count), name, variant === ALONE ? 'alone' : 'ring'],
+    [NODE_PROCESS, servers.redis.url, servers.nats.url, String(count), name, JSON.stringify(load)],
       { stdio: ['pipe', 'ignore', 'inherit'] }));
   const ends = children.map((child) => new Promise((resolve) => { child.once('exit', resolve); }));
   const conductor = new Conductor({ run: 'bench', lab, bus, codec: controlCodec });
@@ -52,6 +55,7 @@ async function conduct(variant, servers, quick) {
   const lived = conductor.windows - before.windows;
   const shares = cpuUs().map((us, index) => [`${parts[index][0]}CpuUs`, (us - before.cpuUs[index]) / lived]);
   const cpuUsPerWindow = shares.reduce((sum, [, us]) => sum + us, 0);
+  await conductor.settle();
   await conductor.stop('the bench is over');
   await Promise.all(ends);
   await bus.close();

@@ -1,5 +1,5 @@
-// A node that does a little in each window: one event, one frame to its neighbour. What a window costs besides the work
-// in it.
+// A node that does a little in each window: one event, and perhaps a frame to its neighbour. It shows what a window
+// costs besides the work in it.
 
 import { defineLab } from '../../../packages/sim/dist/index.js';
 
@@ -15,8 +15,9 @@ export function littleLab(count) {
 }
 
 class LittleNode {
-  constructor(machine, alone) {
+  constructor(machine, { alone = false, sendsEvery = 1 } = {}) {
     this.alone = alone;
+    this.sendsEvery = sendsEvery;
     this.machine = machine;
     this.learned = 0;
     this.frame = { buffer: new Uint8Array(FRAME_BYTES).fill(7), start: 0, end: FRAME_BYTES };
@@ -38,7 +39,7 @@ class LittleNode {
     const { machine } = this;
     const { length } = machine.lab.nodes;
     machine.emit({ type: 'FdbLearned', bridge: 3, mac: 0x0242_ac11_0000 + (this.learned & 0xffff), port: 5 });
-    if (length > 1 && !this.alone) {
+    if (length > 1 && !this.alone && (this.learned + machine.index) % this.sendsEvery === 0) {
       machine.send((machine.index + 1) % length,
         { type: 'FrameCrossed', frame: this.frame, segments: 0, segmentBytes: 0 });
     }
@@ -46,7 +47,6 @@ class LittleNode {
   }
 }
 
-export const littleFactory = { become: (machine) => machine.become(new LittleNode(machine)), release: () => undefined };
-
-/** Only the first node is busy, and it sends nothing. */
-export const loneFactory = { ...littleFactory, become: (machine) => machine.become(new LittleNode(machine, true)) };
+/** `alone`: only the first node is busy, and it sends nothing. `sendsEvery`: windows from one frame to the next. */
+export const factoryOf = (load) =>
+  ({ become: (machine) => machine.become(new LittleNode(machine, load)), release: () => undefined });

@@ -1,11 +1,11 @@
-// One node of the windows bench in a process of its own: node-process.mjs REDIS NATS COUNT NODE ring|alone.
+// One node of the windows bench in a process of its own: node-process.mjs REDIS NATS COUNT NODE LOAD-AS-JSON.
 
 import { historyCodec } from '../../../packages/protocol/dist/index.js';
 import { natsBus, redisJournal, runNodes } from '../../../packages/runtime/dist/index.js';
-import { littleFactory, littleLab, loneFactory } from './little-node.mjs';
+import { factoryOf, littleLab } from './little-node.mjs';
 
 const [redisUrl, natsUrl, count, node, load] = process.argv.slice(2);
-const factory = load === 'alone' ? loneFactory : littleFactory;
+const factory = factoryOf(JSON.parse(load));
 // Whoever started us holds our standard input: when it is gone, so are we.
 process.stdin.on('end', () => process.exit(1)).on('error', () => undefined).resume();
 const journal = redisJournal(redisUrl);

@@ -44,17 +44,18 @@ export async function verifyRun(journal: Journal, run: string,
   mustHavePrograms(manifest);
   const lab = manifest.lab as unknown as LabSpec;
   await bringFiles(journal, manifest);
-  // A process that was killed had perhaps not written down all of its last window.
   const finished = await journal.summary(run) !== undefined;
-  let all = 0;
-  for (const { name } of lab.nodes) all += (await journal.last(run, name)).number;
-  const verifier = new Verifier(lab);
+  const ends: number[] = [];
+  for (const { name } of lab.nodes) ends.push((await journal.last(run, name)).number);
+  const all = ends.reduce((sum, end) => sum + end, 0);
+  // A process that was killed may not have stored its last windows.
+  const verifier = new Verifier(lab, (node, commit) => !finished && commit > ends[node]!);
   const windows = recordedWindows(journal, run, lab)[Symbol.asyncIterator]();
   let next = await windows.next();
   while (next.done !== true && verifier.differences.length === 0) {
     const window: RecordedWindow = next.value;
     next = await windows.next();
-    verifier.live(window, next.done !== true || finished);
+    verifier.live(window);
     progress({ share: verifier.commits / all, records: verifier.records });
   }
   const { commits, records, differences } = verifier;
@@ -82,7 +83,6 @@ class Verifier {
   private readonly names: readonly string[];
   /** By node: what it recorded in the window that is simulated. */
   private readonly due = new Map<number, RecordedCommit>();
-  private complete = true;
   /** The window that is simulated, as it comes out now. */
   private lived: { readonly node: number; readonly commit: Commit }[] = [];
   private window: RecordedWindow = [];
@@ -90,7 +90,7 @@ class Verifier {
   private readonly cutOffs = new CutOffs();
   private readonly programs = new ProgramComparison();
 
-  constructor(lab: LabSpec) {
+  constructor(lab: LabSpec, private readonly isCutOff: (node: number, commit: number) => boolean) {
     const maker = new NodeMaker({ nodejs: nodejsRepeating(this.cutOffs) });
     this.names = lab.nodes.map(({ name }) => name);
     this.chains = new Map(this.names.map((name) => [name, genesisHash(name)]));
@@ -99,10 +99,9 @@ class Verifier {
       sink: (commit, node) => this.compare(commit, node) });
   }
 
-  /** Goes on to the end of a recorded window. `complete`: nothing of it was cut off. */
-  live(window: RecordedWindow, complete: boolean): void {
+  /** Goes on to the end of a recorded window. */
+  live(window: RecordedWindow): void {
     const { until } = window[0]!.commit;
-    this.complete = complete;
     this.window = window;
     this.lived = [];
     for (const recorded of window) {
@@ -144,7 +143,7 @@ class Verifier {
     if (this.isExplaining) return;
     const recorded = this.due.get(node);
     this.due.delete(node);
-    if (recorded === undefined && !this.complete) return;
+    if (recorded === undefined && this.isCutOff(node, again.number)) return;
     this.commits++;
     this.records += again.records.length;
     if (recorded !== undefined && isSame(recorded, again)) return;

@@ -1,6 +1,6 @@
 // Grants windows of virtual time to node processes, carries an operator's orders to them and their answers back. It
-// decides when a window is lived, never what happens in it; it keeps nothing that nodes and journals do not hold, so
-// another one can take over at any moment.
+// decides when a window is executed, never what happens in it. It keeps nothing that does not follow from nodes and
+// journals, so another one can take over at any moment.
 
 import { type HistoryRecord, type Json, type LabSpec, NEVER, type SimTime, Underlay } from '@netreel/sim';
 import type { Ending, Operator, Order, Window } from '@netreel/world';
@@ -37,6 +37,8 @@ export class Conductor {
   private planner: WindowPlanner;
   private sent: (readonly number[])[];
   private readonly chains = new Map<string, { commits: number; chain: string }>();
+  /** By node: where the windows of its commits begin that may not be stored yet. A successor executes them again. */
+  private readonly unstored = new Map<string, readonly SimTime[]>();
   private readonly orders: Orders;
 
   constructor(private readonly options: ConductorOptions) {
@@ -91,6 +93,7 @@ export class Conductor {
     this.planner = this.newPlanner();
     this.sent = this.nothingSent();
     this.chains.clear();
+    this.unstored.clear();
     this.records = this.frames = this.until = 0;
     await this.locate(true, []);
   }
@@ -107,7 +110,8 @@ export class Conductor {
 
   /**
    * Grants one window, and waits until all have lived it; undefined when there was one. `runsAhead` lets a node that is
-   * busy alone go on with further windows. It is safe only if the operator gets no orders from outside meanwhile.
+   * busy alone go on with further windows, and all nodes go on while they append. It is safe only if the operator gets
+   * no orders from outside meanwhile.
    */
   async step(operator: Operator, limitAt: SimTime = NEVER, runsAhead = false): Promise<Ending | undefined> {
     const outsideAt = operator.nextAt();
@@ -123,7 +127,7 @@ export class Conductor {
     const orders = operator.take(window.until);
     for (const order of orders) this.planner.expects(order.node, order.at);
     const quietUntil = runsAhead && !operator.done() ? Math.min(operator.nextAt(), operator.wakeAt(), limitAt) : 0;
-    this.until = await this.grant(window, orders, operator, quietUntil);
+    this.until = await this.grant(window, orders, operator, quietUntil, runsAhead);
     operator.windowEnded(this.until);
     this.options.onWindow?.(this.until);
     return undefined;
@@ -141,9 +145,7 @@ export class Conductor {
 
   /** Makes sure that the journals hold all that was lived; rejects with TailLost when one does not. */
   async settle(): Promise<void> {
-    for (const { node, commits } of await this.locate(false, [])) {
-      if (commits < (this.chains.get(node)?.commits ?? 0)) throw lost(node, commits);
-    }
+    await this.locate(false, this.sent);
   }
 
   /** Ends the window that is being lived without those who have not answered. */
@@ -170,13 +172,14 @@ export class Conductor {
     until: SimTime = 0): Promise<readonly Located[]> {
     const { nodes } = this.options.lab;
     const answers = await this.orders.give((window) => nodes.map(({ name }, index) =>
-      ({ type: 'Locate', node: name, window, anew, until, expected: sent.map((row) => row[index]!) })));
+      ({ type: 'Locate', node: name, window, anew, until, expected: sent.map((row) => row[index]!),
+        commits: this.chains.get(name)?.commits ?? 0, unstored: this.unstored.get(name) ?? [] })));
     return nodes.map(({ name }) => notLost<Located>(answers.get(name)!));
   }
 
   /** The operator has nothing to do before `quietUntil`. Returns the end of the last window that was executed. */
-  private async grant(window: Window, orders: readonly Order[], operator: Operator, quietUntil: SimTime):
-    Promise<SimTime> {
+  private async grant(window: Window, orders: readonly Order[], operator: Operator, quietUntil: SimTime,
+    storesLater: boolean): Promise<SimTime> {
     const { nodes } = this.options.lab;
     const taking = nodes.flatMap(({ name }, index) =>
       (this.planner.takesPart(index, window) ? [{ name, index }] : []));
@@ -185,7 +188,7 @@ export class Conductor {
     const senders = nodes.map(({ name }) => this.chains.get(name)?.commits ?? 0);
     const answers = await this.orders.give((number) => taking.map(({ name, index }) => ({ type: 'Grant', node: name,
       window: number, from: window.from, until: window.until, expected: this.sent.map((row) => row[index]!),
-      commits: senders[index]!, senders, horizon,
+      commits: senders[index]!, senders, horizon, storesLater, unstored: this.unstored.get(name) ?? [],
       inputs: orders.filter((order) => order.node === index)
         .map(({ at, body }) => ({ at, body: jsonOf(body) })) as unknown as Json })));
     const dones = taking.map(({ name, index }) => ({ index, done: notLost<Done>(answers.get(name)!) }));
@@ -196,6 +199,7 @@ export class Conductor {
       this.sent[index] = done.sent;
       this.records += done.records;
       this.frames += done.frames;
+      this.noteUnstored(done, done.commits > senders[index]! ? [window.from] : []);
       if (done.commits > 0) this.chains.set(done.node, { commits: done.commits, chain: done.chain });
       done.arrivals.forEach((at, target) => { if (at > 0) this.planner.expects(target, at); });
       for (const record of done.answers as unknown as readonly HistoryRecord[]) operator.observe(index, record);
@@ -209,13 +213,14 @@ export class Conductor {
     this.windows += dones[0]?.done.windows ?? 1;
     return dones[0]?.done.until ?? window.until;
   }
+
+  private noteUnstored({ node, commits, stored }: Done, added: readonly SimTime[]): void {
+    if (stored === commits) this.unstored.delete(node);
+    else this.unstored.set(node, (this.unstored.get(node) ?? []).concat(added).slice(stored - commits));
+  }
 }
 
 function notLost<A extends NodeAnswer>(answer: NodeAnswer): A {
-  if (answer.type === 'Lost') throw lost(answer.node, answer.commits);
-  return answer as A;
-}
-
-function lost(node: string, commits: number): TailLost {
-  return new TailLost(`the store lost what ${node} recorded behind commit ${commits}`);
+  if (answer.type !== 'Lost') return answer as A;
+  throw new TailLost(`the journal lost what ${answer.node} recorded after commit ${answer.commits}`);
 }

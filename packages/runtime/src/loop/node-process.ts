@@ -10,7 +10,7 @@ import type { NodeClients } from '../live/client-side.js';
 import type { Sleepers } from '../sleeper/sleepers.js';
 import { failPoint, passFailPoints } from './fail-points.js';
 import type { NodeFactory } from './node-runner.js';
-import { Seat } from './seat.js';
+import { Seat, type SeatHost } from './seat.js';
 import type { Progress } from './service-metrics.js';
 import type { Waits } from './waits.js';
 
@@ -41,15 +41,19 @@ export async function runNodes(options: NodeProcessOptions): Promise<{ readonly 
   const { run, nodes, bus, journal, sleepers } = options;
   const seats: Seat[] = [];
   let woken = (): void => undefined;
-  const rest = async (): Promise<void> => {
-    if (sleepers?.isDue() !== true || options.factory.hasThreads?.() === true) return;
+  let failed = (_error: Error): void => undefined;
+  const leaveCopy = async (): Promise<void> => {
     // Copies are made between two turns of the event loop.
     await new Promise((resolve) => { setImmediate(resolve); });
+    // A copy would repeat the append with a writer that its successor has fenced.
+    if (seats.some(({ runner }) => runner.appender.isAppending)) return;
     failPoint();
-    if (sleepers.leaveOne()) woken();
+    if (sleepers!.leaveOne()) woken();
     else failPoint();
   };
-  for (const node of nodes) seats.push(await Seat.take(options, node, rest));
+  const host: SeatHost = { fail: (error) => failed(error),
+    rest: () => (sleepers?.isDue() === true && options.factory.hasThreads?.() !== true ? leaveCopy() : undefined) };
+  for (const node of nodes) seats.push(await Seat.take(options, node, host));
   return new Promise((resolve, reject) => {
     const subscriptions: Subscription[] = [];
     const fail = (error: Error): void => end(() => reject(error));
@@ -74,6 +78,7 @@ export async function runNodes(options: NodeProcessOptions): Promise<{ readonly 
       for (const subscription of subscriptions) subscription.unsubscribe();
       void Promise.all(seats.map((seat) => seat.close())).then(settle);
     };
+    failed = fail;
     woken = () => {
       passFailPoints();
       Promise.all(seats.map((seat) => seat.awake())).then(() => bus.reached()).then(hello).catch(fail);

@@ -1,10 +1,10 @@
-// One node in a process: takes grants, lives windows, appends to the journal, and only then tells anybody. What it
-// publishes may be lost: the journal has it.
+// One node in a process: takes grants, executes windows and appends them to the journal. Envelopes and answers leave
+// only after that, so the bus may lose them.
 
 import { hostname } from 'node:os';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Codec, type ControlMessage, type EnvelopeBatch, chainHash, genesisHash } from '@netreel/protocol';
-import { type Commit, type Envelope, type Json, type LabSpec, Machine, type SimTime,
+import { type Commit, type Envelope, type Json, type LabSpec, Machine, type SimTime, Underlay,
   assert, formatTime } from '@netreel/sim';
 import { isAnswerToStep } from '@netreel/world/operator';
 import { wallClock } from '../clock.js';
@@ -12,17 +12,18 @@ import type { Journal, NodeWriter, StoredCommit } from '../journal/journal.js';
 import { recordOf } from '../live/bytes-in-json.js';
 import type { ClientSide, GrantedInput } from '../live/client-side.js';
 import type { OutsideQueue } from '../live/outside-queue.js';
+import { Appender } from './appender.js';
 import { Channels } from './channel.js';
 import { failPoint } from './fail-points.js';
 import { JournalOutbox } from './outbox.js';
-import { RecentCommits } from './recent-commits.js';
 import { differingProgram } from './differing-program.js';
-import { HistoryDiffers, Replaced, TailLost } from './trouble.js';
+import { HistoryDiffers } from './trouble.js';
 import type { WaitListener } from './waits.js';
 import { WindowReport } from './window-report.js';
 
 export type Grant = Extract<ControlMessage, { type: 'Grant' }>;
 export type Done = Extract<ControlMessage, { type: 'Done' }>;
+export type Locate = Extract<ControlMessage, { type: 'Locate' }>;
 export type Located = Extract<ControlMessage, { type: 'Located' }>;
 export type Lost = Extract<ControlMessage, { type: 'Lost' }>;
 
@@ -52,12 +53,13 @@ export interface NodeRunnerOptions {
   /** Told, again and again, what keeps the node from answering; undefined while it is only busy. */
   readonly waits?: WaitListener;
   /** Called between two pieces of a past that is lived again: a good moment for other things. */
-  readonly rest?: () => Promise<void>;
+  readonly rest?: () => Promise<void> | undefined;
 }
 
 export class NodeRunner {
   readonly machine: Machine;
   readonly channels: Channels;
+  readonly appender: Appender;
   private readonly outbox: JournalOutbox;
   private readonly sent: number[];
   /** Envelopes that wait until their windows are stored. */
@@ -66,9 +68,6 @@ export class NodeRunner {
   private last = new WindowReport(0, 0);
   private commits = 0;
   private chain: string;
-  /** The last commit that was handed to the journal or read from it. */
-  private stored = 0;
-  private readonly recent = new RecentCommits();
   /** Clients that this process serves; without any, answers go to the conductor. */
   private clients: ClientSide | undefined;
   /** Whether what was recorded before this process came was lived. */
@@ -78,13 +77,14 @@ export class NodeRunner {
   /** Number of the newest order that came: nobody waits any more for the answer to an older one. */
   newest = 0;
 
-  constructor(private readonly options: NodeRunnerOptions, private writer: NodeWriter) {
+  constructor(private readonly options: NodeRunnerOptions, writer: NodeWriter) {
     const { lab, node } = options;
     const index = lab.nodes.findIndex((each) => each.name === node);
     assert(index >= 0, `the lab has no node ${node}`);
     this.machine = new Machine(lab, index);
     options.factory.become(this.machine);
     this.channels = new Channels(lab.nodes.length, (envelope) => this.machine.accept(envelope));
+    this.appender = new Appender(node, writer);
     this.sent = new Array<number>(lab.nodes.length).fill(0);
     this.chain = genesisHash(node);
     this.caughtUp = options.anew === true;
@@ -111,7 +111,7 @@ export class NodeRunner {
     const envelopes = this.machine.takeEnvelopes();
     this.settle(again!, bytes, envelopes);
     for (const envelope of envelopes) this.options.factory.release(envelope);
-    this.stored = commit.number;
+    this.appender.markStored();
   }
 
   /**
@@ -143,9 +143,8 @@ export class NodeRunner {
     this.caughtUp = false;
   }
 
-  /** Writes with `writer` from here on, and answers these clients. */
-  goOn(writer: NodeWriter, clients: ClientSide | undefined): void {
-    this.writer = writer;
+  /** Answers these clients from here on. */
+  serve(clients: ClientSide | undefined): void {
     this.clients = clients;
   }
 
@@ -162,15 +161,12 @@ export class NodeRunner {
     waits?.(undefined);
   }
 
-  /** Executes and stores the granted windows. Undefined if a newer order came first. */
+  /** Executes the granted windows, and stores them unless that can wait. Undefined if a newer order came first. */
   async grant(grant: Grant): Promise<Done | Lost | undefined> {
-    // A stale grant may have reached this process first, and ended its recovery early.
-    if (grant.commits > this.commits) this.mayBeBehind();
-    await this.catchUp(grant.from);
-    if (grant.commits > this.commits) {
-      return { type: 'Lost', node: this.node, window: grant.window, commits: this.commits };
+    if (!this.caughtUp || grant.commits > this.commits || !this.channels.complete(grant.expected)) {
+      const state = await this.reach(grant, grant.from);
+      if (state !== 'ready') return state;
     }
-    if (!await this.fill(grant.expected, grant.window)) return undefined;
     const { last } = this;
     if (grant.from < last.until) {
       // Executed already, by this process or the one before, but the answer did not reach this conductor.
@@ -184,8 +180,33 @@ export class NodeRunner {
       this.execute(grant.from, grant.until, grant.window);
     }
     const report = grant.horizon > grant.until ? await this.runAhead(grant) : this.last;
-    await this.store();
+    if (!grant.storesLater || !report.isInternal || report.windows > 1 || this.appender.isFull) {
+      await this.appender.store();
+    }
     return this.answer(grant.window, report);
+  }
+
+  /** Brings the node to where the conductor knows it to be. Undefined if a newer order came first. */
+  private async reach(order: Grant | Locate, upTo?: SimTime): Promise<'ready' | Lost | undefined> {
+    const { commits, unstored, expected, window } = order;
+    // A stale order may have reached this process first, and ended its recovery early.
+    if (commits > this.commits) this.mayBeBehind();
+    await this.catchUp(upTo);
+    const missing = commits - this.commits;
+    if (missing > unstored.length) return this.lost(window);
+    if (!await this.fill(expected, window)) return undefined;
+    if (missing <= 0) return 'ready';
+    // The process before this one died before it had stored these windows. They follow from their bounds.
+    const { lookaheadNs } = Underlay.of(this.options.lab);
+    for (const from of unstored.slice(-missing)) this.execute(from, from + lookaheadNs, window, true);
+    if (this.commits !== commits || this.unpublished.size > 0) {
+      throw new HistoryDiffers(`the last windows of ${this.node} come out differently: something is not deterministic`);
+    }
+    return 'ready';
+  }
+
+  private lost(window: number): Lost {
+    return { type: 'Lost', node: this.node, window, commits: this.commits };
   }
 
   /** Publishes the envelopes of the grant that was just answered. */
@@ -214,7 +235,7 @@ export class NodeRunner {
       report.add(this.last);
       if (wallClock.nowMs() < storeAtMs) continue;
       await storing;
-      storing = this.store();
+      storing = this.appender.store();
       // A failure is thrown where the promise is awaited.
       storing.catch(() => undefined);
       this.options.waits?.(undefined);
@@ -226,11 +247,11 @@ export class NodeRunner {
   }
 
   private get isBehindJournal(): boolean {
-    return this.options.anew !== true && this.writer.last.number > this.commits;
+    return this.options.anew !== true && this.appender.journalEnd > this.commits;
   }
 
-  private execute(from: SimTime, until: SimTime, window: number): void {
-    this.options.factory.learn?.({ records: [], until: this.isBehindJournal ? until : from });
+  private execute(from: SimTime, until: SimTime, window: number, isPast = this.isBehindJournal): void {
+    this.options.factory.learn?.({ records: [], until: isPast ? until : from });
     this.machine.run(until);
     const commit = this.machine.takeCommit(from, until);
     if (commit === undefined) {
@@ -248,17 +269,16 @@ export class NodeRunner {
   }
 
   /** How far this node is, once it has lived all that is recorded, and all that it lived is recorded. */
-  async locate(window: number, expected: readonly number[], until: SimTime): Promise<Located | Lost | undefined> {
-    await this.catchUp();
+  async locate(order: Locate): Promise<Located | Lost | undefined> {
+    const { window, until } = order;
+    const state = await this.reach(order);
+    if (state !== 'ready') return state;
     await this.keepWhole();
-    if (expected.length > 0 && !await this.fill(expected, window)) return undefined;
     if (until > this.last.until) {
       // Timers that leave no record are not in the journal. Whatever does leave one should have been there.
       this.options.factory.learn?.({ records: [], until });
       this.machine.run(until);
-      if (this.machine.takeCommit(until, until) !== undefined) {
-        return { type: 'Lost', node: this.node, window, commits: this.commits };
-      }
+      if (this.machine.takeCommit(until, until) !== undefined) return this.lost(window);
     }
     return { type: 'Located', node: this.node, window, from: this.last.from, until: this.last.until,
       nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.chain,
@@ -268,34 +288,8 @@ export class NodeRunner {
   /** Looks whether the journal still has all that was appended, and appends what it lost. */
   async keepWhole(): Promise<void> {
     const { journal, run } = this.options;
-    const stored = await journal.last(run, this.node);
-    if (stored.number < this.commits) await this.appendAgain(stored.number);
-  }
-
-  private async store(): Promise<void> {
-    const { stored } = this;
-    if (stored === this.commits) return;
-    this.stored = this.commits;
-    failPoint();
-    await this.appendAgain(stored);
-    failPoint();
-  }
-
-  /** Has the journal hold everything behind commit `number`, and what it lost before that too. */
-  private async appendAgain(number: number): Promise<void> {
-    let after = number;
-    for (;;) {
-      const commits = this.recent.after(after);
-      if (commits === undefined) throw new TailLost(`the journal of ${this.node} lost what follows commit ${after}`);
-      const result = await this.writer.append(commits);
-      switch (result.kind) {
-        case 'appended': case 'identical': return;
-        case 'regressed': case 'hole': after = result.last.number; break;
-        case 'fenced': throw new Replaced(`another process has taken over ${this.node}`);
-        case 'diverged': throw new HistoryDiffers(`commit ${result.number} of ${this.node} is recorded with other ` +
-          'bytes: another build wrote it, or something is not deterministic');
-      }
-    }
+    await this.appender.store();
+    await this.appender.restore((await journal.last(run, this.node)).number);
   }
 
   /**
@@ -320,7 +314,7 @@ export class NodeRunner {
   private settle(commit: Commit, bytes: Uint8Array, envelopes: readonly Envelope[]): void {
     this.commits = commit.number;
     this.chain = chainHash(this.chain, bytes);
-    this.recent.add({ number: commit.number, from: commit.from, bytes });
+    this.appender.add({ number: commit.number, from: commit.from, bytes });
     for (const { target } of envelopes) this.sent[target]!++;
     this.last = WindowReport.of(commit, envelopes, bytes.length);
   }
@@ -330,6 +324,7 @@ export class NodeRunner {
     const { waits, told } = this.clients?.tell(answers) ?? { waits: '', told: false };
     return { type: 'Done', node: this.node, window, until, windows, records, frames, waits, told,
       nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.chain,
+      stored: this.appender.stored,
       answers: told && !answers.some(isAnswerToStep) ? [] : answers as unknown as Json,
       arrivals: this.sent.map((_, target) => arrivals.get(target) ?? 0),
       outside: this.options.factory.outside?.take(this.machine.index) ?? null };

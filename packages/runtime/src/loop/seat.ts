@@ -16,6 +16,16 @@ export const waitsMessage = (wait: Wait | undefined): ControlMessage =>
 
 /** NATS carries a mebibyte at most; batches stay well below. */
 const MESSAGE_BYTES_MAX = 256 * 1024;
+/** Commits that nobody waits for are collected for this long, and appended together. */
+const STORE_AFTER_MS = 50;
+
+/** The process that a seat is in. */
+export interface SeatHost {
+  /** Called between two pieces of work. */
+  readonly rest: () => Promise<void> | undefined;
+  /** Ends the process after an error that no order waits for. */
+  readonly fail: (error: Error) => void;
+}
 
 export class Seat {
   runner: NodeRunner;
@@ -26,16 +36,19 @@ export class Seat {
   /** Number of the last order that was begun. */
   private window = 0;
   private answer: ControlMessage | undefined;
+  private storeTimer: NodeJS.Timeout | undefined;
+  private readonly reportSubject: string;
 
   private constructor(private readonly options: NodeProcessOptions, readonly node: string, private writer: NodeWriter,
-    private readonly rest: () => Promise<void>) {
+    private readonly host: SeatHost) {
+    this.reportSubject = reportSubject(options.run, node);
     this.runner = this.newRunner(false);
   }
 
-  /** Takes the node over from whoever lived it before. `rest` is called between two pieces of work. */
-  static async take(options: NodeProcessOptions, node: string, rest: () => Promise<void>): Promise<Seat> {
+  /** Takes the node over from whoever lived it before. */
+  static async take(options: NodeProcessOptions, node: string, host: SeatHost): Promise<Seat> {
     failPoint();
-    const seat = new Seat(options, node, await options.journal.writer(options.run, node), rest);
+    const seat = new Seat(options, node, await options.journal.writer(options.run, node), host);
     failPoint();
     await seat.serveClients();
     return seat;
@@ -73,7 +86,8 @@ export class Seat {
       failPoint();
       this.say(this.answer);
       failPoint();
-      await this.rest();
+      if (this.runner.appender.hasUnsent) this.storeSoon();
+      await this.host.rest();
     });
   }
 
@@ -91,16 +105,28 @@ export class Seat {
     this.runner.mayBeBehind();
     // At once: the event loop must not look at sockets that this process no longer has.
     const closed = this.clients?.close();
+    const opened = this.options.journal.writer(this.options.run, this.node);
+    this.runner.appender.replaceWriter(opened);
     return this.next(async () => {
-      this.writer = await this.options.journal.writer(this.options.run, this.node);
+      this.writer = await opened;
+      // An order that was queued before may have begun the run anew.
+      this.runner.appender.replaceWriter(opened);
       await closed;
       await this.serveClients();
-      this.runner.goOn(this.writer, this.clients);
     });
   }
 
   async close(): Promise<void> {
+    clearTimeout(this.storeTimer);
     await this.clients?.close();
+  }
+
+  /** No order waits for this append. */
+  private storeSoon(): void {
+    this.storeTimer ??= setTimeout(() => {
+      this.storeTimer = undefined;
+      this.runner.appender.store().catch(this.host.fail);
+    }, STORE_AFTER_MS);
   }
 
   private next(work: () => Promise<void>): Promise<void> {
@@ -113,13 +139,12 @@ export class Seat {
     if (clients === undefined) return;
     this.clients = new ClientSide(this.node, clients, this.writer.epoch, (message) => this.say(message));
     await this.clients.open();
-    this.runner.goOn(this.writer, this.clients);
+    this.runner.serve(this.clients);
   }
 
   /** To the conductor. */
   private say(message: ControlMessage): void {
-    const { bus, run } = this.options;
-    bus.publish(reportSubject(run, this.node), controlCodec.encodeRecord(message));
+    this.options.bus.publish(this.reportSubject, controlCodec.encodeRecord(message));
   }
 
   private async carryOut(message: NodeOrder): Promise<ControlMessage | undefined> {
@@ -138,18 +163,18 @@ export class Seat {
       this.runner = this.newRunner(true);
       this.runner.newest = newest;
     }
-    return this.runner.locate(message.window, message.expected, message.until);
+    return this.runner.locate(message);
   }
 
   private newRunner(anew: boolean): NodeRunner {
     const { run, lab, factory, codec, journal } = this.options;
-    const runner = new NodeRunner({ run, lab, node: this.node, factory, codec, journal, anew, rest: this.rest,
+    const runner = new NodeRunner({ run, lab, node: this.node, factory, codec, journal, anew, rest: this.host.rest,
       publish: (batch) => publishBatch(this.options, batch),
       waits: (wait) => {
         this.options.waits?.set(`node ${this.node}`, wait);
         this.say(waitsMessage(wait));
       } }, this.writer);
-    if (this.clients !== undefined) runner.goOn(this.writer, this.clients);
+    runner.serve(this.clients);
     return runner;
   }
 }

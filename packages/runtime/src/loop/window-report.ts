@@ -13,6 +13,8 @@ export class WindowReport {
   answers: readonly HistoryRecord[] = [];
   /** By target: when the first envelope arrives there. */
   readonly arrivals = new Map<number, SimTime>();
+  /** Whether these windows follow from their bounds and stored envelopes alone, and nothing of them leaves the node. */
+  isInternal = true;
   private sizeBytes = 0;
 
   constructor(readonly from: SimTime, public until: SimTime, public windows = 1) {}
@@ -22,6 +24,7 @@ export class WindowReport {
     report.records = records.length;
     report.answers = records.filter(isAnswer);
     report.sizeBytes = sizeBytes;
+    report.isInternal = envelopes.length === 0 && report.answers.length === 0 && !records.some(isFromOutside);
     for (const { target, arrivesAt, body } of envelopes) {
       if (body.type === 'FrameCrossed') report.frames++;
       report.arrives(target, arrivesAt);
@@ -40,6 +43,7 @@ export class WindowReport {
     this.windows += next.windows;
     this.records += next.records;
     this.frames += next.frames;
+    this.isInternal &&= next.isInternal;
     this.sizeBytes += next.sizeBytes;
     this.answers = this.answers.concat(next.answers);
     for (const [target, at] of next.arrivals) this.arrives(target, at);
@@ -50,3 +54,7 @@ export class WindowReport {
     this.arrivals.set(target, Math.min(at, this.arrivals.get(target) ?? at));
   }
 }
+
+/** An input, or the end of a program at a limit that the real machine measured. */
+const isFromOutside = ({ kind, body }: HistoryRecord): boolean =>
+  kind === 'input' || (body.type === 'ProgramMarked' && Boolean((body as { limit?: string }).limit));
