@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JournalFault } from '@netreel/runtime';
-import { type Paths, noteCall, pathsOf, pathsOfLab, mustBeHome, mustBeOwn, mustTakeRuns,
+import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab, mustBeHome, mustBeOwn, mustTakeRuns,
   pathError } from '@netreel/lab';
 import type { CommandContext } from './command/context.js';
 import { EXIT, UserError } from '@netreel/scenario';
@@ -12,7 +12,9 @@ import { EXIT, UserError } from '@netreel/scenario';
 /** Runs one command line. Never throws for a user's mistake; a bug of ours says so and shows where. */
 export async function main(words: readonly string[], root: string): Promise<void> {
   const out = (text: string): void => { process.stdout.write(text); };
-  const err = (text: string): void => { process.stderr.write(text); };
+  // A docker line is the user's own text, and so is what its container prints.
+  const options = words[0] === 'docker' ? [] : words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
+  const err = (text: string): void => { process.stderr.write(hidePasswords(text, options)); };
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     // Whoever reads us may stop reading (`| head`). What was begun for more than its words goes on to its own status.
     if (error.code === 'EPIPE') return GOES_ON.has(words[0] ?? '') ? undefined : process.exit(EXIT.held);

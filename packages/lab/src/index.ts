@@ -2,7 +2,7 @@ export { type DebugObserver, type DebugWish, debugRun } from './debug/debug-run.
 export { OpenDebugging } from './debug/open-debugging.js';
 export { forkMoment, forkedOperator, sharedPast } from './fork/fork.js';
 export { STANDBY_FOLDER, Standby } from './fork/standby.js';
-export { fileWord, netreelLine, noteCall, runWords, shellWord } from './invocation.js';
+export { fileWord, hidePasswords, netreelLine, noteCall, runWords, shellWord } from './invocation.js';
 export { CONSOLE_TOKEN } from './live/console-door.js';
 export { askControl } from './live/control.js';
 export type { LabStatus } from './live/control.js';

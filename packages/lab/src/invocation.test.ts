@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { callOf, fileWord, shellWord } from './invocation.js';
+import { callOf, fileWord, hidePasswords, noteReference, runWords, shellWord } from './invocation.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-called-'));
 const checkout = join(folder, 'check out');
@@ -46,4 +46,19 @@ it('words come through a shell as they are', () => {
 
 it('a file is never taken for an option', () => {
   expect(['-x.yaml', 'x.yaml', '/-x.yaml'].map(fileWord)).toEqual(['./-x.yaml', 'x.yaml', '/-x.yaml']);
+});
+
+it.each([
+  ['redis://me:p@ss:w$&rd@db:6379/1', 'redis://me:***@db:6379/1'],
+  ['rediss://:secret@db', 'rediss://:***@db'],
+  ['--onn=redis://secret@db', '--onn=redis://***@db'],
+  ['redis:/me:secret@db', 'redis:/me:***@db'],
+  ['redis+sentinel://me:one@a,b/main?sentinelPassword=two&sentinelUsername=you',
+    'redis+sentinel://me:***@a,b/main?sentinelPassword=***&sentinelUsername=you'],
+  ['redis://db:6379', 'redis://db:6379'],
+  ['image@sha256:12', 'image@sha256:12'],
+])('hints and errors show %s as %s', (typed, shown) => {
+  expect(hidePasswords(`no file '${typed}'`, ['run', typed])).toBe(`no file '${shown}'`);
+  noteReference('run-1', ['run-1', '--redis', typed]);
+  expect(runWords('run-1')).toEqual(['run-1', '--redis', shown]);
 });

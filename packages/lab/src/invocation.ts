@@ -31,7 +31,20 @@ export function netreelLine(...words: readonly string[]): string {
 const references = new Map<string, readonly string[]>();
 
 export function noteReference(run: string, words: readonly string[]): void {
-  references.set(run, words);
+  references.set(run, words.map((word) => hidePasswords(word, words)));
+}
+
+/** `text` without the passwords of the Redis and NATS addresses among `words`, which need not be well-formed. */
+export function hidePasswords(text: string, words: readonly string[]): string {
+  let hidden = text;
+  for (const word of words) {
+    // Without a colon, all that stands before the @ is the password.
+    const [, user = '', password] = /(?:rediss?|sentinel|unix|nats|tls):\/*([^:]*:)?(.+)@/is.exec(word) ?? [];
+    if (password !== undefined) hidden = hidden.replaceAll(`${user}${password}@`, () => `${user}***@`);
+    const [parameter] = /sentinelPassword=[^&]+/.exec(word) ?? [];
+    if (parameter !== undefined) hidden = hidden.replaceAll(parameter, 'sentinelPassword=***');
+  }
+  return hidden;
 }
 
 /** What names a recorded run on a command line. */

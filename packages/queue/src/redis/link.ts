@@ -17,7 +17,7 @@ const REFUSAL = /NOPERM|WRONGPASS|NOAUTH|OOM |MISCONF|WRONGTYPE|ACL |unknown com
 
 export async function openLink(url: string): Promise<RedisLink> {
   // Hides the password from the process list.
-  if (url.includes('@')) process.title = 'netreel';
+  if (/@|Password=/.test(url)) process.title = 'netreel';
   try {
     return { shown: redisAddress(url).shown, redis: await connectRedis(url) as Redis };
   } catch (error) {
