@@ -67,20 +67,22 @@ export async function stopAll(): Promise<void> {
   await Promise.all([...running].map((each) => each.signal('SIGTERM')));
 }
 
-/** A scenario whose own check blocks until the test opens the gate or deletes the folder. */
-export function gatedScenario(folder: string, name: string) {
+/** A scenario whose own check, after `passing` calls, blocks until the test opens the gate or deletes the folder. */
+export function gatedScenario(folder: string, name: string, { text = 'hosts: 1\nsteps: [host1: docker ps]',
+  passing = 0 } = {}) {
   const path = (ending: string): string => join(folder, `${name}.${ending}`);
   writeFileSync(path('closed'), '');
   writeFileSync(path('pids'), '');
   writeFileSync(path('txt'), name);
-  writeFileSync(path('ts'), `import { appendFileSync, existsSync } from 'node:fs';
+  writeFileSync(path('ts'), `import { appendFileSync, existsSync, readFileSync } from 'node:fs';
     export default () => {
       appendFileSync(${JSON.stringify(path('pids'))}, process.pid + ' ');
+      if (readFileSync(${JSON.stringify(path('pids'))}, 'utf8').split(' ').length <= ${passing + 1}) return;
       while (existsSync(${JSON.stringify(path('closed'))})) {
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
       }
     };`);
-  writeFileSync(path('yaml'), `hosts: 1\nshare: ${name}.txt\nsteps: [host1: docker ps]\neventually: [${name}.ts]\n`);
+  writeFileSync(path('yaml'), `${text}\nshare: ${name}.txt\neventually: [${name}.ts]\n`);
   const pids = (): number[] => readFileSync(path('pids'), 'utf8').split(' ').slice(0, -1).map(Number);
   return {
     file: path('yaml'), pids,

@@ -11,6 +11,7 @@ const FILES_MAX = 10_000;
 export function scenarioFiles(names: readonly string[], exclude: readonly string[] = []): string[] {
   const seen = new Set(exclude.flatMap(expand).map((file) => resolve(file)));
   const files = names.flatMap((name) => {
+    if (/^rediss?[\w+]*:\/\//i.test(name)) throw new UserError(EXIT.wrong, `${name}: the URL of a queue needs --on`);
     const found = expand(name);
     if (found.length === 0) throw new UserError(EXIT.wrong, `${name}: no scenario files found`);
     return found.filter((file) => !seen.has(resolve(file)) && seen.add(resolve(file)));

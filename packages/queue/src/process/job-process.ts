@@ -2,6 +2,7 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { join } from 'node:path';
+import { endsWithParent } from '@netreel/runtime';
 import { UserError } from '@netreel/scenario';
 import type { Progress, Task } from '../task.js';
 import type { LabReady, ProcessMessage, ProcessRequest, ProcessResults } from './request.js';
@@ -14,9 +15,11 @@ export class JobProcess {
   private current: { receive(message: ProcessMessage): void; fail(error: Error): void } | undefined;
 
   constructor(environment: NodeJS.ProcessEnv) {
+    // A task in an endless loop would not notice that its parent was killed.
+    const [execPath, ...execArgv] = [...endsWithParent(), process.execPath, ...process.execArgv];
     // In a group of its own, Ctrl-C reaches only the parent, which decides what happens to the task.
     this.child = fork(join(__dirname, 'job-main.js'),
-      { env: environment, detached: true, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
+      { execPath: execPath!, execArgv, env: environment, detached: true, stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
     let stderr = '';
     this.child.stderr?.on('data', (chunk: Buffer) => { stderr = `${stderr}${chunk}`.slice(-STDERR_CHARACTERS); });
     this.child.on('message', (message: ProcessMessage) => this.current?.receive(message));

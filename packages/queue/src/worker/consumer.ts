@@ -17,6 +17,8 @@ export interface Attempt extends JobData {
 }
 
 const LEASE_CHECK_MS = 1_000;
+/** All workers of a queue share one check for expired locks in this time. */
+const STALL_CHECK_MS = 1_000;
 const CANCELLED = new Error('the submitter no longer wants the job');
 const STOPPING = new Error('the worker is stopping');
 
@@ -29,7 +31,7 @@ export class Consumer {
     private readonly handle: (attempt: Attempt) => Promise<unknown>) {
     const { log, stallTimeoutMs } = parts.settings;
     this.worker = new Worker<JobData>(queue, (job, token) => this.attempt(job, token), { connection: parts.redis,
-      prefix: QUEUE_PREFIX, concurrency, lockDuration: stallTimeoutMs, stalledInterval: Math.ceil(stallTimeoutMs / 2),
+      prefix: QUEUE_PREFIX, concurrency, lockDuration: stallTimeoutMs, stalledInterval: STALL_CHECK_MS,
       maxStalledCount: 3, runRetryDelay: 1_000 });
     // An outage of Redis is logged once, by the heartbeat.
     this.worker.on('error', (error) => log['syscall' in error ? 'debug' : 'warn'](error.message));

@@ -171,6 +171,8 @@ export class RedisConnection {
       return connection;
     } catch (error) {
       connection.end();
+      // Redis without TLS takes a handshake for the start of a command, and waits for the rest.
+      if (address.tls && error instanceof TimedOut) error.message += '; if it has no TLS, use redis://';
       throw error;
     }
   }
