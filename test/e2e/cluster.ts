@@ -15,6 +15,8 @@ import { Relay } from './relay.js';
 
 // Processes start slowly where many do at once.
 jest.setTimeout(600_000);
+// However long a test takes to bring a server back, its processes wait.
+process.env['NETREEL_PATIENCE'] = 'forever';
 
 /** Polls until `holds`. Gives up before the test does, so that nothing polls on after a failure. */
 export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {

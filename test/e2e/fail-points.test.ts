@@ -14,6 +14,9 @@ steps:
   - host2: ping -c 1 192.168.65.11
 `;
 
+const GROUPS = [{ name: 'host1', service: 'host-agent', nodes: ['host1'] },
+  { name: 'overlay', service: 'overlay', nodes: ['host2', 'overlay', 'router'] }];
+
 describeWithServers('killed at one point', () => {
   const folder = temporaryFolder();
   const file = join(folder, 'points.yaml');
@@ -30,7 +33,7 @@ describeWithServers('killed at one point', () => {
   it.each([['host1', 2], ['host1', 4], ['host1', 7], ['overlay', 13]])(
     '%s at %d: the same history', async (process, point) => {
       const { run, ending, notices, commits } = await runProcesses(file, folder, cluster,
-        { failAt: { process, point } });
+        { failAt: { process, point }, groups: GROUPS });
       expect(notices.filter((notice) => notice.includes('SIGKILL'))).toHaveLength(1);
       expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
     });

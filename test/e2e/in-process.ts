@@ -28,13 +28,15 @@ export interface Surroundings {
   readonly journal: Journal;
   /** The bus as one of the participants has it. */
   readonly busOf: (participant: string) => Bus;
-  /** The journal as one node has it in its nth life, from 0. */
+  /** Nodes that share a process, which is named after the first; one process for each node if not given. */
+  readonly groups?: readonly (readonly string[])[];
+  /** The journal as one process has it in its nth life, from 0. */
   readonly journalOf?: (node: string, life: number) => Journal;
   /** Whether a node that rejects was meant to, and comes back. */
   readonly revives?: (error: unknown) => boolean;
 }
 
-/** Lives a scenario with a node process for each node. */
+/** Runs a scenario to its end. */
 export async function runInProcess(file: string, run: string, surroundings: Surroundings): Promise<InProcess> {
   const { scenario, text } = readScenarioFile(file);
   const { journal, busOf, journalOf = () => journal, revives = () => false } = surroundings;
@@ -44,11 +46,12 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
     nodeVersion: '', lab: lab as unknown as Json, scenario: text, seed: lab.seed,
       mode: 'processes' } satisfies RunManifest);
   let crashes = 0;
-  const live = async (node: string): Promise<number> => {
+  const live = async (nodes: readonly string[]): Promise<number> => {
+    const node = nodes[0]!;
     for (let life = 0; ; life++) {
       const maker = new NodeMaker();
       try {
-        const { repairs } = await runNodes({ run, lab, nodes: [node], bus: busOf(node),
+        const { repairs } = await runNodes({ run, lab, nodes, bus: busOf(node),
           codec: historyCodec as Codec,
           journal: journalOf(node, life), factory: { become: (machine) => { maker.become(machine); },
             release: (envelope) => maker.release(envelope) } });
@@ -62,7 +65,7 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
   const conductor = new Conductor({ run, lab, bus: busOf('conductor'), codec: controlCodec, repeatMs: 5 });
   const operator = new ScenarioOperator(scenario);
   const gathered = conductor.takeUp(operator, journal);
-  const lives = lab.nodes.map((node) => live(node.name));
+  const lives = (surroundings.groups ?? lab.nodes.map(({ name }) => [name])).map(live);
   const conducted = gathered.then(async () => {
     const ending = await conductor.conduct(operator);
     await conductor.settle();

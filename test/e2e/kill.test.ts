@@ -23,21 +23,19 @@ describeWithServers('kill -9', () => {
     await until(() => service.pid !== pid);
   };
 
-  it.each([
-    ['hosts, overlay and conductor, each several times', { 2: 'overlay', 3: 'conductor', 4: 'host1', 20: 'host1',
-      30: 'overlay', 35: 'conductor', 36: 'host2', 38: 'overlay' }],
-    ['one after the other', { 10: 'host2', 31: 'host1', 32: 'overlay', 34: 'conductor', 40: 'host3' }],
-  ] as const)('of %s: the run holds, with the same history', async (_whom, kills: Readonly<Record<number, string>>) => {
+  it('of each process several times, one after the other, and of all at once: the same history', async () => {
+    const everybody = ['host1', 'host2', 'host3', 'overlay', 'conductor'];
+    const kills: Readonly<Record<number, readonly string[]>> = { 2: ['overlay'], 3: ['conductor'], 4: ['host1'],
+      10: ['host2'], 20: ['host1'], 30: ['overlay'], 31: ['host1'], 33: everybody, 35: ['conductor'], 36: ['host2'],
+      38: ['overlay'], 40: ['host3'] };
     const killed: string[] = [];
     const { run, ending, results, notices, commits } = await runProcesses(TOUR, folder, cluster, {
-      onStep: async (index, lab) => {
-        const name = kills[index];
-        if (name === undefined) return;
+      onStep: (index, lab) => Promise.all((kills[index] ?? []).map((name) => {
         killed.push(name);
-        await kill(lab, name);
-      },
+        return kill(lab, name);
+      })),
     });
-    expect(killed).toEqual(Object.values(kills));
+    expect(killed).toEqual(Object.values(kills).flat());
     expect(notices.filter((notice) => notice.includes('SIGKILL'))).toHaveLength(killed.length);
     expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
     expect(results.length).toBe(expected.steps);
@@ -55,12 +53,5 @@ describeWithServers('kill -9', () => {
     });
     expect([ending, run.history, commits]).toEqual(['done', lines.history, lines.commits]);
     expect(results.flatMap((result) => result.complaints)).toEqual([]);
-  });
-
-  it('of everybody at once: the run holds, with the same history', async () => {
-    const { run, ending, commits } = await runProcesses(TOUR, folder, cluster, {
-      onStep: (index, lab) => index === 33 && Promise.all([...lab.byName.keys()].map((name) => kill(lab, name))),
-    });
-    expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
   });
 });

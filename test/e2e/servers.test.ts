@@ -51,7 +51,7 @@ describeWithServers('a power cut of', () => {
         process.env['NETREEL_PATIENCE'] = '200ms';
         process.kill(lab.byName.get('host2')!.pid!, 'SIGKILL');
       },
-    }).finally(() => { delete process.env['NETREEL_PATIENCE']; });
+    }).finally(() => { process.env['NETREEL_PATIENCE'] = 'forever'; });
     const line = /^netreel host-agent: no answer from NATS at nats:.*$/;
     await expect(run).rejects.toMatchObject({ exit: 5, message: expect.stringMatching(line) as string });
     await alone.stop();

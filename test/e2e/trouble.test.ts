@@ -2,7 +2,7 @@
 // replaced. The run waits, says so in one line, goes on, and its history is the undisturbed one.
 
 import { spawn } from 'node:child_process';
-import { chmodSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import type { LabProcesses } from '@netreel/lab';
@@ -44,7 +44,14 @@ describeWithServers('a run', () => {
   beforeAll(async () => {
     writeFileSync(file, TEXT);
     expected = await golden(file);
-    cluster = await Cluster.start(folder, 'everysec');
+    // A limit on the size of files is as good as a full disk, and can be lifted while the server runs.
+    const wrapper = join(folder, 'redis-on-a-small-disk');
+    const program = findServer('redis')!;
+    const libraries = program.environment['LD_LIBRARY_PATH'];
+    const setting = libraries === undefined ? '' : `export LD_LIBRARY_PATH=${libraries}`;
+    writeFileSync(wrapper, `#!/bin/sh\ntrap '' XFSZ\n${setting}\nexec ${program.file} "$@"\n`, { mode: 0o755 });
+    process.env['NETREEL_REDIS_SERVER'] = wrapper;
+    cluster = await Cluster.start(folder, 'everysec').finally(() => { delete process.env['NETREEL_REDIS_SERVER']; });
   });
   afterAll(() => cluster.stop());
 
@@ -56,9 +63,9 @@ describeWithServers('a run', () => {
   }
 
   /** Runs with actions after steps, by index. The run stands still during each. */
-  async function disturbed(actions: Readonly<Record<number, (lab: LabProcesses) => unknown>>, more: Disturbance = {},
-    where = cluster): Promise<Processed> {
-    const processed = await runProcesses(file, folder, where,
+  async function disturbed(actions: Readonly<Record<number, (lab: LabProcesses) => unknown>>, more: Disturbance = {}):
+    Promise<Processed> {
+    const processed = await runProcesses(file, folder, cluster,
       { ...more, onStep: (index, lab) => actions[index]?.(lab) });
     const { run, ending, commits, results } = processed;
     expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
@@ -66,39 +73,17 @@ describeWithServers('a run', () => {
     return processed;
   }
 
-  it('whose Redis has no memory left waits until there is some', async () => {
+  it('waits while its Redis has no memory or no disk, and appends again what Redis forgot', async () => {
     const { onNotice, heard } = hearing();
-    const limit = (bytes: number): Promise<string> =>
+    const memory = (bytes: number): Promise<string> =>
       tellRedis(cluster.server('redis'), `CONFIG SET maxmemory ${bytes}`);
-    const [{ notices }] = await Promise.all([disturbed({ [EARLY]: () => limit(1) }, { onNotice }),
-      heard(/^the run waits: Redis at .*: its memory is full/).then(() => limit(0))]);
+    const disk = (size: string): Promise<unknown> =>
+      once(spawn('prlimit', ['--pid', String(cluster.server('redis').pid), `--fsize=${size}:`]), 'exit');
+    const actions = { 1: () => memory(1), [EARLY + 1]: () => disk('2000'), [LATE + 1]: () => cluster.loseTail(6_000) };
+    const [{ notices }] = await Promise.all([disturbed(actions, { onNotice }),
+      heard(/^the run waits: Redis at .*: its memory is full/).then(() => memory(0)),
+      heard(/^the run waits: Redis at .*: it cannot write to its disk/).then(() => disk('unlimited'))]);
     expect([notices.filter(isOfNote), notices.at(-1)]).toEqual([[], 'the run goes on']);
-  });
-
-  it('whose disk is full waits until there is room', async () => {
-    // A limit on the size of files is as good as a full disk, and can be lifted while the server runs.
-    const wrapper = join(folder, 'redis-on-a-small-disk');
-    const program = findServer('redis')!;
-    const libraries = program.environment['LD_LIBRARY_PATH'];
-    const setting = libraries === undefined ? '' : `export LD_LIBRARY_PATH=${libraries}`;
-    writeFileSync(wrapper, `#!/bin/sh\ntrap '' XFSZ\n${setting}\nexec ${program.file} "$@"\n`);
-    chmodSync(wrapper, 0o755);
-    process.env['NETREEL_REDIS_SERVER'] = wrapper;
-    const small = await Cluster.start(join(folder, 'small'), 'everysec')
-      .finally(() => { delete process.env['NETREEL_REDIS_SERVER']; });
-    const limit = (size: string): Promise<unknown> => new Promise((resolve) => {
-      spawn('prlimit', ['--pid', String(small.server('redis').pid), `--fsize=${size}:`]).once('exit', resolve);
-    });
-    const { onNotice, heard } = hearing();
-    const [{ notices }] = await Promise.all([disturbed({ [EARLY]: () => limit('2000') }, { onNotice }, small),
-      heard(/^the run waits: Redis at .*: it cannot write to its disk/).then(() => limit('unlimited'))]);
-    expect([notices.filter(isOfNote), notices.at(-1)]).toEqual([[], 'the run goes on']);
-    await small.stop();
-  });
-
-  it('whose Redis forgot its last second gives it again', async () => {
-    const { notices } = await disturbed({ [LATE]: () => cluster.loseTail(6_000) });
-    expect(notices.filter(isOfNote)).toEqual([]);
   });
 
   it('whose Redis and hosts forgot is lived again from its orders, and says so', async () => {

@@ -3,6 +3,7 @@
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort } from '@netreel/lab';
+import { connectRedis } from '@netreel/runtime';
 import { type TestServer, describeWith, testServer } from '../../packages/runtime/test/servers-here.js';
 import { lastObject, temporaryFolder } from '../e2e/command.js';
 import { PATIENCE_MS, Started, gatedScenario, isGone, stopAll, until, urlOf } from './processes.js';
@@ -53,6 +54,13 @@ describeWith('redis', 'workers', () => {
       .toContainEqual(expect.objectContaining({ node: 'first', run: lastObject(ended)['run'], verdict: 'failed' }));
   });
 
+  it('a mistyped line does not repeat its password', async () => {
+    const url = urlOf(folder, 'submitter');
+    const { status, stdout, stderr } = await local('run', 'a.yaml', url).ended;
+    expect({ status, stdout, stderr }).toEqual({ status: 2, stdout: '',
+      stderr: `netreel: ${url.replace(/:\w+@/, ':***@')}: the URL of a queue needs --on\n` });
+  });
+
   it('Ctrl-C kills the running job, drops the waiting one, and still writes the report', async () => {
     const gates = [gatedScenario(folder, 'one'), gatedScenario(folder, 'two')];
     const pids = (): number[] => gates.flatMap((gate) => gate.pids());
@@ -62,6 +70,28 @@ describeWith('redis', 'workers', () => {
     await until(() => pids().every(isGone));
     expect(pids()).toHaveLength(1);
     expect(readFileSync(join(folder, 'out.xml'), 'utf8')).toContain('errors="2"');
+  });
+
+  it('a Redis that is full delays a submission and a result, and loses neither', async () => {
+    const admin = await connectRedis(urlOf(folder, 'admin'));
+    const limit = (bytes: number): Promise<unknown> => admin.config('SET', 'maxmemory', bytes);
+    const gate = gatedScenario(folder, 'full');
+    await limit(1);
+    const submitter = await submit('run', gate.file, '--json').prints('is out of memory; waiting');
+    await limit(0);
+    await gate.reached();
+    await limit(1);
+    const refusals = async (): Promise<string | undefined> =>
+      /cmdstat_hset:.*rejected_calls=(\d+)/.exec(await admin.info('commandstats'))?.[1];
+    const before = await refusals();
+    gate.open();
+    // The worker tries to leave the history.
+    await until(async () => await refusals() !== before);
+    await limit(0);
+    admin.disconnect();
+    const ended = await submitter.ended;
+    expect(ended.status).toBe(0);
+    expect(readdirSync(join(folder, 'laptop', 'runs'))).toContain(`${lastObject(ended)['run']}.reel`);
   });
 
   it('a job whose process always dies ends after three attempts', async () => {

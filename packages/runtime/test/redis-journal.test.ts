@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { readdirSync, statSync, truncateSync } from 'node:fs';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { chainHash, genesisHash } from '@netreel/protocol';
@@ -57,7 +59,7 @@ describeWith('redis', 'the journal while its Redis fails', () => {
     test = await testServer('redis', { fsync: 'always' });
     troubles = [];
     journal = redisJournal(test.server.url,
-      { patienceMs: 120_000, callMs: 2_000, report: (trouble) => troubles.push(trouble) });
+      { patienceMs: 120_000, callMs: 60_000, report: (trouble) => troubles.push(trouble) });
     await journal.create(manifest('r'));
   });
   afterEach(async () => {
@@ -76,31 +78,41 @@ describeWith('redis', 'the journal while its Redis fails', () => {
         number += 5;
       }
     })();
-    for (let kill = 0; kill < 6; kill++) {
-      const target = number + 50;
-      await until(() => number > target);
-      await test.server.kill();
-      await test.again();
-    }
-    appending = false;
-    await append;
+    const kills = (async () => {
+      for (let kill = 0; kill < 6; kill++) {
+        const target = number + 50;
+        await until(() => number > target);
+        await test.server.kill();
+        await test.again();
+      }
+    })().finally(() => { appending = false; });
+    await Promise.all([append, kills]);
     expect(troubles.length).toBeGreaterThan(0);
     expect(await numbers(journal, 'r', 'host1')).toEqual(Array.from({ length: number }, (_, index) => index + 1));
     expect((await journal.last('r', 'host1')).chain).toBe(lastChain(number));
   });
 
   it('recognises its own append when only the answer was lost', async () => {
-    const writer = await journal.writer('r', 'host1');
+    let dropsAnswers = false;
+    const relay = createServer((near) => {
+      const far = connect(test.server.port, '127.0.0.1').on('error', () => undefined);
+      near.on('error', () => undefined).pipe(far);
+      far.on('data', (bytes) => { if (!dropsAnswers) near.write(bytes); });
+    }).listen(0, '127.0.0.1');
+    await once(relay, 'listening');
+    const impatient = redisJournal(`redis://127.0.0.1:${(relay.address() as AddressInfo).port}`,
+      { patienceMs: 120_000, callMs: 500, report: (trouble) => troubles.push(trouble) });
+    const writer = await impatient.writer('r', 'host1');
     await writer.append(commits(1, 3));
-    // The server carries out what it was sent while it stood still; the answer comes after the call was given up.
-    const admin = new Redis(test.server.url);
-    process.kill(test.server.pid, 'SIGSTOP');
+    troubles = [];
+    dropsAnswers = true;
     const appended = writer.append(commits(4, 6));
-    await until(() => troubles.some((trouble) => trouble.includes('longer than 2000 ms')));
-    process.kill(test.server.pid, 'SIGCONT');
-    expect(['identical', 'appended']).toContain((await appended).kind);
-    expect(await admin.xlen('netreel:{r/host1}:commits')).toBe(6);
-    admin.disconnect();
+    await until(() => troubles.some((trouble) => trouble.includes('longer than 500 ms')));
+    dropsAnswers = false;
+    expect(await appended).toEqual({ kind: 'identical' });
+    expect(await numbers(journal, 'r', 'host1')).toEqual([1, 2, 3, 4, 5, 6]);
+    await impatient.close();
+    relay.close();
   });
 
   it('loses and repeats nothing of what was sent ahead when the server goes in between', async () => {

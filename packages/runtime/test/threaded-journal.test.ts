@@ -24,7 +24,9 @@ const directory = mkdtempSync(join(tmpdir(), 'netreel-thread-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const LARGE_BYTES = 64 * 1024;
-const large = (number: number): CommitBytes => ({ ...commit(number), bytes: Buffer.alloc(LARGE_BYTES, number) });
+/** The first ones are enough to start the thread. Small ones follow, so a slow start does not multiply the work. */
+const filler = (number: number): CommitBytes =>
+  (number > 24 ? commit(number) : { ...commit(number), bytes: Buffer.alloc(LARGE_BYTES, number) });
 
 /** Appends until the thread writes: it opens a writer of its own, which fences the first. */
 async function writeUntilMoved(writer: NodeWriter, next = 1): Promise<number> {
@@ -32,7 +34,7 @@ async function writeUntilMoved(writer: NodeWriter, next = 1): Promise<number> {
   let number = next;
   while (writer.epoch === 1) {
     if (performance.now() > deadline) throw new Error(`no thread after ${number} commits`);
-    expect(await writer.append([large(number++)])).toEqual({ kind: 'appended', present: 0 });
+    expect(await writer.append([filler(number++)])).toEqual({ kind: 'appended', present: 0 });
     await new Promise((resolve) => { setTimeout(resolve, 5); });
   }
   return number - 1;
@@ -76,7 +78,7 @@ describe('the journal in files that a thread writes', () => {
     const read = fileJournal(folder, { report: (notice) => { throw new Error(notice); } });
     for (const [index, name] of names.entries()) {
       const stored = await readAll(read, 'r', name);
-      const wanted = Array.from({ length: counts[index]! }, (_, place) => large(place + 1));
+      const wanted = Array.from({ length: counts[index]! }, (_, place) => filler(place + 1));
       expect(stored.map(({ number }) => number)).toEqual([...wanted.keys(), counts[index]!].map((place) => place + 1));
       const chain = [...wanted, commit(counts[index]! + 1)].reduce((link, { bytes }) => chainHash(link, bytes),
         genesisHash(name));
@@ -94,10 +96,10 @@ describe('the journal in files that a thread writes', () => {
     const writer = await journal.writer('r', 'host1');
     let number = 0;
     const others: Promise<NodeWriter>[] = [];
-    while (writer.epoch === 1 && number < 4_000) {
+    while (writer.epoch === 1) {
       others.push(journal.writer('r', `late${others.length}`));
-      expect(await writer.append([large(++number)])).toEqual({ kind: 'appended', present: 0 });
-      await new Promise((resolve) => { setTimeout(resolve, 2); });
+      expect(await writer.append([filler(++number)])).toEqual({ kind: 'appended', present: 0 });
+      await new Promise((resolve) => { setTimeout(resolve, Math.max(2, number / 10)); });
     }
     others.push(journal.writer('r', `late${others.length}`));
     for (const other of await Promise.all(others)) {

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { WrongAddress, connectRedis, redisAddress } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { Redis } from 'ioredis';
+import { abortable } from '../abortable.js';
 
 export interface RedisLink {
   /** May be a Cluster client, which takes the same commands. They wait while Redis is unreachable. */
@@ -13,6 +14,7 @@ export interface RedisLink {
 }
 
 const CLOSE_MS = 5_000;
+const FULL_RETRY_MS = 1_000;
 const REFUSAL = /NOPERM|WRONGPASS|NOAUTH|OOM |MISCONF|WRONGTYPE|ACL |unknown command|Redis version|user executing/;
 
 export async function openLink(url: string): Promise<RedisLink> {
@@ -35,4 +37,20 @@ export async function bestEffort(work: Promise<unknown>): Promise<void> {
 /** The error to show if Redis rejects a command for good; undefined if a retry may succeed. */
 export function refusalOf({ shown }: RedisLink, { message }: Error): UserError | undefined {
   return REFUSAL.test(message) ? new UserError(EXIT.wrong, `Redis at ${shown} refuses: ${message}`) : undefined;
+}
+
+/** What Redis lacks, if it rejects writes only until somebody makes room. */
+export const shortageOf = ({ message }: Error): 'memory' | 'disk space' | undefined =>
+  (/\bOOM /.test(message) ? 'memory' : message.includes('MISCONF') ? 'disk space' : undefined);
+
+/** Repeats `write` while Redis is full. `signal` ends the wait with its reason. */
+export async function whenThereIsRoom(write: () => Promise<void>, signal: AbortSignal): Promise<void> {
+  for (;;) {
+    try {
+      return await write();
+    } catch (error) {
+      if (shortageOf(error as Error) === undefined) throw error;
+    }
+    await abortable(sleep(FULL_RETRY_MS), signal);
+  }
 }

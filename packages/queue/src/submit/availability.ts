@@ -18,6 +18,8 @@ interface Demand {
 export class Availability {
   /** Jobs that the matching workers run at once. */
   slots = 0;
+  /** What Redis lacks while it rejects writes. */
+  shortage: string | undefined;
   private workers: readonly WorkerInfo[] = [];
   private silentMs = 0;
   private waitedMs = 0;
@@ -57,7 +59,7 @@ export class Availability {
     }
     if (obstacle === this.told) return;
     this.told = obstacle;
-    notice(obstacle === undefined ? 'a worker is available; continuing'
+    notice(obstacle === undefined ? 'Redis and a worker are available; continuing'
       : `${obstacle}; waiting up to ${(waitMs - this.waitedMs) / 1000} s`);
   }
 
@@ -65,6 +67,7 @@ export class Availability {
     const { shown, forLab } = this.demand;
     const matching = this.matching();
     if (this.silentMs >= SILENCE_MS) return `Redis at ${shown} does not answer`;
+    if (this.shortage !== undefined) return `Redis at ${shown} is out of ${this.shortage}`;
     if (this.workers.length === 0) return `no worker is connected to ${shown} (\`netreel worker\` starts one)`;
     if (matching.length === 0) {
       return `this is build ${buildName()}, but the workers at ${shown} run ${

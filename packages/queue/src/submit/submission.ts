@@ -10,7 +10,7 @@ import type { Redis } from 'ioredis';
 import { abortable } from '../abortable.js';
 import { getBlob, putBlob, touchBlob } from '../redis/blobs.js';
 import { KEYS, QUEUE_PREFIX, queueName } from '../redis/keys.js';
-import { type RedisLink, bestEffort, openLink, refusalOf } from '../redis/link.js';
+import { type RedisLink, bestEffort, openLink, refusalOf, shortageOf } from '../redis/link.js';
 import { listWorkers } from '../redis/presence.js';
 import { type Reply, takeReplies } from '../redis/replies.js';
 import type { JobData, Progress, Results, Task } from '../task.js';
@@ -145,6 +145,7 @@ export class Submission {
   private async restore(): Promise<void> {
     const jobs = [...this.pending].filter(([, { state }]) => state !== 'sending');
     await this.provide(new Set(jobs.flatMap(([, { data }]) => data.files)));
+    this.availability.shortage = undefined;
     await Promise.all(jobs.slice(0, CHECKED_PER_TICK).map(async ([id, job]) => {
       const state = await this.queue.getJobState(id);
       if (state === 'failed') {
@@ -172,8 +173,13 @@ export class Submission {
     }
   }
 
-  /** Connection errors pass: the client reconnects, and `Availability` limits the wait. */
+  /** Connection errors and a full Redis pass: the work is repeated, and `Availability` limits the wait. */
   private onError(error: Error): void {
+    const shortage = error instanceof UserError ? undefined : shortageOf(error);
+    if (shortage !== undefined) {
+      this.availability.shortage = shortage;
+      return;
+    }
     const fatal = error instanceof UserError ? error : refusalOf(this.link, error);
     if (fatal !== undefined) this.ended.abort(fatal);
   }

@@ -5,7 +5,7 @@ import { EXIT, UserError } from '@netreel/scenario';
 import { type Job, WaitingError, Worker } from 'bullmq';
 import { abortable } from '../abortable.js';
 import { KEYS, QUEUE_PREFIX } from '../redis/keys.js';
-import { bestEffort } from '../redis/link.js';
+import { bestEffort, whenThereIsRoom } from '../redis/link.js';
 import { type Reply, sendReply } from '../redis/replies.js';
 import type { JobData, Progress } from '../task.js';
 import type { WorkerParts } from './settings.js';
@@ -59,10 +59,11 @@ export class Consumer {
     const { redis, metrics, workspace, settings } = this.parts;
     const { submission, files } = job.data;
     const log = settings.log.child({ job: job.id, kind: job.name });
-    const reply = (message: Reply): Promise<void> => sendReply(redis, submission, job.id!, message);
-    const progress = (message: Progress): void => { reply(message).catch(() => undefined); };
     const control = new AbortController();
     const { signal } = control;
+    const send = (message: Reply): Promise<void> => sendReply(redis, submission, job.id!, message);
+    const reply = (message: Reply): Promise<void> => whenThereIsRoom(() => send(message), signal);
+    const progress = (message: Progress): void => { send(message).catch(() => undefined); };
     let isCancellable = true;
     const checkLease = (): Promise<void> => redis.exists(KEYS.lease(submission))
       .then((count) => { if (count === 0 && isCancellable) control.abort(CANCELLED); }, () => undefined);
@@ -91,7 +92,9 @@ export class Consumer {
       if (error === CANCELLED) return ended('cancelled', CANCELLED);
       if (error instanceof UserError) {
         ended('error', error);
-        return await reply({ type: 'error', exit: error.exit, message: error.message });
+        // What the job's process could not reach or start is missing on this machine, not on the submitter's.
+        const where = error.exit === EXIT.unreachable && !signal.aborted ? `on ${settings.name}, ` : '';
+        return await reply({ type: 'error', exit: error.exit, message: where + error.message });
       }
       ended(error === STOPPING ? 'returned' : 'crashed', error as Error);
       if (error !== STOPPING) throw new Error(`on ${settings.name}, ${(error as Error).message}`, { cause: error });
