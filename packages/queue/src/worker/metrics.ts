@@ -2,7 +2,10 @@
 
 import type { Monitoring } from '@netreel/runtime';
 
-export type WaitCause = 'queue' | 'files' | 'store' | 'redis';
+const WAIT_CAUSES = ['queue', 'files', 'store', 'redis'] as const;
+const RESULTS = ['done', 'error', 'crashed', 'cancelled', 'returned'];
+
+export type WaitCause = (typeof WAIT_CAUSES)[number];
 
 export interface WorkerMetrics {
   ran(verdict: string, windows: number): void;
@@ -47,6 +50,8 @@ export function workerMetrics(monitoring: Monitoring, state: () => WorkerState):
     labelNames: ['kind', 'result'], buckets: [0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 3600] });
   // Prometheus sees the first failure as an increase only if the series existed before.
   for (const verdict of ['held', 'failed']) runs.inc({ verdict }, 0);
+  for (const cause of WAIT_CAUSES) for (const each of [waits, waitSeconds]) each.inc({ cause }, 0);
+  for (const kind of ['run', 'trials', 'lab']) for (const result of RESULTS) jobs.zero({ kind, result });
   return {
     ran(verdict, count) {
       runs.inc({ verdict });
