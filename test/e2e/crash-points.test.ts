@@ -1,5 +1,5 @@
-// A node that crashes at any append, before or after it, comes back and goes on. The history is the same, and nothing is
-// stored twice.
+// A node that crashes at any append, before or after it, comes back and goes on. The history is the same, and nothing
+// is stored twice.
 
 import { lossyBus, memoryBus, memoryJournal } from '@netreel/runtime';
 import { join } from 'node:path';

@@ -23,7 +23,8 @@ const CASES = [
 ] as const;
 
 describe.each(CASES)('%s', (_name, file, real) => {
-  it.each(Object.entries(SPREADS).filter(([name]) => name !== real))('as in %s: one history', async (_where, groups) => {
+  const others = Object.entries(SPREADS).filter(([name]) => name !== real);
+  it.each(others)('as in %s: one history', async (_where, groups) => {
     const bus = memoryBus();
     const { history, commits } = await golden(file);
     expect(await runInProcess(file, 'spread', { journal: memoryJournal(), busOf: () => bus, groups }))

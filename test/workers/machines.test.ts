@@ -11,7 +11,7 @@ jest.setTimeout(PATIENCE_MS);
 
 const [REDIS, LAPTOP] = [1, 4];
 
-(canDeploy && canMakeMachines ? describe : describe.skip)('workers on two machines (needs root, for namespaces)', () => {
+(canDeploy && canMakeMachines ? describe : describe.skip)('workers on two machines (needs root)', () => {
   afterAll(() => deployment.end());
   const folder = temporaryFolder();
   const deployment = new Deployment(folder);

@@ -19,7 +19,8 @@ const ring = (count) => [`${count} node processes`,
 const local = (count) => [`${count} node processes, few envelopes`, { count, load: { sendsEvery: 50 },
   note: 'every node commits one event in each window, and one envelope in 50' }];
 const VARIANTS = Object.fromEntries([...[2, 4, 8].map(ring), ...[2, 4, 8].map(local),
-  ['4 node processes, one busy', { count: 4, load: { alone: true }, note: 'one node commits one event in each window' }]]);
+  ['4 node processes, one busy',
+    { count: 4, load: { alone: true }, note: 'one node commits one event in each window' }]]);
 
 export const variants = Object.keys(VARIANTS);
 export const notes = Object.fromEntries(variants.map((variant) => [variant, `${VARIANTS[variant].note}; ${SHARED}`]));
@@ -48,7 +49,8 @@ async function conduct(variant, servers, quick) {
   const warmUp = quick ? 100 : 400;
   const windows = quick ? 300 : 1_500;
   await conductor.conduct(NOBODY, warmUp * LATENCY_NS);
-  const parts = Object.entries({ conductor: [process], agents: children, redis: [servers.redis], nats: [servers.nats] });
+  const parts =
+    Object.entries({ conductor: [process], agents: children, redis: [servers.redis], nats: [servers.nats] });
   const cpuUs = () => parts.map(([, processes]) => cpuUsOf(processes.map(({ pid }) => pid)));
   const before = { windows: conductor.windows, grants: conductor.grants, cpuUs: cpuUs() };
   const { wallUs } = await measureAsync(() => conductor.conduct(NOBODY, (warmUp + windows) * LATENCY_NS));
@@ -61,7 +63,8 @@ async function conduct(variant, servers, quick) {
   await bus.close();
   await journal.close();
   return { windowsPerSecond: lived / wallUs * 1e6, wallUsPerWindow: wallUs / lived, cpuUsPerWindow,
-    ...Object.fromEntries(shares), windowsPerGrant: lived / (conductor.grants - before.grants), repeatedGrants: conductor.repeats };
+    ...Object.fromEntries(shares), windowsPerGrant: lived / (conductor.grants - before.grants),
+    repeatedGrants: conductor.repeats };
 }
 
 export async function run(variant, { quick }) {
