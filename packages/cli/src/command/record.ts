@@ -1,6 +1,7 @@
 // netreel record: follows real engines. The simulation is loaded only for a replay, to keep the recorder small.
 
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import { ClusterRecorder, type ConnectionOptions, withEngines } from '@netreel/clone';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
@@ -26,7 +27,6 @@ export async function recordCommand(context: CommandContext, urls: readonly stri
   const stretch = urls.length === 0 ? {} : { from: (await follow(context, urls, folder, options)).toISOString() };
   if (ring !== undefined) return;
   // For a recorder, the launcher has switched the compilers off.
-  const { setFlagsFromString } = await import('node:v8');
   for (const flag of ['--opt', '--sparkplug']) setFlagsFromString(flag);
   await (await import('./record-replay.js')).replayStretch(context, folder, { ...options, ...stretch });
 }
