@@ -24,10 +24,10 @@ export function* runStep(build: Build, state: StageState, { rest, json, text }: 
   const args = argsOf(state);
   const line = [...(args.length === 0 ? [] : [`|${args.length}`, ...args]), ...command].join(' ');
   const found = build.known(state, config, line);
-  const runtimes = RUNTIMES.filter(({ tools }) => tools.test(rest));
   if (found !== undefined) {
     build.goOn(state, found);
-    if (found.comment === INCOMPLETE) becomeStandIn(build, state, runtimes);
+    const { comment = '' } = found;
+    if (comment.startsWith(INCOMPLETE)) becomeStandIn(build, state, runtimesIn(`${rest} ${comment}`));
     return undefined;
   }
   const created = createContainer(core, containerFor(build, state, image, command, args));
@@ -40,18 +40,25 @@ export function* runStep(build: Build, state: StageState, { rest, json, text }: 
     return failed;
   }
   if (failed !== undefined) build.say('netreel: this step failed in the simulation; the build goes on\n');
+  const output = core.tables.containers.get(id)?.output.map((piece) => piece.text) ?? [];
+  // Also where a script of the project has called the installer.
+  const refused = output.flatMap((piece) => REFUSAL.exec(piece)?.[1] ?? []).slice(0, 1);
   const isIncomplete = isTolerant(build, state) && (failed !== undefined || /--mount=\S*(?:bind|source=)/.test(text)
-    || core.tables.containers.get(id)?.output.some((piece) => piece.text.startsWith('netreel: ')) === true);
+    || refused.length > 0 || output.some((piece) => piece.startsWith('netreel: ')));
   if (request.remove) build.say(`Removing intermediate container ${shortId(id)}\n`);
   build.store(state, config, line, [...(args.length === 0 ? [] : [`|${args.length}`, ...args]), ...command], id,
-    containerTree(id), isIncomplete ? INCOMPLETE : '');
+    containerTree(id), isIncomplete ? [INCOMPLETE, ...refused].join(': ') : '');
   if (request.remove) yield* removeContainer(core, id, true, true);
-  if (isIncomplete) becomeStandIn(build, state, runtimes);
+  if (isIncomplete) becomeStandIn(build, state, runtimesIn([rest, ...refused].join(' ')));
   return undefined;
 }
 
 /** The comment of a step's image, by which a later build finds in its cache that the step was not carried out. */
 const INCOMPLETE = 'not fully simulated';
+/** What an installer says when it is asked to download. */
+const REFUSAL = /\b(npm|pip)\b.* in a simulated container/;
+
+const runtimesIn = (text: string): typeof RUNTIMES => RUNTIMES.filter(({ tools }) => tools.test(text));
 
 function* execute(build: Build, id: string, command: readonly string[]): Operation<Flaw | Failed | undefined> {
   const { core } = build;
