@@ -150,6 +150,6 @@ describe('attach', () => {
     await call('up', '--pace', 'max', '--detach');
     expect((await call('attach', 'bridge')).stderr).toContain('give the command after --');
     expect((await call('attach', 'nowhere', '--', 'true')).stderr).toContain('network nowhere not found');
-    expect((await call('attach', 'bridge', '--', 'true')).stderr).toContain('need a lab of --pace 1x');
+    expect((await call('attach', 'bridge', '--', 'true')).stderr).toContain('need --pace 1x');
   });
 });

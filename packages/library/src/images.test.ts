@@ -112,7 +112,7 @@ describe('an image of a test', () => {
     expect(await openRun(runs[0]!).at('1s').host('host1').run('docker ps --format "{{.Image}}"'))
       .toBe('mycompany/counter\n');
     await expect(verifyRun(journal, runs[0]!)).rejects.toThrow(
-      /^run \S+ has programs that only its test defines \(counter@mycompany:counter\): it cannot be executed again/);
+      /^run \S+ has programs that only its test defines \(counter@mycompany:counter\): only that test, with/);
     await journal.close();
   });
 

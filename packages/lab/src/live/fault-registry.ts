@@ -38,7 +38,7 @@ export class FaultRegistry {
     const now = this.lab.clock();
     this.forgetEnded(now);
     if (add !== undefined) {
-      if (this.entries.has(add.name)) return `there is a fault ${add.name} already; lift it first, or give --id`;
+      if (this.entries.has(add.name)) return `fault ${add.name} already exists; remove it first, or give --id`;
       const until = add.forNs === undefined ? NEVER : now + add.forNs;
       const rules = add.rules.map((rule) => ({ ...rule, until }));
       for (const rule of rules) this.sendToAll({ type: 'FaultOrdered', rule } as unknown as AnyRecord);

@@ -251,7 +251,7 @@ export class LiveService {
 
   private async letIn(request: Entering): Promise<ControlAnswer> {
     if (this.outside === undefined) {
-      return { ok: false, text: 'real processes need a lab of --pace 1x: at pace max it does not wait for them' };
+      return { ok: false, text: 'real programs need --pace 1x: at pace max the lab does not wait for them' };
     }
     const { processes, machines } = this.outside;
     const { container } = request;

@@ -78,13 +78,13 @@ export function mustBeSameCode({ run, codeVersion, build = '', nodeVersion, comm
 void {
   if (withoutPayload === true) {
     throw new UserError(EXIT.damaged, `run ${run} was exported without payloads: it can be read (at, replay, why, ` +
-      'events), and not executed again');
+      'events), but not re-executed');
   }
   const [theirs, ours] = codeVersion !== CODE_VERSION ? [codeVersion, CODE_VERSION]
     : [`${codeVersion}, build ${build}`, `${CODE_VERSION}, build ${buildHash()}`];
   if (theirs === ours || (build === '' && codeVersion === CODE_VERSION)) return;
   const anyway = codeVersion !== CODE_VERSION ? ''
-    : `, or \`${netreelLine('verify', ...runWords(run), '--anyway')}\` to see what this one makes of it`;
+    : `, or \`${netreelLine('verify', ...runWords(run), '--anyway')}\` to see where this build differs`;
   throw new UserError(EXIT.damaged, `run ${run} was recorded by netreel ${theirs}, on Node ${nodeVersion}: this is ` +
     `${ours}, which reads it (at, replay, why, events, diff); to re-execute it use netreel ${theirs}${anyway}` +
       (commit === undefined ? '' : gettingIt(commit, run)));
@@ -95,12 +95,12 @@ export function mustHavePrograms({ run, lab }: RunManifest): void {
   const { ownPrograms = [] } = lab as unknown as LabSpec;
   if (ownPrograms.length === 0) return;
   throw new UserError(EXIT.missing, `run ${run} has programs that only its test defines (${ownPrograms.join(', ')}): ` +
-    'it cannot be executed again here, only by that test with the same seed; at, map, replay, why, events and diff ' +
+    'only that test, with the same seed, can re-execute it; at, map, replay, why, events and diff ' +
     'read it');
 }
 
 function gettingIt(commit: string, run: string): string {
-  if (commit === ownCommit()) return `\nboth are of commit ${commit}, with changes that it does not have`;
+  if (commit === ownCommit()) return `\nboth builds are of commit ${commit}, with different local changes`;
   const line = verifyingLine(commit, run);
-  return `\nit was recorded by commit ${commit}${line === undefined ? '' : `, which this gets:\n  ${line}`}`;
+  return `\nit was recorded by commit ${commit}${line === undefined ? '' : `; to use that build:\n  ${line}`}`;
 }
