@@ -137,7 +137,7 @@ describe('what was recorded', () => {
     const other = lastObject<JsonOutcome>(await call('run', TOUR, '--json', '--seed', '8'));
     const { status, stdout } = await call('diff', tour.run, other.run);
     expect(status).toBe(1);
-    expect(stdout).toMatch(/^✗ tour-\S+ and tour-\S+ part at [\d.]+s on host1\ntour-/);
+    expect(stdout).toMatch(/^✗ tour-\S+ and tour-\S+ diverge at [\d.]+s on host1\ntour-/);
   });
 
   it('travels as one file', async () => {
