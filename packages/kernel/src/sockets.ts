@@ -60,6 +60,12 @@ export interface UdpSocket extends Readable {
   dontFragment: boolean;
   /** IPV6_V6ONLY, before `bind`: one on `::` does not take IPv4. Default false. */
   v6only: boolean;
+  /** SO_REUSEADDR, before `bind`: sockets that all have it share an address and a port. Default false. */
+  reuseAddress: boolean;
+  /** IP_MULTICAST_LOOP: members in its own namespace get what it sends to a group. Default true. */
+  multicastLoop: boolean;
+  /** Joins or leaves an IPv4 multicast group, on all links. */
+  setMembership(group: Ipv4, isMember: boolean): Errno | undefined;
   ttl: number;
   readonly localPort: number;
 }

@@ -78,7 +78,7 @@ export class Input {
       case 'local': return this.deliver(path, frame, unicast);
       case 'broadcast': return this.deliver(path, frame, false);
       case 'multicast':
-        if (target === ALL_HOSTS) return this.deliver(path, frame, false);
+        if (this.isMember(target)) return this.deliver(path, frame, false);
         return this.core.drop(placeOf(device.row), 'not-for-us', frame);
       case 'unicast': case 'unreachable': return this.to.forwarding.forward(path, frame, unicast, device);
     }
@@ -95,11 +95,15 @@ export class Input {
     if (path.kind === 'unicast' || path.kind === 'unreachable') {
       return forwarding.forward(path, frame, unicast, device);
     }
-    if (path.kind === 'multicast' && target !== ALL_HOSTS) {
+    if (path.kind === 'multicast' && !this.isMember(target)) {
       return this.core.drop(placeOf(device.row), 'not-for-us', frame);
     }
     if (!filter.input(frame, device.row) || (balancer.active && balancer.takes(frame))) return;
     if (filter.arrive(frame)) this.dispatch(path, frame, unicast && path.kind === 'local');
+  }
+
+  private isMember(group: Ipv4): boolean {
+    return group === ALL_HOSTS || this.to.udp.hasMember(group);
   }
 
   /** RFC 1122 section 3.2.1.3: addresses that no packet from outside may carry. */

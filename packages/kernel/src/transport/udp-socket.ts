@@ -1,6 +1,6 @@
 // One UDP socket: its addresses, its queue, its pending error. RFC 768 "User Interface", RFC 1122 section 4.1.4.
 
-import { IPV6_UNSPECIFIED, type Address } from '@netreel/wire';
+import { IPV6_UNSPECIFIED, isMulticastIpv4, type Address, type Ipv4 } from '@netreel/wire';
 import type { Datagram, Errno, UdpNotice, UdpSocket } from '../sockets.js';
 import { DEFAULT_TTL } from '../network/packet.js';
 import type { Udp } from './udp.js';
@@ -15,6 +15,8 @@ export class BoundUdpSocket implements UdpSocket {
   onReadable: (() => void) | undefined = undefined;
   dontFragment = false;
   v6only = false;
+  reuseAddress = false;
+  multicastLoop = true;
   ttl = DEFAULT_TTL;
   localAddress: Address = 0;
   localPort = 0;
@@ -36,6 +38,11 @@ export class BoundUdpSocket implements UdpSocket {
     if (this.closed) return 'EBADF';
     if (this.localPort !== 0 || !Number.isInteger(port) || port < 0 || port > PORT_MAX) return 'EINVAL';
     return this.udp.bind(this, address, port);
+  }
+
+  setMembership(group: Ipv4, isMember: boolean): Errno | undefined {
+    if (this.closed) return 'EBADF';
+    return isMulticastIpv4(group) ? this.udp.setMembership(this, group, isMember) : 'EINVAL';
   }
 
   redirect(port: number): void {

@@ -20,12 +20,16 @@ import { BoundUdpSocket } from './udp-socket.js';
 /** What the length field of IPv4 leaves for a payload, and the smaller one of IPv6. */
 const PACKET_BYTES_MAX = 65535;
 
+const NO_MEMBERSHIPS = [] as const;
+
 /** The sockets and tunnels of one namespace. */
 export class Udp implements NetworkErrorReceiver {
   private readonly ports: Ports<BoundUdpSocket>;
   private readonly counters: SnmpCounters;
   private readonly tunnels = new Map<number, TunnelReceiver>();
   private readonly open = new Set<BoundUdpSocket>();
+  /** Multicast memberships; most namespaces have none. */
+  private memberships: readonly { readonly socket: BoundUdpSocket; readonly group: Ipv4 }[] = NO_MEMBERSHIPS;
   /** The one socket that gets what is sent to another port: the name server that Docker puts into a container. */
   redirected: BoundUdpSocket | undefined = undefined;
 
@@ -55,7 +59,9 @@ export class Udp implements NetworkErrorReceiver {
     }
     const { v6only } = socket;
     const port = wanted === 0 ? this.ports.ephemeral(address, v6only) : wanted;
-    if (port === undefined || this.tunnels.has(port) || !this.ports.isFree(address, port, v6only)) return 'EADDRINUSE';
+    if (port === undefined || this.tunnels.has(port)) return 'EADDRINUSE';
+    if (!this.ports.isFree(address, port, v6only)
+      && !(socket.reuseAddress && this.ports.at(port)!.every(({ reuseAddress }) => reuseAddress))) return 'EADDRINUSE';
     socket.bound(address, port);
     this.ports.add(port, socket);
     const { netns } = this;
@@ -65,6 +71,17 @@ export class Udp implements NetworkErrorReceiver {
       this.core.port.emit({ type: 'Socket6Bound', netns, socket: socket.id, protocol: 'udp', address, port, v6only });
     }
     return undefined;
+  }
+
+  setMembership(socket: BoundUdpSocket, group: Ipv4, isMember: boolean): Errno | undefined {
+    const others = this.memberships.filter((each) => each.socket !== socket || each.group !== group);
+    if (isMember === others.length < this.memberships.length) return isMember ? 'EADDRINUSE' : 'EADDRNOTAVAIL';
+    this.memberships = isMember ? [...others, { socket, group }] : others;
+    return undefined;
+  }
+
+  hasMember(group: Address): boolean {
+    return this.memberships.some((each) => each.group === group);
   }
 
   /** The address that packets to `target` would come from; an errno's name when there is no way. */
@@ -77,6 +94,7 @@ export class Udp implements NetworkErrorReceiver {
 
   close(socket: BoundUdpSocket): void {
     this.open.delete(socket);
+    if (this.memberships.length > 0) this.memberships = this.memberships.filter((each) => each.socket !== socket);
     if (this.redirected === socket) this.redirected = undefined;
     if (socket.localPort === 0) return;
     this.ports.remove(socket.localPort, socket);
@@ -127,6 +145,9 @@ export class Udp implements NetworkErrorReceiver {
     // RFC 1112 section 6.1: what is sent to a group stays on the link unless told otherwise.
     const ttl = path.kind === 'multicast' ? 1 : socket.ttl;
     layer.send(path, frame, PROTOCOL.udp, source, target, ttl, socket.dontFragment);
+    if (path.kind === 'multicast' && socket.multicastLoop && this.hasMember(target)) {
+      this.deliverCopies(payload, source, socket.shownPort, target, port, ttl);
+    }
     return undefined;
   }
 
@@ -186,6 +207,10 @@ export class Udp implements NetworkErrorReceiver {
     if (socket !== undefined) {
       this.core.flowCache.trace?.delivers(this, frame, answerable, source, target);
       const ttl = layerOf(this.layers, target).ttlOf(frame);
+      if (!answerable && socket.reuseAddress) {
+        this.deliverCopies(buffer.subarray(at + UDP.LENGTH, payloadEnd), source, sourcePort, target, targetPort, ttl);
+        return this.core.pool.release(frame);
+      }
       const accepted = socket.deliver(buffer, at + UDP.LENGTH, payloadEnd, source, sourcePort, target, ttl);
       if (!accepted) {
         this.counters.udpRcvbufErrors++;
@@ -205,6 +230,17 @@ export class Udp implements NetworkErrorReceiver {
     this.counters.udpNoPorts++;
     layerOf(this.layers, target).portUnreachable(frame, answerable);
     this.core.drop(this.netns, 'port-unreachable', frame);
+  }
+
+  /** A broadcast or multicast is for every socket at its port. As with IP_MULTICAST_ALL, one member is enough. */
+  private deliverCopies(payload: Uint8Array, source: Address, sourcePort: number, target: Address, targetPort: number,
+    ttl: number): void {
+    const sockets = (this.ports.at(targetPort) ?? []).filter((socket) => accepts(socket, target, source, sourcePort));
+    for (const socket of sockets) {
+      if (socket.deliver(payload, 0, payload.length, source, sourcePort, target, ttl)) this.counters.udpInDatagrams++;
+      else this.counters.udpRcvbufErrors++;
+    }
+    for (const socket of sockets) socket.onReadable?.();
   }
 
   /** RFC 1122 section 4.1.3.3. Without IP_RECVERR Linux tells connected sockets of hard errors only. */
@@ -235,12 +271,16 @@ export class Udp implements NetworkErrorReceiver {
     let best: BoundUdpSocket | undefined;
     for (let i = 0; i < held.length; i++) {
       const socket = held[i]!;
-      if (!takes(socket, target)) continue;
-      if (socket.remotePort !== 0 && (socket.remotePort !== sourcePort || socket.remoteAddress !== source)) continue;
+      if (!accepts(socket, target, source, sourcePort)) continue;
       if (best === undefined || takesEvery(best)) best = socket;
     }
     return best;
   }
+}
+
+function accepts(socket: BoundUdpSocket, target: Address, source: Address, sourcePort: number): boolean {
+  return takes(socket, target)
+    && (socket.remotePort === 0 || (socket.remotePort === sourcePort && socket.remoteAddress === source));
 }
 
 function maySend(layer: NetworkLayer, source: Address, path: Path<Address>): boolean {

@@ -27,7 +27,8 @@ class Udp extends Handle {
   get fd(): number { return this.#socket?.id ?? -1; }
   get #own(): UdpSocket { return this.#socket ??= Handle.hold(this, this.#node.sys.udpSocket()); }
 
-  bind(address: string, port: number): number {
+  bind(address: string, port: number, flags = 0): number {
+    this.#own.reuseAddress = (flags & REUSE_ADDRESS) !== 0;
     const parsed = parseAddress(address);
     if (parsed !== undefined) this.#local = address;
     return this.statusOf(parsed === undefined ? 'EINVAL' : this.#own.bind(parsed, port));
@@ -36,7 +37,7 @@ class Udp extends Handle {
   bind6(address: string, port: number, flags: number): number {
     this.#isIpv6 = true;
     this.#own.v6only = (flags & IPV6_ONLY) !== 0;
-    return this.bind(address, port);
+    return this.bind(address, port, flags);
   }
 
   open(): number { return this.statusOf('EINVAL'); }
@@ -94,14 +95,24 @@ class Udp extends Handle {
   setBroadcast(): number { return 0; }
   setMulticastInterface(): number { return 0; }
   setMulticastTTL(): number { return 0; }
-  setMulticastLoopback(): number { return 0; }
-  addMembership(): number { return 0; }
-  dropMembership(): number { return 0; }
-  addSourceSpecificMembership(): number { return 0; }
-  dropSourceSpecificMembership(): number { return 0; }
+  addMembership(group: string): number { return this.#setMembership(group, true); }
+  dropMembership(group: string): number { return this.#setMembership(group, false); }
+  addSourceSpecificMembership(): number { return this.statusOf('ENOTSUP'); }
+  dropSourceSpecificMembership(): number { return this.statusOf('ENOTSUP'); }
   bufferSize(): number { return 212_992; }
   getSendQueueSize(): number { return 0; }
   getSendQueueCount(): number { return 0; }
+
+  setMulticastLoopback(isOn: number): number {
+    this.#own.multicastLoop = isOn !== 0;
+    return this.statusOf(undefined);
+  }
+
+  #setMembership(group: string, isMember: boolean): number {
+    const address = readAddress(group);
+    if (typeof address === 'string') return this.statusOf('ENOTSUP');
+    return this.statusOf(address === undefined ? 'EINVAL' : this.#own.setMembership(address, isMember));
+  }
 
   setTTL(ttl: number): number {
     this.#own.ttl = ttl;

@@ -93,12 +93,17 @@ class StillUdp implements UdpSocket {
   onReadable: (() => void) | undefined = undefined;
   dontFragment = false;
   v6only = false;
+  reuseAddress = false;
+  multicastLoop = true;
   ttl = DEFAULT_TTL;
   localPort = 0;
   private address: Address = 0;
   private readonly queue: Datagram[] = [];
 
   constructor(readonly id: number, private readonly sockets: StillSockets) {}
+
+  /** No datagram arrives from outside at a recorded moment. */
+  setMembership(): undefined {}
 
   bind(address: Address, port: number): Errno | undefined {
     const chosen = this.sockets.bind(this, address, port);
