@@ -2,13 +2,15 @@
 // there already are installed already.
 
 import type { Operation } from '@netreel/sim';
-import type { Signal, Sys } from '../../contract.js';
+import type { Sys } from '../../contract.js';
 import { absolutePath } from '../../files.js';
 import { DEFAULT_SEARCH_PATH } from '../../loader.js';
+import { executableText } from '../../loader.js';
+import { foreground } from '../system/init.js';
 
 const VERSION = '10.8.2';
 const YARN_VERSION = '1.22.22';
-const FORWARDED: readonly Signal[] = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT'];
+const PNPM = '/usr/local/bin/pnpm';
 /** Scripts that have a command of their own. */
 const OWN_COMMANDS: ReadonlySet<string> = new Set(['start', 'stop', 'restart', 'test']);
 /** Common in Dockerfiles. There is no cache or registry to act on, and node_modules stays as it was shared. */
@@ -42,6 +44,7 @@ export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   if (WITHOUT_EFFECT.has(command)) return skip(sys, `npm ${command}`);
   if (command === 'exec') return yield* npx(sys, ['npx', ...rest]);
   const found = findPackage(sys);
+  if (command === 'install' && argv.some((word) => word === '-g' || word === '--global')) return installGlobal(sys, rest);
   if (command === 'install' || command === 'ci') return install(sys, found, rest);
   const script = command === 'run' ? rest[0] : OWN_COMMANDS.has(command) ? command : undefined;
   if (script === undefined) return refuse(sys, `"npm ${typed}" needs the network, which npm has none of here`);
@@ -113,8 +116,17 @@ export function* yarn(sys: Sys, argv: readonly string[]): Operation<number> {
   if (command === 'install' || command === 'add') return install(sys, found, command === 'add' ? rest : []);
   if (found === undefined) return refuse(sys, `Couldn't find a package.json file in "${sys.cwd}"`);
   const [script = '', ...more] = command === 'run' ? rest : [command, ...rest];
+  if (found.scripts?.[script] === undefined && script !== 'start') return yield* npx(sys, ['npx', script, ...more]);
   return yield* runScript(sys, found, script, more, true);
 }
+
+/** Puts pnpm on the path, as `corepack enable` and a global install do. */
+export function enablePnpm(sys: Sys): number {
+  const refused = sys.files.write(PNPM, executableText('pnpm')) ?? sys.files.setMode(PNPM, 0o755);
+  return refused === undefined ? 0 : refuse(sys, `${PNPM}: ${refused}`);
+}
+
+export const hasScript = (sys: Sys, name: string): boolean => findPackage(sys)?.scripts?.[name] !== undefined;
 
 function says(sys: Sys, text: string): number {
   sys.stdout(text);
@@ -145,6 +157,14 @@ function parsed(text: string): Omit<Package, 'folder'> {
   } catch {
     return {};
   }
+}
+
+/** The package managers themselves can be installed: they are simulated. */
+function installGlobal(sys: Sys, wanted: readonly string[]): number {
+  const names = wanted.map((each) => each.replace(/(?<=.)@.*/, ''));
+  const other = names.find((name) => !['npm', 'pnpm', 'yarn', 'corepack'].includes(name));
+  if (other === undefined) return names.includes('pnpm') ? enablePnpm(sys) : 0;
+  return refuse(sys, `${other} cannot be fetched in a simulated container; add it to package.json, and run it by npx`);
 }
 
 function install(sys: Sys, found: Package | undefined, wanted: readonly string[]): number {
@@ -190,15 +210,4 @@ function useOwnPrograms(sys: Sys, found: Package | undefined): void {
   sys.env.set('npm_package_version', found?.version ?? '');
   sys.env.set('npm_package_json', `${folder}/package.json`);
   sys.env.set('INIT_CWD', sys.cwd);
-}
-
-/** Hands signals on to the program. */
-function* foreground(sys: Sys, argv: readonly string[]): Operation<number> {
-  const child = sys.spawn(argv);
-  if (child === undefined) return 127;
-  for (const signal of FORWARDED) sys.catchSignal(signal, () => { sys.kill(child.pid, signal); });
-  for (;;) {
-    const status = yield* child.waitOrSignal();
-    if (status !== undefined) return status;
-  }
 }
