@@ -1,5 +1,4 @@
-// The same run on other versions of Node writes the same bytes, in one process and over many. The versions are those
-// that somebody put there: npm install --prefix .netreel/nodes/24 node@24
+// Netreel on the other supported versions of Node.js: those in `.netreel/nodes/VERSION/bin`, which `.ci/run` installs.
 
 import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
@@ -11,8 +10,13 @@ import { ROOT, temporaryFolder } from './command.js';
 jest.setTimeout(600_000);
 
 const FOLDER = join(ROOT, '.netreel', 'nodes');
-const versions = existsSync(FOLDER) ? readdirSync(FOLDER) : [];
+const nodeOf = (version: string): string => join(FOLDER, version, 'bin', 'node');
+const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : []).filter((version) => existsSync(nodeOf(version)));
 if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs on other versions are skipped\n');
+
+/** What depends on the internals of Node.js. */
+const OF_PROGRAMS = ['packages/nodejs/src/bindings/table', 'test/nodejs/secure', 'test/nodejs/endings',
+  'packages/testkit/test/node-beside'];
 
 async function historyOn(node: string, mode: string, home: string): Promise<string> {
   const { stdout } = await promisify(execFile)(node, [join(ROOT, 'netreel'), 'run', join(ROOT, 'tour.yaml'), '--json',
@@ -22,13 +26,19 @@ async function historyOn(node: string, mode: string, home: string): Promise<stri
   return outcome.history;
 }
 
-(versions.length === 0 ? describe.skip : describe)('the tour', () => {
+(versions.length === 0 ? describe.skip : describe)('another version of Node.js', () => {
   const home = temporaryFolder();
   let expected: string;
   beforeAll(async () => { expected = await historyOn(process.execPath, 'embedded', home); });
 
   it.each(versions.flatMap((version) => [[version, 'embedded'], [version, 'processes']] as const))(
-    'on Node %s, %s, has the history that it has here', async (version, mode) => {
-      expect(await historyOn(join(FOLDER, version, 'node_modules', 'node', 'bin', 'node'), mode, home)).toBe(expected);
+    '%s records the same history of the tour, %s', async (version, mode) => {
+      expect(await historyOn(nodeOf(version), mode, home)).toBe(expected);
     });
+
+  it.each(versions)('%s passes the tests of users\' programs', async (version) => {
+    const { stderr } = await promisify(execFile)(nodeOf(version),
+      [join(ROOT, 'node_modules/jest/bin/jest.js'), '--runInBand', ...OF_PROGRAMS], { cwd: ROOT });
+    expect(stderr).toContain(`Test Suites: ${OF_PROGRAMS.length} passed`);
+  });
 });

@@ -26,12 +26,18 @@ it('inner objects of Node.js throw where real ones end the process', () => {
     const { createHash, createSecretKey } = require('crypto');
     const { BlockList } = require('net');
     for (const call of [() => inside(createSecretKey('abc', 'utf8')).init(), () => inside(createHash('md5')).update(1),
-      () => inside(new BlockList()).addAddress({})]) {
+      () => inside(new BlockList()).addAddress({}), () => new (require('_http_common').HTTPParser)().initialize('x'),
+      () => new (require('_http_common').HTTPParser)().initialize(1, {}, 0, 0, {})]) {
       try { call(); } catch ({ code }) { console.log(code); }
     }`;
   lab.shell('host1', `mkdir /app; cat > /app/inner.js <<'END'\n${code}\nEND`);
   const { exit, stdout } = docker('run -v /app:/app node:20 node /app/inner.js');
-  expect([exit, stdout.match(/ERR_INVALID_ARG_TYPE/g)?.length]).toEqual([0, 3]);
+  expect([exit, stdout.match(/ERR_INVALID_ARG_TYPE/g)?.length]).toEqual([0, 5]);
+});
+
+it('process.exit within vm.runInThisContext ends the program at once', () => {
+  expect(docker(`run node:20 node -e "try { vm.runInThisContext('process.exit(3)') } finally { console.log(1) }"`))
+    .toMatchObject({ exit: 3, stdout: '' });
 });
 
 it('a bug of the simulator within a step ends that program only, and restores V8\'s callbacks', () => {

@@ -1,7 +1,7 @@
 // One run of a search: a scenario simulated as fast as it can be, without a history, evaluated by the same checks.
 
 import { NodeMaker } from '@netreel/host';
-import { type CutOffRows, CutOffs, nodejs, nodejsRepeating } from '@netreel/nodejs';
+import { type CutOffRows, CutOffs, nodejsRepeating } from '@netreel/nodejs';
 import { type AnyRecord, BrokenAssertion, type SimTime, Underlay } from '@netreel/sim';
 import { Judge, type LabFold, liveLab } from '@netreel/views';
 import { type Ending, ForkedOperator, type Operator, type Scenario, ScenarioOperator, type Step, World,
@@ -39,6 +39,7 @@ export function runTrial(scenario: Scenario, { branch, until, stretches, cutOffs
 Verdict {
   const life = new Life(scenario, branch, cutOffs);
   const verdict = life.finish(until, stretches);
+  life.close();
   return inventory === true ? { ...verdict, inventory: inventoryOf(life.fold) } : verdict;
 }
 
@@ -49,6 +50,7 @@ export class Life {
   private readonly scenario: Scenario;
   private readonly operator: ScenarioOperator;
   private readonly driver: Operator;
+  private readonly maker: NodeMaker;
   private readonly world: World;
   private readonly judge: Judge;
   readonly fold: LabFold;
@@ -61,8 +63,8 @@ export class Life {
     const scenario = this.scenario = { ...given, meanwhile: this.meanwhile };
     this.operator = new ScenarioOperator(scenario);
     this.driver = branch === undefined ? this.operator : branched(scenario, this.operator, branch);
-    const maker = new NodeMaker({ nodejs: cutOffs === undefined ? nodejs
-      : nodejsRepeating(new CutOffs(cutOffs, branch?.at)) });
+    const maker = this.maker =
+      new NodeMaker({ nodejs: nodejsRepeating(new CutOffs(cutOffs, cutOffs && branch?.at)) });
     // Whatever record a scenario may ask for has to be there; the checks need few of them.
     const asksForRecords = (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.world = new World(scenario.lab, {
@@ -135,6 +137,10 @@ export class Life {
     const { begun: schedules, isWhole } = stretches;
     return { ...verdictOf({ ...scenario, steps: [], meanwhile: [] }, [], 'done', judge.end(world.until), world.until),
       features, lived: { schedules, isWhole } };
+  }
+
+  close(): void {
+    this.maker.close();
   }
 
   private nextAt(): SimTime {

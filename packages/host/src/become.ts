@@ -35,6 +35,11 @@ export class NodeMaker {
     return node;
   }
 
+  /** The lab has ended, and no node executes again. Without this, users' running programs would keep it in memory. */
+  close(): void {
+    this.guests.nodejs?.close?.();
+  }
+
   /** The envelope has been written and goes on as bytes: its frame's buffer is free again. */
   release(envelope: Envelope): void {
     const { frame } = envelope.body as { frame?: FrameBytes };

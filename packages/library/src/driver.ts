@@ -98,6 +98,7 @@ export class Driver {
     this.operator.abandon();
     await this.living;
     this.ports?.end();
+    this.maker.close();
     await this.recorder.flush();
     await this.recorder.close();
     const { recordCount, frameCount } = this.world;

@@ -10,18 +10,27 @@ export { type Beginning, type DebuggedProgram, type Debugging, PROGRAM_ORIGIN, S
   STEP_ENDS } from './debugging.js';
 export { LIBRARY_FILE, SIMULATOR } from './internals/place.js';
 
-/** For executions that repeat a recorded one, which `cutOffs` learns from. */
-export function nodejsRepeating(cutOffs: CutOffs, debugging?: Debugging): NodejsRuntime {
-  let loaded: NodejsRuntime | undefined;
-  const load = (): NodejsRuntime => {
+let loaded: typeof import('./runtime.js') | undefined;
+
+/** Whether a program of any lab has run in a thread of this process. */
+export const hasThreads = (): boolean => loaded?.hasThreads() === true;
+
+/** The runtime of one lab. `cutOffs`: of the recorded execution that the lab repeats. */
+export function nodejsRepeating(cutOffs: CutOffs, debugging?: Debugging): Required<NodejsRuntime> {
+  const natives = new Set<() => void>();
+  let runtime: Pick<NodejsRuntime, 'run' | 'program'> | undefined;
+  const load = (): NonNullable<typeof runtime> => {
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- by the program that needs it, and at once
-    return (require('./runtime.js') as typeof import('./runtime.js')).runtimeWith(cutOffs, debugging);
+    loaded ??= require('./runtime.js') as NonNullable<typeof loaded>;
+    return runtime ??= loaded.runtimeWith(cutOffs, natives, debugging);
   };
   return {
-    run: (sys, argv) => (loaded ??= load()).run(sys, argv),
-    program: (name) => (loaded ??= load()).program(name),
-    hasThreads: () => loaded?.hasThreads?.() === true,
+    run: (sys, argv) => load().run(sys, argv),
+    program: (name) => load().program(name),
+    hasThreads,
+    close: () => {
+      for (const release of natives) release();
+      natives.clear();
+    },
   };
 }
-
-export const nodejs: NodejsRuntime = nodejsRepeating(new CutOffs());

@@ -1,36 +1,36 @@
 // `node` as a program of the simulation: starts the library, and lets its loop turn whenever there is something to do.
 
 import { MILLISECOND, type Operation } from '@netreel/sim';
-import type { NodejsRuntime, Program, Sys } from '@netreel/programs';
+import type { NodejsRuntime, Sys } from '@netreel/programs';
 import { bindingOf } from './bindings/table.js';
-import { hasThreads, pythonProgram } from '@netreel/python';
+import { pythonProgram } from '@netreel/python';
 import type { CutOffs } from './cut-offs.js';
 import type { DebuggedProgram, Debugging } from './debugging.js';
 import { type Machine, theMachine } from './internals/machine.js';
 import { theStops } from './internals/stops.js';
 import { CallDigest } from './process/call-digest.js';
 import { readEnvFiles } from './process/env-files.js';
-import type { LimitSettings } from './process/limits.js';
 import { mainOf } from './process/main.js';
-import { NodeProcess } from './process/node-process.js';
+import { NodeProcess, type ProcessSettings } from './process/node-process.js';
 import { readCommandLine } from './process/options.js';
 import { type NodeWith, productProgram } from './product/product-programs.js';
 
 /** What a round of the event loop takes that goes on at once, over and over. */
 const ROUNDS_NS = 10 * MILLISECOND;
 
-export function runtimeWith(cutOffs: CutOffs, debugging?: Debugging): NodejsRuntime {
-  const node: NodeWith = (sys, argv, given) => run(sys, argv, given, { cutOffs, isBuiltIn: true });
-  return { run: (sys, argv) => run(sys, argv, {}, { cutOffs, isBuiltIn: false }, debugging?.programOf(sys)),
-    program: (name) => (name === 'python' ? python(cutOffs) : productProgram(name, node)),
-    hasThreads };
+export { hasThreads } from '@netreel/python';
+
+/** `natives`: what frees the native resources of the programs that run. */
+export function runtimeWith(cutOffs: CutOffs, natives: Set<() => void>, debugging?: Debugging):
+Pick<NodejsRuntime, 'run' | 'program'> {
+  const node: NodeWith = (sys, argv, given) => run(sys, argv, given, { cutOffs, natives, isBuiltIn: true });
+  const digest = (whose: string): CallDigest => new CallDigest(whose, () => undefined);
+  return { run: (sys, argv) => run(sys, argv, {}, { cutOffs, natives, isBuiltIn: false }, debugging?.programOf(sys)),
+    program: (name) => (name === 'python' ? pythonProgram({ cutOffs, natives, digest }) : productProgram(name, node)) };
 }
 
-const python = (cutOffs: CutOffs): Program | undefined =>
-  pythonProgram({ cutOffs, digest: (whose) => new CallDigest(whose, () => undefined) });
-
 /** `given`: global values that the program finds. */
-function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, unknown>>, settings: LimitSettings,
+function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, unknown>>, settings: ProcessSettings,
   debugged?: DebuggedProgram): Operation<number> {
   const machine = theMachine();
   if (typeof machine === 'string') {
@@ -50,13 +50,13 @@ function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, 
   }
   const node = new NodeProcess(sys, machine, line, bindingOf, settings, undefined, undefined, debugged);
   Object.assign(node.realm.global, given);
+  node.holdNative(() => node.limits.account.close());
   try {
     const status = yield* live(machine, sys, node, main);
     return node.isOutOfMemory ? sys.memoryGroup.killForMemory() : status;
   } finally {
     node.mark(true);
     for (const action of node.onEnd) action();
-    node.limits.account.close();
   }
 }
 

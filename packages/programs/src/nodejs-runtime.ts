@@ -11,4 +11,6 @@ export interface NodejsRuntime {
   readonly program: (name: string) => Program | undefined;
   /** Whether programs run in threads of the machine, which a copy of this process would not have. */
   readonly hasThreads?: () => boolean;
+  /** The lab has ended: frees the native objects and threads of programs that were still running. */
+  readonly close?: () => void;
 }

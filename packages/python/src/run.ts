@@ -8,6 +8,8 @@ import type { Tools } from './tools.js';
 
 export function* run(sys: Sys, argv: readonly string[], python: Interpreter, tools: Tools): Operation<number> {
   const process = new PythonProcess(sys, python, argv, tools);
+  const release = (): void => process.release();
+  tools.natives.add(release);
   try {
     for (;;) {
       process.turn();
@@ -17,6 +19,7 @@ export function* run(sys: Sys, argv: readonly string[], python: Interpreter, too
       else yield* sys.waitReadable([process], process.nextAt);
     }
   } finally {
+    tools.natives.delete(release);
     process.close();
   }
 }

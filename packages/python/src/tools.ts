@@ -19,4 +19,6 @@ export interface CutOffs { at(calls: number, digest: number): CutOff | undefined
 export interface Tools {
   readonly digest: (whose: string) => CallDigest;
   readonly cutOffs: CutOffs;
+  /** Called if the lab ends first. */
+  readonly natives: Set<() => void>;
 }

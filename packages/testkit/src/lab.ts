@@ -2,7 +2,7 @@
 
 import type { ApiAnswer, ApiRequest, OutputChunk } from '@netreel/docker-api';
 import { HostNode, NodeMaker, hostFileChange } from '@netreel/host';
-import { nodejs } from '@netreel/nodejs';
+import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
 import { type AnyRecord, type Commit, type FrameBytes, type HistoryRecord, type LabSpec, NEVER, type SimTime,
   defineLab, inCalendarOf } from '@netreel/sim';
 import { type LabFold, liveLab } from '@netreel/views';
@@ -124,7 +124,7 @@ export class TestLab {
   /** What bugs have ended. */
   readonly failures: string[] = [];
   readonly world: World;
-  readonly maker = new NodeMaker({ nodejs });
+  readonly maker = new NodeMaker({ nodejs: nodejsRepeating(new CutOffs()) });
   /** By node index. */
   readonly commits: Commit[][];
   private readonly calls = new Calls();

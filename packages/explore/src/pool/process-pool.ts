@@ -13,7 +13,7 @@ import { firstMomentOf, pastNameOf } from './shared-past.js';
 import { type WorkerPool, threadPool } from './worker-pool.js';
 
 /** Runs that wait for each process: the more there are, the longer one goes ahead before it has to turn back. */
-const WAITING = 10;
+const WAITING = 40;
 
 interface Waiting {
   readonly job: Job;

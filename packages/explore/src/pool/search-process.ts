@@ -1,5 +1,5 @@
-// A process of a search: takes jobs, one at a time, and reports. It waits for each as a whole, and has no event loop
-// that turns: so it can be copied at any moment.
+// A process of a search: takes jobs, one at a time, and reports. It reads and writes synchronously, so that it can be
+// copied at any moment of a job.
 
 import { closeSync } from 'node:fs';
 import { takeFiles } from '@netreel/lab';
@@ -18,8 +18,15 @@ for (let digest = readFrame(JOBS)!; digest.length > 0; digest = readFrame(JOBS)!
   takeFiles([[digest.toString(), readFrame(JOBS)!]]);
 }
 const past = new SharedPast(system);
-for (let job = readFrame(JOBS); job !== undefined; job = readFrame(JOBS)) {
+serve();
+
+function serve(): void {
+  const job = readFrame(JOBS);
+  if (job === undefined) {
+    closeSync(REPORTS);
+    process.exit(0);
+  }
   writeFrame(REPORTS, JSON.stringify(past.run(JSON.parse(job.toString()) as Job)));
+  // Node.js frees the handles that the run has closed only when its event loop turns.
+  setImmediate(serve);
 }
-closeSync(REPORTS);
-process.exit(0);

@@ -3,7 +3,7 @@
 // faster depends on the scenario and on the machine, so both are timed.
 
 import { setFlagsFromString } from 'node:v8';
-import { nodejs } from '@netreel/nodejs';
+import { hasThreads } from '@netreel/nodejs';
 import { UserError, ScenarioData, scenarioOf } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
 import type { SystemCalls } from '@netreel/runtime';
@@ -53,7 +53,7 @@ export class SharedPast {
   run(job: Job): Report {
     const at = firstMomentOf(job);
     // The first run, which is lived alone, tells whether programs have threads: a copy would be without them.
-    if (at === undefined || this.system === undefined || nodejs.hasThreads?.() === true) return runJob(job);
+    if (at === undefined || this.system === undefined || hasThreads()) return runJob(job);
     const name = pastNameOf(job);
     if (name !== this.name) this.leave(name);
     this.runs++;
@@ -70,13 +70,12 @@ export class SharedPast {
     return report;
   }
 
-  /** Undefined where it began sooner than what is shared, or the copy died of it. */
+  /** Undefined where the copy died of it. */
   private copied(system: SystemCalls, job: Job, at: SimTime): Report | undefined {
     const read = readOf(job);
     if ('refused' in read) return read;
-    this.past ??= pastOf(read, at);
-    const { past } = this;
-    if (at < past.at) return undefined;
+    if (this.past !== undefined && at < this.past.at) this.dropPast();
+    const past = this.past ??= pastOf(read, at);
     if (past.ahead !== undefined && at < past.ahead.at) this.turnBack(past);
     past.ahead ??= { at, copy: ProcessCopy.of(system, (question) => answered(system, past.life, question)) };
     past.ahead.at = at;
@@ -92,10 +91,16 @@ export class SharedPast {
   }
 
   private leave(name: string): void {
-    if (this.past !== undefined) this.turnBack(this.past);
-    this.past = undefined;
+    this.dropPast();
     this.name = name;
     this.runs = 0;
+  }
+
+  private dropPast(): void {
+    if (this.past === undefined) return;
+    this.turnBack(this.past);
+    this.past.life.close();
+    this.past = undefined;
   }
 
   private turnBack(past: Past): void {

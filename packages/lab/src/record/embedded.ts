@@ -49,6 +49,7 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
     // Sent before the next windows keep this process busy.
     await new Promise((resolve) => { setImmediate(resolve); });
   }
+  maker.close();
   await before;
   await stored;
   await recorder.close();

@@ -25,6 +25,7 @@ export function captureDevices(plan: ReplayPlan, choice: CaptureChoice, write: (
   const observer = new CapturingObserver(plan.lab, namesOf(plan.lab, reexecution), choice, capture);
   reexecution.watch(observer, choice.from);
   reexecution.runUntil(choice.to);
+  reexecution.maker.close();
   capture.flush();
   return capture.packets;
 }

@@ -35,6 +35,7 @@ export async function evaluatePackets(journal: Journal, run: string): Promise<Ch
   reexecution.runUntil(Infinity);
   fates.close();
   reexecution.runBeyond(AFTERMATH_NS);
+  reexecution.maker.close();
   const [first, ...others] = fates.vanished();
   const name = `eventually ${NO_PACKET_WITHOUT_REASON}`;
   if (first === undefined) return { name, held: true, detail: '' };

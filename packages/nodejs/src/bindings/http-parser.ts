@@ -4,6 +4,8 @@ import { type Foreign, foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { adoptingClass } from './adopting.js';
+import { type Method, integer, object, size } from './guarded.js';
+import { forLibrary } from './library-calls.js';
 import type { BindingMaker } from './maker.js';
 
 /** Of one use of a parser: the library reuses them. */
@@ -28,6 +30,7 @@ export const httpParser: BindingMaker = (node) => {
   const ConnectionsList = adoptingClass(realm, foreign(native['ConnectionsList']));
   const shape = foreign(HTTPParser.prototype);
   const parsers = trackParsers(node, shape);
+  guardInitialize(node, shape);
   for (const [name, value] of Object.entries(Native)) {
     if (typeof value === 'number') HTTPParser[name] = value;
     if (name.startsWith('kOn')) adoptCallback(node, parsers, shape, name, Number(value));
@@ -65,9 +68,17 @@ function trackParsers(node: NodeProcess, shape: Foreign): Parsers {
       return close!.call(this);
     },
   });
-  // C++ holds each parser until it is closed, and with it all of an ended program.
-  node.onEnd.add(() => { for (const parser of parsers.keys()) close!.call(parser); });
+  node.holdNative(() => { for (const parser of parsers.keys()) close!.call(parser); });
   return parsers;
+}
+
+/** The library calls it for every request, and finding the caller takes long. So any caller may, with arguments that
+ * C++ accepts; only a server's list of connections needs the check. */
+function guardInitialize({ realm }: NodeProcess, shape: Foreign): void {
+  const isHarmless = ([type, resource, ...numbers]: readonly unknown[]): boolean =>
+    (type === 1 || type === 2) && object(resource) && numbers.length <= 2
+    && numbers.every((each) => integer(each) && size(each));
+  shape['initialize'] = foreign(forLibrary(realm, 'initialize', shape['initialize'] as Method, isHarmless));
 }
 
 /** A callback from C++: its arguments become the program's, and it runs in the async context of its parser. */

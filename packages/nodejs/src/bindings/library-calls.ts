@@ -7,7 +7,7 @@ import { nodeInternals } from '../internals/node.js';
 import { LIBRARY_FILE, SIMULATOR } from '../internals/place.js';
 import type { Realm } from '../internals/realm.js';
 import { type Method, type Signature, type Signatures, anything, bytes, fits, guard, guardedCall,
-  object, size, text } from './guarded.js';
+  size, text } from './guarded.js';
 
 /** Line, column and file of whoever called the function that asks. */
 type CallerLocation = () => readonly [line: number, column: number, file: string] | undefined;
@@ -33,15 +33,14 @@ const STREAM: Signatures = { init: anything, write: anything, writeSync: anythin
 const STRICT: Readonly<Record<string, Signatures>> = {
   Hash: { update: data, digest: anything }, Hmac: { update: data, digest: anything }, CipherBase: { update: data },
   Sign: { update: data }, Verify: { update: data },
-  HTTPParser: { execute: [bytes], finish: anything, free: anything, remove: anything, close: anything,
-    pause: anything, resume: anything, getAsyncId: anything },
+  // `initialize` is guarded by `http-parser.ts`.
+  HTTPParser: { initialize: anything, execute: [bytes], finish: anything, free: anything, remove: anything,
+    close: anything, pause: anything, resume: anything, getAsyncId: anything },
   Zlib: STREAM, BrotliEncoder: STREAM, BrotliDecoder: STREAM, ZstdCompress: STREAM, ZstdDecompress: STREAM,
 };
 
 /** Calls that are made all the time, and harm nobody when they are made like this. */
 const HARMLESS: Readonly<Record<string, Signatures>> = {
-  HTTPParser: {
-    initialize: (given) => given.length === 2 && (given[0] === 1 || given[0] === 2) && object(given[1]) },
   Histogram: { record: (given) => size(given[0]) && Number(given[0]) > 0 },
 };
 

@@ -24,7 +24,7 @@ export class Cloner {
     const { port1, port2 } = new MachineChannel();
     port1.unref();
     const to = moveMessagePortToContext(port2, this.node.realm.context);
-    this.node.onEnd.add(() => port1.close());
+    this.node.holdNative(() => port1.close());
     return { from: port1, to };
   }
 }

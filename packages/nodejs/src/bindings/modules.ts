@@ -2,20 +2,16 @@
 
 import type { Foreign } from '../internals/foreign.js';
 import { foreign } from '../internals/foreign.js';
+import { COMMONJS_PARAMETERS } from '../internals/shared-scripts.js';
 import { configureEsbuild } from '../process/esbuild.js';
 import type { NodeProcess } from '../process/node-process.js';
 import type { Method } from './guarded.js';
 import { forLibrary } from './library-calls.js';
 import type { BindingMaker } from './maker.js';
 
-const WRAPPED = ['exports', 'require', 'module', '__filename', '__dirname'];
-
 /** Place of an argument: whether the program wants V8's compiled code. That is never the same twice, and programs keep
  * it in files. */
 const PRODUCES_CACHE = 5;
-
-/** What V8 made of a text, for the next program that has the same file. */
-const compiledBefore = new Map<string, Uint8Array>();
 
 export const contextify: BindingMaker = (node) => {
   const native = node.native('contextify');
@@ -37,7 +33,8 @@ export const contextify: BindingMaker = (node) => {
     createCachedData: () => realm.buffer(new Uint8Array(0)),
     // The library means its own realm where it names none.
     runInContext: forLibrary(realm, 'runInContext', function (this: object, context: unknown, ...rest: unknown[]) {
-      return realm.guarded(() => runInContext!.call(this, context ?? realm.context, ...rest));
+      const run = (): unknown => runInContext!.call(this, context ?? realm.context, ...rest);
+      return realm.guarded(context === null ? () => realm.withoutMicrotasks(run) : run);
     }),
   }));
   return {
@@ -59,16 +56,12 @@ function compileCommonJs(node: NodeProcess, text: string, file: string, detects:
   const { compileFunction, containsModuleSyntax } = node.native('contextify') as Record<string, Foreign>;
   const { vm_dynamic_import_default_internal: importing } = node.native('symbols');
   configureEsbuild(node, file);
-  // Code from V8's cache has lost for whom `import()` asks.
-  const isKept = node.sources === undefined && !text.includes('import(');
-  const known = isKept ? compiledBefore.get(text) : undefined;
+  const shared = node.sources === undefined ? node.machine.scripts.load(realm, text, file) : undefined;
+  if (shared !== undefined) return { canParseAsESM: false, cachedDataRejected: false, ...shared };
   const source = node.sources?.marked(text, file) ?? text;
   try {
-    const made = compileFunction!(source, file, 0, 0, known, isKept && known === undefined, realm.context, undefined,
-      WRAPPED, importing);
-    if (known === undefined && made['cachedData'] !== undefined) {
-      compiledBefore.set(text, made['cachedData'] as unknown as Uint8Array);
-    }
+    const made = compileFunction!(source, file, 0, 0, undefined, false, realm.context, undefined, COMMONJS_PARAMETERS,
+      importing);
     return { canParseAsESM: false, cachedDataRejected: false, sourceMapURL: made['sourceMapURL'],
       sourceURL: source === text ? made['sourceURL'] : node.sources!.ownUrl(text), function: made['function'] };
   } catch (error) {
@@ -107,6 +100,11 @@ export const moduleWrap: BindingMaker = (node) => {
   Object.defineProperty(ModuleWrap.prototype, 'evaluate', { value: function (this: Foreign) {
     return node.evaluations.begin(this);
   } });
+  const { evaluateSync } = foreign(Native.prototype);
+  Object.defineProperty(ModuleWrap.prototype, 'evaluateSync', { value: forLibrary(realm, 'evaluateSync',
+    function (this: object, ...given: unknown[]) {
+      return realm.withoutMicrotasks(() => evaluateSync!.apply(this, given));
+    }) });
   return {
     ...native, ModuleWrap,
     setImportModuleDynamicallyCallback: (callback: Foreign) => { callbacks.importing = callback; },

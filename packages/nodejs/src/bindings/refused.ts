@@ -4,8 +4,10 @@ import type { Foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
 import type { BindingMaker } from './maker.js';
 
+export const REFUSED_CODE = 'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM';
+
 export function refusal({ realm }: NodeProcess, what: string): Foreign {
-  return realm.error('ERR_FEATURE_UNAVAILABLE_ON_PLATFORM', `${what} cannot run in a simulated container`);
+  return realm.error(REFUSED_CODE, `${what} cannot run in a simulated container`);
 }
 
 /** A class that nobody can make an object of. */

@@ -45,12 +45,8 @@ export const SYSTEM = newOwner();
 
 export class HeapOwners {
   private isSampling = false;
-  private readonly contexts = new Map<string, number>();
 
-  constructor(private readonly inspector: Inspector) {
-    inspector.on<{ context: { name: string; id: number } }>('Runtime.executionContextCreated',
-      ({ context }) => this.contexts.set(context.name, context.id));
-  }
+  constructor(private readonly inspector: Inspector) {}
 
   /** Objects allocated before the first call have no owner. */
   startSampling(): void {
@@ -85,11 +81,10 @@ export class HeapOwners {
 
   /** Bytes of the live array buffers of these realms, WebAssembly memories included. Walks the whole heap. */
   bufferBytes(realms: Iterable<{ readonly name: string; readonly global: object }>): number {
-    this.inspector.post('Runtime.enable');
-    this.inspector.post('Runtime.disable');
+    const contexts = this.inspector.contextIds();
     const buffers = new Set<object>();
     for (const { name, global } of realms) {
-      const objects = this.objectsOf(this.contexts.get(name)!, global);
+      const objects = this.objectsOf(contexts.get(name)!, global);
       // The list belongs to the program's realm, whose iterators are the program's code.
       for (let place = 0; place < objects.length; place++) {
         const object = objects[place]!;
@@ -97,7 +92,6 @@ export class HeapOwners {
         else if (types.isTypedArray(object)) buffers.add(Reflect.get(Uint8Array.prototype, 'buffer', object) as object);
       }
     }
-    this.contexts.clear();
     let bytes = 0;
     for (const buffer of buffers) {
       const { prototype } = types.isArrayBuffer(buffer) ? ArrayBuffer : SharedArrayBuffer;

@@ -14,6 +14,7 @@ export const slotExpression = (key: symbol): string =>
   `process.getBuiltinModule('node:vm')[Symbol.for('${key.description}')]`;
 
 const HANDED = Symbol.for('netreel.handed');
+const CONTEXT_CREATED = 'Runtime.executionContextCreated';
 
 export class Inspector {
   private readonly session: Foreign;
@@ -41,6 +42,19 @@ export class Inspector {
 
   on<T>(event: string, listener: (parameters: T) => void): void {
     this.session['on']!(event, ({ params }: { params: T }) => listener(params));
+  }
+
+  /** The inspector's ids of all live contexts, by their names; of several with one name, the newest. */
+  contextIds(): ReadonlyMap<string, number> {
+    const ids = new Map<string, number>();
+    const note = ({ params: { context } }: { params: { context: { name: string; id: number } } }): void => {
+      ids.set(context.name, Math.max(context.id, ids.get(context.name) ?? 0));
+    };
+    this.session['on']!(CONTEXT_CREATED, note);
+    this.post('Runtime.enable');
+    this.post('Runtime.disable');
+    this.session['off']!(CONTEXT_CREATED, note);
+    return ids;
   }
 
   /** A variable in the scope of a function. */

@@ -2,6 +2,7 @@
 // program as functions of its own.
 
 import type vm from 'node:vm';
+import { INSPECTOR_MODULE } from './inspector-module.js';
 import { scriptOf } from './kept-code.js';
 import type { NodeInternals } from './node.js';
 import { type Foreign, foreign } from './foreign.js';
@@ -65,7 +66,8 @@ export class Library {
   private knownPlaces: LibraryPlaces | undefined = undefined;
 
   constructor({ binding }: NodeInternals) {
-    const { natives, builtinIds, builtinCategories, config } = binding('builtins') as unknown as Builtins;
+    const { natives: own, builtinIds, builtinCategories, config } = binding('builtins') as unknown as Builtins;
+    const natives: Builtins['natives'] = { ...own, inspector: INSPECTOR_MODULE };
     this.builtins = { natives, config, builtinIds: Object.freeze(builtinIds),
       builtinCategories: Object.freeze(builtinCategories) };
     this.ids = builtinIds.filter((id) => !LEFT_OUT.test(id));

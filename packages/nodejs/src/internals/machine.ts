@@ -6,11 +6,13 @@ import { type Foreign, foreign } from './foreign.js';
 import { HeapOwners } from './heap-owners.js';
 import { Library } from './library.js';
 import { nodeInternals, type NodeInternals } from './node.js';
+import { SharedScripts } from './shared-scripts.js';
 
 export interface Machine {
   readonly node: NodeInternals;
   readonly callbacks: CallbackSwitch;
   readonly library: Library;
+  readonly scripts: SharedScripts;
   readonly ledger: Ledger;
   readonly promiseHooks: PromiseHooks;
   /** V8's frame for AsyncLocalStorage, as far as this Node.js uses it. */
@@ -49,7 +51,7 @@ export function theMachine(): Machine | string {
 function prepare(): Machine | string {
   const node = nodeInternals();
   if (typeof node === 'string') return node;
-  return { node, callbacks: new CallbackSwitch(node), library: new Library(node),
+  return { node, callbacks: new CallbackSwitch(node), library: new Library(node), scripts: new SharedScripts(node),
     ledger: new Ledger(node.heap, new HeapOwners(node.inspector)),
     promiseHooks: new PromiseHooks(node), frames: framesOf(node) };
 }

@@ -13,7 +13,9 @@ const DRAIN = new vm.Script('0', { filename: 'node:internal/drain' });
 /** Of C++, without the checks of `node:vm`. */
 const { runInContext } = foreign(Object.getPrototypeOf(vm.Script.prototype));
 /** No time limit, no errors to show, nothing that breaks it off. */
-const PLAINLY = [-1, true, false, false];
+export const PLAINLY = [-1, false, false, false];
+
+const HELD = 'netreel$held';
 
 const BOOTSTRAP: readonly string[] = ['internal/bootstrap/node', 'internal/bootstrap/web/exposed-wildcard',
   'internal/bootstrap/web/exposed-window-or-worker'];
@@ -41,6 +43,7 @@ export class Realm {
   private readonly primordials: Foreign;
   private readonly functions: LibraryFunctions;
   private readonly adoption: Adoption;
+  private contextId: number | undefined = undefined;
   /** What `internal/per_context` exports: what C++ asks for by name. */
   readonly perContext: Foreign;
 
@@ -51,6 +54,8 @@ export class Realm {
     this.context = vm.createContext(vm.constants.DONT_CONTEXTIFY, { microtaskMode: 'afterEvaluate',
       name, ...(isDebugged ? { origin: PROGRAM_ORIGIN } : {}) });
     this.global = foreign(this.context);
+    // Debuggers show the container's name, which later contexts may have too.
+    if (isDebugged) this.contextId = node.inspector.contextIds().get(name);
     this.adoption = new Adoption(this.global, node.require('buffer')['Buffer']!);
     prepare(this);
     this.functions = library.functionsIn(this.context);
@@ -95,6 +100,25 @@ export class Realm {
   /** What promises have left to do, of this realm alone. */
   runMicrotasks(): void {
     runMicrotasksOf(this.context);
+  }
+
+  /** For C++ that evaluates code in the middle of a step. It ends with a microtask checkpoint, which would run the
+   * program's promise reactions too early. V8 skips checkpoints while the inspector evaluates in the context. */
+  withoutMicrotasks<T>(action: () => T): T {
+    const { inspector } = this.node;
+    let outcome: { readonly value: T } | { readonly error: unknown } | undefined;
+    Reflect.set(this.global, HELD, () => {
+      Reflect.deleteProperty(this.global, HELD);
+      try { outcome = { value: action() }; } catch (error) { outcome = { error }; }
+    });
+    inspector.post('Runtime.evaluate', { expression: `${HELD}()\n//# sourceURL=node:internal/held`,
+      contextId: this.contextId ??= inspector.contextIds().get(this.name) });
+    // The program has frozen its global object.
+    if (outcome === undefined && !Object.isExtensible(this.global)) return action();
+    // Termination stops at the evaluation.
+    if (outcome === undefined) return this.node.terminate();
+    if ('error' in outcome) throw outcome.error;
+    return outcome.value;
   }
 
   /** What C++ has made, as if it had been made in this realm: `instanceof` holds there. */

@@ -56,19 +56,23 @@ export class Account {
     return this.group?.memoryLimitBytes !== undefined || this.heapLimitBytes < Infinity;
   }
 
-  /** A step begins: what was allocated since the last one belongs to others. */
+  /** A step begins: what was allocated up to the last reading belongs to others. A reading walks over all contexts, so
+   * it is taken here only where a limit needs the precision. */
   resume(): void {
     const { ledger } = this.machine;
-    if (this.hasOwnLimit) ledger.owners.startSampling();
-    ledger.read();
+    if (this.hasOwnLimit) {
+      ledger.owners.startSampling();
+      ledger.read();
+    }
     this.lastExternalBytes = ledger.heap.externalBytes;
   }
 
   /** Within a step or at its end. */
   update(unreportedBytes = 0): void {
-    const before = this.lastExternalBytes;
-    this.resume();
-    this.allocatedBytes += Math.max(0, this.lastExternalBytes - before);
+    const { ledger } = this.machine;
+    ledger.read();
+    this.allocatedBytes += Math.max(0, ledger.heap.externalBytes - this.lastExternalBytes);
+    this.lastExternalBytes = ledger.heap.externalBytes;
     this.unreportedBytes += unreportedBytes;
   }
 

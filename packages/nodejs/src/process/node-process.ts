@@ -7,6 +7,7 @@ import type { CutOff } from '../cut-offs.js';
 import type { DebuggedProgram } from '../debugging.js';
 import { bringAmbient } from '../internals/ambient.js';
 import type { EngineCallbacks } from '../internals/callbacks.js';
+import { restrictLegacyBindings } from '../bindings/legacy.js';
 import { StreamState } from '../bindings/stream.js';
 import { Threads } from '../threads/threads.js';
 import type { Binding, Foreign } from '../internals/foreign.js';
@@ -19,6 +20,7 @@ import { AsyncContexts } from './async-context.js';
 import { Budget } from './budget.js';
 import { CallDigest } from './call-digest.js';
 import { Clock } from './clock.js';
+import { environmentIn } from './environment.js';
 import { type LimitSettings, Limits } from './limits.js';
 import { Loop, type LoopOwner } from './loop.js';
 import type { CommandLine } from './options.js';
@@ -38,12 +40,14 @@ const NOT_CUT_OFF = { limit: '', place: '' } as const;
 /** After so many system calls the history hears what a program did. */
 const CALLS_MARKED = 25;
 
-/** What old packages ask `process.binding` for. */
-const HARMLESS_BINDINGS: ReadonlySet<string> = new Set(['constants', 'config', 'natives', 'uv']);
-
 /** By number. */
 const SIGNALS: ReadonlyMap<number, Signal> = new Map(Object.entries(constants.signals)
   .map(([name, number]) => [number, name as Signal]));
+
+export interface ProcessSettings extends LimitSettings {
+  /** Called if the lab ends first. */
+  readonly natives: Set<() => void>;
+}
 
 /** What sets one of `worker_threads` apart from the main thread. */
 export interface ThreadOrigin {
@@ -89,8 +93,8 @@ export class NodeProcess implements LoopOwner {
   private lastAsyncId = 1;
 
   constructor(readonly sys: Sys, readonly machine: Machine, readonly line: CommandLine,
-    private readonly bindingOf: (node: NodeProcess, name: string) => Binding, private readonly settings: LimitSettings,
-    main?: NodeProcess, readonly thread?: ThreadOrigin,
+    private readonly bindingOf: (node: NodeProcess, name: string) => Binding,
+    private readonly settings: ProcessSettings, main?: NodeProcess, readonly thread?: ThreadOrigin,
     readonly debugged: DebuggedProgram | undefined = main?.debugged) {
     this.main = main ?? this;
     this.sources = debugged && new SourceUrls(debugged);
@@ -117,18 +121,9 @@ export class NodeProcess implements LoopOwner {
     Object.assign(process, { version, arch: 'x64', platform: 'linux',
       versions: json!['parse']!(JSON.stringify(versions)),
       release: json!['parse']!(JSON.stringify({ ...release, sourceUrl: undefined, headersUrl: undefined })),
-      env: json!['parse']!(JSON.stringify(thread?.env ?? Object.fromEntries(sys.env))) });
+      env: environmentIn(this.realm.context, thread?.env ?? Object.fromEntries(sys.env)) });
     this.realm.boot((name) => bindingOf(this, name), thread === undefined);
-    this.hideBindings(process);
-  }
-
-  /** C++ trusts the library to call it rightly, and ends the whole process otherwise: programs get constants alone. */
-  private hideBindings(process: Foreign): void {
-    const { binding } = process;
-    process['binding'] = ((name: string) => {
-      if (HARMLESS_BINDINGS.has(name)) return binding!(name);
-      throw this.realm.error('ERR_INVALID_MODULE', `No such module: ${name}`);
-    }) as unknown as Foreign;
+    restrictLegacyBindings(this);
   }
 
   newThread(line: CommandLine, thread: ThreadOrigin): NodeProcess {
@@ -185,6 +180,14 @@ export class NodeProcess implements LoopOwner {
   /** Another thread ended this one. */
   stopped(code: number): void {
     this.status ??= code;
+  }
+
+  /** For an object that C++ keeps alive, and with it the whole lab: `release` is called when the program or the lab
+   * ends. It must not touch the simulation. */
+  holdNative(release: () => void): void {
+    const { natives } = this.settings;
+    natives.add(release);
+    this.onEnd.add(() => { if (natives.delete(release)) release(); });
   }
 
   /** Gives back what it holds of the system. */

@@ -29,6 +29,7 @@ export const tlsWrap: BindingMaker = (node) => {
     return { ...native, TLSWrap, wrap: () => new (foreign(TLSWrap))() };
   }
   const TLSWrap = handleClass(node, border, foreign(native['TLSWrap']));
+  const open = trackOpen(node, foreign(TLSWrap.prototype));
   const wrap = (below: StreamBase, secureContext: Foreign, isServer: boolean, hasWrites: boolean): object => {
     if (typeof isServer !== 'boolean' || typeof hasWrites !== 'boolean'
       || !isSecureContext(secureContext)) {
@@ -44,11 +45,30 @@ export const tlsWrap: BindingMaker = (node) => {
       }, context));
     const inner = border.native(() => foreign(native['wrap'])(stream, secureContext, isServer, hasWrites));
     natives.set(handle, inner);
+    open.add(handle);
     listen(node, border, handle, inner, context);
     return handle;
   };
   return { ...native, TLSWrap, wrap };
 };
+
+/** C++ holds the secure context of a connection, and with it the program, until the connection is destroyed. */
+function trackOpen(node: NodeProcess, shape: Foreign): Set<object> {
+  const open = new Set<object>();
+  const { destroySSL } = shape;
+  shape['destroySSL'] = foreign(function (this: object) {
+    open.delete(this);
+    return destroySSL!.call(this);
+  });
+  node.holdNative(() => {
+    for (const handle of open) {
+      const inner = natives.get(handle)!;
+      natives.delete(handle);
+      inner['destroySSL']!();
+    }
+  });
+  return open;
+}
 
 /** Every method of the native class, on an object of the program's. */
 function handleClass(node: NodeProcess, border: Border, Native: Foreign): new () => object {
@@ -106,7 +126,7 @@ function nativeRequest(node: NodeProcess, border: Border, method: string, handle
   request: StreamRequest): Foreign {
   const classes = node.native('stream_wrap') as Record<string, Foreign>;
   const inner = new classes[method === SHUTDOWN ? 'ShutdownWrap' : 'WriteWrap']!();
-  return Object.assign(inner, { oncomplete: (status: number) => border.program(() => {
+  return Object.assign(inner, { oncomplete: (status: number) => natives.has(handle) && border.program(() => {
     if (method !== SHUTDOWN) writing.delete(natives.get(handle)!);
     if (inner['error'] !== undefined) Object.assign(request, { error: withoutThread(String(inner['error'])) });
     request.oncomplete(status, handle, undefined);

@@ -252,15 +252,20 @@ export class PythonProcess {
   /** Nothing of it runs any more. */
   close(): void {
     for (const action of this.onEnd) action();
+    this.release();
+    for (const open of this.descriptors.all()) open.close();
+    this.mark(true);
+  }
+
+  /** Gives its threads and its memory to other programs. Does not touch the simulation. */
+  release(): void {
     for (const { seat, begin, hasEnded } of this.threads) {
       if (hasEnded) continue;
       if (begin === undefined) seat.abandon();
       else seat.release();
     }
-    for (const open of this.descriptors.all()) open.close();
     Seat.forget(this.number);
     this.python.memories.giveBack(this.space.memory);
-    this.mark(true);
   }
 
   private get program(): string {
