@@ -40,7 +40,8 @@ export class SharedScripts {
     // A text with a stray brace can end the function early and still be a script.
     const isWhole = typeof made === 'function'
       && Function.prototype.toString.call(made).length === HEAD.length + text.length + TAIL.length;
-    return isWhole ? { function: made, sourceMapURL: script['sourceMapURL'], sourceURL: script['sourceURL'] } : undefined;
+    if (!isWhole) return undefined;
+    return { function: made, sourceMapURL: script['sourceMapURL'], sourceURL: script['sourceURL'] };
   }
 
   private compile(text: string, file: string): Foreign | undefined {

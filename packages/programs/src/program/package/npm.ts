@@ -44,7 +44,7 @@ export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   if (WITHOUT_EFFECT.has(command)) return skip(sys, `npm ${command}`);
   if (command === 'exec') return yield* npx(sys, ['npx', ...rest]);
   const found = findPackage(sys);
-  if (command === 'install' && argv.some((word) => word === '-g' || word === '--global')) return installGlobal(sys, rest);
+  if (command === 'install' && (argv.includes('-g') || argv.includes('--global'))) return installGlobal(sys, rest);
   if (command === 'install' || command === 'ci') return install(sys, found, rest);
   const script = command === 'run' ? rest[0] : OWN_COMMANDS.has(command) ? command : undefined;
   if (script === undefined) return refuse(sys, `"npm ${typed}" needs the network, which npm has none of here`);
