@@ -8,7 +8,8 @@ import { nextAddress } from '../store/pool.js';
 import { endpointModeOf, networksOf, portsOf, type WantedNetwork } from '../store/service/spec.js';
 import { isBefore, isTerminal, type ServiceEndpoint, type ServiceRow, type TaskAttachment, type TaskRow,
   type VirtualAddress } from '../store/swarm-objects.js';
-import { findNetwork, heldBy, predefinedNetwork, type StoreNetworkRow, type StoreTables } from '../store/tables.js';
+import { findNetwork, heldBy, ingressOf, predefinedNetwork, type StoreNetworkRow,
+  type StoreTables } from '../store/tables.js';
 import type { LeaderController, ControllerHost } from './leader-controller.js';
 import { PublishedPorts, hasPorts } from './published-ports.js';
 import { StaleAllocatorState, renumbered } from './stale-allocator-state.js';
@@ -106,9 +107,8 @@ function virtualNetworks(tables: StoreTables, { spec }: Pick<ServiceRow, 'spec'>
 }
 
 function taskNetworks(tables: StoreTables, spec: ServiceRow['spec']): readonly WantedNetwork[] {
-  const ingress = [...tables.networks.values()].find((row) => row.ingress);
-  const published = portsOf(spec).some(({ mode }) => mode === 'ingress') && ingress !== undefined;
-  return [...published ? [{ target: ingress.id, aliases: [] }] : [], ...networksOf(spec)];
+  const ingress = portsOf(spec).some(({ mode }) => mode === 'ingress') ? ingressOf(tables) : undefined;
+  return [...ingress === undefined ? [] : [{ target: ingress.id, aliases: [] }], ...networksOf(spec)];
 }
 
 /** One decision's claims: each sees what the earlier ones took. */

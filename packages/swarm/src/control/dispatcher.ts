@@ -9,6 +9,7 @@ import { swarmId } from '../store/identity.js';
 import { secretsWanted } from '../store/secret/secret.js';
 import { textAt } from '../store/service/spec.js';
 import { isBefore, type AssignedTask, type SwarmNodeRow, type TaskRow } from '../store/swarm-objects.js';
+import { ingressOf } from '../store/tables.js';
 import type { LeaderController, ControllerHost } from './leader-controller.js';
 import type { TaskIndex } from './task-index.js';
 
@@ -146,7 +147,7 @@ export class Dispatcher implements LeaderController {
   }
 
   private hasMesh(): boolean {
-    return [...this.host.tables.networks.values()].some(({ ingress }) => ingress);
+    return ingressOf(this.host.tables) !== undefined;
   }
 
   private nodeChanged(id: string): void {

@@ -10,6 +10,8 @@ const LAST_DYNAMIC_PORT = 32_767;
 export class PublishedPorts {
   /** `tcp/8080`, for all services. */
   private readonly taken = new Set<string>();
+  /** Read into `taken` only when a number is to be chosen, which few decisions need. */
+  private unread: Iterable<ServiceRow> | undefined;
   /** Where the search for the next number begins, by protocol: one that was let go is not soon given again. */
   private readonly next = new Map<string, number>();
 
@@ -19,10 +21,7 @@ export class PublishedPorts {
   }
 
   read(services: Iterable<ServiceRow>): void {
-    this.taken.clear();
-    for (const { endpoint } of services) {
-      for (const port of endpoint?.ports ?? []) if (port.mode === 'ingress') this.taken.add(keyOf(port));
-    }
+    this.unread = services;
   }
 
   /** Those of a service with their numbers. A number that was chosen before stays while there are as many ports. */
@@ -41,6 +40,11 @@ export class PublishedPorts {
   }
 
   private choose(port: ServicePort): ServicePort {
+    if (this.unread !== undefined) this.taken.clear();
+    for (const { endpoint } of this.unread ?? []) {
+      for (const held of endpoint?.ports ?? []) if (held.mode === 'ingress') this.taken.add(keyOf(held));
+    }
+    this.unread = undefined;
     const count = LAST_DYNAMIC_PORT - FIRST_DYNAMIC_PORT + 1;
     const start = this.next.get(port.protocol) ?? FIRST_DYNAMIC_PORT;
     let published = start;

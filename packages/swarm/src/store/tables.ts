@@ -124,6 +124,12 @@ export function findNetwork(tables: StoreTables, idOrName: string): StoreNetwork
   return tables.networks.get(idOrName) ?? tables.networks.get(tables.names.get(idOrName) ?? '');
 }
 
+/** The network of the routing mesh; undefined when it was removed. */
+export function ingressOf(tables: StoreTables): StoreNetworkRow | undefined {
+  for (const row of tables.networks.values()) if (row.ingress) return row;
+  return undefined;
+}
+
 /** The row with this id; else all with this name, or with an id that begins so. */
 export function rowsMeant<R extends { readonly id: string }>(rows: ReadonlyMap<string, R>, reference: string,
   nameOf: (row: R) => string): readonly R[] {

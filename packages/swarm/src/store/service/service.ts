@@ -89,7 +89,9 @@ function serviceError(tables: StoreTables, spec: JsonTable, before: ServiceRow |
 
 function nameError(tables: StoreTables, name: string, before: ServiceRow | undefined): StoreRefusal | undefined {
   if (before !== undefined) return undefined;
-  const taken = [...tables.services.values()].some((row) => row.name.toLowerCase() === name.toLowerCase());
+  const lower = name.toLowerCase();
+  const taken = [...tables.services.values()].some((row) => row.name.length === name.length
+    && row.name.toLowerCase() === lower);
   return taken ? grpcRefusal('AlreadyExists',
     `name conflicts with an existing object: service ${name} already exists`) : undefined;
 }
@@ -125,6 +127,7 @@ function portError(tables: StoreTables, spec: JsonTable, before: ServiceRow | un
     }
     seen.add(key);
   }
+  if (ports.every(({ published }) => published === 0)) return undefined;
   for (const row of tables.services.values()) {
     if (row === before) continue;
     for (const held of heldPorts(row)) {
