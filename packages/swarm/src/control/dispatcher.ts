@@ -48,6 +48,8 @@ export class Dispatcher implements LeaderController {
   private readonly changedSessions = new Set<Session>();
   /** Nodes that a new leader waits for: down unless they ask for a session before. */
   private readonly expected = new Map<string, Ticket>();
+  /** Each worker has a session or is expected: a further service need not go over all nodes. */
+  private isAllInvited = false;
   private readonly heartbeatMissed: Handler<string> = { fire: (node) => this.nodeTimedOut(node) };
   private readonly resendDue: Handler<Session> = { fire: (session) => this.resendAssignments(session) };
 
@@ -71,9 +73,11 @@ export class Dispatcher implements LeaderController {
     }
     for (const ticket of this.expected.values()) this.host.cancel(ticket);
     this.expected.clear();
+    this.isAllInvited = false;
   }
 
   changed(events: readonly StoreEvent[]): void {
+    if (events.some(({ type }) => type.startsWith('StoreNode'))) this.isAllInvited = false;
     for (const event of events) {
       if (event.type === 'StoreServiceCreated' && this.lazy) this.invite();
       else if (event.type === 'StoreKeysRotated') this.updateAllSessions();
@@ -133,6 +137,7 @@ export class Dispatcher implements LeaderController {
   }
 
   private closeSession(session: Session): void {
+    this.isAllInvited = false;
     if (session.expiry !== undefined) this.host.cancel(session.expiry);
     if (session.resend !== undefined) this.host.cancel(session.resend);
     this.sessions.delete(session.node);
@@ -174,6 +179,8 @@ export class Dispatcher implements LeaderController {
   }
 
   private invite(): void {
+    if (this.isAllInvited) return;
+    this.isAllInvited = true;
     for (const row of this.host.tables.nodes.values()) {
       if (this.sessions.has(row.id) || this.expected.has(row.id) || row.spec.Role === 'manager') continue;
       this.host.send(row.index, { type: 'AgentSessionInvited', node: row.id });
@@ -218,6 +225,7 @@ export class Dispatcher implements LeaderController {
       return;
     }
     this.expected.delete(node);
+    this.isAllInvited = false;
     if (session !== undefined) {
       session.expiry = undefined;
       this.closeSession(session);
