@@ -209,7 +209,7 @@ export class Gossip {
   /** What was put together from the tables is not to outlive them. */
   private forgetDerived(event: GossipEvent): void {
     if (event.type === 'TableEntriesWritten') return;
-    if (event.type !== 'NetworkPeerJoined') this.entries.entriesLeft();
+    if (event.type !== 'NetworkPeerJoined' && event.type !== 'MemberStateChanged') this.entries.entriesLeft();
     if (event.type === 'TombstonesReaped') return;
     this.exchange.stateChanged();
     if ('network' in event) {
