@@ -1,6 +1,6 @@
 // Traces the packets of a run beside the server.
 
-import { on } from 'node:events';
+import { once } from 'node:events';
 import { parentPort, workerData } from 'node:worker_threads';
 import { Follower, type JournalChoice, type LabState, type Paths, readReplayPlan, withRun } from '@netreel/lab';
 import { tracePackets } from './trace-packets.js';
@@ -22,8 +22,10 @@ const port = parentPort!;
 void withRun(order.paths, order.choice, order.reference, () => undefined, async (journal, run) => {
   if ('lab' in order) {
     const follower = await Follower.open(journal, order.lab);
-    for await (const _ of on(port, 'message')) port.postMessage(await follower.take());
-    return;
+    for (;;) {
+      await once(port, 'message');
+      port.postMessage(await follower.take());
+    }
   }
   for (const news of tracePackets(await readReplayPlan(journal, run), order.from, order.until)) port.postMessage(news);
 });

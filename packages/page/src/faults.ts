@@ -21,14 +21,19 @@ export const activeFaults = computed(() => {
 /** What strikes each host at the moment, in a few words; '' is for all hosts. */
 export const faultsByHost = computed<ReadonlyMap<string, string>>(() => {
   const found = new Map<string, string>();
-  for (const { kind, hosts, container } of activeFaults.value) {
+  for (const fault of activeFaults.value) {
+    const { kind, container } = fault;
     const text = container === undefined ? kind : `${kind} ${container}`;
-    for (const host of hosts.length > 0 ? hosts : container === undefined ? [''] : hostsOf(container)) {
+    for (const host of hostsStruckBy(fault)) {
       found.set(host, found.has(host) ? `${found.get(host)!}, ${text}` : text);
     }
   }
   return found;
 });
+
+/** '' stands for all. */
+export const hostsStruckBy = ({ hosts, container }: FaultSpan): readonly string[] =>
+  (hosts.length > 0 ? hosts : container === undefined ? [''] : hostsOf(container));
 
 /** The hosts that a container was ever on. */
 const hostsOf = (container: string): string[] => [...run.peek()!.history.ever].flatMap(([node, networks]) =>

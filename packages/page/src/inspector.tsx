@@ -6,8 +6,9 @@ import { backend } from './backend.js';
 import { canRun, carryOut, command, commandLab, dismiss, forkAt, forkProgress, isCutting, isForkProposed, isRunning,
   printed, propose, proposeFork, written } from './command.js';
 import { Comparison, isComparing } from './comparison.js';
-import { activeFaults, faultText, lossText } from './faults.js';
+import { activeFaults, faultText, hostsStruckBy, lossText } from './faults.js';
 import type { HostView } from './host-history.js';
+import { hostsInOrder } from './layout.js';
 import { routeName } from './names.js';
 import { isRealImage } from './occupants.js';
 import { placeName, serviceOf } from './run-history.js';
@@ -63,15 +64,16 @@ const Act = ({ label, words }: { readonly label: string; readonly words: readonl
 
 function HostPanel({ host }: { readonly host: HostView }) {
   const { name } = host;
-  const others = run.value!.nodes.filter((node) => node.kind === 'host' && node.name !== name);
+  const others = hostsInOrder(run.value!.nodes).filter((node) => node.name !== name);
+  const struck = activeFaults.value.filter((each) => hostsStruckBy(each).some((one) => one === '' || one === name));
   const fault = (...words: string[]): string[] => ['fault', 'add', ...words];
   const networks = host.networks.filter(({ endpoints }) => endpoints.length > 0);
   return <>
     <h2>{name}<small>{host.address}</small></h2>
     <dl>
       <Fact name={t('status')}>{t(host.hasPower ? 'up' : 'noPower')}</Fact>
-      {host.faults.length > 0 && <Fact name={t('faults')}>
-        <span class="warn">{host.faults.map((text) => <div key={text}>{text}</div>)}</span></Fact>}
+      {struck.length > 0 && <Fact name={t('faults')}>
+        {struck.map((each) => <div key={each.name} class="warn">{faultText(each)}</div>)}</Fact>}
       <Fact name={t('network')}>
         {networks.map((each) => `${each.name} (${each.endpoints.length})`).join(', ') || '–'}</Fact>
     </dl>

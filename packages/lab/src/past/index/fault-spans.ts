@@ -49,7 +49,8 @@ export class FaultSpans {
   add(at: number, rule: FaultRule, record: FaultSpanState['record']): void {
     const name = nameOf(rule.id);
     const known = this.latest.get(name);
-    if (known !== undefined && at - known.from < SAME_FAULT_NS) {
+    // Among a thousand hosts the second rule of a partition may come much later.
+    if (known !== undefined && (at - known.from < SAME_FAULT_NS || known.until === null)) {
       if (known.rules.has(rule.id)) return;
       known.rules.set(rule.id, rule);
       Object.assign(known, described([...known.rules.values()]));
