@@ -1,14 +1,15 @@
 // Reads a folder of this machine as it is now, into bundles: the folder's own, and one for each `node_modules` in it,
 // so that a change of one's own files leaves the packages as they were.
 
-import { type Stats, lstatSync, readlinkSync } from 'node:fs';
+import { type Stats, readlinkSync } from 'node:fs';
 import { textOf } from '@netreel/docker-api';
 import { type Listed, bundleHead, contentHash } from '@netreel/protocol';
 import type { Digests } from './digests.js';
-import { type Child, type Path, childrenOf, inside, isClosed, shown } from './names.js';
+import { type Path, isClosed, shown } from './names.js';
 import type { FolderMemory } from './folder-memory.js';
 import { type Signature, signatureOf } from './signature.js';
 import { isSame, readStable } from './stable-file.js';
+import type { Entry, Survey } from './survey.js';
 import type { Tally } from './tally.js';
 
 const PACKAGES = 'node_modules';
@@ -44,10 +45,9 @@ export class FolderReader {
   private readonly done = new Map<string, string>();
 
   /**
-   * `leavesOut`: by the path below the folder. `memoryOf`: what is known of a folder from the last time. `isThere`:
-   * whether a bundle is kept.
+   * `memoryOf`: what is known of a folder from the last time. `isThere`: whether a bundle is kept.
    */
-  constructor(private readonly leavesOut: (name: string, path: Path) => boolean, private readonly tally: Tally,
+  constructor(private readonly survey: Survey, private readonly tally: Tally,
     private readonly memoryOf: (folder: Path) => FolderMemory, private readonly isThere: (digest: string) => boolean) {}
 
   /** The digest of the bundle with all that is there. `state`: with links followed. */
@@ -81,8 +81,8 @@ export class FolderReader {
   }
 
   private signatureOf(folder: Path, folderName: string, folderState: Stats): Signature {
-    return signatureOf(folder, folderName, folderState, this.leavesOut, (child, name, path, state) =>
-      (isPackages(child, name, state) ? this.read(path, state, name) : undefined));
+    return signatureOf(folder, folderName, folderState, this.survey, (entry) =>
+      (isPackages(entry) ? this.read(entry.path, entry.state, entry.name) : undefined));
   }
 
   private listed(path: Path, name: string, state: Stats, draft: Draft): Listed | undefined {
@@ -103,7 +103,7 @@ export class FolderReader {
     this.tally.file(name, found.size);
     const { contents, digests } = draft;
     const known = digests.of(found);
-    const { state, bytes } = known === undefined ? readStable(path) : { state: found, bytes: undefined };
+    const { state, bytes } = known === undefined ? readStable(path, found) : { state: found, bytes: undefined };
     const digest = known ?? contentHash(bytes!);
     if (known === undefined) digests.note(state, digest);
     if (!contents.has(digest)) contents.set(digest, { path, state, bytes });
@@ -112,28 +112,28 @@ export class FolderReader {
 
   private folder(path: Path, name: string, state: Stats, draft: Draft): Listed {
     const entries: [string, Listed][] = [];
-    for (const child of childrenOf(path)) {
-      const listed = this.child(path, name === '' ? child.name : `${name}/${child.name}`, child, draft);
-      if (listed !== undefined) entries.push([child.name, listed]);
+    for (const entry of this.survey.entriesOf(path, name)) {
+      const listed = this.child(entry, draft);
+      if (listed !== undefined) entries.push([entry.base, listed]);
     }
     return [state.mode & 0o7777, entries];
   }
 
-  private child(folder: Path, name: string, child: Child, draft: Draft): Listed | undefined {
-    const path = inside(folder, child.path);
-    if (this.leavesOut(name, path)) return undefined;
-    const state = lstatSync(path, { throwIfNoEntry: false });
-    // It went since its folder was listed.
-    if (state === undefined) return undefined;
-    this.tally.entry(name);
-    return isPackages(child, name, state) ? { bundle: this.read(path, state, name) }
-      : this.listed(path, name, state, draft);
+  private child(entry: Entry, draft: Draft): Listed | undefined {
+    const { path, name, state } = entry;
+    try {
+      return isPackages(entry) ? { bundle: this.read(path, state, name) } : this.listed(path, name, state, draft);
+    } catch (error) {
+      // It went since its folder was listed.
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+      throw error;
+    }
   }
 }
 
 /** Whether a folder has a bundle of its own. */
-function isPackages(child: Child, name: string, state: Stats): boolean {
-  return child.name === PACKAGES && state.isDirectory() && !name.includes(`${PACKAGES}/`);
+function isPackages({ base, name, state }: Entry): boolean {
+  return base === PACKAGES && state.isDirectory() && !name.includes(`${PACKAGES}/`);
 }
 
 function* filled(contents: Contents): Generator<Buffer> {
@@ -142,7 +142,7 @@ function* filled(contents: Contents): Generator<Buffer> {
       yield bytes;
       continue;
     }
-    const again = readStable(path);
+    const again = readStable(path, state);
     if (!isSame(state, again.state)) throw new FolderChanged();
     yield again.bytes;
   }

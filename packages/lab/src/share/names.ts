@@ -7,7 +7,7 @@ import { textOf } from '@netreel/docker-api';
 /** Bytes only where a text would lose some. */
 export type Path = string | Buffer;
 
-export interface Child {
+interface Child {
   readonly name: string;
   readonly path: Path;
 }
@@ -27,16 +27,6 @@ export function childrenOf(folder: Path): readonly Child[] {
 export function inside(folder: Path, name: Path): Path {
   if (typeof folder === 'string' && typeof name === 'string') return folder === '/' ? `/${name}` : `${folder}/${name}`;
   return Buffer.concat([Buffer.from(folder), SLASH, Buffer.from(name)]);
-}
-
-/** The same; none of a folder that may not be read. */
-export function childrenIfOpen(folder: Path): readonly Child[] {
-  try {
-    return childrenOf(folder);
-  } catch (error) {
-    if (isClosed(error)) return [];
-    throw error;
-  }
 }
 
 export const isClosed = (error: unknown): boolean =>

@@ -13,6 +13,7 @@ import { pathError } from '../user-file.js';
 import { FolderMemory } from './folder-memory.js';
 import { FolderChanged, FolderReader, type Omission } from './folder-reader.js';
 import type { Path } from './names.js';
+import { Survey } from './survey.js';
 import { IGNORE_FILE, Tally } from './tally.js';
 
 /** Nobody wants them in a container, and they change all the time. */
@@ -107,7 +108,8 @@ function readFolder(folder: string, paths: Paths, bundles: DiskBundles, notice: 
   Omit<SharedFolder, 'path'> {
   for (let attempt = 1; ; attempt++) {
     try {
-      const reader = new FolderReader(leavingOut(folder, paths.home), new Tally(folder),
+      const tally = new Tally(folder);
+      const reader = new FolderReader(new Survey(leavingOut(folder, paths.home), tally), tally,
         (path) => new FolderMemory(join(bundles.folder, 'read'), path), (digest) => bundles.holds(digest));
       const digest = reader.read(folder, stateOf(folder));
       for (const bundle of reader.bundles) {

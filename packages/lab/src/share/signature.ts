@@ -2,8 +2,9 @@
 // any file.
 
 import { createHash } from 'node:crypto';
-import { type Stats, lstatSync } from 'node:fs';
-import { type Child, type Path, childrenIfOpen, inside } from './names.js';
+import type { Stats } from 'node:fs';
+import { type Path, isClosed } from './names.js';
+import type { Entry, Survey } from './survey.js';
 
 /** What changed so shortly before it was looked at may change again without another time on it. */
 const SETTLED_MS = 50;
@@ -18,8 +19,8 @@ export const isSettled = ({ mtimeMs, ctimeMs }: Stats, nowMs = Date.now()): bool
   nowMs - Math.max(mtimeMs, ctimeMs) >= SETTLED_MS;
 
 /** `visit` names a part of the folder that has a hash of its own; undefined: look into it. */
-export function signatureOf(folder: Path, name: string, state: Stats, leavesOut: (name: string, path: Path) => boolean,
-  visit: (child: Child, name: string, path: Path, state: Stats) => string | undefined): Signature {
+export function signatureOf(folder: Path, name: string, state: Stats, survey: Survey,
+  visit: (entry: Entry) => string | undefined): Signature {
   const hash = createHash('sha256');
   const nowMs = Date.now();
   let settled = true;
@@ -28,20 +29,16 @@ export function signatureOf(folder: Path, name: string, state: Stats, leavesOut:
     settled &&= isSettled(found, nowMs);
     let text = `${dev} ${ino} ${mode} ${size} ${mtimeMs} ${ctimeMs}\n`;
     if (found.isDirectory()) {
-      for (const child of childrenIfOpen(path)) {
-        const inner = prefix === '' ? child.name : `${prefix}/${child.name}`;
-        const place = inside(path, child.path);
-        if (leavesOut(inner, place)) continue;
-        const next = lstatSync(place, { throwIfNoEntry: false });
-        if (next === undefined) continue;
-        text += `${child.name}\n`;
-        const own = visit(child, inner, place, next);
+      for (const entry of entriesIfOpen(survey, path, prefix)) {
+        const next = entry.state;
+        text += `${entry.base}\n`;
+        const own = visit(entry);
         if (own !== undefined) {
           text += `${own}\n`;
         } else if (next.isDirectory()) {
           hash.update(text);
           text = '';
-          walk(place, inner, next);
+          walk(entry.path, entry.name, next);
         } else {
           settled &&= isSettled(next, nowMs);
           text += `${next.ino} ${next.mode} ${next.size} ${next.mtimeMs} ${next.ctimeMs}\n`;
@@ -52,4 +49,13 @@ export function signatureOf(folder: Path, name: string, state: Stats, leavesOut:
   };
   walk(folder, name, state);
   return { hash: hash.digest('hex'), isSettled: settled };
+}
+
+function entriesIfOpen(survey: Survey, folder: Path, name: string): readonly Entry[] {
+  try {
+    return survey.entriesOf(folder, name);
+  } catch (error) {
+    if (isClosed(error)) return [];
+    throw error;
+  }
 }

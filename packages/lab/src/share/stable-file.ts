@@ -12,10 +12,11 @@ export interface StableFile {
   readonly bytes: Buffer;
 }
 
-export function readStable(path: Path): StableFile {
+/** `expected`: its state at an earlier look. */
+export function readStable(path: Path, expected: Stats): StableFile {
   const file = openSync(path, 'r');
   try {
-    let state = fstatSync(file);
+    let state = expected;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const bytes = Buffer.allocUnsafeSlow(state.size);
       let done = 0;

@@ -1,0 +1,39 @@
+// The entries of the folders below a shared one. Each folder is listed once, for its signature and for its bundle.
+
+import { type Stats, lstatSync } from 'node:fs';
+import { type Path, childrenOf, inside } from './names.js';
+import type { Tally } from './tally.js';
+
+export interface Entry {
+  /** Within its folder. */
+  readonly base: string;
+  /** Below the shared folder. */
+  readonly name: string;
+  readonly path: Path;
+  readonly state: Stats;
+}
+
+export class Survey {
+  private readonly folders = new Map<string, readonly Entry[]>();
+
+  /** `leavesOut`: by the path below the shared folder. */
+  constructor(private readonly leavesOut: (name: string, path: Path) => boolean, private readonly tally: Tally) {}
+
+  /** Throws for a folder that may not be read. */
+  entriesOf(folder: Path, folderName: string): readonly Entry[] {
+    const known = this.folders.get(folderName);
+    if (known !== undefined) return known;
+    const entries: Entry[] = [];
+    for (const child of childrenOf(folder)) {
+      const name = folderName === '' ? child.name : `${folderName}/${child.name}`;
+      const path = inside(folder, child.path);
+      // It may have gone since its folder was listed.
+      const state = this.leavesOut(name, path) ? undefined : lstatSync(path, { throwIfNoEntry: false });
+      if (state === undefined) continue;
+      this.tally.entry(name);
+      entries.push({ base: child.name, name, path, state });
+    }
+    this.folders.set(folderName, entries);
+    return entries;
+  }
+}
