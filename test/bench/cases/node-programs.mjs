@@ -2,12 +2,15 @@
 // simulator's own programs and of real Node.js, time in which services have nothing to do, and a database.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { once } from 'node:events';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { pathsOf, shareNamed } from '../../../packages/lab/dist/index.js';
 import { startLab } from '../../../packages/library/dist/index.js';
+import { installPackages } from '../../node-packages/install.mjs';
 import { measureAsync } from '../measure.mjs';
 
 const PROGRAMS = fileURLToPath(new URL('../programs', import.meta.url));
@@ -18,6 +21,8 @@ const WORKS = {
   'plain server': ({ quick }) => starts('server.cjs', quick ? 5 : 40),
   'express': ({ quick }) => starts('express.cjs', quick ? 3 : 20),
   'a request': ({ quick }) => requests(quick ? 200 : 2_000),
+  'a request of 20,000': ({ quick }) => requests(quick ? 400 : 20_000),
+  'shared packages': shared,
   '100 idle servers': ({ quick }) => idle('server.cjs', quick ? 10 : 100, 3600),
   '100 idle services': ({ quick }) => idle('service.cjs', quick ? 10 : 100, 60),
   'PostgreSQL': ({ quick }) => database(quick ? 20 : 500),
@@ -30,6 +35,9 @@ export const notes = {
   'a request': 'one after the other. nodeUs: node asks node; realUs: the same programs in real Node.js over '
     + 'loopback; loadNginxUs: the built-in load asks the built-in nginx, with a connection each; loadNodeUs: '
     + 'load asks node',
+  'a request of 20,000': 'the same in a longer life, in which V8 optimises the code of each program',
+  'shared packages': 'the node_modules of test/node-packages, 220 MB in 36,000 entries: read for the first time, and '
+    + 'found unchanged',
   '100 idle servers': 'an hour in which nobody asks them anything',
   '100 idle services': 'a minute. Each asks its neighbour every 10 s over a connection that stays, beats every '
     + '5 s, and looks after a pool every second',
@@ -98,6 +106,17 @@ async function overLoopback(usEach) {
   const us = await usEach((times) => require(join(PROGRAMS, 'client.cjs'))('127.0.0.1', server.address().port, times));
   server.close();
   return us;
+}
+
+async function shared() {
+  const folder = installPackages(true);
+  const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
+  const share = () => shareNamed({ paths: pathsOf(home, { NETREEL_HOME: home }), notice: () => undefined }, [folder]);
+  try {
+    return { firstMs: await cpuMs(share), againMs: await cpuMs(share) };
+  } finally {
+    rmSync(home, { recursive: true });
+  }
 }
 
 async function idle(file, count, seconds) {

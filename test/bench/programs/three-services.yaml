@@ -17,4 +17,5 @@ explore:
   kinds: [partition, loss, delay]
   faults: [1, 2]
   operations: []
+  between: [19s, 29s]            # while the requests pass
   lasting: [1s, 5s]
