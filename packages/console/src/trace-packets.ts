@@ -22,13 +22,17 @@ export function* tracePackets(plan: ReplayPlan, from: number, to = Infinity): Ge
   const names = plan.lab.nodes.map(({ name }) => name);
   const observer = new TracingObserver(namesOf(plan.lab, reexecution), (node) => names[node]!);
   const teller = new PacketTeller(names, observer.traces);
-  reexecution.runUntil(from);
-  reexecution.watch(observer, from);
-  for (let until = from + STRETCH_NS, count = 0; count < PACKETS_MAX; until += STRETCH_NS) {
-    const knownUntil = reexecution.runUntil(until) ? until - LONGEST_WAY_NS : Infinity;
-    const packets = teller.takeUntil(knownUntil);
-    yield { packets, knownUntil };
-    if (knownUntil >= to) return;
-    count += packets.length;
+  try {
+    reexecution.runUntil(from);
+    reexecution.watch(observer, from);
+    for (let until = from + STRETCH_NS, count = 0; count < PACKETS_MAX; until += STRETCH_NS) {
+      const knownUntil = reexecution.runUntil(until) ? until - LONGEST_WAY_NS : Infinity;
+      const packets = teller.takeUntil(knownUntil);
+      yield { packets, knownUntil };
+      if (knownUntil >= to) return;
+      count += packets.length;
+    }
+  } finally {
+    reexecution.maker.close();
   }
 }

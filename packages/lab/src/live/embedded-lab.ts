@@ -176,6 +176,7 @@ export class EmbeddedLab implements LiveLab {
 
   async close(): Promise<Closed> {
     for (const desk of this.desks.values()) desk.lose();
+    this.maker.close();
     await this.recorder.flush();
     await this.recorder.close();
     const { until, recordCount, frameCount } = this.world;

@@ -61,13 +61,14 @@ export async function verifyRun(journal: Journal, run: string,
   const { commits, records, differences } = verifier;
   const history = historyHash(verifier.chains);
   const [first] = differences.sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
-  if (first === undefined) return { commits, records, history, difference: undefined };
-  let program = verifier.differingProgram();
-  while (program === undefined && next.done !== true && next.value[0]!.commit.from < first.at + LOOKED_AHEAD_NS) {
+  let program = first && verifier.differingProgram();
+  while (first !== undefined && program === undefined && next.done !== true
+    && next.value[0]!.commit.from < first.at + LOOKED_AHEAD_NS) {
     program = verifier.differingProgram(next.value);
     next = await windows.next();
   }
-  return { commits, records, history, difference: program === undefined ? first : { ...first, program } };
+  verifier.maker.close();
+  return { commits, records, history, difference: first && program ? { ...first, program } : first };
 }
 
 /** Programs tell of themselves now and then: so long behind a difference one is looked for that explains it. */
@@ -88,14 +89,14 @@ class Verifier {
   private window: RecordedWindow = [];
   private isExplaining = false;
   private readonly cutOffs = new CutOffs();
+  readonly maker = new NodeMaker({ nodejs: nodejsRepeating(this.cutOffs) });
   private readonly programs = new ProgramComparison();
 
   constructor(lab: LabSpec, private readonly isCutOff: (node: number, commit: number) => boolean) {
-    const maker = new NodeMaker({ nodejs: nodejsRepeating(this.cutOffs) });
     this.names = lab.nodes.map(({ name }) => name);
     this.chains = new Map(this.names.map((name) => [name, genesisHash(name)]));
     // On the slow path: every verification also checks the flow cache.
-    this.world = new World({ ...lab, flowCache: 'off' }, { become: (machine) => maker.become(machine),
+    this.world = new World({ ...lab, flowCache: 'off' }, { become: (machine) => this.maker.become(machine),
       sink: (commit, node) => this.compare(commit, node) });
   }
 
