@@ -160,6 +160,10 @@ test('a start script reads the size of the memory from getconf', () => {
     .toMatch(/^4096\n/);
 });
 
+test('a shell runs a script that names no interpreter', () => {
+  expect(start().run('docker run busybox sh -c "echo \'echo ran\' > s; chmod +x s; ./s; exec ./s"')).toBe('ran\nran\n');
+});
+
 test('a task that another service of a compose project waits for exits', () => {
   const { run } = start({ any: true, described: {} });
   const label = '-l com.docker.compose.project=p -l com.docker.compose.';

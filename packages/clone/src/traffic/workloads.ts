@@ -47,7 +47,10 @@ export class Workloads {
     const rate = perMinute < 60 ? `${Math.ceil(perMinute)}/m`
       : `${Math.min(PER_SECOND_MAX, Math.round(perMinute / 60))}/s`;
     const taskHost = client.tasks?.map(({ host }) => host).sort()[0];
-    if (taskHost !== undefined) this.steps.push({ [taskHost]: findTask(client.name), save: 'task' });
+    if (taskHost !== undefined) {
+      // After a fault of a search the task may be on its way back.
+      this.steps.push({ [taskHost]: findTask(client.name), expect: { stdout: '/./' }, within: '2m', save: 'task' });
+    }
     const from = taskHost === undefined ? labelOf(client) : `${taskHost}/\${task}`;
     this.steps.push({ workload: { name, from, to, rate, for: '1m' } });
     this.descriptions.set(name, `${labelOf(client)} to ${to} at ${rate}${

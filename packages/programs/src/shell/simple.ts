@@ -8,6 +8,7 @@ import { assignArray } from './assignment.js';
 import { bashBuiltins, builtins } from './builtins.js';
 import type { Shell } from './execute.js';
 import { parseCommands } from './parse.js';
+import { withInterpreter } from './plain-script.js';
 import { type OpenedFiles, redirected, statusAfter } from './redirect.js';
 import type { Streams } from './state.js';
 import type { Command, SimpleCommand } from './syntax.js';
@@ -96,7 +97,7 @@ export class SimpleCommands {
     const name = argv[0]!;
     const body = state.functions.get(name);
     if (body !== undefined) return yield* this.callFunction(body, argv, assigned, streams);
-    if (name === 'exec') return yield* this.become(argv.slice(1), assigned, streams);
+    if (name === 'exec') return yield* this.become(withInterpreter(this.shell.sys, argv.slice(1)), assigned, streams);
     if (name === 'command' || name === 'type') return yield* this.lookUpCommand(argv, assigned, streams);
     const builtin = builtins.get(name) ?? (state.isBash ? bashBuiltins.get(name) : undefined);
     if (builtin !== undefined) {
@@ -108,11 +109,12 @@ export class SimpleCommands {
       for (const [each, value] of before) state.replace(each, value);
       return status;
     }
-    if (!state.finds(this.shell.sys, name, assigned)) {
+    const called = withInterpreter(this.shell.sys, argv);
+    if (!state.finds(this.shell.sys, called[0]!, assigned)) {
       return this.shell.complain(streams, `${name}: not found`, NOT_FOUND);
     }
-    if (tail && state.traps.size === 0 && state.jobs.length === 0) return yield* this.become(argv, assigned, streams);
-    return yield* this.runProgram(argv, assigned, streams);
+    if (tail && state.traps.size === 0 && state.jobs.length === 0) return yield* this.become(called, assigned, streams);
+    return yield* this.runProgram(called, assigned, streams);
   }
 
   private *runProgram(argv: readonly string[], assigned: ReadonlyMap<string, string>,
