@@ -32,7 +32,7 @@ describe.each(['host1', 'overlay', 'router'])('%s', (node) => {
     const step = Math.max(1, Math.floor(count / 12));
     const points = Array.from({ length: Math.ceil(count / step) }, (_, place) => ({ commit: 1 + place * step, where }));
     expect(await liveWith(ROUGH, node, points))
-      .toMatchObject({ ending: 'done', history, commits, crashes: points.length });
+      .toMatchObject({ ending: 'done', history, commits, crashes: points.length, restarts: 0 });
   });
 });
 
@@ -41,6 +41,6 @@ it('a node that crashes again and again, on a bus that loses messages, gets ther
   const points = Array.from({ length: 40 }, (_, place): CrashPoint =>
     ({ commit: 3 + place * 4, where: place % 2 === 0 ? 'before' : 'after' }));
   const lived = await liveWith(TOUR, 'host1', points, true);
-  expect(lived).toMatchObject({ ending: 'done', history: expected.history, commits: expected.commits });
+  expect(lived).toMatchObject({ ending: 'done', history: expected.history, commits: expected.commits, restarts: 0 });
   expect(lived.crashes).toBeGreaterThan(20);
 });

@@ -4,7 +4,7 @@
 import { readScenarioFile } from '@netreel/scenario';
 import { NodeMaker } from '@netreel/host';
 import { type Codec, controlCodec, historyCodec, historyHash } from '@netreel/protocol';
-import { type Bus, Conductor, type Journal, type RunManifest, runNodes } from '@netreel/runtime';
+import { type Bus, Conductor, type Journal, NodeSilent, type RunManifest, runNodes } from '@netreel/runtime';
 import type { Json } from '@netreel/sim';
 import { ScenarioOperator } from '@netreel/world';
 
@@ -22,6 +22,8 @@ export interface InProcess {
   readonly repeats: number;
   /** How often a node crashed and came back. */
   readonly crashes: number;
+  /** How often the run was re-executed from its inputs. */
+  readonly restarts: number;
 }
 
 export interface Surroundings {
@@ -34,6 +36,8 @@ export interface Surroundings {
   readonly journalOf?: (node: string, life: number) => Journal;
   /** Whether a node that rejects was meant to, and comes back. */
   readonly revives?: (error: unknown) => boolean;
+  /** Whether the conductor crashes with each node, and a new one takes over. */
+  readonly crashesConductor?: boolean;
 }
 
 /** Runs a scenario to its end. */
@@ -59,18 +63,23 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
       } catch (error) {
         if (!revives(error)) throw error;
         crashes++;
+        if (surroundings.crashesConductor === true) conductor.abandon();
       }
     }
   };
-  const conductor = new Conductor({ run, lab, bus: busOf('conductor'), codec: controlCodec, repeatMs: 5 });
-  const operator = new ScenarioOperator(scenario);
-  const gathered = conductor.takeUp(operator, journal);
+  let conductor!: Conductor;
+  let restarts = 0;
+  const conduct = async (epoch: number): Promise<string> => {
+    conductor = new Conductor({ run, lab, bus: busOf('conductor'), codec: controlCodec, repeatMs: 5, epoch });
+    try {
+      return (await conductor.runToEnd(() => new ScenarioOperator(scenario), journal, () => { restarts++; })).ending;
+    } catch (error) {
+      if (!(error instanceof NodeSilent)) throw error;
+      return conduct(epoch + 1);
+    }
+  };
+  const conducted = conduct(1);
   const lives = (surroundings.groups ?? lab.nodes.map(({ name }) => [name])).map(live);
-  const conducted = gathered.then(async () => {
-    const ending = await conductor.conduct(operator);
-    await conductor.settle();
-    return ending;
-  });
   const ending = await Promise.race([conducted, Promise.all(lives).then(() => 'nodes ended first')]);
   // A lost farewell is said again until everybody has heard it.
   const farewell = setInterval(() => { void conductor.stop('the run is over'); }, 20);
@@ -85,5 +94,6 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
     commits.push(last.number);
   }
   const { windows, grants, records, repeats } = conductor;
-  return { history: historyHash(chains), commits, ending, windows, grants, records, repairs, repeats, crashes };
+  return { history: historyHash(chains), commits, ending, windows, grants, records, repairs, repeats, crashes,
+    restarts };
 }

@@ -36,7 +36,7 @@ describe('a bus in memory', () => {
     'that loses, repeats and delays: %s is the same, and repairs were needed', async (_name, file) => {
       const { history, commits } = await golden(file);
       const { lived, buses } = await live(file, LOSSES);
-      expect(lived).toMatchObject({ ending: 'done', history, commits });
+      expect(lived).toMatchObject({ ending: 'done', history, commits, restarts: 0 });
       expect(lived.repairs).toBeGreaterThan(0);
       expect(lived.repeats).toBeGreaterThan(0);
       for (const kind of ['dropped', 'duplicated', 'delayed'] as const) {
@@ -59,7 +59,7 @@ describeWithServers('NATS', () => {
     }
     const lived = await runInProcess(TOUR, 'lossy', { journal: memoryJournal(), busOf: (participant) =>
       buses.get(participant)! });
-    expect(lived).toMatchObject({ ending: 'done', history, commits });
+    expect(lived).toMatchObject({ ending: 'done', history, commits, restarts: 0 });
     expect(lived.repairs).toBeGreaterThan(0);
     for (const bus of buses.values()) await bus.close();
   });

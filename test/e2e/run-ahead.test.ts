@@ -30,7 +30,7 @@ async function run(points: readonly CrashPoint[]): Promise<InProcess> {
   const result = await runInProcess(file, 'alone', { journal, busOf: () => bus,
     journalOf: (node) => (node === 'host1' ? crashing : journal), revives: (error) => error instanceof Crash });
   const { history, commits, records } = await golden(file);
-  expect(result).toMatchObject({ ending: 'done', history, commits, records });
+  expect(result).toMatchObject({ ending: 'done', history, commits, records, restarts: 0 });
   return result;
 }
 

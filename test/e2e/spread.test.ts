@@ -28,7 +28,7 @@ describe.each(CASES)('%s', (_name, file, real) => {
     const bus = memoryBus();
     const { history, commits } = await golden(file);
     expect(await runInProcess(file, 'spread', { journal: memoryJournal(), busOf: () => bus, groups }))
-      .toMatchObject({ ending: 'done', history, commits });
+      .toMatchObject({ ending: 'done', history, commits, restarts: 0 });
   });
 });
 

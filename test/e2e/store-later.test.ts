@@ -84,7 +84,17 @@ it('a node that dies with windows that it has not stored executes them again', a
   const crashing = crashingJournal(journal, points);
   expect(await runInProcess(file, 'busy', { journal, busOf: () => bus, revives: (error) => error instanceof Crash,
     journalOf: (node) => (node === 'host1' ? crashing : journal) }))
-    .toMatchObject({ history, commits, records, crashes: points.length });
+    .toMatchObject({ history, commits, records, crashes: points.length, restarts: 0 });
+});
+
+it('a run is re-executed from its inputs if the conductor dies with that node', async () => {
+  const [bus, journal] = [memoryBus(), memoryJournal()];
+  const { history, commits } = expected;
+  // host2 then has windows that host1 lacks.
+  const crashing = crashingJournal(journal, [{ commit: Math.floor(commits[0]! / 2), where: 'before' }]);
+  expect(await runInProcess(file, 'busy', { journal, busOf: () => bus, revives: (error) => error instanceof Crash,
+    journalOf: (node) => (node === 'host1' ? crashing : journal), crashesConductor: true }))
+    .toMatchObject({ history, commits, crashes: 1, restarts: 1 });
 });
 
 it('verify accepts an unfinished run in which one node lacks its last windows', async () => {

@@ -14,7 +14,9 @@ export interface RedisLink {
 }
 
 const CLOSE_MS = 5_000;
-const FULL_RETRY_MS = 1_000;
+const RETRY_MS = 1_000;
+/** The client of a Cluster gives up on a command after a few seconds; that of one server never does. */
+const FAILOVER = /CLUSTERDOWN|Too many Cluster redirections/;
 const REFUSAL = /NOPERM|WRONGPASS|NOAUTH|OOM |MISCONF|WRONGTYPE|ACL |unknown command|Redis version|user executing/;
 
 export async function openLink(url: string): Promise<RedisLink> {
@@ -43,14 +45,14 @@ export function refusalOf({ shown }: RedisLink, { message }: Error): UserError |
 export const shortageOf = ({ message }: Error): 'memory' | 'disk space' | undefined =>
   (/\bOOM /.test(message) ? 'memory' : message.includes('MISCONF') ? 'disk space' : undefined);
 
-/** Repeats `write` while Redis is full. `signal` ends the wait with its reason. */
-export async function whenThereIsRoom(write: () => Promise<void>, signal: AbortSignal): Promise<void> {
+/** Repeats `write` while Redis is full or its Cluster fails over. `signal` ends the wait with its reason. */
+export async function untilAccepted(write: () => Promise<void>, signal: AbortSignal): Promise<void> {
   for (;;) {
     try {
       return await write();
     } catch (error) {
-      if (shortageOf(error as Error) === undefined) throw error;
+      if (shortageOf(error as Error) === undefined && !FAILOVER.test((error as Error).message)) throw error;
     }
-    await abortable(sleep(FULL_RETRY_MS), signal);
+    await abortable(sleep(RETRY_MS), signal);
   }
 }

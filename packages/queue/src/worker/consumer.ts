@@ -5,7 +5,7 @@ import { EXIT, UserError } from '@netreel/scenario';
 import { type Job, WaitingError, Worker } from 'bullmq';
 import { abortable } from '../abortable.js';
 import { KEYS, QUEUE_PREFIX } from '../redis/keys.js';
-import { bestEffort, whenThereIsRoom } from '../redis/link.js';
+import { bestEffort, untilAccepted } from '../redis/link.js';
 import { type Reply, sendReply } from '../redis/replies.js';
 import type { JobData, Progress } from '../task.js';
 import type { WorkerParts } from './settings.js';
@@ -62,7 +62,7 @@ export class Consumer {
     const control = new AbortController();
     const { signal } = control;
     const send = (message: Reply): Promise<void> => sendReply(redis, submission, job.id!, message);
-    const reply = (message: Reply): Promise<void> => whenThereIsRoom(() => send(message), signal);
+    const reply = (message: Reply): Promise<void> => untilAccepted(() => send(message), signal);
     const progress = (message: Progress): void => { send(message).catch(() => undefined); };
     let isCancellable = true;
     const checkLease = (): Promise<void> => redis.exists(KEYS.lease(submission))

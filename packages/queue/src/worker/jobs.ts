@@ -7,7 +7,7 @@ import { abortable } from '../abortable.js';
 import type { ProcessPool } from '../process/process-pool.js';
 import { putBlob } from '../redis/blobs.js';
 import { KEYS } from '../redis/keys.js';
-import { whenThereIsRoom } from '../redis/link.js';
+import { untilAccepted } from '../redis/link.js';
 import type { Results, RunTask, Task } from '../task.js';
 import type { Attempt } from './consumer.js';
 import type { WorkerParts } from './settings.js';
@@ -33,7 +33,7 @@ export function handleJob(parts: WorkerParts, pool: ProcessPool, attempt: Attemp
     log.info({ run, verdict, history }, 'run finished');
     const isStored = await abortable(storeRun(parts, attempt, packed!), signal);
     if (attempt.fetch) {
-      await whenThereIsRoom(() => sendHistory(parts, run, join(paths.runs, `${run}.reel`)), signal)
+      await untilAccepted(() => sendHistory(parts, run, join(paths.runs, `${run}.reel`)), signal)
         .catch(({ message }: Error) => progress({ type: 'notice', text: message }));
       signal.throwIfAborted();
     }

@@ -55,6 +55,27 @@ export class Conductor {
     return this.orders.repeats;
   }
 
+  /**
+   * Conducts a run from wherever its nodes are until all of it is stored. If windows are lost for good, it tells
+   * `onRestart` and begins at 0 with a new operator.
+   */
+  async runToEnd<O extends Operator>(newOperator: () => O, journal: Journal, onRestart: (reason: string) => void):
+    Promise<{ readonly operator: O; readonly ending: Ending }> {
+    for (let anew = false; ; anew = true) {
+      const operator = newOperator();
+      try {
+        if (anew) await this.beginAnew();
+        else if (!await this.takeUp(operator, journal)) throw new TailLost('the journal lost earlier inputs');
+        const ending = await this.conduct(operator);
+        await this.settle();
+        return { operator, ending };
+      } catch (error) {
+        if (!(error instanceof TailLost)) throw error;
+        onRestart(error.message);
+      }
+    }
+  }
+
   /** Waits until every node is there; how far each one is, by its index. */
   async gather(): Promise<readonly Located[]> {
     await this.orders.listen();

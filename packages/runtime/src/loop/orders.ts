@@ -105,6 +105,7 @@ export class Orders {
 
   /** Whoever waits for a node waits no longer: what was ordered last may be lived by some and not by others. */
   abandon(): void {
+    this.subscription?.unsubscribe();
     this.fail(new NodeSilent('the wait for an answer was abandoned'));
   }
 

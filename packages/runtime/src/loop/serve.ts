@@ -16,7 +16,6 @@ import type { NodeFactory } from './node-runner.js';
 import { waitsMessage } from './seat.js';
 import { SERVICE_EXIT, type ServiceContext, runService } from './service.js';
 import { type ServiceConfig, WrongSetting } from './service-config.js';
-import { TailLost } from './trouble.js';
 import type { WaitListener } from './waits.js';
 
 /** Executes the configured nodes until the run is over. `clientsOf` serves a node's clients in a live lab. */
@@ -67,22 +66,13 @@ export function serveConductor<O extends Operator>(load: () => ServiceConfig, jo
     const conductor: Conductor = new Conductor({ run, lab: manifest.lab as unknown as LabSpec, bus, codec: controlCodec,
       epoch, patienceMs, onWait: (wait) => waits.set('nodes', wait),
       onWindow: (until) => Object.assign(progress, { until, windows: conductor.windows, grants: conductor.grants }) });
-    for (let anew = false; ; anew = true) {
-      const operator = job.operator(manifest);
-      try {
-        if (anew) await conductor.beginAnew();
-        else if (!await conductor.takeUp(operator, journal)) throw new TailLost('the store lost orders of the past');
-        const ending = await conductor.conduct(operator);
-        await conductor.settle();
-        const summary = await job.conclude(context, operator, ending, conductor);
-        await conductor.stop('the run is over');
-        return summary === undefined ? SERVICE_EXIT.ended : job.report(summary);
-      } catch (error) {
-        if (!(error instanceof TailLost)) throw error;
-        log.warn(`${error.message}; the run is re-executed from its inputs`);
-        job.onRestart(error.message);
-      }
-    }
+    const { operator, ending } = await conductor.runToEnd(() => job.operator(manifest), journal, (reason) => {
+      log.warn(`${reason}; the run is re-executed from its inputs`);
+      job.onRestart(reason);
+    });
+    const summary = await job.conclude(context, operator, ending, conductor);
+    await conductor.stop('the run is over');
+    return summary === undefined ? SERVICE_EXIT.ended : job.report(summary);
   };
   return runService({ name: 'conductor', errorStatus: SERVICE_EXIT.crashed, work, onWait: job.onWait,
     finished: (summary) => job.report(summary) }, load);
