@@ -26,8 +26,7 @@ export async function startS3(folder: string): Promise<{ readonly endpoint: stri
     [`-${part}.port=${ports[2 * index]}`, `-${part}.port.grpc=${ports[2 * index + 1]}`]);
   const server = spawn('weed', [`-logdir=${folder}`, 'server', `-dir=${folder}`, '-ip=127.0.0.1', '-ip.bind=127.0.0.1',
     '-s3', `-s3.config=${config}`, ...flags, '-master.volumeSizeLimitMB=64', '-volume.max=30',
-    `-filer.localSocket=${folder}/f`, `-s3.localSocket=${folder}/s`, '-s3.port.iceberg=0', '-master.telemetry=false',
-    '-master.electionTimeout=1s'],
+    `-filer.localSocket=${folder}/f`, `-s3.localSocket=${folder}/s`, '-s3.port.iceberg=0', '-master.telemetry=false'],
   { cwd: folder, stdio: 'ignore' });
   const ended = once(server, 'exit');
   const endpoint = `http://127.0.0.1:${ports[0]}`;
