@@ -5,7 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { appendFileSync, mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-import { crc32 } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, constants, crc32 } from 'node:zlib';
 import { genesisHash, type ChainHash } from '@netreel/protocol/chain';
 import type { SimTime } from '@netreel/sim';
 
@@ -32,6 +32,10 @@ export interface Waymark {
 
 const LIST = 'waymarks.jsonl';
 const SUM_BYTES = 4;
+/** Every mark repeats the containers' logs, which compress well. */
+const COMPRESSED_FROM_BYTES = 256 * 1024;
+/** The first byte of a compressed value; that of a serialized one is 0xff. */
+const COMPRESSED = 0;
 
 /** Where every run begins. */
 export function startingMark(names: readonly string[]): Waymark {
@@ -70,7 +74,8 @@ export class Waymarks {
     try {
       const bytes = readFileSync(join(this.folder, file));
       const body = bytes.subarray(SUM_BYTES);
-      return bytes.readUInt32LE(0) === crc32(body) ? deserialize(body) : undefined;
+      if (bytes.readUInt32LE(0) !== crc32(body)) return undefined;
+      return deserialize(body[0] === COMPRESSED ? brotliDecompressSync(body.subarray(1)) : body);
     } catch {
       return undefined;
     }
@@ -78,7 +83,9 @@ export class Waymarks {
 
   /** Stores a value beside the marks, atomically. */
   write(file: string, value: unknown): void {
-    const body = serialize(value);
+    const plain = serialize(value);
+    const body = plain.length < COMPRESSED_FROM_BYTES ? plain : Buffer.concat([Uint8Array.of(COMPRESSED),
+      brotliCompressSync(plain, { params: { [constants.BROTLI_PARAM_QUALITY]: 1 } })]);
     const sum = Buffer.alloc(SUM_BYTES);
     sum.writeUInt32LE(crc32(body));
     const temporary = join(this.folder, randomUUID());
