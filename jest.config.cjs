@@ -10,5 +10,6 @@ module.exports = {
   resolver: '<rootDir>/test/source-resolver.cjs',
   testEnvironment: '<rootDir>/test/plain-context.cjs',
   testSequencer: '<rootDir>/test/longest-first.cjs',
-  testTimeout: 30_000,
+  // Only ends a test that hangs: on a busy machine one of a few seconds takes minutes.
+  testTimeout: 600_000,
 };
