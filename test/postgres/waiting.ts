@@ -25,6 +25,7 @@ async function main(): Promise<void> {
   await first.query('begin');
   answers.waitsForItself = await timed(pool.query('select 1 as n'));
   await first.query('rollback');
+  for (const each of [first, pool]) await each.query('select pg_try_advisory_lock(1)');
   first.release();
 
   const silent = new Client(config);

@@ -7,6 +7,7 @@ import { messagesIn } from '../wire/read.js';
 import { simpleQuery } from '../wire/write.js';
 import { notify } from './channels.js';
 import { cancellation, type Client } from './client.js';
+import type { Log } from './log.js';
 import { CHANGED_SETTINGS, resetting, settingsFrom } from './settings.js';
 import type { Waiting } from './waiting.js';
 
@@ -15,6 +16,7 @@ export interface BackendPorts {
   /** Writes what has changed to the data directory. */
   readonly save: () => void;
   readonly waiting: Waiting;
+  readonly log: Log;
   /** PostgreSQL's first user. */
   readonly superuser: string;
   /** Called when a transaction may have changed roles or the list of databases. */
@@ -35,6 +37,7 @@ export class Backend {
   private isAsleep = false;
   private isTurning = false;
   private due: string | undefined;
+  private hasWarnedOfLocks = false;
 
   constructor(private readonly ports: BackendPorts) {}
 
@@ -115,6 +118,7 @@ export class Backend {
     if (client.settings !== this.settings) this.query(resetting(this.ports.superuser) + client.settings);
     this.settings = client.settings;
     const { messages, needsUnnamed, setsUnnamed, extending } = client.nextOrder();
+    if (client.notes.takesSessionLocks && !this.hasWarnedOfLocks) this.warnOfSharedLocks(client);
     engine.extensions.prepareFor(extending);
     if (needsUnnamed !== undefined && this.unnamedOf !== client) engine.run(needsUnnamed);
     if (needsUnnamed !== undefined || setsUnnamed) this.unnamedOf = client;
@@ -133,6 +137,15 @@ export class Backend {
       this.answered(client, isCancelled ? this.cancelled(answer) : answer);
       this.turn();
     });
+  }
+
+  /** Without a warning, two leaders that hold one lock would look like a bug of the application. */
+  private warnOfSharedLocks(client: Client): void {
+    const other = [...this.clients].find((each) => each !== client && !each.isGone && each.notes.takesSessionLocks);
+    if (other === undefined) return;
+    this.hasWarnedOfLocks = true;
+    this.ports.log(client.pid, 'WARNING', `${client.name} and ${other.name} both take session-level advisory locks. `
+      + 'In a simulated container all connections share one session, so these locks do not exclude each other.');
   }
 
   private answered(client: Client, answer: Buffer): void {

@@ -41,7 +41,7 @@ export class Database {
 
   private constructor(readonly name: string, private readonly engine: Engine, private readonly file: DataFile,
     { superuser, log, changedShared }: DatabaseOptions) {
-    this.backend = new Backend({ engine, superuser, save: file.save, waiting: new Waiting(WAITING, log),
+    this.backend = new Backend({ engine, superuser, log, save: file.save, waiting: new Waiting(WAITING, log),
       changedShared: () => changedShared(this), rested: () => this.keepLogShort() });
     for (const [name] of this.rows('select extname from pg_extension')) engine.extensions.add(name!);
     this.parameters = new Map(this.rows(`select name, setting from pg_settings where name in (${
