@@ -28,6 +28,7 @@ export async function verifyCommand(context: CommandContext, reference: string,
         `${wallMs < TELLING_MS ? '' : `, ${timeLeft(soFar.share, wallMs)}`}`);
     });
     line.end();
+    if (await journal.summary(run) === undefined) context.notice(`${run} is unfinished: its end was not recorded`);
     if (options.json === true) {
       context.out(`${JSON.stringify(
         { run, equal: difference === undefined, commits, records, difference: difference ?? null })}\n`);

@@ -48,10 +48,11 @@ export async function verifyRun(journal: Journal, run: string,
   const ends: number[] = [];
   for (const { name } of lab.nodes) ends.push((await journal.last(run, name)).number);
   const all = ends.reduce((sum, end) => sum + end, 0);
-  // A process that was killed may not have stored its last windows.
-  const verifier = new Verifier(lab, (node, commit) => !finished && commit > ends[node]!);
+  // An agent that was killed may not have stored its last windows. A single process lacks at most a part of its last.
+  const verifier = new Verifier(lab, (node, commit) => !finished && commit > ends[node]!
+    && (manifest.mode !== 'embedded' || next.done === true));
   const windows = recordedWindows(journal, run, lab)[Symbol.asyncIterator]();
-  let next = await windows.next();
+  let next: IteratorResult<RecordedWindow> = await windows.next();
   while (next.done !== true && verifier.differences.length === 0) {
     const window: RecordedWindow = next.value;
     next = await windows.next();
