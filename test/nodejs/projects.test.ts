@@ -11,7 +11,7 @@ const write = (path: string, text: string) =>
   lab.shell('host1', `mkdir -p /app; cat > /app/${path} <<'END'\n${text}\nEND`);
 
 it.each([
-  ['node:20-alpine', 'apk add --no-cache tini libc6-compat && corepack enable',
+  ['node:24-alpine', 'apk add --no-cache tini libc6-compat && corepack enable',
     '"/sbin/tini", "-g", "--"', '"pnpm", "serve"'],
   ['node:22-slim', 'apt-get update && apt-get install -y dumb-init && npm i -g pnpm@9',
     '"dumb-init"', '"pnpm", "run", "serve"'],
@@ -29,6 +29,18 @@ it.each([
   expect(docker('logs app').stdout).toContain('\n--port,80\n');
   expect(docker('wait app').stdout).toBe('7\n');
   docker('rm app');
+});
+
+it('runs the scripts of a pnpm workspace with dependencies first', () => {
+  lab.shell('host1', 'mkdir -p /app/packages; cd /app/packages; mkdir api docs old util');
+  write('package.json', '{ "name": "root" }');
+  write('pnpm-workspace.yaml', 'packages:\n  - "packages/*"\n  - "!packages/old"');
+  write('packages/docs/package.json', '{ "name": "docs" }');
+  for (const [name, dependencies] of [['api', { util: 'workspace:*' }], ['old', {}], ['util', {}]] as const) {
+    write(`packages/${name}/package.json`, JSON.stringify({ name, dependencies, scripts: { build: `echo ${name}` } }));
+  }
+  const pnpm = (words: string) => docker(`run --rm -v /app:/app -w /app node:20 corepack pnpm -s ${words}`).stdout;
+  expect([pnpm('-r build'), pnpm('--filter api build')]).toEqual(['util\napi\n', 'api\n']);
 });
 
 it('delivers a multicast to every member on the bridge, the sender included, and to no other container', () => {

@@ -7,6 +7,7 @@ import { absolutePath } from '../../files.js';
 import { DEFAULT_SEARCH_PATH } from '../../loader.js';
 import { executableText } from '../../loader.js';
 import { foreground } from '../system/init.js';
+import { type Package, findPackage, needsOf, workspacesOf } from './manifest.js';
 
 const VERSION = '10.8.2';
 const YARN_VERSION = '1.22.22';
@@ -17,17 +18,6 @@ const OWN_COMMANDS: ReadonlySet<string> = new Set(['start', 'stop', 'restart', '
 const WITHOUT_EFFECT: ReadonlySet<string> = new Set(['cache', 'config', 'set', 'prune', 'dedupe']);
 const ALIASES: Readonly<Record<string, string>> = { 'i': 'install', 'add': 'install', 'clean-install': 'ci',
   'run-script': 'run', 'rum': 'run', 't': 'test', 'tst': 'test', 'x': 'exec' };
-
-interface Package {
-  readonly folder: string;
-  readonly name?: string;
-  readonly version?: string;
-  readonly scripts?: Readonly<Record<string, string>>;
-  readonly dependencies?: Readonly<Record<string, string>>;
-  readonly devDependencies?: Readonly<Record<string, string>>;
-  /** Folders of further packages, or patterns that end in `/*`. */
-  readonly workspaces?: readonly string[];
-}
 
 /** Options of npm that have a value, by what they mean. */
 const VALUED: Readonly<Record<string, 'workspace' | 'prefix' | 'ignored'>> = { '-w': 'workspace',
@@ -82,16 +72,6 @@ function withoutValues(given: readonly string[]): Options {
   return found;
 }
 
-function workspacesOf(sys: Sys, { folder, workspaces = [] }: Package): Package[] {
-  return workspaces.flatMap((pattern) => {
-    const path = absolutePath(folder, pattern.replace(/\/\*$/, ''));
-    return pattern.endsWith('/*') ? (sys.files.list(path) ?? []).map((name) => `${path}/${name}`) : [path];
-  }).flatMap((path) => {
-    const text = sys.files.read(`${path}/package.json`);
-    return text === undefined ? [] : [{ ...parsed(text), folder: path }];
-  });
-}
-
 /** Options before `--` are npm's own. */
 function isOption(word: string, place: number, all: readonly string[]): boolean {
   const end = all.indexOf('--');
@@ -126,8 +106,6 @@ export function enablePnpm(sys: Sys): number {
   return refused === undefined ? 0 : refuse(sys, `${PNPM}: ${refused}`);
 }
 
-export const hasScript = (sys: Sys, name: string): boolean => findPackage(sys)?.scripts?.[name] !== undefined;
-
 function says(sys: Sys, text: string): number {
   sys.stdout(text);
   return 0;
@@ -143,22 +121,6 @@ function refuse(sys: Sys, why: string): number {
   return 1;
 }
 
-function findPackage(sys: Sys): Package | undefined {
-  for (let folder = sys.cwd; ; folder = folder.slice(0, folder.lastIndexOf('/'))) {
-    const text = sys.files.read(`${folder === '/' ? '' : folder}/package.json`);
-    if (text !== undefined) return { ...parsed(text), folder };
-    if (folder === '' || folder === '/') return undefined;
-  }
-}
-
-function parsed(text: string): Omit<Package, 'folder'> {
-  try {
-    return (JSON.parse(text) ?? {}) as Omit<Package, 'folder'>;
-  } catch {
-    return {};
-  }
-}
-
 /** The package managers themselves can be installed: they are simulated. */
 function installGlobal(sys: Sys, wanted: readonly string[]): number {
   const names = wanted.map((each) => each.replace(/(?<=.)@.*/, ''));
@@ -168,15 +130,18 @@ function installGlobal(sys: Sys, wanted: readonly string[]): number {
 }
 
 function install(sys: Sys, found: Package | undefined, wanted: readonly string[]): number {
-  const needed = { ...found?.dependencies, ...found?.devDependencies };
-  const isThere = found === undefined || sys.files.stat(`${found.folder}/node_modules`) !== undefined;
-  if (wanted.length === 0 && (isThere || Object.keys(needed).length === 0)) return says(sys, '\nup to date\n');
-  if (wanted.length === 0 && sys.files.installPackages?.(found!.folder) === true) {
-    const packages = sys.files.list(`${found!.folder}/node_modules`)!.filter((name) => !name.startsWith('.'));
-    return says(sys, `\nadded ${packages.length} packages\n`);
+  const all = found === undefined ? [] : [found, ...workspacesOf(sys, found)];
+  const folderOf = ({ folder }: Package): string => `${folder}/node_modules`;
+  const lacks = (each: Package): boolean => sys.files.stat(folderOf(each)) === undefined;
+  const added = wanted.length > 0 ? []
+    : all.filter((each) => lacks(each) && sys.files.installPackages?.(each.folder) === true);
+  // The packages of a workspace may all lie in the root's folder.
+  if (wanted.length > 0 || all.some((each) => needsOf(each).length > 0 && lacks(each) && lacks(found!))) {
+    return refuse(sys, 'nothing can be fetched in a simulated container; install on your machine, and bring '
+      + 'node_modules in with the program');
   }
-  return refuse(sys, 'nothing can be fetched in a simulated container; install on your machine, and bring node_modules '
-    + 'in with the program');
+  const names = added.flatMap((each) => sys.files.list(folderOf(each))!).filter((name) => !name.startsWith('.'));
+  return says(sys, added.length === 0 ? '\nup to date\n' : `\nadded ${names.length} packages\n`);
 }
 
 function* runScript(sys: Sys, found: Package, script: string, rest: readonly string[],

@@ -2,7 +2,8 @@
 
 import type { Operation } from '@netreel/sim';
 import type { Sys } from '../../contract.js';
-import { enablePnpm, hasScript, npm, npx } from './npm.js';
+import { findPackage } from './manifest.js';
+import { enablePnpm, npm, npx } from './npm.js';
 
 const VERSION = '9.15.9';
 const AS_NPM: ReadonlySet<string> = new Set(['install', 'i', 'add', 'run', 'start', 'test', 't', 'config', 'prune',
@@ -23,7 +24,7 @@ export function* pnpm(sys: Sys, argv: readonly string[]): Operation<number> {
     }
     const [name, value] = word.split('=', 2) as [string, string | undefined];
     if (Object.hasOwn(OPTIONS, name)) options.push(OPTIONS[name]!, value ?? words.shift() ?? '');
-    else options.push(word === '-r' || word === '--recursive' ? '--workspaces' : word);
+    else options.push(...word === '-r' || word === '--recursive' ? ['--workspaces', '--if-present'] : [word]);
   }
   const [command = 'help', ...rest] = words;
   if (OF_THE_STORE.has(command)) return 0;
@@ -33,7 +34,8 @@ export function* pnpm(sys: Sys, argv: readonly string[]): Operation<number> {
     npm(sys, ['npm', ...options, 'run', name, '--', ...more]);
   if (command === 'run' && rest.length > 0) return yield* script(rest[0]!, rest.slice(1));
   if (AS_NPM.has(command)) return yield* npm(sys, ['npm', ...options, ...words]);
-  return yield* options.length > 0 || hasScript(sys, command) ? script(command, rest) : npx(sys, ['npx', ...words]);
+  return yield* options.length > 0 || findPackage(sys)?.scripts?.[command] !== undefined ? script(command, rest)
+    : npx(sys, ['npx', ...words]);
 }
 
 export function* corepack(sys: Sys, [, command = '', ...rest]: readonly string[]): Operation<number> {
