@@ -1,6 +1,6 @@
 // Images are the engine's, programs have a room of their own: what one names the other must have.
 
-import { programText, programsOfImages } from '@netreel/engine';
+import { STAND_INS, programText, programsOfImages } from '@netreel/engine';
 import { APK, APT, catalogue, executableText, packages } from '@netreel/programs';
 
 /** Named by images or packages already; their programs come with the rooms that they need. */
@@ -27,8 +27,9 @@ test('every program that a package holds is there', () => {
 });
 
 test('every program is in some image or package', () => {
-  const held = new Set([...programsOfImages(), ...[...Object.values(APT), ...Object.values(APK)]
-    .flatMap(({ programs }) => Object.values(programs))].map((name) => name.slice(name.indexOf('/') + 1)));
-  const own = new Set(['docker-entrypoint.sh', '/docker-entrypoint.sh']);
+  const held = new Set([...programsOfImages(), ...[...Object.values(APT), ...Object.values(APK), ...STAND_INS]
+    .flatMap(({ programs = {} }) => Object.values(programs))].map((name) => name.slice(name.indexOf('/') + 1)));
+  // corepack installs pnpm.
+  const own = new Set(['docker-entrypoint.sh', '/docker-entrypoint.sh', 'pnpm']);
   expect([...catalogue.keys()].filter((name) => !held.has(name) && !own.has(name))).toEqual([]);
 });
