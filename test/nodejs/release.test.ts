@@ -3,25 +3,25 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { startLab } from '@netreel/library';
 import { runJob } from '../../packages/explore/src/job.js';
 
-jest.setTimeout(180_000);
-
 setFlagsFromString('--expose-gc');
 const gc = runInNewContext('gc') as () => void;
 setFlagsFromString('--no-expose-gc');
 
-/** Each Node.js program has a context of its own. */
-async function contexts(): Promise<number> {
-  for (let round = 0; round < 2; round++) {
-    await nextTurn();
+/** Each Node.js program has a context of its own. Timers and V8's compiler hold on to one for a moment, so this waits
+ * until there are at most `wanted`. */
+async function contexts(wanted = Infinity): Promise<number> {
+  for (let round = 0; ; round++) {
+    await sleep(100);
     gc();
+    const count = getHeapStatistics().number_of_native_contexts;
+    if (count <= wanted || round === 50) return count;
   }
-  return getHeapStatistics().number_of_native_contexts;
 }
 
 async function lab(ending: string): Promise<void> {
@@ -38,7 +38,7 @@ it.each(['true', 'docker kill app'])('frees programs with open parsers, ports an
   await lab(ending);
   const before = await contexts();
   for (let round = 0; round < 4; round++) await lab(ending);
-  expect(await contexts()).toBeLessThan(before + 2);
+  expect(await contexts(before + 1)).toBeLessThanOrEqual(before + 1);
 });
 
 const trial = (line: string): void => {
@@ -54,7 +54,7 @@ it('frees the Node.js programs of a search\'s trials', async () => {
   trial(server);
   const before = await contexts();
   for (let round = 0; round < 4; round++) trial(server);
-  expect(await contexts()).toBeLessThan(before + 2);
+  expect(await contexts(before + 1)).toBeLessThanOrEqual(before + 1);
 });
 
 (process.platform === 'linux' ? it : it.skip)('reuses the threads of Python programs', () => {
