@@ -43,7 +43,7 @@ it('are refused as a real engine refuses them', async () => {
     if (`${heard.status} ${message}` !== told) differing.push(`${line}\n  ${told}\n  ${heard.status} ${message}`);
   }
   expect(differing).toEqual([]);
-}, 120_000);
+});
 
 /** All that comes back for some bytes, until the other side closes. */
 function send(text: string): Promise<string> {

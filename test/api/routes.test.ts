@@ -33,7 +33,7 @@ beforeAll(async () => {
   }
   socket = REAL ?? service!.state.hosts['host1']!.replace('unix://', '');
   things = await furnish(socket);
-}, 60_000);
+});
 
 afterAll(async () => {
   await service?.down();
@@ -79,7 +79,7 @@ if (REAL !== undefined) {
     }
     writeFileSync(OBSERVED, `${[...found].filter((line) => / is (null|unknown)$| is no /.test(line))
       .map((line) => line.replace(/: .*$/, '')).sort().join('\n')}\n`);
-  }, 600_000);
+  });
 } else {
   const observed = new Set([...readFileSync(OBSERVED, 'utf8').split('\n'), ...LEFT_NULL]);
 
@@ -87,6 +87,6 @@ if (REAL !== undefined) {
     it('tells what it is described to tell, or what a real engine does', async () => {
       const complaints = await complaintsOf(version);
       expect(complaints.filter((line) => !observed.has(line.replace(/: .*$/, '')))).toEqual([]);
-    }, 60_000);
+    });
   });
 }

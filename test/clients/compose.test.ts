@@ -65,7 +65,7 @@ if (!present) console.warn('there is no docker-compose here: its test is skipped
     expect((await compose('ps', '--services', '--filter', 'status=running')).stdout.split('\n').sort())
       .toEqual(['', 'app', 'store', 'web']);
     expect((await compose('port', 'web', '80')).stdout).toBe('0.0.0.0:8080\n');
-  }, 60_000);
+  });
 
   it('runs commands in them, which find each other by service, alias, environment and volume', async () => {
     expect((await compose('exec', '-T', 'web', 'wget', '-qO-', 'http://app:8000/greeting')).stdout)
@@ -75,12 +75,12 @@ if (!present) console.warn('there is no docker-compose here: its test is skipped
     expect((await compose('exec', '-T', 'app', 'wget', '-qO-', 'http://www')).stdout).toContain('Welcome to nginx!');
     expect((await compose('exec', '-T', 'web', 'ping', '-c', '1', 'store')).status).toBe(1);
     expect((await compose('logs', '--no-color', 'app')).stdout).toMatch(/app[_-]1 +\| ready/);
-  }, 60_000);
+  });
 
   it('scales a service, and takes all of it down again', async () => {
     expect((await compose('up', '-d', '--scale', 'app=3')).status).toBe(0);
     expect((await compose('ps', '-q', 'app')).stdout.trim().split('\n')).toHaveLength(3);
     expect((await compose('down', '--volumes')).status).toBe(0);
     expect((await compose('ps', '-q')).stdout).toBe('');
-  }, 60_000);
+  });
 });

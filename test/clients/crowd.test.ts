@@ -9,8 +9,6 @@ import { LiveService, pathsOf, testBed, verifyRun } from '@netreel/lab';
 import { DockerClient } from '@netreel/docker-socket';
 import { fileJournal } from '@netreel/runtime';
 
-jest.setTimeout(120_000);
-
 const CLIENTS = 200;
 const home = mkdtempSync(join(tmpdir(), 'netreel-crowd-'));
 let service: LiveService;

@@ -6,8 +6,6 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ROOT, netreel, temporaryFolder } from '../e2e/command.js';
 
-jest.setTimeout(300_000);
-
 const home = temporaryFolder();
 
 /** Caches that are still being filled; far less than one for each round. */

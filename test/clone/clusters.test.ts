@@ -15,7 +15,6 @@ import { readStretch } from '../../packages/clone/src/record/stretch.js';
 import { type Trial, tryScenario } from '../../packages/clone/src/trial.js';
 import { ROOT, temporaryFolder } from '../e2e/command.js';
 
-jest.setTimeout(300_000);
 const folder = temporaryFolder();
 const context = { paths: pathsOf(ROOT, { NETREEL_HOME: folder }), notice: () => undefined };
 const SHOP = readFileSync(join(__dirname, 'shop.yaml'), 'utf8');

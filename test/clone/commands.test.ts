@@ -10,7 +10,6 @@ import { blocksOf } from '../docs/markdown.js';
 import { isInstalled, terminal } from '../docs/terminal.js';
 import { lastObject, netreel } from '../e2e/command.js';
 
-jest.setTimeout(600_000);
 const cluster = terminal();
 const { folder, type } = terminal();
 const home = join(folder, '.netreel');

@@ -55,7 +55,7 @@ if (!present) console.warn('there is no docker command here: cases through real 
       complaints.push(...complaint(step, outcome));
     }
     if (complaints.length > 0) throw new Error(complaints.join('\n'));
-  }, 120_000);
+  });
 
   /** Types a line, again and again while it has to show something that is not there yet. */
   async function type({ command, until }: Pick<CaseStep, 'command'> & Partial<CaseStep>): Promise<Typed> {

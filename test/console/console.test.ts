@@ -11,7 +11,6 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { ROOT, lastObject, netreel, temporaryFolder } from '../e2e/command.js';
 import { browserPath, startBrowser, troublesOf, violationsOf } from './browser.js';
 
-jest.setTimeout(400_000);
 if (browserPath === undefined) process.stderr.write('no Chromium on the path: tests of the console are skipped\n');
 const inBrowser = browserPath === undefined ? describe.skip : describe;
 

@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { blocksOf } from '../docs/markdown.js';
 import { isInstalled, terminal } from '../docs/terminal.js';
 
-jest.setTimeout(400_000);
 const { type, folder } = terminal();
 const [up, session] = blocksOf('docs/console.md', 'sh') as [string, string];
 let greeting: string;

@@ -10,8 +10,6 @@ import type { CommandResult, ForkProgress, LabInfo, Packet, Packets } from '@net
 import { findServer } from '@netreel/runtime';
 import { ROOT, lastObject, netreel, temporaryFolder } from '../e2e/command.js';
 
-jest.setTimeout(120_000);
-
 const WebSocket = createRequire(join(ROOT, 'packages/console/package.json'))('ws') as
   new (url: string, protocols: string[]) => EventEmitter & { send(text: string): void; close(): void };
 

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { authorityCertificate, issue } from '../../packages/cli/src/certificate/authority.js';
 import { type Ended, netreel, temporaryFolder } from '../e2e/command.js';
 
-jest.setTimeout(180_000);
 afterAll(() => netreel(['down', '--name', 'far'], { home }));
 const home = temporaryFolder();
 const ca = authorityCertificate();

@@ -12,7 +12,7 @@ it('the walk finds a bug, and the file that it writes fails again', async () => 
   const output = await reader.type(blocksOf(PAGE, 'sh').join(''));
   expect(output).toMatch(/known bug old-service-names-stay[^]*Coverage: [1-9][^]*found something/);
   expect(output).toMatch(/found something[^]*✗ derived-state[^]*still fails[^]*100 %/);
-}, 600_000);
+});
 
 it('the page lists every operation', () => {
   expect(OPERATION_KINDS.filter((kind) => !pageText(PAGE).includes(code(kind)))).toEqual([]);

@@ -9,8 +9,6 @@ import { freePort } from '../../packages/runtime/src/servers.js';
 import { blocksOf } from './markdown.js';
 import { isInstalled, terminal } from './terminal.js';
 
-jest.setTimeout(300_000);
-
 const { folder, type } = terminal();
 const itWith = (...programs: string[]) => (programs.every(isInstalled) ? it : it.skip);
 const blockWith = (page: string, text: string): string => blocksOf(page, 'sh').find((block) => block.includes(text))!;

@@ -27,4 +27,4 @@ it('finds, explains and fixes the missing deadline', async () => {
   save('js', 'app/web.js', (text) => text.replace(before!, after!));
   expect(await type(rerun!)).toMatch(/using the last price: .*timeout/);
   expect(existsSync(join(folder, 'partition.xml'))).toBe(true);
-}, 300_000);
+});

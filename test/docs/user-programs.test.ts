@@ -22,4 +22,4 @@ const { folder, type } = terminal();
     .flatMap((page) => blocksOf(`docs/${page}.md`, 'sh'));
   expect(await type([issue, start, ...others].join(''), { '--detach': '--detach --pace max' }))
     .toMatch(/over TLS[^]*PostgreSQL 19[^]*Python says 42/);
-}, 300_000);
+});

@@ -6,8 +6,6 @@ import { join } from 'node:path';
 import { Cluster, describeWithServers, runProcesses } from './cluster.js';
 import { type Ended, ROOT, lastObject, netreel, temporaryFolder } from './command.js';
 
-jest.setTimeout(240_000);
-
 const folder = temporaryFolder();
 const home = join(folder, 'home');
 const file = join(folder, 'trouble.yaml');

@@ -8,8 +8,6 @@ import ts from 'typescript-syntax';
 import { Debugger } from './debugger.js';
 import { type Ended, ROOT, netreel, temporaryFolder } from './command.js';
 
-jest.setTimeout(300_000);
-
 const folder = temporaryFolder();
 const home = join(folder, 'home');
 const shop = join(folder, 'my shop');

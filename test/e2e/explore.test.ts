@@ -48,4 +48,4 @@ it('a search finds the same in copies of a process as in whole runs', async () =
   expect(search).toMatchObject({ state: 'finished', runs: 10,
     findings: whole!.failures.map(({ check, trouble }) => ({ check, trouble })) });
   expect(existsSync(join(folder, 'home0', 'runs', `${search!.findings[0]!.recordedRun}.reel`))).toBe(true);
-}, 240_000);
+});

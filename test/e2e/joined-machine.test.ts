@@ -4,8 +4,6 @@ import { execFile, spawn, spawnSync } from 'node:child_process';
 import { promisify } from 'node:util';
 import { type Ended, netreel, temporaryFolder } from './command.js';
 
-jest.setTimeout(120_000);
-
 const home = temporaryFolder();
 const call = (...words: string[]): Promise<Ended> => netreel(words, { home });
 const docker = (host: string, ...words: string[]): Promise<Ended> => call('docker', host, ...words);

@@ -5,8 +5,6 @@ import { request } from 'node:http';
 import { join } from 'node:path';
 import { type Ended, netreel, temporaryFolder } from './command.js';
 
-jest.setTimeout(120_000);
-
 const home = join(temporaryFolder(), 'home');
 const call = (...words: string[]): Promise<Ended> => netreel(words, { home });
 const docker = (host: string, line: string, input = ''): Promise<Ended> =>

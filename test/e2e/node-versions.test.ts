@@ -7,8 +7,6 @@ import { promisify } from 'node:util';
 import type { Outcome } from '@netreel/lab';
 import { ROOT, temporaryFolder } from './command.js';
 
-jest.setTimeout(600_000);
-
 const FOLDER = join(ROOT, '.netreel', 'nodes');
 const nodeOf = (version: string): string => join(FOLDER, version, 'bin', 'node');
 const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : []).filter((version) => existsSync(nodeOf(version)));

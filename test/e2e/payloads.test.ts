@@ -6,7 +6,6 @@ import { historyCodec } from '@netreel/protocol';
 import { copyRun, reelFile } from '@netreel/runtime';
 import { type Ended, ROOT, SCENARIOS, lastObject, netreel, temporaryFolder } from './command.js';
 
-jest.setTimeout(300_000);
 const home = temporaryFolder();
 const file = (name: string): string => join(home, name);
 const type = (...words: string[]): Promise<Ended> => netreel(words, { home });

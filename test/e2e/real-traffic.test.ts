@@ -8,8 +8,6 @@ import { join } from 'node:path';
 import { describeWithServers } from './cluster.js';
 import { type Ended, netreel, temporaryFolder } from './command.js';
 
-jest.setTimeout(120_000);
-
 const home = join(temporaryFolder(), 'home');
 const call = (...words: string[]): Promise<Ended> => netreel(words, { home });
 const docker = (host: string, ...words: string[]): Promise<Ended> => call('docker', host, ...words);

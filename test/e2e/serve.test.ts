@@ -6,8 +6,6 @@ import Docker from 'dockerode';
 import { type Ended, netreel, temporaryFolder } from './command.js';
 
 // Commands start slowly where many do at once.
-jest.setTimeout(120_000);
-
 const folder = temporaryFolder();
 const home = join(folder, 'home');
 const call = (...words: string[]): Promise<Ended> => netreel(words, { home });

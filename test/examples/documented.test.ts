@@ -36,7 +36,7 @@ it('they compile, and a wrong block beside them does not', () => {
   expect(BLOCKS.length).toBeGreaterThan(3);
   expect(complaintsAbout([WRONG, ...BLOCKS]).trim().split(/\n(?=\S)/))
     .toEqual([expect.stringMatching(/^block-1\.ts\(2,[^]*'los' does not exist in type 'Fault'/)]);
-}, 240_000);
+});
 
 describe('in a project', () => {
   const { folder, type } = terminal();
@@ -58,7 +58,7 @@ describe('in a project', () => {
     const config = JSON.stringify({ transform: {}, testTimeout: 200_000, watchman: false, cacheDirectory: 'cache' });
     expect(await type(`cd project; node "${root}/node_modules/jest/bin/jest.js" --config '${config}'`))
       .toContain(`${BLOCKS.length} passed, ${BLOCKS.length} total`);
-  }, 240_000);
+  });
 
   (isWhole ? it : it.skip)('the one for testcontainers gets a page', async () => {
     await type('npm install --prefix other --no-save --ignore-scripts --no-audit testcontainers@11.7.1');
@@ -67,5 +67,5 @@ describe('in a project', () => {
     writeFileSync(join(folder, 'other/web.mjs'), `const lab = await (await import('netreel')).startLab();
       ${block}console.log(await response.text());\nawait lab.end();`);
     expect(await type('cd other; node web.mjs')).toContain('Welcome to nginx');
-  }, 600_000);
+  });
 });

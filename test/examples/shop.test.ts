@@ -11,8 +11,6 @@ import { blocksOf } from '../docs/markdown.js';
 import { isWhole, terminal } from '../docs/terminal.js';
 import { ROOT } from '../e2e/command.js';
 
-jest.setTimeout(600_000);
-
 const PAGE = 'examples/shop/README.md';
 const DEBUGGING = 'docs/debugging.md';
 const TWICE = '50 orders at 100 cents, 5100 cents charged';

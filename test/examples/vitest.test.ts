@@ -32,4 +32,4 @@ it('finds tests with > in their names', () => {
   } finally {
     rmSync(folder, { recursive: true });
   }
-}, 120_000);
+});

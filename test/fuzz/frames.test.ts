@@ -153,7 +153,7 @@ describe('a million spoilt frames', () => {
     attack.host.run(attack.host.machine.now() + 500_000 * SECOND);
     const { taken, flows } = held(attack);
     expect([taken, flows]).toEqual([0, 0]);
-  }, 240_000);
+  });
 
   it('go the same way when they come again', () => {
     const told = [0, 1].map(() => {

@@ -42,4 +42,4 @@ it(`${CALLS} calls of seed ${SEED} end without a fault`, () => {
   }
   expect(failures.told()).toBe('');
   expect(ended).toBeGreaterThan(CALLS / 2);
-}, 600_000);
+});

@@ -61,4 +61,4 @@ it(`${REQUESTS} requests of seed ${SEED} are answered, and the host goes on`, ()
   // The requests are of use only while they reach every kind of answer.
   expect([...statuses]).toEqual(expect.arrayContaining([200, 201, 204, 304, 400, 404, 409, 500]));
   expect(ROUTES.length).toBeGreaterThan(80);
-}, 600_000);
+});

@@ -31,4 +31,4 @@ it(`${TEXTS} texts of seed ${SEED} are read, or refused with place and cause`, (
   // Some mistakes change nothing, most do: else the texts are of no use.
   expect(read).toBeGreaterThan(TEXTS / 10);
   expect(read).toBeLessThan(TEXTS * 9 / 10);
-}, 600_000);
+});

@@ -8,8 +8,6 @@ import { runEmbedded } from '@netreel/lab';
 import { type CommandOptions, ROOT, SCENARIOS, TOUR, historyOf, scenarioNames,
   temporaryFolder } from '../e2e/command.js';
 
-jest.setTimeout(120_000);
-
 const files = [TOUR, ...scenarioNames().map((name) => join(SCENARIOS, name))];
 const home = temporaryFolder();
 
@@ -41,7 +39,7 @@ describe.each(surroundings)('%s', (_where, { environment = {}, nodeFlags = [] })
     const { stdout } = await promisify(execFile)(process.execPath, [...nodeFlags, '-e', ALL, ...files],
       { env: { ...process.env, ...environment, NETREEL_HOME: home } });
     histories = stdout.trimEnd().split('\n');
-  }, 600_000);
+  });
 
   it.each(files.map((file, place) => [basename(file), place]))('%s leaves the same history', async (_name, place) => {
     expect(histories[place]).toBe(await coldHistory(files[place]!));

@@ -4,8 +4,6 @@ import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lastObject, netreel, temporaryFolder } from '../e2e/command.js';
 
-jest.setTimeout(120_000);
-
 const folder = temporaryFolder();
 const home = join(folder, 'home');
 

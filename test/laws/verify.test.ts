@@ -10,8 +10,6 @@ import { copyRun, fileJournal, memoryJournal, reelFile } from '@netreel/runtime'
 import type { AnyRecord } from '@netreel/sim';
 import { ROOT, SCENARIOS, TOUR, lastObject, netreel, scenarioNames, temporaryFolder } from '../e2e/command.js';
 
-jest.setTimeout(120_000);
-
 const folder = temporaryFolder();
 const home = join(folder, 'home');
 

@@ -14,11 +14,11 @@ function lint(args: readonly string[], input = ''): { readonly status: number | 
 
 it('every file that is not exempt passes the linter', () => {
   expect(lint(['.'])).toEqual({ status: 0, output: '' });
-}, 240_000);
+});
 
 it('the linter complains of a new file that breaks a rule', () => {
   const { status, output } =
     lint(['--stdin', '--stdin-filename', 'packages/sim/src/never-written.ts'], 'let unchanged = 1;\n');
   expect(output).toContain('prefer-const');
   expect(status).toBe(1);
-}, 60_000);
+});

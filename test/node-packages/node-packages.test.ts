@@ -19,4 +19,4 @@ whenFetched('packages of npm do their work in containers', async () => {
   const said = await host!.run('docker run --rm --network net -v /packages:/packages node:24 '
     + 'node /packages/programs/shop.cjs', { within: '3m' });
   expect(said.trim().split('\n').map((line) => line.slice(0, 1))).toEqual(Array(6).fill('✓'));
-}, 300_000);
+});

@@ -6,8 +6,6 @@ import { TestLab, labOf } from '@netreel/testkit';
 import { type Machine, theMachine } from '../../packages/nodejs/src/internals/machine.js';
 import { Loop } from '../../packages/nodejs/src/process/loop.js';
 
-jest.setTimeout(180_000);
-
 const lab = new TestLab(labOf(1, 1, false));
 const docker = (line: string) => lab.command('host1', `docker ${line}`, 60 * SECOND)!;
 

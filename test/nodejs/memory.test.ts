@@ -4,8 +4,6 @@ import { join } from 'node:path';
 import { Cluster, describeWithServers, runProcesses, until } from '../e2e/cluster.js';
 import { lastObject, netreel, temporaryFolder } from '../e2e/command.js';
 
-jest.setTimeout(300_000);
-
 interface Result { readonly run: string; readonly virtualNs: number; readonly checks: { held: boolean }[] }
 
 const SCENARIO = join(__dirname, 'memory.yaml');

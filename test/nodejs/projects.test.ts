@@ -3,8 +3,6 @@
 import { SECOND } from '@netreel/sim';
 import { TestLab, labOf } from '@netreel/testkit';
 
-jest.setTimeout(180_000);
-
 const lab = new TestLab(labOf(1, 1, false));
 const docker = (line: string) => lab.command('host1', `docker ${line}`, 60 * SECOND)!;
 const write = (path: string, text: string) =>

@@ -1,8 +1,6 @@
 import { authorityCertificate } from '../../packages/cli/src/certificate/authority.js';
 import { SideBySide } from './side-by-side.js';
 
-jest.setTimeout(300_000);
-
 let side: SideBySide;
 beforeAll(async () => { side = await SideBySide.start(); });
 afterAll(() => side.end());

@@ -5,8 +5,6 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-jest.setTimeout(300_000);
-
 /** Those with something of C++ below; all others, and what lies behind symbols, are walked by `test/soak/walk.mjs`. */
 const MODULES = ['buffer', 'child_process', 'crypto', 'dgram', 'dns', 'fs', 'http', 'http2', 'https', 'module', 'net',
   'perf_hooks', 'process', 'stream', 'tls', 'url', 'util', 'v8', 'vm', 'worker_threads', 'zlib', 'globals'];

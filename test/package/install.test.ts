@@ -37,7 +37,7 @@ describe('from a tarball', () => {
     if (redis === undefined || nats === undefined) return;
     expect(historyOf(place, ['--mode', 'processes'], { ...redis.environment, NETREEL_REDIS_SERVER: redis.file,
       NETREEL_NATS_SERVER: nats.file })).toBe(history);
-  }, 300_000);
+  });
 
   it('has the library', () => expectLibrary(place), 60_000);
 
@@ -46,7 +46,7 @@ describe('from a tarball', () => {
       + "export const known = (lab: LabFold): string | undefined => lab instanceof LabFold ? undefined : 'another';\n");
     writeFileSync(join(place, 'own.yaml'), 'hosts: 1\nalways: [checks.ts#known]\nsteps: [{ host1: date }]\n');
     expect(run(place, 'npx', ['netreel', 'run', 'own.yaml'])).toContain('2 checks held, 0 failed');
-  }, 60_000);
+  });
 
   /** A copy of an example in the project: its runner finds netreel as an installed package. */
   const example = (name: string): string => {
@@ -58,7 +58,7 @@ describe('from a tarball', () => {
     const jest = join(packageOf('jest', '.'), 'bin/jest.js');
     run(example('jest'), 'node', [jest, '--json', '--outputFile=result.json']);
     expect(JSON.parse(readFileSync(join(place, 'jest/result.json'), 'utf8'))).toMatchObject({ numPassedTests: 1 });
-  }, 60_000);
+  });
 
   it('runs the example for Vitest', () => {
     const vitest = packageOf('vitest', 'test/examples');
@@ -66,11 +66,11 @@ describe('from a tarball', () => {
     mkdirSync(join(at, 'node_modules'));
     symlinkSync(vitest, join(at, 'node_modules/vitest'));
     expect(run(at, 'node', [join(vitest, 'vitest.mjs'), 'run'])).toMatch(/Tests +1 passed \(1\)/);
-  }, 60_000);
+  });
 
   it('runs the example for node:test', () => {
     expect(run(example('node-test'), 'node', ['--test'])).toMatch(/^. pass 1$/m);
-  }, 60_000);
+  });
 });
 
 /** Without the optional package, too, which only `--mode processes` uses. */
@@ -83,11 +83,11 @@ function expectAdded(name: string, command: string, args: readonly string[]): vo
 
 it('is added by pnpm', () => {
   expectAdded('pnpm', 'node', [join(ROOT, '.netreel/tools/node_modules/pnpm/bin/pnpm.cjs'), 'add', '--no-optional']);
-}, 120_000);
+});
 
 (spawnSync('yarn', ['--version']).status === 0 ? it : it.skip)('is added by yarn', () => {
   expectAdded('yarn', 'yarn', ['add', '--ignore-optional']);
-}, 120_000);
+});
 
 it('installs from git, without pnpm, and has types for both kinds of module', () => {
   const source = join(folder, 'source');

@@ -52,7 +52,7 @@ it('Netreel\'s answers alike, and what was committed survives when it is killed'
   await other.end();
   await second.stop();
   expect(answers).toEqual(recorded);
-}, 240_000);
+});
 
 it('a container answers alike, by the time and chance of the lab', async () => {
   const app = join(home, 'app');
@@ -99,4 +99,4 @@ it('a container answers alike, by the time and chance of the lab', async () => {
   const questions = 'select count(*) from kinds; select gen_random_uuid(); select now()';
   expect(await host!.run(`docker exec db psql -U postgres -Atc "${questions}"`))
     .toMatch(/^1\n[0-9a-f-]{36}\n2024-01-01 00:01:/);
-}, 120_000);
+});

@@ -32,4 +32,4 @@ it.each(FILES)('%s', async (file) => {
   if (file.endsWith('bulk.yaml')) expect(hits).toBeGreaterThan(100);
   // A run without a hit has taken the slow path already.
   if (hits > 0) expect(await simulate(scenario, 'off')).toEqual({ history, hits: 0 });
-}, 300_000);
+});

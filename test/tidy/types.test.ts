@@ -11,4 +11,4 @@ it('all tests fit the types of what they test', () => {
     [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', join(ROOT, 'test/tsconfig.json'), '--pretty', 'false'],
     { encoding: 'utf8', cwd: ROOT });
   expect(stdout).toBe('');
-}, 240_000);
+});

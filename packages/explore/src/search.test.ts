@@ -67,7 +67,7 @@ it('a search names the bug behind each failure and minimizes it, the same on one
   const again = scenarioOf(new ScenarioText('found.yaml', file));
   expect(again.meanwhile?.filter(({ kind }) => kind !== 'seed')).toHaveLength(1);
   expect(quirkNames.filter((name) => !isFixed(again.lab, name))).toEqual(found[0]!.causes);
-}, 120_000);
+});
 
 it('a search of one host has the faults that one host can have', async () => {
   const steps = 'name: alone\nhosts: 1\nsteps:\n  - host1: docker run -d --name web nginx\n  - wait: 30s\n';
@@ -106,7 +106,7 @@ it('coverage over two generations is the same on one worker and on twenty', asyn
   const alone = await covered(localPool());
   expect(Math.min(alone.eventPairs, alone.tableDifferences)).toBeGreaterThan(0);
   expect(await covered(distantPool())).toEqual(alone);
-}, 240_000);
+});
 
 it('the share of failing futures rises where the failure is made', async () => {
   const cut = new ScenarioText('cut.yaml', text.replace('explore:', 'meanwhile: [{ at: 20s, ' +
@@ -116,7 +116,7 @@ it('the share of failing futures rises where the failure is made', async () => {
   const points = await likelihoods(new WrittenScenario(cut, scenarioOf(cut).lab), 1, localPool(),
     { moments: [1e9, 30e9], count: 4, check: 'derived-state', budget: harmless }, () => undefined);
   expect(points.map(({ failing }) => failing.share)).toEqual([0, 1]);
-}, 60_000);
+});
 
 it.each([[0, 20, 0, 0.161], [10, 20, 0.299, 0.701], [20, 20, 0.839, 1]])(
   'of %d in %d the true share lies between %d and %d', (hits, count, least, most) => {

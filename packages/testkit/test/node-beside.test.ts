@@ -6,8 +6,6 @@ import { join } from 'node:path';
 import { SECOND } from '@netreel/sim';
 import { TestLab, labOf } from '../src/lab.js';
 
-jest.setTimeout(120_000);
-
 const FOLDER = join(__dirname, 'programs');
 
 function simulated(name: string): string {

@@ -43,7 +43,7 @@ describe('availability', () => {
       results.find(({ step }) => step.kind === 'command' && step.command.includes(` ${word} `))!);
     expect(results.indexOf(ping!)).toBeLessThan(results.indexOf(load!));
     expect(results.find(({ step }) => step.kind === 'gather')!.endedAt).toBeLessThan(load!.endedAt);
-  }, 60_000);
+  });
 
   it('fails when the workload did not come to its end', async () => {
     const text = SCENARIO.replace('docker stop web', 'docker kill box').replace('docker start web', 'docker start box');
@@ -51,5 +51,5 @@ describe('availability', () => {
     const { results, ending } = await runEmbedded(scenario, 'run', undefined, () => undefined);
     expect(evaluateSteps(scenario, results, ending)).toContainEqual({ name: 'availability of visitors', held: false,
       detail: 'no result: the workload did not come to its end' });
-  }, 60_000);
+  });
 });

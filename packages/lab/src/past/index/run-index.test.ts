@@ -15,7 +15,6 @@ import { LineSearch } from './line-search.js';
 import type { PictureItem } from './overview.js';
 import { RunIndex } from './run-index.js';
 
-jest.setTimeout(180_000);
 const TEXT = `name: index
 hosts: 8
 steps:
