@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import Docker from 'dockerode';
 import { type Ended, netreel, temporaryFolder } from './command.js';
 
-// Commands start slowly where many do at once.
 const folder = temporaryFolder();
 const home = join(folder, 'home');
 const call = (...words: string[]): Promise<Ended> => netreel(words, { home });

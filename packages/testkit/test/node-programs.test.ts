@@ -3,7 +3,6 @@
 import { SECOND } from '@netreel/sim';
 import { TestLab, labOf } from '../src/lab.js';
 
-/** Each step of a program is small, and the machine that runs the tests may be busy. */
 const SERVER = `require('node:http').createServer((request, response) => {
   console.log(request.method, request.url);
   setTimeout(() => response.end('hello ' + Math.random()), 60000);
