@@ -3,12 +3,14 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { type AddressInfo, type Server, type Socket, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { Paths } from '../paths.js';
 import { type ListenAddress, originOf } from './listen-address.js';
 
 const TOKEN_BYTES = 18;
+const DRAIN_MS = 15_000;
 /** The console's process finds its token there, not among its arguments, which every user of the machine can read. */
 export const CONSOLE_TOKEN = 'NETREEL_CONSOLE_TOKEN';
 
@@ -39,6 +41,13 @@ export class ConsoleDoor {
     this.server.close();
     this.console?.kill();
     this.console?.disconnect();
+  }
+
+  /** After {@link close}: resolves once the console has answered its last requests, or has had the time to. */
+  async drained(): Promise<void> {
+    const child = this.console;
+    if (child === undefined) return;
+    await once(child, 'exit', { signal: AbortSignal.timeout(DRAIN_MS) }).catch(() => undefined);
   }
 
   private handOver(socket: Socket): void {

@@ -123,6 +123,11 @@ export class LiveService {
     writeState(this.paths, this.state);
   }
 
+  /** After {@link end}. The request that ended the lab may have come through the console, and still lack its answer. */
+  async consoleDrained(): Promise<void> {
+    await this.console?.drained();
+  }
+
   private async takeDown(): Promise<void> {
     for (const socket of this.sockets) await socket.close();
     await this.finish();

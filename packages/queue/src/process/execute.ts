@@ -49,6 +49,7 @@ async function executeLab({ name, lab, text, playsSteps, options }: LabTask, { p
   const status = await askControl(service.state.control, { do: 'status' });
   send({ type: 'ready', run: service.state.run, console: (JSON.parse(status!.text) as LabStatus).console! });
   await service.end;
+  await service.consoleDrained();
   const runs = await withJournal(paths, {}, notice, (journal) => journal.runs());
   return Promise.all(runs.map(({ run }) => pack(paths, run)));
 }
