@@ -100,7 +100,7 @@ async function openLongRun(paths, quick) {
   const end = churnAt(count, EVENTS_A_COMMIT);
   return withServer(paths, async (get) => {
     const open = await measureAsync(() => Promise.all(['runs', `runs/${name}/density`,
-      `runs/${name}/events?at=${end}&kinds=neighbour`].map(get)));
+      `runs/${name}/events?at=${end}&kinds=neighbour`].map((path) => get(path))));
     const table = await measureAsync(() => get(`runs/${name}/table?at=${end / 3}&host=host1&name=neighbours`));
     return { openMs: open.wallUs / 1000, openCpuMs: open.cpuUs / 1000, tableCpuMs: table.cpuUs / 1000,
       indexedPerCpuSecond: count / indexing.cpuUs * 1e6, indexBytes: folderBytes(paths.seek) };
