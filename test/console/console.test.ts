@@ -228,8 +228,14 @@ inBrowser('a live lab', () => {
     // Back to the start of the cut, however long the browser took.
     await page.getByLabel('Step to the next').selectOption('fault');
     const slider = page.getByRole('slider');
-    await slider.press('Home');
-    await slider.press('ArrowRight');
+    // The page learns of the fault a moment after the command has answered.
+    const cut = page.locator('.inspector li', { hasText: 'partition host1 | host2' }).first();
+    for (let isShown = false, tries = 0; !isShown && tries < 20; tries++) {
+      await slider.press('Home');
+      await page.waitForTimeout(1000);
+      await slider.press('ArrowRight');
+      isShown = await cut.waitFor({ timeout: 5000 }).then(() => true, () => false);
+    }
     await see('.inspector li', 'partition host1 | host2');
     const seconds = async (name: string): Promise<number> => Number(await slider.getAttribute(`aria-value${name}`));
     while (await seconds('max') < await seconds('now') + 2) await page.waitForTimeout(200);
