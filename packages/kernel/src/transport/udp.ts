@@ -75,7 +75,8 @@ export class Udp implements NetworkErrorReceiver {
 
   setMembership(socket: BoundUdpSocket, group: Ipv4, isMember: boolean): Errno | undefined {
     const others = this.memberships.filter((each) => each.socket !== socket || each.group !== group);
-    if (isMember === others.length < this.memberships.length) return isMember ? 'EADDRINUSE' : 'EADDRNOTAVAIL';
+    const wasMember = others.length < this.memberships.length;
+    if (isMember === wasMember) return isMember ? 'EADDRINUSE' : 'EADDRNOTAVAIL';
     this.memberships = isMember ? [...others, { socket, group }] : others;
     return undefined;
   }
