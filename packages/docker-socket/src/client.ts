@@ -1,12 +1,13 @@
 // The other side of a Docker socket: makes calls, hears answers in pieces, sends input.
 
-import { type IncomingMessage, request as openRequest } from 'node:http';
 import { connect } from 'node:net';
-import type { Duplex } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import type { ApiAnswer, ApiRequest, OutputChunk } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 import { FrameReader } from './frame.js';
+import { type ResponseHead, ResponseReader } from './response.js';
+
+const UPGRADED = 101;
 
 /** How the answer of a call comes in pieces. */
 export interface HeardStreams {
@@ -31,48 +32,65 @@ export class DockerClient {
   constructor(private readonly socketPath: string, private readonly apiVersion: string) {}
 
   send(asked: ApiRequest, streams?: HeardStreams): SentCall {
-    const { method, path, query, body, content } = asked;
+    const socket = connect(this.socketPath);
+    let begin: (isUpgraded: boolean) => void;
+    const upgraded = new Promise<boolean>((resolve) => { begin = resolve; });
+    const answer = new Promise<ApiAnswer>((resolve, reject) => {
+      const held: Buffer[] = [];
+      let head: ResponseHead | undefined;
+      let heard: Hearing | undefined;
+      const reader = new ResponseReader(asked.method, {
+        head: (read) => {
+          head = read;
+          if (streams !== undefined && head.status < 400) heard = new Hearing(streams);
+          begin(head.status === UPGRADED);
+        },
+        data: (bytes) => (heard === undefined ? held.push(bytes) : heard.take(bytes)),
+        end: () => {
+          resolve(wholeAnswer(head!, Buffer.concat(held)));
+          socket.destroy();
+        },
+      });
+      // As docker says it, whatever became of the connection.
+      const unreachable = (): void => resolve({ status: 0, body: { message: `Cannot connect to the Docker daemon at ` +
+        `unix://${this.socketPath}. Is the docker daemon running?` } });
+      const read = (step: () => void): void => {
+        try {
+          step();
+        } catch (error) {
+          if (head === undefined) unreachable();
+          else reject(error);
+          socket.destroy();
+        }
+      };
+      socket.on('data', (bytes: Buffer) => read(() => reader.take(bytes)));
+      socket.on('error', (error) => (head?.status === UPGRADED ? reject(error) : unreachable()));
+      socket.on('close', () => {
+        begin(false);
+        read(() => { if (!reader.close()) throw Object.assign(new Error('aborted'), { code: 'ECONNRESET' }); });
+      });
+    });
+    answer.catch(() => undefined);
+    for (const part of this.requestOf(asked, streams?.duplex === true)) socket.write(part);
+    const whenUpgraded = (use: () => void): void => { void upgraded.then((is) => { if (is) use(); }); };
+    return { begun: upgraded.then(() => undefined), answer,
+      given: (more) => whenUpgraded(() => socket.write(more)),
+      inputEnded: () => whenUpgraded(() => socket.end()),
+      hangUp: () => { socket.destroy(); } };
+  }
+
+  private requestOf({ method, path, query, body, content }: ApiRequest, isDuplex: boolean): (string | Buffer)[] {
     const bytes = content !== undefined ? Buffer.from(content, 'base64')
       : body === null ? undefined : Buffer.from(JSON.stringify(body));
     const encoded = path.split('/').map(encodeURIComponent).join('/');
     const words = new URLSearchParams(query).toString();
-    const headers: { [name: string]: string | number } = {};
-    if (bytes !== undefined) {
-      headers['Content-Type'] = content === undefined ? 'application/json' : 'application/x-tar';
-      headers['Content-Length'] = bytes.length;
+    const lines = [`${method} /v${this.apiVersion}${encoded}${words === '' ? '' : `?${words}`} HTTP/1.1`,
+      'Host: localhost', ...(isDuplex ? ['Connection: Upgrade', 'Upgrade: tcp'] : ['Connection: close'])];
+    if (bytes !== undefined) lines.push(`Content-Type: application/${content === undefined ? 'json' : 'x-tar'}`);
+    if (bytes !== undefined || method === 'POST' || method === 'PUT') {
+      lines.push(`Content-Length: ${bytes?.length ?? 0}`);
     }
-    if (streams?.duplex === true) Object.assign(headers, { Connection: 'Upgrade', Upgrade: 'tcp' });
-    // Without an agent: that one first asks whether the host's name is an IPv6 address, which takes longer than a call.
-    const sent = openRequest({ createConnection: () => connect(this.socketPath), method, headers,
-      path: `/v${this.apiVersion}${encoded}${words === '' ? '' : `?${words}`}` });
-    const connection = new Promise<Duplex | undefined>((resolve) => {
-      sent.on('upgrade', (_response, socket) => resolve(socket));
-      sent.on('response', () => resolve(undefined));
-      sent.on('error', () => resolve(undefined));
-    });
-    const answer = new Promise<ApiAnswer>((resolve, reject) => {
-      // As docker says it, whatever became of the connection.
-      sent.on('error', () => resolve({ status: 0, body: { message: `Cannot connect to the Docker daemon at ` +
-        `unix://${this.socketPath}. Is the docker daemon running?` } }));
-      sent.on('response', (response) => { wholeAnswer(response, streams).then(resolve, reject); });
-      sent.on('upgrade', (_response, socket, head) => {
-        const heard = new Hearing(streams!);
-        heard.take(head);
-        socket.on('data', (more: Buffer) => heard.take(more));
-        socket.on('error', reject);
-        socket.on('close', () => resolve({ status: 200, body: null, output: [] }));
-      });
-    });
-    answer.catch(() => undefined);
-    sent.end(bytes);
-    return { begun: connection.then(() => undefined), answer,
-      given: (more) => { void connection.then((socket) => socket?.write(more)); },
-      inputEnded: () => { void connection.then((socket) => socket?.end()); },
-      hangUp: () => {
-        sent.destroy();
-        // An upgraded connection is none of the request's any more: it does not end with it.
-        void connection.then((socket) => socket?.destroy());
-      } };
+    return [`${lines.join('\r\n')}\r\n\r\n`, ...(bytes === undefined ? [] : [bytes])];
   }
 }
 
@@ -92,22 +110,13 @@ class Hearing {
   }
 }
 
-async function wholeAnswer(response: IncomingMessage, streams: HeardStreams | undefined): Promise<ApiAnswer> {
-  const status = response.statusCode!;
-  const held: Buffer[] = [];
-  const heard = streams === undefined || status >= 400 ? undefined : new Hearing(streams);
-  for await (const bytes of response as AsyncIterable<Buffer>) {
-    if (heard === undefined) held.push(bytes);
-    else heard.take(bytes);
-  }
-  const headers = Object.fromEntries(Object.entries(response.headers)
-    .map(([name, value]) => [name, Array.isArray(value) ? value.join(', ') : value ?? '']));
-  const type = response.headers['content-type'] ?? '';
+function wholeAnswer({ status, headers }: ResponseHead, bytes: Buffer): ApiAnswer {
+  if (status === UPGRADED) return { status: 200, body: null, output: [] };
+  const type = headers['content-type'] ?? '';
   if (/^application\/(x-)?(tar|octet-stream)/.test(type)) {
-    return { status, body: null, headers, content: { type, base64: Buffer.concat(held).toString('base64') } };
+    return { status, body: null, headers, content: { type, base64: bytes.toString('base64') } };
   }
-  const text = Buffer.concat(held).toString('utf8');
-  return { status, headers, ...documentsIn(text) };
+  return { status, headers, ...documentsIn(bytes.toString('utf8')) };
 }
 
 /** One document is the body; several, one a line, are what a stream of them told. */
