@@ -45,6 +45,8 @@ const sources = {
         : { path: join(resolveDir, path.replace(/\.js$/, '.ts')), sideEffects: false }));
     build.onLoad({ filter: /\/(packages|services)\/[^/]+\/src\/.*\.ts$/ }, ({ path }) => ({ loader: 'ts',
       contents: withoutIndexes(readFileSync(path, 'utf8'))
+        // As an object `z` holds all of zod, with all its languages.
+        .replace("import { z } from 'zod';", "import * as z from 'zod';")
         .replace(/(?<![.\w])require\(('(?!node:)[^']+')\)/g, `${AT_ONCE}(import($1))`),
     }));
   },
@@ -100,9 +102,10 @@ export async function bundle() {
     external: ['koffi', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
     logLevel: 'error', sourcemap: 'external', sourcesContent: false,
     tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false, esModuleInterop: true } },
+    // Strings only: an object becomes a variable that is set late, and chunks would take it by value before that.
     define: { NETREEL_BUNDLE: JSON.stringify(buildHash()), NETREEL_COMMIT: JSON.stringify(checkedOut(root) ?? ''),
       NETREEL_SOURCES: JSON.stringify(hashSources(root)),
-      NETREEL_LAYERS: JSON.stringify(layerDigests()) } });
+      NETREEL_LAYERS: JSON.stringify(JSON.stringify(layerDigests())) } });
   const made = `${outdir}.${process.pid}`;
   mkdirSync(made);
   await writeScripts(outputFiles, made, transform);

@@ -10,6 +10,9 @@ const { crc32 } = require('node:zlib');
 const flags = [process.version, process.arch, ...process.execArgv, process.env.NODE_OPTIONS ?? ''].join(' ');
 const folder = `${__dirname}/compiled/${crc32(flags).toString(16)}`;
 
+const HEAD = Buffer.from('(function (exports, require, module, __filename, __dirname) {');
+const TAIL = Buffer.from('\n})');
+
 const modules = new Map();
 /** What one file brings in is kept together: of what several commands load, each needs other functions. */
 const groups = [];
@@ -39,8 +42,8 @@ function compile(name) {
   const sum = crc32(text);
   const kept = group.kept.get(name);
   const cachedData = kept?.sum === sum ? kept.data : undefined;
-  const script = new Script(`(function (exports, require, module, __filename, __dirname) {${text.latin1Slice()}\n})`,
-    { filename: file, cachedData });
+  // Joined as bytes: a large text then stays outside V8's heap, where a joined string would be copied into it.
+  const script = new Script(Buffer.concat([HEAD, text, TAIL]).latin1Slice(), { filename: file, cachedData });
   if (cachedData === undefined || script.cachedDataRejected) group.isComplete = false;
   group.scripts.set(name, { sum, script });
   return script;

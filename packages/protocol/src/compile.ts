@@ -1,4 +1,4 @@
-// A writer and a reader for one record shape, compiled once when the codec is made. A loop over the fields would look
+// A writer and a reader for one record shape, compiled when first used. A loop over the fields would look
 // up each property by name; straight-line code keeps every record of a type in one hidden class, which is what makes
 // folding fast. The only names that enter the code are those of our own tables, checked below.
 
@@ -44,12 +44,14 @@ export function compileRecord(type: string, shape: RecordShape): CompiledRecord 
   assert(/^[A-Z][A-Za-z0-9]+$/.test(type), `not a record's name: ${type}`);
   const writer = (skipped?: string): CompiledRecord['write'] =>
     evaluate(writerSource(type, fields, skipped)) as CompiledRecord['write'];
-  const write = writer();
-  return {
+  // Each function replaces itself at its first call.
+  const record: CompiledRecord = {
     type, shape, tag: shape.number * 8 + 2,
-    write, writeWithoutPayload: shape.payload === undefined ? write : writer(shape.payload),
-    read: evaluate(readerSource(type, fields)) as CompiledRecord['read'],
+    write: (to, body) => (record.write = writer())(to, body),
+    writeWithoutPayload: (to, body) => (record.writeWithoutPayload = writer(shape.payload))(to, body),
+    read: (from, end) => (record.read = evaluate(readerSource(type, fields)) as CompiledRecord['read'])(from, end),
   };
+  return record;
 }
 
 function writerSource(type: string, fields: readonly (readonly [string, FieldKind])[], skipped?: string): string {

@@ -27,8 +27,9 @@ export interface Layer {
   readonly tree: FolderNode;
 }
 
-/** Put in by the bundler: digests by the names of layers. To work them out takes longer than many a run. */
-declare const NETREEL_LAYERS: { readonly [name: string]: string } | undefined;
+/** Put in by the bundler: digests by the names of layers, as JSON. To work them out takes longer than many a run. */
+declare const NETREEL_LAYERS: string | undefined;
+const DIGESTS = JSON.parse(typeof NETREEL_LAYERS === 'undefined' ? '{}' : NETREEL_LAYERS) as Record<string, string>;
 
 const DATA = data.layers as unknown as { readonly [name: string]: LayerData };
 const made = new Map<string, Layer>();
@@ -44,7 +45,7 @@ class DataLayer implements Layer {
     const { sizeBytes, createdBy = '' } = DATA[name]!;
     this.sizeBytes = sizeBytes;
     this.createdBy = createdBy;
-    this.digest = typeof NETREEL_LAYERS === 'undefined' ? layerDigest(this.tree) : NETREEL_LAYERS[name]!;
+    this.digest = DIGESTS[name] ?? layerDigest(this.tree);
   }
 
   get tree(): FolderNode {
