@@ -228,6 +228,22 @@ describe('a UDP socket', () => {
     expect(dropsOf(host.kernel)).toEqual(['b socket-queue-full 47']);
   });
 
+  it('counts the copy of a multicast that meets a full queue as a loss', () => {
+    const group = ip('239.0.0.1');
+    const [reader] = [0, 1].map(() => {
+      const socket = open('b');
+      socket.reuseAddress = true;
+      expect([socket.bind(0, 9000), socket.setMembership(group, true)]).toEqual([undefined, undefined]);
+      return socket;
+    });
+    reader.onReadable = () => reader.receive();
+    done(host.kernel.addRoute({ netns: 'a', destination: 0, prefix: 0, gateway: B, link: 0 }));
+    const client = open('a');
+    for (let i = 0; i < 300; i++) client.sendTo(group, 9000, ONE);
+    settle();
+    expect(dropsOf(host.kernel)).toEqual(['b socket-queue-full 44']);
+  });
+
   it('RFC 1122 4.1.4: time to live and don\'t-fragment are the program\'s to choose', () => {
     const server = open('b', 0, 9000);
     const client = open('a');

@@ -238,8 +238,12 @@ export class Udp implements NetworkErrorReceiver {
     ttl: number): void {
     const sockets = (this.ports.at(targetPort) ?? []).filter((socket) => accepts(socket, target, source, sourcePort));
     for (const socket of sockets) {
-      if (socket.deliver(payload, 0, payload.length, source, sourcePort, target, ttl)) this.counters.udpInDatagrams++;
-      else this.counters.udpRcvbufErrors++;
+      if (socket.deliver(payload, 0, payload.length, source, sourcePort, target, ttl)) {
+        this.counters.udpInDatagrams++;
+      } else {
+        this.counters.udpRcvbufErrors++;
+        this.core.drop(this.netns, 'socket-queue-full', undefined);
+      }
     }
     for (const socket of sockets) socket.onReadable?.();
   }
