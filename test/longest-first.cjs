@@ -8,8 +8,6 @@ const { default: Sequencer } = require('@jest/test-sequencer');
 
 function rank({ path, duration }) {
   if (path.startsWith(`${__dirname}${sep}package${sep}`)) return 0;
-  // In a worker that has run many other files, this one can crash the process. The cause is not known.
-  if (path.endsWith(`${sep}node-programs.test.ts`)) return 0;
   return duration === undefined && path.startsWith(__dirname + sep) ? 1 : 2;
 }
 

@@ -28,7 +28,8 @@ export interface NodeInternals {
   exempt(action: () => void): void;
 }
 
-/** Is asked in the middle of a step, and returns whether to terminate it. */
+/** Is asked in the middle of a step, and returns whether to terminate it. Must run no regular expression: see
+ * `watch.ts`. */
 export interface Supervisor {
   /** `isOverdue`: the step has used up its CPU time. `place`: the file and line that it is at. */
   interrupted(isOverdue: boolean, place?: string): boolean;
@@ -137,7 +138,8 @@ class Inspected implements NodeInternals {
     const place = frames.map(fileIn).find((each) => each !== undefined && !each.startsWith(SIMULATOR));
     const isOver = supervisor.interrupted(isOverdue, place);
     this.heap.guard(false);
-    const innermost = frames.find((frame) => frame.includes(`${LIBRARY_FILE}:`) || !/node:|\(<anonymous>/.test(frame));
+    const innermost = frames.find((frame) => frame.includes(`${LIBRARY_FILE}:`)
+      || !(frame.includes('node:') || frame.includes('(<anonymous>')));
     this.isTerminating ||= isOver && (innermost?.includes(SIMULATOR) !== true || ++this.deferrals > DEFERRALS_MAX);
     return this.isTerminating;
   }

@@ -65,7 +65,9 @@ for (;;) {
     + ")\\n//# sourceURL=${INTERRUPT_FILE}" });
 }`;
 
-/** Runs in the middle of a step, and returns whether to terminate it. `isOverdue`: it has used up its CPU time. */
+/** Runs in the middle of a step, and returns whether to terminate it. `isOverdue`: it has used up its CPU time.
+ * It must run no regular expression. The step may be in one, and in Node.js 20 a second one can free the backtrack
+ * stack that the first goes on with. */
 type Handler = (isOverdue: boolean) => boolean;
 
 export class Watch {
