@@ -1,10 +1,13 @@
 // A master, a replica and a Sentinel.
 
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { connectRedis, redisJournal } from '../src/index.js';
+import { until } from './bus-contract.js';
 import { commits, manifest, numbers } from './sample-commits.js';
 import { describeWith, testServer, type TestServer } from './servers-here.js';
 
@@ -56,12 +59,32 @@ describeWith('redis', 'Redis behind a Sentinel', () => {
     await writer.append(commits(1, 3));
     await client.incr('count');
     await client.wait(1, 0);
+    // A third client reaches the Sentinel through a relay. It hears of the failover while its question is held back.
+    let held: (() => void)[] | undefined;
+    let heard = '';
+    const relay = createServer((near) => {
+      const far = connect(sentinel.server.port, '127.0.0.1').on('error', () => undefined);
+      far.on('data', (bytes) => { heard += bytes.toString(); }).pipe(near.on('error', () => undefined));
+      near.on('close', () => far.destroy());
+      if (held === undefined) near.pipe(far);
+      else held.push(() => near.pipe(far));
+    }).listen(0, '127.0.0.1');
+    await once(relay, 'listening');
+    const asking = await connectRedis(
+      url.replace(`:${sentinel.server.port}/`, `:${(relay.address() as AddressInfo).port}/`)) as Redis;
+    await until(() => heard.includes('+switch-master'));
+    held = [];
     await master.server.kill();
+    await until(() => held!.length > 0);
     while (await admin.call('SENTINEL', 'FAILOVER', 'main').catch(() => 'not yet') !== 'OK') await sleep(50);
     expect((await writer.append(commits(4, 6))).kind).toBe('appended');
     expect(await numbers(journal, 'moves', 'host1')).toHaveLength(6);
     expect(await client.incr('count')).toBe(2);
-    client.disconnect();
+    for (const release of held) release();
+    held = undefined;
+    expect(await asking.incr('count')).toBe(3);
+    for (const each of [client, asking]) each.disconnect();
+    relay.close();
     await journal.close();
   });
 });
