@@ -1,4 +1,5 @@
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net';
+import { connect as connectNats } from 'nats';
 import { BusUnreachable, lossyBus, matches, memoryBus, natsBus, envelopeSubject, type Bus } from '../src/index.js';
 import { busContract, until } from './bus-contract.js';
 import { describeWith, testServer, type TestServer } from './servers-here.js';
@@ -112,6 +113,20 @@ describeWith('nats', 'the bus over NATS', () => {
     expect(notices.filter((notice) => notice.includes('lost')).length).toBeGreaterThanOrEqual(3);
     await here.close();
     await there.close();
+  });
+
+  it('goes on with the client\'s own transport after another user of the client has chosen that', async () => {
+    const bus = await natsBus(test.server.url);
+    let heard = false;
+    bus.subscribe('netreel.r.control.>', () => { heard = true; });
+    await (await connectNats({ servers: test.server.url })).close();
+    await test.server.kill();
+    await test.again();
+    await until(() => {
+      bus.publish('netreel.r.control.a', number(1));
+      return heard;
+    });
+    await bus.close();
   });
 
   it('dials again soon when a server falls silent in the middle of its greeting', async () => {

@@ -2,11 +2,13 @@
 // error (it clears its buffer when it dials again), and a listener that is too slow loses messages unseen by the
 // sender. Both are within what a Bus promises.
 
-import type { ConnectionOptions, MsgHdrs, NatsConnection, Status } from 'nats';
+import type { ConnectionOptions, MsgHdrs, Status } from 'nats';
+import type { NatsConnectionImpl } from 'nats/lib/src/nats-base-client.js';
 import { TimeTried, wallClock, within } from '../clock.js';
 import { type ServerAddress, natsAddress, tlsOptions, tlsTrouble } from '../server-address.js';
 import { type Bus, type BusHandler, type BusRefused, BusUnreachable, type Subscription } from './bus.js';
 import { natsRefusal, permissionRefusal, versionRefusal } from './nats-refusal.js';
+import type { DirectTransport } from './nats-transport.js';
 import { Assembly, partsOf } from './parts.js';
 
 const FLUSH_MS = 3_000;
@@ -43,11 +45,12 @@ export async function natsBus(url: string, options: NatsBusOptions = {}): Promis
   const { name = 'netreel', patienceMs = 10_000 } = options;
   const address = natsAddress(url);
   // Loaded by those who speak over it: most commands have no bus.
-  const { connect, headers } = await import('nats');
-  const dial = (tls: boolean): Promise<NatsConnection> => connect({ ...accessOptions(address, tls), name,
+  const { connect, headers } = await import('./nats-transport.js');
+  const handlers = new Map<string, BusHandler>();
+  const dial = (tls: boolean): Promise<NatsConnectionImpl> => connect({ ...accessOptions(address, tls), name,
     timeout: GREETING_MS, maxReconnectAttempts: -1, reconnectTimeWait: RECONNECT_WAIT_MS, reconnectJitter: 50,
     // A server that stopped answering without closing is given up after 3 unanswered pings.
-    pingInterval: 5_000, maxPingOut: 3 });
+    pingInterval: 5_000, maxPingOut: 3 }, handlers);
   const connection = await reach(address, patienceMs, () => dial(address.tls).catch((error: unknown) => {
     // Where nobody asked for TLS, a server may: the client goes along, and does not know whose certificate it wants.
     if (address.tls || tlsTrouble(error) === undefined) throw error;
@@ -59,8 +62,8 @@ export async function natsBus(url: string, options: NatsBusOptions = {}): Promis
     await connection.close();
     throw tooOld;
   }
-  void watch(connection, address, options);
-  return new NatsBus(connection, address, patienceMs, headers);
+  void watch(connection.status(), connection.closed(), address, options);
+  return new NatsBus(connection, address, patienceMs, headers, handlers);
 }
 
 /** Of a URL the client takes host and port only: the rest it has to be told as options. */
@@ -96,9 +99,9 @@ async function reach<T>(address: ServerAddress, patienceMs: number, attempt: () 
   }
 }
 
-async function watch(connection: NatsConnection, address: ServerAddress,
+async function watch(statuses: AsyncIterable<Status>, closed: Promise<void | Error>, address: ServerAddress,
   { report = () => undefined, connected = () => undefined, refused = () => undefined }: NatsBusOptions): Promise<void> {
-  for await (const status of connection.status()) {
+  for await (const status of statuses) {
     // The client's own names of what it tells are loaded with it: Events.Disconnect is 'disconnect', and so on.
     switch (status.type as `${Status['type']}`) {
       case 'disconnect':
@@ -118,7 +121,7 @@ async function watch(connection: NatsConnection, address: ServerAddress,
       default: break;
     }
   }
-  const error = await connection.closed();
+  const error = await closed;
   if (!error) return;
   report(`connection to the bus closed: ${error.message}`);
   const refusal = natsRefusal(address, error);
@@ -126,13 +129,32 @@ async function watch(connection: NatsConnection, address: ServerAddress,
 }
 
 class NatsBus implements Bus {
-  constructor(private readonly connection: NatsConnection, private readonly address: ServerAddress,
-    private readonly patienceMs: number, private readonly headers: () => MsgHdrs) {}
+  /** The client has commands to send at the end of this tick. Messages go behind them, so that the order stays. */
+  private isClientAhead = false;
+
+  constructor(private readonly connection: NatsConnectionImpl, private readonly address: ServerAddress,
+    private readonly patienceMs: number, private readonly headers: () => MsgHdrs,
+    private readonly handlers: Map<string, BusHandler>) {}
 
   publish(subject: string, bytes: Uint8Array): void {
-    // After close() there is nobody to tell: the same as a loss.
-    if (this.connection.isClosed() || this.connection.isDraining()) return;
-    const { max_payload: sizeMax = DEFAULT_PAYLOAD_BYTES } = this.connection.info ?? {};
+    const { connected, info, transport } = this.connection.protocol;
+    const sizeMax = info?.max_payload ?? DEFAULT_PAYLOAD_BYTES;
+    // The client has one kind of transport for a whole process: after another user of it, a reconnect brings its own.
+    if (connected && bytes.length <= sizeMax && !this.isClientAhead && 'publish' in transport) {
+      (transport as DirectTransport).publish(subject, bytes);
+    } else if (!this.connection.isClosed()) {
+      this.publishByClient(subject, bytes, sizeMax);
+      this.letClientLead();
+    }
+  }
+
+  private letClientLead(): void {
+    if (this.isClientAhead) return;
+    this.isClientAhead = true;
+    queueMicrotask(() => { this.isClientAhead = false; });
+  }
+
+  private publishByClient(subject: string, bytes: Uint8Array, sizeMax: number): void {
     if (bytes.length <= sizeMax) {
       // The client sends later what it is given now; until then the caller may write into its buffer.
       this.connection.publish(subject, new Uint8Array(bytes));
@@ -157,7 +179,13 @@ class NatsBus implements Bus {
         if (whole !== undefined) handler(message.subject, whole);
       },
     });
-    return { unsubscribe: () => subscription.unsubscribe() };
+    const sid = String(subscription.getID());
+    this.handlers.set(sid, handler);
+    this.letClientLead();
+    return { unsubscribe: () => {
+      this.handlers.delete(sid);
+      subscription.unsubscribe();
+    } };
   }
 
   async flush(): Promise<void> {

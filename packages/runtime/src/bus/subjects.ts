@@ -4,7 +4,7 @@
 import { assert } from '@netreel/sim';
 
 function word(text: string): string {
-  assert(/^[A-Za-z0-9_-]+$/.test(text), `not a word of a subject: ${JSON.stringify(text)}`);
+  if (!/^[A-Za-z0-9_-]+$/.test(text)) assert(false, `not a word of a subject: ${JSON.stringify(text)}`);
   return text;
 }
 
