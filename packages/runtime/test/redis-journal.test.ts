@@ -4,7 +4,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { chainHash, genesisHash } from '@netreel/protocol';
-import { redisJournal, wallClock, type Journal } from '../src/index.js';
+import { redisJournal, wallClock, type AppendResult, type Journal, type NodeWriter } from '../src/index.js';
 import { until } from './bus-contract.js';
 import { journalContract } from './journal-contract.js';
 import { commit, commits, manifest, numbers, readAll, startOf } from './sample-commits.js';
@@ -128,6 +128,65 @@ describeWith('redis', 'the journal while its Redis fails', () => {
     }
     expect(await numbers(journal, 'r', 'host1')).toEqual(commits(1, 9_003).map(({ number }) => number));
     expect(writer.last.chain).toBe(lastChain(9_003));
+  });
+
+  describe('appending on its own line', () => {
+    let admin: Redis;
+    let writer: NodeWriter;
+    let number: number;
+    const next = (): Promise<AppendResult> => writer.append([commit(++number)]);
+    /** The second connection whose last command was a script. */
+    const lineId = async (): Promise<string | undefined> => {
+      const lines = (await admin.client('LIST') as string).split('\n').filter((line) => / cmd=eval(sha)? /.test(line));
+      return lines.length === 2 ? /^id=(\d+)/.exec(lines[1]!)![1] : undefined;
+    };
+    const untilOnLine = async (): Promise<string> => {
+      for (;;) {
+        expect(await next()).toEqual({ kind: 'appended', present: 0 });
+        const id = await lineId();
+        if (id !== undefined) return id;
+      }
+    };
+    beforeEach(async () => {
+      admin = new Redis(test.server.url);
+      writer = await journal.writer('r', 'host1');
+      number = 0;
+    });
+    afterEach(() => admin.disconnect());
+
+    it('loses nothing when the server forgets the script or closes the line', async () => {
+      const first = await untilOnLine();
+      await admin.script('FLUSH');
+      expect(await untilOnLine()).toBe(first);
+      await admin.client('KILL', 'ID', first);
+      expect(await untilOnLine()).not.toBe(first);
+      expect((await readAll(journal, 'r', 'host1')).at(-1)).toMatchObject({ number, chain: lastChain(number) });
+      expect(troubles).toEqual([]);
+    });
+
+    it('is fenced, and recognises what is stored, as through the client', async () => {
+      await untilOnLine();
+      expect(await writer.append([commit(number)])).toEqual({ kind: 'identical' });
+      expect(await writer.append([commit(number), commit(++number)])).toEqual({ kind: 'appended', present: 1 });
+      await journal.writer('r', 'host1');
+      expect(await next()).toMatchObject({ kind: 'fenced' });
+      expect((await journal.last('r', 'host1')).number).toBe(number - 1);
+    });
+
+    it('says so when the server falls silent, and goes on', async () => {
+      const impatient = redisJournal(test.server.url,
+        { patienceMs: 120_000, callMs: 500, report: (trouble) => troubles.push(trouble) });
+      writer = await impatient.writer('r', 'host1');
+      await untilOnLine();
+      troubles = [];
+      await admin.client('PAUSE', 120_000, 'WRITE');
+      const appended = next();
+      await until(() => troubles.some((trouble) => trouble.includes('longer than 500 ms')));
+      await admin.client('UNPAUSE');
+      expect(['identical', 'appended']).toContain((await appended).kind);
+      expect((await impatient.last('r', 'host1')).chain).toBe(lastChain(number));
+      await impatient.close();
+    });
   });
 
   it('reads through a restart', async () => {

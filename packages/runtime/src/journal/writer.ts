@@ -47,8 +47,11 @@ export class ChainedWriter implements NodeWriter {
 
   append(commits: readonly CommitBytes[]): Promise<AppendResult> {
     const before = this.underway;
-    const work = before === undefined ? this.appendInTurn(commits) : this.appendAfter(before, commits);
-    const over = work.catch(() => undefined).then(() => { if (this.underway === over) this.underway = undefined; });
+    const work = before !== undefined ? this.appendAfter(before, commits)
+      : isBatchAfter(this.position, commits) ? this.appendAfterBase(this.position, commits)
+        : this.appendInTurn(commits);
+    const end = (): void => { if (this.underway === over) this.underway = undefined; };
+    const over = work.then(end, end);
     this.underway = over;
     return work;
   }
@@ -63,7 +66,7 @@ export class ChainedWriter implements NodeWriter {
    */
   private async appendAfter(before: Promise<unknown>, commits: readonly CommitBytes[]): Promise<AppendResult> {
     const { sent } = this;
-    if (commits.length > 0 && sent?.number === commits[0]!.number - 1 && cutBatch(commits, 0) === commits) {
+    if (sent !== undefined && isBatchAfter(sent, commits)) {
       const linked = link(sent, commits);
       const result = await this.send(sent, linked);
       await before;
@@ -99,14 +102,17 @@ export class ChainedWriter implements NodeWriter {
     const first = batch[0]!;
     assert(Number.isSafeInteger(first.number) && first.number >= 1, `a commit has no number ${first.number}`);
     const base = await this.baseOf(first.number);
-    if (base === undefined) return this.gapBefore(first.number);
+    return base === undefined ? this.gapBefore(first.number) : this.appendAfterBase(base, batch);
+  }
+
+  private async appendAfterBase(base: Position, batch: readonly CommitBytes[]): Promise<AppendResult> {
     const linked = link(base, batch);
     const result = await this.send(base, linked);
     if (isStored(result)) {
       this.reached(linked);
       return result;
     }
-    if (result.kind === 'hole' || result.kind === 'regressed') return this.gapBefore(first.number);
+    if (result.kind === 'hole' || result.kind === 'regressed') return this.gapBefore(base.number + 1);
     return result;
   }
 
@@ -144,6 +150,9 @@ export class ChainedWriter implements NodeWriter {
 
 const isStored = ({ kind }: AppendResult): boolean => kind === 'appended' || kind === 'identical';
 
+const isBatchAfter = ({ number }: Position, commits: readonly CommitBytes[]): boolean =>
+  commits[0]?.number === number + 1 && (commits.length === 1 || cutBatch(commits, 0) === commits);
+
 function cutBatch(commits: readonly CommitBytes[], start: number): readonly CommitBytes[] {
   let end = start;
   let sizeBytes = 0;
@@ -159,8 +168,10 @@ function link(base: Position, commits: readonly CommitBytes[]): readonly StoredC
   let { chain, number } = base;
   let previousFrom = -1;
   return commits.map(({ number: given, from, bytes }) => {
-    assert(given === ++number, `commit ${given} is offered where ${number} is due`);
-    assert(from >= previousFrom, `commit ${given} starts at ${from}, before its predecessor at ${previousFrom}`);
+    if (given !== ++number) assert(false, `commit ${given} is offered where ${number} is due`);
+    if (from < previousFrom) {
+      assert(false, `commit ${given} starts at ${from}, before its predecessor at ${previousFrom}`);
+    }
     previousFrom = from;
     chain = chainHash(chain, bytes);
     return { number, from, bytes, chain };
