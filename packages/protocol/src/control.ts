@@ -23,8 +23,9 @@ export const controlMessages = defineRecords({
       senders: 'ints', horizon: 'ns', storesLater: 'flag', unstored: 'ints' },
   },
   /**
-   * Node: the window was run. Of `commits` so far, the last with link `chain`, `stored` are durable. `sent`:
-   * envelopes to each target so far; `arrivals`: when the first one of this window reaches each target, 0 for none.
+   * Node: the window was run. Of `commits` so far, `stored` are durable; if all are, `chain` is the last link. `sent`:
+   * envelopes to each target so far; `arrivals`: when the first one of this window reaches each target, 0 or absent for
+   * none.
    * `waits`: whom the clients of the node's own process keep waiting, as in {@link Asked}; `told`: one was answered.
    * `outside`: what leaves the node for real programs of the user's machine, or null. `windows`: how many it ran; the
    * last one ended at `until`.

@@ -20,10 +20,10 @@ export const wallClock: WallClock = {
  * time between two looks no more than `longestMs` counts.
  */
 export class TimeTried {
-  private triedMs = 0;
   private lookedMs: number;
 
-  constructor(private readonly clock: Pick<WallClock, 'nowMs'>, private readonly longestMs: number) {
+  constructor(private readonly clock: Pick<WallClock, 'nowMs'>, private readonly longestMs: number,
+    private triedMs = 0) {
     this.lookedMs = clock.nowMs();
   }
 

@@ -4,7 +4,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OutsideNews } from '@netreel/host';
-import { controlCodec, genesisHash, historyHash } from '@netreel/protocol';
+import { controlCodec, historyHash } from '@netreel/protocol';
 import { type Bus, type ClientNews, Conductor, type Journal, type MORE, type RunManifest,
   fileJournal, natsBus, recordOf } from '@netreel/runtime';
 import { type AnyRecord, type Json, type LabSpec, type SimTime, Underlay } from '@netreel/sim';
@@ -97,7 +97,7 @@ class ProcessLab implements LiveLab {
   private readonly admitted = new Map<number, { readonly life: number; readonly count: number }>();
   private told = false;
 
-  constructor(readonly manifest: RunManifest, private readonly lab: LabSpec, private readonly bus: Bus,
+  constructor(readonly manifest: RunManifest, lab: LabSpec, private readonly bus: Bus,
     private readonly processes: readonly ServiceProcess[], private readonly sleepers: string) {
     this.crowding = new WindowLimit(Underlay.of(lab).lookaheadNs);
     this.conductor = new Conductor({ run: manifest.run, lab, bus, codec: controlCodec, patienceMs: PATIENCE_MS,
@@ -150,10 +150,7 @@ class ProcessLab implements LiveLab {
     rmSync(this.sleepers, { recursive: true, force: true });
     await this.bus.close();
     const { until, records, frames } = this.conductor;
-    const links = this.conductor.lastLinks();
-    const chains = this.lab.nodes.map(({ name }): [string, string] =>
-      [name, links.get(name)?.chain ?? genesisHash(name)]);
-    return { until, records, frames, history: historyHash(new Map(chains)) };
+    return { until, records, frames, history: historyHash(this.conductor.lastLinks()) };
   }
 
   private tellOutside(node: number, list: readonly Json[]): void {

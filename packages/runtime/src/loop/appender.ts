@@ -1,17 +1,20 @@
 // Brings one node's commits into the journal, and keeps the recent ones for a journal that loses its tail.
 
+import { type ChainHash, chainHash, genesisHash } from '@netreel/protocol/chain';
 import type { CommitBytes, NodeWriter } from '../journal/journal.js';
 import { failPoint } from './fail-points.js';
 import { RecentCommits } from './recent-commits.js';
 import { HistoryDiffers, Replaced, TailLost } from './trouble.js';
 
 /** How far a node may be ahead of its journal. Each grant lists these commits, and `RecentCommits` must hold them. */
-const UNSTORED_MAX = 128;
+export const UNSTORED_MAX = 128;
 const UNSTORED_BYTES_MAX = 4 * 1024 * 1024;
 
 export class Appender {
   /** The last commit that the journal has acknowledged. */
   stored = 0;
+  /** Its link. */
+  chain: ChainHash;
   /** The last commit that was handed to the journal. */
   private sent = 0;
   private added = 0;
@@ -22,7 +25,9 @@ export class Appender {
   private opening: Promise<unknown> | undefined;
   private readonly recent = new RecentCommits();
 
-  constructor(private readonly node: string, private writer: NodeWriter) {}
+  constructor(private readonly node: string, private writer: NodeWriter) {
+    this.chain = genesisHash(node);
+  }
 
   /** The last commit that the journal is known to hold, whoever wrote it. */
   get journalEnd(): number {
@@ -55,8 +60,9 @@ export class Appender {
     this.addedBytes += commit.bytes.length;
   }
 
-  /** The commit that was added last came from the journal. */
-  markStored(): void {
+  /** The commit that was added last came from the journal, with this link. */
+  markStored(chain: ChainHash): void {
+    this.chain = chain;
     this.stored = this.sent = this.added;
     this.storedBytes = this.addedBytes;
   }
@@ -92,6 +98,10 @@ export class Appender {
     failPoint();
     this.appends--;
     if (added <= this.stored) return;
+    // The writer has linked them already, but tells only the newest link that it knows.
+    const { last } = this.writer;
+    this.chain = last.number === added ? last.chain : this.recent.after(this.stored)!.slice(0, added - this.stored)
+      .reduce((chain, { bytes }) => chainHash(chain, bytes), this.chain);
     this.stored = added;
     this.storedBytes = addedBytes;
   }

@@ -28,14 +28,17 @@ export class Channels {
     if (before + envelopes.length <= have) return false;
     for (let index = have - before; index < envelopes.length; index++) this.accept(envelopes[index]!);
     this.received[source] = before + envelopes.length;
-    this.takeEarly(source);
+    if (this.early[source]!.size > 0) this.takeEarly(source);
     this.onTaken?.();
     return true;
   }
 
   /** Whether everything the others had sent by then is here; `expected` counts by source. */
   complete(expected: readonly number[]): boolean {
-    return expected.every((count, source) => this.received[source]! >= count);
+    for (let source = 0; source < expected.length; source++) {
+      if (this.received[source]! < expected[source]!) return false;
+    }
+    return true;
   }
 
   /** Resolves as soon as `expected` is complete, and after `limitMs` at the latest. */

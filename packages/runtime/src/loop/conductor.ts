@@ -2,6 +2,7 @@
 // decides when a window is executed, never what happens in it. It keeps nothing that does not follow from nodes and
 // journals, so another one can take over at any moment.
 
+import { genesisHash } from '@netreel/protocol/chain';
 import { type HistoryRecord, type Json, type LabSpec, NEVER, type SimTime, Underlay } from '@netreel/sim';
 import type { Ending, Operator, Order, Window } from '@netreel/world';
 import { DatedOperator } from '@netreel/world/dated-operator';
@@ -34,16 +35,17 @@ export class Conductor {
   records = 0;
   frames = 0;
   until: SimTime = 0;
-  private planner: WindowPlanner;
-  private sent: (readonly number[])[];
-  private readonly chains = new Map<string, { commits: number; chain: string }>();
+  private planner!: WindowPlanner;
+  // By node: what it told last.
+  private sent!: (readonly number[])[];
+  private commits!: number[];
+  private chains!: string[];
   /** By node: where the windows of its commits begin that may not be stored yet. A successor executes them again. */
-  private readonly unstored = new Map<string, readonly SimTime[]>();
+  private unstored!: SimTime[][];
   private readonly orders: Orders;
 
   constructor(private readonly options: ConductorOptions) {
-    this.planner = this.newPlanner();
-    this.sent = this.nothingSent();
+    this.reset();
     this.orders = new Orders({ ...options, onAsked: (asked) => {
       const node = options.lab.nodes.findIndex(({ name }) => name === asked.node);
       if (node >= 0) options.onClients?.({ kind: 'asked', node, asked });
@@ -100,10 +102,11 @@ export class Conductor {
     this.records = records;
     this.frames = frames;
     this.until = last.from;
-    located.forEach(({ node, nextAt, until, commits, chain }, index) => {
+    located.forEach(({ nextAt, until, commits, chain }, index) => {
       // Whoever lived the last window tells once more what came of it.
       this.planner.settled(index, until === last.until ? last.from : nextAt);
-      if (commits > 0) this.chains.set(node, { commits, chain });
+      this.commits[index] = commits;
+      this.chains[index] = chain;
     });
     this.planner.repeat({ from: last.from, until: last.until });
     return true;
@@ -111,11 +114,7 @@ export class Conductor {
 
   /** Has all nodes forget what they lived and begin at 0; journals recognise what they hold. */
   async beginAnew(): Promise<void> {
-    this.planner = this.newPlanner();
-    this.sent = this.nothingSent();
-    this.chains.clear();
-    this.unstored.clear();
-    this.records = this.frames = this.until = 0;
+    this.reset();
     await this.locate(true, []);
   }
 
@@ -159,9 +158,9 @@ export class Conductor {
     return this.planner.earliest();
   }
 
-  /** The last link of every node's chain, as its process told it. */
-  lastLinks(): ReadonlyMap<string, { readonly commits: number; readonly chain: string }> {
-    return this.chains;
+  /** The last link of every node's chain, as its process told it. Known only where nodes do not run ahead. */
+  lastLinks(): ReadonlyMap<string, string> {
+    return new Map(this.options.lab.nodes.map(({ name }, index) => [name, this.chains[index]!]));
   }
 
   /** Makes sure that the journals hold all that was lived; rejects with TailLost when one does not. */
@@ -179,14 +178,14 @@ export class Conductor {
     return this.orders.stop(this.options.lab.nodes.map(({ name }) => name), reason);
   }
 
-  private newPlanner(): WindowPlanner {
+  private reset(): void {
     const { lab } = this.options;
-    return new WindowPlanner(lab.nodes.length, Underlay.of(lab).lookaheadNs);
-  }
-
-  private nothingSent(): number[][] {
-    const { nodes } = this.options.lab;
-    return nodes.map(() => new Array<number>(nodes.length).fill(0));
+    this.planner = new WindowPlanner(lab.nodes.length, Underlay.of(lab).lookaheadNs);
+    this.sent = lab.nodes.map(() => lab.nodes.map(() => 0));
+    this.commits = lab.nodes.map(() => 0);
+    this.chains = lab.nodes.map(({ name }) => genesisHash(name));
+    this.unstored = lab.nodes.map(() => []);
+    this.records = this.frames = this.until = 0;
   }
 
   private async locate(anew: boolean, sent: readonly (readonly number[])[],
@@ -194,52 +193,62 @@ export class Conductor {
     const { nodes } = this.options.lab;
     const answers = await this.orders.give((window) => nodes.map(({ name }, index) =>
       ({ type: 'Locate', node: name, window, anew, until, expected: sent.map((row) => row[index]!),
-        commits: this.chains.get(name)?.commits ?? 0, unstored: this.unstored.get(name) ?? [] })));
-    return nodes.map(({ name }) => notLost<Located>(answers.get(name)!));
+        commits: this.commits[index]!, unstored: this.unstored[index]! })));
+    return answers.map(notLost<Located>);
   }
 
   /** The operator has nothing to do before `quietUntil`. Returns the end of the last window that was executed. */
   private async grant(window: Window, orders: readonly Order[], operator: Operator, quietUntil: SimTime,
     storesLater: boolean): Promise<SimTime> {
     const { nodes } = this.options.lab;
-    const taking = nodes.flatMap(({ name }, index) =>
-      (this.planner.takesPart(index, window) ? [{ name, index }] : []));
-    const horizon = taking.length !== 1 ? 0 : nodes.reduce((least, _, index) =>
-      (index === taking[0]!.index ? least : Math.min(least, this.planner.dueOf(index))), quietUntil);
-    const senders = nodes.map(({ name }) => this.chains.get(name)?.commits ?? 0);
-    const answers = await this.orders.give((number) => taking.map(({ name, index }) => ({ type: 'Grant', node: name,
-      window: number, from: window.from, until: window.until, expected: this.sent.map((row) => row[index]!),
-      commits: senders[index]!, senders, horizon, storesLater, unstored: this.unstored.get(name) ?? [],
-      inputs: orders.filter((order) => order.node === index)
-        .map(({ at, body }) => ({ at, body: jsonOf(body) })) as unknown as Json })));
-    const dones = taking.map(({ name, index }) => ({ index, done: notLost<Done>(answers.get(name)!) }));
+    const taking = this.planner.participants(window);
+    const horizon = taking.length === 1 ? this.horizonOf(taking[0]!, quietUntil) : 0;
+    const { from, until } = window;
+    const { commits } = this;
+    const answers = await this.orders.give((number) => taking.map((index) => ({ type: 'Grant', node: nodes[index]!.name,
+      window: number, from, until, expected: this.sent.map((row) => row[index]!),
+      inputs: orders.length === 0 ? NO_INPUTS : inputsOf(orders, index), commits: commits[index]!, senders: commits,
+      horizon, storesLater, unstored: this.unstored[index]! })));
+    const dones = answers.map(notLost<Done>);
     // First everybody's own plans, then what they sent each other; observed in the order of the nodes, as in one
     // process.
-    for (const { index, done } of dones) this.planner.settled(index, done.nextAt);
-    for (const { index, done } of dones) {
-      this.sent[index] = done.sent;
-      this.records += done.records;
-      this.frames += done.frames;
-      this.noteUnstored(done, done.commits > senders[index]! ? [window.from] : []);
-      if (done.commits > 0) this.chains.set(done.node, { commits: done.commits, chain: done.chain });
-      done.arrivals.forEach((at, target) => { if (at > 0) this.planner.expects(target, at); });
-      for (const record of done.answers as unknown as readonly HistoryRecord[]) operator.observe(index, record);
-      const { waits, told, outside } = done;
-      if (waits !== '') this.options.onClients?.({ kind: 'lived', node: index, waits, told });
-      if (outside !== null) {
-        this.options.onClients?.({ kind: 'outside', node: index, news: outside as readonly Json[] });
-      }
-    }
+    for (let place = 0; place < taking.length; place++) this.planner.settled(taking[place]!, dones[place]!.nextAt);
+    for (let place = 0; place < taking.length; place++) this.take(taking[place]!, dones[place]!, from, operator);
     this.grants++;
-    this.windows += dones[0]?.done.windows ?? 1;
-    return dones[0]?.done.until ?? window.until;
+    this.windows += dones[0]?.windows ?? 1;
+    return dones[0]?.until ?? until;
   }
 
-  private noteUnstored({ node, commits, stored }: Done, added: readonly SimTime[]): void {
-    if (stored === commits) this.unstored.delete(node);
-    else this.unstored.set(node, (this.unstored.get(node) ?? []).concat(added).slice(stored - commits));
+  /** The earliest time at which anybody but `node` has something to do. */
+  private horizonOf(node: number, quietUntil: SimTime): SimTime {
+    return this.commits.reduce((least, _, index) =>
+      (index === node ? least : Math.min(least, this.planner.dueOf(index))), quietUntil);
+  }
+
+  /** Takes in the answer to a grant that began at `from`. */
+  private take(node: number, done: Done, from: SimTime, operator: Operator): void {
+    const { commits, stored, arrivals, waits, told, outside } = done;
+    const unstored = this.unstored[node]!;
+    if (commits > this.commits[node]!) unstored.push(from);
+    if (unstored.length > commits - stored) unstored.splice(0, unstored.length - (commits - stored));
+    this.commits[node] = commits;
+    this.chains[node] = done.chain;
+    this.sent[node] = done.sent;
+    this.records += done.records;
+    this.frames += done.frames;
+    for (let target = 0; target < arrivals.length; target++) {
+      if (arrivals[target]! > 0) this.planner.expects(target, arrivals[target]!);
+    }
+    for (const record of done.answers as unknown as readonly HistoryRecord[]) operator.observe(node, record);
+    if (waits !== '') this.options.onClients?.({ kind: 'lived', node, waits, told });
+    if (outside !== null) this.options.onClients?.({ kind: 'outside', node, news: outside as readonly Json[] });
   }
 }
+
+const NO_INPUTS: Json = [];
+
+const inputsOf = (orders: readonly Order[], node: number): Json => orders.filter((order) => order.node === node)
+  .map(({ at, body }) => ({ at, body: jsonOf(body) })) as unknown as Json;
 
 function notLost<A extends NodeAnswer>(answer: NodeAnswer): A {
   if (answer.type !== 'Lost') return answer as A;

@@ -3,7 +3,7 @@
 
 import { hostname } from 'node:os';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { type Codec, type ControlMessage, type EnvelopeBatch, chainHash, genesisHash } from '@netreel/protocol';
+import type { Codec, ControlMessage, EnvelopeBatch } from '@netreel/protocol';
 import { type Commit, type Envelope, type Json, type LabSpec, Machine, type SimTime, Underlay,
   assert, formatTime } from '@netreel/sim';
 import { isAnswerToStep } from '@netreel/world/operator';
@@ -67,7 +67,6 @@ export class NodeRunner {
   /** The last window that was lived. */
   private last = new WindowReport(0, 0);
   private commits = 0;
-  private chain: string;
   /** Clients that this process serves; without any, answers go to the conductor. */
   private clients: ClientSide | undefined;
   /** Whether what was recorded before this process came was lived. */
@@ -86,7 +85,6 @@ export class NodeRunner {
     this.channels = new Channels(lab.nodes.length, (envelope) => this.machine.accept(envelope));
     this.appender = new Appender(node, writer);
     this.sent = new Array<number>(lab.nodes.length).fill(0);
-    this.chain = genesisHash(node);
     this.caughtUp = options.anew === true;
     this.outbox = new JournalOutbox(options.journal, options.run, lab, index, options.codec);
   }
@@ -96,14 +94,14 @@ export class NodeRunner {
   }
 
   /** Lives a recorded commit again and compares it. */
-  private relive(commit: Commit, stored: Uint8Array): void {
+  private relive(commit: Commit, stored: StoredCommit): void {
     this.options.factory.outside?.forget(this.machine.index);
     this.options.factory.learn?.(commit);
     for (const record of commit.records) if (record.kind === 'input') this.machine.admit(record.at, record.body);
     this.machine.run(commit.until);
     const again = this.machine.takeCommit(commit.from, commit.until);
     const bytes = again === undefined ? undefined : this.options.codec.encodeCommit(again);
-    if (bytes === undefined || !sameBytes(bytes, stored)) {
+    if (bytes === undefined || !sameBytes(bytes, stored.bytes)) {
       throw new HistoryDiffers(`commit ${commit.number} of ${this.node} comes out differently: ` +
         `${differingProgram(this.machine.index, commit, again) ?? 'another build wrote it, or something is not ' +
         'deterministic'}; \`netreel verify ${this.options.run}\` shows the first difference`);
@@ -111,7 +109,7 @@ export class NodeRunner {
     const envelopes = this.machine.takeEnvelopes();
     this.settle(again!, bytes, envelopes);
     for (const envelope of envelopes) this.options.factory.release(envelope);
-    this.appender.markStored();
+    this.appender.markStored(stored.chain);
   }
 
   /**
@@ -130,10 +128,11 @@ export class NodeRunner {
     for (const source of lab.nodes.keys()) {
       if (source !== this.machine.index) await this.outbox.fetch(source, this.channels, end.from);
     }
-    for (const { number, bytes } of news) {
+    for (const stored of news) {
+      const { number, bytes } = stored;
       const decoded = codec.decodeCommit(bytes);
       if (!decoded.ok) throw new HistoryDiffers(`commit ${number} of ${node} cannot be read: ${decoded.flaw}`);
-      this.relive(decoded.commit, bytes);
+      this.relive(decoded.commit, stored);
     }
     return true;
   }
@@ -174,9 +173,8 @@ export class NodeRunner {
         `${this.node} is granted ${grant.from}, but lived until ${last.until}`);
     } else {
       this.outbox.passOver(grant.senders, grant.expected);
-      const granted = (grant.inputs as unknown as readonly GrantedInput[])
-        .map(({ at, body }): GrantedInput => ({ at, body: recordOf(body) }));
-      for (const { at, body } of this.clients?.inputsOf(granted) ?? granted) this.machine.admit(at, body);
+      const inputs = grant.inputs as unknown as readonly GrantedInput[];
+      if (inputs.length > 0) this.admit(inputs);
       this.execute(grant.from, grant.until, grant.window);
     }
     const report = grant.horizon > grant.until ? await this.runAhead(grant) : this.last;
@@ -184,6 +182,11 @@ export class NodeRunner {
       await this.appender.store();
     }
     return this.answer(grant.window, report);
+  }
+
+  private admit(inputs: readonly GrantedInput[]): void {
+    const granted = inputs.map(({ at, body }): GrantedInput => ({ at, body: recordOf(body) }));
+    for (const { at, body } of this.clients?.inputsOf(granted) ?? granted) this.machine.admit(at, body);
   }
 
   /** Brings the node to where the conductor knows it to be. Undefined if a newer order came first. */
@@ -211,6 +214,7 @@ export class NodeRunner {
 
   /** Publishes the envelopes of the grant that was just answered. */
   publishStored(): void {
+    if (this.unpublished.size === 0) return;
     for (const batch of this.unpublished.values()) {
       this.options.publish(batch);
       failPoint();
@@ -281,7 +285,7 @@ export class NodeRunner {
       if (this.machine.takeCommit(until, until) !== undefined) return this.lost(window);
     }
     return { type: 'Located', node: this.node, window, from: this.last.from, until: this.last.until,
-      nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.chain,
+      nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.appender.chain,
       machine: hostname() };
   }
 
@@ -313,21 +317,20 @@ export class NodeRunner {
   /** Counts what a commit brought, live or recovered. */
   private settle(commit: Commit, bytes: Uint8Array, envelopes: readonly Envelope[]): void {
     this.commits = commit.number;
-    this.chain = chainHash(this.chain, bytes);
     this.appender.add({ number: commit.number, from: commit.from, bytes });
     for (const { target } of envelopes) this.sent[target]!++;
-    this.last = WindowReport.of(commit, envelopes, bytes.length);
+    this.last = WindowReport.of(commit, bytes.length);
   }
 
   private answer(window: number, { until, windows, records, frames, answers, arrivals }: WindowReport): Done {
     // Told to clients here, they need go no further, unless a scenario's step waits for one.
     const { waits, told } = this.clients?.tell(answers) ?? { waits: '', told: false };
+    const { stored, chain } = this.appender;
     return { type: 'Done', node: this.node, window, until, windows, records, frames, waits, told,
-      nextAt: this.machine.nextAt(), sent: [...this.sent], commits: this.commits, chain: this.chain,
-      stored: this.appender.stored,
+      nextAt: this.machine.nextAt(), sent: this.sent.slice(), commits: this.commits, stored,
+      chain: stored === this.commits ? chain : '',
       answers: told && !answers.some(isAnswerToStep) ? [] : answers as unknown as Json,
-      arrivals: this.sent.map((_, target) => arrivals.get(target) ?? 0),
-      outside: this.options.factory.outside?.take(this.machine.index) ?? null };
+      arrivals, outside: this.options.factory.outside?.take(this.machine.index) ?? null };
   }
 }
 

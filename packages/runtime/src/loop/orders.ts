@@ -33,10 +33,16 @@ export type Asked = Extract<ControlMessage, { type: 'Asked' }>;
 /** Orders that are out, and what has come back. */
 interface Waiting {
   readonly window: number;
-  readonly answers: Map<string, NodeAnswer>;
+  readonly answers: NodeAnswer[];
   /** Encoded orders that have no answer yet, by node. */
-  readonly pending: Map<string, Uint8Array>;
-  wake?: () => void;
+  readonly pending: Map<string, { readonly place: number; readonly bytes: Uint8Array }>;
+  /** The pauses that have passed, and the current one. */
+  totalMs: number;
+  pauseMs: number;
+  /** How long nodes were waited for since one of them was heard. */
+  waited: TimeTried | undefined;
+  readonly resolve: (answers: readonly NodeAnswer[]) => void;
+  readonly reject: (error: Error) => void;
 }
 
 /** A node process stayed silent for too long. */
@@ -44,6 +50,7 @@ export class NodeSilent extends Error {
   override readonly name = 'NodeSilent';
 }
 
+const REPEAT_MS = 200;
 const LONGEST_PAUSE_MS = 2_000;
 /** Shorter silences are ordinary work. */
 const REPORT_AFTER_MS = 500;
@@ -57,8 +64,9 @@ export class Orders {
   private waiting: Waiting | undefined;
   private subscription: Subscription | undefined;
   private readonly roster = new Roster();
-  /** How long nodes were waited for since one of them was heard. */
-  private waited = this.newWait();
+  private readonly subjects = new Map<string, string>();
+  private firstPause: NodeJS.Timeout | undefined;
+  private laterPause: NodeJS.Timeout | undefined;
   /** Why this conductor can give no more orders. */
   private failure: Error | undefined;
 
@@ -74,33 +82,53 @@ export class Orders {
     });
   }
 
-  /** Gives each node its order; the answers by node. `make` gets the number that they all carry. */
-  async give(make: (window: number) => readonly NodeOrder[]): Promise<ReadonlyMap<string, NodeAnswer>> {
-    const { codec, repeatMs = 200, patienceMs = Infinity, onWait } = this.options;
-    const window = ++this.number;
-    const pending = new Map(make(window).map((order) => [order.node, codec.encodeRecord(order)]));
-    const waiting: Waiting = { window, answers: new Map(), pending };
-    this.waiting = waiting;
-    this.waited = this.newWait();
-    for (let pauseMs = repeatMs, totalMs = 0; pending.size > 0; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+  /** Gives each node its order; the answers, in the same sequence. `make` gets the number that they all carry. */
+  give(make: (window: number) => readonly NodeOrder[]): Promise<readonly NodeAnswer[]> {
+    return new Promise((resolve, reject) => {
+      const { codec, repeatMs = REPEAT_MS } = this.options;
+      const window = ++this.number;
+      const orders = make(window);
+      if (orders.length === 0) return resolve([]);
       if (this.failure !== undefined) throw this.failure;
-      if (this.waited.ms() > patienceMs) {
-        throw new NodeSilent(`${this.roster.describe([...pending.keys()])} did not answer for ${patienceMs / 1000} s`);
+      const pending: Waiting['pending'] = new Map();
+      this.waiting =
+        { window, answers: [], pending, totalMs: 0, pauseMs: repeatMs, waited: undefined, resolve, reject };
+      for (let place = 0; place < orders.length; place++) {
+        const order = orders[place]!;
+        const bytes = codec.encodeRecord(order);
+        pending.set(order.node, { place, bytes });
+        this.publish(order.node, bytes);
       }
-      if (totalMs >= REPORT_AFTER_MS) onWait?.(this.roster.waitFor([...pending.keys()]));
-      if (totalMs > 0) this.repeats++;
-      totalMs += pauseMs;
-      await new Promise<void>((resolve) => {
-        const timer = setTimeout(resolve, pauseMs);
-        waiting.wake = () => {
-          clearTimeout(timer);
-          resolve();
-        };
-        for (const [node, bytes] of pending) this.publish(node, bytes);
-      });
+      // One timer serves all orders that are answered in time.
+      if (this.firstPause === undefined) this.firstPause = setTimeout(() => this.repeat(), repeatMs);
+      else this.firstPause.refresh();
+    });
+  }
+
+  /** Says again what has no answer, ever less often. */
+  private repeat(): void {
+    const { waiting, options: { patienceMs = Infinity, onWait } } = this;
+    if (waiting === undefined) return;
+    const silent = [...waiting.pending.keys()];
+    waiting.totalMs += waiting.pauseMs;
+    waiting.waited ??= new TimeTried(wallClock, 2 * LONGEST_PAUSE_MS, waiting.pauseMs);
+    if (waiting.waited.ms() > patienceMs) {
+      const who = this.roster.describe(silent);
+      this.endWait()?.reject(new NodeSilent(`${who} did not answer for ${patienceMs / 1000} s`));
+      return;
     }
-    onWait?.(undefined);
-    return waiting.answers;
+    if (waiting.totalMs >= REPORT_AFTER_MS) onWait?.(this.roster.waitFor(silent));
+    this.repeats++;
+    for (const [node, { bytes }] of waiting.pending) this.publish(node, bytes);
+    waiting.pauseMs = Math.min(2 * waiting.pauseMs, LONGEST_PAUSE_MS);
+    this.laterPause = setTimeout(() => this.repeat(), waiting.pauseMs);
+  }
+
+  private endWait(): Waiting | undefined {
+    const { waiting } = this;
+    this.waiting = undefined;
+    if (waiting !== undefined && waiting.totalMs > 0) clearTimeout(this.laterPause);
+    return waiting;
   }
 
   /** Whoever waits for a node waits no longer: what was ordered last may be lived by some and not by others. */
@@ -113,6 +141,10 @@ export class Orders {
   async stop(nodes: readonly string[], reason: string): Promise<void> {
     const { bus, codec } = this.options;
     const bytes = codec.encodeRecord({ type: 'Stop', reason } as ControlMessage);
+    if (this.waiting === undefined) {
+      clearTimeout(this.firstPause);
+      this.firstPause = undefined;
+    }
     for (const node of nodes) this.publish(node, bytes);
     await bus.flush();
     this.subscription?.unsubscribe();
@@ -120,32 +152,32 @@ export class Orders {
 
   private fail(error: Error): void {
     this.failure = error;
-    this.waiting?.wake?.();
-  }
-
-  private newWait(): TimeTried {
-    return new TimeTried(wallClock, 2 * LONGEST_PAUSE_MS);
+    this.endWait()?.reject(error);
   }
 
   private publish(node: string, bytes: Uint8Array): void {
-    this.options.bus.publish(controlSubject(this.options.run, node), bytes);
+    let subject = this.subjects.get(node);
+    if (subject === undefined) this.subjects.set(node, subject = controlSubject(this.options.run, node));
+    this.options.bus.publish(subject, bytes);
   }
 
   /** `node` comes from the subject, which the server can vouch for. */
   private heard(node: string, message: ControlMessage): void {
     if ('node' in message && message.node !== node) return;
+    if (message.type === 'Done' || message.type === 'Lost') return this.answered(message);
     if ('machine' in message) this.roster.runsOn(node, message.machine);
-    const order = this.waiting?.pending.get(node);
+    const { waiting } = this;
+    const order = waiting?.pending.get(node);
     if (message.type === 'Asked') {
       this.options.onAsked?.(message);
     } else if (message.type === 'Hello' && order !== undefined) {
       // A process that has just started has missed its order.
-      this.publish(node, order);
+      this.publish(node, order.bytes);
     } else if (message.type === 'Waits' && order !== undefined) {
       const cause = WAIT_CAUSES.find((each) => each === message.cause);
       this.roster.delayed(node, cause === undefined ? undefined : { cause, reason: message.reason });
-      this.waited = this.newWait();
-    } else if (message.type === 'Done' || message.type === 'Located' || message.type === 'Lost') {
+      waiting!.waited = new TimeTried(wallClock, 2 * LONGEST_PAUSE_MS);
+    } else if (message.type === 'Located') {
       this.answered(message);
     }
   }
@@ -156,10 +188,17 @@ export class Orders {
       this.fail(Math.floor(answer.window / ORDERS_APART) > (this.options.epoch ?? 1)
         ? new Replaced('another conductor has taken over the run')
         : new Error('the journal lost the epoch of the previous conductor; a restart takes a new one'));
-    } else if (answer.window === waiting?.window && waiting.pending.delete(answer.node)) {
-      waiting.answers.set(answer.node, answer);
-      this.roster.answered(answer.node);
-      if (waiting.pending.size === 0) waiting.wake?.();
+      return;
     }
+    const order = answer.window === waiting?.window ? waiting.pending.get(answer.node) : undefined;
+    if (order === undefined) return;
+    const { pending, answers, totalMs, resolve } = waiting!;
+    pending.delete(answer.node);
+    answers[order.place] = answer;
+    this.roster.answered(answer.node);
+    if (pending.size > 0) return;
+    this.endWait();
+    if (totalMs >= REPORT_AFTER_MS) this.options.onWait?.(undefined);
+    resolve(answers);
   }
 }

@@ -16,6 +16,8 @@ interface Cursor {
 
 export class JournalOutbox {
   private readonly cursors: Cursor[];
+  private passed: { readonly commits: readonly number[]; readonly envelopes: readonly number[] } =
+    { commits: [], envelopes: [] };
 
   constructor(private readonly journal: Journal, private readonly run: string, private readonly lab: LabSpec,
     private readonly self: number, private readonly codec: Codec) {
@@ -24,6 +26,10 @@ export class JournalOutbox {
 
   /** Hands on what `source` has sent here since the last time, in windows that begin at `upTo` at the latest. */
   async fetch(source: number, channels: Channels, upTo: SimTime = Number.MAX_SAFE_INTEGER): Promise<void> {
+    const commit = this.passed.commits[source] ?? 0;
+    if (commit > this.cursors[source]!.commit) {
+      this.cursors[source] = { commit, envelopes: this.passed.envelopes[source]! };
+    }
     const cursor = this.cursors[source]!;
     const before = cursor.envelopes;
     const envelopes = await this.sentBy(source, cursor, upTo);
@@ -32,9 +38,7 @@ export class JournalOutbox {
 
   /** All is here that the first `commits` of each source sent, so many `envelopes`: nobody has to read them again. */
   passOver(commits: readonly number[], envelopes: readonly number[]): void {
-    commits.forEach((commit, source) => {
-      if (commit > this.cursors[source]!.commit) this.cursors[source] = { commit, envelopes: envelopes[source]! };
-    });
+    this.passed = { commits, envelopes };
   }
 
   private async sentBy(source: number, cursor: Cursor, upTo: SimTime): Promise<Envelope[]> {

@@ -1,7 +1,8 @@
 // What the conductor needs to know of one window of a node, or of several in a row.
 
-import type { Commit, Envelope, HistoryRecord, SimTime } from '@netreel/sim';
+import type { Commit, HistoryRecord, SimTime } from '@netreel/sim';
 import { isAnswer } from '@netreel/world/operator';
+import { UNSTORED_MAX } from './appender.js';
 
 /** Bounds of one grant. Its commits must fit into `RecentCommits`, and a new conductor waits for its end. */
 const WINDOWS_MAX = 256;
@@ -10,31 +11,37 @@ const SIZE_BYTES_MAX = 4 * 1024 * 1024;
 export class WindowReport {
   records = 0;
   frames = 0;
-  answers: readonly HistoryRecord[] = [];
-  /** By target: when the first envelope arrives there. */
-  readonly arrivals = new Map<number, SimTime>();
+  readonly answers: HistoryRecord[] = [];
+  /** By target: when the first envelope arrives there, 0 for none. It ends with the last target that gets one. */
+  readonly arrivals: SimTime[] = [];
   /** Whether these windows follow from their bounds and stored envelopes alone, and nothing of them leaves the node. */
   isInternal = true;
   private sizeBytes = 0;
 
   constructor(readonly from: SimTime, public until: SimTime, public windows = 1) {}
 
-  static of({ from, until, records }: Commit, envelopes: readonly Envelope[], sizeBytes: number): WindowReport {
+  static of({ from, until, records }: Commit, sizeBytes: number): WindowReport {
     const report = new WindowReport(from, until);
     report.records = records.length;
-    report.answers = records.filter(isAnswer);
     report.sizeBytes = sizeBytes;
-    report.isInternal = envelopes.length === 0 && report.answers.length === 0 && !records.some(isFromOutside);
-    for (const { target, arrivesAt, body } of envelopes) {
-      if (body.type === 'FrameCrossed') report.frames++;
-      report.arrives(target, arrivesAt);
+    for (let place = 0; place < records.length; place++) {
+      const record = records[place]!;
+      if (record.kind === 'envelope') {
+        if (record.body.type === 'FrameCrossed') report.frames++;
+        report.arrives(record.target, record.arrivesAt);
+      } else if (isAnswer(record)) {
+        report.answers.push(record);
+      } else if (!isFromOutside(record)) {
+        continue;
+      }
+      report.isInternal = false;
     }
     return report;
   }
 
   /** Whether a window that ends at `until` can follow before the operator or another node reacts to these. */
   mayExtendTo(until: SimTime): boolean {
-    for (const at of this.arrivals.values()) if (at < until) return false;
+    for (const at of this.arrivals) if (at > 0 && at < until) return false;
     return this.answers.length === 0 && this.windows < WINDOWS_MAX && this.sizeBytes < SIZE_BYTES_MAX;
   }
 
@@ -45,15 +52,21 @@ export class WindowReport {
     this.frames += next.frames;
     this.isInternal &&= next.isInternal;
     this.sizeBytes += next.sizeBytes;
-    this.answers = this.answers.concat(next.answers);
-    for (const [target, at] of next.arrivals) this.arrives(target, at);
+    for (const answer of next.answers) this.answers.push(answer);
+    next.arrivals.forEach((at, target) => { if (at > 0) this.arrives(target, at); });
     return this;
   }
 
   private arrives(target: number, at: SimTime): void {
-    this.arrivals.set(target, Math.min(at, this.arrivals.get(target) ?? at));
+    const { arrivals } = this;
+    while (arrivals.length <= target) arrivals.push(0);
+    if (arrivals[target] === 0 || at < arrivals[target]!) arrivals[target] = at;
   }
 }
+
+/** Whether the run may have gone on without this commit, the `nth` of its node that is not stored. */
+export const mayStayUnstored = (commit: Commit, nth: number): boolean =>
+  nth <= UNSTORED_MAX && WindowReport.of(commit, 0).isInternal;
 
 /** An input, or the end of a program at a limit that the real machine measured. */
 const isFromOutside = ({ kind, body }: HistoryRecord): boolean =>
