@@ -1,10 +1,12 @@
 // One suite for both kinds of store, through the bundled command.
 
+import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isInstalled } from '../docs/terminal.js';
-import { lastObject, netreel, temporaryFolder } from '../e2e/command.js';
+import { ROOT, lastObject, netreel, temporaryFolder } from '../e2e/command.js';
 import { PATIENCE_MS } from './processes.js';
 import { S3_ENVIRONMENT, startS3 } from './s3-server.js';
 
@@ -31,6 +33,45 @@ function storeSuite(folder: string, location: () => string, sharedBytes: number)
 describe('a folder', () => {
   const folder = temporaryFolder();
   storeSuite(folder, () => join(folder, 'the store'), 1_000);
+});
+
+describe('without the name of a run', () => {
+  const folder = temporaryFolder();
+  const store = join(folder, 'store');
+  const home = join(folder, 'reader');
+  const read = (...words: string[]) => netreel([...words, '--store', store], { home });
+  let newest: string;
+  afterAll(() => netreel(['serve', '--end'], { home }));
+
+  it('an empty store is named, and needed only by commands that read it', async () => {
+    mkdirSync(store);
+    expect(await read('console')).toMatchObject({ status: 3, stderr: `netreel: store ${store}: it holds no runs\n` });
+    expect(await read('serve')).toMatchObject({ status: 2, stderr: expect.stringContaining('--store needs --at') });
+    expect(await read('console', '--name', 'lab')).toMatchObject({ status: 2 });
+    expect(await read('serve', '--end')).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  it('serve takes the newest run, and says so', async () => {
+    for (const name of ['old', 'new']) {
+      writeFileSync(join(folder, `${name}.yaml`), 'hosts: 1\nsteps: [host1: docker ps]\n');
+      newest = lastObject<{ run: string }>(await netreel(
+        ['run', join(folder, `${name}.yaml`), '--json', '--store', store], { home: join(folder, 'writer') })).run;
+    }
+    expect(await read('serve', '--at', 'end', '--detach')).toMatchObject({ status: 0,
+      stdout: expect.stringContaining(`# ${newest} at `),
+      stderr: expect.stringContaining(`${newest} is the newest of 2 stored runs`) });
+    expect(await read('serve', '--end')).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  it('the console opens it', async () => {
+    const served = spawn(process.execPath, [join(ROOT, 'netreel'), 'console', '--store', store],
+      { env: { ...process.env, NETREEL_HOME: join(folder, 'viewer') }, stdio: ['ignore', 'pipe', 'ignore'] });
+    const exited = once(served, 'exit');
+    const [address] = await Promise.race([once(served.stdout, 'data'), exited]);
+    served.kill();
+    expect(await exited).toEqual([0, null]);
+    expect(String(address)).toContain(newest);
+  });
 });
 
 (isInstalled('weed') ? describe : describe.skip)('S3 (needs SeaweedFS)', () => {

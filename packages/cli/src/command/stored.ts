@@ -1,14 +1,22 @@
 // Runs in a store, as commands name and fetch them.
 
 import { fileJournal } from '@netreel/runtime';
-import { mustTakeRuns, runNamed } from '@netreel/lab';
+import { mustTakeRuns, netreelLine, runNamed } from '@netreel/lab';
+import { EXIT, UserError } from '@netreel/scenario';
 import { RunStore } from '@netreel/store';
 import type { CommandContext } from './context.js';
 
-/** Copies a run into the home folder unless it is there, and returns its full name. */
-export async function fetchRun({ paths }: CommandContext, location: string, reference: string): Promise<string> {
+/** Copies a run, by default the newest, into the home folder unless it is there, and returns its full name. */
+export async function fetchRun({ paths, notice }: CommandContext, location: string,
+  reference: string | undefined): Promise<string> {
   const store = await RunStore.open(location);
-  const run = await runNamed(store, reference, ['--store', location]);
+  const runs = await store.runs();
+  if (runs.length === 0) throw new UserError(EXIT.missing, `store ${store.location}: it holds no runs`);
+  const run = await runNamed({ runs: async () => runs }, reference ?? 'last', ['--store', location]);
+  if (reference === undefined && runs.length > 1) {
+    const list = netreelLine('ls', '--store', location);
+    notice(`${run} is the newest of ${runs.length} stored runs; \`${list}\` lists them`);
+  }
   mustTakeRuns(paths.home);
   const journal = fileJournal(paths.runs);
   if (await journal.manifest(run).finally(() => journal.close()) === undefined) await store.download(run, paths.runs);

@@ -59,15 +59,21 @@ function addStoreSource(command: Command, context: CommandContext): void {
   const places = command.registeredArguments
     .flatMap((argument, place) => (argument.name() === 'run' && !argument.variadic ? [place] : []));
   if (places.length === 0) return;
-  command.option('--store <location>', `download the run from ${STORE}`)
+  // `--name` selects a live lab, whose run is in no store.
+  command.addOption(new Option('--store <location>', `download the run from ${STORE}`)
+    .conflicts(command.name() === 'console' ? ['name'] : []))
     .hook('preAction', async () => {
-      const { store } = command.opts<{ store?: string }>();
+      const { store, end, at } = command.opts<{ store?: string; end?: boolean; at?: string }>();
       if (store === undefined) return;
+      if (command.name() === 'serve') {
+        if (end === true) return;
+        if (at === undefined) command.error('error: --store needs --at, such as --at 12.5s or --at end');
+      }
       // The environment may name a Redis journal.
       command.setOptionValue('redis', undefined);
       const { fetchRun } = await import('../command/stored.js');
       for (const place of places) {
-        command.processedArgs[place] = await fetchRun(context, store, command.processedArgs[place] ?? 'last');
+        command.processedArgs[place] = await fetchRun(context, store, command.processedArgs[place]);
       }
     });
 }
