@@ -1,13 +1,14 @@
 // Nodes that are busy at the same time go on while the journal stores windows of which nothing leaves them.
 
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { appendFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { createRun, runEmbedded, verifyRun } from '@netreel/lab';
 import { type ControlMessage, controlCodec, historyCodec } from '@netreel/protocol';
-import { type Bus, type Journal, type NodeWriter, memoryBus, memoryJournal } from '@netreel/runtime';
+import { type Bus, type Journal, type NodeWriter, type RunManifest, type StoredCommit, memoryBus, memoryJournal,
+  reelFile } from '@netreel/runtime';
 import { readScenarioFile } from '@netreel/scenario';
 import { type Golden, golden } from './cluster.js';
-import { temporaryFolder } from './command.js';
+import { netreel, temporaryFolder } from './command.js';
 import { Crash, crashingJournal } from './crash-points.js';
 import { runInProcess } from './in-process.js';
 
@@ -97,19 +98,76 @@ it('a run is re-executed from its inputs if the conductor dies with that node', 
     .toMatchObject({ history, commits, crashes: 1, restarts: 1 });
 });
 
-it('verify accepts an unfinished run in which one node lacks its last windows', async () => {
-  const [journal, cut] = [memoryJournal(), memoryJournal()];
-  const { scenario, text } = readScenarioFile(file);
-  const manifest = await createRun(journal, scenario, text, 'processes', new Date());
-  const { run } = manifest;
-  await runEmbedded(scenario, run, journal, () => undefined);
-  await cut.create(manifest);
-  for (const node of await journal.nodes(run)) {
-    const all = [];
-    for await (const commit of journal.read(run, node)) all.push(commit);
-    await (await cut.writer(run, node)).append(node === 'host1' ? all.slice(0, -10) : all);
+describe('verify of an unfinished run', () => {
+  const journal = memoryJournal();
+  const commitsOf = new Map<string, StoredCommit[]>();
+  let manifest: RunManifest;
+  beforeAll(async () => {
+    const { scenario, text } = readScenarioFile(file);
+    manifest = await createRun(journal, scenario, text, 'processes', new Date());
+    await runEmbedded(scenario, manifest.run, journal, () => undefined);
+    for (const node of await journal.nodes(manifest.run)) {
+      commitsOf.set(node, []);
+      for await (const commit of journal.read(manifest.run, node)) commitsOf.get(node)!.push(commit);
+    }
+  });
+
+  /** The run before `until`, without the last `lost` commits of host1. */
+  async function cutCopy(lost: number, until = Infinity, cut = memoryJournal()): Promise<Journal> {
+    await cut.create(manifest);
+    for (const [node, all] of commitsOf) {
+      const kept = all.filter(({ from }) => from < until);
+      await (await cut.writer(manifest.run, node)).append(node === 'host1' ? kept.slice(0, -lost) : kept);
+    }
+    return cut;
   }
-  expect(await verifyRun(cut, run)).toMatchObject({ difference: undefined });
-  await cut.finish(run, {});
-  expect((await verifyRun(cut, run)).difference).toMatchObject({ node: 'host1', recorded: '' });
+
+  /** The places of host1's commits that hold an envelope. */
+  const sending = (): number[] => commitsOf.get('host1')!.flatMap(({ bytes }, place) => {
+    const decoded = historyCodec.decodeCommit(bytes);
+    return decoded.ok && decoded.commit.records.some(({ kind }) => kind === 'envelope') ? [place] : [];
+  });
+  const sinceLastEnvelope = (): number => commitsOf.get('host1')!.length - sending().at(-1)!;
+
+  it('accepts that one node lacks its last windows, and names them', async () => {
+    const { run } = manifest;
+    const cut = await cutCopy(10);
+    expect(await verifyRun(cut, run)).toMatchObject({ difference: undefined, isTruncated: false,
+      missing: [{ node: 'host1', commits: 10, from: commitsOf.get('host1')!.at(-10)!.from }] });
+    await cut.finish(run, {});
+    expect((await verifyRun(cut, run)).difference).toMatchObject({ node: 'host1', recorded: '' });
+  });
+
+  it('accepts no more commits than an agent leaves unstored', async () => {
+    // Until the ping, host1 has only ticked for a long time.
+    const ping = sending().find((place, index, all) => place - (all[index - 1] ?? 0) > 150)!;
+    const { from } = commitsOf.get('host1')![ping - 5]!;
+    expect(await verifyRun(await cutCopy(128, from), manifest.run)).toMatchObject({ difference: undefined });
+    expect(await verifyRun(await cutCopy(130, from), manifest.run))
+      .toMatchObject({ difference: { node: 'host1', recorded: '' }, isTruncated: true });
+  });
+
+  it('accepts no missing commit whose envelope has left the node', async () => {
+    const path = join(dirname(file), 'truncated.reel');
+    await (await cutCopy(sinceLastEnvelope(), Infinity, reelFile(path))).close();
+    expect(await netreel(['verify', path, '--anyway'], { home: dirname(file) })).toMatchObject({ status: 1,
+      stdout: expect.stringContaining('the history of host1 is cut short by more than a crash can lose') });
+  });
+
+  it('ends without a difference where a run is still being recorded', async () => {
+    const cut = await cutCopy(sinceLastEnvelope());
+    let looks = 0;
+    const growing = overriding(cut,
+      { last: (run, node) => (node === 'host1' && ++looks > 1 ? journal : cut).last(run, node) });
+    expect(await verifyRun(growing, manifest.run)).toMatchObject({ difference: undefined, isTruncated: false });
+  });
+
+  it('tells once of a torn file', async () => {
+    const path = join(dirname(file), 'torn.reel');
+    await (await cutCopy(10, Infinity, reelFile(path))).close();
+    appendFileSync(path, Buffer.from([1, 2, 3]));
+    const { status, stderr } = await netreel(['verify', path, '--anyway'], { home: dirname(file) });
+    expect([status, stderr.match(/never finished/g)?.length]).toEqual([0, 1]);
+    expect(stderr).toMatch(/host1 lacks 10 commits from \S+ on, which a crash can lose; not compared/);
+  });
 });

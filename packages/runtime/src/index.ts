@@ -61,6 +61,7 @@ export { NodeSilent } from './loop/orders.js';
 export type { ConductorOptions } from './loop/conductor.js';
 export { runNodes } from './loop/node-process.js';
 export type { NodeProcessOptions } from './loop/node-process.js';
+export { mayStayUnstored } from './loop/window-report.js';
 export { NodeRunner } from './loop/node-runner.js';
 export { ProgramComparison, describeProgram } from './loop/differing-program.js';
 export type { DifferingProgram } from './loop/differing-program.js';

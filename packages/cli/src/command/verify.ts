@@ -22,19 +22,32 @@ export async function verifyCommand(context: CommandContext, reference: string,
     const line = new ProgressLine(context.err, process.stderr.isTTY === true);
     // Opening a long history takes a while, and says nothing about how fast it is lived.
     let startedMs: number | undefined;
-    const { commits, records, history, difference } = await verifyRun(journal, run, (soFar) => {
+    const verified = await verifyRun(journal, run, (soFar) => {
       const wallMs = Date.now() - (startedMs ??= Date.now());
       line.show(() => `${bar(soFar.share)} ${Math.floor(100 * soFar.share)} %  ${soFar.records} records are equal` +
         `${wallMs < TELLING_MS ? '' : `, ${timeLeft(soFar.share, wallMs)}`}`);
     });
     line.end();
-    if (await journal.summary(run) === undefined) context.notice(`${run} is unfinished: its end was not recorded`);
+    const { commits, records, history, difference, until, missing, isTruncated } = verified;
+    const finished = await journal.summary(run) !== undefined;
+    if (!finished) {
+      context.notice(`${run} is unfinished: its end was not recorded; nothing after ${formatTime(until)} was compared`);
+    }
+    for (const tail of isTruncated ? [] : missing) {
+      context.notice(`${tail.node} lacks ${tail.commits === 1 ? '1 commit' : `${tail.commits} commits`} from ${
+        formatTime(tail.from)} on, which a crash can lose; not compared`);
+    }
     if (options.json === true) {
       context.out(`${JSON.stringify(
-        { run, equal: difference === undefined, commits, records, difference: difference ?? null })}\n`);
+        { run, equal: difference === undefined, commits, records, difference: difference ?? null, finished,
+          untilNs: until, missing, truncated: isTruncated })}\n`);
     } else if (difference === undefined) {
       context.out(`✓ ${run}: ${records} records in ${commits} commits re-executed, every one equal; ` +
         `${history}\n`);
+    } else if (isTruncated) {
+      context.out(`✗ ${run}: the history of ${difference.node} is cut short by more than a crash can lose; ` +
+        `the copy is truncated, or was made while the run was recorded\n  missing at ${formatTime(difference.at)}  ${
+          difference.again}\n`);
     } else {
       context.out(`✗ ${run}: the first difference is on ${difference.node} at ${formatTime(difference.at)}, ` +
         `record ${difference.sequence}\n` +

@@ -5,7 +5,7 @@ import { NodeMaker } from '@netreel/host';
 import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
 import { describeRecord, genesisHash, historyCodec, historyHash, withDigests } from '@netreel/protocol';
 import { type DifferingProgram, type Journal, ProgramComparison, type RecordedCommit, type RecordedWindow, bringFiles,
-  recordedWindows } from '@netreel/runtime';
+  mayStayUnstored, recordedWindows } from '@netreel/runtime';
 import { type Commit, type HistoryRecord, type LabSpec, SECOND, type SimTime, isOmitted } from '@netreel/sim';
 import { LiveOperator, type Order, World } from '@netreel/world';
 import { manifestOf } from '../past/manifest.js';
@@ -29,6 +29,18 @@ export interface Verified {
   /** Of what was recorded, as far as it was read. */
   readonly history: string;
   readonly difference: Difference | undefined;
+  /** The end of the last window that was compared. */
+  readonly until: SimTime;
+  /** Of an unfinished run: the last commits of nodes that it does not hold. */
+  readonly missing: readonly MissingTail[];
+  /** The difference is that a node's history ends earlier than a crash explains. */
+  readonly isTruncated: boolean;
+}
+
+export interface MissingTail {
+  readonly node: string;
+  readonly from: SimTime;
+  readonly commits: number;
 }
 
 /** How far a verification is: `share` of all commits, from 0 to 1. */
@@ -48,9 +60,15 @@ export async function verifyRun(journal: Journal, run: string,
   const ends: number[] = [];
   for (const { name } of lab.nodes) ends.push((await journal.last(run, name)).number);
   const all = ends.reduce((sum, end) => sum + end, 0);
-  // An agent that was killed may not have stored its last windows. A single process lacks at most a part of its last.
-  const verifier = new Verifier(lab, (node, commit) => !finished && commit > ends[node]!
-    && (manifest.mode !== 'embedded' || next.done === true));
+  const truncated = new Set<string>();
+  // A crash may cut the last window short. Before that one, only agents have commits that they have not stored.
+  const verifier = new Verifier(lab, (node, commit) => {
+    const nth = commit.number - ends[node]!;
+    if (finished || nth < 1) return false;
+    if (next.done === true || (manifest.mode !== 'embedded' && mayStayUnstored(commit, nth))) return true;
+    truncated.add(commit.node);
+    return false;
+  });
   const windows = recordedWindows(journal, run, lab)[Symbol.asyncIterator]();
   let next: IteratorResult<RecordedWindow> = await windows.next();
   while (next.done !== true && verifier.differences.length === 0) {
@@ -61,15 +79,25 @@ export async function verifyRun(journal: Journal, run: string,
   }
   const { commits, records, differences } = verifier;
   const history = historyHash(verifier.chains);
-  const [first] = differences.sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
-  let program = first && verifier.differingProgram();
-  while (first !== undefined && program === undefined && next.done !== true
+  const { until } = verifier;
+  const missing = [...verifier.missing.values()];
+  // Of a run that is being recorded, the nodes' ends were read at different moments.
+  const grown = new Set<string>();
+  for (const [node, { name }] of lab.nodes.entries()) {
+    if (truncated.has(name) && (await journal.last(run, name)).number > ends[node]!) grown.add(name);
+  }
+  const [first] = differences.filter(({ node }) => !grown.has(node))
+    .sort((a, b) => a.at - b.at || (a.node < b.node ? -1 : 1));
+  const isTruncated = first !== undefined && truncated.has(first.node);
+  let program = first && !isTruncated ? verifier.differingProgram() : undefined;
+  while (first !== undefined && !isTruncated && program === undefined && next.done !== true
     && next.value[0]!.commit.from < first.at + LOOKED_AHEAD_NS) {
     program = verifier.differingProgram(next.value);
     next = await windows.next();
   }
   verifier.maker.close();
-  return { commits, records, history, difference: first && program ? { ...first, program } : first };
+  return { commits, records, history, until, missing, isTruncated,
+    difference: first && program ? { ...first, program } : first };
 }
 
 /** Programs tell of themselves now and then: so long behind a difference one is looked for that explains it. */
@@ -78,6 +106,8 @@ const LOOKED_AHEAD_NS = 60 * SECOND;
 class Verifier {
   commits = 0;
   records = 0;
+  until: SimTime = 0;
+  readonly missing = new Map<number, MissingTail>();
   readonly differences: Difference[] = [];
   readonly chains: Map<string, string>;
   private readonly world: World;
@@ -93,7 +123,7 @@ class Verifier {
   readonly maker = new NodeMaker({ nodejs: nodejsRepeating(this.cutOffs) });
   private readonly programs = new ProgramComparison();
 
-  constructor(lab: LabSpec, private readonly isCutOff: (node: number, commit: number) => boolean) {
+  constructor(lab: LabSpec, private readonly isCutOff: (node: number, commit: Commit) => boolean) {
     this.names = lab.nodes.map(({ name }) => name);
     this.chains = new Map(this.names.map((name) => [name, genesisHash(name)]));
     // On the slow path: every verification also checks the flow cache.
@@ -104,6 +134,7 @@ class Verifier {
   /** Goes on to the end of a recorded window. */
   live(window: RecordedWindow): void {
     const { until } = window[0]!.commit;
+    this.until = until;
     this.window = window;
     this.lived = [];
     for (const recorded of window) {
@@ -145,7 +176,11 @@ class Verifier {
     if (this.isExplaining) return;
     const recorded = this.due.get(node);
     this.due.delete(node);
-    if (recorded === undefined && this.isCutOff(node, again.number)) return;
+    if (recorded === undefined && this.isCutOff(node, again)) {
+      const { from = again.from, commits = 0 } = this.missing.get(node) ?? {};
+      this.missing.set(node, { node: again.node, from, commits: commits + 1 });
+      return;
+    }
     this.commits++;
     this.records += again.records.length;
     if (recorded !== undefined && isSame(recorded, again)) return;

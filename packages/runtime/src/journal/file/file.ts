@@ -66,6 +66,17 @@ interface Known {
   readonly reel: Reel;
 }
 
+/** One command looks through a file several times. Every notice begins with the file's path. */
+function withoutRepeats(report: (notice: string) => void): (notice: string) => void {
+  const lastByFile = new Map<string, string>();
+  return (notice) => {
+    const [file = ''] = notice.split(': ', 1);
+    if (lastByFile.get(file) === notice) return;
+    lastByFile.set(file, notice);
+    report(notice);
+  };
+}
+
 class FileJournal implements Journal {
   private readonly open = new Map<string, Reel>();
   /** What was found in files, with the size and time they had then. */
@@ -81,7 +92,7 @@ class FileJournal implements Journal {
   constructor(private readonly shelf: Shelf, options: FileJournalOptions) {
     const { durable = false, report = () => undefined, packed = false, salvage } = options;
     this.durable = durable;
-    this.report = report;
+    this.report = withoutRepeats(report);
     this.packed = packed;
     this.salvage = salvage;
     this.bundles = shelf.bundles ?? this.bundlesInside();
