@@ -4,15 +4,18 @@
 import { type Stats, readlinkSync } from 'node:fs';
 import { textOf } from '@netreel/docker-api';
 import { type Listed, bundleHead, contentHash } from '@netreel/protocol';
+import { BundleBuffer } from './bundle-buffer.js';
 import type { Digests } from './digests.js';
 import { type Path, isClosed, shown } from './names.js';
 import type { FolderMemory } from './folder-memory.js';
 import { type Signature, signatureOf } from './signature.js';
 import { isSame, readStable } from './stable-file.js';
 import type { Entry, Survey } from './survey.js';
-import type { Tally } from './tally.js';
+import { FOLDER_BYTES_MAX, type Tally } from './tally.js';
 
 const PACKAGES = 'node_modules';
+/** More than most entries take in a bundle's listing. */
+const LISTED_BYTES = 160;
 
 /** Its contents are read when somebody needs them: mostly they are kept already. */
 export interface FoundBundle {
@@ -31,12 +34,13 @@ export class FolderChanged extends Error {}
 
 /** A bundle that is being put together. */
 interface Draft {
-  readonly contents: Contents;
+  readonly buffer: BundleBuffer;
+  /** Digests of the contents that have a place in the buffer. */
+  readonly placed: Set<string>;
+  /** Files whose digests were known. Their places are still empty. */
+  readonly unread: { readonly path: Path; readonly state: Stats; readonly start: number }[];
   readonly digests: Digests;
 }
-
-/** In the order in which they stand in a bundle. */
-type Contents = Map<string, { readonly path: Path; readonly state: Stats; readonly bytes: Buffer | undefined }>;
 
 export class FolderReader {
   readonly bundles: FoundBundle[] = [];
@@ -70,11 +74,12 @@ export class FolderReader {
   }
 
   private readAnew(path: Path, name: string, state: Stats, memory: FolderMemory, signature: Signature): string {
-    const contents: Contents = new Map();
+    const buffer = new BundleBuffer(Math.min(signature.fileBytes, FOLDER_BYTES_MAX) + signature.entries * LISTED_BYTES);
+    const draft: Draft = { buffer, placed: new Set(), unread: [], digests: memory.digests };
     const omitted = this.omissions.length;
-    const listed = this.listed(path, name, state, { contents, digests: memory.digests }) ?? [state.mode & 0o7777, []];
+    const listed = this.listed(path, name, state, draft) ?? [state.mode & 0o7777, []];
     const { digest, bytes } = bundleHead(listed);
-    this.bundles.push({ digest, bytes: () => Buffer.concat([bytes, ...filled(contents)]) });
+    this.bundles.push({ digest, bytes: () => filled(draft).behind(bytes) });
     // What was left out is told of each time.
     memory.keep(omitted === this.omissions.length ? signature : { ...signature, isSettled: false }, digest);
     return digest;
@@ -101,12 +106,18 @@ export class FolderReader {
 
   private file(path: Path, name: string, found: Stats, draft: Draft): Listed {
     this.tally.file(name, found.size);
-    const { contents, digests } = draft;
+    const { buffer, placed, unread, digests } = draft;
+    const start = buffer.length;
     const known = digests.of(found);
-    const { state, bytes } = known === undefined ? readStable(path, found) : { state: found, bytes: undefined };
+    const { state, bytes } = known === undefined ? readStable(path, found, (size) => buffer.at(start, size))
+      : { state: found, bytes: undefined };
     const digest = known ?? contentHash(bytes!);
     if (known === undefined) digests.note(state, digest);
-    if (!contents.has(digest)) contents.set(digest, { path, state, bytes });
+    if (!placed.has(digest)) {
+      placed.add(digest);
+      buffer.length += state.size;
+      if (known !== undefined) unread.push({ path, state, start });
+    }
     return [state.mode & 0o7777, state.size, digest];
   }
 
@@ -136,14 +147,10 @@ function isPackages({ base, name, state }: Entry): boolean {
   return base === PACKAGES && state.isDirectory() && !name.includes(`${PACKAGES}/`);
 }
 
-function* filled(contents: Contents): Generator<Buffer> {
-  for (const { path, state, bytes } of contents.values()) {
-    if (bytes !== undefined) {
-      yield bytes;
-      continue;
-    }
-    const again = readStable(path, state);
-    if (!isSame(state, again.state)) throw new FolderChanged();
-    yield again.bytes;
+function filled({ buffer, unread }: Draft): BundleBuffer {
+  for (const { path, state, start } of unread) {
+    // A file that has grown overwrites the next one, in a bundle that is given up.
+    if (!isSame(state, readStable(path, state, (size) => buffer.at(start, size)).state)) throw new FolderChanged();
   }
+  return buffer;
 }

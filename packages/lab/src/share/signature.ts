@@ -13,6 +13,9 @@ export interface Signature {
   readonly hash: string;
   /** Nothing of it is too new to be told from what it will be. */
   readonly isSettled: boolean;
+  /** Of what the hash covers itself. */
+  readonly entries: number;
+  readonly fileBytes: number;
 }
 
 export const isSettled = ({ mtimeMs, ctimeMs }: Stats, nowMs = Date.now()): boolean =>
@@ -24,6 +27,8 @@ export function signatureOf(folder: Path, name: string, state: Stats, survey: Su
   const hash = createHash('sha256');
   const nowMs = Date.now();
   let settled = true;
+  let entries = 1;
+  let fileBytes = state.size;
   const walk = (path: Path, prefix: string, found: Stats): void => {
     const { dev, ino, mode, size, mtimeMs, ctimeMs } = found;
     settled &&= isSettled(found, nowMs);
@@ -31,6 +36,7 @@ export function signatureOf(folder: Path, name: string, state: Stats, survey: Su
     if (found.isDirectory()) {
       for (const entry of entriesIfOpen(survey, path, prefix)) {
         const next = entry.state;
+        entries++;
         text += `${entry.base}\n`;
         const own = visit(entry);
         if (own !== undefined) {
@@ -41,6 +47,7 @@ export function signatureOf(folder: Path, name: string, state: Stats, survey: Su
           walk(entry.path, entry.name, next);
         } else {
           settled &&= isSettled(next, nowMs);
+          fileBytes += next.size;
           text += `${next.ino} ${next.mode} ${next.size} ${next.mtimeMs} ${next.ctimeMs}\n`;
         }
       }
@@ -48,7 +55,7 @@ export function signatureOf(folder: Path, name: string, state: Stats, survey: Su
     hash.update(text);
   };
   walk(folder, name, state);
-  return { hash: hash.digest('hex'), isSettled: settled };
+  return { hash: hash.digest('hex'), isSettled: settled, entries, fileBytes };
 }
 
 function entriesIfOpen(survey: Survey, folder: Path, name: string): readonly Entry[] {

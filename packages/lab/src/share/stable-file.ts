@@ -12,13 +12,13 @@ export interface StableFile {
   readonly bytes: Buffer;
 }
 
-/** `expected`: its state at an earlier look. */
-export function readStable(path: Path, expected: Stats): StableFile {
+/** `expected`: its state at an earlier look. `room` gives the memory to read it into. */
+export function readStable(path: Path, expected: Stats, room: (size: number) => Buffer): StableFile {
   const file = openSync(path, 'r');
   try {
     let state = expected;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const bytes = Buffer.allocUnsafeSlow(state.size);
+      const bytes = room(state.size);
       let done = 0;
       for (let count = 1; count > 0 && done < bytes.length; done += count) {
         count = readSync(file, bytes, done, bytes.length - done, done);

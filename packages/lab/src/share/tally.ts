@@ -7,6 +7,7 @@ export const IGNORE_FILE = '.netreelignore';
 const MIB = 1_048_576;
 const FILE_MIB_MAX = 256;
 const FOLDER_MIB_MAX = 1024;
+export const FOLDER_BYTES_MAX = FOLDER_MIB_MAX * MIB;
 const ENTRIES_MAX = 200_000;
 
 interface Part {
@@ -37,7 +38,7 @@ export class Tally {
     }
     this.partOf(name).bytes += bytes;
     this.all.bytes += bytes;
-    if (this.all.bytes > FOLDER_MIB_MAX * MIB) this.refuse(`more than ${FOLDER_MIB_MAX} MiB`, 'bytes');
+    if (this.all.bytes > FOLDER_BYTES_MAX) this.refuse(`more than ${FOLDER_MIB_MAX} MiB`, 'bytes');
   }
 
   private partOf(name: string): Part {
