@@ -49,6 +49,19 @@ it('a bug of the simulator within a step ends that program only, and restores V8
   expect(run('Promise.resolve(2).then(console.log)')).toMatchObject({ exit: 0, stdout: '2\n' });
 });
 
+it.each([
+  "JSON.parse('[' + '{},'.repeat(2e7) + '0]')",
+  "'x'.repeat(4e7).match(/x/g)",
+])('a built-in call whose result would be too large ends its program alone: %s', (code) => {
+  expect(docker(`run node:20 node -e "${code}"`)).toMatchObject({ exit: 137, stderr: expect.stringContaining('256') });
+});
+
+it('long texts with small results are parsed, matched and split', () => {
+  const code = `const text = '{,[\\x22'.repeat(9e6) + 'y'; console.log(JSON.parse(JSON.stringify([text]))[0] === text,
+    text.match(/y/g).length, text.split(/y/).length, text.replaceAll('y', '').length)`;
+  expect(docker(`run node:20 node -e "${code}"`)).toMatchObject({ exit: 0, stdout: 'true 1 2 36000000\n' });
+});
+
 it('a paused program runs no timers, and finds that time has passed', () => {
   docker('run -d --name paused node:20 node -e "setInterval(() => console.log(process.uptime() | 0), 2000)"');
   for (const [seconds, command] of [[3, 'pause'], [10, 'unpause'], [1, 'kill']] as const) {

@@ -2,36 +2,13 @@
 
 import vm from 'node:vm';
 import { type Binding, foreign } from '../internals/foreign.js';
-import { OBJECT_BYTES_MAX } from './account.js';
 
-const ELEMENTS_MAX = OBJECT_BYTES_MAX / 8;
 const NOTABLE_BYTES = 65_536;
 
 /** Source text, as these functions have to belong to the program's realm. */
-const SOURCE = `(function (allocated, tooLarge) {
+const SOURCE = `(function (allocated) {
   'use strict';
   const { apply, construct, defineProperty } = Reflect;
-
-  // V8 runs these to their end without interrupts, and aborts the process when the result is too large.
-  const { fill } = Array.prototype;
-  const { split, indexOf } = String.prototype;
-  const hasTooManyParts = (text, separator) => {
-    let parts = 0;
-    for (let at = 0; at >= 0 && parts <= ${ELEMENTS_MAX}; parts++) {
-      at = apply(indexOf, text, [separator, at + separator.length]);
-    }
-    return parts > ${ELEMENTS_MAX};
-  };
-  Object.assign(Array.prototype, { fill(value, start = undefined, end = undefined) {
-    if (this?.length > ${ELEMENTS_MAX} && !(end >= 0 && end - (start ?? 0) <= ${ELEMENTS_MAX})) tooLarge();
-    return apply(fill, this, [value, start, end]);
-  } });
-  Object.assign(String.prototype, { split(separator, limit) {
-    if (typeof this === 'string' && this.length > ${ELEMENTS_MAX} && typeof separator === 'string'
-      && !(limit >= 0 && limit <= ${ELEMENTS_MAX})
-      && (separator === '' || hasTooManyParts(this, separator))) tooLarge();
-    return apply(split, this, [separator, limit]);
-  } });
 
   // Worker threads and copies of a process have no watchdog, and a loop around Buffer.alloc makes no system call.
   const typed = Object.getPrototypeOf(Uint8Array.prototype);
@@ -69,9 +46,9 @@ const SOURCE = `(function (allocated, tooLarge) {
 
 const script = new vm.Script(SOURCE, { filename: 'node:internal/allocations' });
 
-/** `allocated` checks the limits, given the bytes that V8 does not report. `tooLarge` ends the program. */
-export function watchAllocations(context: vm.Context, allocated: (bytes: number) => void, tooLarge: () => void): void {
-  foreign(script.runInContext(context))((bytes: number) => allocated(bytes > 0 ? bytes : 0), tooLarge);
+/** `allocated` checks the limits, given the bytes that V8 does not report. */
+export function watchAllocations(context: vm.Context, allocated: (bytes: number) => void): void {
+  foreign(script.runInContext(context))((bytes: number) => allocated(bytes > 0 ? bytes : 0));
 }
 
 /** Node.js keeps longer strings outside the heap, where they have no owner (`EXTERN_APEX` in `string_bytes.cc`). */

@@ -7,6 +7,7 @@ import type { Supervisor } from '../internals/node.js';
 import type { Realm } from '../internals/realm.js';
 import { Account, LAB_HEAP_FULL, OBJECT_TOO_LARGE } from '../memory/account.js';
 import { watchAllocations } from '../memory/allocations.js';
+import { guardLargeResults } from '../memory/large-results.js';
 import type { NodeProcess } from './node-process.js';
 
 /** Reading the resident size takes a system call. */
@@ -38,7 +39,8 @@ export class Limits implements Supervisor {
     watchAllocations(realm.context, (bytes) => {
       this.measure(bytes);
       this.unwindIfOver();
-    }, () => {
+    });
+    guardLargeResults(realm.context, () => {
       this.passed = OBJECT_TOO_LARGE;
       this.unwindIfOver();
     });

@@ -1,0 +1,89 @@
+// Built-in functions that V8 runs to their end without interrupts, and for which it aborts the process when the result
+// is too large. Their wrappers look at large arguments first.
+
+import vm from 'node:vm';
+import { foreign } from '../internals/foreign.js';
+import { OBJECT_BYTES_MAX } from './account.js';
+
+const ELEMENTS_MAX = OBJECT_BYTES_MAX / 8;
+/** An empty object takes as much heap as this many elements. */
+const OBJECT_ELEMENTS = 8;
+/** Of all objects of one result together: no more than the heap has to spare. */
+const RESULT_ELEMENTS_MAX = 3 * ELEMENTS_MAX;
+
+/** Source text, as these functions have to belong to the program's realm. */
+const SOURCE = `(function (tooLarge) {
+  'use strict';
+  const { apply } = Reflect;
+  const Pattern = RegExp;
+  const { fill } = Array.prototype;
+  const { split, match, replace, replaceAll, indexOf, charCodeAt } = String.prototype;
+  const { parse } = JSON;
+  const { entries } = Object;
+  const { isView } = ArrayBuffer;
+
+  const isLong = (text) => typeof text === 'string' && text.length > ${ELEMENTS_MAX};
+  const checkMatches = (text, sought) => {
+    let endOfNext;
+    if (typeof sought === 'string') {
+      endOfNext = (from) => (from = apply(indexOf, text, [sought, from])) < 0 ? -1 : from + sought.length;
+    } else if (sought instanceof Pattern) {
+      const copy = new Pattern(sought.source, sought.global ? sought.flags : sought.flags + 'g');
+      endOfNext = (from) => { copy.lastIndex = from; return copy.test(text) ? copy.lastIndex : -1; };
+    } else return;
+    for (let matches = 0, from = 0, end; from <= text.length && (end = endOfNext(from)) >= 0; matches++) {
+      if (matches > ${ELEMENTS_MAX}) tooLarge();
+      from = end > from ? end : from + 1;
+    }
+  };
+  const checkJson = (text) => {
+    let values = 0, objects = 0, isInString = false;
+    for (let at = 0; at < text.length; at++) {
+      const code = apply(charCodeAt, text, [at]);
+      if (code === 0x22) isInString = !isInString;
+      else if (isInString) at += code === 0x5c;
+      else if (code === 0x2c) values++;
+      else if (code === 0x5b || code === 0x7b) objects++;
+      if (values > ${ELEMENTS_MAX} || values + objects * ${OBJECT_ELEMENTS} > ${RESULT_ELEMENTS_MAX}) tooLarge();
+    }
+  };
+
+  Object.assign(Array.prototype, { fill(value, start = undefined, end = undefined) {
+    if (this?.length > ${ELEMENTS_MAX} && !(end >= 0 && end - (start ?? 0) <= ${ELEMENTS_MAX})) tooLarge();
+    return apply(fill, this, [value, start, end]);
+  } });
+  Object.assign(String.prototype, {
+    split(separator, limit) {
+      if (isLong(this) && !(limit >= 0 && limit <= ${ELEMENTS_MAX})) checkMatches(this, separator);
+      return apply(split, this, [separator, limit]);
+    },
+    match(sought) {
+      if (isLong(this) && sought?.global) checkMatches(this, sought);
+      return apply(match, this, [sought]);
+    },
+    replace(sought, replacement) {
+      if (isLong(this) && sought?.global) checkMatches(this, sought);
+      return apply(replace, this, [sought, replacement]);
+    },
+    replaceAll(sought, replacement) {
+      if (isLong(this)) checkMatches(this, sought);
+      return apply(replaceAll, this, [sought, replacement]);
+    },
+  });
+  Object.assign(Object, { entries(of) {
+    if ((typeof of === 'string' || isView(of)) && of.length * ${OBJECT_ELEMENTS} > ${RESULT_ELEMENTS_MAX}) tooLarge();
+    return apply(entries, this, [of]);
+  } });
+  Object.assign(JSON, { parse(given, reviver) {
+    const text = typeof given === 'string' ? given : \`\${given}\`;
+    if (isLong(text)) checkJson(text);
+    return apply(parse, this, [text, reviver]);
+  } });
+})`;
+
+const script = new vm.Script(SOURCE, { filename: 'node:internal/large-results' });
+
+/** `tooLarge` ends the program. */
+export function guardLargeResults(context: vm.Context, tooLarge: () => void): void {
+  foreign(script.runInContext(context))(tooLarge);
+}
