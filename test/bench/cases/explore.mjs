@@ -16,8 +16,9 @@ const SEARCH = 'runs on all cores';
 const FIXED = 'runs on all cores, known bugs fixed';
 const SERVICES = 'runs of services on all cores';
 const EXPRESS = 'runs of three express services on all cores';
+const QUIET = 'runs of three polling services on all cores';
 const WAIT = 'wait of 16 minutes';
-export const variants = [SEARCH, FIXED, SERVICES, EXPRESS, WAIT];
+export const variants = [SEARCH, FIXED, SERVICES, EXPRESS, QUIET, WAIT];
 export const notes = {
   [SEARCH]: '5 hosts, 50 containers, 60 s of virtual time, each run with other faults and operations; three checks '
     + 'after every change; setting up included',
@@ -25,6 +26,8 @@ export const notes = {
   [SERVICES]: 'examples/shop: three services of Node.js, a PostgreSQL and a customer on three hosts, each run with '
     + 'another partition',
   [EXPRESS]: 'a chain of three services on three hosts, twenty requests through it, one or two faults in each run',
+  [QUIET]: 'a ring of three services on three hosts that poll each other every 10 s, one to three faults in each run; '
+    + 'schedules share a lab',
   [WAIT]: 'a swarm of two hosts, a service, an open connection that nobody uses: what 16 minutes of waiting add to '
     + 'a run',
 };
@@ -90,6 +93,7 @@ export async function run(variant, { quick }) {
   if (variant === FIXED) return searched(written('five-hosts'), quick ? 20 : 500, quick ? 20 : 1600, quirkNames);
   if (variant === SEARCH) return searched(written('five-hosts'), quick ? 20 : 60, quick ? 20 : 200);
   if (variant === EXPRESS) return services('../programs', 'three-services.yaml', 20, quick ? 20 : 300);
+  if (variant === QUIET) return services('../programs', 'quiet-services.yaml', quick ? 20 : 100, quick ? 20 : 600);
   if (variant === SERVICES) return services('../../../examples/shop', 'shop.yaml', quick ? 10 : 20, quick ? 10 : 60);
   return waited(quick);
 }

@@ -20,5 +20,5 @@ setInterval(() => {
     if (answer.statusCode !== 200) throw new Error(`status ${answer.statusCode}`);
     answer.resume();
     idle.set(answer.socket, Date.now());
-  });
+  }).on('error', (error) => console.error(error.code));
 }, 10_000);
