@@ -35,7 +35,8 @@ export const httpParser: BindingMaker = (node) => {
     if (typeof value === 'number') HTTPParser[name] = value;
     if (name.startsWith('kOn')) adoptCallback(node, parsers, shape, name, Number(value));
   }
-  listInVirtualTime(node, parsers, foreign(ConnectionsList.prototype));
+  listInVirtualTime(node, parsers, foreign(ConnectionsList.prototype),
+    foreign(foreign(native['ConnectionsList']).prototype));
   return {
     ...native, HTTPParser, ConnectionsList,
     methods: realm.adopt(native['methods']), allMethods: realm.adopt(native['allMethods']),
@@ -102,11 +103,12 @@ function adoptCallback({ realm }: NodeProcess, parsers: Parsers, shape: Foreign,
 
 /** C++ orders a server's connections by the machine's clock and by their addresses in memory, and expires them by that
  * clock. */
-function listInVirtualTime(node: NodeProcess, parsers: Parsers, shape: Foreign): void {
+function listInVirtualTime(node: NodeProcess, parsers: Parsers, shape: Foreign, native: Foreign): void {
   for (const name of ['all', 'idle', 'active']) {
-    const list = shape[name]!;
+    // They take no arguments, and V8 checks the receiver, so they need no guard.
+    const list = native[name]!;
     shape[name] = foreign(function (this: Foreign) {
-      return (list.call(this) as unknown as Foreign[])
+      return (node.realm.adopt(node.realm.guarded(() => list.call(this))) as Foreign[])
         .sort((one, other) => parsers.get(one)!.order - parsers.get(other)!.order);
     });
   }

@@ -42,6 +42,8 @@ export class Account {
   private unreportedBytes = 0;
   private gainAtCountBytes: number;
   private lastExternalBytes = 0;
+  /** Its last step ended without a reading, so what others' readings found since may be its own. */
+  private isUnread = false;
 
   /** `group`: undefined for a program that only the lab's own memory limits. `heapLimitBytes`: its
    * `--max-old-space-size`. */
@@ -64,15 +66,19 @@ export class Account {
       ledger.owners.startSampling();
       ledger.read();
     }
-    this.lastExternalBytes = ledger.heap.externalBytes;
+    if (this.isUnread) this.chargeGrowth();
+    else this.lastExternalBytes = ledger.heap.externalBytes;
+  }
+
+  /** At the end of a step: whether it can do without an {@link update}, as many short steps share one reading. */
+  skipsReading(): boolean {
+    return this.isUnread = !this.hasOwnLimit && this.machine.ledger.isFresh;
   }
 
   /** Within a step or at its end. */
   update(unreportedBytes = 0): void {
-    const { ledger } = this.machine;
-    ledger.read();
-    this.allocatedBytes += Math.max(0, ledger.heap.externalBytes - this.lastExternalBytes);
-    this.lastExternalBytes = ledger.heap.externalBytes;
+    this.machine.ledger.read();
+    this.chargeGrowth();
     this.unreportedBytes += unreportedBytes;
   }
 
@@ -93,6 +99,12 @@ export class Account {
     this.siblings.delete(this);
     this.realms.clear();
     this.machine.ledger.release(this.owner.name, this.bufferBytes + this.uncountedBytes);
+  }
+
+  private chargeGrowth(): void {
+    const { externalBytes } = this.machine.ledger.heap;
+    this.allocatedBytes += Math.max(0, externalBytes - this.lastExternalBytes);
+    this.lastExternalBytes = externalBytes;
   }
 
   private get limitBytes(): number {

@@ -14,6 +14,8 @@ const LARGE = 0.1;
 const STRIDE = 0.05;
 /** Growth that starts the profiler when no program has a limit of its own. */
 const UNSAMPLED_BYTES = 96 * MIB;
+/** Wall time for which a reading stays good enough for programs without a limit of their own. */
+const FRESH_MS = 1;
 
 export class Ledger {
   /** Sum of the increases of live external memory from each collection to the next. */
@@ -25,6 +27,7 @@ export class Ledger {
   private oldFloorBytes: number;
   private externalFloorBytes: number;
   private liveBytes = 0;
+  private readAtMs = -Infinity;
   private largest: string | undefined = undefined;
 
   constructor(readonly heap: Heap, readonly owners: HeapOwners) {
@@ -36,10 +39,13 @@ export class Ledger {
   read(): void {
     const { heap } = this;
     heap.read();
+    this.readAtMs = performance.now();
     this.oldFloorBytes = Math.min(this.oldFloorBytes, heap.oldBytes);
     this.externalFloorBytes = Math.min(this.externalFloorBytes, heap.externalBytes);
     if (this.heapGrowthBytes > UNSAMPLED_BYTES) this.owners.startSampling();
   }
+
+  get isFresh(): boolean { return performance.now() - this.readAtMs < FRESH_MS; }
 
   /** Growth since the last collection, garbage included. */
   get heapGrowthBytes(): number { return this.heap.oldBytes - this.oldFloorBytes; }

@@ -63,7 +63,7 @@ export class Limits implements Supervisor {
       this.passed ??= { limit: 'time', place: this.node.place };
     } else {
       this.node.digest.stepEnded();
-      this.measure();
+      if (!this.account.skipsReading()) this.measure();
       if (++this.steps % STEPS_BETWEEN_MACHINE_CHECKS === 0) this.passed ??= this.account.checkMachine();
     }
     this.endIfOver();
