@@ -8,8 +8,10 @@ module.exports = {
   transform: { '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'es2022', parser: { syntax: 'typescript' },
     transform: { useDefineForClassFields: false } }, module: { type: 'commonjs' } }] },
   resolver: '<rootDir>/test/source-resolver.cjs',
-  testEnvironment: '<rootDir>/test/plain-context.cjs',
+  testEnvironment: '<rootDir>/test/worker-context.cjs',
+  runtime: '<rootDir>/test/kept-modules.cjs',
   testSequencer: '<rootDir>/test/longest-first.cjs',
+  maxWorkers: '100%',
   // Only ends a test that hangs: on a busy machine one of a few seconds takes minutes.
   testTimeout: 600_000,
 };
