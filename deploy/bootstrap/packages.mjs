@@ -39,11 +39,15 @@ export async function preparePackages() {
       .then(() => ''));
     writeFileSync(stampFile, stamp);
   }
-  await step('compile',
-    () => run(process.execPath, [join(root, 'node_modules', 'typescript', 'bin', 'tsc'), '-b', 'tsconfig.json'],
-      { cwd: root })
-    .then(() => ''));
+  await step('compile', () => compile().then(() => ''));
   await step('database', () => prepareImage().then(() => ''));
   await step('bundle', () => bundle().then(() => ''));
   writeFileSync(join(state, 'compiled.stamp'), `${process.version}\n`);
+}
+
+/** Projects are built side by side already, and each further checker of one would resolve the same types again. */
+function compile() {
+  const tsc = join(root, 'node_modules', 'typescript', 'bin', 'tsc');
+  return run(process.execPath, [tsc, '-b', 'tsconfig.json', '--checkers', '1'],
+    { cwd: root, env: { GOGC: '400', ...process.env } });
 }

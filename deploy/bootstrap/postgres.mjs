@@ -24,7 +24,8 @@ export async function prepareImage() {
   const stamp = hash.digest('hex');
   const stampFile = `${image}.stamp`;
   if (existsSync(image) && existsSync(stampFile) && readFileSync(stampFile, 'utf8') === stamp) return;
-  await run(process.execPath, [made[0], image], { cwd: room });
+  // initdb is over before optimised code would pay.
+  await run(process.execPath, ['--liftoff-only', made[0], image], { cwd: room });
   writeFileSync(stampFile, stamp);
 }
 

@@ -5,7 +5,7 @@ const onTerminal = process.stdout.isTTY === true && process.env.CI === undefined
 /** Runs `work`, showing `title` while it lasts; the returned text, if any, is added behind it. */
 export async function step(title, work) {
   const begun = Date.now();
-  if (onTerminal) process.stdout.write(`  … ${title}`);
+  if (onTerminal) process.stdout.write(`\r\u001b[K  … ${title}`);
   try {
     const remark = await work();
     finish('✓', remark);

@@ -27,8 +27,7 @@ let skipped = 0;
 try {
   checkNode();
   console.log('Netreel: setting up');
-  await preparePackages();
-  const without = await prepareServers();
+  const [, without] = await Promise.all([preparePackages(), prepareServers()]);
   if (without !== undefined) console.log(`  ! ${without}; tests that need the servers are skipped`);
   const lacking = missingPackages();
   if (lacking !== undefined) console.log(`  ! ${lacking}; the test that needs them is skipped`);
