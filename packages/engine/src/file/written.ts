@@ -18,10 +18,9 @@ export function packed(content: FileContent): Json {
 }
 
 export function packedText(text: string): Json {
-  if (text.length < LEAST) return text;
-  const first = text[0]!;
-  for (let at = 1; at < text.length; at++) if (text.charCodeAt(at) !== text.charCodeAt(0)) return text;
-  return { repeated: first, count: text.length };
+  // Only one character repeated equals itself moved by one. Slices copy nothing, and are compared as memory.
+  if (text.length < LEAST || text.slice(1) !== text.slice(0, -1)) return text;
+  return { repeated: text[0]!, count: text.length };
 }
 
 export function unpacked(written: Json): FileContent {
