@@ -7,13 +7,15 @@ const ROOT = join(__dirname, '../..');
 
 function lint(args: readonly string[], input = ''): { readonly status: number | null; readonly output: string } {
   const { status, stdout, stderr } = spawnSync(process.execPath,
-    [join(__dirname, 'node_modules/eslint/bin/eslint.js'), '--config', join(__dirname, 'eslint.config.js'),
-      '--max-warnings', '0', ...args], { encoding: 'utf8', cwd: ROOT, input });
+    ['--max-semi-space-size=64', join(__dirname, 'node_modules/eslint/bin/eslint.js'), '--config',
+      join(__dirname, 'eslint.config.js'), '--max-warnings', '0', ...args], { encoding: 'utf8', cwd: ROOT, input });
   return { status, output: stdout + stderr };
 }
 
 it('every file that is not exempt passes the linter', () => {
-  expect(lint(['.'])).toEqual({ status: 0, output: '' });
+  // No rule looks beyond its file, so one that passed with the same text and rules is not read again.
+  expect(lint(['--cache', '--cache-strategy', 'content', '--cache-location', '.netreel/eslint-cache', '.']))
+    .toEqual({ status: 0, output: '' });
 });
 
 it('the linter complains of a new file that breaks a rule', () => {

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 const ROOT = join(__dirname, '../..');
 
 it('all tests fit the types of what they test', () => {
-  const { stdout } = spawnSync(process.execPath,
-    [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', join(ROOT, 'test/tsconfig.json'), '--pretty', 'false'],
-    { encoding: 'utf8', cwd: ROOT });
-  expect(stdout).toBe('');
+  const { status, stdout } = spawnSync(process.execPath,
+    [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', join(ROOT, 'test/tsconfig.json'), '--pretty', 'false',
+      '--checkers', '1'], { encoding: 'utf8', cwd: ROOT, env: { GOGC: '400', ...process.env } });
+  expect([status, stdout]).toEqual([0, '']);
 });

@@ -80,7 +80,9 @@ function must(refusal: string | undefined): void {
 }
 
 export function bytesOfLength(sizeBytes: number): Uint8Array {
-  return Uint8Array.from({ length: sizeBytes }, (_, i) => (i * 31 + (i >>> 8) * 7) & 0xff);
+  const bytes = new Uint8Array(sizeBytes);
+  for (let i = 0; i < sizeBytes; i++) bytes[i] = i * 31 + (i >>> 8) * 7;
+  return bytes;
 }
 
 /** Sends all of `content` as there is room, then half-closes. */
