@@ -236,7 +236,7 @@ describe('a UDP socket', () => {
       expect([socket.bind(0, 9000), socket.setMembership(group, true)]).toEqual([undefined, undefined]);
       return socket;
     });
-    reader.onReadable = () => reader.receive();
+    reader!.onReadable = () => reader!.receive();
     done(host.kernel.addRoute({ netns: 'a', destination: 0, prefix: 0, gateway: B, link: 0 }));
     const client = open('a');
     for (let i = 0; i < 300; i++) client.sendTo(group, 9000, ONE);
