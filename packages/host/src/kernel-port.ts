@@ -10,6 +10,7 @@ export function kernelPort(machine: Machine, transmit: (frame: Frame, waitNs: nu
   return {
     now: () => machine.now(),
     schedule: (at, handler, argument) => machine.schedule(at, handler, argument),
+    defer: (delayNs, handler, argument) => machine.defer(delayNs, handler, argument),
     cancel: (ticket) => machine.cancel(ticket),
     random: (purpose) => machine.random(purpose),
     newId: (kind, digits) => machine.newId(kind, digits),

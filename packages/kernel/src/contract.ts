@@ -15,6 +15,7 @@ import type { KernelTables, LinkRow } from './tables.js';
 export interface KernelPort {
   now(): SimTime;
   schedule<A>(at: SimTime, handler: Handler<A>, argument: A): Ticket;
+  defer<A>(delayNs: number, handler: Handler<A>, argument: A): void;
   cancel(ticket: Ticket): void;
   random(purpose: string): RandomStream;
   newId(kind: string, digits?: number): string;

@@ -66,6 +66,7 @@ class HostUnderTest implements KernelUnderTest {
     return {
       now: () => machine.now(),
       schedule: (at, handler, argument) => machine.schedule(at, handler, argument),
+      defer: (delayNs, handler, argument) => machine.defer(delayNs, handler, argument),
       cancel: (ticket) => machine.cancel(ticket),
       random: (purpose) => machine.random(purpose),
       newId: (kind, digits) => machine.newId(kind, digits),

@@ -31,6 +31,7 @@ export class ProgramsUnderTest {
       random: (purpose: string) => machine.random(purpose),
     };
     const kernelPort: KernelPort = { ...base, newId: (kind, digits) => machine.newId(kind, digits),
+      defer: (delayNs, handler, argument) => machine.defer(delayNs, handler, argument),
       emit: (event) => machine.emit(event), transmit: (_link, frame) => this.kernel.pool.release(frame) };
     this.kernel = new Kernel(kernelPort);
     machine.become({ boot: () => undefined, onInput: () => undefined, onEnvelope: () => undefined,

@@ -147,6 +147,16 @@ export class Machine {
       this.causeSequence);
   }
 
+  /** The same after a wait, and for good. Moments and tickets are large numbers, which cost an allocation each call. */
+  defer<A>(delayNs: number, handler: Handler<A>, argument: A): void {
+    if (this.wrongClock !== undefined || delayNs < 0) {
+      this.schedule(this.now() + delayNs, handler, argument);
+      return;
+    }
+    this.agenda.push(this.clock + delayNs, RANK.timer, this.index, this.timers++, handler, argument, this.causeNode,
+      this.causeSequence);
+  }
+
   cancel(ticket: Ticket): void {
     if (this.overdue.size === 0 || !this.overdue.delete(ticket)) this.agenda.cancel(ticket);
   }
