@@ -261,8 +261,8 @@ class FileJournal implements Journal {
         const result = reel.history(node).compare(epoch, base, commits);
         if (result.kind === 'appended') {
           const entries = commits.slice(result.present).map((commit) => encodeCommit(node, commit));
-          reel.append(this.packed ? [encodePacked(entries)] : compressor.compress(entries, reel.sizeBytes),
-            this.durable);
+          const stored = this.packed ? [encodePacked(entries)] : compressor.compress(entries, reel.sizeBytes);
+          reel.append(stored, this.durable, stored === entries ? undefined : entries);
         }
         return result;
       },

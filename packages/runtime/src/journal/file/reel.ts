@@ -41,7 +41,7 @@ export class Reel {
   private readonly saved = new Map<string, PlacedLink[]>();
   private unpacked: { readonly pack: Pack; readonly bytes: Buffer } | undefined;
   /** What is being taken in after it was written here: nobody has to read it from the file. */
-  private written: { readonly offset: number; readonly bytes: Buffer } | undefined;
+  private written: { readonly offset: number; readonly bytes: Buffer; readonly unpacked?: Buffer } | undefined;
 
   /**
    * `salvage`: is told of damage, which is passed over; what does not follow from what is there is left out. Without it
@@ -114,8 +114,9 @@ export class Reel {
 
   /**
    * Adds whole entries behind what the last {@link refresh} found; nothing of them if the disk does not take them all.
+   * `unpacked`: what a sole packed entry holds.
    */
-  append(entries: readonly Buffer[], durable: boolean): void {
+  append(entries: readonly Buffer[], durable: boolean, unpacked?: readonly Buffer[]): void {
     if (this.tornBytes > 0) {
       ftruncateSync(this.file, this.readBytes);
       this.report(`${this.path}: cut ${this.tornBytes} bytes of an unfinished entry from ${this.readBytes} on`);
@@ -130,7 +131,7 @@ export class Reel {
       throw new JournalFault('unavailable', `${this.path}: ${(error as Error).message}`);
     }
     if (durable) this.sync();
-    this.written = { offset: this.readBytes, bytes };
+    this.written = { offset: this.readBytes, bytes, ...unpacked && { unpacked: Buffer.concat(unpacked) } };
     try {
       this.takeIn(this.readBytes + bytes.length);
     } finally {
@@ -207,7 +208,7 @@ export class Reel {
     const end = start + head.sizeBytes;
     if (end > size) return undefined;
     const payload = this.read(start, head.sizeBytes);
-    if (crc32(payload) !== head.payloadSum) {
+    if (this.written === undefined && crc32(payload) !== head.payloadSum) {
       if (end === size) return undefined;
       this.fault(start, `${head.sizeBytes} bytes with checksum ${head.payloadSum}, found ${crc32(payload)}`);
     }
@@ -233,13 +234,16 @@ export class Reel {
   }
 
   private takePacked(payload: Buffer, pack: Pack): void {
-    const bytes = unpack(pack.kind, payload);
+    const known = this.written?.unpacked;
+    const bytes = known ?? unpack(pack.kind, payload);
     if (bytes === undefined) this.fault(pack.offset, 'packed entries');
     for (let place = 0; place < bytes.length;) {
       const head = place + ENTRY_HEAD_BYTES > bytes.length ? undefined
         : decodeHead(bytes.subarray(place, place + ENTRY_HEAD_BYTES));
       const start = place + ENTRY_HEAD_BYTES;
-      if (head === undefined || !isWhole(head, bytes.subarray(start))) this.fault(pack.offset, 'whole packed entries');
+      if (head === undefined || (known === undefined && !isWhole(head, bytes.subarray(start)))) {
+        this.fault(pack.offset, 'whole packed entries');
+      }
       this.take(head.kind, bytes.subarray(start, start + head.sizeBytes), start, pack);
       place = start + head.sizeBytes;
     }
