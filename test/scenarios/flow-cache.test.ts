@@ -23,13 +23,14 @@ async function simulate(scenario: Scenario, flowCache: FlowCacheMode): Promise<{
   const caches = [...maker.nodes.values()].flatMap((node) => ('kernel' in node ? [node.kernel.flowCache] : []));
   maker.onReborn = (_, { kernel }) => caches.push(kernel.flowCache);
   world.run(new ScenarioOperator(scenario));
-  return { history: recorder.history(), hits: caches.reduce((sum, { hits }) => sum + hits, 0) };
+  const hits = caches.reduce((sum, cache) => sum + cache.hits + cache.socketHits, 0);
+  return { history: recorder.history(), hits };
 }
 
 it.each(FILES)('%s', async (file) => {
   const { scenario } = readScenarioFile(join(ROOT, file));
   const { history, hits } = await simulate(scenario, 'eager');
-  if (file.endsWith('bulk.yaml')) expect(hits).toBeGreaterThan(100);
+  if (/(bulk|corrupt-flows)\.yaml$/.test(file)) expect(hits).toBeGreaterThan(100);
   // A run without a hit has taken the slow path already.
   if (hits > 0) expect(await simulate(scenario, 'off')).toEqual({ history, hits: 0 });
 });

@@ -27,6 +27,8 @@ export class Fabric {
   readonly isFlat: boolean;
   private readonly segments = new Map<Ipv4, Segment>();
   private readonly byMac = new Map<Mac, SwitchPort>();
+  /** Ports asked for lately, by the last byte of their MAC: 48-bit keys hash slowly. */
+  private readonly recent = new Array<SwitchPort | undefined>(256).fill(undefined);
   private readonly hostsByAddress = new Map<Ipv4, SwitchPort>();
 
   /** All nodes of a process share one. */
@@ -47,7 +49,10 @@ export class Fabric {
   /** The NIC that a frame is switched or routed to; undefined if it is flooded. */
   targetOf(frame: Frame): SwitchPort | undefined {
     const { buffer, start, end } = frame;
-    const port = this.byMac.get(read48(buffer, start + ETHERNET.TARGET));
+    const mac = read48(buffer, start + ETHERNET.TARGET);
+    const place = buffer[start + ETHERNET.TARGET + 5]!;
+    const recent = this.recent[place];
+    const port = recent !== undefined && recent.mac === mac ? recent : this.recent[place] = this.byMac.get(mac);
     if (this.isFlat || port === undefined || port.mac !== port.segment.gatewayMac) return port;
     const packet = start + ETHERNET.LENGTH;
     // The router itself answers a packet whose TTL runs out.

@@ -52,7 +52,9 @@ export class Nics {
 }
 
 /** What the hop between two subnets changes in a frame. */
-function routeTo({ mac, segment }: SwitchPort, { buffer, start }: Frame): void {
+function routeTo({ mac, segment }: SwitchPort, frame: Frame): void {
+  const { buffer, start } = frame;
+  frame.flowHint = undefined;
   write48(buffer, start + ETHERNET.TARGET, mac);
   write48(buffer, start + ETHERNET.SOURCE, segment.gatewayMac);
   decrementTtl(buffer, start + ETHERNET.LENGTH);

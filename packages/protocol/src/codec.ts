@@ -33,6 +33,8 @@ export interface Codec {
 export class Bodies {
   private readonly byType = new Map<string, CompiledRecord>();
   private readonly byTag: (CompiledRecord | undefined)[] = [];
+  /** Frames come in long runs. */
+  private recent: CompiledRecord | undefined = undefined;
 
   constructor(tables: readonly RecordTable[]) {
     for (const table of tables) {
@@ -52,9 +54,10 @@ export class Bodies {
   }
 
   compiled({ type }: AnyRecord): CompiledRecord {
+    if (this.recent?.type === type) return this.recent;
     const record = this.byType.get(type);
     if (record === undefined) throw new BrokenAssertion(`no table describes a record ${type}`);
-    return record;
+    return this.recent = record;
   }
 
   write(writer: Writer, body: AnyRecord): void {

@@ -33,6 +33,11 @@ export class Frame {
   segments = 1;
   /** The payload of each segment of a train; 0 for other frames. */
   segmentBytes = 0;
+  /**
+   * What the flow cache knows of the headers, between one device and the next. Whoever changes a header there, or
+   * receives the frame, sets this undefined.
+   */
+  flowHint: object | undefined = undefined;
   /** `buffer` again, for access to whole words. */
   readonly view: DataView;
 
@@ -86,6 +91,7 @@ export class FramePool {
     frame.end = needed;
     frame.taken = true;
     frame.summed = false;
+    frame.flowHint = undefined;
     frame.segments = 1;
     frame.segmentBytes = 0;
     this.#taken++;

@@ -101,6 +101,7 @@ function corrupt(frame: Frame, bytes: number, draws: RandomStream): void {
   }
   // Whoever receives it has to look.
   frame.summed = false;
+  frame.flowHint = undefined;
 }
 
 function hasDontFragment({ buffer, start }: Frame): boolean {

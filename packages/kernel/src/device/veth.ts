@@ -32,10 +32,9 @@ export class VethDevice extends NetDevice implements Handler<Frame> {
   }
 
   private arriveAfter(frame: Frame, afterNs: number): void {
-    const { port } = this.core;
     // With carrier there is a peer.
     const peer = this.peer ??= this.core.device(this.row.peer) as VethDevice;
-    port.schedule(port.now() + VETH_DELAY_NS + afterNs, peer, frame);
+    this.core.port.defer(VETH_DELAY_NS + afterNs, peer, frame);
   }
 
   private cross(crossing: Crossing, frame: Frame): void {
@@ -54,10 +53,11 @@ export class VethDevice extends NetDevice implements Handler<Frame> {
     if (!this.arrive(frame)) return;
     const { core, outlet } = this;
     if (outlet === undefined) {
-      // A namespace without rules reaches its sockets in less time than a lookup in the cache takes.
-      const isShort = this.bridge === undefined && this.stack.filter?.active !== true;
+      // A namespace without rules reaches its sockets in less time than reading a flow's key takes.
+      const isShort = frame.flowHint === undefined && this.bridge === undefined && this.stack.filter?.active !== true;
       return isShort ? this.passUp(frame) : core.flowCache.passUp(this, frame);
     }
+    frame.flowHint = undefined;
     for (const each of frame.segments > 1 ? splitTrain(frame, core.pool) : [frame]) {
       if (!outlet.take(each)) this.passUp(each);
     }

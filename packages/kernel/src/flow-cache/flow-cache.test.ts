@@ -85,7 +85,7 @@ describe.each(PROTOCOLS)('a long flow of %s', (protocol) => {
         lab.pass(2 * MILLISECOND);
       };
       const arrivals = (): number => lab.hosts.flatMap(({ kernel }) => [...kernel.devices.values()])
-        .filter(({ row }) => ['veth', 'nic'].includes(row.kind) && ['host', 'overlay', 'lb'].includes(row.netns))
+        .filter(({ row }) => ['veth', 'nic'].includes(row.kind))
         .reduce((sum, { counters }) => sum + counters.rxPackets, 0);
       for (let count = 0; count < 40; count++) exchange();
       const missed = arrivals() - lab.hits;
@@ -109,6 +109,8 @@ const down = (netns: string, name: string) => (kernel: Kernel, on: boolean): unk
 /** Each is made and later undone. */
 const CHANGES: readonly ((kernel: Kernel, on: boolean) => unknown)[] = [
   rule('host', 'INPUT', '-p udp -j DROP'), rule('host', 'FORWARD', '-m conntrack --ctstate ESTABLISHED -j DROP'),
+  rule('a', 'OUTPUT', '-p udp -j DROP'), rule('out', 'OUTPUT', '-m conntrack --ctstate ESTABLISHED -j ACCEPT'),
+  mtu('a', 'eth0', 1450), down('a', 'eth0'),
   rule('overlay', 'FORWARD', '-p tcp -j DROP'), rule('b', 'INPUT', '-m conntrack --ctstate NEW -j DROP'),
   mtu('host', 'eth0', 1500), mtu('overlay', 'vxlan0', 1450), down('overlay', 'vxlan0'), down('overlay', 'veth-b'),
   (kernel, on) => kernel.setForwarding('host', !on),

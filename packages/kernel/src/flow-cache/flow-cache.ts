@@ -1,11 +1,12 @@
-// An exact-match flow cache at veths and NICs. Packets of a cached flow skip the lookups of bridges, tunnels, routes,
-// rules and IPVS and repeat their effects. Histories, counters and timing equal those of the slow path.
+// An exact-match flow cache at UDP sockets, veths and NICs. Packets of a cached flow skip the lookups of bridges,
+// tunnels, routes, rules and IPVS and repeat their effects. Histories, counters and timing equal the slow path's.
 
 import type { FlowCacheMode } from '@netreel/sim';
 import type { Frame } from '@netreel/wire';
 import type { KernelCore, KernelPort } from '../contract.js';
 import type { NetDevice } from '../device/device.js';
 import type { KernelEvent } from '../events.js';
+import type { Departure } from './departure.js';
 import { FlowKey } from './flow-key.js';
 import { Shortcut } from './shortcut.js';
 import { Trace } from './trace.js';
@@ -23,11 +24,15 @@ const KEEPS_CACHE: ReadonlySet<KernelEvent['type']> = new Set([
 
 /** Shared by all kernels: a key is used before the next frame is read. */
 const key = new FlowKey();
+const NO_KEY = new Int32Array(0);
 
 export class FlowCache {
   mode: FlowCacheMode = 'on';
-  /** Packets that took a shortcut. */
+  /** Frames that took a shortcut from a device on, and datagrams that took one from their socket on. */
   hits = 0;
+  socketHits = 0;
+  /** Counts flushes: sockets and hints hold shortcuts too. */
+  private generation = 0;
   /** Set while a traced packet is on the slow path. */
   trace: Trace | undefined = undefined;
   /** By the hash of a flow's key: its shortcut, or how many of its packets have missed. */
@@ -44,15 +49,42 @@ export class FlowCache {
     } };
   }
 
+  /** Taps see a frame at every device. */
+  get isInUse(): boolean {
+    return this.mode !== 'off' && this.core.tap === undefined;
+  }
+
   /** Does what `ingress.passUp(frame)` does. */
   passUp(ingress: NetDevice, frame: Frame): void {
-    // Taps see a frame at every device; trains are cheap already.
-    if (this.mode === 'off' || this.core.tap !== undefined || frame.segments > 1
-      || !key.read(frame, ingress.row.index)) return ingress.passUp(frame);
-    const flow = this.flows.get(key.hash) ?? 0;
-    if (typeof flow === 'number') this.miss(ingress, frame, flow + 1);
-    else if (flow.ingress === ingress && key.equals(flow.key) && flow.take(frame, this.core.port.now())) this.hits++;
-    else this.miss(ingress, frame, frame.length > flow.sizeBytes ? MISSES_A_TRACE : 1);
+    const hint = frame.flowHint as Departure | undefined;
+    frame.flowHint = undefined;
+    const next = hint?.next;
+    if (next?.ingress === ingress && this.isValid(next) && next.take(frame, this.core.port)) this.hits++;
+    else this.lookUp(ingress, frame, hint);
+  }
+
+  isValid(shortcut: Shortcut): boolean {
+    return shortcut.generation === this.generation && this.isInUse;
+  }
+
+  /** Whether to trace the packet that is a flow's `misses`th without a shortcut. */
+  isWorthTracing(misses: number): boolean {
+    return misses % MISSES_A_TRACE === 0 || this.mode === 'eager';
+  }
+
+  /** Follows `frame` through `slowPath`. `learn` gets its shortcut, if it has one. */
+  follow(frame: Frame, ingress: NetDevice | undefined, slowPath: () => void, learn: (found: Shortcut) => void): void {
+    const shortcut = new Shortcut(ingress, ingress === undefined ? NO_KEY : key.copy(), frame.length, frame.start,
+      this.generation);
+    this.trace = new Trace(frame, shortcut, (complete) => {
+      this.trace = undefined;
+      if (complete !== undefined) learn(complete);
+    });
+    try {
+      slowPath();
+    } finally {
+      this.trace = undefined;
+    }
   }
 
   /** The packet on the slow path does something that later ones cannot repeat. */
@@ -62,27 +94,30 @@ export class FlowCache {
 
   flush(): void {
     this.abandonTrace();
+    this.generation++;
     if (this.flows.size > 0) this.flows.clear();
   }
 
-  private miss(ingress: NetDevice, frame: Frame, misses: number): void {
-    if (this.flows.size >= FLOWS_MAX) this.flush();
-    this.flows.set(key.hash, misses % MISSES_A_TRACE);
-    if (misses === MISSES_A_TRACE || this.mode === 'eager') this.learn(ingress, frame);
-    else ingress.passUp(frame);
+  private lookUp(ingress: NetDevice, frame: Frame, hint: Departure | undefined): void {
+    // Trains are cheap already.
+    if (!this.isInUse || frame.segments > 1 || !key.read(frame, ingress.row.index)) return ingress.passUp(frame);
+    const flow = this.flows.get(key.hash) ?? 0;
+    if (typeof flow === 'number') return this.miss(ingress, frame, flow + 1);
+    if (flow.ingress === ingress && key.equals(flow.key)) {
+      hint?.leadsTo(flow);
+      if (flow.take(frame, this.core.port)) {
+        this.hits++;
+        return;
+      }
+    }
+    this.miss(ingress, frame, frame.length > flow.sizeBytes ? MISSES_A_TRACE : 1);
   }
 
-  private learn(ingress: NetDevice, frame: Frame): void {
+  private miss(ingress: NetDevice, frame: Frame, misses: number): void {
     const { hash } = key;
-    const shortcut = new Shortcut(ingress, key.copy(), frame.length, frame.start);
-    this.trace = new Trace(frame, shortcut, key.isTunnelled, (complete) => {
-      this.trace = undefined;
-      if (complete !== undefined) this.flows.set(hash, complete);
-    });
-    try {
-      ingress.passUp(frame);
-    } finally {
-      this.trace = undefined;
-    }
+    if (this.flows.size >= FLOWS_MAX) this.flush();
+    this.flows.set(hash, misses % MISSES_A_TRACE);
+    if (!this.isWorthTracing(misses)) return ingress.passUp(frame);
+    this.follow(frame, ingress, () => ingress.passUp(frame), (found) => this.flows.set(hash, found));
   }
 }

@@ -15,17 +15,21 @@ const VXLAN_FLAGS = 0x0800_0000;
 const FRAGMENTED = ~IPV4_FRAGMENT.dontFragment & 0xffff;
 const LAYER_WORDS = 7;
 
+/** Whether a key covers the headers inside a tunnel too. */
+export const isTunnelled = (key: Int32Array): boolean => key.length > LAYER_WORDS;
+
+/** The three words of MACs that a key has for `offset` of its frame, if it has any. */
+export function macsOf(key: Int32Array, offset: number): Int32Array {
+  const first = offset === 0 ? 0 : offset === INNER_FRAME ? LAYER_WORDS + 1 : key.length;
+  return key.subarray(first, first + 3);
+}
+
 /** The key of the frame that was read last. */
 export class FlowKey {
   private readonly words = new Int32Array(2 * LAYER_WORDS + 1);
   private length = 0;
   /** A small integer. */
   hash = 0;
-
-  /** Whether it covers the headers inside a tunnel too. */
-  get isTunnelled(): boolean {
-    return this.length > LAYER_WORDS;
-  }
 
   /**
    * False for frames that are never cached. Cached are unicast UDP, and TCP without flags but ACK and PSH, over
@@ -35,9 +39,9 @@ export class FlowKey {
     this.length = 0;
     this.hash = link;
     if (!this.readLayer(view, start, end)) return false;
-    const isTunnelled = end - start > INNER_FRAME && view.getInt32(start + TUNNEL) === VXLAN_FLAGS
+    const isVxlan = end - start > INNER_FRAME && view.getInt32(start + TUNNEL) === VXLAN_FLAGS
       && view.getUint8(start + NETWORK + IPV4.PROTOCOL) === PROTOCOL.udp;
-    if (!isTunnelled) return true;
+    if (!isVxlan) return true;
     // The right length, and no checksum.
     if (view.getInt32(start + TRANSPORT + UDP.DATAGRAM_LENGTH) !== (end - start - TRANSPORT) << 16) return false;
     this.words[this.length++] = view.getInt32(start + TUNNEL + 4);

@@ -2,6 +2,7 @@
 
 import { IPV6_UNSPECIFIED, isMulticastIpv4, type Address, type Ipv4 } from '@netreel/wire';
 import type { Datagram, Errno, UdpNotice, UdpSocket } from '../sockets.js';
+import type { SocketFlows } from '../flow-cache/socket-flows.js';
 import { DEFAULT_TTL } from '../network/packet.js';
 import type { Udp } from './udp.js';
 
@@ -26,6 +27,11 @@ export class BoundUdpSocket implements UdpSocket {
   remoteAddress: Address = 0;
   remotePort = 0;
   noticesWanted = false;
+  /** Datagrams sent before it had `flows`. */
+  sent = 0;
+  flows: SocketFlows | undefined = undefined;
+  /** The head of the queue stands apart: an array that runs empty gives up its room each time. */
+  private first: Datagram | undefined = undefined;
   private readonly queue: Datagram[] = [];
   private readonly notices: UdpNotice[] = [];
   private queuedBytes = 0;
@@ -48,6 +54,7 @@ export class BoundUdpSocket implements UdpSocket {
   redirect(port: number): void {
     this.shownPort = port;
     this.udp.redirected = this;
+    this.udp.bindings++;
   }
 
   connect(address: Address, port: number): Errno | undefined {
@@ -61,6 +68,7 @@ export class BoundUdpSocket implements UdpSocket {
     }
     this.remoteAddress = address;
     this.remotePort = port;
+    this.udp.bindings++;
     return undefined;
   }
 
@@ -77,8 +85,10 @@ export class BoundUdpSocket implements UdpSocket {
   }
 
   receive(): Datagram | undefined {
-    const datagram = this.queue.shift();
-    if (datagram !== undefined) this.queuedBytes -= datagram.payload.length;
+    const datagram = this.first;
+    if (datagram === undefined) return undefined;
+    this.first = this.queue.length === 0 ? undefined : this.queue.shift();
+    this.queuedBytes -= datagram.payload.length;
     return datagram;
   }
 
@@ -87,7 +97,7 @@ export class BoundUdpSocket implements UdpSocket {
   }
 
   readable(): boolean {
-    return this.queue.length > 0 || this.notices.length > 0 || this.error !== undefined;
+    return this.first !== undefined || this.notices.length > 0 || this.error !== undefined;
   }
 
   takeError(): Errno | undefined {
@@ -99,6 +109,7 @@ export class BoundUdpSocket implements UdpSocket {
   close(): void {
     if (this.closed) return;
     this.closed = true;
+    this.first = this.flows = undefined;
     this.queue.length = 0;
     this.queuedBytes = 0;
     this.onReadable = undefined;
@@ -115,9 +126,11 @@ export class BoundUdpSocket implements UdpSocket {
   /** Queues a copy of a payload; false when there is no room. The caller calls `onReadable`. */
   deliver(buffer: Uint8Array, start: number, end: number, source: Address, sourcePort: number, target: Address,
     ttl: number): boolean {
-    if (this.queue.length >= QUEUE_DATAGRAMS_MAX || this.queuedBytes + end - start > QUEUE_BYTES_MAX) return false;
+    if (this.queue.length + 1 >= QUEUE_DATAGRAMS_MAX || this.queuedBytes + end - start > QUEUE_BYTES_MAX) return false;
     this.queuedBytes += end - start;
-    this.queue.push({ source, sourcePort, target, payload: this.udp.payloads.copy(buffer, start, end), ttl });
+    const datagram = { source, sourcePort, target, payload: this.udp.payloads.copy(buffer, start, end), ttl };
+    if (this.first === undefined) this.first = datagram;
+    else this.queue.push(datagram);
     return true;
   }
 

@@ -6,6 +6,7 @@ import {
   writeUdpHeader, type Address, type Frame, type Ipv4,
 } from '@netreel/wire';
 import type { KernelCore, TunnelReceiver, TunnelSender } from '../contract.js';
+import { SocketFlows } from '../flow-cache/socket-flows.js';
 import type { SnmpCounters } from '../network/snmp.js';
 import { layerOf, type NetworkError, type NetworkErrorReceiver, type NetworkLayer,
   type NetworkLayers } from '../network/layer.js';
@@ -32,6 +33,8 @@ export class Udp implements NetworkErrorReceiver {
   private memberships: readonly { readonly socket: BoundUdpSocket; readonly group: Ipv4 }[] = NO_MEMBERSHIPS;
   /** The one socket that gets what is sent to another port: the name server that Docker puts into a container. */
   redirected: BoundUdpSocket | undefined = undefined;
+  /** Counts what changes the socket that a datagram is for: binding, connecting, redirecting, closing. */
+  bindings = 0;
 
   constructor(private readonly core: KernelCore, readonly netns: string, private readonly layers: NetworkLayers,
     random: RandomStream, readonly payloads: Payloads,
@@ -63,6 +66,7 @@ export class Udp implements NetworkErrorReceiver {
     if (!this.ports.isFree(address, port, v6only)
       && !(socket.reuseAddress && this.ports.at(port)!.every(({ reuseAddress }) => reuseAddress))) return 'EADDRINUSE';
     socket.bound(address, port);
+    this.bindings++;
     this.ports.add(port, socket);
     const { netns } = this;
     if (typeof address === 'number') {
@@ -95,6 +99,7 @@ export class Udp implements NetworkErrorReceiver {
 
   close(socket: BoundUdpSocket): void {
     this.open.delete(socket);
+    this.bindings++;
     if (this.memberships.length > 0) this.memberships = this.memberships.filter((each) => each.socket !== socket);
     if (this.redirected === socket) this.redirected = undefined;
     if (socket.localPort === 0) return;
@@ -121,6 +126,14 @@ export class Udp implements NetworkErrorReceiver {
 
   /** Sends one datagram of a bound socket. */
   send(socket: BoundUdpSocket, address: Address, port: number, payload: Uint8Array): Errno | undefined {
+    if (typeof address !== 'number' || socket.flows?.send(address, port, payload) !== true) {
+      return this.sendSlowly(socket, address, port, payload);
+    }
+    this.counters.udpOutDatagrams++;
+    return undefined;
+  }
+
+  private sendSlowly(socket: BoundUdpSocket, address: Address, port: number, payload: Uint8Array): Errno | undefined {
     const layer = layerOf(this.layers, address);
     const payloadBytes = UDP.LENGTH + payload.length;
     const totalBytes = layer.headerBytes + payloadBytes;
@@ -145,6 +158,13 @@ export class Udp implements NetworkErrorReceiver {
     frame.summed = true;
     // RFC 1112 section 6.1: what is sent to a group stays on the link unless told otherwise.
     const ttl = path.kind === 'multicast' ? 1 : socket.ttl;
+    // Most sockets ask one question and close.
+    if (path.kind === 'unicast' && typeof address === 'number'
+      && (socket.flows !== undefined || this.core.flowCache.isWorthTracing(++socket.sent))) {
+      (socket.flows ??= new SocketFlows(this.core, socket)).miss(address, port, frame,
+        () => layer.send(path, frame, PROTOCOL.udp, source, target, ttl, socket.dontFragment));
+      return undefined;
+    }
     layer.send(path, frame, PROTOCOL.udp, source, target, ttl, socket.dontFragment);
     if (path.kind === 'multicast' && socket.multicastLoop && this.hasMember(target)) {
       this.deliverCopies(payload, source, socket.shownPort, target, port, ttl);
@@ -206,21 +226,13 @@ export class Udp implements NetworkErrorReceiver {
     const sourcePort = read16(buffer, at + UDP.SOURCE_PORT);
     const socket = this.find(target, targetPort, source, sourcePort);
     if (socket !== undefined) {
-      this.core.flowCache.trace?.delivers(this, frame, answerable, source, target);
+      this.core.flowCache.trace?.delivers(this, frame, answerable, source, target, this);
       const ttl = layerOf(this.layers, target).ttlOf(frame);
       if (!answerable && socket.reuseAddress) {
         this.deliverCopies(buffer.subarray(at + UDP.LENGTH, payloadEnd), source, sourcePort, target, targetPort, ttl);
         return this.core.pool.release(frame);
       }
-      const accepted = socket.deliver(buffer, at + UDP.LENGTH, payloadEnd, source, sourcePort, target, ttl);
-      if (!accepted) {
-        this.counters.udpRcvbufErrors++;
-        return this.core.drop(this.netns, 'socket-queue-full', frame);
-      }
-      this.counters.udpInDatagrams++;
-      this.core.pool.release(frame);
-      socket.onReadable?.();
-      return;
+      return this.deliver(socket, frame, at + UDP.LENGTH, payloadEnd, source, sourcePort, target, ttl);
     }
     const tunnel = this.tunnels.get(targetPort);
     if (tunnel !== undefined && typeof source === 'number') {
@@ -231,6 +243,24 @@ export class Udp implements NetworkErrorReceiver {
     this.counters.udpNoPorts++;
     layerOf(this.layers, target).portUnreachable(frame, answerable);
     this.core.drop(this.netns, 'port-unreachable', frame);
+  }
+
+  /** Gives `socket` the payload from `start` to `end`. Owns the frame. */
+  deliver(socket: BoundUdpSocket, frame: Frame, start: number, end: number, source: Address, sourcePort: number,
+    target: Address, ttl: number): void {
+    if (!socket.deliver(frame.buffer, start, end, source, sourcePort, target, ttl)) {
+      this.counters.udpRcvbufErrors++;
+      return this.core.drop(this.netns, 'socket-queue-full', frame);
+    }
+    this.counters.udpInDatagrams++;
+    this.core.pool.release(frame);
+    socket.onReadable?.();
+  }
+
+  /** The socket for such datagrams, if only a change of `bindings` can make it another: `v6only` is not counted. */
+  findLasting(target: Address, targetPort: number, source: Address, sourcePort: number): BoundUdpSocket | undefined {
+    const isIpv4 = this.ports.at(targetPort)?.every(({ localAddress }) => typeof localAddress === 'number') ?? true;
+    return isIpv4 ? this.find(target, targetPort, source, sourcePort) : undefined;
   }
 
   /** A broadcast or multicast is for every socket at its port. As with IP_MULTICAST_ALL, one member is enough. */
