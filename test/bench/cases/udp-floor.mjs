@@ -58,7 +58,7 @@ class NoStack {
   }
 
   crossVeth(end, frame) {
-    this.machine.schedule(this.machine.now() + VETH_DELAY_NS, end, frame);
+    this.machine.defer(VETH_DELAY_NS, end, frame);
   }
 }
 
