@@ -29,11 +29,17 @@ export function serviceFile(paths: Paths, service: string): string {
   return isPlain ? join(paths.root, 'services', service, 'dist', 'main.js') : file;
 }
 
+/**
+ * Each service warms up by itself, and one that forks stands still while V8 optimises. Node 20 has no cheap tier below
+ * TurboFan and turns to it early; later versions have, and lack this flag.
+ */
+const LATE_OPTIMISING = process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : [];
+
 /** A process that `forks` must not rely on V8's background threads, which a copy lacks. */
 export function spawnService(file: string, settings: Readonly<Record<string, string>>, forks: boolean):
   ChildProcessWithoutNullStreams {
-  return spawn(process.execPath, ['--enable-source-maps', ...(forks ? ['--single-threaded'] : []), file],
-    { env: { ...process.env, ...settings } });
+  const flags = ['--enable-source-maps', ...LATE_OPTIMISING, ...(forks ? ['--single-threaded'] : [])];
+  return spawn(process.execPath, [...flags, file], { env: { ...process.env, ...settings } });
 }
 
 /** A process that fails by itself again and again is given up; one that is killed has more patience. */
