@@ -33,9 +33,15 @@ export interface CommandOptions {
   readonly input?: string;
 }
 
+const SIMULATING = ['run', 'verify', 'up', 'fork', 'explore', 'likely', 'clone', 'why-lost', 'export', 'at', 'map'];
+
+/** Node 20 optimises early, on a core that the suite does not have to spare: a fifth of the time of a short run. */
+const flagsFor = ([command = '']: readonly string[]): readonly string[] =>
+  (process.versions.node.startsWith('20.') && SIMULATING.includes(command) ? ['--interrupt-budget=700000'] : []);
+
 /** Runs `netreel WORDS` to its end. */
 export function netreel(words: readonly string[], options: CommandOptions): Promise<Ended> {
-  const { home, nodeFlags = [], environment = {}, root = ROOT, input = '' } = options;
+  const { home, nodeFlags = flagsFor(words), environment = {}, root = ROOT, input = '' } = options;
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [...nodeFlags, join(root, 'netreel'), ...words],
       { env: { ...process.env, ...environment, NETREEL_HOME: home }, stdio: ['pipe', 'pipe', 'pipe'] });
