@@ -50,6 +50,53 @@ export const conversations: Readonly<Record<string, Conversation>> = {
     await client.query('rollback');
     return [inside, before, await count()];
   },
+  async 'an advisory lock belongs to its connection'(connect) {
+    const [one, other] = [await connect(), await connect()];
+    const ask = async (client: Client, calls: string): Promise<unknown> => (await client.query(
+      { text: `select ${calls.replaceAll(/(try_)?(\w*lock\w*\()/g, 'pg_$1advisory_$2')}`, rowMode: 'array' })).rows[0];
+    const warnings: unknown[] = [];
+    other.on('notice', ({ code, message }) => warnings.push(code, message));
+    const held = async (): Promise<unknown> => (await one.query(`select distinct classid, objid, objsubid, mode
+      from pg_locks where locktype = 'advisory' order by 1, 2, 3`)).rows;
+    await one.query('begin');
+    const answers = [await ask(one, 'try_lock(-5), try_lock(-5), try_lock(1, -2), try_lock_shared(7)')];
+    await one.query('rollback');
+    answers.push(await held(), await ask(other, 'try_lock(-5), try_lock(1, -2), try_lock(1, 2), try_lock_shared(7), '
+      + 'try_lock(7), try_xact_lock(-5), try_xact_lock_shared(7), unlock(-5), unlock_shared(9)'));
+    for (let round = 0; round < 2; round++) {
+      answers.push(await ask(one, 'unlock(-5)'), await ask(other, 'try_lock(-5)'));
+    }
+    await other.query('discard all');
+    answers.push(await held(), await ask(other, 'try_lock(1, -2)'), await ask(one, 'unlock_all()'), await held());
+    return [answers, warnings];
+  },
+  async 'connections wait for an advisory lock in turn'(connect) {
+    const [leader, second, third, other] = [await connect(), await connect(), await connect(), await connect()];
+    const order: unknown[] = [];
+    await leader.query('create table terms (n int); select pg_advisory_lock(3)');
+    const waits = [second.query({ name: 'lock', text: 'select pg_advisory_lock($1)', values: [3] })
+      .then(() => order.push('second')).then(() => second.query('select pg_advisory_unlock(3)'))];
+    await asleep(300);
+    waits.push(third.query('begin; insert into terms values (1); select pg_advisory_xact_lock(3); commit')
+      .finally(() => order.push('third')));
+    for (const setting of ['lock_timeout = 50', 'lock_timeout = 0; set statement_timeout = 300']) {
+      await other.query(`set ${setting}`);
+      order.push(await refusal(other.query('select pg_advisory_lock(3)')));
+    }
+    await other.query('reset all');
+    await leader.end();
+    await Promise.all(waits);
+    return [order, (await other.query('select count(*)::int, pg_try_advisory_lock(3) from terms')).rows];
+  },
+  async 'a deadlock of advisory locks fails one statement'(connect) {
+    const clients = [await connect(), await connect()];
+    for (const [index, client] of clients.entries()) await client.query('select pg_advisory_lock(4, $1)', [index]);
+    return (await Promise.all(clients.map(async (client, index) => {
+      const answer = await refusal(client.query('select pg_advisory_lock(4, $1)', [1 - index]));
+      await client.query('select pg_advisory_unlock_all()');
+      return answer;
+    }))).sort();
+  },
   async 'a connection that breaks takes its transaction along'(connect) {
     const [broken, other] = [await connect(), await connect()];
     broken.on('error', () => undefined);

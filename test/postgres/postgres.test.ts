@@ -79,8 +79,9 @@ it('a container answers alike, by the time and chance of the lab', async () => {
   expect(waited['waitsForItself']!.join()).toMatch(/connection \d+ .* has kept a transaction open .* one transaction/);
   // The one that says nothing in its transaction is ended after a minute.
   expect(waited['frees']).toEqual([...Array<string>(5).fill('55P03'), 1]);
-  expect((await host!.run('docker logs db 2>&1')).match(/WARNING: .* both take session-level advisory/g))
-    .toHaveLength(1);
+  expect(waited['waitsInTransaction']!.join()).toMatch(/^0,55P03,cannot wait within a transaction .* of connection/);
+  // Statements that waited for a lock and ran again left no error.
+  expect((await host!.run('docker logs db 2>&1')).match(/cannot wait within/g)).toHaveLength(1);
 
   const client = 'docker exec db';
   await host!.run(`${client} createdb -U postgres --owner made shop 'All that is sold'`);

@@ -21,11 +21,16 @@ async function main(): Promise<void> {
   const waits = timed(pool.query('select 1 as n'));
   await asleep(4000);
   await first.query('commit');
-  const answers = { waits: await waits, waitsForItself: [] as unknown[], frees: [] as unknown[] };
+  const answers: Record<string, unknown[]> = { waits: await waits };
   await first.query('begin');
   answers.waitsForItself = await timed(pool.query('select 1 as n'));
   await first.query('rollback');
-  for (const each of [first, pool]) await each.query('select pg_try_advisory_lock(1)');
+  await first.query('select pg_advisory_lock(1)');
+  const second = await pool.connect();
+  await second.query('begin');
+  answers.waitsInTransaction = await timed(second.query('select pg_advisory_lock(1)'));
+  await second.query('rollback');
+  second.release();
   first.release();
 
   const silent = new Client(config);

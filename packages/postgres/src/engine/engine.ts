@@ -6,13 +6,14 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Script } from 'node:vm';
 import { message } from '../wire/write.js';
+import { AdvisoryFunctions } from './advisory-functions.js';
 import { EngineClock } from './clock.js';
 import type { DataFolder } from './data-folder.js';
 import type { Imports, ModuleFactory, ModuleOptions, PostgresModule } from './emscripten.js';
 import { Extensions } from './extensions.js';
 import { mountable } from './mounted-folder.js';
 import { type EngineParts, packageFolder } from './parts.js';
-import { Instance, Memory, type WasmMemory } from './web-assembly.js';
+import { Instance, Memory, type WasmInstance, type WasmMemory } from './web-assembly.js';
 
 export interface EngineOptions {
   readonly parts: Omit<EngineParts, 'image'>;
@@ -47,10 +48,13 @@ export class Engine {
   private input: Uint8Array = new Uint8Array(0);
   private readAt = 0;
   private output: Uint8Array[] = [];
+  private isMuted = false;
 
   readonly extensions: Extensions;
+  readonly advisoryFunctions: AdvisoryFunctions;
 
-  private constructor(private readonly module: PostgresModule, readonly clock: EngineClock) {
+  private constructor(private readonly module: PostgresModule, instance: WasmInstance, readonly clock: EngineClock) {
+    this.advisoryFunctions = new AdvisoryFunctions(module, instance);
     this.extensions = new Extensions(module.FS, ROOT, packageFolder());
     const read = module.addFunction((at, lengthMax) => {
       const bytes = this.input.subarray(this.readAt, this.readAt + lengthMax);
@@ -68,10 +72,13 @@ export class Engine {
   static async start({ parts, data, database, settings, log }: EngineOptions): Promise<Engine> {
     const memory = new Memory({ initial: WASM_PAGES, maximum: WASM_PAGES_MAX });
     const clock = new EngineClock(() => new DataView(memory.buffer));
-    const module = await load(parts, memory, clock, log);
+    let engine: Engine | undefined = undefined;
+    const { module, instance } = await load(parts, memory, clock, (line) => {
+      if (engine?.isMuted !== true) log(line);
+    });
     module.FS.mkdirTree(DATA, 0o700);
     module.FS.mount(mountable(module.FS, data), {}, DATA);
-    const engine = new Engine(module, clock);
+    engine = new Engine(module, instance, clock);
     module._pgl_setPGliteActive(1);
     const words = [...FIXED_WORDS, ...settings.flatMap((setting) => ['-c', setting]), '-D', DATA, database];
     const code = module.callMain(words);
@@ -98,7 +105,13 @@ export class Engine {
     }
     module._PostgresSendReadyForQueryIfNecessary();
     module._pgl_pq_flush();
+    this.isMuted = false;
     return Buffer.concat(this.output);
+  }
+
+  /** Nothing more is logged of the messages that run now. */
+  mute(): void {
+    this.isMuted = true;
   }
 
   /** Ends as PostgreSQL does: with a checkpoint. */
@@ -127,13 +140,13 @@ function moduleFactory(file: string): ModuleFactory {
 }
 
 async function load({ module: code, head, files }: EngineOptions['parts'], memory: WasmMemory, clock: EngineClock,
-  log: (line: string) => void): Promise<PostgresModule> {
+  log: (line: string) => void): Promise<{ readonly module: PostgresModule; readonly instance: WasmInstance }> {
   const factory = moduleFactory(join(packageFolder(), 'pglite.cjs'));
-  let ring = (): void => undefined;
+  let instance: WasmInstance;
   const instantiateWasm: ModuleOptions['instantiateWasm'] = (imports: Imports, done) => {
-    clock.attach(imports, () => ring());
-    const instance = new Instance(code, imports);
-    ring = () => { (instance.exports['_emscripten_timeout'] as (which: number, now: number) => void)(0, 0); };
+    clock.attach(imports,
+      () => (instance.exports['_emscripten_timeout'] as (which: number, now: number) => void)(0, 0));
+    instance = new Instance(code, imports);
     done(instance, head);
     return {};
   };
@@ -146,5 +159,5 @@ async function load({ module: code, head, files }: EngineOptions['parts'], memor
   module._pgl_set_popen_fn(module.addFunction(() =>
     module._fopen(module.stringToUTF8OnStack(`${ROOT}/locale-a`), module.stringToUTF8OnStack('r')), 'ppp'));
   module._pgl_set_pclose_fn(module.addFunction((stream) => module._fclose(stream) & 0, 'pi'));
-  return module;
+  return { module, instance: instance! };
 }

@@ -2,6 +2,7 @@
 
 export interface WasmMemory { readonly buffer: ArrayBuffer }
 export interface WasmModule { readonly WasmModule?: never }
+export interface WasmTable { get(index: number): unknown; set(index: number, entry: unknown): void }
 export interface WasmInstance { readonly exports: Readonly<Record<string, unknown>> }
 
 interface WebAssemblyObject {

@@ -5,6 +5,7 @@
 import type { Engine } from '../engine/engine.js';
 import { messagesIn } from '../wire/read.js';
 import { simpleQuery } from '../wire/write.js';
+import { AdvisoryLocks } from './advisory-locks.js';
 import { notify } from './channels.js';
 import { cancellation, type Client } from './client.js';
 import type { Log } from './log.js';
@@ -37,9 +38,11 @@ export class Backend {
   private isAsleep = false;
   private isTurning = false;
   private due: string | undefined;
-  private hasWarnedOfLocks = false;
+  private readonly locks: AdvisoryLocks;
 
-  constructor(private readonly ports: BackendPorts) {}
+  constructor(private readonly ports: BackendPorts) {
+    this.locks = new AdvisoryLocks(ports.engine.advisoryFunctions, () => ports.engine.mute());
+  }
 
   /** Has SQL carried out as soon as no transaction is open. */
   between(sql: string): void {
@@ -73,6 +76,11 @@ export class Backend {
 
   /** The connection does not wait any longer. */
   forget(client: Client): void {
+    this.locks.stopWaiting(client);
+    this.dequeue(client);
+  }
+
+  private dequeue(client: Client): void {
     const place = this.queue.indexOf(client);
     if (place >= 0) this.queue.splice(place, 1);
     this.ports.waiting.ends(client);
@@ -91,7 +99,7 @@ export class Backend {
       if (this.holder === undefined) {
         const [next] = this.queue;
         if (next === undefined) break;
-        this.forget(next);
+        this.dequeue(next);
         this.doDue();
         this.holder = next;
       }
@@ -117,8 +125,9 @@ export class Backend {
     waiting.rests();
     if (client.settings !== this.settings) this.query(resetting(this.ports.superuser) + client.settings);
     this.settings = client.settings;
-    const { messages, needsUnnamed, setsUnnamed, extending } = client.nextOrder();
-    if (client.notes.takesSessionLocks && !this.hasWarnedOfLocks) this.warnOfSharedLocks(client);
+    this.locks.begin(client, !client.hasOpenWork);
+    const order = client.nextOrder();
+    const { messages, needsUnnamed, setsUnnamed, extending } = order;
     engine.extensions.prepareFor(extending);
     if (needsUnnamed !== undefined && this.unnamedOf !== client) engine.run(needsUnnamed);
     if (needsUnnamed !== undefined || setsUnnamed) this.unnamedOf = client;
@@ -126,6 +135,14 @@ export class Backend {
     // What is committed is in the data directory: the answer goes out after that.
     save();
     const { clock } = engine;
+    if (this.locks.end(completes(answer, 'COMMIT'))) {
+      // The session is free for others while this connection waits for a lock.
+      engine.run(client.putBack(order, answer));
+      clock.aheadMs = 0;
+      this.unnamedOf = this.holder = undefined;
+      return;
+    }
+    if (completes(answer, 'DISCARD ALL')) this.locks.discarded(client);
     if (clock.aheadMs === 0) {
       this.answered(client, answer);
       return;
@@ -137,15 +154,6 @@ export class Backend {
       this.answered(client, isCancelled ? this.cancelled(answer) : answer);
       this.turn();
     });
-  }
-
-  /** Without a warning, two leaders that hold one lock would look like a bug of the application. */
-  private warnOfSharedLocks(client: Client): void {
-    const other = [...this.clients].find((each) => each !== client && !each.isGone && each.notes.takesSessionLocks);
-    if (other === undefined) return;
-    this.hasWarnedOfLocks = true;
-    this.ports.log(client.pid, 'WARNING', `${client.name} and ${other.name} both take session-level advisory locks. `
-      + 'In a simulated container all connections share one session, so these locks do not exclude each other.');
   }
 
   private answered(client: Client, answer: Buffer): void {
@@ -184,7 +192,14 @@ export class Backend {
     this.clients.delete(client);
     this.holder = undefined;
     this.ports.waiting.rests();
+    this.locks.leave(client);
   }
+}
+
+/** Whether a statement with this command tag was completed. */
+function completes(answer: Buffer, tag: string): boolean {
+  return answer.includes(tag)
+    && [...messagesIn(answer)].some(({ type, body }) => type === 'C' && body.toString() === `${tag}\0`);
 }
 
 /** Whether the transaction that ended with this answer was undone. */

@@ -19,6 +19,8 @@ export interface Line {
 /** Messages that can be carried out in one go. */
 export interface Order {
   readonly messages: Buffer;
+  /** As the client sent them. */
+  readonly received: readonly Message[];
   /** The unnamed statement that these messages go on with. */
   readonly needsUnnamed: Buffer | undefined;
   readonly setsUnnamed: boolean;
@@ -38,6 +40,7 @@ export class Client {
   private status: Status = 'I';
   /** Whether PostgreSQL has still to say that it is ready. */
   private isInSeries = false;
+  private hasExecutedInSeries = false;
   private readonly names: StatementNames;
   private unnamed: Buffer | undefined;
   private copying: Message[] | undefined;
@@ -51,6 +54,11 @@ export class Client {
 
   get isInTransaction(): boolean {
     return this.isInSeries || this.status !== 'I';
+  }
+
+  /** Whether a rollback would undo something that the client was told is done. */
+  get hasOpenWork(): boolean {
+    return this.hasExecutedInSeries || this.status !== 'I';
   }
 
   get isWaitedFor(): boolean {
@@ -88,6 +96,7 @@ export class Client {
   /** Takes from the inbox what can be carried out at once. */
   nextOrder(): Order {
     const taken: Buffer[] = [];
+    const received: Message[] = [];
     let needsUnnamed: Buffer | undefined;
     let setsUnnamed = false;
     for (let next = this.inbox.shift(); next !== undefined; next = this.inbox.shift()) {
@@ -100,11 +109,26 @@ export class Client {
         needsUnnamed = this.unnamed;
       }
       taken.push(bytes);
+      received.push(next);
+      this.hasExecutedInSeries ||= next.type === 'E';
       if (next.type === 'Q' || next.type === 'S') break;
     }
-    while (/^[dcf]$/.test(this.inbox[0]?.type ?? '')) taken.push(this.inbox.shift()!.bytes);
+    while (/^[dcf]$/.test(this.inbox[0]?.type ?? '')) {
+      received.push(this.inbox[0]!);
+      taken.push(this.inbox.shift()!.bytes);
+    }
     this.isInSeries = true;
-    return { messages: Buffer.concat(taken), needsUnnamed, setsUnnamed, extending: this.notes.takeExtending() };
+    return { messages: Buffer.concat(taken), received, needsUnnamed, setsUnnamed,
+      extending: this.notes.takeExtending() };
+  }
+
+  /** An order has failed with `answer`, and shall run again. Returns what takes it back in PostgreSQL. */
+  putBack({ received }: Order, answer: Buffer): Buffer {
+    this.inbox.unshift(...received);
+    this.isInSeries = this.hasExecutedInSeries = false;
+    const isIdle = answer.subarray(-readyForQuery('I').length).equals(readyForQuery('I'));
+    const parsed = received.filter(({ type }) => type === 'P').map((each) => this.names.nameInSession(each));
+    return Buffer.concat([sync, ...(isIdle ? [] : [simpleQuery('rollback')]), ...parsed.map(closeStatement), sync]);
   }
 
   /** Hands on what PostgreSQL said. Notifications are for all: they come back. */
@@ -114,7 +138,7 @@ export class Client {
     const { tags } = this.notes;
     for (const each of messagesIn(answer)) {
       if (each.type === 'Z') {
-        this.isInSeries = false;
+        this.isInSeries = this.hasExecutedInSeries = false;
         this.status = each.body.toString() as Status;
         tags.length = 0;
       }

@@ -10,11 +10,8 @@ const SETTINGS = /\b(?:set|reset|discard|set_config)\b/i;
 const SHARED = /\b(?:role|user|group|password|grant|revoke|reassign|database)\b/i;
 const CHANNELS = /\b(?:un)?listen\b|\bdiscard\b/i;
 const EXTENSIONS = /\bcreate\s+extension\b/i;
-const SESSION_LOCKS = /\bpg_(?:try_)?advisory_lock(?:_shared)?\s*\(/i;
 
 export class Notes {
-  /** Whether the connection has ever asked for an advisory lock that outlasts its transaction. */
-  takesSessionLocks = false;
   changesSettings = false;
   /** Whether it may have changed roles or the list of databases. */
   changesShared = false;
@@ -31,7 +28,6 @@ export class Notes {
     const [sql] = textAt(body, type === 'Q' ? 0 : textAt(body, 0)[1]);
     this.changesSettings ||= SETTINGS.test(sql);
     this.changesShared ||= SHARED.test(sql);
-    this.takesSessionLocks ||= SESSION_LOCKS.test(sql);
     if (EXTENSIONS.test(sql)) this.extending += sql;
     if (CHANNELS.test(sql)) for (const statement of statementsOf(sql)) this.channels.hear(statement);
     const order = isInTransaction ? undefined : databaseOrder(asked);

@@ -37,6 +37,12 @@ export class StatementNames {
     return { name, bytes: message(type, body.subarray(0, at), own, body.subarray(end)) };
   }
 
+  /** Of the statement that a Parse message makes. */
+  nameInSession({ body }: Message): string {
+    const [name] = textAt(body, 0);
+    return name === '' ? name : this.prefix + name;
+  }
+
   /** Errors name statements as the client knows them. */
   translateBack(error: Buffer): Buffer {
     const mark = `"${this.prefix}`;

@@ -16,7 +16,8 @@ export interface WaitingTimes {
 
 export const WAITING: WaitingTimes = { toldAfterMs: 1000, failsAfterMs: 10_000, endsAfterMs: 60_000 };
 
-const ONE_AT_A_TIME = 'This PostgreSQL runs in a simulated container: one transaction at a time, all others wait.';
+export const ONE_AT_A_TIME =
+  'This PostgreSQL runs in a simulated container: one transaction at a time, all others wait.';
 
 export class Waiting {
   private readonly timers = new Map<Client, NodeJS.Timeout[]>();
