@@ -35,6 +35,16 @@ session.connect();
 session.disconnect();
 console.log(require('node:inspector').url());
 
+const v8 = require('node:v8');
+const sent = { map: new Map([[{}, new Date(0)]]), set: new Set([[/a/g]]), error: new RangeError('a', { cause: [1] }),
+  bytes: Buffer.from('ab'), raw: new ArrayBuffer(2), boxed: Object(1n), constructor: 1 };
+sent.itself = sent;
+const serialized = v8.serialize(sent);
+const received = v8.deserialize(serialized);
+console.log(serialized instanceof Buffer, require('node:util').isDeepStrictEqual(received, sent),
+  received.error.cause instanceof Array, received.itself === received);
+try { v8.deserialize(Buffer.from('no')); } catch (error) { console.log(error instanceof Error); }
+
 async function sharePort() {
   const sockets = [0, 1].map(() => dgram.createSocket({ type: 'udp4', reuseAddr: true }));
   await once(sockets[0].bind(0, '127.0.0.1'), 'listening');

@@ -61,7 +61,8 @@ function isNew(value, path) {
 }
 
 /** Documented: C++ looks at what they are given. */
-const OPEN = new Set([Buffer.prototype, v8.Serializer.prototype, v8.Deserializer.prototype,
+const OPEN = new Set([Buffer.prototype,
+  ...[v8.Serializer, v8.Deserializer].map(({ prototype }) => Object.getPrototypeOf(prototype)),
   globalThis.URLPattern?.prototype ?? {}, require('util').types]
   .flatMap((shape) => Object.values(Object.getOwnPropertyDescriptors(shape))).map(({ value }) => value));
 const found = new Set();

@@ -24,6 +24,7 @@ import { modules } from './packages.js';
 import { pipeWrap } from './pipe.js';
 import { processMethods } from './process-methods.js';
 import { refusedBinding } from './refused.js';
+import { serdes } from './serdes.js';
 import { signalWrap } from './signals.js';
 import { buffer, config, errors, internalOnlyV8, mksnapshot, options, performance, report, sea,
   toolbox, traceEvents, v8, wasmWebApi } from './surroundings.js';
@@ -41,7 +42,7 @@ export const OURS: Readonly<Record<string, BindingMaker>> = {
   async_wrap: asyncWrap, blob, buffer, cares_wrap: caresWrap, config, contextify, credentials, crypto, errors, fs,
   fs_dir: fsDir, http2, http_parser: httpParser, internal_only_v8: internalOnlyV8, js_stream: jsStream, messaging,
   mksnapshot, module_wrap: moduleWrap, modules, options, os, performance, pipe_wrap: pipeWrap,
-  process_methods: processMethods, process_wrap: processWrap, report, sea, signal_wrap: signalWrap,
+  process_methods: processMethods, process_wrap: processWrap, report, sea, serdes, signal_wrap: signalWrap,
   spawn_sync: spawnSyncBinding, stream_pipe: streamPipe, stream_wrap: streamWrap, symbols, task_queue: taskQueue,
   tcp_wrap: tcpWrap, timers, tls_wrap: tlsWrap, trace_events: traceEvents, tty_wrap: ttyWrap, udp_wrap: udpWrap,
   util: toolbox, v8, wasm_web_api: wasmWebApi, worker, zlib,
@@ -52,7 +53,7 @@ export const PURE: ReadonlySet<string> = new Set(['async_context_frame', 'block_
   'constants', 'diagnostics_channel', 'permission', 'types', 'uv']);
 
 /** Pure as well, but what they answer has to be of the program's realm. */
-export const ADOPTED: ReadonlySet<string> = new Set(['encoding_binding', 'icu', 'serdes', 'string_decoder', 'url',
+export const ADOPTED: ReadonlySet<string> = new Set(['encoding_binding', 'icu', 'string_decoder', 'url',
   'url_pattern']);
 
 /** What the program is told of those that it cannot have. */
