@@ -59,14 +59,15 @@ it('reports a window before it is stored, but sends envelopes and answers only a
         seen[kind] += records.length;
         for (const { sequence } of records) expect(stored.get(node)!.sequence).toBeGreaterThanOrEqual(sequence);
       };
-      if (subject.includes('.node.')) {
+      if (subject.includes('.node.') && !subject.endsWith('.windows')) {
         const decoded = historyCodec.decodeEnvelopes(bytes);
         if (decoded.ok) mustBeStored('envelopes', decoded.batch.envelopes);
       } else {
         const decoded = controlCodec.decodeRecord(bytes);
         const message = (decoded.ok ? decoded.record : {}) as ControlMessage;
         if (message.type === 'Done') mustBeStored('answers', message.answers as { sequence: number }[]);
-        if (message.type === 'Done' && message.commits > (stored.get(node)?.commits ?? 0)) seen.early++;
+        const isReport = message.type === 'Done' || message.type === 'WindowEnded';
+        if (isReport && message.commits > (stored.get(node)?.commits ?? 0)) seen.early++;
       }
       bus.publish(subject, bytes);
     } });

@@ -33,7 +33,7 @@ const KNOWN_BY: Readonly<Record<string,
   controlMessages: { is: 'control',
     by: ['packages/runtime/src/loop/conductor.ts', 'packages/runtime/src/loop/orders.ts',
     'packages/runtime/src/loop/node-process.ts',
-    'packages/runtime/src/loop/node-runner.ts'] },
+    'packages/runtime/src/loop/node-runner.ts', 'packages/runtime/src/loop/peers.ts'] },
 };
 
 const tables = files.filter((path) => /^packages\/[^/]+\/src\//.test(path) && path.endsWith('.ts') && !isTest(path))

@@ -15,12 +15,14 @@ export const controlMessages = defineRecords({
    * `senders`: how many commits of each source hold what is expected of it, so that nobody reads more of them.
    * `horizon`: nothing else is due before it, so the node may go on with further windows that end by then.
    * `storesLater`: the node may answer before it has stored a window of which nothing leaves it. `unstored`: where the
-   * windows of its last commits begin, as far as it has not reported them stored.
+   * windows of its last commits begin, as far as it has not reported them stored. `members`: empty, or the nodes that
+   * get this grant jointly and go on up to the horizon by each other's {@link WindowEnded}; `due`: when each has
+   * something to do.
    */
   Grant: {
     number: 353,
     fields: { node: 'text', window: 'int', from: 'ns', until: 'ns', expected: 'ints', inputs: 'json', commits: 'int',
-      senders: 'ints', horizon: 'ns', storesLater: 'flag', unstored: 'ints' },
+      senders: 'ints', horizon: 'ns', storesLater: 'flag', unstored: 'ints', members: 'ints', due: 'ints' },
   },
   /**
    * Node: the window was run. Of `commits` so far, `stored` are durable; if all are, `chain` is the last link. `sent`:
@@ -28,13 +30,13 @@ export const controlMessages = defineRecords({
    * none.
    * `waits`: whom the clients of the node's own process keep waiting, as in {@link Asked}; `told`: one was answered.
    * `outside`: what leaves the node for real programs of the user's machine, or null. `windows`: how many it ran; the
-   * last one ended at `until`.
+   * last one ended at `until`. `unstored`: where the windows of this grant's commits begin that are not stored.
    */
   Done: {
     number: 354,
     fields: { node: 'text', window: 'int', nextAt: 'ns', sent: 'ints', records: 'int', commits: 'int', chain: 'text',
       answers: 'json', arrivals: 'ints', frames: 'int', waits: 'text', told: 'flag', outside: 'json', windows: 'int',
-      until: 'ns', stored: 'int' },
+      until: 'ns', stored: 'int', unstored: 'ints' },
   },
   /**
    * Conductor: where are you? The node first lives what its journal holds, and has its journal hold what it lived.
@@ -60,9 +62,24 @@ export const controlMessages = defineRecords({
    * time or person) is who is kept waiting. Repeated until all of them were granted.
    */
   Asked: { number: 1100, fields: { node: 'text', life: 'int', count: 'int', waits: 'text' } },
+  /**
+   * Member of the joint grant `window`, to the others: it has run the window of that `index`, from 0. `sent`: for each
+   * member that gets envelopes of it, its place among the members and the count so far; `arrivals`: when the first one
+   * reaches it. `leavesAt`: when the first reaches any other node, 0 for none. `isLast`: the grant ends here.
+   */
+  WindowEnded: {
+    number: 1101,
+    fields: { window: 'int', index: 'int', nextAt: 'ns', sent: 'ints', arrivals: 'ints', leavesAt: 'ns', commits: 'int',
+      isLast: 'flag' },
+  },
+  /** Member of the joint grant `window`, to another: say again what you told from the window of that `index` on. */
+  WindowsWanted: { number: 1102, fields: { window: 'int', index: 'int' } },
   /** Conductor: the run is over, for `reason`. */
   Stop: { number: 358, fields: { reason: 'text' } },
-  /** Node: it is alive but cannot answer yet, and why; both fields are empty if it is only busy. */
+  /**
+   * Node: it is alive but cannot answer yet, and why; both fields are empty if it is only busy. With the cause
+   * `node`, the reason is the name of the member of a joint grant that it waits for.
+   */
   Waits: { number: 359, fields: { cause: 'text', reason: 'text' } },
 });
 

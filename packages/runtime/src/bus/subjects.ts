@@ -13,6 +13,9 @@ export function envelopeSubject(run: string, target: string, source: string, kin
   return `netreel.${word(run)}.node.${word(target)}.${word(source)}.${word(kind)}`;
 }
 
+/** In place of a kind of envelope: what the members of a joint grant tell each other. */
+export const PEERS_KIND = 'windows';
+
 /** All envelopes to `target`. */
 export function envelopesFor(run: string, target: string): string {
   return `netreel.${word(run)}.node.${word(target)}.>`;

@@ -1,6 +1,7 @@
 // Brings one node's commits into the journal, and keeps the recent ones for a journal that loses its tail.
 
 import { type ChainHash, chainHash, genesisHash } from '@netreel/protocol/chain';
+import type { SimTime } from '@netreel/sim';
 import type { CommitBytes, NodeWriter } from '../journal/journal.js';
 import { failPoint } from './fail-points.js';
 import { RecentCommits } from './recent-commits.js';
@@ -67,15 +68,21 @@ export class Appender {
     this.storedBytes = this.addedBytes;
   }
 
+  /** Where the windows begin of the commits after `number` that are not stored. */
+  unstoredAfter(number: number): readonly SimTime[] {
+    const after = Math.max(number, this.stored);
+    return after >= this.added ? [] : this.recent.after(after)!.map(({ from }) => from);
+  }
+
   /** Resolves when the journal holds every commit added so far. */
   store(): Promise<void> {
     if (this.hasUnsent) this.underway = this.append(this.sent);
     return this.underway;
   }
 
-  /** The journal ends with commit `number`: appends what it lacks. */
-  async restore(number: number): Promise<void> {
-    if (number < this.added) await (this.underway = this.append(number));
+  /** The journal ends with commit `number`, though it had acknowledged `stored`: appends what it lacks. */
+  async restore(number: number, stored: number): Promise<void> {
+    if (number < stored) await (this.underway = this.append(number));
   }
 
   private async append(number: number): Promise<void> {

@@ -28,6 +28,11 @@ export type ClientNews =
   /** What leaves the node for real programs, as JSON. */
   | { readonly kind: 'outside'; readonly node: number; readonly news: readonly Json[] };
 
+/** Each member of a joint grant tells every other one of each window. Beyond this many, the conductor is cheaper. */
+const MEMBERS_MAX = 4;
+/** A joint grant has room for at least this many further windows. */
+const JOINT_WINDOWS_MIN = 8;
+
 export class Conductor {
   windows = 0;
   /** Round trips to the nodes; each covers one window or more. */
@@ -42,6 +47,8 @@ export class Conductor {
   private chains!: string[];
   /** By node: where the windows of its commits begin that may not be stored yet. A successor executes them again. */
   private unstored!: SimTime[][];
+  /** The node of the last grant, if it was alone and sent envelopes. */
+  private lastSender: number | undefined;
   private readonly orders: Orders;
 
   constructor(private readonly options: ConductorOptions) {
@@ -129,9 +136,9 @@ export class Conductor {
   }
 
   /**
-   * Grants one window, and waits until all have lived it; undefined when there was one. `runsAhead` lets a node that is
-   * busy alone go on with further windows, and all nodes go on while they append. It is safe only if the operator gets
-   * no orders from outside meanwhile.
+   * Grants one window, and waits until all have lived it; undefined when there was one. `runsAhead` lets a few busy
+   * nodes go on with further windows, and all nodes go on while they append. It is safe only if the operator gets no
+   * orders from outside meanwhile.
    */
   async step(operator: Operator, limitAt: SimTime = NEVER, runsAhead = false): Promise<Ending | undefined> {
     const outsideAt = operator.nextAt();
@@ -201,35 +208,50 @@ export class Conductor {
   private async grant(window: Window, orders: readonly Order[], operator: Operator, quietUntil: SimTime,
     storesLater: boolean): Promise<SimTime> {
     const { nodes } = this.options.lab;
-    const taking = this.planner.participants(window);
-    const horizon = taking.length === 1 ? this.horizonOf(taking[0]!, quietUntil) : 0;
     const { from, until } = window;
     const { commits } = this;
+    const members = this.membersOf(window, quietUntil);
+    const taking = members.length > 0 ? members : this.planner.participants(window);
+    const horizon = members.length > 0 || taking.length === 1 ? this.horizonOf(taking, quietUntil) : 0;
+    const due = members.map((node) => this.planner.dueOf(node));
     const answers = await this.orders.give((number) => taking.map((index) => ({ type: 'Grant', node: nodes[index]!.name,
       window: number, from, until, expected: this.sent.map((row) => row[index]!),
       inputs: orders.length === 0 ? NO_INPUTS : inputsOf(orders, index), commits: commits[index]!, senders: commits,
-      horizon, storesLater, unstored: this.unstored[index]! })));
+      horizon, storesLater, unstored: this.unstored[index]!, members, due })));
     const dones = answers.map(notLost<Done>);
     // First everybody's own plans, then what they sent each other; observed in the order of the nodes, as in one
     // process.
     for (let place = 0; place < taking.length; place++) this.planner.settled(taking[place]!, dones[place]!.nextAt);
-    for (let place = 0; place < taking.length; place++) this.take(taking[place]!, dones[place]!, from, operator);
+    for (let place = 0; place < taking.length; place++) this.take(taking[place]!, dones[place]!, operator);
+    this.lastSender = taking.length === 1 && dones[0]!.arrivals.length > 0 ? taking[0] : undefined;
     this.grants++;
     this.windows += dones[0]?.windows ?? 1;
     return dones[0]?.until ?? until;
   }
 
-  /** The earliest time at which anybody but `node` has something to do. */
-  private horizonOf(node: number, quietUntil: SimTime): SimTime {
-    return this.commits.reduce((least, _, index) =>
-      (index === node ? least : Math.min(least, this.planner.dueOf(index))), quietUntil);
+  /**
+   * The nodes that get the window in a joint grant; none if they could not go on after it, or are too many. Besides
+   * those that take part, they are the nodes that are due soon, and one that may be waiting for a reply.
+   */
+  private membersOf({ from, until }: Window, quietUntil: SimTime): readonly number[] {
+    const lengthNs = until - from;
+    if (quietUntil < until + JOINT_WINDOWS_MIN * lengthNs) return [];
+    const members = this.planner.participants({ from, until: until + JOINT_WINDOWS_MIN * lengthNs });
+    const { lastSender } = this;
+    if (lastSender !== undefined && !members.includes(lastSender)) members.push(lastSender);
+    return members.length > 1 && members.length <= MEMBERS_MAX ? members.sort((a, b) => a - b) : [];
   }
 
-  /** Takes in the answer to a grant that began at `from`. */
-  private take(node: number, done: Done, from: SimTime, operator: Operator): void {
+  /** The earliest time at which anybody but `nodes` has something to do. */
+  private horizonOf(nodes: readonly number[], quietUntil: SimTime): SimTime {
+    return this.commits.reduce((least, _, index) =>
+      (nodes.includes(index) ? least : Math.min(least, this.planner.dueOf(index))), quietUntil);
+  }
+
+  private take(node: number, done: Done, operator: Operator): void {
     const { commits, stored, arrivals, waits, told, outside } = done;
     const unstored = this.unstored[node]!;
-    if (commits > this.commits[node]!) unstored.push(from);
+    for (const from of done.unstored) unstored.push(from);
     if (unstored.length > commits - stored) unstored.splice(0, unstored.length - (commits - stored));
     this.commits[node] = commits;
     this.chains[node] = done.chain;

@@ -4,7 +4,7 @@
 import { type Codec, type ControlMessage, controlCodec } from '@netreel/protocol';
 import type { LabSpec } from '@netreel/sim';
 import type { Bus, Subscription } from '../bus/bus.js';
-import { controlSubject, envelopesFor, senderOf } from '../bus/subjects.js';
+import { controlSubject, envelopesFor } from '../bus/subjects.js';
 import type { Journal } from '../journal/journal.js';
 import type { NodeClients } from '../live/client-side.js';
 import type { Sleepers } from '../sleeper/sleepers.js';
@@ -45,8 +45,8 @@ export async function runNodes(options: NodeProcessOptions): Promise<{ readonly 
   const leaveCopy = async (): Promise<void> => {
     // Copies are made between two turns of the event loop.
     await new Promise((resolve) => { setImmediate(resolve); });
-    // A copy would repeat the append with a writer that its successor has fenced.
-    if (seats.some(({ runner }) => runner.appender.isAppending)) return;
+    // A copy would repeat the append with a writer that its successor has fenced, or wait for former peers.
+    if (seats.some(({ runner }) => runner.appender.isAppending || runner.isJoined)) return;
     failPoint();
     if (sleepers!.leaveOne()) woken();
     else failPoint();
@@ -86,7 +86,7 @@ export async function runNodes(options: NodeProcessOptions): Promise<{ readonly 
     const listen = async (): Promise<void> => {
       for (const seat of seats) {
         subscriptions.push(await bus.subscribe(envelopesFor(run, seat.node),
-          (subject, bytes) => seat.took(senderOf(subject), bytes)));
+          (subject, bytes) => seat.took(subject, bytes)));
         subscriptions.push(await bus.subscribe(controlSubject(run, seat.node), (_subject, bytes) => {
           const decoded = controlCodec.decodeRecord(bytes);
           if (!decoded.ok) return;

@@ -15,8 +15,10 @@ import type { OutsideQueue } from '../live/outside-queue.js';
 import { Appender } from './appender.js';
 import { Channels } from './channel.js';
 import { failPoint } from './fail-points.js';
+import { runJointly } from './joint-run.js';
 import { JournalOutbox } from './outbox.js';
 import { differingProgram } from './differing-program.js';
+import type { Peers } from './peers.js';
 import { HistoryDiffers } from './trouble.js';
 import type { WaitListener } from './waits.js';
 import { WindowReport } from './window-report.js';
@@ -50,6 +52,7 @@ export interface NodeRunnerOptions {
   readonly anew?: boolean;
   /** Publishes a batch towards its target. */
   readonly publish: (batch: EnvelopeBatch) => void;
+  readonly peers: Peers;
   /** Told, again and again, what keeps the node from answering; undefined while it is only busy. */
   readonly waits?: WaitListener;
   /** Called between two pieces of a past that is lived again: a good moment for other things. */
@@ -61,12 +64,15 @@ export class NodeRunner {
   readonly channels: Channels;
   readonly appender: Appender;
   private readonly outbox: JournalOutbox;
-  private readonly sent: number[];
+  /** Envelopes to each node so far. */
+  readonly sent: number[];
   /** Envelopes that wait until their windows are stored. */
   private readonly unpublished = new Map<number, EnvelopeBatch & { readonly envelopes: Envelope[] }>();
   /** The last window that was lived. */
-  private last = new WindowReport(0, 0);
-  private commits = 0;
+  last = new WindowReport(0, 0);
+  commits = 0;
+  /** Whether it is in the middle of a joint grant. */
+  isJoined = false;
   /** Clients that this process serves; without any, answers go to the conductor. */
   private clients: ClientSide | undefined;
   /** Whether what was recorded before this process came was lived. */
@@ -116,7 +122,7 @@ export class NodeRunner {
    * Lives some of what the journal holds behind what was lived so far, of windows that begin at `upTo` at the latest;
    * false for nothing.
    */
-  private async follow(upTo: SimTime = Number.MAX_SAFE_INTEGER): Promise<boolean> {
+  async follow(upTo: SimTime = Number.MAX_SAFE_INTEGER): Promise<boolean> {
     const { journal, run, node, codec, lab } = this.options;
     const news: StoredCommit[] = [];
     for await (const stored of journal.read(run, node, { afterNumber: this.commits, upTo })) {
@@ -175,13 +181,25 @@ export class NodeRunner {
       this.outbox.passOver(grant.senders, grant.expected);
       const inputs = grant.inputs as unknown as readonly GrantedInput[];
       if (inputs.length > 0) this.admit(inputs);
-      this.execute(grant.from, grant.until, grant.window);
+      const member = grant.members.indexOf(this.machine.index);
+      if (member < 0 || grant.due[member]! < grant.until) this.execute(grant.from, grant.until, grant.window);
     }
+    if (grant.members.length > 0) return this.join(grant);
     const report = grant.horizon > grant.until ? await this.runAhead(grant) : this.last;
     if (!grant.storesLater || !report.isInternal || report.windows > 1 || this.appender.isFull) {
       await this.appender.store();
     }
-    return this.answer(grant.window, report);
+    return this.answer(grant, report, this.machine.nextAt());
+  }
+
+  private async join(grant: Grant): Promise<Done | undefined> {
+    this.isJoined = true;
+    const result = await runJointly(this, grant, this.options.peers, () => this.options.waits?.(undefined));
+    this.isJoined = false;
+    if (result !== undefined) return this.answer(grant, result.report, result.nextAt);
+    // A successor that was replaying the grant has not reached the end of its journal.
+    if (this.isBehindJournal) this.mayBeBehind();
+    return undefined;
   }
 
   private admit(inputs: readonly GrantedInput[]): void {
@@ -212,7 +230,7 @@ export class NodeRunner {
     return { type: 'Lost', node: this.node, window, commits: this.commits };
   }
 
-  /** Publishes the envelopes of the grant that was just answered. */
+  /** Publishes the envelopes of the windows that were just stored. */
   publishStored(): void {
     if (this.unpublished.size === 0) return;
     for (const batch of this.unpublished.values()) {
@@ -250,11 +268,11 @@ export class NodeRunner {
     return report;
   }
 
-  private get isBehindJournal(): boolean {
+  get isBehindJournal(): boolean {
     return this.options.anew !== true && this.appender.journalEnd > this.commits;
   }
 
-  private execute(from: SimTime, until: SimTime, window: number, isPast = this.isBehindJournal): void {
+  execute(from: SimTime, until: SimTime, window: number, isPast = this.isBehindJournal): void {
     this.options.factory.learn?.({ records: [], until: isPast ? until : from });
     this.machine.run(until);
     const commit = this.machine.takeCommit(from, until);
@@ -293,14 +311,15 @@ export class NodeRunner {
   async keepWhole(): Promise<void> {
     const { journal, run } = this.options;
     await this.appender.store();
-    await this.appender.restore((await journal.last(run, this.node)).number);
+    const { stored } = this.appender;
+    await this.appender.restore((await journal.last(run, this.node)).number, stored);
   }
 
   /**
    * Waits for what the bus has not brought yet; after a moment fetches it from the senders' journals. False when a
    * newer order came meanwhile.
    */
-  private async fill(expected: readonly number[], window: number): Promise<boolean> {
+  async fill(expected: readonly number[], window: number): Promise<boolean> {
     const { channels } = this;
     while (!channels.complete(expected)) {
       if (this.newest > window) return false;
@@ -322,12 +341,13 @@ export class NodeRunner {
     this.last = WindowReport.of(commit, bytes.length);
   }
 
-  private answer(window: number, { until, windows, records, frames, answers, arrivals }: WindowReport): Done {
+  private answer({ window, commits }: Grant, report: WindowReport, nextAt: SimTime): Done {
+    const { until, windows, records, frames, answers, arrivals } = report;
     // Told to clients here, they need go no further, unless a scenario's step waits for one.
     const { waits, told } = this.clients?.tell(answers) ?? { waits: '', told: false };
     const { stored, chain } = this.appender;
     return { type: 'Done', node: this.node, window, until, windows, records, frames, waits, told,
-      nextAt: this.machine.nextAt(), sent: this.sent.slice(), commits: this.commits, stored,
+      nextAt, sent: this.sent.slice(), commits: this.commits, stored, unstored: this.appender.unstoredAfter(commits),
       chain: stored === this.commits ? chain : '',
       answers: told && !answers.some(isAnswerToStep) ? [] : answers as unknown as Json,
       arrivals, outside: this.options.factory.outside?.take(this.machine.index) ?? null };

@@ -30,12 +30,19 @@ export interface OrdersOptions {
 
 export type Asked = Extract<ControlMessage, { type: 'Asked' }>;
 
+interface Given {
+  readonly place: number;
+  readonly bytes: Uint8Array;
+}
+
 /** Orders that are out, and what has come back. */
 interface Waiting {
   readonly window: number;
   readonly answers: NodeAnswer[];
   /** Encoded orders that have no answer yet, by node. */
-  readonly pending: Map<string, { readonly place: number; readonly bytes: Uint8Array }>;
+  readonly pending: Map<string, Given>;
+  /** Those that are said again. Of a joint grant all are: a member may need the reports of one that died after it. */
+  readonly repeated: Map<string, Given>;
   /** The pauses that have passed, and the current one. */
   totalMs: number;
   pauseMs: number;
@@ -90,15 +97,16 @@ export class Orders {
       const orders = make(window);
       if (orders.length === 0) return resolve([]);
       if (this.failure !== undefined) throw this.failure;
-      const pending: Waiting['pending'] = new Map();
-      this.waiting =
-        { window, answers: [], pending, totalMs: 0, pauseMs: repeatMs, waited: undefined, resolve, reject };
+      const pending = new Map<string, Given>();
       for (let place = 0; place < orders.length; place++) {
         const order = orders[place]!;
         const bytes = codec.encodeRecord(order);
         pending.set(order.node, { place, bytes });
         this.publish(order.node, bytes);
       }
+      const [first] = orders;
+      this.waiting = { window, answers: [], pending, totalMs: 0, pauseMs: repeatMs, waited: undefined, resolve, reject,
+        repeated: first!.type === 'Grant' && first!.members.length > 0 ? new Map(pending) : pending };
       // One timer serves all orders that are answered in time.
       if (this.firstPause === undefined) this.firstPause = setTimeout(() => this.repeat(), repeatMs);
       else this.firstPause.refresh();
@@ -109,17 +117,18 @@ export class Orders {
   private repeat(): void {
     const { waiting, options: { patienceMs = Infinity, onWait } } = this;
     if (waiting === undefined) return;
-    const silent = [...waiting.pending.keys()];
+    const late = [...waiting.pending.keys()];
     waiting.totalMs += waiting.pauseMs;
     waiting.waited ??= new TimeTried(wallClock, 2 * LONGEST_PAUSE_MS, waiting.pauseMs);
     if (waiting.waited.ms() > patienceMs) {
-      const who = this.roster.describe(silent);
+      const silent = this.roster.silent(late);
+      const who = this.roster.describe(silent.length > 0 ? silent : late);
       this.endWait()?.reject(new NodeSilent(`${who} did not answer for ${patienceMs / 1000} s`));
       return;
     }
-    if (waiting.totalMs >= REPORT_AFTER_MS) onWait?.(this.roster.waitFor(silent));
+    if (waiting.totalMs >= REPORT_AFTER_MS) onWait?.(this.roster.waitFor(late));
     this.repeats++;
-    for (const [node, { bytes }] of waiting.pending) this.publish(node, bytes);
+    for (const [node, { bytes }] of waiting.repeated) this.publish(node, bytes);
     waiting.pauseMs = Math.min(2 * waiting.pauseMs, LONGEST_PAUSE_MS);
     this.laterPause = setTimeout(() => this.repeat(), waiting.pauseMs);
   }
@@ -167,13 +176,15 @@ export class Orders {
     if (message.type === 'Done' || message.type === 'Lost') return this.answered(message);
     if ('machine' in message) this.roster.runsOn(node, message.machine);
     const { waiting } = this;
-    const order = waiting?.pending.get(node);
+    const order = waiting?.repeated.get(node);
     if (message.type === 'Asked') {
       this.options.onAsked?.(message);
     } else if (message.type === 'Hello' && order !== undefined) {
       // A process that has just started has missed its order.
       this.publish(node, order.bytes);
     } else if (message.type === 'Waits' && order !== undefined) {
+      // That is no progress: patience with the other node runs on.
+      if (message.cause === 'node') return this.roster.heldUp(node, message.reason);
       const cause = WAIT_CAUSES.find((each) => each === message.cause);
       this.roster.delayed(node, cause === undefined ? undefined : { cause, reason: message.reason });
       waiting!.waited = new TimeTried(wallClock, 2 * LONGEST_PAUSE_MS);

@@ -20,14 +20,25 @@ export class Roster {
     this.notices.set(node, { wait, atMs: wallClock.nowMs() });
   }
 
+  /** The node is alive, and waits for another member of its joint grant. That one is no longer taken to be busy. */
+  heldUp(node: string, by: string): void {
+    this.delayed(node, undefined);
+    if (this.notices.get(by)?.wait === undefined) this.notices.delete(by);
+  }
+
+  /** Those of `nodes` that have not been heard of lately. */
+  silent(nodes: readonly string[]): readonly string[] {
+    const validFromMs = wallClock.nowMs() - NOTICE_VALID_MS;
+    return nodes.filter((node) => (this.notices.get(node)?.atMs ?? -Infinity) < validFromMs);
+  }
+
   answered(node: string): void {
     this.notices.delete(node);
   }
 
   /** Why `nodes` have not answered; undefined if they are only busy. */
   waitFor(nodes: readonly string[]): Wait | undefined {
-    const validFromMs = wallClock.nowMs() - NOTICE_VALID_MS;
-    const silent = nodes.filter((node) => (this.notices.get(node)?.atMs ?? -Infinity) < validFromMs);
+    const silent = this.silent(nodes);
     if (silent.length > 0) return { cause: 'node', reason: `no answer from ${this.describe(silent)}` };
     for (const node of nodes) {
       const { wait } = this.notices.get(node)!;

@@ -2,13 +2,14 @@
 
 import { hostname } from 'node:os';
 import { type ControlMessage, type EnvelopeBatch, controlCodec } from '@netreel/protocol';
-import { envelopeSubject, reportSubject } from '../bus/subjects.js';
+import { PEERS_KIND, envelopeSubject, reportSubject, senderOf } from '../bus/subjects.js';
 import type { NodeWriter } from '../journal/journal.js';
 import { ClientSide } from '../live/client-side.js';
 import { failPoint } from './fail-points.js';
 import type { NodeProcessOptions } from './node-process.js';
 import { NodeRunner } from './node-runner.js';
 import type { NodeOrder } from './orders.js';
+import { Peers } from './peers.js';
 import type { Wait } from './waits.js';
 
 export const waitsMessage = (wait: Wait | undefined): ControlMessage =>
@@ -18,6 +19,9 @@ export const waitsMessage = (wait: Wait | undefined): ControlMessage =>
 const MESSAGE_BYTES_MAX = 256 * 1024;
 /** Commits that nobody waits for are collected for this long, and appended together. */
 const STORE_AFTER_MS = 50;
+/** A wait for another member of a joint grant is told to the conductor after this long. */
+const LATE_AFTER_MS = 300;
+const ROUTES_MAX = 10_000;
 
 /** The process that a seat is in. */
 export interface SeatHost {
@@ -38,10 +42,20 @@ export class Seat {
   private answer: ControlMessage | undefined;
   private storeTimer: NodeJS.Timeout | undefined;
   private readonly reportSubject: string;
+  private readonly index: number;
+  private readonly peers: Peers;
+  /** What the subjects mean that were heard, and the subjects that were spoken on, by kind and target. */
+  private readonly routes = new Map<string, { readonly source: number; readonly isOfPeers: boolean }>();
+  private readonly subjects = new Map<string, string[]>();
+  private checking: Promise<void> | undefined;
 
   private constructor(private readonly options: NodeProcessOptions, readonly node: string, private writer: NodeWriter,
     private readonly host: SeatHost) {
     this.reportSubject = reportSubject(options.run, node);
+    this.index = options.lab.nodes.findIndex(({ name }) => name === node);
+    this.peers = new Peers({ self: this.index, send: (target, bytes) => this.publish(target, PEERS_KIND, bytes),
+      onLate: (peer, ms) => { if (ms >= LATE_AFTER_MS) this.waitsFor(peer); },
+      isStale: (window) => this.runner.newest > window });
     this.runner = this.newRunner(false);
   }
 
@@ -58,14 +72,19 @@ export class Seat {
     this.say({ type: 'Hello', machine: hostname() });
   }
 
-  /** `sender` comes from the subject, which the server can vouch for. */
-  took(sender: string, bytes: Uint8Array): void {
-    const { codec, lab } = this.options;
-    const decoded = codec.decodeEnvelopes(bytes);
-    if (!decoded.ok) return;
-    const { batch } = decoded;
-    if (lab.nodes[batch.source]?.name === sender && lab.nodes[batch.target]?.name === this.node) {
-      this.runner.channels.take(batch);
+  /** The sender comes from the subject, which the server can vouch for. */
+  took(subject: string, bytes: Uint8Array): void {
+    let route = this.routes.get(subject);
+    if (route === undefined) {
+      const sender = senderOf(subject);
+      route = { source: this.options.lab.nodes.findIndex(({ name }) => name === sender),
+        isOfPeers: subject.endsWith(`.${PEERS_KIND}`) };
+      if (this.routes.size < ROUTES_MAX) this.routes.set(subject, route);
+    }
+    if (route.isOfPeers) return this.peers.took(route.source, bytes);
+    const decoded = this.options.codec.decodeEnvelopes(bytes);
+    if (decoded.ok && decoded.batch.source === route.source && decoded.batch.target === this.index) {
+      this.runner.channels.take(decoded.batch);
     }
   }
 
@@ -78,7 +97,8 @@ export class Seat {
         if (this.answer !== undefined) this.say(this.answer);
         return;
       }
-      if (message.window > this.window || this.answer === undefined) this.answer = await this.carryOut(message);
+      // Without an answer, the order was given up for a newer one.
+      if (message.window > this.window) this.answer = await this.carryOut(message);
       this.window = message.window;
       if (this.answer === undefined) return;
       // In one tick, so that envelopes and answer leave in one write.
@@ -118,7 +138,29 @@ export class Seat {
 
   async close(): Promise<void> {
     clearTimeout(this.storeTimer);
+    this.peers.close();
     await this.clients?.close();
+  }
+
+  /** The peer's successor may need commits of this node that are not stored yet, or that the journal has lost. */
+  private waitsFor(peer: number): void {
+    this.say(waitsMessage({ cause: 'node', reason: this.options.lab.nodes[peer]!.name }));
+    this.checking ??= this.runner.keepWhole().then(() => { this.checking = undefined; }, this.host.fail);
+  }
+
+  private publish(target: number, kind: string, bytes: Uint8Array): void {
+    const { run, lab, bus } = this.options;
+    let subjects = this.subjects.get(kind);
+    if (subjects === undefined) this.subjects.set(kind, subjects = []);
+    bus.publish(subjects[target] ??= envelopeSubject(run, lab.nodes[target]!.name, this.node, kind), bytes);
+  }
+
+  private publishBatch(batch: EnvelopeBatch): void {
+    for (const { kind, part } of byKind(batch)) {
+      for (const bytes of this.options.codec.encodeEnvelopeParts(part, MESSAGE_BYTES_MAX)) {
+        this.publish(batch.target, kind, bytes);
+      }
+    }
   }
 
   /** No order waits for this append. */
@@ -169,23 +211,13 @@ export class Seat {
   private newRunner(anew: boolean): NodeRunner {
     const { run, lab, factory, codec, journal } = this.options;
     const runner = new NodeRunner({ run, lab, node: this.node, factory, codec, journal, anew, rest: this.host.rest,
-      publish: (batch) => publishBatch(this.options, batch),
+      publish: (batch) => this.publishBatch(batch), peers: this.peers,
       waits: (wait) => {
         this.options.waits?.set(`node ${this.node}`, wait);
         this.say(waitsMessage(wait));
       } }, this.writer);
     runner.serve(this.clients);
     return runner;
-  }
-}
-
-function publishBatch(options: NodeProcessOptions, batch: EnvelopeBatch): void {
-  const { run, lab, bus, codec } = options;
-  const target = lab.nodes[batch.target]!.name;
-  const source = lab.nodes[batch.source]!.name;
-  for (const { kind, part } of byKind(batch)) {
-    for (const bytes of codec.encodeEnvelopeParts(part, MESSAGE_BYTES_MAX)) bus.publish(
-      envelopeSubject(run, target, source, kind), bytes);
   }
 }
 

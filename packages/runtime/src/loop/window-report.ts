@@ -5,7 +5,7 @@ import { isAnswer } from '@netreel/world/operator';
 import { UNSTORED_MAX } from './appender.js';
 
 /** Bounds of one grant. Its commits must fit into `RecentCommits`, and a new conductor waits for its end. */
-const WINDOWS_MAX = 256;
+export const WINDOWS_MAX = 256;
 const SIZE_BYTES_MAX = 4 * 1024 * 1024;
 
 export class WindowReport {
@@ -42,7 +42,12 @@ export class WindowReport {
   /** Whether a window that ends at `until` can follow before the operator or another node reacts to these. */
   mayExtendTo(until: SimTime): boolean {
     for (const at of this.arrivals) if (at > 0 && at < until) return false;
-    return this.answers.length === 0 && this.windows < WINDOWS_MAX && this.sizeBytes < SIZE_BYTES_MAX;
+    return !this.mustEnd && this.windows < WINDOWS_MAX;
+  }
+
+  /** Whether the grant ends here, whatever is due next. */
+  get mustEnd(): boolean {
+    return this.answers.length > 0 || this.sizeBytes >= SIZE_BYTES_MAX;
   }
 
   add(next: WindowReport): this {
@@ -52,8 +57,11 @@ export class WindowReport {
     this.frames += next.frames;
     this.isInternal &&= next.isInternal;
     this.sizeBytes += next.sizeBytes;
-    for (const answer of next.answers) this.answers.push(answer);
-    next.arrivals.forEach((at, target) => { if (at > 0) this.arrives(target, at); });
+    const { answers, arrivals } = next;
+    for (let place = 0; place < answers.length; place++) this.answers.push(answers[place]!);
+    for (let target = 0; target < arrivals.length; target++) {
+      if (arrivals[target]! > 0) this.arrives(target, arrivals[target]!);
+    }
     return this;
   }
 
