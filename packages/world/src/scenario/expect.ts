@@ -7,7 +7,7 @@ import type { Expectation, TextMatch } from './spec.js';
 export function complaintsAbout(expect: Expectation | undefined, result: CommandResult): readonly string[] {
   const complaints: string[] = [];
   const exit = expect?.exit ?? 0;
-  if (result.exit !== exit) complaints.push(`exit ${exit} expected, was ${result.exit}${firstLineOf(result.stderr)}`);
+  if (result.exit !== exit) complaints.push(`exit ${exit} expected, was ${result.exit}${causeIn(result.stderr)}`);
   compare('stdout', expect?.stdout, result.stdout, complaints);
   compare('stderr', expect?.stderr, result.stderr, complaints);
   if (expect?.not?.matches(result.stdout) === true) complaints.push(
@@ -26,9 +26,16 @@ function quoted(source: string): string {
   return source.includes('\n') ? JSON.stringify(source) : source;
 }
 
-function firstLineOf(text: string): string {
-  const line = text.trim().split('\n')[0]!;
-  return line === '' ? '' : `: ${shortened(line)}`;
+/** How Docker's client, shells and runtimes begin the line that says why they failed. */
+const ERROR_LINE = /^(docker: |[\w.]*(Error|Exception)\b|(error|fatal|panic)\b)/i;
+/** What Docker's client prints on its way: a pull's progress, and warnings. */
+const PROGRESS_LINE = /^(Unable to find image |\S+: Pulling from |[0-9a-f]{12}: |Digest: |Status: |WARNING: )/;
+
+/** The line of standard error that most likely says why a command failed. */
+function causeIn(stderr: string): string {
+  const lines = stderr.trim().split('\n').filter((line) => line !== '' && !PROGRESS_LINE.test(line));
+  const line = lines.find((each) => ERROR_LINE.test(each)) ?? lines[0];
+  return line === undefined ? '' : `: ${shortened(line)}`;
 }
 
 function shortened(text: string): string {
