@@ -20,10 +20,10 @@ steps:
   - host2: docker run -d --name db --network back --ip 10.9.1.50 busybox sleep 36000
   - host3: docker run -d --name cache --network back busybox sleep 36000
   - wait: 500s
-always:
+always:   # after a partition a restarted engine may need 60 s to rejoin, and then a bulk sync or two, 30 s apart
   - unique-addresses
-  - tables-agree: { within: 60s }
-  - derived-state: { within: 60s }
+  - tables-agree: { within: 120s }
+  - derived-state: { within: 120s }
   - plugins-agree: { within: 60s }
   - containers-start: { within: 25s }
   - unique-names

@@ -23,8 +23,8 @@ export class Cilium implements NetworkAgent {
   isActive = false;
   private readonly rows: KeyValueStore;
   private readonly map: AddressMap;
-  /** Endpoints of this host by container. */
-  private readonly here = new Set<string>();
+  /** The keys of this host's endpoints, by their ids. */
+  private readonly keys = new Map<string, string>();
 
   constructor(private readonly port: PluginAgentHost, private readonly tables: PluginTables,
     private readonly subnet: SharedSubnet) {
@@ -37,16 +37,13 @@ export class Cilium implements NetworkAgent {
   start(endpoints: readonly PluggedEndpoint[]): void {
     const { port, rows } = this;
     this.isActive = true;
-    for (const { name, address } of endpoints) {
-      this.here.add(name);
-      rows.write(name, { address });
-    }
+    for (const { id, address } of endpoints) rows.write(this.keys.get(id)!, { address });
     for (const row of rows.rows()) {
       if (row.node !== port.node) this.map.endpointChanged(undefined, row);
     }
     rows.start();
     port.schedule(port.now() + CLEARED_AFTER_NS, { fire: () => {
-      for (const { key } of rows.rows(port.node)) if (!this.here.has(key)) rows.write(key, null);
+      for (const { key } of rows.rows(port.node)) if (!this.isInUse(key)) rows.write(key, null);
     } }, undefined);
   }
 
@@ -65,14 +62,17 @@ export class Cilium implements NetworkAgent {
   }
 
   join(netns: string, endpoint: PluggedEndpoint): number {
-    this.here.add(endpoint.name);
-    if (this.isActive) this.rows.write(endpoint.name, { address: endpoint.address });
+    const { id, name, address } = endpoint;
+    // A container that was renamed keeps its key, and another may get its name.
+    const key = this.isInUse(name) ? `${name}.${id.slice(0, 12)}` : name;
+    this.keys.set(id, key);
+    if (this.isActive) this.rows.write(key, { address });
     return this.subnet.join(netns, endpoint);
   }
 
-  leave({ name }: PluggedEndpoint, inner: number): void {
-    this.here.delete(name);
-    if (this.isActive) this.rows.write(name, null);
+  leave({ id }: PluggedEndpoint, inner: number): void {
+    if (this.isActive) this.rows.write(this.keys.get(id)!, null);
+    this.keys.delete(id);
     this.subnet.leave(inner);
   }
 
@@ -90,6 +90,10 @@ export class Cilium implements NetworkAgent {
     return [...this.tables.mappings.values()].sort((a, b) => a.address - b.address).map(({ address, owner, node }) =>
       `${`${formatIpv4(address)}/32`.padEnd(20)} endpoint=${owner} tunnelendpoint=${formatIpv4(this.vtepOf(node))}\n`)
       .join('');
+  }
+
+  private isInUse(key: string): boolean {
+    return [...this.keys.values()].includes(key);
   }
 
   private vtepOf(node: number): number {

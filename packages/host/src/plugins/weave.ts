@@ -30,7 +30,10 @@ export class Weave implements NetworkAgent {
     // Containers that went while it was away.
     for (const [address, id] of [...taken]) if (!endpoints.some((one) => one.id === id)) this.router.release(address);
     this.router.start();
-    for (const { id, name, address } of endpoints) this.router.name(id, name, address, false);
+    for (const { id, name, address } of endpoints) {
+      this.router.claim(id, address);
+      this.router.name(id, name, address, false);
+    }
   }
 
   stop(): void {

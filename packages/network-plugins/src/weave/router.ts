@@ -14,6 +14,8 @@ const HEARTBEAT_NS = 10 * SECOND;
 const SILENT_FOR_NS = 60 * SECOND;
 /** Docker's client of plugins waits no longer. */
 const PATIENCE_NS = 30 * SECOND;
+/** A request for address space may be lost. */
+const ASKED_AGAIN_AFTER_NS = 5 * SECOND;
 
 type WeaveMessage = Extract<PluginMessage, { type: `Weave${string}` }>;
 
@@ -86,8 +88,13 @@ export class WeaveRouter {
       const [donor] = [...this.reached()].filter((peer) => owners.has(peer)).sort();
       if (donor !== undefined) host.send(this.tables.peers.get(donor)!.node, { type: 'WeaveSpaceAsked',
         peer: this.tables.self });
-      yield* this.newsOr(until);
+      yield* this.newsOr(Math.min(until, host.now() + ASKED_AGAIN_AFTER_NS));
     }
+  }
+
+  /** An endpoint has this address already, from before a reset. */
+  claim(endpoint: string, address: Ipv4): void {
+    if (!this.tables.taken.has(address)) this.host.emit({ type: 'WeaveAddressTaken', address, endpoint });
   }
 
   release(address: Ipv4): void {

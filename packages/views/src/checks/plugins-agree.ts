@@ -6,8 +6,8 @@ import { formatIpv4, formatMac } from '@netreel/wire';
 import type { LabCheck } from '../check-watch.js';
 import type { FoldedHost } from '../lab-fold.js';
 
-/** `hosts`: all that have a network of the driver, `host` included. */
-type Compare = (host: FoldedHost, hosts: readonly FoldedHost[]) => string | undefined;
+/** `hosts`: those of `all` that have a network of the driver, `host` included. */
+type Compare = (host: FoldedHost, hosts: readonly FoldedHost[], all: readonly FoldedHost[]) => string | undefined;
 
 const DRIVERS: Readonly<Record<string, Compare>> = { cilium, flannel, weave };
 
@@ -21,7 +21,7 @@ export function pluginsAgree(withinNs: number): LabCheck {
         const hosts = fold.hosts().filter(({ tables }) =>
           [...tables.engine.networks.values()].some((network) => network.driver === driver));
         for (const host of hosts) {
-          const complaint = compare(host, hosts);
+          const complaint = compare(host, hosts, fold.hosts());
           if (complaint !== undefined) return complaint;
         }
       }
@@ -50,7 +50,7 @@ function flannel(host: FoldedHost, hosts: readonly FoldedHost[]): string | undef
   return other && `unknown tunnel end: ${other.name} has no forwarding row for ${formatMac(mac)} of ${host.name}`;
 }
 
-function weave(host: FoldedHost, hosts: readonly FoldedHost[]): string | undefined {
+function weave(host: FoldedHost, hosts: readonly FoldedHost[], all: readonly FoldedHost[]): string | undefined {
   const { names, tokens } = host.tables.plugins.weave;
   for (const { endpoint, name, address, gone } of names.values()) {
     if (gone || hosts.some(({ tables }) => tables.engine.endpoints.has(endpoint))) continue;
@@ -60,7 +60,8 @@ function weave(host: FoldedHost, hosts: readonly FoldedHost[]): string | undefin
     const other = hosts.find(({ tables }) => tables.plugins.weave.names.get(id)?.gone !== false);
     if (other !== undefined) return `missing name: Weave on ${other.name} lacks ${formatIpv4(address)} of ${host.name}`;
   }
-  const routers = new Set(hosts.map(({ tables }) => tables.plugins.weave.self));
+  // A router also runs, and gives address space away, on a host without the network.
+  const routers = new Set(all.map(({ tables }) => tables.plugins.weave.self));
   return tokens.size === 0 || [...tokens.values()].some(({ owner }) => routers.has(owner)) ? undefined
     : `no address range: all ranges that Weave on ${host.name} knows belong to routers that are gone`;
 }
