@@ -1,4 +1,4 @@
-import { appendFileSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Journal, Waymarks, fileJournal, memoryJournal } from '@netreel/runtime';
@@ -23,9 +23,9 @@ steps:
   - host1: docker rm -f web
 `;
 
-async function lived(journal: Journal, seed: number): Promise<string> {
-  const scenario = readScenario('two.yaml', TEXT, seed);
-  const { run } = await createRun(journal, scenario, TEXT, 'embedded', new Date(seed));
+async function lived(journal: Journal, seed: number, text = TEXT): Promise<string> {
+  const scenario = readScenario('two.yaml', text, seed);
+  const { run } = await createRun(journal, scenario, text, 'embedded', new Date(seed));
   await runEmbedded(scenario, run, journal, () => undefined);
   return run;
 }
@@ -109,3 +109,31 @@ describe.each(['file', 'compressed', 'memory'] as const)('a moment of a run in a
     }
   });
 });
+
+it.each([['that grows', ''], ['that is rotated', '--log-opt max-size=300k --log-opt max-file=2']])(
+  'marks hold a log %s about once, and all of it is read back', async (name, options) => {
+    const [lines, lineBytes] = [1000, 1000];
+    const script = `for i in $(seq ${lines}); do echo ${'x'.repeat(lineBytes)}$i; sleep 1; done`;
+    const journal = memoryJournal();
+    const run = await lived(journal, 3, `name: logs
+hosts: { host1: {} }
+steps:
+  - host1: docker run -d ${options} busybox sh -c '${script}'
+  - wait: ${lines + 5}s
+`);
+    const recorded = await readRun(journal, run);
+    const marks = join(folder, name);
+    const seeker = new Seeker(journal, run, recorded.lab, new Waymarks(marks), 100);
+    const expectSameAt = async (at: number): Promise<void> => {
+      const { fold } = await seeker.tablesAt(at, [0]);
+      expect(plain(fold.nodes[0])).toEqual(plain(foldLab(recorded.lab, recorded.histories, at).nodes[0]));
+    };
+    // The second walk goes on from marks of the first.
+    for (const at of [400e9, NEVER, 800e9]) await expectSameAt(at);
+    const parts = readdirSync(marks).filter((file) => file.endsWith('.log')).map((file) => join(marks, file));
+    const bytes = parts.reduce((sum, file) => sum + statSync(file).size, 0);
+    expect(bytes).toBeGreaterThan(lines * lineBytes * 0.8);
+    expect(bytes).toBeLessThan(lines * lineBytes * 1.5);
+    for (const file of parts) rmSync(file);
+    await expectSameAt(800e9);
+  });

@@ -3,8 +3,9 @@
 import { ChainReader, type Journal, type NodeMark, type PlacedCommit, type Waymark,
   type Waymarks } from '@netreel/runtime';
 import { type LabSpec, NEVER, type SimTime } from '@netreel/sim';
-import { LabFold, type NodeTables, type Placed, emptyNodeTables, revivedTables } from '@netreel/views';
+import { LabFold, type NodeTables, type Placed, emptyNodeTables } from '@netreel/views';
 import { commitsFrom, decodeStored } from './stored-order.js';
+import { TableFiles } from './table-files.js';
 
 export interface MarkedRun {
   readonly journal: Journal;
@@ -25,7 +26,7 @@ export class Walk {
   private readonly changed = new Set<number>();
 
   private constructor(private readonly source: MarkedRun, start: Waymark, private readonly wanted: readonly number[],
-    readonly fold: LabFold) {
+    readonly fold: LabFold, private readonly files: TableFiles) {
     this.offset = start.offset;
     this.names = source.lab.nodes.map(({ name }) => name);
     this.indexes = new Map(this.names.map((name, node) => [name, node]));
@@ -40,14 +41,14 @@ export class Walk {
     wanted: readonly number[] = [...source.lab.nodes.keys()]): Walk | undefined {
     const isWanted = new Set(wanted);
     const tables: NodeTables[] = [];
+    const files = new TableFiles(source.marks);
     for (const [node, { kind }] of source.lab.nodes.entries()) {
       const { tables: file } = mark.nodes[node]!;
-      const kept = file === '' || !isWanted.has(node) ? emptyNodeTables(kind)
-        : source.marks.read(file) as NodeTables | undefined;
+      const kept = file === '' || !isWanted.has(node) ? emptyNodeTables(kind) : files.read(file);
       if (kept === undefined) return undefined;
-      tables.push(revivedTables(kept));
+      tables.push(kept);
     }
-    return new Walk(source, mark, wanted, new LabFold(source.lab, tables));
+    return new Walk(source, mark, wanted, new LabFold(source.lab, tables), files);
   }
 
   /** By node: its last commit that was wholly applied. */
@@ -101,8 +102,7 @@ export class Walk {
     const { marks } = this.source;
     for (const node of this.changed) {
       const end = this.ends[node]!;
-      end.tables = `${node}-${end.number}.tables`;
-      marks.write(end.tables, this.fold.nodes[node]);
+      end.tables = this.files.write(`${node}-${end.number}`, this.fold.nodes[node]!);
     }
     const mark = { offset: this.offset, earliest: this.earliest, nodes: this.ends.map((end) => ({ ...end })) };
     marks.add(mark);
