@@ -1,6 +1,6 @@
 import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
-import { momentOf } from '@netreel/world';
+import { clusterOf, momentOf, repairs } from '@netreel/world';
 import { runJob } from './job.js';
 import { Series, SeriesLength } from './series.js';
 import type { Verdict } from './verdict.js';
@@ -39,6 +39,19 @@ it('three schedules follow each other in one life, each with its own seed, and t
   }
   const life = { scenario: written.with(trial, written.seed), files: {}, stretches };
   expect(runJob(life)).toMatchObject({ failures: [], lived: { schedules: 3, isWhole: true } });
+});
+
+it('repairs wait for an engine that is still starting', () => {
+  const { series, written } = seriesOf('', 'kill-engine');
+  const { trial, stretches } = series.life([], 1, 2);
+  const repairedAt = momentOf(trial.meanwhile.at(-1)!) / SECOND;
+  const late = { at: `${repairedAt - 3}s`, fault: { 'kill-engine': ['host1', 'host2', 'host3'], 'for': '2s' } };
+  const repair = repairs([late], clusterOf(trial.hosts, trial.steps))
+    .map((step) => ({ ...step, at: `${repairedAt}s` }));
+  const scenario = written.with({ ...trial, meanwhile: [late, ...repair] }, written.seed);
+  const running = [['host1', 'aa'], ['host2', 'bb']] as const;
+  expect(runJob({ scenario, files: {}, stretches: [{ ...stretches[0]!, running }] }))
+    .toMatchObject({ lived: { isWhole: true } });
 });
 
 it('a life ends where what ran before runs no more', () => {

@@ -19,6 +19,13 @@ function otherHost(stream: RandomStream, host: string, { cluster }: Scope): stri
   return others.length === 0 ? host : pick(stream, others);
 }
 
+/** `wanted`, unless the container is on a bridge network that `wanted` does not have. */
+function placeFor({ host, networks }: Subject, wanted: string, { cluster }: Scope): string {
+  const bridges = cluster.networks.filter(({ name, driver }) => driver === 'bridge' && networks.includes(name));
+  const isThere = bridges.every(({ name }) => bridges.some((each) => each.name === name && each.host === wanted));
+  return isThere ? wanted : host;
+}
+
 /** The host that created a service is a manager; the others may be. */
 const clientOf = (stream: RandomStream, { host }: Subject, { cluster }: Scope): string =>
   (stream.chance(1, 2) ? host : pick(stream, cluster.hosts));
@@ -41,10 +48,14 @@ const operations = {
   'restart': on(containers, (_stream, { host, name }) => [[0, host, `docker restart -t 1 ${name}`]]),
   'replace': on(recreatable(containers), (stream, { host, name, line }) =>
     [[0, host, `docker rm -f ${name}`], [pause(stream), host, line]]),
-  'move': on(recreatable(containers), (stream, { host, name, line }, scope) =>
-    [[0, host, `docker rm -f ${name}`], [pause(stream), otherHost(stream, host, scope), line]]),
-  'come-and-go': on(recreatable(containers), (stream, { name, line }, { cluster }) => {
-    const host = pick(stream, cluster.hosts);
+  'move': on(recreatable(containers), (stream, container, scope) => {
+    const { host, name, line } = container;
+    return [[0, host, `docker rm -f ${name}`],
+      [pause(stream), placeFor(container, otherHost(stream, host, scope), scope), line]];
+  }),
+  'come-and-go': on(recreatable(containers), (stream, container, scope) => {
+    const { name, line } = container;
+    const host = placeFor(container, pick(stream, scope.cluster.hosts), scope);
     return [[0, host, renamed(line, `${name}-2`).replace(/--ip[ =]\S+ /, '')],
       [pause(stream), host, `docker rm -f ${name}-2`]];
   }),

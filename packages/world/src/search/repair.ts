@@ -6,6 +6,8 @@ import type { WrittenStep } from './happening.js';
 
 /** Faults that end what runs on their host. */
 const ENDING = ['power-loss', 'kill-engine'] as const;
+/** An engine that starts again first ends the containers that it finds, which takes ten seconds. */
+const AWAIT_ENGINE = 'until docker volume ls; do sleep 1; done';
 
 /** Lines for the hosts on which something may be missing, or too much. `after`: what there should be. */
 export function repairs(drawn: readonly WrittenStep[], after: Cluster): readonly WrittenStep[] {
@@ -20,6 +22,7 @@ export function repairs(drawn: readonly WrittenStep[], after: Cluster): readonly
       || typed.some((line) => line.startsWith('systemctl stop docker') || line.split(/[ =]/).includes(name)));
     const lines = [...gone.map((name) => `docker rm -f ${name}`),
       ...missing.map(({ name, line }) => `docker start ${name}${line === '' ? '' : ` || ${line}`}`)];
-    return lines.length === 0 ? [] : [{ [host]: lines.join('; ') }];
+    if (lines.length === 0) return [];
+    return [{ [host]: (victims.includes(host) ? [AWAIT_ENGINE, ...lines] : lines).join('; ') }];
   });
 }

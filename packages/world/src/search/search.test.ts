@@ -36,6 +36,14 @@ function shrink(trial: Trial, fails: (trial: Trial) => boolean): { readonly leas
 }
 
 describe('a drawn schedule', () => {
+  it('keeps a container on the hosts that have its bridge network', () => {
+    const cluster = clusterOf(hosts, [{ host1: 'docker network create lan' }, { host2: 'docker network create lan' },
+      { host1: 'docker run -d --name web --network lan nginx' }]);
+    const drawn = [1, 2, 3, 4].flatMap((seed) =>
+      drawSchedule({ ...budget, kinds: [], steps: [], operations: ['move', 'come-and-go'], cluster }, seed));
+    expect(hosts.filter((host) => drawn.some((step) => host in step))).toEqual(['host1', 'host2']);
+  });
+
   it('follows from its seed alone', () => {
     expect(drawSchedule(budget, 7)).toEqual(drawSchedule(budget, 7));
     expect(drawSchedule(budget, 7)).not.toEqual(drawSchedule(budget, 8));
