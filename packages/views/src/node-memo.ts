@@ -13,7 +13,7 @@ const ROW_EVENTS: ReadonlySet<string> = new Set<RowEvent['type']>(['TableEntries
   'NeighbourDeleted', 'FdbAdded', 'FdbDeleted']);
 /** Frequent, and they change none of those rows. After any other event all rows count as changed. */
 const ELSEWHERE: ReadonlySet<string> = new Set(['EndpointJoined', 'EndpointLeft', 'FaultAdded', 'FaultRemoved',
-  'StoreAddressTaken', 'StoreAddressReleased', 'StoreTaskRemoved']);
+  'StoreAddressTaken', 'StoreAddressReleased', 'StoreTaskRemoved', 'NetworkPeerJoined']);
 /** Bounds what is kept for a node that nobody asks about. */
 const EVENTS_KEPT = 1024;
 

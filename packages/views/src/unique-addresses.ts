@@ -21,6 +21,7 @@ export function uniqueAddresses(): LabCheck {
   return {
     name: 'unique-addresses',
     withinNs: 0,
+    watches: /^(Network(Created|Removed)|Endpoint(Joined|Left)|StoreAddress|StoreTaskRemoved|Fault(Added|Removed))/,
     complaint(fold, changed) {
       asked = fold;
       given.changed(changed);
