@@ -36,6 +36,14 @@ function inOrder(heard: readonly Row[]): Row[] {
 }
 
 describe('copies of one table', () => {
+  it('order many keys of any length and alphabet at once', () => {
+    const letters = ['', 'a', 'b', '\u00ff', '\u0100', '\u4e00'];
+    const ids = new Set(letters.flatMap((a) => letters.flatMap((b) => letters.flatMap((c) =>
+      [a + b + c, `${a}${b}xx${c}`]))));
+    const odd = [...ids].map((id, value) => ({ id, value }));
+    expect([...copyOf(odd, 5).values()]).toEqual(inOrder(odd));
+  });
+
   it('have their rows in the order of the keys, whatever came first and whenever somebody looked', () => {
     const known = new Map<string, Row>();
     const copy = new Copy();

@@ -1,11 +1,11 @@
 // A table of which many hosts have a copy, and all copies end up the same: once they are, hosts of one process share
 // its room. Rows stand in the order of their keys, so that nobody sees who shares with whom, nor who heard what first.
 
-import { RowMap } from './row-map.js';
+import { RowMap, type Slots } from './row-map.js';
 
 interface Room<R> {
   readonly rows: readonly (R | undefined)[];
-  readonly slots: Uint16Array | Uint32Array | undefined;
+  readonly slots: Slots | undefined;
   readonly print: number;
   tables: number;
 }
@@ -15,6 +15,9 @@ const SHARED_FROM = 32;
 /** By what the rows add up to. Tables that were dropped with their host still count: the oldest rooms go. */
 const rooms = new Map<number, Room<object>>();
 const ROOMS_KEPT = 1024;
+/** Keys are sorted as numbers that hold a rank and, below it, an index. */
+const INDEXES = 0x20_0000;
+const RANKED_FROM = 16;
 
 export abstract class ConvergentMap<K extends string | number, R extends object> extends RowMap<K, R> {
   private room: Room<R> | undefined = undefined;
@@ -112,12 +115,11 @@ export abstract class ConvergentMap<K extends string | number, R extends object>
     const { used, ordered } = this;
     const keys: K[] = [];
     for (let place = ordered; place < used; place++) keys.push(this.keyAt(place));
-    sort(keys);
     const order: number[] = [];
     let place = 0;
-    for (const key of keys) {
-      for (const end = this.placeFor(key, place); place < end; place++) order.push(place);
-      order.push(this.find(key));
+    for (const index of orderOf(keys)) {
+      for (const end = this.placeFor(keys[index]!, place); place < end; place++) order.push(place);
+      order.push(ordered + index);
     }
     while (place < ordered) order.push(place++);
     this.reorder(order);
@@ -160,16 +162,38 @@ export abstract class ConvergentMap<K extends string | number, R extends object>
       moved[place] = rows[order[place]!];
       numbers[order[place]! + 1] = place + 1;
     }
-    if (slots !== undefined) for (let slot = 0; slot < slots.length; slot++) slots[slot] = numbers[slots[slot]!]!;
+    if (slots !== undefined) for (let slot = 0; slot < slots.length; slot += 2) slots[slot] = numbers[slots[slot]!]!;
     this.rows = moved;
     this.used = order.length;
   }
 }
 
-/** Without a function that compares two: that takes several times as long. */
-function sort(keys: (string | number)[]): void {
-  if (typeof keys[0] === 'number') Float64Array.from(keys as number[]).sort().forEach((key, at) => { keys[at] = key; });
-  else keys.sort();
+/** The indexes of different keys, by their keys. */
+function orderOf(keys: readonly (string | number)[]): number[] {
+  const order = keys.map((_, index) => index);
+  const byKey = (a: number, b: number): number => (keys[a]! < keys[b]! ? -1 : 1);
+  if (keys.length < RANKED_FROM || keys.length > INDEXES) return order.sort(byKey);
+  // Numbers are sorted without a function that compares two, which takes several times as long.
+  const ranks = new Float64Array(keys.length);
+  keys.forEach((key, index) => { ranks[index] = rankOf(key) * INDEXES + index; });
+  ranks.sort().forEach((rank, at) => { order[at] = rank % INDEXES; });
+  for (let from = 0, to = 1; from < order.length; from = to++) {
+    const next = ranks[from]! - order[from]! + INDEXES;
+    while (to < order.length && ranks[to]! < next) to++;
+    if (to - from > 1) order.slice(from, to).sort(byKey).forEach((index, at) => { order[from + at] = index; });
+  }
+  return order;
+}
+
+/** A whole number below 2^32 that is no smaller for a greater key. */
+function rankOf(key: string | number): number {
+  if (typeof key === 'number') return Math.min(Math.max(Math.floor(key), 0), 0xffff_ffff);
+  let rank = 0;
+  for (let place = 0, code = 0; place < 4; place++) {
+    if (code < 0xff) code = place < key.length ? Math.min(key.charCodeAt(place), 0xff) : 0;
+    rank = rank * 0x100 + code;
+  }
+  return rank;
 }
 
 function isSame(one: readonly unknown[], other: readonly unknown[]): boolean {

@@ -7,6 +7,7 @@ const LISTED = 8;
 const STRING_TAIL = 8;
 /** The least room for further rows. */
 const ROOM = 4;
+const SHORT_SLOTS_MAX = 0x1_0000;
 
 /** What a row map and a Map have in common. */
 export interface Table<K, R> extends ReadonlyMap<K, R> {
@@ -15,13 +16,19 @@ export interface Table<K, R> extends ReadonlyMap<K, R> {
   clear(): void;
 }
 
+/**
+ * Two numbers a slot: the place of a row, counted from 1 with 0 for none, and as much of its key's hash as fits. With
+ * that neither a search nor a larger table looks at other rows, which are seldom in the processor's cache.
+ */
+export type Slots = Uint16Array | Uint32Array;
+
 export abstract class RowMap<K extends string | number, R> implements Table<K, R> {
   size = 0;
-  /** Where a row was taken out there is none; behind the last one is room for an eighth more. */
+  /** Where a row was taken out there is none; behind the last one is room for half as many more. */
   protected rows: (R | undefined)[] = [];
   protected used = 0;
-  /** Places of rows by the hash of their keys, counted from 1; 0 is free. Open addressing, a third of it free. */
-  protected slots: Uint16Array | Uint32Array | undefined = undefined;
+  /** Open addressing, a third of it free. */
+  protected slots: Slots | undefined = undefined;
 
   /** The key of the row that stands there. */
   protected abstract keyAt(place: number): K;
@@ -38,7 +45,8 @@ export abstract class RowMap<K extends string | number, R> implements Table<K, R
   /** Takes the place of the row that had the key, or comes last. */
   set(key: K, row: R): this {
     const { slots } = this;
-    const slot = slots === undefined ? -1 : this.slotOf(slots, key);
+    const hash = slots === undefined ? 0 : hashOf(key);
+    const slot = slots === undefined ? -1 : this.slotOf(slots, key, hash);
     const place = slots === undefined ? this.find(key) : slots[slot]! - 1;
     if (place >= 0) {
       this.rows[place] = row;
@@ -49,19 +57,22 @@ export abstract class RowMap<K extends string | number, R> implements Table<K, R
       return this.set(key, row);
     }
     this.append(key, row);
-    // Otherwise all were entered anew.
-    if (slots !== undefined && this.slots === slots) slots[slot] = this.used;
+    if (slots === undefined) {
+      if (this.used > LISTED) this.index();
+    } else {
+      slots[slot] = this.used;
+      slots[slot + 1] = hash;
+      if (this.used * 3 > slots.length) this.grow(slots);
+    }
     return this;
   }
 
   private append(key: K, row: R): void {
-    if (this.used === this.rows.length) this.resize(this.used + (this.used >> 3) + ROOM);
+    if (this.used === this.rows.length) this.resize(this.used + (this.used >> 1) + ROOM);
     this.rows[this.used] = row;
     this.keep(this.used, key);
     this.used++;
     this.size++;
-    const { used, slots } = this;
-    if (slots === undefined ? used > LISTED : used * 3 > slots.length * 2) this.index();
   }
 
   delete(key: K): boolean {
@@ -141,47 +152,64 @@ export abstract class RowMap<K extends string | number, R> implements Table<K, R
       }
       return -1;
     }
-    return slots[this.slotOf(slots, key)]! - 1;
+    return slots[this.slotOf(slots, key, hashOf(key))]! - 1;
   }
 
   /** Where the key stands, or the free slot that it would get. */
-  private slotOf(slots: Uint16Array | Uint32Array, key: K): number {
-    const mask = slots.length - 1;
-    let slot = hashOf(key) & mask;
-    while (slots[slot] !== 0 && this.keyAt(slots[slot]! - 1) !== key) slot = (slot + 1) & mask;
+  private slotOf(slots: Slots, key: K, hash: number): number {
+    const mask = slots.length - 2;
+    let slot = (hash << 1) & mask;
+    for (; slots[slot] !== 0; slot = (slot + 2) & mask) {
+      if (((slots[slot + 1]! ^ hash) & 0xffff) === 0 && this.keyAt(slots[slot]! - 1) === key) break;
+    }
     return slot;
   }
 
-  /** Enters all rows anew, with room for half as many more. */
+  /** Enters all rows anew. */
   private index(): void {
-    const { used } = this;
-    let capacity = 16;
-    while (capacity * 2 < used * 3 + 3) capacity *= 2;
-    const slots = this.slots = capacity <= 0x1_0000 ? new Uint16Array(capacity) : new Uint32Array(capacity);
-    for (let place = 0; place < used; place++) if (this.rows[place] !== undefined) this.enter(slots, place);
+    const slots = this.slots = slotsFor(this.used);
+    for (let place = 0; place < this.used; place++) {
+      if (this.rows[place] !== undefined) enter(slots, place + 1, hashOf(this.keyAt(place)));
+    }
   }
 
-  private enter(slots: Uint16Array | Uint32Array, place: number): void {
-    const mask = slots.length - 1;
-    let slot = hashOf(this.keyAt(place)) & mask;
-    while (slots[slot] !== 0) slot = (slot + 1) & mask;
-    slots[slot] = place + 1;
+  private grow(full: Slots): void {
+    // The next ones need more of each hash than these hold.
+    if (full.length === 2 * SHORT_SLOTS_MAX) return this.index();
+    const slots = this.slots = slotsFor(this.used);
+    for (let slot = 0; slot < full.length; slot += 2) if (full[slot] !== 0) enter(slots, full[slot]!, full[slot + 1]!);
   }
 
   /** Closes the gap, so that whoever stands behind it is found. Knuth, The Art of Computer Programming 6.4 R. */
-  private leave(slots: Uint16Array | Uint32Array, place: number): void {
-    const mask = slots.length - 1;
-    let gap = hashOf(this.keyAt(place)) & mask;
-    while (slots[gap] !== place + 1) gap = (gap + 1) & mask;
-    for (let slot = (gap + 1) & mask; slots[slot] !== 0; slot = (slot + 1) & mask) {
-      const home = hashOf(this.keyAt(slots[slot]! - 1)) & mask;
+  private leave(slots: Slots, place: number): void {
+    const mask = slots.length - 2;
+    let gap = (hashOf(this.keyAt(place)) << 1) & mask;
+    while (slots[gap] !== place + 1) gap = (gap + 2) & mask;
+    for (let slot = (gap + 2) & mask; slots[slot] !== 0; slot = (slot + 2) & mask) {
+      const home = (slots[slot + 1]! << 1) & mask;
       // Whether its home lies behind the gap: then it is found as it is.
       if (((slot - home) & mask) < ((slot - gap) & mask)) continue;
       slots[gap] = slots[slot]!;
+      slots[gap + 1] = slots[slot + 1]!;
       gap = slot;
     }
     slots[gap] = 0;
   }
+}
+
+/** With room for half as many more. */
+function slotsFor(rows: number): Slots {
+  let count = 16;
+  while (count * 2 < rows * 3 + 3) count *= 2;
+  return count <= SHORT_SLOTS_MAX ? new Uint16Array(2 * count) : new Uint32Array(2 * count);
+}
+
+function enter(slots: Slots, number: number, hash: number): void {
+  const mask = slots.length - 2;
+  let slot = (hash << 1) & mask;
+  while (slots[slot] !== 0) slot = (slot + 2) & mask;
+  slots[slot] = number;
+  slots[slot + 1] = hash;
 }
 
 interface Listed<R> {

@@ -47,12 +47,18 @@ type ServerEvent = Extract<BalancerEvent, { readonly type: 'RealServerAdded' | '
   | 'RealServerDeleted' }>;
 
 const NOBODY: readonly RealServerRow[] = [];
+const LONG_FROM = 16;
 
-/** A new list, as one that may grow keeps room for half as many more; every host of a network has them all. */
+/** A long list grows in place. A short one is copied, as it would keep room for 16 more on every host of a network. */
 function withServer(servers: readonly RealServerRow[], event: ServerEvent): readonly RealServerRow[] {
   const { address, port } = event;
   const isMeant = (server: RealServerRow): boolean => server.address === address && server.port === port;
-  if (event.type === 'RealServerAdded') return [realServer(address, port, event.weight)].concat(servers);
+  if (event.type === 'RealServerAdded') {
+    const server = realServer(address, port, event.weight);
+    if (servers.length < LONG_FROM) return [server].concat(servers);
+    (servers as RealServerRow[]).unshift(server);
+    return servers;
+  }
   if (event.type === 'RealServerDeleted') return servers.filter((server) => !isMeant(server));
   return servers.map((server) => (isMeant(server) ? realServer(address, port, event.weight) : server));
 }

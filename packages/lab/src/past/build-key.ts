@@ -8,7 +8,7 @@ import { bundle } from '@netreel/runtime';
 
 /** The rooms whose code decides what tables look like. */
 const ROOMS = ['@netreel/kernel', '@netreel/engine', '@netreel/raft', '@netreel/networkdb', '@netreel/network-plugins',
-  '@netreel/swarm', '@netreel/host'];
+  '@netreel/swarm', '@netreel/host', '@netreel/sim'];
 
 let known: string | undefined;
 
