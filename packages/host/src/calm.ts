@@ -9,6 +9,8 @@ import { nodesOfKind } from './swarm-side.js';
 const SETTLING_NS = MINUTE;
 
 export class Calm {
+  /** Called at each trouble, also while an earlier one has not settled. */
+  onTrouble: (() => void) | undefined;
   private troubledUntil: SimTime = 0;
   private calm = true;
   private ticket: Ticket | undefined;
@@ -22,6 +24,11 @@ export class Calm {
 
   isFaultFree(): boolean {
     return this.calm;
+  }
+
+  /** Whether messages arrive again, though what a trouble left behind may not have come to an end. */
+  isWithoutFaults(): boolean {
+    return this.troubledUntil !== NEVER && this.machine.lab.restless !== true;
   }
 
   /** Something happened on this node that others may notice by silence alone. Tells everybody, past all faults. */
@@ -40,6 +47,7 @@ export class Calm {
     if (this.ticket !== undefined) this.machine.cancel(this.ticket);
     this.ticket = this.troubledUntil === NEVER ? undefined
       : this.machine.schedule(this.troubledUntil, { fire: () => this.settle() }, undefined);
+    this.onTrouble?.();
     if (!this.calm) return;
     this.calm = false;
     this.changed();

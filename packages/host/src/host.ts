@@ -3,7 +3,8 @@
 import type { ApiRequest } from '@netreel/docker-api';
 import { type Engine, findContainer, isRefusal, isRunning, nextHostPorts } from '@netreel/engine';
 import { Kernel, type KernelEvent, UnixListeners } from '@netreel/kernel';
-import { Gossip, type GossipEvent, type GossipMessage, SYNC_MAX_BYTES } from '@netreel/networkdb';
+import { Gossip, type GossipEvent, type GossipMessage, SYNC_MAX_BYTES,
+  gossipMessages } from '@netreel/networkdb';
 import type { SwarmMessage } from '@netreel/swarm';
 import { type PluginMessage, pluginMessages } from '@netreel/network-plugins';
 import { Processes, type ProcessTable, catalogue } from '@netreel/programs';
@@ -36,6 +37,8 @@ import { type HostTables, emptyHostTables, evolveHost } from './tables.js';
 import { TypedLines } from './typed-lines.js';
 import { Uplink, crossedFrame } from './uplink.js';
 
+const GOSSIP_MESSAGES: ReadonlySet<string> = new Set(Object.keys(gossipMessages));
+
 export class HostNode implements Behaviour {
   readonly tables: HostTables;
   readonly kernel: Kernel;
@@ -54,6 +57,8 @@ export class HostNode implements Behaviour {
   /** Of the user's machine, in containers. */
   readonly realPrograms: OutsidePrograms;
   private readonly inside: InsideFaults;
+  /** Of dockerd. */
+  private readonly life: MachinePart;
   private readonly calm: Calm;
   private readonly reach: Reach;
   private readonly spec: NodeSpec;
@@ -65,7 +70,7 @@ export class HostNode implements Behaviour {
     { nodejs, programs = catalogue }: Guests, tellOutside: TellOutside, faults: Faults | undefined,
     tables?: HostTables) {
     const { lab } = machine;
-    const life = new MachinePart(machine);
+    const life = this.life = new MachinePart(machine);
     this.spec = lab.nodes[machine.index]!;
     this.reach = new Reach(this.spec.address, () => this.calm.disturb());
     this.kernel = new Kernel(kernelPort(machine, (frame, waitNs) => this.uplink.frame(frame, waitNs),
@@ -90,6 +95,7 @@ export class HostNode implements Behaviour {
     this.faults.onChanged = () => this.calm.trouble();
     this.swarm = this.swarmSide(life);
     this.gossip = this.gossipOf(life);
+    this.calm.onTrouble = () => this.gossip.troubled();
     this.outside = new OutsideConnections(this.kernel, tellOutside);
     this.ports = new PublishedPorts(tellOutside);
     this.interfaces = new RealInterfaces(this.kernel, pool, this.tables.engine, tellOutside);
@@ -204,12 +210,15 @@ export class HostNode implements Behaviour {
       this.calm.trouble();
     } else if (!this.reach.takes(body)) {
       // Nobody is at the address.
+    } else if (GOSSIP_MESSAGES.has(body.type)) {
+      // Nobody listens while dockerd is away or its manager locked.
+      if (this.life.isAlive && !this.tables.swarm.member.locked) {
+        this.gossip.onMessage(envelope.source, body as GossipMessage);
+      }
     } else if (Object.hasOwn(pluginMessages, body.type)) {
       this.dockerd.plugins.hear(envelope.source, body as PluginMessage);
-    } else if (!this.dockerd.isAlive) {
-      // Nobody listens at the ports of managers and gossip.
-    } else if (!this.swarm.onMessage(envelope.source, body as SwarmMessage)) {
-      this.gossip.onMessage(envelope.source, body as GossipMessage);
+    } else if (this.life.isAlive) {
+      this.swarm.onMessage(envelope.source, body as SwarmMessage);
     }
   }
 
@@ -273,8 +282,10 @@ export class HostNode implements Behaviour {
       emit: (event: GossipEvent) => machine.emit(event),
       entryChanged: (network, before, after) => this.dockerd.reactor.entryChanged(network, before, after),
       idle: (network) => this.dockerd.reactor.settled(network),
+      peerJoined: (network) => this.dockerd.reactor.peerJoined(network),
       networkChanged: (network) => this.dockerd.reactor.networkChanged(network),
       isFaultFree: () => this.calm.isFaultFree(),
+      isWithoutFaults: () => this.calm.isWithoutFaults(),
       send: (target, message) => this.uplink.message(target, message),
       isFixed: (quirk) => isFixed(lab, quirk),
       managers: () => this.tables.swarm.member.managers,

@@ -18,6 +18,8 @@ const ENDS = { ApiCalled: 'ApiAnswered', HostCommanded: 'HostCommandEnded' } as 
 
 export class PoweredHost implements Behaviour, MachineFaults {
   host: HostNode;
+  /** Follows `holding`, since every envelope asks for it. */
+  hasPower = true;
   /** Called with each new life but the first. */
   onReborn: ((host: HostNode) => void) | undefined;
   private readonly tables: HostTables;
@@ -36,10 +38,6 @@ export class PoweredHost implements Behaviour, MachineFaults {
     this.faults.own = this;
     this.host.dockerd.onGone = () => this.engineGone();
     this.troubles = new Troubles(machine, () => this.host);
-  }
-
-  get hasPower(): boolean {
-    return !this.isHeld('power-loss');
   }
 
   boot(): void {
@@ -98,6 +96,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
   began(rule: FaultRule, effect: MachineEffect | NameEffect): void {
     const held = this.isHeld(effect.kind);
     this.holders(effect.kind).add(rule.id);
+    this.hasPower = !this.isHeld('power-loss');
     switch (effect.kind) {
       case 'power-loss': if (!held) this.losePower(); return;
       case 'pause': this.machine.standStill(); return;
@@ -110,6 +109,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
 
   ended(rule: FaultRule, effect: MachineEffect | NameEffect): void {
     this.holders(effect.kind).delete(rule.id);
+    this.hasPower = !this.isHeld('power-loss');
     const held = this.isHeld(effect.kind);
     switch (effect.kind) {
       case 'power-loss': if (!held) this.boots(); return;

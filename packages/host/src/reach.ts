@@ -15,6 +15,10 @@ const TURNS: ReadonlySet<KernelEvent['type']> = new Set(['LinkUp', 'LinkDown', '
   'AddressAdded', 'AddressDeleted']);
 
 export class Reach {
+  /** Whether anything can leave it. */
+  isWired = true;
+  /** Both follow the link's events, since every message asks for them. */
+  private hasAddress = true;
   private link: LinkRow | undefined = undefined;
 
   /** `address`: by which others know the host. `turned`: it is, or is not any more, where they look for it. */
@@ -23,31 +27,30 @@ export class Reach {
   /** The host is up, with this link to all others. */
   begin(nic: LinkRow): void {
     this.link = nic;
+    this.read(nic);
   }
 
   /** Whether nothing of what is sent to it is lost for lack of a wire or of its address. */
   get isWhole(): boolean {
-    return this.link === undefined || (this.isWired && this.hasAddress);
-  }
-
-  /** Whether anything can leave it. */
-  get isWired(): boolean {
-    return this.link === undefined || (this.link.up && this.link.carrier);
+    return this.isWired && this.hasAddress;
   }
 
   /**
    * Others turn to the address that the host had when they met it. What it asked for comes back to wherever it is now.
    */
   takes(message: AnyRecord): boolean {
-    return this.isWired && (ANSWERS.has(message.type) || this.hasAddress);
+    return this.isWired && (this.hasAddress || ANSWERS.has(message.type));
   }
 
   /** The kernel changed something. */
   note(event: KernelEvent): void {
-    if (TURNS.has(event.type) && (event as { link: number }).link === this.link?.index) this.turned();
+    if (this.link === undefined || (event as { link?: number }).link !== this.link.index) return;
+    this.read(this.link);
+    if (TURNS.has(event.type)) this.turned();
   }
 
-  private get hasAddress(): boolean {
-    return this.link!.addresses.some(({ address }) => address === this.address);
+  private read({ up, carrier, addresses }: LinkRow): void {
+    this.isWired = up && carrier;
+    this.hasAddress = addresses.some(({ address }) => address === this.address);
   }
 }

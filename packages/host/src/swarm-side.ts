@@ -87,10 +87,9 @@ export class SwarmSide {
     this.membership.agent.faultsChanged();
   }
 
-  /** False when the message was for another part of the host. */
-  onMessage(source: number, message: SwarmMessage): boolean {
+  onMessage(source: number, message: SwarmMessage): void {
     // On a locked manager nobody listens.
-    if (this.tables.member.locked) return true;
+    if (this.tables.member.locked) return;
     if (message.type === 'StoreAnswered') {
       this.client.onMessage(message as StoreAnswered);
     } else if (message.type === 'StoreRedirected') {
@@ -101,9 +100,8 @@ export class SwarmSide {
     } else if (DISPATCH.has(message.type)) {
       this.membership.onMessage(source, message as DispatchMessage);
     } else {
-      return this.control.onMessage(source, message);
+      this.control.onMessage(source, message);
     }
-    return true;
   }
 
   /** A host that manages talks to itself too: at once, but never from within what it is doing. */

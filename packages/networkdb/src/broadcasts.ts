@@ -6,6 +6,12 @@ import { RetransmitBucket } from './retransmit-bucket.js';
 
 /** Transmissions of one message by one host: this many for each digit of the number of hosts. */
 const RETRANSMIT_FACTOR = 4;
+/** After so many that do not fit a packet, those that were sent more often are tried. */
+const TOO_LARGE_MAX = 3;
+
+/** Of each message of the packet that is being filled: its size, and how often it will have been sent. */
+const takenSizes: number[] = [];
+const takenTimes: number[] = [];
 
 /** What waits where all kinds of things are told. */
 export interface Broadcast<M> {
@@ -38,84 +44,114 @@ class BroadcastMap<N> extends RowMap<string, N> {
 }
 
 export class Broadcasts<N> {
+  /** Messages that wait. */
+  length = 0;
+  /** What the last packet had room for beyond what was taken. */
+  spareBytes = 0;
   /** By how often each was sent; the newest last. Some of them may be superseded. */
   private readonly buckets: RetransmitBucket<N>[] = [];
-  /** By topic and name. */
-  private readonly latest: readonly RowMap<string, N>[];
+  private superseded = 0;
+  /** By topic and name. Made only when a message may replace another: after a deployment thousands wait, all new. */
+  private latest: readonly RowMap<string, N>[] | undefined;
+  private expectsRepeats = false;
 
   /** The smallest that ever waited: where it does not fit nothing does. */
   private leastBytes = Infinity;
 
-  constructor(private readonly reading: Reading<N>) {
-    this.latest = [new BroadcastMap(reading), new BroadcastMap(reading)];
-  }
+  constructor(private readonly reading: Reading<N>) {}
 
-  get length(): number {
-    return this.latest[0]!.size + this.latest[1]!.size;
-  }
-
-  add(broadcast: N): void {
+  /** `isNew`: its owner knows of nothing else under its name. */
+  add(broadcast: N, isNew = false): void {
     const { reading } = this;
     const sizeBytes = reading.sizeOf(broadcast);
     if (sizeBytes < this.leastBytes) this.leastBytes = sizeBytes;
-    const names = this.latest[reading.topicOf(broadcast)]!;
-    const name = reading.nameOf(broadcast);
-    // A replaced message stays where it is until its turn comes; the same one again is sent as often as a new one.
-    if (names.get(name) === broadcast) for (const bucket of this.buckets) bucket.drop(broadcast);
-    names.set(name, broadcast);
-    this.put(broadcast, 0);
+    if (this.length > 0 && (!isNew || this.expectsRepeats)) this.latest ??= this.indexed();
+    if (this.latest === undefined || !this.replaces(broadcast)) this.length++;
+    this.put(broadcast, sizeBytes, 0);
+  }
+
+  /** The owner has forgotten something: what it takes for new may have the name of a message that waits. */
+  expectRepeats(): void {
+    this.expectsRepeats = this.length > 0;
   }
 
   /** What one packet with `roomBytes` left may carry to one of `count` hosts; each counts as sent once. */
   take(roomBytes: number, overheadBytes: number, count: number): N[] {
-    const { reading } = this;
     const taken: N[] = [];
-    const sent: number[] = [];
     let room = roomBytes;
-    // Usually nothing is superseded, which saves a lookup for each message.
-    const hasSuperseded = this.buckets.reduce((sum, { length }) => sum + length, 0) > this.length;
-    const tooLarge: N[] = [];
     for (let times = 0; times < this.buckets.length && this.leastBytes + overheadBytes <= room; times++) {
       const bucket = this.buckets[times]!;
-      while (bucket.length > 0 && this.leastBytes + overheadBytes <= room) {
-        const next = bucket.pop()!;
-        if (hasSuperseded && !this.isLatest(next)) continue;
-        const sizeBytes = reading.sizeOf(next);
-        if (sizeBytes + overheadBytes > room) {
-          tooLarge.push(next);
-          if (tooLarge.length > 2) break;
-          continue;
+      let tooLarge = 0;
+      while (bucket.length > tooLarge && tooLarge < TOO_LARGE_MAX && this.leastBytes + overheadBytes <= room) {
+        const place = bucket.length - 1 - tooLarge;
+        const sizeBytes = bucket.sizeAt(place);
+        if (this.superseded > 0 && !this.isLatest(bucket.at(place))) {
+          bucket.remove(place);
+          this.superseded--;
+        } else if (sizeBytes + overheadBytes > room) {
+          tooLarge++;
+        } else {
+          room -= sizeBytes + overheadBytes;
+          takenSizes[taken.length] = sizeBytes;
+          takenTimes[taken.length] = times + 1;
+          taken.push(bucket.remove(place));
         }
-        room -= sizeBytes + overheadBytes;
-        taken.push(next);
-        sent.push(times + 1);
       }
-      while (tooLarge.length > 0) bucket.push(tooLarge.pop()!);
     }
+    this.spareBytes = room;
     const limit = retransmitLimit(count);
     // The newest went first; it is to do so again.
     for (let place = taken.length - 1; place >= 0; place--) {
       const each = taken[place]!;
-      if (sent[place]! >= limit) this.latest[reading.topicOf(each)]!.delete(reading.nameOf(each));
-      else this.put(each, sent[place]!);
+      if (takenTimes[place]! < limit) {
+        this.put(each, takenSizes[place]!, takenTimes[place]!);
+      } else {
+        this.length--;
+        this.latest?.[this.reading.topicOf(each)]!.delete(this.reading.nameOf(each));
+      }
     }
-    // What is left in the tiers was superseded.
-    if (this.length === 0) this.buckets.length = 0;
+    // What is left in the buckets was superseded.
+    if (this.length === 0 && this.buckets.length > 0) this.clear();
     return taken;
   }
 
   clear(): void {
-    this.buckets.length = 0;
-    for (const names of this.latest) names.clear();
+    this.buckets.length = this.length = this.superseded = 0;
+    this.latest = undefined;
+    this.expectsRepeats = false;
+  }
+
+  private indexed(): readonly RowMap<string, N>[] {
+    const { reading } = this;
+    const latest = [new BroadcastMap(reading), new BroadcastMap(reading)];
+    for (const bucket of this.buckets) {
+      for (let place = 0; place < bucket.length; place++) {
+        const each = bucket.at(place);
+        latest[reading.topicOf(each)]!.set(reading.nameOf(each), each);
+      }
+    }
+    return latest;
+  }
+
+  /** Enters it as the latest of its name; whether another one was. */
+  private replaces(broadcast: N): boolean {
+    const names = this.latest![this.reading.topicOf(broadcast)]!;
+    const name = this.reading.nameOf(broadcast);
+    const before = names.get(name);
+    names.set(name, broadcast);
+    // A replaced message stays where it is until its turn comes; the same one again is sent as often as a new one.
+    if (before === broadcast) for (const bucket of this.buckets) bucket.drop(broadcast);
+    else if (before !== undefined) this.superseded++;
+    return before !== undefined;
   }
 
   private isLatest(broadcast: N): boolean {
-    return this.latest[this.reading.topicOf(broadcast)]!.get(this.reading.nameOf(broadcast)) === broadcast;
+    return this.latest![this.reading.topicOf(broadcast)]!.get(this.reading.nameOf(broadcast)) === broadcast;
   }
 
-  private put(broadcast: N, sent: number): void {
+  private put(broadcast: N, sizeBytes: number, sent: number): void {
     while (this.buckets.length <= sent) this.buckets.push(new RetransmitBucket());
-    this.buckets[sent]!.push(broadcast);
+    this.buckets[sent]!.push(broadcast, sizeBytes);
   }
 }
 

@@ -94,6 +94,11 @@ export class Gossip {
     this.updateTimers();
   }
 
+  /** A fault began or ended, or a host may have fallen silent. */
+  troubled(): void {
+    this.prober.doubt();
+  }
+
   // --- networks ---
 
   /** This host is on the network from now on, its tunnel ending at `vtep`. */
@@ -209,7 +214,10 @@ export class Gossip {
   /** What was put together from the tables is not to outlive them. */
   private forgetDerived(event: GossipEvent): void {
     if (event.type === 'TableEntriesWritten') return;
-    if (event.type !== 'NetworkPeerJoined' && event.type !== 'MemberStateChanged') this.entries.entriesLeft();
+    if (event.type !== 'NetworkPeerJoined' && event.type !== 'MemberStateChanged') {
+      this.entries.entriesLeft();
+      this.attachments.rowsLeft();
+    }
     if (event.type === 'TombstonesReaped') return;
     this.exchange.stateChanged();
     if ('network' in event) {

@@ -18,6 +18,8 @@ export interface GossipHost {
   readonly largestSyncBytes: number;
   /** Whether nothing could keep a control message from arriving: see {@link Gossip.calmChanged}. */
   isFaultFree(): boolean;
+  /** Whether no fault stands, though a host may have fallen silent in one that is over. */
+  isWithoutFaults(): boolean;
   now(): SimTime;
   schedule<A>(at: SimTime, handler: Handler<A>, argument: A): Ticket;
   cancel(ticket: Ticket): void;
@@ -29,6 +31,8 @@ export interface GossipHost {
   entryChanged(network: string, before: TableEntry | undefined, after: TableEntry | undefined): void;
   /** The entries of a network have not changed for a while: who derived something may put it in order. */
   idle?(network: string): void;
-  /** Who is on a network changed, and with it which of its entries count. */
+  /** Another host came to a network that this one is on. The same entries count as before. */
+  peerJoined(network: string): void;
+  /** A host left a network, failed or came back: other entries count. */
   networkChanged(network: string): void;
 }

@@ -40,13 +40,13 @@ const messages = (lab: TestLab, since: number): number =>
     : commit.records.filter(({ kind }) => kind === 'envelope').length), 0);
 
 /** Cuts the leader off for a while. */
-function cutLeader(lab: TestLab): void {
+function cutLeader(lab: TestLab, thenNs = 3 * MINUTE): void {
   const rule = { id: 'cut', from: ['host1'], to: [], traffic: {}, effect: { kind: 'loss' }, chancePpm: 1_000_000,
     count: 0, until: NEVER };
   for (const { name } of lab.lab.nodes) lab.order(name, { type: 'FaultOrdered', rule } as unknown as AnyRecord);
   lab.wait(40 * SECOND);
   for (const { name } of lab.lab.nodes) lab.order(name, { type: 'FaultLifted', id: 'cut' } as AnyRecord);
-  lab.wait(3 * MINUTE);
+  lab.wait(thenNs);
 }
 
 it('five hosts that live through an idle quarter of an hour know the same with and without calm', () => {
@@ -60,4 +60,17 @@ it('five hosts that live through an idle quarter of an hour know the same with a
   for (const lab of [calm, restless]) cutLeader(lab);
   expect(known(calm)).toEqual(known(restless));
   expect(calm.lab.nodes[calm.host('host2').tables.swarm.raft.leader]!.name).not.toBe('host1');
+});
+
+it('probes rest once all hosts have answered after a fault, and a further fault wakes them', () => {
+  const [calm, restless] = [swarm(false), swarm(true)];
+  const probes = (since: number): number => calm.commits.flat().flatMap(({ records }) => records)
+    .filter(({ at, body }) => at >= since && body.type === 'ProbeSent').length;
+  for (const lab of [calm, restless]) cutLeader(lab, 50 * SECOND);
+  expect(probes(calm.now - 50 * SECOND)).toBeGreaterThan(0);
+  expect(probes(calm.now - 15 * SECOND)).toBe(0);
+  const again = calm.now;
+  for (const lab of [calm, restless]) cutLeader(lab, 0);
+  expect(probes(again)).toBeGreaterThan(100);
+  expect(known(calm)).toEqual(known(restless));
 });

@@ -101,11 +101,17 @@ export class OverlayDriver {
     this.places.get(network)?.share();
   }
 
+  /** An encrypted network has keys for each other host on it. */
+  peersChanged(network: NetworkRow): void {
+    if (!('encrypted' in network.options) || !this.endpoints.has(network.id)) return;
+    this.encryption.peersChanged(network.id, joinedPeers(this.tables, network.id)
+      .filter(({ node }) => node !== this.self).map(({ address }) => address));
+  }
+
   /** Other hosts' entries count than before: brings all rows of the tunnel device in line with the gossip tables. */
   revise(network: NetworkRow): void {
     if (!this.endpoints.has(network.id)) return;
-    if ('encrypted' in network.options) this.encryption.peersChanged(network.id, joinedPeers(this.tables, network.id)
-      .filter(({ node }) => node !== this.self).map(({ address }) => address));
+    this.peersChanged(network);
     const places = new VtepIndex();
     for (const place of livePeerEntries(this.tables, network.id)) places.add(place);
     const before = this.places.get(network.id)?.addresses() ?? [];

@@ -93,6 +93,11 @@ export class Reactor {
     this.drivers.balancer.settled(network);
   }
 
+  peerJoined(network: string): void {
+    const row = this.tables.networks.get(network);
+    if (row !== undefined) this.drivers.overlay.peersChanged(row);
+  }
+
   /** Hosts came to a network, or went: other entries count. */
   networkChanged(network: string): void {
     const row = this.tables.networks.get(network);

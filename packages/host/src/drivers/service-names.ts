@@ -5,6 +5,7 @@
 
 import type { RemoteEndpoint } from '@netreel/engine';
 import type { RecordValue } from '@netreel/networkdb';
+import { TextMap } from '@netreel/sim';
 import type { Ipv4 } from '@netreel/wire';
 
 interface ServiceName {
@@ -27,7 +28,7 @@ export class ServiceNames {
   /** Services that have tasks, and those that left a name behind. */
   private readonly services = new Map<string, Service>();
   /** Records of tasks, by endpoint. */
-  private readonly records = new Map<string, RecordValue>();
+  private readonly records = new TextMap<RecordValue>();
   /** Names that are told and not said, or said and not told. */
   private oddCount = 0;
 

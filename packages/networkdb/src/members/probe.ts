@@ -9,6 +9,7 @@ import type { GossipMessage } from '../messages.js';
 import type { GossipHost } from '../host.js';
 import type { GossipTables } from '../tables.js';
 import { sample } from '../sample.js';
+import { SyncedPeers } from '../synced-peers.js';
 import type { MemberList } from './member-list.js';
 
 const PROBE_EVERY_NS = SECOND;
@@ -40,6 +41,10 @@ export class Prober {
   private health = 0;
   /** The question of this host's own that is open. */
   private own: Probe | undefined;
+  /** Hosts that have answered since the last trouble, and the number of the last probe before it. */
+  private readonly responsive = new SyncedPeers();
+  private lastDoubted = 0;
+  private isResting = false;
   private readonly unanswered: Handler<Probe> = { fire: (probe) => this.probeIndirectly(probe) };
   private readonly lost: Handler<Probe> = { fire: (probe) => this.giveUp(probe) };
 
@@ -50,8 +55,18 @@ export class Prober {
 
   /** Probes from the next moment on that is due, unless every answer is certain. */
   updateTimer(): void {
-    if (this.host.isFaultFree() && this.members.isWhole) this.timer.stop();
-    else if (this.members.size > 1) this.timer.start();
+    const { host, members } = this;
+    this.isResting = members.isWhole && (host.isFaultFree()
+      || (this.health === 0 && host.isWithoutFaults() && this.responsive.covers(members.others('alive'))));
+    if (this.isResting) this.timer.stop();
+    else if (members.size > 1) this.timer.start();
+  }
+
+  /** Answers so far say nothing about the next ones. */
+  doubt(): void {
+    this.responsive.clear();
+    this.lastDoubted = this.count;
+    if (this.isResting) this.updateTimer();
   }
 
   stop(): void {
@@ -59,6 +74,7 @@ export class Prober {
     for (const { ticket } of this.pending.values()) if (ticket !== undefined) this.host.cancel(ticket);
     this.pending.clear();
     this.own = undefined;
+    this.responsive.clear();
   }
 
   /** Something says how well messages reach this host: below 0 is better. */
@@ -93,7 +109,7 @@ export class Prober {
   private probe(round: number): void {
     this.updateTimer();
     const others = this.members.others('alive', 'suspect');
-    if (others.length === 0 || this.own !== undefined) return;
+    if (this.isResting || others.length === 0 || this.own !== undefined) return;
     // Each host once in a cycle, each cycle from another place on.
     const cycle = Math.floor(round / others.length);
     const start = (this.order ??= this.host.random('gossip/probe')).at(cycle) % others.length;
@@ -124,6 +140,7 @@ export class Prober {
     if (probe === this.own) {
       this.own = undefined;
       this.judge(-1);
+      if (number > this.lastDoubted) this.responsive.add(probe.node);
     }
     if (probe.asker >= 0) this.host.send(probe.asker, { type: 'ProbeAnswered', probe: probe.askersNumber });
   }

@@ -6,6 +6,7 @@ import type { Broadcast, Broadcasts } from '../broadcasts.js';
 import type { GossipMessage } from '../messages.js';
 import type { GossipHost } from '../host.js';
 import { isOn, joinedPeers, type GossipTables, type PeerRow } from '../tables.js';
+import { HeardAttachments } from './heard.js';
 
 const BROADCAST_BYTES = 90;
 
@@ -30,6 +31,7 @@ export class Attachments {
   // Both are asked for with every message: kept until an attachment or a host changes.
   private networks: readonly string[] | undefined;
   private readonly hosts = new Map<string, readonly number[]>();
+  private readonly heard = new HeardAttachments();
 
   constructor(private readonly host: GossipHost, private readonly tables: GossipTables,
     private readonly queue: Broadcasts<Broadcast<AttachmentBroadcast>>) {
@@ -97,22 +99,31 @@ export class Attachments {
     if (joined) host.emit({ type: 'NetworkPeerJoined', network, node, address: vtep, lamport });
     else host.emit({ type: 'NetworkPeerLeft', network, node, lamport, leftAt,
       forged: !host.isFixed('forged-tombstones') });
-    this.broadcast(received);
-    if (isOn(tables, network, host.node)) host.networkChanged(network);
+    this.broadcast(received, known === undefined);
+    if (!this.isOwn(network)) return;
+    if (joined) host.peerJoined(network);
+    else host.networkChanged(network);
   }
 
   /** What a packet says of them. A host that left, left just now as far as this one knows. */
   receiveAll({ networks, nodes, vteps, lamports, joined }: AttachmentsSent): void {
-    const now = this.host.now();
-    networks.forEach((network, place) => {
+    for (let place = 0; place < nodes.length; place++) {
       const node = nodes[place]!;
       const lamport = lamports[place]!;
-      // Nearly always it is known: each host is told a dozen times.
-      const known = this.tables.networks.get(network)?.peers.get(node);
-      if (known !== undefined && known.lamport >= lamport) return;
+      if (this.heard.has(node, lamport)) continue;
+      const network = networks[place]!;
       const isJoined = joined[place] === 1;
-      this.receive({ network, node, vtep: vteps[place]!, lamport, joined: isJoined, leftAt: isJoined ? 0 : now });
-    });
+      this.receive({ network, node, vtep: vteps[place]!, lamport, joined: isJoined,
+        leftAt: isJoined ? 0 : this.host.now() });
+      const known = this.tables.networks.get(network)?.peers.get(node);
+      if (known !== undefined && known.lamport >= lamport) this.heard.add(node, lamport);
+    }
+  }
+
+  /** Rows may have gone: what was known may be news again. */
+  rowsLeft(): void {
+    this.heard.clear();
+    this.queue.expectRepeats();
   }
 
   /** Those of one network, or of all, by network and node. */
@@ -138,7 +149,7 @@ export class Attachments {
     else if (joined) this.leave(network, lamport);
   }
 
-  private broadcast(attachment: SentAttachment): void {
+  private broadcast(attachment: SentAttachment, isNew = false): void {
     const { network, node, vtep, lamport, joined } = attachment;
     const row = this.tables.networks.get(network)!.peers.get(node)!;
     let broadcast = broadcasts.get(row);
@@ -147,7 +158,7 @@ export class Attachments {
       broadcasts.set(row, broadcast = { name: ['attachment', network, node].join('/'), sizeBytes: BROADCAST_BYTES,
         message: { network, node, vtep, lamport, joined } });
     }
-    this.queue.add(broadcast);
+    this.queue.add(broadcast, isNew);
   }
 }
 

@@ -137,9 +137,8 @@ export class TableEntries {
     const queues = this.queues.get(network);
     if (queues === undefined) return [];
     const entries = queues.own.take(roomBytes, overheadBytes, count);
-    const left = entries.reduce((room, entry) => room - sizeOf(entry) - overheadBytes, roomBytes);
-    if (left > overheadBytes) entries.push(...queues.others.take(left, overheadBytes, count));
-    return entries;
+    const others = queues.others.take(queues.own.spareBytes, overheadBytes, count);
+    return entries.length === 0 ? others : entries.concat(others);
   }
 
   /** News of a network had its turn. What rests then takes less room. */
@@ -162,6 +161,10 @@ export class TableEntries {
   /** Entries went otherwise than by being written. */
   entriesLeft(): void {
     this.sums.clear();
+    for (const { own, others } of this.queues.values()) {
+      own.expectRepeats();
+      others.expectRepeats();
+    }
   }
 
   /** What the entries of a network come to. */
@@ -241,6 +244,6 @@ export class TableEntries {
     // A deletion of something unknown most likely arrived late.
     if (!isOwn && entry.value === null && before === undefined) return;
     if (bySync && queues.others.length > QUEUED_AFTER_SYNC_MAX) return;
-    (isOwn ? queues.own : queues.others).add(entry);
+    (isOwn ? queues.own : queues.others).add(entry, before === undefined);
   }
 }
