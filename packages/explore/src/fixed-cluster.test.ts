@@ -33,6 +33,15 @@ test('a Weave router asks again when its request for addresses is lost', () => {
     { at: '20.2s', host1: run('new'), expect: { exit: 0 } }])).toEqual([]);
 });
 
+test('a Weave router that is reset while it is cut off takes its addresses with it', () => {
+  const resets = [...create('weave', 'host1', 'host2', 'host3'), { at: '20s', host1: RESET },
+    { at: '23s', host3: RESET }, { at: '26s', host2: RESET }, { at: '40s', host1: run('new') }];
+  const cut = { at: '25.5s', fault: { partition: [['host2'], ['host1', 'host3']], plane: 'control', for: '2s' } };
+  expect(failuresOf(resets)).toEqual([]);
+  expect(failuresOf([...resets.slice(0, 5), cut, ...resets.slice(5)]).map(({ trouble }) => trouble))
+    .toEqual(['no address range', 'start hangs']);
+});
+
 test('Cilium maps a renamed container and the one that gets its name', () => {
   expect(failuresOf([...create('cilium', 'host2', 'host3'), { at: '11s', host3: run('box') },
     { at: '15s', host3: 'docker rename box old' }, { at: '17s', host3: run('box') },
