@@ -14,7 +14,7 @@ if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs
 
 /** What depends on the internals of Node.js. */
 const OF_PROGRAMS = ['packages/nodejs/src/bindings/table', 'test/nodejs/secure', 'test/nodejs/endings',
-  'packages/testkit/test/node-beside'];
+  'packages/testkit/test/node-beside', 'packages/nodejs/src/http2/flaws', 'test/nodejs/interrupt'];
 
 async function historyOn(node: string, mode: string, home: string): Promise<string> {
   const { stdout } = await promisify(execFile)(node, [join(ROOT, 'netreel'), 'run', join(ROOT, 'tour.yaml'), '--json',

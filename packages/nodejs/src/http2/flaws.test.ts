@@ -1,7 +1,7 @@
-// Input that breaks the rules. From Node 22 on the same goes to Node's own server, which must say the same.
+// Input that breaks the rules. From Node 22 on the same goes to Node's own server, which must reject it too.
 
 import * as http2 from 'node:http2';
-import { type AddressInfo, connect } from 'node:net';
+import { type AddressInfo, type Socket, connect } from 'node:net';
 import { Connection } from './connection.js';
 import { FrameReader, frameHead, PREFACE } from './frames.js';
 import type { Listener } from './listener.js';
@@ -94,7 +94,7 @@ function answerOfOurs(input: Buffer): Buffer {
   return Buffer.concat([first, bytes]);
 }
 
-/** What Node's server says within a moment. */
+/** What Node's server says, up to its first verdict. After some it never closes the connection. */
 async function answerOfNode(port: number, input: Buffer): Promise<Buffer> {
   const pieces: Buffer[] = [];
   const socket = connect(port, '127.0.0.1');
@@ -103,7 +103,7 @@ async function answerOfNode(port: number, input: Buffer): Promise<Buffer> {
   socket.write(input);
   await new Promise<void>((done) => {
     socket.on('close', done);
-    socket.on('data', () => { if (verdict(Buffer.concat(pieces)).length > 0) socket.end(); });
+    socket.on('data', () => { if (verdict(Buffer.concat(pieces)).length > 0) socket.destroy(); });
   });
   return Buffer.concat(pieces);
 }
@@ -150,10 +150,19 @@ const major = Number(process.versions.node.split('.')[0]);
 (major < 22 ? describe.skip : describe)('Node\'s own HTTP/2 server', () => {
   const server = http2.createServer((request, response) => { request.resume().on('end', () => response.end()); });
   beforeAll(() => new Promise<void>((done) => { server.listen(0, '127.0.0.1', done); }));
-  afterAll(() => new Promise((done) => { server.close(done); }));
+  const sockets: Socket[] = [];
+  server.on('connection', (socket: Socket) => sockets.push(socket));
+  afterAll(() => {
+    for (const socket of sockets) socket.destroy();
+    server.close();
+  });
 
   it.each(cases)('answers $name by $verdict', async ({ frames, verdict: expected }) => {
     const { port } = server.address() as AddressInfo;
-    expect(verdict(await answerOfNode(port, Buffer.concat([greeting, ...frames])))).toEqual([expected]);
+    // Releases differ. Some end the session with INTERNAL_ERROR before nghttp2 has sent its own code, and the nghttp2
+    // of Node.js 24.16 ends the connection for a malformed request.
+    const general = expected.startsWith('goaway') ? 'goaway 2' : 'goaway 1';
+    expect([[expected], [general]])
+      .toContainEqual(verdict(await answerOfNode(port, Buffer.concat([greeting, ...frames]))));
   });
 });
