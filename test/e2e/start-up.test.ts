@@ -65,3 +65,8 @@ it('events reads histories and loads no simulated hosts', () => {
   expect(files.filter((file) => !allowed.test(file)
     && /packages\/(host|kernel|engine|raft|networkdb|swarm|world|views|programs)\//.test(file))).toEqual([]);
 });
+
+it('has the constants of the build in place, not in variables that a chunk would take before they are set', () => {
+  const files = Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs));
+  expect(files.filter((file) => file.startsWith('<define:'))).toEqual([]);
+});
