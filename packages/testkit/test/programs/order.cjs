@@ -3,8 +3,16 @@ const fs = require('node:fs');
 const net = require('node:net');
 const { AsyncLocalStorage } = require('node:async_hooks');
 
-const say = (...words) => console.log(...words);
 const after = (ms) => new Promise((done) => setTimeout(done, ms));
+
+/** A part waits for its own last words: on a busy machine any pause is too short. */
+const heard = new Map();
+const said = (...lines) => Promise.all(lines.map((line) => new Promise((done) => heard.set(line, done))));
+
+function say(...words) {
+  console.log(...words);
+  heard.get(words.join(' '))?.();
+}
 
 async function within(name) {
   say(name, 'async begins');
@@ -34,19 +42,19 @@ async function main() {
     queues('immediate');
     setImmediate(() => say('the next immediate'));
   });
-  await after(5);
+  await said('the next immediate');
   setTimeout(() => {
     queues('timer');
     say('timer ends');
   }, 1);
   setTimeout(() => say('second timer'), 1);
-  await after(5);
+  await said('second timer');
   fs.readFile(__filename, () => {
     queues('file');
     setTimeout(() => say('timer of a file'), 0);
     setImmediate(() => say('immediate of a file comes first'));
   });
-  await after(50);
+  await said('timer of a file');
   const server = net.createServer((socket) => {
     socket.on('data', (piece) => socket.end(`got ${piece}`));
     socket.on('close', () => server.close(() => say('server closed')));
@@ -58,7 +66,7 @@ async function main() {
     client.on('close', () => say('close'));
     client.write('hello', () => say('written'));
   });
-  await after(100);
+  await said('close', 'server closed');
   const storage = new AsyncLocalStorage();
   await storage.run('kept', async () => {
     await after(1);
