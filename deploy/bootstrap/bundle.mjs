@@ -1,7 +1,8 @@
 // The netreel command as a few files in `dist`: what the launcher starts, and what the npm package holds. Commands are
 // loaded when they are called, each with no more than it needs.
 
-import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync,
+  writeFileSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, join } from 'node:path';
 import { AT_ONCE, toScript, withLateBuiltins } from './scripts.mjs';
@@ -106,6 +107,7 @@ export async function bundle() {
     define: { NETREEL_BUNDLE: JSON.stringify(buildHash()), NETREEL_COMMIT: JSON.stringify(checkedOut(root) ?? ''),
       NETREEL_SOURCES: JSON.stringify(hashSources(root)),
       NETREEL_LAYERS: JSON.stringify(JSON.stringify(layerDigests())) } });
+  removeAbandonedDrafts();
   const made = `${outdir}.${process.pid}`;
   mkdirSync(made);
   await writeScripts(outputFiles, made, transform);
@@ -121,6 +123,22 @@ export async function bundle() {
   writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));
   listSources(metafile, join(made, 'sources'));
   replaceWith(made);
+}
+
+/** A build that was killed leaves its folder, which is named after its process. */
+function removeAbandonedDrafts() {
+  for (const name of readdirSync(root)) {
+    const pid = Number(/^dist\.(\d+)(?:\.last)?$/.exec(name)?.[1]);
+    if (pid > 0 && !isAnotherProcess(pid)) rmSync(join(root, name), { recursive: true, force: true });
+  }
+}
+
+function isAnotherProcess(pid) {
+  try {
+    return pid !== process.pid && process.kill(pid, 0);
+  } catch (error) {
+    return error.code !== 'ESRCH';
+  }
 }
 
 /** Writes each module as a script, beside a source map that nothing reads until a stack trace is printed. */
