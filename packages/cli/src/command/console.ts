@@ -38,13 +38,15 @@ export async function consoleCommand(context: CommandContext, reference: string 
       throw new UserError(EXIT.unreachable, error.code === 'EADDRINUSE'
         ? `port ${address.port} is taken; port 0 picks a free one` : error.message);
     });
-    // Whoever gave the socket has told the address.
-    if (token === undefined) context.out(`${server.addressFor(reference === undefined ? undefined : run)}\n`);
-    handed?.forward((socket) => server.take(socket));
-    await new Promise<void>((resolve) => {
+    // Before the address is printed: a script may end the console as soon as it has read that.
+    const stopped = new Promise<void>((resolve) => {
       for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => resolve());
       process.once('disconnect', resolve);
     });
+    // Whoever gave the socket has told the address.
+    if (token === undefined) context.out(`${server.addressFor(reference === undefined ? undefined : run)}\n`);
+    handed?.forward((socket) => server.take(socket));
+    await stopped;
     await server.close();
     // Else the lab and its console would wait for each other.
     if (handed !== undefined && process.connected) process.disconnect();
