@@ -1,5 +1,5 @@
 import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
-import { SECOND } from '@netreel/sim';
+import { type LabSpec, SECOND } from '@netreel/sim';
 import { clusterOf, momentOf, repairs } from '@netreel/world';
 import { runJob } from './job.js';
 import { Series, SeriesLength } from './series.js';
@@ -52,6 +52,21 @@ it('repairs wait for an engine that is still starting', () => {
   const running = [['host1', 'aa'], ['host2', 'bb']] as const;
   expect(runJob({ scenario, files: {}, stretches: [{ ...stretches[0]!, running }] }))
     .toMatchObject({ lived: { isWhole: true } });
+});
+
+it('with programs of the user\'s, only a schedule that needs repairs gets the time for them', () => {
+  const lengthsWith = (kind: string, sharedFolders: unknown[]) => {
+    const source = new ScenarioText('series.yaml', text('').replace('KIND', kind).replace('[move]', '[]'));
+    const written = new WrittenScenario(source, { ...scenarioOf(source).lab, sharedFolders } as LabSpec);
+    const calm = runJob({ scenario: written.with(written.trial, written.seed), files: {} }) as Verdict;
+    const { trial, stretches } = new Series(written, readBudget(source, [0, 0]), calm).life([], 1, 4);
+    expect(runJob({ scenario: written.with(trial, written.seed), files: {}, stretches }))
+      .toMatchObject({ lived: { schedules: 3, isWhole: true } });
+    return stretches.map(({ until }, place) => (until - (stretches[place - 1]?.until ?? 10 * SECOND)) / SECOND);
+  };
+  const whole = lengthsWith('loss', [])[0]!;
+  expect(lengthsWith('loss', [{}])).toEqual([whole - 30, whole - 30, whole - 30]);
+  expect(lengthsWith('power-loss', [{}])).toContain(whole);
 });
 
 it('a life ends where what ran before runs no more', () => {

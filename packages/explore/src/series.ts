@@ -32,7 +32,7 @@ export interface SeriesLife {
 const REPAIR_NS = 30 * SECOND;
 
 export class Series {
-  /** From the first moment of a schedule to that of the next; undefined where a life has room for one alone. */
+  /** From the first moment of a schedule to the end of its repairs; undefined where a life has room for one alone. */
   private readonly lengthNs: number | undefined;
   /** When the wait begins in which all of it happens. */
   private readonly waitsAt: SimTime;
@@ -65,22 +65,24 @@ export class Series {
     const stretches: Stretch[] = [];
     const all: WrittenStep[] = [];
     let cluster: Cluster = budget.cluster;
+    let laterNs = 0;
     for (let seed = from; seed < until; seed++) {
       const plan = planOf(seed);
       const drawn = scheduleOf({ ...budget, cluster }, plan);
       const first = drawn.length === 0 ? budget.between[0] : momentOf(drawn[0]!);
       const own = [pinned({ seed }, first), ...drawn];
-      const laterNs = schedules.length * lengthNs;
       all.push(...own.map((step) => pinned(step, momentOf(step) + laterNs)));
-      const until = budget.between[0] + laterNs + lengthNs;
       cluster = clusterAfter(cluster, drawn);
-      const repairedAt = Math.max(until - REPAIR_NS, momentOf(all.at(-1)!) + SECOND);
-      const repaired = this.isPossible ? repairs(drawn, cluster).map((step) => pinned(step, repairedAt)) : [];
-      all.push(...repaired);
-      const alone = this.trial(bugs, own, 1);
-      const [steps, count] = [all.length, schedules.length + 1];
+      const repaired = this.isPossible ? repairs(drawn, cluster) : [];
+      const repairedAt = Math.max(budget.between[0] + laterNs + lengthNs - REPAIR_NS, momentOf(all.at(-1)!) + SECOND);
+      all.push(...repaired.map((step) => pinned(step, repairedAt)));
+      // Users' programs cost CPU time for each virtual second. A simulated cluster idles for free, and settles.
+      laterNs += repaired.length === 0 && this.written.sharesFolders ? lengthNs - REPAIR_NS : lengthNs;
+      const until = budget.between[0] + laterNs;
+      const alone = this.trial(bugs, own, budget.between[0] + lengthNs);
+      const steps = all.length;
       const together = (): Trial | undefined =>
-        (steps === own.length ? undefined : this.trial(bugs, all.slice(0, steps), count));
+        (steps === own.length ? undefined : this.trial(bugs, all.slice(0, steps), until));
       // Made when asked for, which is only of the last one, or of one that failed.
       schedules.push({ seed, plan, drawn: drawn.length, alone, get together() { return together(); } });
       stretches.push({ until, running: cluster.containers.map(({ host, name }) => [host, name]) });
@@ -89,11 +91,11 @@ export class Series {
     return { schedules, trial: together, stretches: this.isPossible ? stretches : [] };
   }
 
-  /** With room for `count` schedules. */
-  private trial(bugs: readonly string[], meanwhile: readonly WrittenStep[], count: number): Trial {
+  /** With a last wait that lasts `until` then. */
+  private trial(bugs: readonly string[], meanwhile: readonly WrittenStep[], until: SimTime): Trial {
     const { trial } = this.written;
     const steps = this.lengthNs === undefined ? trial.steps : [...trial.steps.slice(0, -1), { ...trial.steps.at(-1),
-      wait: writeDuration(inSeconds(this.budget.between[0] + count * this.lengthNs - this.waitsAt)) }];
+      wait: writeDuration(inSeconds(until - this.waitsAt)) }];
     return { ...trial, bugs, steps, meanwhile: inOrderOfTime([...trial.meanwhile, ...meanwhile]) };
   }
 }

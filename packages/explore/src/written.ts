@@ -24,12 +24,15 @@ export class WrittenScenario {
 
   /** What chance follows as long as nothing else is said. */
   readonly seed: number;
+  /** Whether it may run programs of the user's. */
+  readonly sharesFolders: boolean;
   private readonly bugs: readonly QuirkName[];
 
   /** `source`, and the lab that was read from it. */
   constructor(source: ScenarioText, lab: LabSpec) {
     this.file = source.value as File;
     this.seed = lab.seed;
+    this.sharesFolders = (lab.sharedFolders ?? []).length > 0;
     this.bugs = quirkNames.filter((name) => !isFixed(lab, name));
     this.files = Object.fromEntries(source.included);
   }
