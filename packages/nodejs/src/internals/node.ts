@@ -2,10 +2,11 @@
 // is needed: the inspector can read what the functions of the library see, and `process.binding` sees both.
 
 import vm from 'node:vm';
-import { type Binding, type Foreign, foreign } from './foreign.js';
+import type { Binding, Foreign } from './foreign.js';
 import { Heap } from './heap.js';
-import { Inspector, slotExpression, slots } from './inspector.js';
+import { Inspector } from './inspector.js';
 import { LIBRARY_FILE, SIMULATOR, fileIn } from './place.js';
+import { STEP_FILE, StepEntry } from './step-entry.js';
 import { INTERRUPT_FILE, Watch } from './watch.js';
 
 /** Majors whose library has been tested; another one may have moved what is taken here. */
@@ -36,16 +37,6 @@ export interface Supervisor {
   heapFull(): boolean;
 }
 
-const STEP = Symbol.for('netreel.step');
-const STEP_FILE = 'node:internal/step';
-
-/** Termination stops at the inspector's `Runtime.evaluate`. The script has a name of Node's, which debuggers skip. */
-const evaluation = (timeout?: number): string => JSON.stringify({ id: 1, method: 'Runtime.evaluate',
-  params: { expression: `${slotExpression(STEP)}()\n//# sourceURL=${STEP_FILE}`, timeout } });
-const EVALUATED = evaluation();
-/** Without a watchdog: far more than any step takes, on however busy a machine. */
-const EVALUATED_IN_TIME = evaluation(900_000);
-
 /** Termination within the simulator's code could leave its tables half changed, so it is put off this often. */
 const DEFERRALS_MAX = 20;
 
@@ -75,8 +66,7 @@ class Inspected implements NodeInternals {
   readonly binding: (name: string) => Binding;
   readonly require: (id: string) => Foreign;
   private readonly watch = Watch.start((isOverdue) => this.interrupted(isOverdue));
-  /** Below `inspector.Session`, whose JSON encoding and decoding would double the cost of a step. */
-  private readonly connection: Foreign;
+  private readonly entry: StepEntry;
   private readonly stack = stackReader();
   /** Of the step that runs. */
   private supervisor: Supervisor | undefined = undefined;
@@ -89,7 +79,7 @@ class Inspected implements NodeInternals {
     const own = this.inspector.scope('process.binding', ['internalBinding', 'requireBuiltin']);
     this.binding = own['internalBinding'] as unknown as (name: string) => Binding;
     this.require = own['requireBuiltin']!;
-    this.connection = new (foreign(this.binding('inspector')['Connection']))(() => undefined);
+    this.entry = new StepEntry(this.binding('inspector'));
     this.heap = new Heap(this.inspector, this.binding('v8'), () => {
       if (!this.isInStep(this.stack()) || this.supervisor?.heapFull() !== true) return;
       this.isTerminating = true;
@@ -107,7 +97,7 @@ class Inspected implements NodeInternals {
     const isUnwatched = supervisor !== undefined && watch === undefined;
     let isDone = false;
     let thrown: { readonly error: unknown } | undefined;
-    slots[STEP] = () => {
+    const step = (): void => {
       this.supervisor = supervisor;
       try { action(); } catch (error) { thrown = { error }; }
       this.supervisor = undefined;
@@ -120,12 +110,11 @@ class Inspected implements NodeInternals {
     this.deferrals = 0;
     this.depth++;
     watch?.begin();
-    this.connection['dispatch']!(isUnwatched ? EVALUATED_IN_TIME : EVALUATED);
+    this.entry.run(step, isUnwatched);
     this.supervisor = outer;
     this.isTerminating = false;
     this.depth--;
     watch?.end();
-    slots[STEP] = undefined;
     if (thrown !== undefined) throw thrown.error;
     return isDone;
   }
