@@ -36,6 +36,9 @@ export abstract class Handle implements LoopHandle {
 
   abstract poll(): void;
 
+  /** Whether {@link poll} would find something that it waits for. As with epoll, other events wake nobody. */
+  protected isReady(): boolean { return true; }
+
   getAsyncId(): number { return this.#asyncId ??= this.#node.newAsyncId(); }
   getProviderType(): number { return 0; }
   ref(): void { this.held = true; }
@@ -83,7 +86,7 @@ export abstract class Handle implements LoopHandle {
   protected watch(): void {
     const { loop } = this.#node;
     loop.handles.add(this);
-    this.#descriptor!.onEvent = () => loop.mark(this);
+    this.#descriptor!.onEvent = () => { if (this.isReady()) loop.mark(this); };
   }
 
   /** The result of a system call that may have changed the socket, as a libuv status. */

@@ -113,6 +113,8 @@ function listInVirtualTime(node: NodeProcess, parsers: Parsers, shape: Foreign, 
     });
   }
   shape['expired'] = foreign(function (this: Foreign, headersMs: number, requestMs: number) {
+    // Every server asks twice a minute, also one that has never had a connection.
+    if (parsers.size === 0) return node.realm.array([]);
     return (this['active']!() as unknown as Foreign[]).filter((parser) => {
       const parsing = parsers.get(parser)!;
       const isPast = (limitMs: number): boolean => limitMs > 0 && nowMs(node) - parsing.sinceMs > limitMs;

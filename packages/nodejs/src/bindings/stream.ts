@@ -134,6 +134,11 @@ export abstract class StreamHandle extends Handle {
     return 0;
   }
 
+  /** Whether bytes wait to be sent, or a reader would get something. */
+  protected mayTransfer(): boolean {
+    return this.#writes.length > 0 || (this.isReading && this.#stream()?.readable() === true);
+  }
+
   /** Reads and writes what can be by now. */
   protected transfer(): void {
     this.#flush();

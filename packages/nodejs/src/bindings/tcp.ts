@@ -120,6 +120,10 @@ class Tcp extends StreamHandle {
     if (this.#socket !== undefined) this.watch();
   }
 
+  protected override isReady(): boolean {
+    return this.#listener !== undefined || this.#connecting !== undefined || this.mayTransfer();
+  }
+
   poll(): void {
     if (this.#listener !== undefined) return this.#accept(this.#listener);
     if (this.#connecting !== undefined && !this.#finishConnecting(this.#client)) return;
