@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { pathsOf, shareNamed } from '../../../packages/lab/dist/index.js';
 import { startLab } from '../../../packages/library/dist/index.js';
 import { installPackages } from '../../node-packages/install.mjs';
-import { measureAsync } from '../measure.mjs';
+import { measureAsync, measureInTurns } from '../measure.mjs';
 
 const PROGRAMS = fileURLToPath(new URL('../programs', import.meta.url));
 /** With the packages that they need. */
@@ -20,8 +20,8 @@ const INSTALLED = fileURLToPath(new URL('../../../.netreel/bench-programs', impo
 const WORKS = {
   'plain server': ({ quick }) => starts('server.cjs', quick ? 5 : 40),
   'express': ({ quick }) => starts('express.cjs', quick ? 3 : 20),
-  'a request': ({ quick }) => requests(quick ? 200 : 2_000),
-  'a request of 20,000': ({ quick }) => requests(quick ? 400 : 20_000),
+  'a request': ({ quick }) => (quick ? requests(200, 1) : requests(2_000, 7)),
+  'a request of 20,000': ({ quick }) => (quick ? requests(400, 1) : requests(20_000, 3)),
   'shared packages': shared,
   '100 idle servers': ({ quick }) => idle('server.cjs', quick ? 10 : 100, 3600),
   '100 idle services': ({ quick }) => idle('service.cjs', quick ? 10 : 100, 60),
@@ -34,7 +34,7 @@ export const notes = {
   'express': 'the same with express and the 65 packages that it needs',
   'a request': 'one after the other. nodeUs: node asks node; realUs: the same programs in real Node.js over '
     + 'loopback; loadNginxUs: the built-in load asks the built-in nginx, with a connection each; loadNodeUs: '
-    + 'load asks node',
+    + 'load asks node. The four take turns, and each turn starts a new client',
   'a request of 20,000': 'the same in a longer life, in which V8 optimises the code of each program',
   'shared packages': 'the node_modules of test/node-packages, 220 MB in 36,000 entries: read for the first time, and '
     + 'found unchanged',
@@ -81,31 +81,24 @@ async function starts(file, count) {
   return { firstMs, furtherMs, heapMbEach };
 }
 
-async function requests(count) {
+async function requests(count, rounds) {
   const { lab, run, node } = await open('node:20', 'nginx', 'busybox');
   await node('-d --name web', 'server.cjs');
   await run('docker run -d --name nginx --network net nginx');
-  const usEach = async (ask) => {
-    // Code has to be compiled first.
-    await ask(count);
-    return await cpuMs(() => ask(count)) * 1000 / count;
-  };
-  const load = (host) => (times) =>
-    run(`docker run --rm --network net busybox load -r 100/s -f ${times * 10}ms http://${host}`);
-  const nodeUs = await usEach((times) => node('--rm', `client.cjs web ${times}`));
-  const loadNodeUs = await usEach(load('web'));
-  const loadNginxUs = await usEach(load('nginx'));
-  await lab.end();
-  return { nodeUs, loadNodeUs, loadNginxUs, realUs: await overLoopback(usEach) };
-}
-
-async function overLoopback(usEach) {
   const require = createRequire(import.meta.url);
   const server = require(join(PROGRAMS, 'server.cjs')).listen(0, '127.0.0.1');
   await once(server, 'listening');
-  const us = await usEach((times) => require(join(PROGRAMS, 'client.cjs'))('127.0.0.1', server.address().port, times));
+  const load = (host) => () =>
+    run(`docker run --rm --network net busybox load -r 100/s -f ${count * 10}ms http://${host}`);
+  const measured = await measureInTurns(rounds, {
+    nodeUs: () => node('--rm', `client.cjs web ${count}`),
+    loadNodeUs: load('web'),
+    loadNginxUs: load('nginx'),
+    realUs: () => require(join(PROGRAMS, 'client.cjs'))('127.0.0.1', server.address().port, count),
+  });
   server.close();
-  return us;
+  await lab.end();
+  return Object.fromEntries(Object.entries(measured).map(([name, { cpuUs }]) => [name, cpuUs / count]));
 }
 
 async function shared() {
