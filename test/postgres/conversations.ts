@@ -74,9 +74,12 @@ export const conversations: Readonly<Record<string, Conversation>> = {
     const [leader, second, third, other] = [await connect(), await connect(), await connect(), await connect()];
     const order: unknown[] = [];
     await leader.query('create table terms (n int); select pg_advisory_lock(3)');
-    const waits = [second.query({ name: 'lock', text: 'select pg_advisory_lock($1)', values: [3] })
+    await second.query('create sequence arrivals');
+    const text = "select pg_advisory_lock($1) where nextval('arrivals') > 0";
+    const waits = [second.query({ name: 'lock', text, values: [3] })
       .then(() => order.push('second')).then(() => second.query('select pg_advisory_unlock(3)'))];
-    await asleep(300);
+    // No rollback resets a sequence, so it tells that the statement has begun.
+    while ((await other.query('select from arrivals where is_called')).rowCount === 0) await asleep(10);
     waits.push(third.query('begin; insert into terms values (1); select pg_advisory_xact_lock(3); commit')
       .finally(() => order.push('third')));
     for (const setting of ['lock_timeout = 50', 'lock_timeout = 0; set statement_timeout = 300']) {

@@ -80,6 +80,8 @@ it('a container answers alike, by the time and chance of the lab', async () => {
   // The one that says nothing in its transaction is ended after a minute.
   expect(waited['frees']).toEqual([...Array<string>(5).fill('55P03'), 1]);
   expect(waited['waitsInTransaction']!.join()).toMatch(/^0,55P03,cannot wait within a transaction .* of connection/);
+  expect(waited['waitsAfterCommit']!.join()).toMatch(/^0,55P03,cannot wait after a commit in the same query/);
+  expect(waited['doneOnce']).toEqual([0, { n: 1 }]);
   // Statements that waited for a lock and ran again left no error.
   expect((await host!.run('docker logs db 2>&1')).match(/cannot wait within/g)).toHaveLength(1);
 

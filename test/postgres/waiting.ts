@@ -30,6 +30,10 @@ async function main(): Promise<void> {
   await second.query('begin');
   answers.waitsInTransaction = await timed(second.query('select pg_advisory_lock(1)'));
   await second.query('rollback');
+  await second.query('create table done (n int)');
+  answers.waitsAfterCommit = await timed(second.query(
+    'do $$ begin insert into done values (1); commit; perform pg_advisory_lock(1); end $$'));
+  answers.doneOnce = await timed(second.query('select n from done'));
   second.release();
   first.release();
 

@@ -25,6 +25,8 @@ export interface LockTable {
   /** False if the connection does not hold it. */
   release(lock: AdvisoryLock): boolean;
   releaseAll(): void;
+  /** A transaction has committed, also one inside a procedure. */
+  committed(): void;
 }
 
 /** A `PGFunction`: from a pointer to its arguments to a Datum. */
@@ -41,6 +43,8 @@ const ARGUMENT_BYTES = 16;
 /** Levels of `elog.h`. */
 const WARNING = 19;
 const ERROR = 21;
+/** `XACT_EVENT_COMMIT` of `xact.h`. */
+const COMMIT_EVENT = 0;
 
 export class AdvisoryFunctions {
   private readonly exports: Readonly<Record<string, Exported>>;
@@ -84,6 +88,8 @@ export class AdvisoryFunctions {
     this.replaceEach('tryTransactionLock',
       (lock) => !locks.conflicts(lock) && this.call('tryTransactionLock', lock));
     this.replaceOne(UNLOCK_ALL, () => locks.releaseAll());
+    this.exports['RegisterXactCallback']!(
+      this.module.addFunction((event) => { if (event === COMMIT_EVENT) locks.committed(); }, 'vip'), 0);
   }
 
   /** Calls PostgreSQL's own function. */

@@ -27,7 +27,7 @@ export interface EmscriptenFs {
   writeFile(path: string, data: Uint8Array): void;
 }
 
-type Callback = (first: number, second: number) => number | bigint;
+type Callback = (first: number, second: number) => number | bigint | void;
 
 /** What the module exports. Names with an underscore are C functions of PostgreSQL or of PGlite's layer below it. */
 export interface PostgresModule {

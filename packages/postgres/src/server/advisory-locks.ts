@@ -10,7 +10,8 @@ interface Hold { readonly client: Client; readonly lock: AdvisoryLock }
 interface Wait { readonly lock: AdvisoryLock; readonly timer: NodeJS.Timeout | undefined }
 interface Run {
   readonly client: Client;
-  readonly canRepeat: boolean;
+  readonly hasOpenWork: boolean;
+  hasCommitted: boolean;
   /** Takes back what the run did to locks, in reverse order. */
   readonly undo: (() => void)[];
   blocked?: { readonly lock: AdvisoryLock; readonly timeouts: Timeouts };
@@ -34,14 +35,14 @@ export class AdvisoryLocks implements LockTable {
     functions.replace(this);
   }
 
-  /** Before messages of a connection run. `canRepeat`: no work is lost if their transaction is rolled back. */
-  begin(client: Client, canRepeat: boolean): void {
-    this.run = { client, canRepeat, undo: [] };
+  /** Before messages of a connection run. `hasOpenWork`: a rollback would undo more than they do. */
+  begin(client: Client, hasOpenWork: boolean): void {
+    this.run = { client, hasOpenWork, hasCommitted: false, undo: [] };
   }
 
   /** After they ran. Returns whether they have to run again, once the connection is woken. */
-  end(hasCommitted: boolean): boolean {
-    const { client, undo, blocked } = this.run!;
+  end(): boolean {
+    const { client, undo, blocked, hasCommitted } = this.run!;
     this.run = undefined;
     if (blocked === undefined || hasCommitted) {
       this.stopWaiting(client);
@@ -72,6 +73,10 @@ export class AdvisoryLocks implements LockTable {
     this.leave(client);
   }
 
+  committed(): void {
+    if (this.run !== undefined) this.run.hasCommitted = true;
+  }
+
   conflicts(lock: AdvisoryLock): boolean {
     return this.run !== undefined && this.blockersOf(this.run.client, lock).length > 0;
   }
@@ -80,9 +85,10 @@ export class AdvisoryLocks implements LockTable {
     const run = this.run!;
     const blockers = this.blockersOf(run.client, lock);
     if (this.waitFor(blockers, run.client)) return DEADLOCK;
-    const refusal = { text: `cannot wait within a transaction for the advisory lock of ${blockers[0]!.name}`,
-      detail: ONE_AT_A_TIME };
-    if (!run.canRepeat) return { ...refusal, code: '55P03' };
+    const where = run.hasCommitted ? 'after a commit in the same query' : 'within a transaction';
+    const refusal =
+      { text: `cannot wait ${where} for the advisory lock of ${blockers[0]!.name}`, detail: ONE_AT_A_TIME };
+    if (run.hasOpenWork || run.hasCommitted) return { ...refusal, code: '55P03' };
     run.blocked = { lock, timeouts };
     this.mute();
     return { ...refusal, code: CANCELLED };

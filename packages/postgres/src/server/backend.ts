@@ -125,17 +125,18 @@ export class Backend {
     waiting.rests();
     if (client.settings !== this.settings) this.query(resetting(this.ports.superuser) + client.settings);
     this.settings = client.settings;
-    this.locks.begin(client, !client.hasOpenWork);
+    const { hasOpenWork } = client;
     const order = client.nextOrder();
     const { messages, needsUnnamed, setsUnnamed, extending } = order;
     engine.extensions.prepareFor(extending);
     if (needsUnnamed !== undefined && this.unnamedOf !== client) engine.run(needsUnnamed);
     if (needsUnnamed !== undefined || setsUnnamed) this.unnamedOf = client;
+    this.locks.begin(client, hasOpenWork);
     const answer = engine.run(messages);
     // What is committed is in the data directory: the answer goes out after that.
     save();
     const { clock } = engine;
-    if (this.locks.end(completes(answer, 'COMMIT'))) {
+    if (this.locks.end()) {
       // The session is free for others while this connection waits for a lock.
       engine.run(client.putBack(order, answer));
       clock.aheadMs = 0;
