@@ -1,19 +1,24 @@
-// Has the watchdog interrupt a regular expression at its very beginning, while V8's backtrack stack is a grown one.
+// Prints how many regular expressions ran within the watchdog's interrupts of two programs, and the programs' statuses.
 
-import { nodeInternals } from '../../packages/nodejs/dist/internals/node.js';
+import { startLab } from '../../packages/library/dist/index.js';
+import { INTERRUPT_FILE } from '../../packages/nodejs/dist/internals/watch.js';
 
-const [short, deep] = [/(?:x|y)+z/, /^(?:a|b)*$/];
-const text = 'ab'.repeat(40_000);
-const bytes = new Uint8Array(1_048_576);
-let isInterrupted = false;
-nodeInternals().confined(() => {
-  // Only a call of compiled code leaves the stack grown.
-  for (let round = 0; round < 3; round++) short.test('xyxyq');
-  for (let round = 0; round < 3; round++) deep.test(text);
-  while (!isInterrupted) {
-    // Takes nearly all of the time, and notices no interrupt.
-    bytes.fill(1);
-    short.test('xyxyq');
-  }
-}, { interrupted: () => !(isInterrupted = true), heapFull: () => false });
-console.log('interrupted');
+const lab = await startLab();
+const [host] = lab.hosts;
+await host.run('docker pull node:20');
+
+let expressions = 0;
+const { exec } = RegExp.prototype;
+Error.stackTraceLimit = Infinity;
+// With another `exec`, every method of strings and of expressions calls it.
+RegExp.prototype.exec = function (text) {
+  if (new Error().stack.includes(INTERRUPT_FILE)) expressions++;
+  return exec.call(this, text);
+};
+// Neither makes a system call, so only an interrupt can end them.
+const statuses = [];
+for (const option of ['--memory 64m node:20 node', 'node:20 node --max-old-space-size=32']) {
+  statuses.push((await host.try(`docker run ${option} -e 'for (const all = []; ;) all.push({ all })'`)).exit);
+}
+await lab.end();
+process.stdout.write(JSON.stringify({ expressions, statuses }));
