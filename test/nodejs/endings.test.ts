@@ -52,6 +52,8 @@ it('a bug of the simulator within a step ends that program only, and restores V8
 it.each([
   "JSON.parse('[' + '{},'.repeat(2e7) + '0]')",
   "'x'.repeat(4e7).match(/x/g)",
+  'Array.from({ length: 1e9 }, (_, index) => index)',
+  'Array.from({ length: 3e8 })',
 ])('a built-in call whose result would be too large ends its program alone: %s', (code) => {
   expect(docker(`run node:20 node -e "${code}"`)).toMatchObject({ exit: 137, stderr: expect.stringContaining('256') });
 });

@@ -16,6 +16,7 @@ const SOURCE = `(function (tooLarge) {
   'use strict';
   const { apply } = Reflect;
   const Pattern = RegExp;
+  const { from: arrayFrom } = Array;
   const { fill } = Array.prototype;
   const { split, match, replace, replaceAll, indexOf, charCodeAt } = String.prototype;
   const { parse } = JSON;
@@ -48,6 +49,11 @@ const SOURCE = `(function (tooLarge) {
     }
   };
 
+  Object.assign(Array, { from(items, map = undefined, receiver = undefined) {
+    // No array is longer: V8 throws a RangeError.
+    if (items?.length > ${ELEMENTS_MAX} && items.length < 2 ** 32) tooLarge();
+    return apply(arrayFrom, this, [items, map, receiver]);
+  } });
   Object.assign(Array.prototype, { fill(value, start = undefined, end = undefined) {
     if (this?.length > ${ELEMENTS_MAX} && !(end >= 0 && end - (start ?? 0) <= ${ELEMENTS_MAX})) tooLarge();
     return apply(fill, this, [value, start, end]);
