@@ -64,6 +64,27 @@ it('long texts with small results are parsed, matched and split', () => {
   expect(docker(`run node:20 node -e "${code}"`)).toMatchObject({ exit: 0, stdout: 'true 1 2 36000000\n' });
 });
 
+it.each([
+  ['cluster', `node -e "cluster.setupPrimary({ exec: '/app/crash.js', execArgv: [] });
+    cluster.on('exit', () => cluster.fork()).fork()"`],
+  ['shell', "sh -c 'while true; do node /app/crash.js; done'"],
+  ['worker', `node -e "(function start() { new worker_threads.Worker('/app/crash.js').on('exit', start); })()"`],
+])('time passes while a program that crashes is started again and again: %s', (name, command) => {
+  lab.shell('host1', 'mkdir -p /app; echo "console.log(Date.now()); process.exit(1)" > /app/crash.js');
+  docker(`run -d --name ${name} -v /app:/app node:20 ${command}`);
+  lab.wait(SECOND / 2);
+  docker(`kill ${name}`);
+  const moments = docker(`logs ${name}`).stdout.trim().split('\n').map(Number);
+  expect(moments.length).toBeLessThan(70);
+  expect(Math.max(...moments) - Math.min(...moments)).toBeGreaterThanOrEqual(400);
+});
+
+it('children that are waited for start at once, however busy the processor is', () => {
+  const code = `for (let call = 0; call < 110000; call++) fs.existsSync('/');
+    child_process.execFileSync('node', ['-p', 1], { stdio: 'inherit' })`;
+  expect(docker(`run node:20 node -e "${code}"`)).toMatchObject({ exit: 0, stdout: '1\n' });
+});
+
 it('a paused program runs no timers, and finds that time has passed', () => {
   docker('run -d --name paused node:20 node -e "setInterval(() => console.log(process.uptime() | 0), 2000)"');
   for (const [seconds, command] of [[3, 'pause'], [10, 'unpause'], [1, 'kill']] as const) {

@@ -48,6 +48,8 @@ function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, 
     sys.stdout(main.says);
     return 0;
   }
+  const queuedNs = sys.queueInterpreter();
+  if (queuedNs > 0) yield* sys.sleep(queuedNs);
   const node = new NodeProcess(sys, machine, line, bindingOf, settings, undefined, undefined, debugged);
   Object.assign(node.realm.global, given);
   node.holdNative(() => node.limits.account.close());

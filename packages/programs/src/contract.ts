@@ -75,6 +75,9 @@ export interface Sys {
   usesProcessor(steps: number): boolean;
   /** sched_yield(2): time passes, as it does for whoever works. */
   yieldProcessor(): Operation<void>;
+  /** Before Node.js or Python starts: nanoseconds that it has to wait, as many were started just before. Without them,
+   * a program that crashes and is started again at once would stop the clock. */
+  queueInterpreter(): number;
 
   sleep(ns: number): Operation<void>;
   /** The last thing that a program does which was called with `argv`: it sleeps, and its exit code is 0. */

@@ -55,8 +55,26 @@ export class ControlGroup implements MemoryGroup {
 
   /** Counts work at this moment; true when time has to pass before there is more. */
   usesProcessor(now: SimTime, steps: number): boolean {
-    this.processor ??= Processor.ofContainer(this.machine.processor);
-    return this.processor.use(now, steps);
+    return this.usedProcessor.use(now, steps);
+  }
+
+  queueInterpreter(now: SimTime): number {
+    return this.usedProcessor.queueInterpreter(now);
+  }
+
+  private get usedProcessor(): Processor {
+    return this.processor ??= Processor.ofContainer(this.machine.processor);
+  }
+
+  /** For a child that is killed if it waits: what others have used up at this moment does not count. */
+  withOwnProcessor(action: () => void): void {
+    const { processor } = this;
+    this.processor = Processor.ofContainer(undefined);
+    try {
+      action();
+    } finally {
+      this.processor = processor;
+    }
   }
 
   /** Ends a program that goes on working though there is no time left: it cannot wait in the midst of what it does. */

@@ -17,12 +17,18 @@ const OVERDRAWN = 50;
 export const WAKE_STEPS = 5;
 export const FORK_STEPS = 20;
 
+/** What the start of Node.js or Python takes, once so many were started without a pause. */
+const INTERPRETER_NS = 40 * MILLISECOND;
+const INTERPRETERS_AT_ONCE = 50;
+
 /** Counts what several processes work at one moment. */
 export class Processor {
   private at: SimTime = -1;
   private steps = 0;
   private most: number;
   private exhaustedAt: SimTime = -Infinity;
+  /** When all interpreters so far would have started, one after the other. */
+  private startedAt: SimTime = 0;
 
   private constructor(private readonly fullSteps: number, private readonly parent: Processor | undefined) {
     this.most = fullSteps;
@@ -32,7 +38,7 @@ export class Processor {
     return new Processor(MACHINE_STEPS_MAX, undefined);
   }
 
-  static ofContainer(machine: Processor): Processor {
+  static ofContainer(machine: Processor | undefined): Processor {
     return new Processor(CONTAINER_STEPS_MAX, machine);
   }
 
@@ -47,6 +53,12 @@ export class Processor {
     const isExhausted = this.steps > this.most;
     if (isExhausted) this.exhaustedAt = now;
     return this.parent?.use(now, steps) === true || isExhausted;
+  }
+
+  /** Counts the start of an interpreter. Returns how long that has to wait. */
+  queueInterpreter(now: SimTime): number {
+    this.startedAt = Math.max(this.startedAt, now) + INTERPRETER_NS;
+    return Math.max(0, this.startedAt - INTERPRETERS_AT_ONCE * INTERPRETER_NS - now);
   }
 
   /** Whether a program works on though it was told long ago to let time pass. It is told so once: whoever works after

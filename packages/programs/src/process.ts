@@ -193,6 +193,8 @@ export class Process implements Sys, Child, Numbered, Waiter {
     return isExhausted;
   }
 
+  queueInterpreter(): number { return this.group.queueInterpreter(this.now()); }
+
   get container(): string | undefined { return this.group.owner?.container; }
 
   mark(done: ProgramMark): void { this.group.owner?.marked?.(done); }
@@ -256,7 +258,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
     if (program === undefined) return undefined;
     const moment = new PresentMoment(this.world);
     const child = this.begun(program, argv, options, moment.world);
-    moment.pass();
+    this.group.withOwnProcessor(() => moment.pass());
     if (child.exitCode === undefined) child.endBy('SIGKILL');
     return child;
   }

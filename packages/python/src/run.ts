@@ -7,6 +7,8 @@ import { PythonProcess } from './process/python-process.js';
 import type { Tools } from './tools.js';
 
 export function* run(sys: Sys, argv: readonly string[], python: Interpreter, tools: Tools): Operation<number> {
+  const queuedNs = sys.queueInterpreter();
+  if (queuedNs > 0) yield* sys.sleep(queuedNs);
   const process = new PythonProcess(sys, python, argv, tools);
   const release = (): void => process.release();
   tools.natives.add(release);

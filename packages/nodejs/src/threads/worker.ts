@@ -41,7 +41,8 @@ class Worker implements Handle {
   }
 
   startThread(): void {
-    const { loop, threads } = this.#parent;
+    const { clock, loop, sys, threads } = this.#parent;
+    clock.aheadNs = Math.max(clock.aheadNs, sys.queueInterpreter());
     loop.handles.add(this);
     threads.start({ node: this.#node, parent: this.#parent, ended: (code) => loop.soon(() => {
       loop.forget(this);
