@@ -67,7 +67,7 @@ export { isOutcome } from './record/outcome.js';
 export type { CheckOutcome, Outcome } from './record/outcome.js';
 export { RunServers, conductProcesses, journalOf } from './record/processes.js';
 export type { Conducted, LabProcesses, NodeGroup, ProcessRunOptions } from './record/processes.js';
-export { serviceFile } from './record/service-process.js';
+export { serviceFile, serviceFlags } from './record/service-process.js';
 export { Recorder } from './record/record.js';
 export { concludeRun, conductAndRecord, runAndRecord, outcomeOf } from './record/record-run.js';
 export type { RunObserver } from './record/record-run.js';

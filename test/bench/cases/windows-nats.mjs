@@ -1,10 +1,12 @@
 // Windows a second with every node in a process of its own: grants and envelopes over NATS, commits in Redis.
 
-import { spawn } from 'node:child_process';
+import { fork, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { serviceFlags } from '../../../packages/lab/dist/index.js';
 import { controlCodec } from '../../../packages/protocol/dist/index.js';
 import { Conductor, natsBus, redisJournal, startServer } from '../../../packages/runtime/dist/index.js';
 import { LATENCY_NS, littleLab } from '../lab/little-node.mjs';
@@ -12,13 +14,18 @@ import { NOBODY } from '../lab/nobody.mjs';
 import { measureAsync } from '../measure.mjs';
 
 const NODE_PROCESS = fileURLToPath(new URL('../lab/node-process.mjs', import.meta.url));
+const FLOOR_PROCESS = fileURLToPath(new URL('../lab/floor-process.mjs', import.meta.url));
+/** As `netreel run` starts its agents. */
+const AGENT_FLAGS = serviceFlags(true);
 const SHARED = 'servers, nodes and conductor share the machine';
 
 const ring = (count) => [`${count} node processes`,
   { count, load: {}, note: 'every node commits one event and one envelope in each window' }];
 const local = (count) => [`${count} node processes, few envelopes`, { count, load: { sendsEvery: 50 },
   note: 'every node commits one event in each window, and one envelope in 50' }];
-const VARIANTS = Object.fromEntries([...[2, 4, 8].map(ring), ...[2, 4, 8].map(local),
+const bare = (count) => [`${count} node processes, floor`, { count, isFloor: true,
+  note: 'no Netreel: in each window a process appends fixed bytes, then tells all others and waits for them' }];
+const VARIANTS = Object.fromEntries([...[ring, local, bare].flatMap((kind) => [2, 4, 8].map(kind)),
   ['4 node processes, one busy',
     { count: 4, load: { alone: true }, note: 'one node commits one event in each window' }]]);
 
@@ -32,7 +39,7 @@ function cpuUsOf(pids) {
     .reduce((sum, file) => sum + parseInt(readFileSync(file, 'latin1')) / 1000, 0);
 }
 
-async function conduct(variant, servers, quick) {
+async function conduct(variant, servers, { warmUp, windows }) {
   const { count, load } = VARIANTS[variant];
   const journal = redisJournal(servers.redis.url);
   const lab = littleLab(count);
@@ -41,13 +48,11 @@ async function conduct(variant, servers, quick) {
     nodeVersion: process.version, lab, scenario: '', seed: 7, mode: 'processes' });
   const bus = await natsBus(servers.nats.url);
   const children = lab.nodes.map(({ name }) => spawn(process.execPath,
-    [NODE_PROCESS, servers.redis.url, servers.nats.url, String(count), name, JSON.stringify(load)],
-      { stdio: ['pipe', 'ignore', 'inherit'] }));
+    [...AGENT_FLAGS, NODE_PROCESS, servers.redis.url, servers.nats.url, String(count), name, JSON.stringify(load)],
+    { stdio: ['pipe', 'ignore', 'inherit'] }));
   const ends = children.map((child) => new Promise((resolve) => { child.once('exit', resolve); }));
   const conductor = new Conductor({ run: 'bench', lab, bus, codec: controlCodec });
   await conductor.gather();
-  const warmUp = quick ? 100 : 400;
-  const windows = quick ? 300 : 1_500;
   await conductor.conduct(NOBODY, warmUp * LATENCY_NS);
   const parts =
     Object.entries({ conductor: [process], agents: children, redis: [servers.redis], nats: [servers.nats] });
@@ -67,6 +72,26 @@ async function conduct(variant, servers, quick) {
     repeatedGrants: conductor.repeats };
 }
 
+async function floor(variant, { redis, nats }, { warmUp, windows }) {
+  const { count } = VARIANTS[variant];
+  const ports = [redis, nats].map(({ url }) => new URL(url).port);
+  const children = Array.from({ length: count }, (_, index) =>
+    fork(FLOOR_PROCESS, [...ports, count, index], { execArgv: AGENT_FLAGS }));
+  const allAnswered = () => Promise.all(children.map((child) => once(child, 'message')));
+  const goOnUntil = (window) => {
+    for (const child of children) child.send(window);
+    return allAnswered();
+  };
+  await allAnswered();
+  await goOnUntil(warmUp);
+  const { wallUs } = await measureAsync(() => goOnUntil(warmUp + windows));
+  await Promise.all(children.map((child) => {
+    child.disconnect();
+    return once(child, 'exit');
+  }));
+  return { windowsPerSecond: windows / wallUs * 1e6, wallUsPerWindow: wallUs / windows };
+}
+
 export async function run(variant, { quick }) {
   const dataDir = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
   const running = [];
@@ -78,7 +103,8 @@ export async function run(variant, { quick }) {
       servers[kind] = started.server;
       running.push(started.server);
     }
-    return await conduct(variant, servers, quick);
+    const length = quick ? { warmUp: 100, windows: 300 } : { warmUp: 400, windows: 1_500 };
+    return await (VARIANTS[variant].isFloor ? floor : conduct)(variant, servers, length);
   } finally {
     for (const server of running) await server.stop();
     rmSync(dataDir, { recursive: true, force: true });

@@ -36,10 +36,13 @@ export function serviceFile(paths: Paths, service: string): string {
 const LATE_OPTIMISING = process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : [];
 
 /** A process that `forks` must not rely on V8's background threads, which a copy lacks. */
+export function serviceFlags(forks: boolean): readonly string[] {
+  return ['--enable-source-maps', ...LATE_OPTIMISING, ...(forks ? ['--single-threaded'] : [])];
+}
+
 export function spawnService(file: string, settings: Readonly<Record<string, string>>, forks: boolean):
   ChildProcessWithoutNullStreams {
-  const flags = ['--enable-source-maps', ...LATE_OPTIMISING, ...(forks ? ['--single-threaded'] : [])];
-  return spawn(process.execPath, [...flags, file], { env: { ...process.env, ...settings } });
+  return spawn(process.execPath, [...serviceFlags(forks), file], { env: { ...process.env, ...settings } });
 }
 
 /** A process that fails by itself again and again is given up; one that is killed has more patience. */
