@@ -93,7 +93,7 @@ export async function run(variant, { quick }) {
   if (variant === FIXED) return searched(written('five-hosts'), quick ? 20 : 500, quick ? 20 : 1600, quirkNames);
   if (variant === SEARCH) return searched(written('five-hosts'), quick ? 20 : 60, quick ? 20 : 200);
   if (variant === EXPRESS) return services('../programs', 'three-services.yaml', 20, quick ? 20 : 300);
-  if (variant === QUIET) return services('../programs', 'quiet-services.yaml', quick ? 20 : 100, quick ? 20 : 600);
+  if (variant === QUIET) return services('../programs', 'quiet-services.yaml', quick ? 20 : 260, quick ? 20 : 480);
   if (variant === SERVICES) return services('../../../examples/shop', 'shop.yaml', quick ? 10 : 20, quick ? 10 : 60);
   return waited(quick);
 }

@@ -17,6 +17,14 @@ const TIMED = 2;
 /** Optimised code ends with the copy that compiled it. In a shorter run it costs more than it saves. */
 const SHORT_RUN_MS = 500;
 
+/** CPU time for each schedule of a run, in this process and in a copy. */
+interface Timings {
+  readonly aloneMs: number[];
+  readonly copiedMs: number[];
+  /** Of the last run in a copy. */
+  isShort: boolean;
+}
+
 interface Answer {
   readonly report: Report;
   readonly workMs: number;
@@ -45,8 +53,9 @@ export class SharedPast {
   private past: Past | undefined;
   /** Runs with this past so far. */
   private runs = 0;
-  private readonly aloneMs: number[] = [];
-  private readonly copiedMs: number[] = [];
+  /** Timed apart: the start is most of a run with one schedule, and little of a run with many. */
+  private readonly single: Timings = { aloneMs: [], copiedMs: [], isShort: false };
+  private readonly series: Timings = { aloneMs: [], copiedMs: [], isShort: false };
 
   constructor(private readonly system: SystemCalls | undefined) {}
 
@@ -57,21 +66,16 @@ export class SharedPast {
     const name = pastNameOf(job);
     if (name !== this.name) this.leave(name);
     this.runs++;
+    const timings = (job.stretches?.length ?? 1) > 1 ? this.series : this.single;
+    const { aloneMs, copiedMs } = timings;
     // The first run of all has code to compile.
-    if (this.aloneMs.length <= TIMED) return this.alone(job);
-    if (this.copiedMs.length >= TIMED && least(this.copiedMs) > least(this.aloneMs)) return runJob(job);
-    return (this.runs > 1 ? this.copied(this.system, job, at) : undefined) ?? runJob(job);
-  }
-
-  private alone(job: Job): Report {
-    const since = workedMs();
-    const report = runJob(job);
-    this.aloneMs.push(workedMs() - since);
-    return report;
+    if (aloneMs.length <= TIMED) return alone(job, timings);
+    if (copiedMs.length >= TIMED && least(copiedMs) > least(aloneMs)) return runJob(job);
+    return (this.runs > 1 ? this.copied(this.system, job, at, timings) : undefined) ?? runJob(job);
   }
 
   /** Undefined where the copy died of it. */
-  private copied(system: SystemCalls, job: Job, at: SimTime): Report | undefined {
+  private copied(system: SystemCalls, job: Job, at: SimTime, timings: Timings): Report | undefined {
     const read = readOf(job);
     if ('refused' in read) return read;
     if (this.past !== undefined && at < this.past.at) this.dropPast();
@@ -79,14 +83,14 @@ export class SharedPast {
     if (past.ahead !== undefined && at < past.ahead.at) this.turnBack(past);
     past.ahead ??= { at, copy: ProcessCopy.of(system, (question) => answered(system, past.life, question)) };
     past.ahead.at = at;
-    const isShort = (this.copiedMs.at(-1) ?? Infinity) < SHORT_RUN_MS;
-    const answer = past.ahead.copy.ask(JSON.stringify({ job, isShort }));
+    const answer = past.ahead.copy.ask(JSON.stringify({ job, isShort: timings.isShort }));
     if (answer === undefined || answer === '') {
       if (answer === undefined) this.turnBack(past);
       return undefined;
     }
     const { report, workMs } = JSON.parse(answer) as Answer;
-    this.copiedMs.push(workMs);
+    timings.copiedMs.push(workMs / schedulesOf(report));
+    timings.isShort = workMs < SHORT_RUN_MS;
     return report;
   }
 
@@ -108,6 +112,15 @@ export class SharedPast {
     past.ahead = undefined;
   }
 }
+
+function alone(job: Job, { aloneMs }: Timings): Report {
+  const since = workedMs();
+  const report = runJob(job);
+  aloneMs.push((workedMs() - since) / schedulesOf(report));
+  return report;
+}
+
+const schedulesOf = (report: Report): number => ('refused' in report ? undefined : report.lived?.schedules) ?? 1;
 
 /** In the copy that goes ahead: lives until the run's first trouble, and has another copy live the rest. */
 function answered(system: SystemCalls, life: Life, question: string): string {
