@@ -38,7 +38,7 @@ export const notes = {
   'a request of 20,000': 'the same in a longer life, in which V8 optimises the code of each program',
   'shared packages': 'the node_modules of test/node-packages, 220 MB in 36,000 entries: read for the first time, and '
     + 'found unchanged',
-  '100 idle servers': 'an hour in which nobody asks them anything',
+  '100 idle servers': 'an hour in which nobody asks them anything; againMs: the next hour',
   '100 idle services': 'a minute. Each asks its neighbour every 10 s over a connection that stays, beats every '
     + '5 s, and looks after a pool every second',
   'PostgreSQL': 'until it takes connections: the first one in a process, and a further one; then INSERTs of one '
@@ -106,7 +106,8 @@ async function shared() {
   const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
   const share = () => shareNamed({ paths: pathsOf(home, { NETREEL_HOME: home }), notice: () => undefined }, [folder]);
   try {
-    return { firstMs: await cpuMs(share), againMs: await cpuMs(share) };
+    const { cpuUs, wallUs } = await measureAsync(share);
+    return { firstMs: cpuUs / 1000, firstWallMs: wallUs / 1000, againMs: await cpuMs(share) };
   } finally {
     rmSync(home, { recursive: true });
   }
@@ -116,9 +117,11 @@ async function idle(file, count, seconds) {
   const { lab, node } = await open('node:20');
   for (let each = 0; each < count; each++) await node(`-d --name web${each}`, `${file} web${(each + 1) % count}`);
   await lab.wait('1m');
-  const ms = await cpuMs(() => lab.wait(`${seconds}s`));
+  const wait = () => lab.wait(`${seconds}s`);
+  const { cpuUs, wallUs } = await measureAsync(wait);
+  const againMs = await cpuMs(wait);
   await lab.end();
-  return { ms };
+  return { ms: cpuUs / 1000, wallMs: wallUs / 1000, againMs };
 }
 
 async function database(count) {
