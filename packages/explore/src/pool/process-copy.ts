@@ -10,6 +10,9 @@ const WORK_S_MAX = 120;
 /** A copy has no watchdog for users' programs. One that grows by this much is killed, and its run is repeated. */
 const GROWTH_KIB_MAX = 1_048_576;
 const LOOK_MS = 100;
+/** A copy waits for nothing but its own copy, at which it looks as often. One that sleeps for longer waits for a lock
+ * that another thread held when it was forked. It is killed too. */
+const ASLEEP_LOOKS_MAX = 20;
 
 export class ProcessCopy {
   private constructor(private readonly system: SystemCalls, private readonly process: number,
@@ -43,9 +46,7 @@ export class ProcessCopy {
   ask(question: string): string | undefined {
     try {
       writeFrame(this.line, question);
-      while (!this.system.awaitReadable(this.line, LOOK_MS)) {
-        if (residentKib(this.process) - residentKib('self') > GROWTH_KIB_MAX) process.kill(this.process, 'SIGKILL');
-      }
+      this.awaitAnswer();
       return readFrame(this.line)?.toString();
     } catch {
       // The line broke.
@@ -57,7 +58,21 @@ export class ProcessCopy {
     closeSync(this.line);
     this.system.waitFor(this.process);
   }
+
+  private awaitAnswer(): void {
+    for (let asleep = 0, sleepsBefore = NaN; !this.system.awaitReadable(this.line, LOOK_MS);) {
+      const { residentKib, isAsleep, sleeps } = statusOf(this.process);
+      asleep = isAsleep && sleeps === sleepsBefore ? asleep + 1 : 0;
+      sleepsBefore = sleeps;
+      if (asleep > ASLEEP_LOOKS_MAX || residentKib - statusOf('self').residentKib > GROWTH_KIB_MAX) {
+        process.kill(this.process, 'SIGKILL');
+      }
+    }
+  }
 }
 
-const residentKib = (pid: number | 'self'): number =>
-  Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]);
+function statusOf(pid: number | 'self'): { residentKib: number; isAsleep: boolean; sleeps: number } {
+  const status = readFileSync(`/proc/${pid}/status`, 'latin1');
+  return { residentKib: Number(/^VmRSS:\s*(\d+)/m.exec(status)?.[1]), isAsleep: /^State:\s*S/m.test(status),
+    sleeps: Number(/^voluntary_ctxt_switches:\s*(\d+)/m.exec(status)?.[1]) };
+}

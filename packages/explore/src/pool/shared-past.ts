@@ -85,7 +85,8 @@ export class SharedPast {
     past.ahead.at = at;
     const answer = past.ahead.copy.ask(JSON.stringify({ job, isShort: timings.isShort }));
     if (answer === undefined || answer === '') {
-      if (answer === undefined) this.turnBack(past);
+      // Also where only its copy died: the next one might inherit the cause.
+      this.turnBack(past);
       return undefined;
     }
     const { report, workMs } = JSON.parse(answer) as Answer;
