@@ -26,7 +26,8 @@ const EXEMPT = 2;
 const [IDLE, TERMINATE] = [0, 1];
 
 /** Source text, as it has to run from the bundled command too. No session stays open: `process.exit` would wait
- * for it. */
+ * for it. It sleeps by a timer, because `Atomics.wait` takes a mutex of the whole process: a copy of the process that
+ * is forked at that moment would wait for it for ever. */
 const WATCHER = `
 const { readFileSync } = require('node:fs');
 const { Session } = require('node:inspector');
@@ -45,25 +46,24 @@ function post(method, parameters) {
   session.disconnect();
 }
 let step = 0, before = 0, computed = 0, computedThen = 0, resident = 0;
-for (;;) {
-  Atomics.wait(seen, ${STATE}, ${IDLE}, ${LOOK_MS});
+setInterval(() => {
   if (Atomics.load(seen, ${STATE}) === ${TERMINATE}) {
     post('Runtime.terminateExecution');
     Atomics.store(seen, ${STATE}, ${IDLE});
     Atomics.notify(seen, ${STATE});
-    continue;
+    return;
   }
   const now = Atomics.load(seen, ${STEP});
-  if (now % 2 === 0) continue;
+  if (now % 2 === 0) return;
   const [total, rss, isExempt] = [spent(), process.memoryUsage.rss(), Atomics.load(seen, ${EXEMPT}) > 0];
   if (now !== step) [step, computed, computedThen, resident] = [now, 0, 0, rss];
   else if (!isExempt) computed += total - before;
   before = total;
-  if (isExempt || (computed - computedThen < ${INTERRUPT_MS} && rss - resident < ${INTERRUPT_BYTES})) continue;
+  if (isExempt || (computed - computedThen < ${INTERRUPT_MS} && rss - resident < ${INTERRUPT_BYTES})) return;
   [computedThen, resident] = [computed, rss];
   post('Runtime.evaluate', { expression: "${slotExpression(HANDLER)}(" + [step, computed > ${COMPUTED_MS_MAX}]
     + ")\\n//# sourceURL=${INTERRUPT_FILE}" });
-}`;
+}, ${LOOK_MS});`;
 
 /** Runs in the middle of a step, and returns whether to terminate it. `isOverdue`: it has used up its CPU time.
  * It must run no regular expression. The step may be in one, and in Node.js 20 a second one can free the backtrack
@@ -87,7 +87,6 @@ export class Watch {
       Atomics.add(seen, STEP, 2);
       // Terminating from here would end this handler only. The watchdog's request is dispatched right after it.
       Atomics.store(seen, STATE, TERMINATE);
-      Atomics.notify(seen, STATE);
       Atomics.wait(seen, STATE, TERMINATE);
     };
     new Worker(WATCHER, { eval: true, env: {}, execArgv: [], trackUnmanagedFds: false,
