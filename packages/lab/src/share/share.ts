@@ -16,8 +16,8 @@ import type { Path } from './names.js';
 import { Survey } from './survey.js';
 import { IGNORE_FILE, Tally } from './tally.js';
 
-/** Nobody wants them in a container, and they change all the time. */
-const USUALLY_LEFT_OUT: ReadonlySet<string> = new Set(['.git', '.netreel']);
+/** Nobody wants them in a container, and they change all the time. The last is Netreel's own code cache. */
+const USUALLY_LEFT_OUT: readonly string[] = ['.git', '.netreel', 'netreel/dist/compiled'];
 const ATTEMPTS = 5;
 const NAMED_MOST = 3;
 
@@ -143,9 +143,10 @@ function leavingOut(folder: string, home: string): (name: string, path: Path) =>
   try {
     text = readFileSync(file, 'utf8');
   } catch {
-    return (name, path) => USUALLY_LEFT_OUT.has(name.slice(name.lastIndexOf('/') + 1)) || path === home;
+    return (name, path) =>
+      path === home || USUALLY_LEFT_OUT.some((each) => name === each || name.endsWith(`/${each}`));
   }
-  const rules = readIgnore([...[...USUALLY_LEFT_OUT].map((name) => `**/${name}`), text].join('\n'));
+  const rules = readIgnore([...USUALLY_LEFT_OUT.map((name) => `**/${name}`), text].join('\n'));
   if (typeof rules === 'string') throw new UserError(EXIT.wrong, `${file}: ${rules}`);
   return (name, path) => path === home || rules.leavesOut(name);
 }

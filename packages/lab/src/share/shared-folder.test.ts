@@ -14,7 +14,7 @@ import { runAndRecord } from '../record/record-run.js';
 import type { Outcome } from '../record/outcome.js';
 import { verifyRun } from '../reexecute/verify.js';
 import { missedFolders } from './missed.js';
-import { sharing } from './share.js';
+import { shareNamed, sharing } from './share.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-share-'));
 const paths = pathsOf(folder, { NETREEL_HOME: join(folder, 'home') });
@@ -167,4 +167,18 @@ it('has the packages that npm ci asks for in a build, though the context leaves 
   const { printed } = await live(['host1: docker build -q -t app /shop > /dev/null; ' +
     'docker run --rm app sh -c "whoami; cat node_modules/pad/index.js"']);
   expect(printed[0]).toContain('node\npad\n');
+});
+
+it.each(['', 'notes\n'])('the code cache of a Netreel in the folder changes no history, ignoring %j', (rules) => {
+  const project = mkdtempSync(join(folder, 'project-'));
+  const installed = join(project, 'node_modules', 'netreel', 'dist');
+  mkdirSync(installed, { recursive: true });
+  if (rules !== '') writeFileSync(join(project, '.netreelignore'), rules);
+  const digest = () => shareNamed(context, [project])[0]!.digest;
+  const before = digest();
+  mkdirSync(join(installed, 'compiled'));
+  writeFileSync(join(installed, 'compiled', 'library'), 'code');
+  expect(digest()).toBe(before);
+  writeFileSync(join(installed, 'main.js'), 'code');
+  expect(digest()).not.toBe(before);
 });
