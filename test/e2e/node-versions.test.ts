@@ -14,7 +14,9 @@ if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs
 
 /** What depends on the internals of Node.js. */
 const OF_PROGRAMS = ['packages/nodejs/src/bindings/table', 'test/nodejs/secure', 'test/nodejs/endings',
-  'packages/testkit/test/node-beside', 'packages/nodejs/src/http2/flaws', 'test/nodejs/interrupt'];
+  'packages/testkit/test/node-beside', 'test/nodejs/interrupt'];
+/** In a process of its own: Node.js 24 can abort when it collects a session of its server that got broken frames. */
+const OF_HTTP2 = ['packages/nodejs/src/http2/flaws'];
 
 async function historyOn(node: string, mode: string, home: string): Promise<string> {
   const { stdout } = await promisify(execFile)(node, [join(ROOT, 'netreel'), 'run', join(ROOT, 'tour.yaml'), '--json',
@@ -35,8 +37,10 @@ async function historyOn(node: string, mode: string, home: string): Promise<stri
     });
 
   it.each(versions)('%s passes the tests of users\' programs', async (version) => {
-    const { stderr } = await promisify(execFile)(nodeOf(version),
-      [join(ROOT, 'node_modules/jest/bin/jest.js'), '--runInBand', ...OF_PROGRAMS], { cwd: ROOT });
-    expect(stderr).toContain(`Test Suites: ${OF_PROGRAMS.length} passed`);
+    for (const files of [OF_PROGRAMS, OF_HTTP2]) {
+      const { stderr } = await promisify(execFile)(nodeOf(version),
+        [join(ROOT, 'node_modules/jest/bin/jest.js'), '--runInBand', ...files], { cwd: ROOT });
+      expect(stderr).toContain(`Test Suites: ${files.length} passed`);
+    }
   });
 });
