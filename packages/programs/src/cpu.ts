@@ -28,7 +28,7 @@ export class Processor {
   private most: number;
   private exhaustedAt: SimTime = -Infinity;
   /** When all interpreters so far would have started, one after the other. */
-  private startedAt: SimTime = 0;
+  private queuedUntil: SimTime = 0;
 
   private constructor(private readonly fullSteps: number, private readonly parent: Processor | undefined) {
     this.most = fullSteps;
@@ -57,8 +57,8 @@ export class Processor {
 
   /** Counts the start of an interpreter. Returns how long that has to wait. */
   queueInterpreter(now: SimTime): number {
-    this.startedAt = Math.max(this.startedAt, now) + INTERPRETER_NS;
-    return Math.max(0, this.startedAt - INTERPRETERS_AT_ONCE * INTERPRETER_NS - now);
+    this.queuedUntil = Math.max(this.queuedUntil, now) + INTERPRETER_NS;
+    return Math.max(0, this.queuedUntil - INTERPRETERS_AT_ONCE * INTERPRETER_NS - now);
   }
 
   /** Whether a program works on though it was told long ago to let time pass. It is told so once: whoever works after
