@@ -2,7 +2,7 @@
 // Sys; it never sees the kernel itself, the clock of the machine or another process' memory.
 
 import type { FilterRow, Kernel, LinkRow, NeighbourRow, NetnsRow, SnmpCounters, SocketRow } from '@netreel/kernel';
-import type { Operation, RandomStream, SimTime } from '@netreel/sim';
+import type { CaveatKind, Operation, RandomStream, SimTime } from '@netreel/sim';
 import type { Errno, IcmpSocket, PacketSocket, StreamSocket, TcpListener, TcpSocket,
   UdpSocket } from '@netreel/kernel';
 import type { Ipv6 } from '@netreel/wire';
@@ -117,6 +117,8 @@ export interface Sys {
 
   /** Tells the history what the program did since it told last. */
   mark(done: ProgramMark): void;
+  /** Records that the run's verdict does not cover something that this program was asked to do. */
+  caveat(kind: CaveatKind, detail: string): void;
 
   /** Runs another program and waits for its exit status, 127 when there is none of that name. `input` is its standard
    * input; output goes where this process' goes, or to `stdout` and `stderr`. */
@@ -361,6 +363,8 @@ export interface ProcessIo {
   marked?(done: ProgramMark): void;
   /** Id of the container that it is in; absent on the machine itself. */
   readonly container?: string;
+  /** That container's present name. */
+  containerName?(): string | undefined;
   /** Absent where what the process was started with may have changed since. */
   readonly origin?: ProcessOrigin;
 }

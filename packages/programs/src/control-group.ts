@@ -1,7 +1,7 @@
 // What a container's processes have in common before the kernel, cgroups(7): they are frozen together, and together
 // they have so much memory, so many processes and so much of the processor.
 
-import type { SimTime } from '@netreel/sim';
+import { type CaveatKind, type SimTime, reportCaveat } from '@netreel/sim';
 import type { MemoryGroup, ProcessIo } from './contract.js';
 import { Processor } from './cpu.js';
 import { ProgramFailure } from './failure.js';
@@ -31,7 +31,7 @@ export class ControlGroup implements MemoryGroup {
   readonly held: (() => void)[] = [];
   limits: Limits | undefined = undefined;
   /** Hears that a process was ended because of the group's limit of memory, and what programs did. */
-  owner: Pick<ProcessIo, 'ranOutOfMemory' | 'marked' | 'container'> | undefined = undefined;
+  owner: Pick<ProcessIo, 'ranOutOfMemory' | 'marked' | 'container' | 'containerName'> | undefined = undefined;
   private processes = 0;
   private processor: Processor | undefined = undefined;
   private memoryPool: MemoryPool | undefined = undefined;
@@ -103,6 +103,12 @@ export class ControlGroup implements MemoryGroup {
     this.processRests();
     this.memories?.get(process)?.release();
     this.memories?.delete(process);
+  }
+
+  /** Reports a caveat under the name of the group's container. */
+  caveat(kind: CaveatKind, detail: string): void {
+    const name = this.owner?.containerName?.();
+    reportCaveat({ kind, subject: name === undefined ? '' : `container ${name}`, detail });
   }
 
   get memoryLimitBytes(): number | undefined {

@@ -1,7 +1,7 @@
 // One process: a program's generator, its signals, its sockets and its children. How it waits is in waiting.ts.
 
-import { type Operation, type RandomStream, type Running, type SimTime, type Ticket, contained, reportFailure,
-  runOperation, suspended } from '@netreel/sim';
+import { type CaveatKind, type Operation, type RandomStream, type Running, type SimTime, type Ticket, contained,
+  reportFailure, runOperation, suspended } from '@netreel/sim';
 import type { Errno, IcmpSocket, PacketSocket, SocketFactory, TcpListener, TcpSocket,
   UdpSocket } from '@netreel/kernel';
 import type { Ipv6 } from '@netreel/wire';
@@ -196,8 +196,8 @@ export class Process implements Sys, Child, Numbered, Waiter {
   queueInterpreter(): number { return this.group.queueInterpreter(this.now()); }
 
   get container(): string | undefined { return this.group.owner?.container; }
-
   mark(done: ProgramMark): void { this.group.owner?.marked?.(done); }
+  caveat(kind: CaveatKind, detail: string): void { this.group.caveat(kind, detail); }
 
   yieldProcessor(): Operation<void> { return this.sleep(TIME_SLICE_NS); }
 

@@ -3,6 +3,7 @@
 import * as agenda from './agenda.js';
 import * as asserting from './assert.js';
 import * as calendar from './calendar.js';
+import * as caveat from './caveat.js';
 import * as containment from './containment.js';
 import * as convergentMap from './convergent-map.js';
 import * as counter from './counter.js';
@@ -48,6 +49,9 @@ export type { Cause, RecordHead, InputRecord, EventRecord, EnvelopeRecord, Histo
   from './record.js';
 export const { contained, failureText, reportFailure, whileListening } = containment;
 export type { ContainedFailure } from './containment.js';
+export const { caveatEvents, isCaveatEvent, reportCaveat, withCaveatLog } = caveat;
+export import CaveatLog = caveat.CaveatLog;
+export type { Caveat, CaveatEvent, CaveatKind } from './caveat.js';
 export const { runOperation, suspended, startOperation } = task;
 export type { Suspension, Operation, OperationOwner, Running } from './task.js';
 export const { defineLab } = lab;

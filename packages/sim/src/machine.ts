@@ -4,6 +4,7 @@
 import { Agenda, RANK, type Handler, type Ticket } from './agenda.js';
 import { BrokenAssertion, assert } from './assert.js';
 import { inCalendarOf } from './calendar.js';
+import { CaveatLog, withCaveatLog } from './caveat.js';
 import { type ContainedFailure, contained, reportFailure, whileListening } from './containment.js';
 import { type LabSpec, Underlay } from './lab.js';
 import { RandomStream, hexId } from './random.js';
@@ -70,6 +71,7 @@ export class Machine {
   private readonly overdue = new Map<Ticket, Overdue>();
   private wrongClock: WrongClock | undefined;
   private late = false;
+  private readonly caveats = new CaveatLog((event) => this.emit(event));
   private readonly bootHandler: Handler<undefined> = { fire: () => this.node().boot() };
 
   /** Hears of what a bug ended. Without it, what is thrown in the node reaches whoever drives the machine. */
@@ -279,11 +281,11 @@ export class Machine {
   /** Lives through everything due before `until`. */
   run(until: SimTime): void {
     if (until < this.ranUntil) assert(false, `${this.name} ran until ${this.ranUntil} already`);
-    inCalendarOf(this.lab, () => {
+    inCalendarOf(this.lab, () => withCaveatLog(this.caveats, () => {
       // What nobody else contains ends with the event that it followed from.
       if (this.onFailure === undefined) this.live(until);
       else whileListening(this.failed, () => { while (!contained('an event', () => this.live(until))); });
-    });
+    }));
     this.ranUntil = until;
   }
 

@@ -105,6 +105,10 @@ export class ProcessDriver implements ProcessOrigin {
     this.news.whenAlive(() => this.engine.programMarked(container, done));
   }
 
+  nameOf(container: string): string | undefined {
+    return this.tables.containers.get(container)?.name;
+  }
+
   private pidsOf(container: string): number[] {
     return [...this.pids].filter(([key]) => key.startsWith(container)).map(([, pid]) => pid);
   }
@@ -188,6 +192,10 @@ class ContainerIo implements ProcessIo {
 
   marked(done: ProgramMark): void {
     this.driver.marked(this.container, done);
+  }
+
+  containerName(): string | undefined {
+    return this.driver.nameOf(this.container);
   }
 }
 

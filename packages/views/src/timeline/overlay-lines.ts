@@ -45,6 +45,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   HostCommandEnded: ({ exitCode }) => `the command exited with ${Number(exitCode)}`,
   FaultAdded: ({ rule }) => `fault begins, ${ruleText(rule)}`,
   FaultRemoved: ({ id }) => `fault ${String(id)} lifted`,
+  CaveatReported: ({ subject, detail }) =>
+    `not covered: ${subject === '' ? '' : `${String(subject)}: `}${String(detail)}`,
   SeedChanged: ({ seed }) => `random numbers now follow seed ${Number(seed)}`,
   StoreNetworkCreated: ({ name }) => `network ${String(name)} created in the store`,
   StoreNetworkAllocated: ({ network, vnis, subnets }, names) => `network ${names.network(network)} has ` +

@@ -32,6 +32,7 @@ export function* mysqld(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stdout(`/usr/sbin/mysqld  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)\n`);
     return 0;
   }
+  sys.caveat('stand-in', 'a stand-in without SQL ran for mysqld');
   const port = portOf(argv);
   let connections = 0;
   const answer = (_text: string, socket: TcpSocket, raw: Uint8Array): Answer =>

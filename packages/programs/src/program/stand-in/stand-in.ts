@@ -24,6 +24,7 @@ export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
   if (context === undefined || context.isJob || SET_UP.has(name) || argv.some((word) => QUESTION.test(word))) {
     context?.answered();
     if (name === 'openssl') leaveEmptyFiles(sys, argv);
+    sys.caveat('stand-in', `${name} is not simulated, and did nothing`);
     sys.stderr(`netreel: ${name} is not simulated; its stand-in does nothing and exits with 0\n`);
     return 0;
   }
