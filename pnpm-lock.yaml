@@ -298,6 +298,9 @@ importers:
       '@netreel/networkdb':
         specifier: workspace:*
         version: link:../networkdb
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../process
       '@netreel/programs':
         specifier: workspace:*
         version: link:../programs
@@ -389,6 +392,9 @@ importers:
       '@netreel/nodejs':
         specifier: workspace:*
         version: link:../nodejs
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../process
       '@netreel/programs':
         specifier: workspace:*
         version: link:../programs
@@ -437,6 +443,9 @@ importers:
       '@netreel/postgres':
         specifier: workspace:*
         version: link:../postgres
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../process
       '@netreel/programs':
         specifier: workspace:*
         version: link:../programs
@@ -483,6 +492,18 @@ importers:
         specifier: 0.6.3
         version: 0.6.3
 
+  packages/process:
+    dependencies:
+      '@netreel/kernel':
+        specifier: workspace:*
+        version: link:../kernel
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../wire
+
   packages/programs:
     dependencies:
       '@netreel/kernel':
@@ -491,6 +512,9 @@ importers:
       '@netreel/patterns':
         specifier: workspace:*
         version: link:../patterns
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../process
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
@@ -542,6 +566,9 @@ importers:
       '@netreel/kernel':
         specifier: workspace:*
         version: link:../kernel
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../process
       '@netreel/programs':
         specifier: workspace:*
         version: link:../programs
@@ -738,6 +765,9 @@ importers:
       '@netreel/networkdb':
         specifier: workspace:*
         version: link:../networkdb
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../process
       '@netreel/programs':
         specifier: workspace:*
         version: link:../programs

@@ -7,7 +7,7 @@ import { ENGINE_SOCKET, ENGINE_SOCKET_MODE, Engine, type ContainerRow, type Cont
 import type { Kernel } from '@netreel/kernel';
 import type { Gossip } from '@netreel/networkdb';
 import type { PluginMessage } from '@netreel/network-plugins';
-import type { ProcessTable, Program } from '@netreel/programs';
+import type { ProcessTable, Program } from '@netreel/process';
 import { type Machine, MachinePart, SECOND, isFixed, startOperation, type Operation } from '@netreel/sim';
 import { ApiSide } from './api-side.js';
 import { DockerSocket } from './client/socket.js';

@@ -2,7 +2,8 @@
 // the other hosts.
 
 import { type EngineEvent, type EnginePort, STANDARD_API } from '@netreel/engine';
-import { canRun } from '@netreel/programs';
+import { canRun } from '@netreel/process';
+import { catalogueOf } from '@netreel/programs';
 import { isFixed } from '@netreel/sim';
 import type { Dockerd } from './dockerd.js';
 import { HOST_NETNS } from './drivers/bridge.js';
@@ -38,7 +39,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     hasLink: (link) => kernel.linkByName(HOST_NETNS, link) !== undefined,
     isBridge: (link) => kernel.linkByName(HOST_NETNS, link)?.kind === 'bridge',
     hasProgram: (container, program, path, cwd) => canRun(program,
-      { files: dockerd.engine.files.of(container)!, path, cwd, packages: [] }, programs),
+      { files: dockerd.engine.files.of(container)!, path, cwd, packages: [] }, catalogueOf(programs)),
     hostFiles: hostFiles(lab, index), sharedFolders: lab.sharedFolders,
     realPrograms: lab.realPrograms, images: lab.images,
     signal: (target, signal) => dockerd.processDriver.signal(target, signal),

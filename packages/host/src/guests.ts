@@ -1,6 +1,6 @@
 // What runs in the containers of a lab, and comes from outside of netreel.
 
-import type { NodejsRuntime, Program } from '@netreel/programs';
+import type { NodejsRuntime, Program } from '@netreel/process';
 
 export interface Guests {
   /** Runs `node` in containers and on hosts; without it that program says that it cannot. */

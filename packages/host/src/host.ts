@@ -7,7 +7,8 @@ import { Gossip, type GossipEvent, type GossipMessage, SYNC_MAX_BYTES,
   gossipMessages } from '@netreel/networkdb';
 import type { SwarmMessage } from '@netreel/swarm';
 import { type PluginMessage, pluginMessages } from '@netreel/network-plugins';
-import { Processes, type ProcessTable, catalogue } from '@netreel/programs';
+import { type ProcessTable, Processes } from '@netreel/process';
+import { catalogue, catalogueOf } from '@netreel/programs';
 import { MachinePart, type AnyRecord, type Behaviour, type Envelope, type Machine, type NodeSpec,
   type SimTime, isFixed } from '@netreel/sim';
 import type { FramePool } from '@netreel/wire';
@@ -85,7 +86,7 @@ export class HostNode implements Behaviour {
     this.uplink.isWired = () => this.reach.isWired;
     this.realPrograms = new OutsidePrograms(machine, this.tables.engine, tellOutside);
     this.processes = new Processes(processPort(machine, this.kernel, new Services(() => this.dockerd,
-      (answers) => this.restartDockerd(answers)), this.unix, nodejs, this.realPrograms), programs,
+      (answers) => this.restartDockerd(answers)), this.unix, nodejs, this.realPrograms), catalogueOf(programs),
       hostPrograms(() => this.dockerd.socket, lab.apiVersion));
     this.calm = new Calm(machine, () => this.tables.faults.size > 0 || !this.reach.isWhole, () => {
       this.gossip.faultsChanged();

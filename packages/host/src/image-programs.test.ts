@@ -1,7 +1,8 @@
 // Images are the engine's, programs have a room of their own: what one names the other must have.
 
 import { STAND_INS, programText, programsOfImages } from '@netreel/engine';
-import { APK, APT, catalogue, executableText, packages } from '@netreel/programs';
+import { executableText } from '@netreel/process';
+import { APK, APT, catalogue, packages } from '@netreel/programs';
 
 /** Named by images or packages already; their programs come with the rooms that they need. */
 const AWAITED = new Set(['dig', 'host', 'postgres', 'ss', 'telnet']);

@@ -2,8 +2,8 @@
 
 import type { DeviceCounters, FilterRow, Kernel, LinkRow, NeighbourRow, NetnsRow, SnmpCounters,
   SocketRow, UnixListeners } from '@netreel/kernel';
-import type { NetControl, NetView, NodejsRuntime, ProcessPort, RealProgram,
-  ServiceControl, WantedProgram } from '@netreel/programs';
+import type { NetControl, NetView, NodejsRuntime, ProcessPort, RealProgram, ServiceControl,
+  WantedProgram } from '@netreel/process';
 import type { LabSpec, Machine } from '@netreel/sim';
 import { type Ipv6, compareIpv6, formatIpv4 } from '@netreel/wire';
 import { gatewayOf } from './fabric.js';

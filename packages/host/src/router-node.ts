@@ -2,7 +2,8 @@
 // like a host, without Docker; lines can be typed on it, so it is the client outside too.
 
 import { type KernelEvent, Kernel, type KernelTables, emptyKernelTables, evolveKernel } from '@netreel/kernel';
-import { DnsServer, MemoryTree, Processes, type ProcessTable, whoami } from '@netreel/programs';
+import { MemoryTree, type ProcessTable, Processes } from '@netreel/process';
+import { DnsServer, catalogueOf, whoami } from '@netreel/programs';
 import { type AnyRecord, type Behaviour, type Envelope, type Machine, assert } from '@netreel/sim';
 import { type FramePool } from '@netreel/wire';
 import { HOST_NETNS } from './drivers/bridge.js';
@@ -55,7 +56,7 @@ export class RouterNode implements Behaviour {
     this.faults = new Faults(machine, this.tables.faults);
     this.nics = new Nics(machine, this.kernel, pool);
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
-    this.processes = new Processes(processPort(machine, this.kernel));
+    this.processes = new Processes(processPort(machine, this.kernel), catalogueOf());
     this.outside = new OutsideConnections(this.kernel, tellOutside);
     this.lines = new TypedLines(machine, this.processes, machine.name, this.files());
   }

@@ -1,6 +1,6 @@
 // What systemd runs on a host, as `systemctl` finds it: the engine, and agents of network plugins.
 
-import type { ServiceControl } from '@netreel/programs';
+import type { ServiceControl } from '@netreel/process';
 import { type Operation, suspended } from '@netreel/sim';
 import type { Dockerd } from './dockerd.js';
 

@@ -3,7 +3,7 @@
 import { type GivenFile, takeOver } from './client/given-files.js';
 import { HOST_NETNS } from './drivers/bridge.js';
 import type { HostInput } from './records.js';
-import type { FileTree, ProcessTable, Signal } from '@netreel/programs';
+import type { FileTree, ProcessTable, Signal } from '@netreel/process';
 import type { AnyRecord, Machine } from '@netreel/sim';
 
 /** What a host has besides busybox. */

@@ -2,7 +2,8 @@
 // programs that only this process has.
 
 import { base64Of, imageArchive } from '@netreel/engine';
-import { type Program, catalogue } from '@netreel/programs';
+import type { Program } from '@netreel/process';
+import { catalogue } from '@netreel/programs';
 import { EXIT, UserError } from '@netreel/scenario';
 import type { Images } from './image.js';
 import { readImage } from './read-image.js';

@@ -1,7 +1,7 @@
 // How a test's program runs: what it throws ends it alone, and is told once with its stack, for the stack is no part of
 // the history.
 
-import { type Program as RealProgram, ProgramFailure } from '@netreel/programs';
+import { type Program as RealProgram, ProgramFailure } from '@netreel/process';
 import type { Program } from './program.js';
 
 /** Stacks that this process has shown: a program may throw the same a million times. */

@@ -1,6 +1,7 @@
 // Servers for programs of one's own.
 
-import { REASONS, type Sys as RealSys, serve as serveText, serveRequests, wantsToStay } from '@netreel/programs';
+import type { Sys as RealSys } from '@netreel/process';
+import { REASONS, serve as serveText, serveRequests, wantsToStay } from '@netreel/programs';
 import type { Operation, Signal, Sys } from './program.js';
 
 /** A server's reply. */

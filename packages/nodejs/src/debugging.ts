@@ -1,6 +1,6 @@
 // What a debugger of the user's needs to know of simulated programs. Nothing of it changes what they do.
 
-import type { Sys } from '@netreel/programs';
+import type { Sys } from '@netreel/process';
 
 /** How V8 marks the contexts of programs that are debugged. */
 export const PROGRAM_ORIGIN = 'netreel:program';

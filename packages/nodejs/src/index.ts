@@ -1,7 +1,7 @@
 // What runs `node` in simulated containers. A lab whose containers run none pays nothing for it: the runtime is loaded
 // by the first program that needs it.
 
-import type { NodejsRuntime } from '@netreel/programs';
+import type { NodejsRuntime } from '@netreel/process';
 import { type CutOffRows, CutOffs } from './cut-offs.js';
 import type { Debugging } from './debugging.js';
 

@@ -1,7 +1,7 @@
 // `node` as a program of the simulation: starts the library, and lets its loop turn whenever there is something to do.
 
 import { MILLISECOND, type Operation } from '@netreel/sim';
-import type { NodejsRuntime, Sys } from '@netreel/programs';
+import type { NodejsRuntime, Sys } from '@netreel/process';
 import { bindingOf } from './bindings/table.js';
 import { pythonProgram } from '@netreel/python';
 import type { CutOffs } from './cut-offs.js';

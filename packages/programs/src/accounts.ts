@@ -1,6 +1,6 @@
 // Names of users and groups, out of /etc/passwd and /etc/group. passwd(5), group(5).
 
-import type { FileTree } from './contract.js';
+import type { FileTree } from '@netreel/process';
 
 type Accounts = Pick<FileTree, 'read'>;
 

@@ -1,11 +1,12 @@
 // Which program a name runs.
 
-import type { Program } from './contract.js';
+import type { Catalogue, Program } from '@netreel/process';
 import { bytePrograms } from './program/bytes/catalogue.js';
 import { filePrograms } from './program/files/catalogue.js';
 import { iproute2Packages, iproute2Programs } from './program/iproute2/catalogue.js';
 import { networkPackages, networkPrograms } from './program/network/catalogue.js';
 import { packagePrograms } from './program/package/catalogue.js';
+import { entryPoint } from './program/service/entry-point.js';
 import { streamPackages, streamPrograms } from './program/stream/catalogue.js';
 import { agentPackages } from './program/system/agent.js';
 import { systemPrograms } from './program/system/catalogue.js';
@@ -24,25 +25,14 @@ export const catalogue: ReadonlyMap<string, Program> = new Map<string, Program>(
 export const packages: ReadonlyMap<string, ReadonlyMap<string, Program>> = new Map([...networkPackages,
   ...streamPackages, ...iproute2Packages, ...systemPackages, ...agentPackages]);
 
-/** Directories of PATH: what they hold can be called by its bare name too. */
-const FOLDERS: ReadonlySet<string> = new Set(['/bin', '/sbin', '/usr/bin', '/usr/sbin', '/usr/local/bin',
-  '/usr/local/sbin']);
+/** What images of the registry have in the place of the long script that official images start with. */
+const ENTRY_POINT = { path: '/usr/local/bin/docker-entrypoint.sh', text: '#!/bin/sh\nexec "$@"\n' };
 
-/** The program that `name`, a bare name or a path, runs where these packages are installed. */
-export function programNamed(programs: ReadonlyMap<string, Program>, name: string,
-  installed: readonly string[] = []): Program | undefined {
-  const cut = name.lastIndexOf('/');
-  const plain = cut < 0 || FOLDERS.has(name.slice(0, cut)) ? name.slice(cut + 1) : undefined;
-  if (plain !== undefined) {
-    for (const pack of installed) {
-      const program = packages.get(pack)?.get(plain);
-      if (program !== undefined) return program;
-    }
-  }
-  return programs.get(name) ?? (plain === undefined ? undefined : programs.get(plain));
+/** What the loader needs to run `programs`, which are the usual ones or a lab's own. */
+export function catalogueOf(programs: ReadonlyMap<string, Program> = catalogue): Catalogue {
+  return { programs, packages, wrapScript };
 }
 
-/** Whether a name runs anything. */
-export function hasProgram(name: string): boolean {
-  return programNamed(catalogue, name) !== undefined;
+function wrapScript(run: Program, file: string, text: string): Program {
+  return file === ENTRY_POINT.path && text === ENTRY_POINT.text ? entryPoint(run) : run;
 }

@@ -2,11 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Processes, type Program } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
-import type { Program } from './contract.js';
-import { Processes } from './processes.js';
 import { serve } from './program/service/serve.js';
-import { catalogue } from './catalogue.js';
+import { catalogue, catalogueOf } from './catalogue.js';
 import { twoContainers } from './testing.js';
 
 const page = readFileSync(join(__dirname, '../../../docs/programs.md'), 'utf8');
@@ -19,7 +18,7 @@ const shout = new Function('serve', `${script}; return shout;`)(serve) as Progra
 describe('the example', () => {
   it('serves', () => {
     const lab = twoContainers();
-    const processes = new Processes(lab.port, new Map([...catalogue, ['shout', shout]]));
+    const processes = new Processes(lab.port, catalogueOf(new Map([...catalogue, ['shout', shout]])));
     let exitCode: number | undefined;
     const pid = processes.start({ argv: ['shout', '7000'], env: new Map(), netns: 'b', hostname: 'b', files: lab.files,
       init: true, stdin: 'closed', tty: false, privileged: false },
@@ -34,7 +33,7 @@ describe('the example', () => {
 
   it('answers a wrong call', () => {
     const lab = twoContainers();
-    const processes = new Processes(lab.port, new Map([['shout', shout]]));
+    const processes = new Processes(lab.port, catalogueOf(new Map([['shout', shout]])));
     const written: string[] = [];
     processes.start({ argv: ['shout', 'x'], env: new Map(), netns: 'a', hostname: 'a', files: lab.files, init: true,
       stdin: 'closed', tty: false, privileged: false }, { write: (_stream, text) => { written.push(text); },

@@ -1,6 +1,6 @@
+import { Processes, type Program } from '@netreel/process';
 import { MILLISECOND, NEVER, SECOND } from '@netreel/sim';
-import type { Program } from './contract.js';
-import { Processes } from './processes.js';
+import { catalogueOf } from './catalogue.js';
 import { alone, twoContainers } from './testing.js';
 
 describe('the process table', () => {
@@ -115,7 +115,7 @@ describe('an ending process', () => {
         cleaned = true;
       }
     };
-    const processes = new Processes(lab.port, new Map([['waiting', waiting]]));
+    const processes = new Processes(lab.port, catalogueOf(new Map([['waiting', waiting]])));
     const pid = processes.start({ argv: ['waiting'], env: new Map(), netns: 'alone', hostname: '', files: lab.files,
       init: true,
       stdin: 'closed', tty: false, privileged: false }, { write: () => undefined, ended: () => undefined })!;

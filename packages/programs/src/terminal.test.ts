@@ -1,8 +1,8 @@
 // What Linux' terminals do with each of these keys.
 
+import { Terminal } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
 import { alone } from './testing.js';
-import { Terminal } from './terminal.js';
 
 function typedInto(terminal: Terminal, shown: string[], text: string): string {
   shown.length = 0;

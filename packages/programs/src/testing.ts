@@ -1,12 +1,10 @@
 // Programs on a real kernel, for the tests of this room. Not exported.
 
 import { Kernel, type KernelEvent, type KernelPort, type LinkRow, evolveKernel, isRefused } from '@netreel/kernel';
+import { MemoryTree, type NetView, type ProcessPort, type ProcessSpec, Processes } from '@netreel/process';
 import { Machine, SECOND, defineLab } from '@netreel/sim';
 import { parseCidr, parseIpv4, parseMac } from '@netreel/wire';
-import type { NetView, ProcessSpec } from './contract.js';
-import { MemoryTree } from './memory-tree.js';
-import type { ProcessPort } from './process-port.js';
-import { Processes } from './processes.js';
+import { catalogueOf } from './catalogue.js';
 
 /** What a process left behind. `exitCode` undefined: it is still running. */
 export interface Ran { stdout: string; stderr: string; exitCode: number | undefined; endedAt: number; pid: number }
@@ -39,7 +37,7 @@ export class ProgramsUnderTest {
     this.port = { ...base, sockets: (netns) => this.kernel.sockets(netns),
       packetSocket: (netns, link) => this.kernel.packetSocket(netns, link), netView: (netns, privileged) =>
       this.view(netns, privileged) };
-    this.processes = new Processes(this.port);
+    this.processes = new Processes(this.port, catalogueOf());
   }
 
   /** A namespace with `lo` up. */

@@ -1,7 +1,7 @@
 // Complaints that all programs share: how they are called, and what the kernel refused.
 
 import type { Errno } from '@netreel/kernel';
-import type { Sys } from './contract.js';
+import type { Sys } from '@netreel/process';
 import { BYTES_USAGES } from './usage/bytes.js';
 import { FILES_USAGES } from './usage/files.js';
 import { NETWORK_USAGES } from './usage/network.js';

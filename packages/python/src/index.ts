@@ -1,6 +1,6 @@
 // Python programs in simulated containers.
 
-import type { Program } from '@netreel/programs';
+import type { Program } from '@netreel/process';
 import { interpreter } from './code/interpreter.js';
 import { run } from './run.js';
 import { Seat } from './thread/seat.js';

@@ -1,7 +1,7 @@
 // `python` as a program of the simulation.
 
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '@netreel/programs';
+import type { Sys } from '@netreel/process';
 import type { Interpreter } from './code/interpreter.js';
 import { PythonProcess } from './process/python-process.js';
 import type { Tools } from './tools.js';

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { bundle } from './bundle.js';
 
 /** The rooms whose code decides what is recorded: those of a host, and the codec. */
-const ROOMS = ['wire', 'sim', 'kernel', 'programs', 'engine', 'docker-api', 'raft',
+const ROOMS = ['wire', 'sim', 'kernel', 'process', 'programs', 'engine', 'docker-api', 'raft',
   'networkdb', 'network-plugins', 'swarm'];
 
 let known: string | undefined;

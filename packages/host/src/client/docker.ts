@@ -3,7 +3,7 @@
 
 import type { ApiAnswer, ApiRequest } from '@netreel/docker-api';
 import { type ApiStep, type CliContext, type CliResult, type Conversation, runDocker } from '@netreel/docker-cli';
-import type { Program, Signal, Sys } from '@netreel/programs';
+import type { Program, Signal, Sys } from '@netreel/process';
 import { MILLISECOND, NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { Exchange } from './exchange.js';
 import type { DockerSocket } from './socket.js';

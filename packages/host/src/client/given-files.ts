@@ -1,6 +1,6 @@
 // Files that come to a host with a line that was typed there: whoever types has them in `/`.
 
-import type { FileTree } from '@netreel/programs';
+import type { FileTree } from '@netreel/process';
 
 export interface GivenFile {
   /** Without the first slash; `-` is standard input. */

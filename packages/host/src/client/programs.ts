@@ -1,6 +1,6 @@
 // What a host can run beside the programs that every image may have.
 
-import type { Program } from '@netreel/programs';
+import type { Program } from '@netreel/process';
 import type { SimTime } from '@netreel/sim';
 import { dockerProgram } from './docker.js';
 import type { DockerSocket } from './socket.js';

@@ -1,6 +1,6 @@
 // sudo: who types on a host is root already, so all that it does is to run its command.
 
-import type { Sys } from '@netreel/programs';
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 
 /** Options that take the next word. */

@@ -2,7 +2,7 @@
 
 import { type ArchiveEntry, bytesOf, textOf } from '@netreel/docker-api';
 import type { ClientFiles } from '@netreel/docker-cli';
-import { type FileTree, absolutePath } from '@netreel/programs';
+import { type FileTree, absolutePath } from '@netreel/process';
 import { DEFAULT_EPOCH_SECONDS } from '@netreel/sim';
 import { isOfSystem } from './system-files.js';
 import type { StandardInput } from './standard-input.js';

@@ -1,7 +1,7 @@
 // A container's HostConfig as its processes find it: control groups, resource limits, settings of the kernel, mounts.
 
 import { type ContainerRow, adaptedHost, capabilitiesOf, sysctlsOf } from '@netreel/engine';
-import type { Confines, ResourceLimit } from '@netreel/programs';
+import type { Confines, ResourceLimit } from '@netreel/process';
 
 /** One of HostConfig.Ulimits. */
 interface Limit {

@@ -3,7 +3,7 @@
 import { type ContainerRow, type Engine, type EngineEvent, type EngineTables, type HostSettings, type ProcessTarget,
   isContainerMode } from '@netreel/engine';
 import type { ProcessIo, ProcessOrigin, ProcessSpec, ProcessTable, ProgramMark, Signal,
-  StandInContext } from '@netreel/programs';
+  StandInContext } from '@netreel/process';
 import { TextMap, assert } from '@netreel/sim';
 import { confinesOf } from './confines.js';
 

@@ -3,7 +3,8 @@
 
 import type { EngineEvent, EngineTables, ProxyRefusal, PublishedPort } from '@netreel/engine';
 import type { Kernel, TableName, TcpListener, UdpSocket } from '@netreel/kernel';
-import { type FileTree, type ProcessTable, type Program, tcpProxy, udpProxy } from '@netreel/programs';
+import type { FileTree, ProcessTable, Program } from '@netreel/process';
+import { tcpProxy, udpProxy } from '@netreel/programs';
 import { assert } from '@netreel/sim';
 import { type Address, formatAddress, formatIpv4, parseAddress, parseIpv4 } from '@netreel/wire';
 import { type PublishedPorts, openPorts } from '../outside/published-ports.js';

@@ -4,7 +4,7 @@
 import { API_VERSION } from '@netreel/docker-api';
 import { ENGINE_SOCKET, HOST_TREE, socketName } from '@netreel/engine';
 import type { UnixListeners } from '@netreel/kernel';
-import { httpDate } from '@netreel/programs';
+import { httpDate } from '@netreel/process';
 import type { Machine } from '@netreel/sim';
 import type { Dockerd } from '../dockerd.js';
 import { ClientConnection } from './client-connection.js';

@@ -1,7 +1,7 @@
 // What leaves a lab for real programs. It follows from the history and is not part of it. Positions and totals count
 // from the beginning of a connection, so that news that is told twice does no harm.
 
-import type { Signal } from '@netreel/programs';
+import type { Signal } from '@netreel/process';
 
 /** A port of a host that clients outside of it can reach. */
 export interface OpenPort {

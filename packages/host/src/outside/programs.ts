@@ -2,7 +2,7 @@
 // writes and how it ends are inputs; what it is started with and given leaves the simulation here.
 
 import { DEFAULT_PATH, type EngineTables } from '@netreel/engine';
-import type { RealNews, RealProgram, Signal, WantedProgram } from '@netreel/programs';
+import type { RealNews, RealProgram, Signal, WantedProgram } from '@netreel/process';
 import { type AnyRecord, type Machine, unreachable } from '@netreel/sim';
 import type { OutsideNews, TellOutside } from './news.js';
 import { type ProgramInput, programInputs } from './records.js';

@@ -1,6 +1,6 @@
 // Other programs of the container, and `node` itself, as children of the program.
 
-import { type Child, type RunOptions, bytesOf, textOf } from '@netreel/programs';
+import { type Child, type RunOptions, bytesOf, textOf } from '@netreel/process';
 import { filesOf } from '../files/binding.js';
 import type { Foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';

@@ -1,7 +1,7 @@
 // Sockets that have a file's name, unix(7), within one container; and whatever was given to the program as a pipe.
 
 import type { StreamSocket } from '@netreel/kernel';
-import type { UnixListener } from '@netreel/programs';
+import type { UnixListener } from '@netreel/process';
 import type { NodeProcess } from '../process/node-process.js';
 import { StandardStream } from '../process/standard.js';
 import { type ChannelEnd, dropIncoming, takeChannel } from './channel.js';

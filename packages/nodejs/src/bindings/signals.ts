@@ -1,6 +1,6 @@
 // Signals that the program catches.
 
-import type { Signal as SignalName } from '@netreel/programs';
+import type { Signal as SignalName } from '@netreel/process';
 import type { NodeProcess } from '../process/node-process.js';
 import type { Handle } from '../process/loop.js';
 import type { BindingMaker } from './maker.js';

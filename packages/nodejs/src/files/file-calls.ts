@@ -1,7 +1,7 @@
 // Opening, reading and writing files.
 
 import { constants } from 'node:fs';
-import { type TextSource, bytesOf, textOf } from '@netreel/programs';
+import { type TextSource, bytesOf, textOf } from '@netreel/process';
 import { StandardStream } from '../process/standard.js';
 import type { Places } from './places.js';
 import { OpenFile } from './open-files.js';

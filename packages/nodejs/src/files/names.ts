@@ -1,6 +1,6 @@
 // Paths and names as Node.js hands them over: texts, or bytes that need not be UTF-8.
 
-import { absolutePath, bytesOf, textOf } from '@netreel/programs';
+import { absolutePath, bytesOf, textOf } from '@netreel/process';
 import type { NodeProcess } from '../process/node-process.js';
 
 /** As it was typed: error messages repeat it. */

@@ -2,7 +2,7 @@
 // far as this program did it.
 
 import { constants } from 'node:fs';
-import type { FileTree } from '@netreel/programs';
+import type { FileTree } from '@netreel/process';
 
 const { O_ACCMODE = 3, O_APPEND, O_RDONLY, O_WRONLY } = constants as typeof constants & { readonly O_ACCMODE?: number };
 

@@ -1,6 +1,6 @@
 // What all calls about files have in common: the tree, the paths that lead into it, and the errors of what does not.
 
-import { type FileTree, followedPath, mayWriteAnywhere } from '@netreel/programs';
+import { type FileTree, followedPath, mayWriteAnywhere } from '@netreel/process';
 import { foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { type Asked, FileErrors } from './errors.js';

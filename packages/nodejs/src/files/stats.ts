@@ -1,6 +1,6 @@
 // What `stat` answers: an array of numbers, in the order in which Node's library reads them.
 
-import type { FileStat } from '@netreel/programs';
+import type { FileStat } from '@netreel/process';
 import type { NodeProcess } from '../process/node-process.js';
 
 /** S_IFMT of inode(7). */

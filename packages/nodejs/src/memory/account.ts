@@ -1,6 +1,6 @@
 // The memory of one program with its threads, held against its limits.
 
-import type { MemoryGroup } from '@netreel/programs';
+import type { MemoryGroup } from '@netreel/process';
 import type { CutOff } from '../cut-offs.js';
 import { MIB } from '../internals/heap.js';
 import { newOwner } from '../internals/heap-owners.js';

@@ -2,7 +2,7 @@
 // waits by the program's own loop.
 
 import { NEVER, type Operation, type Running, type SimTime, runOperation, suspended } from '@netreel/sim';
-import type { Sys } from '@netreel/programs';
+import type { Sys } from '@netreel/process';
 import type { Handle } from './loop.js';
 import type { NodeProcess } from './node-process.js';
 

@@ -1,7 +1,7 @@
 // Pipes to and from a program that this one has started.
 
 import type { Errno, StreamSocket } from '@netreel/kernel';
-import { Pipe, type RunOptions, bytesOf, textOf } from '@netreel/programs';
+import { Pipe, type RunOptions, bytesOf, textOf } from '@netreel/process';
 
 /** What a reader that lags behind leaves waiting at the most. */
 const CAPACITY_BYTES = 65_536;

@@ -3,7 +3,7 @@
 // spends.
 
 import { epochSeconds, type SimTime } from '@netreel/sim';
-import type { Sys } from '@netreel/programs';
+import type { Sys } from '@netreel/process';
 
 const LOOKS_FREE = 10_000;
 /** What a look takes, and by which part of all that was spent it is longer: loops of a minute end as soon as ones of a

@@ -1,6 +1,6 @@
 // `--env-file`: variables from files, for a program that begins. Those that are set already stay.
 
-import { absolutePath, type Sys } from '@netreel/programs';
+import { type Sys, absolutePath } from '@netreel/process';
 import type { NodeInternals } from '../internals/node.js';
 import type { CommandLine } from './options.js';
 

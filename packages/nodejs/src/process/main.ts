@@ -1,6 +1,6 @@
 // What `node` does with its command line (`StartExecution` in `node.cc`).
 
-import type { Sys } from '@netreel/programs';
+import type { Sys } from '@netreel/process';
 import type { CommandLine } from './options.js';
 
 /** The file of the library that begins; or what is said instead. */

@@ -2,7 +2,7 @@
 
 import { constants } from 'node:os';
 import type { SimTime } from '@netreel/sim';
-import { absolutePath, type Signal, type Sys } from '@netreel/programs';
+import { type Signal, type Sys, absolutePath } from '@netreel/process';
 import type { CutOff } from '../cut-offs.js';
 import type { DebuggedProgram } from '../debugging.js';
 import { bringAmbient } from '../internals/ambient.js';

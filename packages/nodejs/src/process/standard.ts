@@ -1,7 +1,7 @@
 // Standard input, output and errors as sockets, so that the library's streams can lie on them.
 
 import type { StreamSocket } from '@netreel/kernel';
-import { bytesOf, textOf } from '@netreel/programs';
+import { bytesOf, textOf } from '@netreel/process';
 import { SYSTEM } from '../internals/heap-owners.js';
 import type { NodeProcess } from './node-process.js';
 

@@ -4,7 +4,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { PlacedFolder } from '@netreel/postgres';
-import { type FileStat, type FileTree, textOf } from '@netreel/programs';
+import { type FileStat, type FileTree, textOf } from '@netreel/process';
 
 const READ_ONLY = 'Read-only file system';
 const FOLDER: FileStat = { kind: 'folder', mode: 0o755, sizeBytes: 4096, modifiedAt: 0 };

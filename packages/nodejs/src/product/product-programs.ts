@@ -1,7 +1,7 @@
 // Programs of images that are Netreel's own and written for Node.js: `postgres` and `psql`.
 
 import { postgresFiles } from '@netreel/postgres';
-import type { Program, Sys } from '@netreel/programs';
+import type { Program, Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { withFolders } from './machine-folders.js';
 

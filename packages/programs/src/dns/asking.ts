@@ -2,9 +2,9 @@
 // and every failure told in the words of its network library.
 
 import type { Errno } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type Address, type DnsMessage, decodeDns, encodeDns, formatAddress, read16, write16 } from '@netreel/wire';
-import type { Sys } from '../contract.js';
 import { connectTo, receiveSome, sendAll } from '../program/stream/stream.js';
 
 const LENGTH_BYTES = 2;

@@ -1,8 +1,8 @@
 // Messages as BIND writes them: header, sections, records in columns. RFC 1035 section 5.1; the columns are those of
 // its style for zone files.
 
+import { bytesOf } from '@netreel/process';
 import { type DnsMessage, type DnsQuestion, type DnsRecord, formatIpv4, read16 } from '@netreel/wire';
-import { bytesOf } from '../program/stream/text-bytes.js';
 
 const TAB = 8;
 const QUESTION_CLASS_COLUMN = 32;

@@ -1,8 +1,8 @@
 // /etc/resolv.conf and /etc/hosts. resolv.conf(5), hosts(5).
 
+import type { FileTree } from '@netreel/process';
 import { type Address, type Ipv4, parseAddress } from '@netreel/wire';
 import { SECOND } from '@netreel/sim';
-import type { FileTree } from '../contract.js';
 
 /** 127.0.0.1: asked when no server is named. */
 const LOCALHOST: Ipv4 = 0x7f00_0001;

@@ -2,12 +2,11 @@
 // resolv.conf(5);
 // the order of servers, tries and timeouts is glibc's.
 
+import { type Sys, leadsTo6 } from '@netreel/process';
 import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import type { UdpSocket } from '@netreel/kernel';
 import { type Address, DNS_PORT, type DnsMessage, type Ipv4, type Ipv6, addressOfReverseName6, decodeDns, encodeDns,
   formatIpv4, inZone, isDnsName, parseAddress, parseIpv4, parseIpv6, reverseNameOf6 } from '@netreel/wire';
-import type { Sys } from '../contract.js';
-import { leadsTo6 } from '../interface/routes6.js';
 import { type ResolverOptions, addressesInHosts, nameInHosts, readResolvConf } from './resolv-conf.js';
 
 export type LookUp<A extends Address = Address> =

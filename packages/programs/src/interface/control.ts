@@ -1,7 +1,7 @@
 // Changes that busybox' programs ask the kernel for. Older programs know errno only, not the kernel's own sentences.
 
 import type { Refused } from '@netreel/kernel';
-import type { NetControl, NetView } from '../contract.js';
+import type { NetControl, NetView } from '@netreel/process';
 
 const NETLINK = 'RTNETLINK answers: ';
 

@@ -1,10 +1,9 @@
 // How `ip` and `ifconfig` write an interface. Text of busybox 1.35.
 
 import type { AddressRow, LinkRow } from '@netreel/kernel';
+import { type NetView, addresses6Of, isRunning, linkFlags, linkNumber, lowerLink, queueLength,
+  scopeOf } from '@netreel/process';
 import { broadcastOf, formatIpv4, formatMac, inSubnet, isLoopbackIpv4, maskOf } from '@netreel/wire';
-import type { NetView } from '../contract.js';
-import { addresses6Of, scopeOf } from './addresses6.js';
-import { isRunning, linkFlags, linkNumber, lowerLink, queueLength } from './state.js';
 
 const SCOPES = { host: 'Host', link: 'Link', global: 'Global' } as const;
 const NAME_COLUMNS = 10;

@@ -1,6 +1,6 @@
 // Arrays of bash, indexed and associative.
 
-import type { Memory } from '../contract.js';
+import type { Memory } from '@netreel/process';
 
 /** What an element costs beside its text. */
 const ELEMENT_BYTES = 64;

@@ -1,6 +1,6 @@
 // Brace expansion of bash: `{a,b}` and `{1..9..2}`, where the braces enclose plain text.
 
-import type { Memory } from '../contract.js';
+import type { Memory } from '@netreel/process';
 import type { Part, Word } from './syntax.js';
 
 const BRACES = /\{(?:([^{},]*,[^{}]*)|(-?\d{1,15})\.\.(-?\d{1,15})(?:\.\.-?(\d{1,15}))?)\}/;

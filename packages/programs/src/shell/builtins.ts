@@ -1,12 +1,10 @@
 // Commands that the shell runs itself. POSIX sections 2.14 and XCU 4; messages of busybox ash 1.35.
 
+import { type Sys, absolutePath, parseSignal, signalText } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../contract.js';
-import { absolutePath } from '../files.js';
 import { echoed, printf } from '../program/text/echo.js';
 import { evaluateTest } from '../program/system/condition.js';
 import { kill } from '../program/system/processes.js';
-import { parseSignal, signalText } from '../signals.js';
 import { ShellArray } from './arrays.js';
 import type { Expander } from './expand.js';
 import { getopts } from './getopts.js';

@@ -1,12 +1,10 @@
 // bash opens a connection for a redirection to /dev/tcp/HOST/PORT.
 
+import { Pipe, type Sys, TextReader, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../contract.js';
 import { resolve } from '../dns/resolver.js';
-import { Pipe } from '../pipe.js';
 import { Connection } from '../program/stream/connections.js';
 import { connectTo } from '../program/stream/stream.js';
-import { TextReader, bytesOf } from '../program/stream/text-bytes.js';
 import { errorText } from '../usage.js';
 import type { Descriptor } from './state.js';
 

@@ -1,10 +1,8 @@
 // Running commands, POSIX sections 2.8 to 2.12: lists, pipelines, subshells, traps. Every stage of a pipeline, every
 // subshell and substitution is a process of its own; whatever else is compound runs in the shell's.
 
+import { type Child, Pipe, type Program, type RunOptions, type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Child, Program, RunOptions, Sys } from '../contract.js';
-import { absolutePath } from '../files.js';
-import { Pipe } from '../pipe.js';
 import { CompoundCommands } from './compound.js';
 import { Expander } from './expand.js';
 import { parseCommands } from './parse.js';

@@ -1,8 +1,8 @@
 // Words to texts: parameters, substitutions, field splitting, file names. POSIX section 2.6.
 
 import { type Effort, Glob } from '@netreel/patterns';
+import type { Sys } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../contract.js';
 import { searching } from '../program/text/pattern.js';
 import { evaluateArithmetic } from './arithmetic.js';
 import type { ShellArray } from './arrays.js';

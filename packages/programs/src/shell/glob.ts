@@ -1,8 +1,7 @@
 // Names of files that a pattern of the shell means. POSIX section 2.13.3.
 
 import { type Effort, Glob, Steps } from '@netreel/patterns';
-import type { FileTree } from '../contract.js';
-import { absolutePath } from '../files.js';
+import { type FileTree, absolutePath } from '@netreel/process';
 
 /** Steps for whoever asks without a process of its own. */
 const SEARCH_STEPS_MAX = 10_000_000;

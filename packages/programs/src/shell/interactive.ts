@@ -1,8 +1,8 @@
 // A shell that somebody types at: prompts, what ends a command but not the shell, and news of jobs. Text of busybox
 // ash; called as bash it has the prompt of Debian's.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../contract.js';
 import type { Shell } from './execute.js';
 import { parseCommands } from './parse.js';
 import { jobLine } from './jobs.js';

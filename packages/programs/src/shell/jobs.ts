@@ -1,6 +1,6 @@
 // The jobs of an interactive shell, as it tells of them. Columns of busybox ash.
 
-import { signalText } from '../signals.js';
+import { signalText } from '@netreel/process';
 import type { ShellState } from './state.js';
 
 const TEXT_COLUMN = 27;

@@ -1,7 +1,6 @@
 // A script without `#!`, which the kernel refuses and the shell then runs itself. POSIX section 2.9.1.1.
 
-import type { Sys } from '../contract.js';
-import { absolutePath } from '../files.js';
+import { type Sys, absolutePath } from '@netreel/process';
 
 const START_BYTES = 80;
 

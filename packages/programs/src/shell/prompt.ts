@@ -1,7 +1,7 @@
 // What stands before the place to type. Escapes of busybox' line editor and of bash.
 
+import type { Sys } from '@netreel/process';
 import { userName } from '../accounts.js';
-import type { Sys } from '../contract.js';
 import type { ShellState } from './state.js';
 
 export function expandPrompt(prompt: string, sys: Sys, state: ShellState): string {

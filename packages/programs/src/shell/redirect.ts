@@ -1,9 +1,7 @@
 // Where a command's input comes from and its output goes. POSIX section 2.7.
 
+import { Pipe, type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../contract.js';
-import { absolutePath } from '../files.js';
-import { Pipe } from '../pipe.js';
 import { TCP_PATH, openTcp } from './dev-tcp.js';
 import type { Shell } from './execute.js';
 import type { Descriptor, Streams } from './state.js';

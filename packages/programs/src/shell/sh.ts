@@ -1,9 +1,7 @@
 // sh, ash and bash: -c, a script file, or commands from standard input. Text of busybox ash 1.35.
 
+import { type Sys, absolutePath, hasScriptForBash } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../contract.js';
-import { hasScriptForBash } from '../file-tree.js';
-import { absolutePath } from '../files.js';
 import { Shell } from './execute.js';
 import { conversation } from './interactive.js';
 import { parseCommands } from './parse.js';

@@ -1,8 +1,7 @@
 // Simple commands, POSIX section 2.9.1: words expanded, redirected, and run as a function, a builtin or a program.
 
+import { type RunOptions, signalText } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { RunOptions } from '../contract.js';
-import { signalText } from '../signals.js';
 import type { ShellArray } from './arrays.js';
 import { assignArray } from './assignment.js';
 import { bashBuiltins, builtins } from './builtins.js';

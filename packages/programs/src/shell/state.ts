@@ -1,6 +1,6 @@
 // What a shell remembers: variables, positional parameters, functions, options, jobs.
 
-import type { Child, Memory, Sys, TextSource } from '../contract.js';
+import type { Child, Memory, Sys, TextSource } from '@netreel/process';
 import { ShellArray } from './arrays.js';
 import type { Command } from './syntax.js';
 

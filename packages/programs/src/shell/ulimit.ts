@@ -1,6 +1,6 @@
 // ulimit, POSIX XCU 4, with the options and words of busybox ash 1.35.
 
-import { RESOURCES, type Resource, type ResourceLimit, limitOf } from '../resource-limits.js';
+import { RESOURCES, type Resource, type ResourceLimit, limitOf } from '@netreel/process';
 import type { BuiltinCall } from './builtins.js';
 
 export function ulimit({ sys, state, streams, argv }: BuiltinCall): number {

@@ -1,7 +1,7 @@
 // Calls about files and folders by their paths.
 
 import { SECOND, epochSeconds } from '@netreel/sim';
-import { followedPath } from '@netreel/programs';
+import { followedPath } from '@netreel/process';
 import { Device } from '../files/device.js';
 import { OpenFile } from '../files/open-file.js';
 import type { PythonProcess } from '../process/python-process.js';

@@ -1,6 +1,6 @@
 // Devices of /dev that are no files: they swallow what is written, and some have something to say without end.
 
-import { type FileTree, bytesOf, textOf } from '@netreel/programs';
+import { type FileTree, bytesOf, textOf } from '@netreel/process';
 import { refused } from '../calls/errors.js';
 import type { Open } from '../process/descriptors.js';
 

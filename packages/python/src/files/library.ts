@@ -1,6 +1,6 @@
 // Python's standard library as files, where the official image has it.
 
-import { type FileStat, textOf } from '@netreel/programs';
+import { type FileStat, textOf } from '@netreel/process';
 import type { Archive } from '../code/archive.js';
 import { STARTED_WITH } from './started-with.js';
 

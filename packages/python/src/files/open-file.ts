@@ -1,6 +1,6 @@
 // A file or folder of the container's tree that a program has open. It stays so when its name goes.
 
-import type { FileTree } from '@netreel/programs';
+import type { FileTree } from '@netreel/process';
 import { ERRORS, refused } from '../calls/errors.js';
 import type { Open } from '../process/descriptors.js';
 

@@ -1,7 +1,7 @@
 // The container's tree of files as a Python program sees it: with the standard library, read-only. What the container
 // has at the same place itself goes first.
 
-import type { FileTree } from '@netreel/programs';
+import type { FileTree } from '@netreel/process';
 import type { Library } from './library.js';
 
 export function withLibrary(tree: FileTree, library: Library): FileTree {

@@ -2,7 +2,7 @@
 // name.
 
 import { NEVER, type Operation, type Running, type SimTime, runOperation, suspended } from '@netreel/sim';
-import type { Sys } from '@netreel/programs';
+import type { Sys } from '@netreel/process';
 import type { Waits } from '../calls/call.js';
 import type { PythonProcess } from './python-process.js';
 

@@ -3,7 +3,7 @@
 
 import { constants } from 'node:os';
 import { NEVER, type SimTime } from '@netreel/sim';
-import { type Signal, type Sys, absolutePath, bytesOf } from '@netreel/programs';
+import { type Signal, type Sys, absolutePath, bytesOf } from '@netreel/process';
 import type { Answer } from '../calls/call.js';
 import { ERRORS } from '../calls/errors.js';
 import { TABLE } from '../calls/table.js';

@@ -2,7 +2,7 @@
 // program says only later which one it wants.
 
 import type { Datagram, StreamSocket, TcpListener, TcpSocket, UdpSocket } from '@netreel/kernel';
-import type { UnixListener } from '@netreel/programs';
+import type { UnixListener } from '@netreel/process';
 import type { Address } from '@netreel/wire';
 import { failed, ERRORS } from '../calls/errors.js';
 import type { Open } from './descriptors.js';

@@ -1,6 +1,6 @@
 // The memory of a program, as the kernel sees it.
 
-import { bytesOf, textOf } from '@netreel/programs';
+import { bytesOf, textOf } from '@netreel/process';
 import type { WasmMemory } from '../code/web-assembly.js';
 
 export class Space {

@@ -1,6 +1,6 @@
 // Standard input, output and errors.
 
-import { bytesOf, textOf } from '@netreel/programs';
+import { bytesOf, textOf } from '@netreel/process';
 import { ERRORS } from '../calls/errors.js';
 import type { Open } from './descriptors.js';
 import type { PythonProcess } from './python-process.js';

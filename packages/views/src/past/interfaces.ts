@@ -5,7 +5,7 @@ import {
   SnmpCounters, type DeviceCounters, type FilterRow, type KernelTables, type LinkRow, type NeighbourRow, type NetnsRow,
   type SocketRow,
 } from '@netreel/kernel';
-import type { NetView } from '@netreel/programs';
+import type { NetView } from '@netreel/process';
 import { type Ipv6, compareIpv6 } from '@netreel/wire';
 
 const NO_COUNTERS: DeviceCounters = { rxPackets: 0, rxBytes: 0, rxDropped: 0, txPackets: 0, txBytes: 0, txDropped: 0 };

@@ -8,7 +8,8 @@ import { DockerSocket, HOST_PACKAGES, EMBEDDED_DNS, HOST_NETNS, type HostTables,
 import { linkNamed } from '@netreel/kernel';
 import type { ControlTables } from '@netreel/swarm';
 import { liveRecords } from '@netreel/networkdb';
-import { EmbeddedDns, canRun, catalogue, Processes } from '@netreel/programs';
+import { Processes, canRun } from '@netreel/process';
+import { EmbeddedDns, catalogueOf } from '@netreel/programs';
 import { type Json, type LabSpec, type Operation, RandomStream, type SimTime, failureText, hexId,
   inCalendarOf, startOperation, whileListening } from '@netreel/sim';
 import { Conversation, type Told } from './conversation.js';
@@ -62,7 +63,7 @@ export class PastHost {
       sockets: (netns) => this.socketsOf(netns),
       packetSocket: () => stillPacketSocket((what) => this.leave(what)),
       netView: (netns, privileged) => new PastInterfaces(tables.kernel, netns, privileged, {
-        counted: () => { this.counted = true; }, changes: (what) => this.leave(what) }) }, catalogue,
+        counted: () => { this.counted = true; }, changes: (what) => this.leave(what) }) }, catalogueOf(),
     hostPrograms(() => this.socket, this.apiVersion, 0));
     this.engine = new Engine(this.enginePort(), tables.engine);
     this.api = new DockerApi(this.engine);
@@ -226,7 +227,7 @@ export class PastHost {
       isBridge: () => false,
       hasLink: (name) => linkNamed(this.tables.kernel, 'host', name) !== undefined,
       hasProgram: (container, program, path, cwd) => canRun(program,
-        { files: this.engine.files.of(container)!, path, cwd, packages: [] }),
+        { files: this.engine.files.of(container)!, path, cwd, packages: [] }, catalogueOf()),
       hostFiles: [],
       signal: () => this.leave('signal a process'),
       input: (target, text) => this.driver.input(target, text),

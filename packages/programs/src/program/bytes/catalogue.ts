@@ -1,6 +1,6 @@
 // Programs about bytes, and small ones that scripts lean on.
 
-import type { Program } from '../../contract.js';
+import type { Program } from '@netreel/process';
 import { cmp, diff } from './diff.js';
 import { hexdump, od, strings, xxd } from './dump.js';
 import { chown, dnsdomainname, groups, ipcalc, more, shuf, watch } from './small.js';

@@ -1,9 +1,8 @@
 // diff and cmp: what two files differ in. Busybox 1.35, which always writes in the unified way.
 
+import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions, usage } from '../../usage.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import { linesOf, readFile } from '../text/input.js';
 
 const CONTEXT = 3;

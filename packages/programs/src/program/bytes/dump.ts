@@ -1,9 +1,8 @@
 // hexdump, xxd, od and strings: bytes to look at. Busybox 1.35.
 
+import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions } from '../../usage.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import { readFiles } from '../text/input.js';
 
 const ROW = 16;

@@ -1,10 +1,8 @@
 // Small programs that scripts lean on: shuf, groups, chown, more, watch, ipcalc, dnsdomainname. Busybox 1.35.
 
+import { ProgramFailure, type Sys, absolutePath } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { broadcastOf, formatIpv4, maskOf, networkOf, parseIpv4 } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
-import { ProgramFailure } from '../../failure.js';
-import { absolutePath } from '../../files.js';
 import { busyboxOptions, usage } from '../../usage.js';
 import { prefixOf, prefixOfClass } from '../network/ifconfig.js';
 import { seconds, wholeNumber } from '../text/numbers.js';

@@ -1,9 +1,8 @@
 // md5sum, sha1sum and sha256sum: sums of files, and whether files still have theirs (-c). Busybox 1.35.
 
+import { type Program, type Sys, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Program, Sys } from '../../contract.js';
 import { busyboxOptions } from '../../usage.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import { linesOf, readFile } from '../text/input.js';
 import { type Hash, md5, sha1, sha256 } from './hash.js';
 

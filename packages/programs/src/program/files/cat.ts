@@ -1,9 +1,8 @@
 // cat: files one behind the other. Busybox 1.35.
 
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions } from '../../usage.js';
-import { absolutePath } from '../../files.js';
 import { readFile } from '../text/input.js';
 
 export function* cat(sys: Sys, argv: readonly string[]): Operation<number> {

@@ -1,6 +1,6 @@
 // Programs about files.
 
-import type { Program } from '../../contract.js';
+import type { Program } from '@netreel/process';
 import { cat } from './cat.js';
 import { chmod, mkdir, rm, rmdir, touch } from './change.js';
 import { cp, mv } from './copy.js';

@@ -1,7 +1,7 @@
 // mkdir, rmdir, rm, touch and chmod. Busybox 1.35.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions, usage } from '../../usage.js';
 import { NO_SUCH, changedMode, isFolder, joined, makeFolders, pathOf, removeTree } from './tree.js';
 

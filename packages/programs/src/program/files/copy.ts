@@ -1,7 +1,7 @@
 // cp and mv. Busybox 1.35.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions, usage } from '../../usage.js';
 import { NO_SUCH, baseName, copyTree, isFolder, joined, pathOf, removeTree } from './tree.js';
 

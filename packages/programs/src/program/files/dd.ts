@@ -1,9 +1,7 @@
 // dd: blocks from one file to another. Busybox 1.35, as Debian builds it: without the line about speed.
 
+import { Pipe, type Sys, type TextSource, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys, TextSource } from '../../contract.js';
-import { absolutePath } from '../../files.js';
-import { Pipe } from '../../pipe.js';
 import { usage } from '../../usage.js';
 import { readFile } from '../text/input.js';
 import { wholeNumber } from '../text/numbers.js';

@@ -1,8 +1,7 @@
 // df: the file systems that Docker gives a container. Busybox 1.35. What a disk holds is made up, and never changes.
 
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { busyboxOptions } from '../../usage.js';
 
 interface Mount {

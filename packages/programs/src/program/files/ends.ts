@@ -1,10 +1,8 @@
 // head and tail: the first and last lines or bytes; tail -f waits for more. Busybox 1.35.
 
+import { type Sys, type TextSource, absolutePath, bytesOf, textOf } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import type { Sys, TextSource } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
-import { bytesOf, textOf } from '../stream/text-bytes.js';
 import { readFile, readFiles } from '../text/input.js';
 import { seconds } from '../text/numbers.js';
 

@@ -1,7 +1,7 @@
 // ln: links. Busybox 1.35; a hard link is a copy here.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions, usage } from '../../usage.js';
 import { baseName, isFolder, joined, pathOf } from './tree.js';
 

@@ -1,8 +1,7 @@
 // ls: names in directories, in columns at a terminal. Busybox 1.35. Everything is root's.
 
+import { type FileStat, MONTHS, type Sys, calendarAt, twoDigits } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import { MONTHS, calendarAt, twoDigits } from '../../calendar.js';
-import type { FileStat, Sys } from '../../contract.js';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
 import { joined, modeText, pathOf } from './tree.js';
 

@@ -1,9 +1,8 @@
 // basename, dirname, readlink, realpath and find. Busybox 1.35.
 
 import { Glob } from '@netreel/patterns';
+import { type Sys, followedPath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { followedPath } from '../../files.js';
 import { searching } from '../text/pattern.js';
 import { busyboxOptions, usage } from '../../usage.js';
 import { NO_SUCH, baseName, joined, pathOf, removeTree } from './tree.js';

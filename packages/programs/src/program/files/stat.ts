@@ -1,8 +1,7 @@
 // stat, du and df. Busybox 1.35. Device and inode numbers follow from the path: nothing here has real ones.
 
+import { type FileStat, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import { calendarAt, clockText, twoDigits } from '../../calendar.js';
-import type { FileStat, Sys } from '../../contract.js';
 import { busyboxOptions, usage } from '../../usage.js';
 import { NO_SUCH, joined, modeText, pathOf } from './tree.js';
 

@@ -1,7 +1,6 @@
 // What programs that move files about have in common: paths, modes, whole trees.
 
-import type { FileStat, FileTree, Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
+import { type FileStat, type FileTree, type Sys, absolutePath } from '@netreel/process';
 
 export const NO_SUCH = 'No such file or directory';
 

@@ -1,9 +1,9 @@
 // A backend of HAProxy: its servers, their addresses, and the choice among them.
 
 import type { TcpSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { dial } from '../proxy/forward.js';
 import { splitAddress } from '../proxy/listen.js';

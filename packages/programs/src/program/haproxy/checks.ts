@@ -1,7 +1,7 @@
 // What HAProxy does beside serving: health checks, and resolving the names of servers again.
 
+import type { Sys } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { dial, plainRequest, release, statusOf } from '../proxy/forward.js';
 import { beside } from '../proxy/listen.js';
 import type { Backend, Server } from './backend.js';

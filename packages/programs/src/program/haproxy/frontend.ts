@@ -1,9 +1,9 @@
 // A frontend of HAProxy: its rules, the choice of a backend, and HAProxy's own pages.
 
 import type { TcpSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { type ProxyRequest, forward, pathOf, plainRequest } from '../proxy/forward.js';
 import type { Headers } from '../proxy/headers.js';
 import { type OwnAnswer, type ProxyAnswer, ownAnswer, redirect, serveHttp } from '../proxy/serve-http.js';

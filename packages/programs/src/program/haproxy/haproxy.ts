@@ -1,8 +1,7 @@
 // haproxy: its command line and its start.
 
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { Listeners, splitAddress } from '../proxy/listen.js';
 import { Backend } from './backend.js';
 import { startChecks } from './checks.js';

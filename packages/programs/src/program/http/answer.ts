@@ -1,10 +1,9 @@
 // Reading an HTTP answer, or a request that a proxy passes on, piece by piece. RFC 9112 sections 4 to 7.
 
 import type { Errno, StreamSocket } from '@netreel/kernel';
+import { type Sys, TextReader } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { receiveSome } from '../stream/stream.js';
-import { TextReader } from '../stream/text-bytes.js';
 import { type HttpRequest, readHead } from './server.js';
 
 /** Beyond, a head is no head. */

@@ -1,13 +1,10 @@
 // httpd of busybox 1.35: the files of one directory; every connection ends with its answer.
 
+import { type Sys, absolutePath, bytesOf, calendarAt, httpDate } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED, formatAddress, parseAddress } from '@netreel/wire';
-import { calendarAt, httpDate } from '../../calendar.js';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
 import { serve } from '../service/serve.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import { type HttpReply, type HttpRequest, REASONS, contentType, entityTag, pathOfTarget,
   serveRequests } from './server.js';
 

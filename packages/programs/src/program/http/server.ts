@@ -1,7 +1,6 @@
 // Serving pages: requests off a connection, answers onto it. RFC 9112; each server says the rest in its own words.
 
-import type { Sys } from '../../contract.js';
-import { bytesOf } from '../stream/text-bytes.js';
+import { type Sys, bytesOf } from '@netreel/process';
 
 export interface HttpRequest {
   readonly line: string;

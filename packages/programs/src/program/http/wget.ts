@@ -1,13 +1,11 @@
 // wget of busybox 1.35: files over HTTP.
 
+import { type Sys, TextReader, absolutePath, bytesOf } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
-import { absolutePath } from '../../files.js';
 import { type ParsedOptions, busyboxOptions, errorText, usage } from '../../usage.js';
 import { connectTo, hostText, sendAll } from '../stream/stream.js';
-import { TextReader, bytesOf } from '../stream/text-bytes.js';
 import { type HttpAddress, followed, parseAddress } from './address.js';
 import { AnswerReader, type HttpHead } from './answer.js';
 

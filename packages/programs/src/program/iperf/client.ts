@@ -1,9 +1,9 @@
 // iperf3 -c: asks for a test, takes part in it and shows both sides' counts.
 
 import type { TcpSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { errorText } from '../../usage.js';
 import { connectTo, sendAll } from '../stream/stream.js';

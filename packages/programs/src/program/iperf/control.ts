@@ -1,10 +1,9 @@
 // The control connection: states of one byte each, and lengths with JSON behind them.
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Sys, TextReader, bytesOf } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { read32, write32 } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
-import { TextReader, bytesOf } from '../stream/text-bytes.js';
 import { sendAll } from '../stream/stream.js';
 
 export const STATE = { start: 1, running: 2, end: 4, parameters: 9, createStreams: 10, serverTerminated: 11,

@@ -1,7 +1,7 @@
 // iperf3: how much goes through, over TCP or UDP. Texts of iperf3 3.12.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { client } from './client.js';
 import { iperfOptions } from './options.js';
 import { server } from './server.js';

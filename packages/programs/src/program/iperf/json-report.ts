@@ -1,8 +1,8 @@
 // What `iperf3 -J` prints in the place of lines: one JSON text at the end. Fields of iperf3 3.12.
 
+import { DAYS, MONTHS, calendarAt } from '@netreel/process';
 import { type SimTime, SECOND, epochSeconds } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import { calendarAt, DAYS, MONTHS } from '../../calendar.js';
 import type { Flow } from './flow.js';
 import type { Plan } from './options.js';
 import type { Count, Outcome } from './report.js';

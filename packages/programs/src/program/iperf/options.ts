@@ -1,6 +1,6 @@
 // The command line of iperf3 3.12.
 
-import type { Sys } from '../../contract.js';
+import type { Sys } from '@netreel/process';
 import { parseOptions } from '../../usage.js';
 import { IPERF_USAGE } from './usage.js';
 

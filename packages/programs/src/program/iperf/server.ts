@@ -1,9 +1,9 @@
 // iperf3 -s: one test after the other.
 
 import type { TcpListener, TcpSocket, UdpSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import { IPV6_UNSPECIFIED, formatAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { errorText } from '../../usage.js';
 import { COOKIE_BYTES, Control, STATE } from './control.js';
 import { Flow } from './flow.js';

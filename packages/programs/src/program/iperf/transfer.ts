@@ -1,8 +1,8 @@
 // The test itself: sends or takes until it is over, and tells of it every interval. Both sides run it.
 
 import type { UdpSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { writableOf } from '../stream/writable.js';
 import { type Control, STATE } from './control.js';
 import type { Flow } from './flow.js';

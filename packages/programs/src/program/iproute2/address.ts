@@ -1,7 +1,7 @@
 // `ip address add|del|flush`. Texts of iproute2 6.1.
 
+import type { LinkRow } from '@netreel/process';
 import { type Ipv4, parseCidr, parseIpv4 } from '@netreel/wire';
-import type { LinkRow } from '../../contract.js';
 import { type Call, REFUSED } from './call.js';
 import { chosenLinks } from './link-show.js';
 

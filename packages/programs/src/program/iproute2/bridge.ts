@@ -1,9 +1,8 @@
 // bridge: ports, forwarding rows and VLANs of bridges, and the rows of vxlan devices. Texts of iproute2 6.1.
 
+import { type LinkRow, type NetView, type Sys, isRunning, linkNumber } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { formatIpv4, formatMac, parseIpv4, parseMac } from '@netreel/wire';
-import type { LinkRow, NetView, Sys } from '../../contract.js';
-import { isRunning, linkNumber } from '../../interface/state.js';
 import { BRIDGE_USAGE } from '../../usage/iproute2.js';
 import { portsOf } from '../network/brctl.js';
 import { Call, WRONG_CALL, isShort } from './call.js';

@@ -1,7 +1,7 @@
 // How ip and bridge are called: options, words read one after the other, and complaints in iproute2's words.
 
 import type { Refused } from '@netreel/kernel';
-import type { LinkRow, NetControl, Sys } from '../../contract.js';
+import type { LinkRow, NetControl, Sys } from '@netreel/process';
 import { type JsonValue, jsonText } from './json.js';
 
 /** Exit status of what the kernel refused, and of a command that was wrong in itself. */

@@ -1,6 +1,6 @@
 // What the package iproute2 puts beside busybox, or in the place of its programs.
 
-import type { Program } from '../../contract.js';
+import type { Program } from '@netreel/process';
 import { bridge } from './bridge.js';
 import { ip } from './ip.js';
 

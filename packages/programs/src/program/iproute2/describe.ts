@@ -1,8 +1,7 @@
 // A link in iproute2's words. Text of iproute2 6.1.
 
+import { type LinkRow, type NetView, isRunning, linkNumber, lowerLink, operState, queueLength } from '@netreel/process';
 import { formatIpv4, formatMac } from '@netreel/wire';
-import type { LinkRow, NetView } from '../../contract.js';
-import { isRunning, linkNumber, lowerLink, operState, queueLength } from '../../interface/state.js';
 
 /** The name of the link below, or at the other end, or `ifN` when it is in another namespace. */
 function lowerName(net: NetView, link: LinkRow): string | undefined {

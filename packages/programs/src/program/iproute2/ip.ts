@@ -1,8 +1,8 @@
 // ip of iproute2, which Debian's package of that name and hosts have; busybox has its own (program/network/ip.ts).
 // Texts of iproute2 6.1.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { IP_USAGE } from '../../usage/iproute2.js';
 import { changeAddress, flushAddresses } from './address.js';
 import { Call, WRONG_CALL, isShort } from './call.js';

@@ -1,7 +1,7 @@
 // `ip link add|del|set`. Texts of iproute2 6.1.
 
+import type { LinkRow, NetControl } from '@netreel/process';
 import { type Ipv4, type Mac, parseIpv4, parseMac } from '@netreel/wire';
-import type { LinkRow, NetControl } from '../../contract.js';
 import { type Call, REFUSED, WRONG_CALL } from './call.js';
 
 const VXLAN_PORT_OF_LINUX = 8472;

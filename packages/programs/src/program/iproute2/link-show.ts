@@ -1,10 +1,9 @@
 // `ip link show` and `ip address show`. Text of iproute2 6.1.
 
+import { type LinkRow, type NetView, addresses6Of, linkNumber, lowerLink, queueLength,
+  scopeOf } from '@netreel/process';
 import { broadcastOf, formatAddress, formatIpv4, isLoopbackIpv4 } from '@netreel/wire';
-import type { LinkRow, NetView } from '../../contract.js';
-import { addresses6Of, scopeOf } from '../../interface/addresses6.js';
 import { isSecondary } from '../../interface/describe.js';
-import { linkNumber, lowerLink, queueLength } from '../../interface/state.js';
 import { type Call, isShort } from './call.js';
 import {
   addressLine, detailLine, flagsOf, fullName, hardwareOf, headLine, namespaceNumber, stateOf, statisticsLines,

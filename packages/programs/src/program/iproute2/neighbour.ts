@@ -1,8 +1,8 @@
 // `ip neighbour`. Texts of iproute2 6.1.
 
 import type { NeighbourRow } from '@netreel/kernel';
+import type { LinkRow } from '@netreel/process';
 import { type Ipv4, formatIpv4, formatMac, parseIpv4, parseMac } from '@netreel/wire';
-import type { LinkRow } from '../../contract.js';
 import { type Call, WRONG_CALL } from './call.js';
 
 interface Words {

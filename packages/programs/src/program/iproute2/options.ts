@@ -1,6 +1,6 @@
 // What stands before the object of an ip or bridge command.
 
-import type { Sys } from '../../contract.js';
+import type { Sys } from '@netreel/process';
 import { type Options, WRONG_CALL, isShort } from './call.js';
 
 const VERSION = 'utility, iproute2-6.1.0, libbpf 1.1.2';

@@ -1,10 +1,8 @@
 // `ip route`. Texts of iproute2 6.1.
 
 import type { RouteRow } from '@netreel/kernel';
+import { type LinkRow, type NetView, isRunning, listedRoutes, routeTowards } from '@netreel/process';
 import { type Ipv4, formatIpv4, isLoopbackIpv4, networkOf, parseCidr, parseIpv4 } from '@netreel/wire';
-import type { LinkRow, NetView } from '../../contract.js';
-import { listedRoutes, routeTowards } from '../../interface/routes.js';
-import { isRunning } from '../../interface/state.js';
 import { IP_ROUTE_USAGE } from '../../usage/iproute2.js';
 import { type Call, REFUSED, WRONG_CALL } from './call.js';
 import type { JsonValue } from './json.js';

@@ -1,7 +1,7 @@
 // load: requests at a steady rate, whatever becomes of those before.
 
+import type { Sys } from '@netreel/process';
 import { MICROSECOND, type Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { LOAD_USAGE, type LoadPlan, readPlan } from './plan.js';
 import { type LoadRecord, describeLoad, summarise } from './record.js';
 import { LATE, request } from './request.js';

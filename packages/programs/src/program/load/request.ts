@@ -1,13 +1,12 @@
 // One request of a load: from the question for the name to the last byte of the answer.
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { errorText } from '../../usage.js';
 import { AnswerReader, type ReadFailure } from '../http/answer.js';
 import { connectTo, receiveSome, sendAll } from '../stream/stream.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import type { LoadPlan } from './plan.js';
 
 export const LATE = 'No answer in time';

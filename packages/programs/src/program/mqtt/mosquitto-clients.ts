@@ -1,10 +1,9 @@
 // mosquitto_pub and mosquitto_sub. https://mosquitto.org/man/mosquitto_sub-1.html
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Sys, absolutePath } from '@netreel/process';
 import { NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
-import { absolutePath } from '../../files.js';
 import { errorText } from '../../usage.js';
 import { packed, packedText, shownText, unpacked } from '../redis/bytes.js';
 import { connectTo, sendAll } from '../stream/stream.js';

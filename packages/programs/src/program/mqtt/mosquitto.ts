@@ -1,9 +1,8 @@
 // mosquitto: the program around the broker.
 
+import { type Sys, calendarAt } from '@netreel/process';
 import { type Operation, type SimTime } from '@netreel/sim';
 import { parseAddress } from '@netreel/wire';
-import { calendarAt } from '../../calendar.js';
-import type { Sys } from '../../contract.js';
 import { packed, unpacked } from '../redis/bytes.js';
 import { type Connection, type ConnectionService, Connections, type Talk } from '../stream/connections.js';
 import { Broker } from './broker.js';

@@ -1,7 +1,6 @@
 // mosquitto.conf, and how the broker is called. https://mosquitto.org/man/mosquitto-conf-5.html
 
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
+import { type Sys, absolutePath } from '@netreel/process';
 import { packedText, unpacked } from '../redis/bytes.js';
 import { passwordMatches } from './password.js';
 

@@ -1,7 +1,7 @@
 // Moments as programs of Go write them.
 
+import { calendarAt, clockText, twoDigits } from '@netreel/process';
 import { type SimTime, SECOND } from '@netreel/sim';
-import { calendarAt, clockText, twoDigits } from '../../calendar.js';
 
 /** `2024-01-01T00:00:01.5Z` (RFC 3339). */
 export function momentText(at: SimTime): string {

@@ -1,7 +1,7 @@
 // What nats-server tells over HTTP. https://docs.nats.io/running-a-nats-service/nats_admin/monitoring
 
+import { httpDate } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
-import { httpDate } from '../../calendar.js';
 import { momentText } from './moment.js';
 import type { NatsServer } from './nats.js';
 

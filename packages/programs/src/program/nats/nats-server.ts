@@ -1,8 +1,8 @@
 // nats-server: the program around the server, with its sockets, its clock and its connections to other servers.
 
+import type { Sys } from '@netreel/process';
 import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { formatAddress, parseAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { makeFolders } from '../files/tree.js';
 import { type Connection, type ConnectionService, Connections, type Talk } from '../stream/connections.js';
 import { packed, unpacked } from '../redis/bytes.js';

@@ -1,7 +1,6 @@
 // How nats-server is called: its options, and a file of settings.
 
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
+import { type Sys, absolutePath } from '@netreel/process';
 import { type Block, type Setting, SettingsFlaw, readSettings } from './settings-file.js';
 
 export interface Account { readonly user: string; readonly password: string }

@@ -1,11 +1,10 @@
 // arp: the neighbour table, with names unless -n. Text of busybox 1.35.
 
+import { type Sys, routeTowards } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type Ipv4, formatIpv4, formatMac, parseMac } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
 import { changed } from '../../interface/control.js';
-import { routeTowards } from '../../interface/routes.js';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
 
 export function* arp(sys: Sys, argv: readonly string[]): Operation<number> {

@@ -1,10 +1,10 @@
 // arping: who on the link has an address, asked by ARP whatever the neighbour table says. Text of busybox 1.35.
 
+import type { Sys } from '@netreel/process';
 import { MICROSECOND, NEVER, type Operation, SECOND } from '@netreel/sim';
 import {
   BROADCAST_MAC, ETHERTYPE, type Mac, decodeArp, decodeEthernet, encodeArp, encodeEthernet, formatIpv4, formatMac,
 } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { busyboxOptions, errorText, usage } from '../../usage.js';
 

@@ -3,9 +3,9 @@
 // busybox 1.35.
 
 import type { LinkRow } from '@netreel/kernel';
+import type { NetView, Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { formatMac } from '@netreel/wire';
-import type { NetView, Sys } from '../../contract.js';
 import { changed } from '../../interface/control.js';
 import { usage } from '../../usage.js';
 

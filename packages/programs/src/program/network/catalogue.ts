@@ -1,6 +1,6 @@
 // Programs about interfaces, routes, names and packets.
 
-import type { Program } from '../../contract.js';
+import type { Program } from '@netreel/process';
 import { arp } from './arp.js';
 import { arping } from './arping.js';
 import { brctl } from './brctl.js';

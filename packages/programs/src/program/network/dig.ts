@@ -1,9 +1,8 @@
 // dig: asks name servers and prints all that they say. Text, waiting and exit statuses of BIND 9.18.
 
+import { DAYS, MONTHS, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
 import { MILLISECOND, type Operation } from '@netreel/sim';
 import { formatAddress, isDnsName } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
-import { DAYS, MONTHS, calendarAt, clockText, twoDigits } from '../../calendar.js';
 import { type Asked, type NamedServer, askServers } from '../../dns/asking.js';
 import { type RecordStyle, ZONE_STYLE, dataText, headerText, questionText,
   recordText } from '../../dns/presentation.js';

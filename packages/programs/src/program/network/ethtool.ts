@@ -1,8 +1,7 @@
 // ethtool: what a device is, and whether its link is there. Text of ethtool 6.1.
 
+import { type LinkRow, type Sys, isRunning } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { LinkRow, Sys } from '../../contract.js';
-import { isRunning } from '../../interface/state.js';
 
 const DRIVERS: Readonly<Record<LinkRow['kind'], string>> = {
   loopback: '', veth: 'veth', bridge: 'bridge', vxlan: 'vxlan',

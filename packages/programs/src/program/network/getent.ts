@@ -1,9 +1,9 @@
 // getent: what the C library answers about names of hosts and accounts. Text and exit statuses of glibc 2.36.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type Address, formatAddress, parseAddress } from '@netreel/wire';
 import { accountLines } from '../../accounts.js';
-import type { Sys } from '../../contract.js';
 import { hostsLines } from '../../dns/resolv-conf.js';
 import { type Families, resolve, reverseLookUp } from '../../dns/resolver.js';
 

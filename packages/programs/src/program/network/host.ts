@@ -1,8 +1,8 @@
 // host: what name servers know of a name or an address, in sentences. Text and exit statuses of BIND 9.18.
 
+import type { Sys } from '@netreel/process';
 import { MILLISECOND, type Operation } from '@netreel/sim';
 import { type DnsMessage, type DnsRcode, type DnsRecord, formatAddress, isDnsName, parseAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { type Asked, type NamedServer, askServers } from '../../dns/asking.js';
 import { dataText, headerText, questionText, recordText } from '../../dns/presentation.js';
 import { readResolvConf } from '../../dns/resolv-conf.js';

@@ -1,8 +1,8 @@
 // ifconfig: shows interfaces in the order of their names; changes one. Texts of busybox 1.35.
 
+import type { LinkRow, NetControl, Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type Ipv4, parseIpv4 } from '@netreel/wire';
-import type { LinkRow, NetControl, Sys } from '../../contract.js';
 import { changed } from '../../interface/control.js';
 import { ifconfigBlock } from '../../interface/describe.js';
 

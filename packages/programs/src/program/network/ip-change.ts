@@ -1,7 +1,7 @@
 // What busybox' ip changes: addresses, routes and links. Texts of busybox 1.35.
 
+import type { LinkRow, NetControl, Sys } from '@netreel/process';
 import { type Ipv4, networkOf, parseCidr, parseIpv4, parseMac } from '@netreel/wire';
-import type { LinkRow, NetControl, Sys } from '../../contract.js';
 import { changed } from '../../interface/control.js';
 
 /** Exit status of what the kernel refused. */

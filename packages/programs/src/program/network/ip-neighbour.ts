@@ -1,8 +1,8 @@
 // ip neigh of busybox 1.35: who answered to which address, shown and forgotten.
 
 import type { LinkRow, NeighbourRow } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { type Address, type Ipv4, formatAddress, formatMac, inSubnet, parseCidr, parseIpv4 } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { changed } from '../../interface/control.js';
 
 type State = NeighbourRow['state'];

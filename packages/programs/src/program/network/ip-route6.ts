@@ -1,11 +1,10 @@
 // `ip -6 route`. Text of busybox 1.35.
 
+import { type ListedRoute6, type NetView, type Sys, addresses6Of, listedRoutes6,
+  routeTowards6 } from '@netreel/process';
 import { type Cidr6, type Ipv6, IPV6_UNSPECIFIED, isLinkLocalIpv6, networkOf6, parseCidr6,
   parseIpv6 } from '@netreel/wire';
 import type { LinkRow } from '@netreel/kernel';
-import type { NetView, Sys } from '../../contract.js';
-import { addresses6Of } from '../../interface/addresses6.js';
-import { type ListedRoute6, listedRoutes6, routeTowards6 } from '../../interface/routes6.js';
 
 const REFUSED = 2;
 

@@ -1,13 +1,11 @@
 // ip of busybox: addr, link, route and neigh, shown; what it changes is in ip-change.ts. Text of busybox 1.35.
 
 import type { LinkRow, RouteRow } from '@netreel/kernel';
+import { type NetView, type Sys, addresses6Of, ipInet6, linkNumber, listedRoutes,
+  routeTowards } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type Ipv4, formatIpv4, networkOf, parseCidr, parseIpv4, parseIpv6 } from '@netreel/wire';
-import type { NetView, Sys } from '../../contract.js';
-import { addresses6Of, ipInet6 } from '../../interface/addresses6.js';
 import { ipHardware, ipHead, ipInet } from '../../interface/describe.js';
-import { linkNumber } from '../../interface/state.js';
-import { listedRoutes, routeTowards } from '../../interface/routes.js';
 import { usage } from '../../usage.js';
 import { addOrDeleteLink, changeAddress, changeRoute, flushAddresses, setLink } from './ip-change.js';
 import { flushNeighbours, showNeighbours } from './ip-neighbour.js';

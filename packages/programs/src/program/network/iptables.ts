@@ -2,8 +2,8 @@
 // hold the time of day. Rules are written by the engine; `-F` takes them away, typing them is not there yet.
 
 import { BUILT_IN_CHAINS, type TableName, formatCommands, formatRule, formatTables } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { parseOptions } from '../../usage.js';
 
 const VERSION = 'v1.8.7 (legacy)';

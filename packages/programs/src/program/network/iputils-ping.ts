@@ -1,11 +1,10 @@
 // ping of iputils, which Debian's package puts in the place of busybox's. Text, waiting and exit status of 20221126.
 
 import type { IcmpNotice, IcmpSocket } from '@netreel/kernel';
+import { type Sys, linkMtuTowards } from '@netreel/process';
 import { MICROSECOND, MILLISECOND, NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { type Address, ICMPV6_TYPE, ICMP_TYPE, formatAddress, parseAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
-import { linkMtuTowards } from '../../interface/routes.js';
 import { type ParsedOptions, errorText, parseOptions } from '../../usage.js';
 import { IPUTILS_PING_USAGE } from '../../usage/iputils.js';
 

@@ -1,9 +1,8 @@
 // mtr --report: every hop to a host, asked again and again. Text of mtr 0.95.
 
+import { type Sys, calendarAt } from '@netreel/process';
 import { MILLISECOND, type Operation, SECOND } from '@netreel/sim';
 import { ICMP_TYPE, type Ipv4, formatIpv4 } from '@netreel/wire';
-import { calendarAt } from '../../calendar.js';
-import type { Sys } from '../../contract.js';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
 import { parseOptions } from '../../usage.js';
 

@@ -1,9 +1,9 @@
 // netstat: the routing table (-r), and sockets that wait for datagrams or connections. Text of busybox 1.35.
 
 import type { SocketRow } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions } from '../../usage.js';
 import { printRoutes } from './route.js';
 

@@ -1,10 +1,10 @@
 // nslookup: asks a name server and prints all that it says. Text and waiting of busybox 1.35.
 
 import type { UdpSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { type Address, DNS_PORT, type DnsMessage, type DnsRecord, decodeDns, formatAddress, formatIpv4, isDnsName,
   parseAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { readResolvConf } from '../../dns/resolv-conf.js';
 import { question, resolve, reverseName } from '../../dns/resolver.js';
 import { errorText, usage } from '../../usage.js';

@@ -1,12 +1,11 @@
 // ping: echo requests, one a second. Text, waiting and exit status as busybox 1.35; -M as iputils.
 
 import type { Errno, IcmpNotice, IcmpSocket } from '@netreel/kernel';
+import { type Sys, linkMtuTowards } from '@netreel/process';
 import { type Address, ICMPV6_TYPE, ICMP_TYPE, IPV6_UNSPECIFIED, formatAddress, formatIpv4, parseAddress,
   withoutZone } from '@netreel/wire';
 import { MICROSECOND, NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
-import { linkMtuTowards } from '../../interface/routes.js';
 import { errorText, usage } from '../../usage.js';
 import { type PingOptions, readPingOptions } from './ping-options.js';
 

@@ -1,14 +1,11 @@
 // route and netstat -r: the routing table in the old columns. Text of busybox 1.35.
 
+import { type LinkRow, type ListedRoute6, type Sys, addresses6Of, listedRoutes, listedRoutes6 } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { IPV6_UNSPECIFIED, type Ipv4, type Ipv6, compareIpv6, formatIpv4, maskOf, parseCidr,
   parseIpv4 } from '@netreel/wire';
-import type { LinkRow, Sys } from '../../contract.js';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
-import { addresses6Of } from '../../interface/addresses6.js';
 import { changed } from '../../interface/control.js';
-import { listedRoutes } from '../../interface/routes.js';
-import { type ListedRoute6, listedRoutes6 } from '../../interface/routes6.js';
 import { busyboxOptions, usage } from '../../usage.js';
 import { prefixOf, prefixOfClass } from './ifconfig.js';
 

@@ -1,9 +1,9 @@
 // ss: the sockets of a namespace, in columns as wide as what stands in them. Text of iproute2 6.1.
 
 import type { SocketRow } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { IPV6_UNSPECIFIED, formatAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { type ParsedOptions, parseOptions } from '../../usage.js';
 import { SS_USAGE } from '../../usage/ss.js';
 import { serviceOf } from './service-names.js';

@@ -2,9 +2,9 @@
 // package where it is installed.
 
 import type { IcmpSocket, UdpSocket } from '@netreel/kernel';
+import type { Program, Sys } from '@netreel/process';
 import { MICROSECOND, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { ICMP_TYPE, type Ipv4, formatIpv4 } from '@netreel/wire';
-import type { Program, Sys } from '../../contract.js';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
 import { trace6 } from './traceroute6.js';
 import { type ParsedOptions, busyboxOptions, errorText, usage } from '../../usage.js';

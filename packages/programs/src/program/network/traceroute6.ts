@@ -1,10 +1,10 @@
 // traceroute to an address of IPv6, and traceroute6: probes with a growing hop limit, which are echo requests. Text of
 // busybox 1.35.
 
+import type { Sys } from '@netreel/process';
 import { ICMPV6_TYPE, type Ipv6 } from '@netreel/wire';
 import { MICROSECOND, type Operation, SECOND } from '@netreel/sim';
 import type { Errno, IcmpSocket } from '@netreel/kernel';
-import type { Sys } from '../../contract.js';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
 import { type ParsedOptions, errorText, busyboxOptions, usage } from '../../usage.js';
 

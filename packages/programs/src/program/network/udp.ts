@@ -4,9 +4,9 @@
 //   udpblast ADDRESS PORT COUNT SIZE [INTERVAL_US]   sends COUNT datagrams, each with its number in front
 
 import type { UdpSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { MICROSECOND, NEVER, type Operation } from '@netreel/sim';
 import { IPV6_UNSPECIFIED, write32 } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { errorText, usage } from '../../usage.js';
 

@@ -1,7 +1,6 @@
 // Reads nginx' configuration files into a tree of directives.
 
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
+import { type Sys, absolutePath } from '@netreel/process';
 import { matchingFiles } from '../../shell/glob.js';
 import { makeFolders } from '../files/tree.js';
 import { substituted } from '../text/envsubst.js';

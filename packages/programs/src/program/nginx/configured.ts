@@ -1,11 +1,10 @@
 // nginx with a configuration: its listeners, the requests on each connection, and reloads.
 
+import { type Sys, TextReader, bytesOf } from '@netreel/process';
 import { NEVER, type Operation, type SimTime } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { HEAD_MAX, type HttpReply, type HttpRequest, readHead, written } from '../http/server.js';
 import { type Connection, type ConnectionService, Connections, type Talk } from '../stream/connections.js';
-import { TextReader, bytesOf } from '../stream/text-bytes.js';
 import { readConfiguration } from './configuration.js';
 import { Handler } from './handler.js';
 import { Relay, type RelayRequest } from './relay.js';

@@ -1,7 +1,6 @@
 // What a configuration does with one request: `return`, `try_files`, a file, or a pass to an upstream.
 
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
+import { type Sys, absolutePath } from '@netreel/process';
 import { type HttpReply, type HttpRequest, pathOfTarget, wantsToStay } from '../http/server.js';
 import { substituted } from '../text/envsubst.js';
 import { searching } from '../text/pattern.js';

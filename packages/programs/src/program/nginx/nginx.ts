@@ -1,9 +1,8 @@
 // nginx: its command line and its start. Words of nginx 1.23.
 
+import { type Sys, absolutePath } from '@netreel/process';
 import { type Operation } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { serve } from '../service/serve.js';
 import { MAIN_FILE, renderTemplates } from './configuration.js';
 import { ConfiguredServer, bindFailure, loadConfiguration } from './configured.js';

@@ -1,7 +1,7 @@
 // One client's connection carried to a server of an upstream, or to the next one if that fails before it answers.
 
+import type { Sys } from '@netreel/process';
 import { NEVER, SECOND, type SimTime } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import type { Connection, Connections, Talk } from '../stream/connections.js';
 import { type Scope, inherited } from './routing.js';
 import { type Peer, type Upstream, spanOf } from './upstreams.js';

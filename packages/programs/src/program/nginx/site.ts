@@ -1,11 +1,9 @@
 // nginx' own answers: files, error pages and the access log.
 
-import { calendarAt, httpDate } from '../../calendar.js';
-import type { Sys } from '../../contract.js';
+import { type Sys, bytesOf, calendarAt, httpDate } from '@netreel/process';
 import { type HttpReply, type HttpRequest, REASONS, contentType, entityTag, pathOfTarget, serveRequests,
   wantsToStay } from '../http/server.js';
 import { logTime } from '../stream/log-time.js';
-import { bytesOf } from '../stream/text-bytes.js';
 
 const WELCOME = '<!DOCTYPE html>\n<html>\n<head>\n<title>Welcome to nginx!</title>\n</head>\n<body>\n' +
   '<h1>Welcome to nginx!</h1>\n</body>\n</html>\n';

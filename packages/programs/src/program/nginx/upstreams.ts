@@ -1,8 +1,8 @@
 // The servers behind nginx. Their names are resolved once, when the configuration is loaded, as nginx does.
 
+import type { Sys } from '@netreel/process';
 import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { nextByWeight } from '../proxy/round-robin.js';
 import { resolveAtStart } from '../proxy/start-up.js';
 import { type Directive, named } from './configuration.js';

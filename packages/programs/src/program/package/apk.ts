@@ -1,7 +1,7 @@
 // apk: packages of Alpine out of a catalogue, without a network.
 
+import type { Sys } from '@netreel/process';
 import { MILLISECOND, SECOND, type Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { APK, install, isInstalled, missingPackages, uninstall } from './installed.js';
 
 const NS_PER_KILOBYTE = MILLISECOND / 10;

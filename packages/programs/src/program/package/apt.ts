@@ -1,7 +1,7 @@
 // apt-get, apt and dpkg -l: packages of Debian and Ubuntu out of a catalogue, without a network.
 
+import type { Sys } from '@netreel/process';
 import { MILLISECOND, SECOND, type Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { makeFolders } from '../files/tree.js';
 import { APT, install, isInstalled, missingPackages, uninstall } from './installed.js';
 

@@ -1,6 +1,6 @@
 // Package managers, and programs that come only with their packages.
 
-import type { Program } from '../../contract.js';
+import type { Program } from '@netreel/process';
 import { init } from '../system/init.js';
 import { apk } from './apk.js';
 import { aptGet, dpkg } from './apt.js';

@@ -1,7 +1,6 @@
 // Packages that a tree has: what they put there is files, and the list of them is a file too.
 
-import type { FileTree } from '../../contract.js';
-import { executableText } from '../../loader.js';
+import { type FileTree, executableText } from '@netreel/process';
 import { makeFolders } from '../files/tree.js';
 import data from './packages.json';
 

@@ -1,8 +1,7 @@
 // package.json files, and the workspaces of a monorepo.
 
 import { parse } from 'yaml';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
+import { type Sys, absolutePath } from '@netreel/process';
 
 export interface Package {
   readonly folder: string;

@@ -1,11 +1,8 @@
 // npm, npx and yarn as far as they need no network: scripts of package.json are run by the shell, and packages that are
 // there already are installed already.
 
+import { DEFAULT_SEARCH_PATH, type Sys, absolutePath, executableText } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
-import { DEFAULT_SEARCH_PATH } from '../../loader.js';
-import { executableText } from '../../loader.js';
 import { foreground } from '../system/init.js';
 import { type Package, findPackage, needsOf, workspacesOf } from './manifest.js';
 

@@ -1,7 +1,7 @@
 // pnpm, by the commands of npm that do the same, and corepack, which puts it on the path.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { findPackage } from './manifest.js';
 import { enablePnpm, npm, npx } from './npm.js';
 

@@ -1,12 +1,11 @@
 // One request of a proxy to one server, on a connection of its own.
 
 import type { StreamSocket, TcpSocket } from '@netreel/kernel';
+import { type Sys, bytesOf } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { AnswerReader } from '../http/answer.js';
 import { connectTo, sendAll } from '../stream/stream.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import { Headers } from './headers.js';
 
 export interface ProxyRequest {

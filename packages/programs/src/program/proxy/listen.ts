@@ -1,9 +1,9 @@
 // The listeners of a proxy. Each connection is served by a process of its own, which may wait as it likes.
 
 import type { TcpListener, TcpSocket } from '@netreel/kernel';
+import type { Signal, Sys } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { IPV6_UNSPECIFIED } from '@netreel/wire';
-import type { Signal, Sys } from '../../contract.js';
 import { errorText } from '../../usage.js';
 
 /** Serves one connection, which is closed afterwards. */

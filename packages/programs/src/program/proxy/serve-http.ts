@@ -1,12 +1,11 @@
 // The client's side of an HTTP proxy: each request of a connection is routed by itself.
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Sys, bytesOf } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { AnswerReader } from '../http/answer.js';
 import { type HttpRequest, REASONS, wantsToStay } from '../http/server.js';
 import { sendAll } from '../stream/stream.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import { type ProxyRequest, type ServerAnswer, release } from './forward.js';
 import { Headers } from './headers.js';
 import { tunnel } from './tunnel.js';

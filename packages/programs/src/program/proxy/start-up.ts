@@ -1,7 +1,7 @@
 // The names that a proxy needs before it can start.
 
+import type { Sys } from '@netreel/process';
 import { MILLISECOND, type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { type LookUp, resolve } from '../../dns/resolver.js';
 
 const GRACE_NS = 3 * SECOND;

@@ -1,8 +1,8 @@
 // Bytes carried both ways between two connections.
 
 import type { StreamSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { receiveSome, sendAll } from '../stream/stream.js';
 
 /** Until both sides have ended, one fails, or neither has sent anything for `idleNs`. */

@@ -1,7 +1,7 @@
 // Keys and values are bytes. Here they are texts of one code unit a byte, from 0 to 255: cheap to keep, to compare and
 // to look up. Files and terminals have texts of characters, as everywhere among programs.
 
-import { bytesOf, textOf } from '../stream/text-bytes.js';
+import { bytesOf, textOf } from '@netreel/process';
 
 /** Arguments that a call takes at once. */
 const PORTION = 4096;

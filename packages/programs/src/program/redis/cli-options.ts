@@ -1,6 +1,6 @@
 // How redis-cli is called. https://redis.io/docs/latest/develop/tools/cli/
 
-import type { Sys } from '../../contract.js';
+import type { Sys } from '@netreel/process';
 import type { Style } from './answer-text.js';
 
 export interface CliOptions {

@@ -1,7 +1,6 @@
 // How redis-server is called: a file, then options, which say the same in another form and come later. redis.conf.
 
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
+import { type Sys, absolutePath } from '@netreel/process';
 import { packedText } from './bytes.js';
 import { splitWords } from './request.js';
 import { Settings } from './settings.js';

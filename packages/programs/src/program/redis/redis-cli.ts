@@ -1,10 +1,9 @@
 // redis-cli: one command of its arguments, or commands from standard input.
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Sys, absolutePath } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
-import { absolutePath } from '../../files.js';
 import { errorText } from '../../usage.js';
 import { connectTo, receiveSome, sendAll } from '../stream/stream.js';
 import { readAnswer } from './answer.js';

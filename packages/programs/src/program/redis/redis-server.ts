@@ -1,9 +1,8 @@
 // redis-server: the program around the server. It has sockets, files and the clock; what is answered is in server.ts.
 
+import { MONTHS, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
 import { MICROSECOND, MILLISECOND, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { parseAddress } from '@netreel/wire';
-import { MONTHS, calendarAt, clockText, twoDigits } from '../../calendar.js';
-import type { Sys } from '../../contract.js';
 import { type Connection, type ConnectionService, Connections, type Talk } from '../stream/connections.js';
 import { packed, unpacked } from './bytes.js';
 import { type Configuration, readConfiguration } from './configuration.js';

@@ -1,8 +1,7 @@
 // What outlives the server: a snapshot, and with `appendonly yes` every change since. Both hold commands; a real server
 // reads the second one. https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/
 
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
+import { type Sys, absolutePath } from '@netreel/process';
 import { packedText, shownText } from './bytes.js';
 import type { RedisServer } from './server.js';
 import { Session } from './session.js';

@@ -1,9 +1,8 @@
 // docker-entrypoint.sh of the official images of databases: what they make of their arguments and variables before the
 // server starts. An option alone is one of the server.
 
+import { type Program, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import { calendarAt, clockText, twoDigits } from '../../calendar.js';
-import type { Program, Sys } from '../../contract.js';
 import { makeFolders } from '../files/tree.js';
 
 interface Server {

@@ -2,13 +2,11 @@
 // Client/Server Protocol, Connection Phase. The stand-in of the test bed, 5.7.8, greets in plain words.
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Sys, bytesOf, calendarAt, clockText, twoDigits } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import { calendarAt, clockText, twoDigits } from '../../calendar.js';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { connectTo, receiveSome } from '../stream/stream.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import { type Answer, serve } from './serve.js';
 
 const DEFAULT_PORT = 3306;

@@ -2,12 +2,10 @@
 // in. PostgreSQL protocol 3.0, Message Flow, Start-up.
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Sys, bytesOf, calendarAt, clockText, twoDigits } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import { calendarAt, clockText, twoDigits } from '../../calendar.js';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { connectTo, receiveSome, sendAll } from '../stream/stream.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import { type Answer, serve } from './serve.js';
 
 const DEFAULT_PORT = 5432;

@@ -1,11 +1,10 @@
 // Waiting for connections and answering on them, for servers whose answers are quick to give.
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Signal, type Sys, TextReader, bytesOf } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED } from '@netreel/wire';
-import type { Signal, Sys } from '../../contract.js';
 import { errorText } from '../../usage.js';
-import { TextReader, bytesOf } from '../stream/text-bytes.js';
 import { writableOf } from '../stream/writable.js';
 
 /** What to send back, what is left for later, whether the conversation ends. */

@@ -1,13 +1,11 @@
 // The server of a stand-in: answers HTTP requests with 200, and echoes all other bytes and datagrams.
 
+import { type Signal, type StandInContext, type Sys, TextReader, bytesOf } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { IPV6_UNSPECIFIED } from '@netreel/wire';
-import type { StandInContext } from '../../confines.js';
-import type { Signal, Sys } from '../../contract.js';
 import { errorText } from '../../usage.js';
 import { type HttpReply, REASONS, serveRequests, wantsToStay } from '../http/server.js';
 import { type Connection, Connections, type Talk } from '../stream/connections.js';
-import { TextReader, bytesOf } from '../stream/text-bytes.js';
 
 /** Every signal that images use as their STOPSIGNAL. */
 const STOP_SIGNALS: readonly Signal[] = ['SIGTERM', 'SIGINT', 'SIGQUIT', 'SIGWINCH', 'SIGUSR1'];

@@ -1,8 +1,7 @@
 // Runs in place of every program that a stand-in image lacks.
 
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { getconf } from '../system/machine.js';
 import { servePorts } from './server.js';
 

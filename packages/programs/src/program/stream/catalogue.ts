@@ -1,6 +1,6 @@
 // Programs over TCP.
 
-import type { Program } from '../../contract.js';
+import type { Program } from '@netreel/process';
 import { curl } from '../http/curl/curl.js';
 import { haproxy } from '../haproxy/haproxy.js';
 import { httpd } from '../http/httpd.js';

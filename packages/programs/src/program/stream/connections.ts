@@ -2,9 +2,9 @@
 // there, as with epoll(7); what does not fit into a send buffer waits its turn.
 
 import type { TcpListener, TcpSocket } from '@netreel/kernel';
+import type { Signal, Sys } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED, formatAddress } from '@netreel/wire';
-import type { Signal, Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { errorText } from '../../usage.js';
 import { connectTo } from './stream.js';

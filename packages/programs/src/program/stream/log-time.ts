@@ -1,7 +1,7 @@
 // The moment of a request as web servers write it down.
 
+import { MONTHS, calendarAt, clockText, twoDigits } from '@netreel/process';
 import type { SimTime } from '@netreel/sim';
-import { MONTHS, calendarAt, clockText, twoDigits } from '../../calendar.js';
 
 /** `01/Jan/2024:00:00:01 +0000`. */
 export function logTime(at: SimTime): string {

@@ -1,14 +1,13 @@
 // nc of netcat-openbsd 1.219, as Debian 12 has it: -l -k -u -z -v -w -N -q -n -p -s.
 
 import type { TcpSocket, UdpSocket } from '@netreel/kernel';
+import { type Sys, TextReader, bytesOf } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED, formatAddress, parseAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
 import { type ParsedOptions, errorText, parseOptions } from '../../usage.js';
 import { connectTo } from './stream.js';
 import { feed, showAll } from './talk.js';
-import { TextReader, bytesOf } from './text-bytes.js';
 
 const USAGE = 'usage: nc [-46CDdFhklNnrStUuvZz] [-I length] [-i interval] [-M ttl]\n'
   + '\t  [-m minttl] [-O length] [-P proxy_username] [-p source_port]\n'

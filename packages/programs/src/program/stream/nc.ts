@@ -1,10 +1,9 @@
 // nc of busybox 1.35.
 
+import { type Program, type Sys, hasScriptForBash } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED, formatAddress, parseAddress } from '@netreel/wire';
-import type { Program, Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
-import { hasScriptForBash } from '../../file-tree.js';
 import { busyboxOptions, errorText, usage } from '../../usage.js';
 import { connectTo, hostText } from './stream.js';
 import { feed, serveProgram, showAll } from './talk.js';

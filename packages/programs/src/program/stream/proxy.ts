@@ -2,9 +2,9 @@
 // connections inwards: its listening socket was bound by whoever started it, who has to know whether the port is free.
 
 import type { TcpListener, TcpSocket, UdpSocket } from '@netreel/kernel';
+import type { Program, Sys } from '@netreel/process';
 import { NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
-import type { Program, Sys } from '../../contract.js';
 
 export interface ProxyTarget {
   readonly address: Address;

@@ -1,10 +1,10 @@
 // Texts of the cases bridge-tcp-between-containers, netstat-listening and host-mode-port-in-use, and of busybox 1.35
 // where no case has them.
 
+import { TextReader, bytesOf } from '@netreel/process';
 import { MILLISECOND, SECOND } from '@netreel/sim';
 import { type ProgramsUnderTest, twoContainers } from '../../testing.js';
 import { logTime } from './log-time.js';
-import { TextReader, bytesOf } from './text-bytes.js';
 
 const PAGE = '<!DOCTYPE html>\n<html>\n<head>\n<title>Welcome to nginx!</title>\n</head>\n<body>\n' +
   '<h1>Welcome to nginx!</h1>\n</body>\n</html>\n';

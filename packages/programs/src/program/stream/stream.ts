@@ -1,9 +1,9 @@
 // Waiting for connections: to come about, to take what is to be sent, to bring something.
 
 import type { Errno, StreamSocket, TcpSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { NEVER, type Operation, type SimTime } from '@netreel/sim';
 import { type Address, formatIpv4 } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { writableOf } from './writable.js';
 
 /** How busybox names whom it cannot reach: an address of IPv4 alone. */

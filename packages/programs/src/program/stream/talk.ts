@@ -1,11 +1,9 @@
 // Standard input to a connection, the connection to standard output; or a program at one end of it.
 
 import type { Errno, TcpSocket } from '@netreel/kernel';
+import { Pipe, type Sys, TextReader, bytesOf } from '@netreel/process';
 import { NEVER, type Operation, type SimTime } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { Pipe } from '../../pipe.js';
 import { receiveSome, sendAll } from './stream.js';
-import { TextReader, bytesOf } from './text-bytes.js';
 
 /** How a conversation came to its end: the other side closed it, or an error; or nothing came for too long. */
 export type Ending = 'closed' | 'timeout' | Errno;

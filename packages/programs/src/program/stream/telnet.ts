@@ -1,13 +1,12 @@
 // telnet of busybox 1.35: a connection to type at. Options that the other side offers are refused (RFC 854).
 
 import type { TcpSocket } from '@netreel/kernel';
+import { type Sys, TextReader } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { resolve } from '../../dns/resolver.js';
 import { busyboxOptions, errorText, usage } from '../../usage.js';
 import { connectTo, hostText, receiveSome } from './stream.js';
 import { feed } from './talk.js';
-import { TextReader } from './text-bytes.js';
 
 const TELNET_PORT = 23;
 const [IAC, DONT, DO, WONT, WILL] = [255, 254, 253, 252, 251];

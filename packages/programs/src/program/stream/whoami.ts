@@ -1,7 +1,7 @@
 // A web server that answers any request with the address that it came from.
 
+import type { Program } from '@netreel/process';
 import { formatAddress } from '@netreel/wire';
-import type { Program } from '../../contract.js';
 import { type Answer, serve } from '../service/serve.js';
 
 /** On port 80, until it is told to stop. */

@@ -1,8 +1,8 @@
 // Commands of services that have one of their own: `weave status`, `cilium bpf ipcache list`. The service says what
 // there is to print.
 
+import type { Program, Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Program, Sys } from '../../contract.js';
 
 const USAGES: Readonly<Record<string, string>> = {
   weave: 'weave status [peers | dns | ipam]\n       weave dns-lookup NAME\n       weave reset',

@@ -1,7 +1,7 @@
 // Stands in a container for a real process that runs beside the lab: writes what that one writes, and ends as it ends.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 
 /** As if the real process had been killed. */
 const LOST = 137;

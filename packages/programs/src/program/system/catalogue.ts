@@ -1,6 +1,6 @@
 // Programs about the machine and its processes.
 
-import type { Program } from '../../contract.js';
+import type { Program } from '@netreel/process';
 import { test } from './condition.js';
 import { date } from './date.js';
 import { env, printenv } from './env.js';

@@ -1,8 +1,7 @@
 // test and [: POSIX, with the grammar for any number of arguments (! ( ) -a -o).
 
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { Nesting, TOO_DEEP } from '../../nesting.js';
 
 const WRONG = 2;

@@ -1,9 +1,8 @@
 // date: the moment, as virtual time has it. Busybox 1.35.
 
+import { type Calendar, DAYS, MONTHS, type Sys, calendarAt, calendarOf, clockText, midnightOf,
+  twoDigits } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import { type Calendar, DAYS, MONTHS, calendarAt, calendarOf, clockText, midnightOf,
-  twoDigits } from '../../calendar.js';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions } from '../../usage.js';
 
 const DAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];

@@ -1,7 +1,7 @@
 // env and printenv: the environment, in the order in which it was set.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions } from '../../usage.js';
 
 export function* env(sys: Sys, argv: readonly string[]): Operation<number> {

@@ -1,8 +1,8 @@
 // hostname: the name of the machine, its domain and addresses. Busybox 1.35, and -I as Debian's.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type Address, formatAddress, formatIpv4, isLinkLocalIpv6, isLoopbackIpv4 } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { nameInHosts } from '../../dns/resolv-conf.js';
 import { resolve } from '../../dns/resolver.js';
 import { busyboxOptions } from '../../usage.js';

@@ -1,8 +1,8 @@
 // id and whoami: who a process is. Busybox 1.35.
 
+import type { Credentials, Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { accountNamed, groupName, groupsOf, userName } from '../../accounts.js';
-import type { Credentials, Sys } from '../../contract.js';
 import { busyboxOptions, usage } from '../../usage.js';
 
 export function* whoami(sys: Sys, argv: readonly string[]): Operation<number> {

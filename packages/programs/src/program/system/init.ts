@@ -1,7 +1,7 @@
 // tini and dumb-init: run one command as PID 1 would not, with its signals passed on.
 
+import type { Signal, Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Signal, Sys } from '../../contract.js';
 
 const FORWARDED: readonly Signal[] = ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'];
 /** Options that take the next word: tini's `-p` and `-e`, dumb-init's `-r`. */

@@ -1,10 +1,8 @@
 // uname, arch, nproc, getconf, free, uptime and sysctl: the machine below. Busybox 1.35.
 
+import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS, type Sys, calendarAt, clockText,
+  processorsIn } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import { calendarAt, clockText } from '../../calendar.js';
-import { processorsIn } from '../../confines.js';
-import type { Sys } from '../../contract.js';
-import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS } from '../../machine.js';
 import { busyboxOptions, usage } from '../../usage.js';
 
 export function* uname(sys: Sys, argv: readonly string[]): Operation<number> {

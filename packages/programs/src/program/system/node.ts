@@ -1,7 +1,7 @@
 // node: a program of the user's own, run by Node's library on the simulated system.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 
 export function* node(sys: Sys, argv: readonly string[]): Operation<number> {
   if (sys.nodejs !== undefined) return yield* sys.nodejs.run(sys, argv);

@@ -1,9 +1,8 @@
 // ps, kill, killall, pidof and timeout: other processes. Busybox 1.35.
 
+import { type ProcessRow, SIGNAL_NAMES, type Signal, type Sys, parseSignal } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { groupName, userName } from '../../accounts.js';
-import type { ProcessRow, Signal, Sys } from '../../contract.js';
-import { SIGNAL_NAMES, parseSignal } from '../../signals.js';
 import { busyboxOptions, usage } from '../../usage.js';
 import { readDuration } from './sleep.js';
 

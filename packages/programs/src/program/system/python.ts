@@ -1,7 +1,7 @@
 // python: programs of the user's own, run by the real Python where Pyodide is installed. pip has nowhere to fetch from.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { fail, succeed } from './trivial.js';
 
 export function* python(sys: Sys, argv: readonly string[]): Operation<number> {

@@ -1,9 +1,8 @@
 // Stands in a container for a program of the user's machine: passes on what comes for it, what it writes and how it
 // ends.
 
+import type { RealProgram, Signal, Sys, TextSource } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
-import type { Signal, Sys, TextSource } from '../../contract.js';
-import type { RealProgram } from '../../real-programs.js';
 
 /** What a real program decides about itself. SIGKILL, SIGSTOP and SIGCONT need no passing on. */
 const PASSED: readonly Signal[] = ['SIGHUP', 'SIGINT', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGALRM', 'SIGTERM',

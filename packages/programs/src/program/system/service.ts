@@ -1,7 +1,7 @@
 // Entry points of images, which become their arguments.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 
 export function* entrypoint(sys: Sys, argv: readonly string[]): Operation<number> {
   const command = argv.slice(1);

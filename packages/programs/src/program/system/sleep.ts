@@ -1,7 +1,7 @@
 // sleep, usleep and time: virtual time passes. Busybox 1.35.
 
+import type { Sys } from '@netreel/process';
 import { MICROSECOND, NEVER, type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { usage } from '../../usage.js';
 
 const SUFFIX_SECONDS: ReadonlyMap<string, number> = new Map([['', 1], ['s', 1], ['m', 60], ['h', 3600], ['d', 86400]]);

@@ -1,7 +1,7 @@
 // systemctl and service: what a machine's services do, and starting and stopping them. Texts of systemd 252.
 
+import type { Program, ServiceControl, Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Program, ServiceControl, Sys } from '../../contract.js';
 
 const NOT_FOUND = 5;
 const NOT_RUNNING = 3;

@@ -1,7 +1,7 @@
 // Programs of a line or two.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions } from '../../usage.js';
 
 export function* succeed(): Operation<number> {

@@ -1,7 +1,7 @@
 // tty and stty: the terminal that standard input is. Text of busybox 1.35.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 
 export function* tty(sys: Sys, argv: readonly string[]): Operation<number> {
   const on = sys.isTerminal(0);

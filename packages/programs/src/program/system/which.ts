@@ -1,7 +1,7 @@
 // which: where a program would be started from.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 
 export function* which(sys: Sys, argv: readonly string[]): Operation<number> {
   let exitCode = 0;

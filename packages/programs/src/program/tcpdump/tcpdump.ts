@@ -1,15 +1,12 @@
 // tcpdump: the frames of a device, a line each, with what tunnels carry. Texts of tcpdump 4.99.
 
 import type { PacketSocket } from '@netreel/kernel';
+import { type LinkRow, type Sys, bytesOf, calendarAt, isRunning } from '@netreel/process';
 import { MICROSECOND, NEVER, type Operation, SECOND, type SimTime, epochSeconds } from '@netreel/sim';
 import { parseIpv4 } from '@netreel/wire';
-import { calendarAt } from '../../calendar.js';
-import type { LinkRow, Sys } from '../../contract.js';
 import { reverseLookUp } from '../../dns/resolver.js';
-import { isRunning } from '../../interface/state.js';
 import { type ParsedOptions, parseOptions } from '../../usage.js';
 import { serviceOf } from '../network/service-names.js';
-import { bytesOf } from '../stream/text-bytes.js';
 import { type FrameFilter, compileFilter } from './filter.js';
 import { type Captured, decodePcap, encodePcap, fileText } from './pcap.js';
 import { Printer } from './print.js';

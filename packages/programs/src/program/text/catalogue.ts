@@ -1,6 +1,6 @@
 // Programs over texts.
 
-import type { Program } from '../../contract.js';
+import type { Program } from '@netreel/process';
 import { awk } from './awk/awk.js';
 import { cut, tr } from './cut.js';
 import { echo, printf } from './echo.js';

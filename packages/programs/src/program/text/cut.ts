@@ -1,7 +1,7 @@
 // cut and tr: columns and characters. POSIX.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions, usage } from '../../usage.js';
 import { eachLine } from './input.js';
 

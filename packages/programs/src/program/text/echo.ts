@@ -1,7 +1,7 @@
 // echo and printf.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { usage } from '../../usage.js';
 import { formatText } from './awk/value.js';
 import { poured } from './poured.js';

@@ -1,9 +1,8 @@
 // grep: lines that match a pattern, as they come. POSIX grep with busybox' options.
 
 import { type Effort, type Expression, posixExpression } from '@netreel/patterns';
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { type ParsedOptions, busyboxOptions, usage } from '../../usage.js';
 import { type Line, eachLine, readFile } from './input.js';
 import { searching } from './pattern.js';

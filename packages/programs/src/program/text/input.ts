@@ -1,8 +1,7 @@
 // What the programs that read files have in common: files by name, `-` or nothing for standard input.
 
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 
 export interface TextFile { readonly name: string; readonly text: string }
 

@@ -1,8 +1,7 @@
 // tac, rev, nl, paste, fold and base64: small programs over whole texts. Busybox 1.35.
 
+import { type Sys, bytesOf, textOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { bytesOf, textOf } from '../stream/text-bytes.js';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
 import { wholeNumber } from './numbers.js';
 import { type TextFile, linesOf, readFiles } from './input.js';

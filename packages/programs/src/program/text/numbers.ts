@@ -1,6 +1,6 @@
 // Numbers among a program's options. A wrong one ends the program, in busybox' words.
 
-import { ProgramFailure } from '../../failure.js';
+import { ProgramFailure } from '@netreel/process';
 
 const MOST = 9_223_372_036_854_775_807n;
 

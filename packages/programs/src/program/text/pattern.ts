@@ -1,7 +1,7 @@
 // Searching with patterns that users wrote, as work of the program that does it.
 
 import type { Effort } from '@netreel/patterns';
-import type { Sys } from '../../contract.js';
+import type { Sys } from '@netreel/process';
 
 /** Steps of a search that are as much work as one of a program. */
 const SEARCH_STEPS = 16;

@@ -1,7 +1,7 @@
 // Output whose size a user chose: it goes out piece by piece, no faster than its reader takes it.
 
+import type { Sys } from '@netreel/process';
 import { MICROSECOND, type Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 
 const PIECE_LENGTH = 1_048_576;
 /** As much as /dev/zero takes. */

@@ -1,7 +1,7 @@
 // seq: numbers in a row. Busybox 1.35.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions, usage } from '../../usage.js';
 
 const NUMBERS_AT_ONCE = 10_000;

@@ -1,7 +1,7 @@
 // sort and uniq. POSIX, options as busybox 1.35 has them.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
 import { eachLine, linesOf, readFiles } from './input.js';
 

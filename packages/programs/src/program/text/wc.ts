@@ -1,7 +1,7 @@
 // wc: lines, words and bytes. Columns of busybox 1.35.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { busyboxOptions } from '../../usage.js';
 import { readFile } from './input.js';
 

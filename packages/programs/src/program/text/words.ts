@@ -1,9 +1,8 @@
 // xargs, tee and expr. Busybox 1.35.
 
 import { type Effort, type PatternFlaw, posixExpression } from '@netreel/patterns';
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { Nesting, TOO_DEEP } from '../../nesting.js';
 import { busyboxOptions } from '../../usage.js';
 import { linesOf } from './input.js';

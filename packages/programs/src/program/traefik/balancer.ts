@@ -1,7 +1,7 @@
 // A service of Traefik: its servers in turn, without those that fail their health check.
 
+import type { Sys } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { dial, plainRequest, statusOf } from '../proxy/forward.js';
 import { beside, splitAddress } from '../proxy/listen.js';
 import type { Settings } from './settings.js';

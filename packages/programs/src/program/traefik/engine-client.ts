@@ -1,13 +1,12 @@
 // What Traefik reads from a Docker engine: containers or swarm tasks, with their labels and addresses.
 
 import type { StreamSocket } from '@netreel/kernel';
+import { type Sys, TextReader, bytesOf } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
 import { errorText } from '../../usage.js';
 import { dial, forward, plainRequest, release } from '../proxy/forward.js';
 import { splitAddress } from '../proxy/listen.js';
 import { receiveSome, sendAll } from '../stream/stream.js';
-import { TextReader, bytesOf } from '../stream/text-bytes.js';
 import type { Labels } from './rule.js';
 
 /** A container, or a task with the labels of its service. */

@@ -1,9 +1,9 @@
 // An entry point of Traefik: takes a connection to a TCP router, or each of its requests to an HTTP router.
 
 import type { TcpSocket } from '@netreel/kernel';
+import type { Sys } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
-import type { Sys } from '../../contract.js';
 import { dial, forward, plainRequest } from '../proxy/forward.js';
 import { type ProxyAnswer, ownAnswer, serveHttp } from '../proxy/serve-http.js';
 import { tunnel } from '../proxy/tunnel.js';

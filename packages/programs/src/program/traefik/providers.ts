@@ -1,8 +1,7 @@
 // Traefik's providers: each follows its source and hands over a whole dynamic configuration.
 
+import { type Sys, absolutePath } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { beside } from '../proxy/listen.js';
 import { searching } from '../text/pattern.js';
 import { EngineClient, type Instance } from './engine-client.js';

@@ -1,7 +1,7 @@
 // The routers, middlewares and services of all providers, by their qualified names such as `api@docker`.
 
 import type { Effort } from '@netreel/patterns';
-import type { Sys } from '../../contract.js';
+import type { Sys } from '@netreel/process';
 import type { Visit } from '../proxy/visit.js';
 import { Balancer } from './balancer.js';
 import { SIMULATED_MIDDLEWARES } from './middlewares.js';

@@ -1,8 +1,7 @@
 // traefik: its static configuration, its subcommands and its start.
 
+import { type Sys, absolutePath } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../../contract.js';
-import { absolutePath } from '../../files.js';
 import { dial, plainRequest, statusOf } from '../proxy/forward.js';
 import { Listeners, splitAddress } from '../proxy/listen.js';
 import { EntryPoint } from './entry-point.js';

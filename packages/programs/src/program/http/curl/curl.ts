@@ -1,8 +1,7 @@
 // curl: transfers over HTTP. Words and exit statuses of curl 7.88.
 
+import { type Sys, absolutePath } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
-import type { Sys } from '../../../contract.js';
-import { absolutePath } from '../../../files.js';
 import { makeFolders } from '../../files/tree.js';
 import { readFile } from '../../text/input.js';
 import { type CurlOptions, HELP, VERSION, readCurlOptions } from './options.js';

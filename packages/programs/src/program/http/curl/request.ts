@@ -1,7 +1,7 @@
 // The request that curl sends: lines in its order, headers of the user in the place of its own.
 
+import { bytesOf } from '@netreel/process';
 import { encodeBase64 } from '../../text/lines.js';
-import { bytesOf } from '../../stream/text-bytes.js';
 import type { HttpAddress } from '../address.js';
 import type { CurlOptions } from './options.js';
 

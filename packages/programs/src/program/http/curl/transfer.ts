@@ -1,14 +1,12 @@
 // One transfer of curl: resolve, connect, ask, follow, read. Words and exit statuses of curl 7.88.
 
 import type { StreamSocket } from '@netreel/kernel';
+import { type Sys, TextReader, absolutePath, bytesOf } from '@netreel/process';
 import { MILLISECOND, NEVER, type Operation, SECOND } from '@netreel/sim';
 import { type Address, formatAddress, parseAddress as parseIp } from '@netreel/wire';
-import type { Sys } from '../../../contract.js';
-import { absolutePath } from '../../../files.js';
 import { resolve } from '../../../dns/resolver.js';
 import { errorText } from '../../../usage.js';
 import { connectTo, sendAll } from '../../stream/stream.js';
-import { TextReader, bytesOf } from '../../stream/text-bytes.js';
 import { type HttpAddress, followed, parseAddress } from '../address.js';
 import { AnswerReader, type HttpHead, type ReadFailure } from '../answer.js';
 import { Meter } from './meter.js';

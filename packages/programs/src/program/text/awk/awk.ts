@@ -1,7 +1,7 @@
 // awk: patterns and actions over every line. Busybox 1.35.
 
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../../contract.js';
 import { busyboxOptions, usage } from '../../../usage.js';
 import { unescaped } from '../echo.js';
 import { linesOf, readFile } from '../input.js';

@@ -1,7 +1,7 @@
 // The line that awk looks at, and its fields.
 
 import type { Effort, Expression as Pattern } from '@netreel/patterns';
-import type { Memory } from '../../../contract.js';
+import type { Memory } from '@netreel/process';
 import type { Value } from './value.js';
 
 /** What a list costs for each of its texts. */

@@ -1,9 +1,8 @@
 // Running an awk program. POSIX awk; busybox 1.35 without its mathematics.
 
 import { type Effort, type Expression as Pattern, posixExpression } from '@netreel/patterns';
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../../contract.js';
-import { absolutePath } from '../../../files.js';
 import { linesOf } from '../input.js';
 import { searching } from '../pattern.js';
 import { callBuiltin } from './builtins.js';

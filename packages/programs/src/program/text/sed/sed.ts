@@ -1,10 +1,8 @@
 // sed: a script over every line. Busybox 1.35.
 
 import type { Effort, Expression, Match } from '@netreel/patterns';
+import { ProgramFailure, type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '../../../contract.js';
-import { absolutePath } from '../../../files.js';
-import { ProgramFailure } from '../../../failure.js';
 import { busyboxOptions, usage } from '../../../usage.js';
 import { eachLine, linesOf, readFile } from '../input.js';
 import { searching } from '../pattern.js';

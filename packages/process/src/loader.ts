@@ -2,10 +2,8 @@
 // changes what can be run; a host that has no such files runs everything that there is.
 
 import { type Operation, STAND_IN_FILE } from '@netreel/sim';
-import { catalogue, packages, programNamed } from './catalogue.js';
 import type { FileTree, Program, Sys } from './contract.js';
 import { absolutePath } from './files.js';
-import { entryPoint } from './program/service/entry-point.js';
 
 /**
  * A file that is a simulated program begins with this; the program's name follows, with the Debian package before it
@@ -13,8 +11,19 @@ import { entryPoint } from './program/service/entry-point.js';
  */
 const EXECUTABLE = '\x7fELF ';
 
-/** What images of the registry have in the place of the long script that official images start with. */
-const ENTRY_POINT = { path: '/usr/local/bin/docker-entrypoint.sh', text: '#!/bin/sh\nexec "$@"\n' };
+/** The programs that exist in a lab. */
+export interface Catalogue {
+  /** By bare name, or by path where an image has the program in one place only. */
+  readonly programs: ReadonlyMap<string, Program>;
+  /** By Debian package: the programs that replace those of the same name where it is installed. */
+  readonly packages: ReadonlyMap<string, ReadonlyMap<string, Program>>;
+  /** May put another program in the place of `run`, which runs the script `file`. */
+  readonly wrapScript?: (run: Program, file: string, text: string) => Program;
+}
+
+/** Directories of PATH: what they hold can be called by its bare name too. */
+const FOLDERS: ReadonlySet<string> = new Set(['/bin', '/sbin', '/usr/bin', '/usr/sbin', '/usr/local/bin',
+  '/usr/local/sbin']);
 
 /** What a file must hold to run `program`. */
 export function executableText(program: string): string {
@@ -48,6 +57,20 @@ export function locate(name: string, { files, path, cwd }: SearchPlace): string 
   });
 }
 
+/** The program that `name`, a bare name or a path, runs where these packages are installed. */
+export function programNamed({ programs, packages }: Catalogue, name: string,
+  installed: readonly string[] = []): Program | undefined {
+  const cut = name.lastIndexOf('/');
+  const plain = cut < 0 || FOLDERS.has(name.slice(0, cut)) ? name.slice(cut + 1) : undefined;
+  if (plain !== undefined) {
+    for (const pack of installed) {
+      const program = packages.get(pack)?.get(plain);
+      if (program !== undefined) return program;
+    }
+  }
+  return programs.get(name) ?? (plain === undefined ? undefined : programs.get(plain));
+}
+
 /** What was looked for, and found. */
 interface Search {
   readonly programs: ReadonlyMap<string, Program>;
@@ -61,35 +84,36 @@ interface Search {
 const searches = new WeakMap<object, Search>();
 
 /** The program that `name`, a bare name or a path, runs there. */
-export function programAt(programs: ReadonlyMap<string, Program>, name: string, place: SearchPlace): Program
-  | undefined {
+export function programAt(catalogue: Catalogue, name: string, place: SearchPlace): Program | undefined {
+  const { programs } = catalogue;
   const { files, path, packages: installed } = place;
   const cwd = place.cwd || '/';
-  if (files.holdsPrograms !== true) return programNamed(programs, name, installed) ?? scriptAt(programs, name, place);
+  if (files.holdsPrograms !== true) return programNamed(catalogue, name, installed) ?? scriptAt(catalogue, name, place);
   const image = files.untouched;
   const last = image === undefined ? undefined : searches.get(image);
   if (last?.name === name && last.path === path && last.cwd === cwd && last.programs === programs) return last.program;
   const file = locate(name, place);
-  const program = (file === undefined ? undefined : programOf(programs, file, place))
+  const program = (file === undefined ? undefined : programOf(catalogue, file, place))
     ?? (name === '' || files.stat(STAND_IN_FILE) === undefined ? undefined : programs.get('stand-in'));
   if (image !== undefined && program !== undefined) searches.set(image, { programs, name, path, cwd, program });
   return program;
 }
 
 /** Where programs are no files, scripts still are. */
-function scriptAt(programs: ReadonlyMap<string, Program>, name: string, place: SearchPlace): Program | undefined {
+function scriptAt(catalogue: Catalogue, name: string, place: SearchPlace): Program | undefined {
   const file = locate(name, place);
   const text = file === undefined ? undefined : place.files.read(file);
-  return text?.startsWith('#!') === true ? script(programs, file!, text, place) : undefined;
+  return text?.startsWith('#!') === true ? script(catalogue, file!, text, place) : undefined;
 }
 
-function programOf(programs: ReadonlyMap<string, Program>, file: string, place: SearchPlace): Program | undefined {
+function programOf(catalogue: Catalogue, file: string, place: SearchPlace): Program | undefined {
   const text = place.files.read(file) ?? '';
   if (text.startsWith('#!')) {
-    const run = script(programs, file, text, place);
-    return run !== undefined && file === ENTRY_POINT.path && text === ENTRY_POINT.text ? entryPoint(run) : run;
+    const run = script(catalogue, file, text, place);
+    return run === undefined ? undefined : catalogue.wrapScript?.(run, file, text) ?? run;
   }
   if (!text.startsWith(EXECUTABLE)) return undefined;
+  const { programs, packages } = catalogue;
   const name = text.slice(EXECUTABLE.length).trimEnd();
   if (name === 'busybox') return busyboxOf(programs);
   const slash = name.indexOf('/');
@@ -125,19 +149,17 @@ function* missingApplet(sys: Sys, name: string | undefined): Operation<number> {
 }
 
 /** `#!INTERPRETER [ARGUMENT]`: what execve(2) makes of a script. */
-function script(programs: ReadonlyMap<string, Program>, file: string, text: string, place: SearchPlace): Program
-  | undefined {
+function script(catalogue: Catalogue, file: string, text: string, place: SearchPlace): Program | undefined {
   const [, interpreter, argument] = /^#!\s*(\S+)(?:[ \t]+([^\n]*\S))?/.exec(text) ?? [];
   const { scripts = 0 } = place;
   if (interpreter === undefined || scripts > SCRIPTS_MAX) return undefined;
-  const program = programAt(programs, interpreter, { ...place, scripts: scripts + 1 });
+  const program = programAt(catalogue, interpreter, { ...place, scripts: scripts + 1 });
   if (program === undefined) return undefined;
   return (sys, argv) => program(sys, [interpreter, ...(argument === undefined ? [] : [argument]), file,
     ...argv.slice(1)]);
 }
 
 /** Whether a name runs anything in that place. */
-export function canRun(name: string, place: SearchPlace,
-  programs: ReadonlyMap<string, Program> = catalogue): boolean {
-  return programAt(programs, name, place) !== undefined;
+export function canRun(name: string, place: SearchPlace, catalogue: Catalogue): boolean {
+  return programAt(catalogue, name, place) !== undefined;
 }

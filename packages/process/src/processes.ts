@@ -1,11 +1,10 @@
 // The process table of one node.
 
 import { type Handler, NEVER, RowMap, TextMap } from '@netreel/sim';
-import { catalogue, programNamed } from './catalogue.js';
 import { ControlGroup, type Limits, MachineLimits } from './control-group.js';
 import type { Credentials, Outlet, ProcessIo, ProcessRow, ProcessSpec, ProcessTable, Program, Signal,
   TextSource } from './contract.js';
-import { DEFAULT_SEARCH_PATH, programAt } from './loader.js';
+import { type Catalogue, DEFAULT_SEARCH_PATH, programAt, programNamed } from './loader.js';
 import { LogOutlet } from './log-outlet.js';
 import { PidNamespace } from './pid-namespace.js';
 import { Pipe } from './pipe.js';
@@ -72,11 +71,12 @@ export class Processes implements ProcessTable {
   private readonly alarm: Handler<Resting> = { fire: (resting) => this.wake(resting).waiting.woken() };
 
   /** `own`: what only the node itself can run, and no container. */
-  constructor(private readonly port: ProcessPort, private readonly programs: ReadonlyMap<string, Program> = catalogue,
+  constructor(private readonly port: ProcessPort, private readonly catalogue: Catalogue,
     own: ReadonlyMap<string, Program> = NO_PROGRAMS) {
+    const ownCatalogue: Catalogue = { programs: own, packages: catalogue.packages };
     this.world = { port, deviceDraws: () => port.random('devices'),
-      programOf: (name, place) => (place.files.holdsPrograms === true ? undefined : programNamed(own, name))
-        ?? programAt(this.programs, name, place) };
+      programOf: (name, place) => (place.files.holdsPrograms === true ? undefined : programNamed(ownCatalogue, name))
+        ?? programAt(catalogue, name, place) };
   }
 
   start(spec: ProcessSpec, io: ProcessIo): number | undefined {
@@ -201,7 +201,7 @@ export class Processes implements ProcessTable {
   }
 
   has(name: string, packages: readonly string[] = []): boolean {
-    return programNamed(this.programs, name, packages) !== undefined;
+    return programNamed(this.catalogue, name, packages) !== undefined;
   }
 
   private namespaceOf(pidns: string | undefined): PidNamespace {

@@ -3,7 +3,7 @@
 import type { SimTime } from '@netreel/sim';
 import type { FileStat, FileTree } from './contract.js';
 import { absolutePath } from './files.js';
-import { bytesOf, textOf } from './program/stream/text-bytes.js';
+import { bytesOf, textOf } from './text-bytes.js';
 
 interface FileNode { readonly kind: 'file'; text: string; mode: number; modifiedAt: SimTime }
 interface LinkNode { readonly kind: 'link'; readonly target: string }

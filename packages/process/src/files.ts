@@ -11,7 +11,7 @@ import { listSysctl, readSysctl } from './interface/sysctl.js';
 import { controlFile, listControls, systemFile } from './control-files.js';
 import { type Moment, PROC_MACHINE_NAMES, procMachineFile } from './proc-machine.js';
 import { PROC_NET_NAMES, linkFlagBits, procNetFile } from './proc-net.js';
-import { bytesOf, textOf } from './program/stream/text-bytes.js';
+import { bytesOf, textOf } from './text-bytes.js';
 import { type ProcessRows, type SeenProcess, listProcPid, ownPath, procPidFile, procPidLink } from './proc-pid.js';
 import { listSettings, readSetting, settingKey } from './proc-settings.js';
 

@@ -1,0 +1,32 @@
+export type { Calendar } from './calendar.js';
+export { DAYS, MONTHS, calendarAt, calendarOf, clockText, httpDate, midnightOf, twoDigits } from './calendar.js';
+export type { Confines, StandInContext } from './confines.js';
+export { processorsIn } from './confines.js';
+export type { Child, Credentials, FileStat, FileTree, LinkRow, Memory, MemoryGroup, NetControl, NetView, ProcessIo,
+  ProcessOrigin, ProcessRow, ProcessSpec, ProcessTable, Program, ProgramMark, RunOptions, ServiceControl, Signal, Sys,
+  TerminalView, TextSource } from './contract.js';
+export { ProgramFailure } from './failure.js';
+export { hasScriptForBash } from './file-tree.js';
+export { absolutePath, followedPath } from './files.js';
+export { addresses6Of, ipInet6, scopeOf } from './interface/addresses6.js';
+export { linkMtuTowards, listedRoutes, routeTowards } from './interface/routes.js';
+export type { ListedRoute6 } from './interface/routes6.js';
+export { leadsTo6, listedRoutes6, routeTowards6 } from './interface/routes6.js';
+export { isRunning, linkFlags, linkNumber, lowerLink, operState, queueLength } from './interface/state.js';
+export type { Catalogue } from './loader.js';
+export { DEFAULT_SEARCH_PATH, canRun, executableText, locate, programAt } from './loader.js';
+export { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS } from './machine.js';
+export { MemoryTree } from './memory-tree.js';
+export { CONTAINER_MEMORY_BYTES } from './memory.js';
+export type { NodejsRuntime } from './nodejs-runtime.js';
+export { Pipe } from './pipe.js';
+export type { ProcessPort } from './process-port.js';
+export { Processes } from './processes.js';
+export type { RealNews, RealProgram, WantedProgram } from './real-programs.js';
+export type { Resource, ResourceLimit } from './resource-limits.js';
+export { RESOURCES, limitOf } from './resource-limits.js';
+export { SIGNAL_NAMES, parseSignal, signalNumber, signalText } from './signals.js';
+export { Terminal } from './terminal.js';
+export { TextReader, bytesOf, textOf } from './text-bytes.js';
+export { UnixListener } from './unix.js';
+export { mayWriteAnywhere } from './unprivileged-files.js';
