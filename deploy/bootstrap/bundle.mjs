@@ -10,7 +10,7 @@ import { withoutIndexes } from './origins.mjs';
 import { root } from './places.mjs';
 import { bundlePage } from './page.mjs';
 import { bundlePostgres } from './postgres.mjs';
-import { hashSources, listSources } from './sources.mjs';
+import { listSources } from './sources.mjs';
 
 const outdir = join(root, 'dist');
 
@@ -87,10 +87,10 @@ const asCommonJs = {
   },
 };
 
-/** Writes `dist` anew. To be called once all packages are compiled: the build's name is a hash over that. */
+/** Writes `dist` anew. To be called once all packages are compiled. */
 export async function bundle() {
   const load = createRequire(join(root, 'packages', 'lab', 'dist', 'index.js'));
-  const { buildHash } = load('@netreel/runtime');
+  const { buildHash, buildSources } = load('@netreel/runtime');
   const { checkedOut } = load('./commit.js');
   const { layerDigests } = createRequire(join(root, 'packages', 'engine', 'dist', 'index.js'))('./image/layers.js');
   const { build, transform } = createRequire(join(root, 'package.json'))('esbuild');
@@ -105,7 +105,6 @@ export async function bundle() {
     tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false, esModuleInterop: true } },
     // Strings only: an object becomes a variable that is set late, and chunks would take it by value before that.
     define: { NETREEL_BUNDLE: JSON.stringify(buildHash()), NETREEL_COMMIT: JSON.stringify(checkedOut(root) ?? ''),
-      NETREEL_SOURCES: JSON.stringify(hashSources(root)),
       NETREEL_LAYERS: JSON.stringify(JSON.stringify(layerDigests())) } });
   removeAbandonedDrafts();
   const made = `${outdir}.${process.pid}`;
@@ -121,7 +120,7 @@ export async function bundle() {
   await bundlePostgres(build, join(made, 'postgres'));
   await bundlePage(build, join(made, 'console'));
   writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));
-  listSources(metafile, join(made, 'sources'));
+  listSources(metafile, buildSources(root), join(made, 'sources'));
   replaceWith(made);
 }
 

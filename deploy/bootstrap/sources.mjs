@@ -1,7 +1,6 @@
 // Which sources a command is made of: the launcher asks whether one of them is newer than what was compiled.
 
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const COMMAND = /^packages\/cli\/src\/command\/([a-z-]+)\.ts$/;
@@ -10,19 +9,11 @@ const FIRST = ['packages/cli/src/main.ts', 'packages/cli/src/program/program.ts'
 /** Not bundled, and yet part of every command. */
 const OTHERS = ['pnpm-lock.yaml', 'deploy/bootstrap/load.cjs'];
 
-/** Twelve digits that depend on the packages' sources and the locked libraries, not on where they are built. */
-export function hashSources(root) {
-  const files = readdirSync(join(root, 'packages')).map((name) => `packages/${name}/src`)
-    .filter((folder) => existsSync(join(root, folder)))
-    .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
-    .filter((file) => /(?<!\.test)\.ts$/.test(file)).sort();
-  const hash = createHash('sha256');
-  for (const file of [...files, 'pnpm-lock.yaml']) hash.update(`${file}\n`).update(readFileSync(join(root, file)));
-  return hash.digest('hex').slice(0, 12);
-}
+/** Its programs are bundled apart, and are part of every command that can start them. */
+const isOfPostgres = (file) => file.startsWith('packages/postgres/');
 
-/** Writes a list for each command that has a file of its own, one for `--help`, and one with all sources. */
-export function listSources({ outputs }, folder) {
+/** Writes a list for each command that has a file of its own, one for `--help`, and one with `all` sources. */
+export function listSources({ outputs }, all, folder) {
   const fileOf = new Map(Object.entries(outputs).map(([path, { entryPoint }]) => [entryPoint, path]));
   /** `late`: also what is loaded while the command runs. */
   const behind = (entries, late) => {
@@ -33,12 +24,13 @@ export function listSources({ outputs }, folder) {
       for (const each of outputs[path].imports) if (late || each.kind === 'import-statement') walk(each.path);
     };
     for (const entry of entries) walk(fileOf.get(entry));
-    return [...files].flatMap((path) => Object.keys(outputs[path].inputs))
+    const bundled = [...files].flatMap((path) => Object.keys(outputs[path].inputs))
       .filter((file) => /^(packages|services)\//.test(file));
+    return bundled.some(isOfPostgres) ? [...bundled, ...all.filter(isOfPostgres)] : bundled;
   };
   const first = behind(FIRST, false);
   const entries = [...fileOf.keys()].filter((entry) => entry !== undefined);
-  const lists = new Map([['--help', first], ['all', behind(entries, true)]]);
+  const lists = new Map([['--help', first], ['all', all]]);
   for (const entry of entries) {
     const name = COMMAND.exec(entry)?.[1];
     if (name !== undefined) lists.set(name, [...first, ...behind([entry], true)]);

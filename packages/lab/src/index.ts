@@ -84,5 +84,5 @@ export { missedFolders } from './share/missed.js';
 export { type Sharer, presentFolders, shareElsewhere, liveSharing, shareNamed, sharing } from './share/share.js';
 export { mustBeHome, mustBeOwn, mustBeReadable, mustBeWritable, mustTakeRuns, pathError,
   writeUserFile } from './user-file.js';
-export { CODE_VERSION } from './version.js';
+export { CODE_VERSION, versionText } from './version.js';
 export { withPayloads } from './reexecute/restore-payloads.js';

@@ -3,9 +3,4 @@
 import { CODE_VERSION } from '@netreel/lab';
 import { buildHash } from '@netreel/runtime';
 
-/** Set by the bundler: a hash of all sources. `buildHash` leaves out checks and searches, which decide results too. */
-declare const NETREEL_SOURCES: string | undefined;
-
-export function buildName(): string {
-  return `${CODE_VERSION}-${typeof NETREEL_SOURCES === 'undefined' ? `${buildHash()}-unbundled` : NETREEL_SOURCES}`;
-}
+export const buildName = (): string => `${CODE_VERSION}-${buildHash()}`;

@@ -1,46 +1,41 @@
-// Which build of the code lives runs here: a run that another one recorded may come out differently.
+// The name of this build. Only the build that recorded a run is sure to re-execute it equally.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { bundle } from './bundle.js';
 
-/** The rooms whose code decides what is recorded: those of a host, and the codec. */
-const ROOMS = ['wire', 'sim', 'kernel', 'process', 'programs', 'engine', 'docker-api', 'raft',
-  'networkdb', 'network-plugins', 'swarm'];
+const TEST_CODE = /^packages\/testkit\/|\.test\.tsx?$|\/testing\.ts$/;
+/** Editors and file managers leave these beside the sources. */
+const STRAY_FILE = /^[.#]|~$|\.(orig|rej)$/;
 
 let known: string | undefined;
 
-/** Twelve digits that follow from what those files hold, wherever and whenever they were compiled. */
+/** Twelve hexadecimal digits, equal wherever and whenever the same sources are built. */
 export function buildHash(): string {
-  known ??= bundle?.build ?? hashNow();
-  return known;
+  return known ??= bundle?.build ?? hashSources(join(__dirname, '..', '..', '..'));
 }
 
-function hashNow(): string {
+/** The name of the build that the checkout in `root` makes. */
+export function hashSources(root: string): string {
   const hash = createHash('sha256');
-  const protocol = createRequire(__filename).resolve('@netreel/protocol');
-  const host = createRequire(protocol).resolve('@netreel/host');
-  const roomOf = createRequire(host);
-  // A runner of tests resolves to sources; what counts is compiled.
-  const folders = [protocol, host, ...ROOMS.map((room) => roomOf.resolve(`@netreel/${room}`))]
-    .map((file) => dirname(file).replace(/src$/, 'dist'));
-  for (const folder of folders) {
-    for (const file of filesIn(folder)) hash.update(`${file.slice(folder.length)}\n`).update(readFileSync(file));
+  for (const file of buildSources(root)) {
+    const content = readFileSync(join(root, file));
+    hash.update(`${file} ${content.length}\n`).update(content);
   }
   return hash.digest('hex').slice(0, 12);
 }
 
-function filesIn(folder: string): string[] {
-  return readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1)).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    return entry.isDirectory() ? filesIn(path) : entry.name.endsWith('.js') && isCurrent(path) ? [path] : [];
-  });
+/** The files that a build is made of, relative to `root`: every package and service, the bundler, the lock file. */
+export function buildSources(root: string): string[] {
+  const folders = ['packages', 'services']
+    .flatMap((group) => readdirSync(join(root, group)).map((member) => `${group}/${member}/src`))
+    .filter((folder) => existsSync(join(root, folder)));
+  return [...[...folders, 'deploy/bootstrap'].flatMap((folder) => filesIn(root, folder)), 'pnpm-lock.yaml']
+    .filter((file) => !TEST_CODE.test(file)).sort();
 }
 
-/** The compiler leaves what it made of a source that is gone since: no part of the build. */
-function isCurrent(path: string): boolean {
-  const [room, file] = path.split(/\/dist\/(?!.*\/dist\/)/);
-  return !existsSync(`${room}/src`) || existsSync(`${room}/src/${file!.replace(/js$/, 'ts')}`);
+function filesIn(root: string, folder: string): string[] {
+  return readdirSync(join(root, folder), { withFileTypes: true }).filter(({ name }) => !STRAY_FILE.test(name))
+    .flatMap((entry) => (entry.isDirectory() ? filesIn(root, `${folder}/${entry.name}`) : [`${folder}/${entry.name}`]));
 }

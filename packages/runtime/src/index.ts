@@ -10,7 +10,7 @@ export { memoryJournal } from './journal/memory.js';
 export { wallClock, within, TimedOut } from './clock.js';
 export type { WallClock } from './clock.js';
 export { bundle } from './bundle.js';
-export { buildHash } from './build.js';
+export { buildHash, buildSources } from './build.js';
 export { FAILURE_MARK, failureLog } from './failure-log.js';
 export { sourceTrace } from './source-trace.js';
 export { createLog } from './log.js';

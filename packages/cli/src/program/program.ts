@@ -2,7 +2,7 @@
 
 import { Command } from 'commander';
 import type { CommandContext } from '../command/context.js';
-import { netreelLine, CODE_VERSION } from '@netreel/lab';
+import { netreelLine, versionText } from '@netreel/lab';
 import { addCluster } from './cluster.js';
 import { addRealEngines } from './real-engines.js';
 import { addLive } from './live.js';
@@ -15,7 +15,7 @@ import { addWorkers } from './workers.js';
 export function programOf(context: CommandContext, behind: readonly string[] = []): Command {
   const program = new Command('netreel')
     .description('A Docker network that you can break, rewind and replay.')
-    .version(CODE_VERSION)
+    .version(versionText(), '-V, --version', 'print the version, the commit and the name of the build')
     .exitOverride()
     .enablePositionalOptions()
     .configureOutput({
