@@ -13,6 +13,7 @@ import type { NodejsRuntime } from './nodejs-runtime.js';
 import type { SeenProcess } from './proc-pid.js';
 import type { RealProgram, WantedProgram } from './real-programs.js';
 import type { ResourceLimits } from './resource-limits.js';
+import type { Outlet, TextSink, TextSource } from './text-stream.js';
 import type { UnixListener } from './unix.js';
 
 /** `argv[0]` is the name it was called by. Ends with the exit status. */
@@ -58,6 +59,8 @@ export interface Sys {
   readonly stdin: TextSource;
   stdout(text: string): void;
   stderr(text: string): void;
+  /** Where both go, for a shell to hand on. A write to these raises no SIGPIPE. */
+  readonly sinks: { readonly stdout: TextSink; readonly stderr: TextSink };
   /** The next line of standard input without its newline; undefined at its end. Waits while a terminal is open and
    * silent. */
   readLine(from?: TextSource): Operation<string | undefined>;
@@ -111,9 +114,9 @@ export interface Sys {
   seen(): SeenProcess;
 
   /** Signals that arrived and that this process catches. Without a catch SIGKILL, SIGTERM, SIGINT … end it with 128 +
-    number
-   * (pid 1 of a container, like Linux's, only heeds those it catches, and SIGKILL). No handler restores that. */
-  catchSignal(signal: Signal, handler: (() => void) | undefined): void;
+   * number (pid 1 of a container, like Linux's, only heeds those it catches, and SIGKILL). No handler restores that.
+   * An ignored signal stays ignored in children and after `exec`. */
+  catchSignal(signal: Signal, handler: (() => void) | 'ignore' | undefined): void;
 
   /** Tells the history what the program did since it told last. */
   mark(done: ProgramMark): void;
@@ -134,7 +137,8 @@ export interface Sys {
   /** Starts `program` as a daemon: without input and output, and it goes on when this process ends. Its pid. */
   detach(program: Program, argv: readonly string[]): number;
   /** Becomes another program: same pid, same files, no signal caught any more. 127 when there is none of that name. */
-  exec(argv: readonly string[]): Operation<number>;
+  exec(argv: readonly string[], streams?: Pick<RunOptions, 'stdin' | 'stdout' | 'stderr' | 'outlet'>):
+    Operation<number>;
   /** Sends a signal to a process of the same namespace; false when there is no such process. */
   kill(pid: number, signal: Signal): boolean;
   /** All that run in its namespace, as `ps` shows them. */
@@ -241,29 +245,6 @@ export interface Child {
   waitOrSignal(): Operation<number | undefined>;
 }
 
-/** The other end of a pipe, as its writer sees it. */
-export interface Outlet {
-  readonly full: boolean;
-  /** Called once when it is full no more. */
-  onRoom: (() => void) | undefined;
-}
-
-/** Text that arrives piece by piece. */
-export interface TextSource {
-  /** Of a source without end: how long reading a piece of it takes, or no time would ever pass. */
-  readonly paceNs?: number;
-  /** Of one that grows: how much is there now. */
-  readonly heldBytes?: number;
-  /** What is there: a whole line (without its newline), 'wait' while there may come more, undefined at the end. */
-  takeLine(): { readonly line: string } | 'wait' | undefined;
-  /** All that is there, once the other side has ended; 'wait' before. */
-  takeAll(): string | 'wait';
-  takeSome(): string | 'wait' | undefined;
-  onReadable: (() => void) | undefined;
-  /** Nobody will read here any more. */
-  abandon(): void;
-}
-
 /** The services of a machine. Starting and stopping ends when it is done; only what has a state can be. */
 export interface ServiceControl {
   state(name: string): 'active' | 'inactive' | undefined;
@@ -274,6 +255,7 @@ export interface ServiceControl {
 }
 
 export type { FileStat, FileTree } from './file-tree.js';
+export type { Outlet, TextSink, TextSource } from './text-stream.js';
 export type { LinkRow } from '@netreel/kernel';
 
 /**

@@ -56,10 +56,10 @@ export function endlessSource(kind: 'zero' | 'random', random: () => RandomStrea
   return {
     get paceNs() { return PIECE_NS * GROWTHS[size]!; },
     onReadable: undefined,
-    takeSome: () => {
-      if (kind === 'random') return draw();
-      size = Math.min(Math.floor(taken++ / PIECES_OF_A_SIZE), GROWTHS.length - 1);
-      return zerosOf(size);
+    takeSome: (length) => {
+      if (kind === 'zero') size = Math.min(Math.floor(taken++ / PIECES_OF_A_SIZE), GROWTHS.length - 1);
+      const text = kind === 'zero' ? zerosOf(size) : draw();
+      return text.slice(0, length?.(text));
     },
     // Of zeros there is no line, and there is never all of it.
     takeLine: () => (kind === 'zero' ? 'wait' : { line: draw().split('\n')[0]! }),

@@ -4,7 +4,7 @@ export type { Confines, StandInContext } from './confines.js';
 export { processorsIn } from './confines.js';
 export type { Child, Credentials, FileStat, FileTree, LinkRow, Memory, MemoryGroup, NetControl, NetView, ProcessIo,
   ProcessOrigin, ProcessRow, ProcessSpec, ProcessTable, Program, ProgramMark, RunOptions, ServiceControl, Signal, Sys,
-  TerminalView, TextSource } from './contract.js';
+  TerminalView, TextSink, TextSource } from './contract.js';
 export { ProgramFailure } from './failure.js';
 export { hasScriptForBash } from './file-tree.js';
 export { absolutePath, followedPath } from './files.js';

@@ -82,9 +82,11 @@ export class Pipe implements TextSource, Outlet {
     return line === '' ? undefined : { line };
   }
 
-  takeSome(): string | 'wait' | undefined {
-    const text = this.whole();
-    if (text === '') return this.ended ? undefined : 'wait';
+  takeSome(length?: (text: string) => number): string | 'wait' | undefined {
+    const all = this.whole();
+    if (all === '') return this.ended ? undefined : 'wait';
+    const text = all.slice(0, length?.(all));
+    this.text = all.slice(text.length);
     this.capacity = CAPACITY;
     this.taken();
     return text;

@@ -2,7 +2,7 @@
 
 import type { RandomStream } from '@netreel/sim';
 import type { Confines } from './confines.js';
-import type { Credentials, FileTree, Outlet, Program, RunOptions, TerminalView, TextSource,
+import type { Credentials, FileTree, Outlet, Program, RunOptions, Sys, TerminalView, TextSource,
   Variables } from './contract.js';
 import type { SearchPlace } from './loader.js';
 import type { PidNamespace } from './pid-namespace.js';
@@ -71,6 +71,15 @@ export interface ProcessWorld {
   /** What their random devices draw from. */
   readonly deviceDraws: () => RandomStream;
   programOf(name: string, place: SearchPlace): Program | undefined;
+}
+
+/** What a child takes over from its parent, which began with `start`. */
+export function childStart(start: ProcessStart, parent: Sys, options: RunOptions): ProcessStart {
+  return {
+    ...start, env: options.env ?? parent.env, cwd: parent.cwd, files: parent.files, limits: parent.limits,
+    background: start.background || options.background === true, lasting: options.lasting === true,
+    ...streamsOf(start, options), ended: options.ended, init: false, rests: undefined,
+  };
 }
 
 type Streams = Pick<ProcessStart, 'stdin' | 'stdout' | 'stderr' | 'outlet' | 'onTerminal' | 'direct'>;

@@ -17,9 +17,9 @@ import { DEFAULT_SEARCH_PATH, locate, type SearchPlace } from './loader.js';
 import type { NodejsRuntime } from './nodejs-runtime.js';
 import type { Numbered } from './pid-namespace.js';
 import { PresentMoment } from './present-moment.js';
-import { streamsOf, variablesOf, type ProcessStart, type ProcessWorld } from './process-start.js';
+import { childStart, streamsOf, variablesOf, type ProcessStart, type ProcessWorld } from './process-start.js';
 import { seenProcess, type SeenProcess } from './proc-pid.js';
-import { fromKeyboard, ignoredByDefault, signalNumber, stops } from './signals.js';
+import { type SignalActions, fromKeyboard, ignoredByDefault, inheritedActions, signalNumber, stops } from './signals.js';
 import { allFrom, lineFrom, lineOrSignal, roomIn, sleepBehind, someFrom } from './reading.js';
 import { UnixListener, connectedTo, type UnixEnd } from './unix.js';
 import { filesFor } from './unprivileged-files.js';
@@ -44,7 +44,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   /** Called once, when the process has ended. */
   onExit: ((exitCode: number) => void) | undefined = undefined;
   /** Both come with the first one: many processes only sleep. */
-  private catches: Map<Signal, () => void> | undefined = undefined;
+  private catches: SignalActions | undefined = undefined;
   private sockets: Set<Closable> | undefined = undefined;
   private children: readonly Process[] = NOBODY;
   private variables: Map<string, string> | undefined = undefined;
@@ -59,7 +59,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   /** What it goes on as. */
   private successor: Program | undefined = undefined;
 
-  constructor(private readonly world: ProcessWorld, private readonly start: ProcessStart,
+  constructor(private readonly world: ProcessWorld, private start: ProcessStart,
     private readonly group: ControlGroup) {
     this.waiting = new Waiting(world.port, group, this);
     group.processBegan();
@@ -105,6 +105,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
     if (signal === 'SIGCONT') this.waiting.go();
     if (this.waiting.frozen) return this.waiting.hold(() => this.deliver(signal));
     const handler = this.catches?.get(signal);
+    if (handler === 'ignore') return;
     if (handler !== undefined) {
       this.waiting.contained(handler);
       this.waiting.signalled = true;
@@ -152,6 +153,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
 
   get draws(): RandomStream { return this.world.port.random(`process/${this.pid}/${this.start.netns}`); }
   get stdin(): TextSource { return this.start.stdin; }
+  get sinks(): Sys['sinks'] { return this.start; }
   get nodejs(): NodejsRuntime | undefined { return this.world.port.nodejs; }
 
   get env(): Map<string, string> {
@@ -238,7 +240,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
     return this.own(this.world.port.packetSocket(this.start.netns, link));
   }
 
-  catchSignal(signal: Signal, handler: (() => void) | undefined): void {
+  catchSignal(signal: Signal, handler: (() => void) | 'ignore' | undefined): void {
     if (handler === undefined) this.catches?.delete(signal);
     else (this.catches ??= new Map()).set(signal, handler);
   }
@@ -268,14 +270,10 @@ export class Process implements Sys, Child, Numbered, Waiter {
   }
 
   private begun(program: Program, argv: readonly string[], options: RunOptions, world: ProcessWorld): Process {
-    const { start } = this;
     if (!this.group.hasRoom) throw cannotFork();
     this.usesProcessor(FORK_STEPS);
-    const child = new Process(world, {
-      ...start, program, argv, env: options.env ?? this.env, cwd: this.cwd, files: this.files, limits: this.limits,
-      background: start.background || options.background === true, lasting: options.lasting === true,
-      ...streamsOf(start, options), ended: options.ended, init: false, rests: undefined,
-    }, this.group);
+    const child = new Process(world, { ...childStart(this.start, this, options), program, argv }, this.group);
+    child.catches = inheritedActions(this.catches);
     this.adopt(child);
     child.begin();
     return child;
@@ -293,11 +291,12 @@ export class Process implements Sys, Child, Numbered, Waiter {
     child.onExit = () => this.forget(child);
   }
 
-  *exec(argv: readonly string[]): Operation<number> {
+  *exec(argv: readonly string[], streams?: RunOptions): Operation<number> {
     const program = this.programNamed(argv[0] ?? '');
     if (program === undefined) return 127;
     if (this.usesProcessor(FORK_STEPS)) yield* this.yieldProcessor();
-    this.catches = undefined;
+    this.catches = inheritedActions(this.catches);
+    if (streams !== undefined) this.start = { ...this.start, ...streamsOf(this.start, streams) };
     this.argv = argv;
     this.successor = program;
     return yield* suspended<number>(() => undefined);

@@ -7,6 +7,15 @@ export const SIGNAL_NAMES: readonly string[] = ['', 'HUP', 'INT', 'QUIT', 'ILL',
   'USR1', 'SEGV', 'USR2', 'PIPE', 'ALRM', 'TERM', 'STKFLT', 'CHLD', 'CONT', 'STOP', 'TSTP', 'TTIN', 'TTOU', 'URG',
   'XCPU', 'XFSZ', 'VTALRM', 'PROF', 'WINCH', 'POLL', 'PWR', 'SYS'];
 
+/** What a process does on the signals for which it has changed the default. */
+export type SignalActions = Map<Signal, (() => void) | 'ignore'>;
+
+/** What a child or the next program keeps of them: the ignored ones, if there are any. */
+export function inheritedActions(actions: SignalActions | undefined): SignalActions | undefined {
+  const ignored = [...actions ?? []].filter(([, action]) => action === 'ignore');
+  return ignored.length === 0 ? undefined : new Map(ignored);
+}
+
 /** Its number on Linux. */
 export function signalNumber(signal: Signal): number {
   // A name that nothing here knows ends a process like SIGTERM.

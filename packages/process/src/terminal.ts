@@ -131,9 +131,12 @@ export class Terminal implements TextSource, TerminalView {
     return 'wait';
   }
 
-  takeSome(): string | 'wait' | undefined {
+  takeSome(length?: (text: string) => number): string | 'wait' | undefined {
     const piece = this.typed.shift();
-    return piece === END ? undefined : piece ?? 'wait';
+    if (typeof piece !== 'string') return piece === END ? undefined : 'wait';
+    const text = piece.slice(0, length?.(piece));
+    if (text.length < piece.length) this.typed.unshift(piece.slice(text.length));
+    return text;
   }
 
   takeAll(): string | 'wait' {
