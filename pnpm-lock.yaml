@@ -66,6 +66,9 @@ importers:
       '@netreel/console':
         specifier: workspace:*
         version: link:../console
+      '@netreel/debug':
+        specifier: workspace:*
+        version: link:../debug
       '@netreel/docker-api':
         specifier: workspace:*
         version: link:../docker-api
@@ -75,6 +78,9 @@ importers:
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/explore':
         specifier: workspace:*
         version: link:../explore
@@ -84,6 +90,9 @@ importers:
       '@netreel/lab':
         specifier: workspace:*
         version: link:../lab
+      '@netreel/outside':
+        specifier: workspace:*
+        version: link:../outside
       '@netreel/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -96,6 +105,9 @@ importers:
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../scenario
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../share
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
@@ -129,6 +141,9 @@ importers:
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/lab':
         specifier: workspace:*
         version: link:../lab
@@ -159,6 +174,9 @@ importers:
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../docker-socket
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/explore':
         specifier: workspace:*
         version: link:../explore
@@ -189,6 +207,34 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+    devDependencies:
+      '@types/ws':
+        specifier: 8.18.2
+        version: 8.18.2
+
+  packages/debug:
+    dependencies:
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../host
+      '@netreel/nodejs':
+        specifier: workspace:*
+        version: link:../nodejs
+      '@netreel/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../scenario
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      ws:
+        specifier: 8.23.4
+        version: 8.23.4
     devDependencies:
       '@types/ws':
         specifier: 8.18.2
@@ -248,23 +294,31 @@ importers:
         specifier: 1.8.0
         version: 1.8.0
 
+  packages/errors: {}
+
   packages/explore:
     dependencies:
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
       '@netreel/lab':
         specifier: workspace:*
         version: link:../lab
+      '@netreel/native':
+        specifier: workspace:*
+        version: link:../native
       '@netreel/nodejs':
         specifier: workspace:*
         version: link:../nodejs
-      '@netreel/runtime':
-        specifier: workspace:*
-        version: link:../runtime
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../scenario
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../share
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
@@ -328,6 +382,9 @@ importers:
 
   packages/lab:
     dependencies:
+      '@netreel/debug':
+        specifier: workspace:*
+        version: link:../debug
       '@netreel/docker-api':
         specifier: workspace:*
         version: link:../docker-api
@@ -337,12 +394,21 @@ importers:
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../docker-socket
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
+      '@netreel/native':
+        specifier: workspace:*
+        version: link:../native
       '@netreel/nodejs':
         specifier: workspace:*
         version: link:../nodejs
+      '@netreel/outside':
+        specifier: workspace:*
+        version: link:../outside
       '@netreel/patterns':
         specifier: workspace:*
         version: link:../patterns
@@ -355,34 +421,33 @@ importers:
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../scenario
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../share
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
-      '@netreel/wire':
-        specifier: workspace:*
-        version: link:../wire
       '@netreel/world':
         specifier: workspace:*
         version: link:../world
-      ws:
-        specifier: 8.23.4
-        version: 8.23.4
-    devDependencies:
-      '@types/ws':
-        specifier: 8.18.2
-        version: 8.18.2
 
   packages/library:
     dependencies:
+      '@netreel/debug':
+        specifier: workspace:*
+        version: link:../debug
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../docker-socket
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
@@ -392,6 +457,9 @@ importers:
       '@netreel/nodejs':
         specifier: workspace:*
         version: link:../nodejs
+      '@netreel/outside':
+        specifier: workspace:*
+        version: link:../outside
       '@netreel/process':
         specifier: workspace:*
         version: link:../process
@@ -404,6 +472,9 @@ importers:
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../scenario
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../share
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
@@ -413,6 +484,12 @@ importers:
       '@netreel/world':
         specifier: workspace:*
         version: link:../world
+
+  packages/native:
+    optionalDependencies:
+      koffi:
+        specifier: 3.3.4
+        version: 3.3.4
 
   packages/network-plugins:
     dependencies:
@@ -440,6 +517,9 @@ importers:
       '@netreel/kernel':
         specifier: workspace:*
         version: link:../kernel
+      '@netreel/native':
+        specifier: workspace:*
+        version: link:../native
       '@netreel/postgres':
         specifier: workspace:*
         version: link:../postgres
@@ -458,10 +538,30 @@ importers:
       '@netreel/wire':
         specifier: workspace:*
         version: link:../wire
-    optionalDependencies:
-      koffi:
-        specifier: 3.3.4
-        version: 3.3.4
+
+  packages/outside:
+    dependencies:
+      '@netreel/docker-socket':
+        specifier: workspace:*
+        version: link:../docker-socket
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../host
+      '@netreel/native':
+        specifier: workspace:*
+        version: link:../native
+      '@netreel/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../wire
 
   packages/page:
     devDependencies:
@@ -585,6 +685,9 @@ importers:
 
   packages/queue:
     dependencies:
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/explore':
         specifier: workspace:*
         version: link:../explore
@@ -624,6 +727,9 @@ importers:
 
   packages/runtime:
     dependencies:
+      '@netreel/native':
+        specifier: workspace:*
+        version: link:../native
       '@netreel/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -645,10 +751,6 @@ importers:
       prom-client:
         specifier: 15.1.3
         version: 15.1.3
-    optionalDependencies:
-      koffi:
-        specifier: 3.3.4
-        version: 3.3.4
 
   packages/scenario:
     dependencies:
@@ -658,6 +760,9 @@ importers:
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
@@ -689,6 +794,33 @@ importers:
         specifier: 4.6.7
         version: 4.6.7
 
+  packages/share:
+    dependencies:
+      '@netreel/docker-api':
+        specifier: workspace:*
+        version: link:../docker-api
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
+      '@netreel/patterns':
+        specifier: workspace:*
+        version: link:../patterns
+      '@netreel/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@netreel/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../scenario
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../world
+
   packages/sim: {}
 
   packages/store:
@@ -699,12 +831,12 @@ importers:
       '@aws-sdk/lib-storage':
         specifier: 3.1193.0
         version: 3.1193.0
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
       '@netreel/runtime':
         specifier: workspace:*
         version: link:../runtime
-      '@netreel/scenario':
-        specifier: workspace:*
-        version: link:../scenario
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -810,6 +942,9 @@ importers:
 
   services/conductor:
     dependencies:
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../../packages/errors
       '@netreel/lab':
         specifier: workspace:*
         version: link:../../packages/lab

@@ -18,9 +18,9 @@ const outdir = join(root, 'dist');
 const STARTED = {
   main: 'packages/cli/src/main.ts',
   thread: 'packages/runtime/src/journal/thread/thread.ts',
-  'inspector-thread': 'packages/lab/src/debug/inspector-thread.ts',
+  'inspector-thread': 'packages/debug/src/inspector-thread.ts',
   'index-thread': 'packages/lab/src/past/index/index-thread.ts',
-  keeper: 'packages/lab/src/live/outside/keeper.ts',
+  keeper: 'packages/outside/src/keeper.ts',
   'search-thread': 'packages/explore/src/pool/search-thread.ts',
   'search-process': 'packages/explore/src/pool/search-process.ts',
   'packet-thread': 'packages/console/src/packet-thread.ts',

@@ -3,7 +3,8 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Docker from 'dockerode';
-import { freePort, verifyRun } from '@netreel/lab';
+import { verifyRun } from '@netreel/lab';
+import { freePort } from '@netreel/outside';
 import { fileJournal } from '@netreel/runtime';
 import { startLab } from '@netreel/library';
 

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { freePort } from '@netreel/lab';
+import { freePort } from '@netreel/outside';
 import { blocksOf } from '../docs/markdown.js';
 import { isInstalled, terminal } from '../docs/terminal.js';
 import { lastObject, netreel } from '../e2e/command.js';

@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { systemCalls } from '@netreel/runtime';
+import { systemCalls } from '@netreel/native';
 import { Cluster, describeWithServers, golden, runProcesses, until } from './cluster.js';
 import { temporaryFolder } from './command.js';
 

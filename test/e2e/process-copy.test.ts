@@ -3,11 +3,11 @@
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { systemCalls } from '@netreel/runtime';
+import { systemCalls } from '@netreel/native';
 import { ROOT } from './command.js';
 
 const SCRIPT = `
-const { systemCalls } = require(${JSON.stringify(join(ROOT, 'packages/runtime/dist/sleeper/system-calls.js'))});
+const { systemCalls } = require(${JSON.stringify(join(ROOT, 'packages/native/dist/fork/system-calls.js'))});
 const { ProcessCopy } = require(${JSON.stringify(join(ROOT, 'packages/explore/dist/pool/process-copy.js'))});
 // Exports f(n), which counts n down. The name of the custom section at its end makes each module a new one.
 const MODULE = '0061736d0100000001050160017f0003020100070501016600000a10010e000340200041016b22000d000b0b000201';

@@ -1,6 +1,6 @@
 // Thousands of scenario texts with mistakes in them: each is read, or refused with the place and the cause.
 
-import { UserError } from '../../packages/scenario/src/user-error.js';
+import { UserError } from '../../packages/errors/src/user-error.js';
 import { readScenario } from '../../packages/scenario/src/read.js';
 import { RandomStream } from '../../packages/sim/src/index.js';
 import { Failures } from './failures.js';

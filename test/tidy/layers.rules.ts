@@ -62,6 +62,18 @@ describe('the check itself', () => {
       .toEqual([expect.stringContaining('packages/engine/package.json: nats belongs to runtime')]);
   });
 
+  it.each([
+    ['live/a.ts', '../record/b.js', []],
+    ['past/index/a.ts', '../../paths.js', []],
+    ['past/a.test.ts', '../record/b.js', []],
+    ['past/index/a.ts', '../../live/b.js', [expect.stringContaining('past may not import live')]],
+    ['paths.ts', './past/b.js', [expect.stringContaining('directly in src may not import past')]],
+    ['live/a.ts', '../other/b.js', [expect.stringContaining('other is not in LAB_FOLDERS')]],
+  ])('keeps the folders of lab in one direction: %s imports %s', (file, target, complaints) => {
+    const lab: Member = { folder: 'packages/lab', name: '@netreel/lab', manifest: {} };
+    expect(checkImports(lab, sourceOf(`packages/lab/src/${file}`, `import '${target}';`))).toEqual(complaints);
+  });
+
   it('keeps dns-packet in one file', () => {
     const wire: Member =
       { folder: 'packages/wire', name: '@netreel/wire', manifest: { dependencies: { 'dns-packet': '1.0.0' } } };

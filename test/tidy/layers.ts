@@ -26,32 +26,41 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'world': [...PURE_BASE, 'host', 'docker-api', 'docker-cli'],
   'views': [...PURE_BASE, 'kernel', 'process', 'programs', 'engine', ...OVERLAY, 'docker-api', 'docker-cli', 'host'],
   // The line: above it no I/O, no async, no clock.
+  'errors': [],
+  'native': [],
   'protocol': [...PURE_BASE, 'kernel', 'engine', ...OVERLAY, 'host', 'world'],
   // PostgreSQL as a program that containers run: it knows nothing of the simulation.
   'postgres': [],
   'python': [...PURE_BASE, 'kernel', 'process', 'programs'],
-  'nodejs': [...PURE_BASE, 'kernel', 'process', 'programs', 'postgres', 'python'],
+  'nodejs': [...PURE_BASE, 'kernel', 'process', 'programs', 'postgres', 'python', 'native'],
   'docker-socket': ['sim', 'docker-api'],
-  'runtime': ['sim', 'world', 'protocol'],
-  'scenario': [...PURE_BASE, 'patterns', 'engine', 'docker-cli', 'host', 'world', 'views', 'protocol'],
+  'runtime': ['sim', 'world', 'protocol', 'native'],
+  'scenario': [...PURE_BASE, 'patterns', 'engine', 'docker-cli', 'host', 'world', 'views', 'protocol', 'errors'],
+  'share': ['docker-api', 'errors', 'patterns', 'protocol', 'runtime', 'scenario', 'sim', 'world'],
+  'outside': ['docker-socket', 'errors', 'host', 'native', 'runtime', 'sim', 'wire'],
+  'debug': ['errors', 'host', 'nodejs', 'protocol', 'scenario', 'sim'],
   'lab': [...PURE_BASE, 'patterns', 'docker-api', 'docker-cli', 'host', 'world', 'views', 'protocol', 'docker-socket',
-    'runtime', 'scenario', 'nodejs'],
-  'library': ['sim', 'process', 'programs', 'engine', 'docker-socket', 'host', 'nodejs', 'world', 'views', 'runtime',
-    'scenario', 'lab'],
-  'explore': ['sim', 'host', 'nodejs', 'world', 'views', 'scenario', 'lab', 'runtime'],
-  'console': [...PURE_BASE, 'docker-api', 'host', 'views', 'docker-socket', 'runtime', 'scenario', 'lab', 'explore'],
-  'clone': [...PURE_BASE, 'engine', 'docker-socket', 'world', 'views', 'scenario', 'lab'],
+    'runtime', 'scenario', 'nodejs', 'debug', 'errors', 'native', 'outside', 'share'],
+  'library': ['sim', 'programs', 'engine', 'docker-socket', 'host', 'nodejs', 'world', 'views', 'runtime', 'scenario',
+    'lab', 'debug', 'errors', 'outside', 'share', 'process'],
+  'explore': ['sim', 'host', 'nodejs', 'world', 'views', 'scenario', 'lab', 'errors', 'native', 'share'],
+  'console': [...PURE_BASE, 'docker-api', 'host', 'views', 'docker-socket', 'runtime', 'scenario', 'lab', 'explore',
+    'errors'],
+  'clone': [...PURE_BASE, 'engine', 'docker-socket', 'world', 'views', 'scenario', 'lab', 'errors'],
   // Runs in browsers, and knows the answers of the console by their types alone.
   'page': ['console', 'views'],
-  'store': ['runtime', 'scenario'],
-  'queue': ['world', 'protocol', 'runtime', 'scenario', 'store', 'lab', 'explore'],
+  'store': ['runtime', 'errors'],
+  'queue': ['world', 'protocol', 'runtime', 'scenario', 'store', 'lab', 'explore', 'errors'],
   'cli': [...PURE_BASE, 'engine', 'docker-api', 'docker-socket', 'host', 'world', 'views', 'protocol', 'runtime',
-    'scenario', 'lab', 'explore', 'clone', 'console', 'store', 'queue'],
+    'scenario', 'lab', 'explore', 'clone', 'console', 'store', 'queue', 'debug', 'errors', 'outside', 'share'],
   'testkit': [...PURE_BASE, 'kernel', 'programs', 'engine', 'docker-api', 'host', 'nodejs', 'world', 'views'],
-  'conductor': ['sim', 'world', 'protocol', 'runtime', 'scenario', 'lab'],
+  'conductor': ['sim', 'world', 'protocol', 'runtime', 'scenario', 'lab', 'errors'],
   'host-agent': ['sim', 'host', 'nodejs', 'world', 'protocol', 'docker-socket', 'runtime'],
   'overlay-service': ['sim', 'host', 'world', 'protocol', 'runtime'],
 };
+
+/** The folders of `lab`. Each imports only earlier ones, and the files directly in `src`, which import none of them. */
+const LAB_FOLDERS = ['past', 'reexecute', 'fork', 'record', 'live'];
 
 interface Door {
   /** The package that may name it; or several. */
@@ -72,9 +81,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   'nats': { room: 'runtime' },
   'pino': { room: 'runtime' },
   'prom-client': { room: 'runtime' },
-  // Below Node.js, and each time in one file: copies of processes, network interfaces, and OpenSSL.
-  'koffi': { rooms: ['runtime', 'nodejs'], files: ['packages/runtime/src/sleeper/system-calls.ts',
-    'packages/runtime/src/tap/system-calls.ts', 'packages/nodejs/src/secure/openssl.ts'] },
+  'koffi': { room: 'native', file: 'packages/native/src/koffi.ts' },
   '@electric-sql/pglite': { room: 'postgres' },
   'pyodide': { room: 'python' },
   'protobufjs': { room: 'protocol' },
@@ -86,8 +93,8 @@ export const DOORS: Readonly<Record<string, Door>> = {
   '@preact/signals': { room: 'page' },
   '@xterm/xterm': { room: 'page' },
   '@xterm/addon-fit': { room: 'page' },
-  'ws': { rooms: ['console', 'lab'] },
-  '@types/ws': { rooms: ['console', 'lab'] },
+  'ws': { rooms: ['console', 'debug'] },
+  '@types/ws': { rooms: ['console', 'debug'] },
   'sucrase': { room: 'scenario' },
   // Scenarios are read there, compose files by docker's own command line, Traefik's files by that program.
   'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'docker-cli', 'programs'] },
@@ -149,7 +156,17 @@ function refusalOfPath(folder: string, file: string, text: string): string | und
   }
   const target = parts.join('/');
   if (!target.startsWith(`${folder}/`)) return `${text} leaves ${folder}; import the other package by its name`;
-  return /\.(js(on)?|css)$/.test(text) ? undefined : `${text} has no ending; write ${text}.js`;
+  if (!/\.(js(on)?|css)$/.test(text)) return `${text} has no ending; write ${text}.js`;
+  return folder === 'packages/lab' ? refusalInLab(file, target) : undefined;
+}
+
+function refusalInLab(file: string, target: string): string | undefined {
+  if (file.endsWith('.test.ts') || file === 'packages/lab/src/index.ts') return undefined;
+  const [from, to] = [file, target].map((path) => path.split('/').slice(3, -1)[0]);
+  if (to === undefined) return undefined;
+  if (!LAB_FOLDERS.includes(to)) return `${to} is not in LAB_FOLDERS of test/tidy/layers.ts; give it a place`;
+  if (from !== undefined && LAB_FOLDERS.indexOf(to) <= LAB_FOLDERS.indexOf(from)) return undefined;
+  return `${from ?? 'a file directly in src'} may not import ${to}; the order is ${LAB_FOLDERS.join(', ')}`;
 }
 
 function refusalOfName(member: Member, room: string, source: ts.SourceFile, text: string): string | undefined {

@@ -2,7 +2,7 @@
 
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort } from '@netreel/lab';
+import { freePort } from '@netreel/outside';
 import { connectRedis } from '@netreel/runtime';
 import { type TestServer, describeWith, testServer } from '../../packages/runtime/test/servers-here.js';
 import { lastObject, temporaryFolder } from '../e2e/command.js';

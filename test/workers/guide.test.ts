@@ -2,7 +2,7 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePort } from '@netreel/lab';
+import { freePort } from '@netreel/outside';
 import { connectRedis, findServer } from '@netreel/runtime';
 import { describeWith } from '../../packages/runtime/test/servers-here.js';
 import { blocksOf, pageText } from '../docs/markdown.js';

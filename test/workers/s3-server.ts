@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { freePort } from '@netreel/lab';
+import { freePort } from '@netreel/outside';
 import { ROOT } from '../e2e/command.js';
 import { until } from './processes.js';
 

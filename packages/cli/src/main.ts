@@ -4,10 +4,9 @@ import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JournalFault } from '@netreel/runtime';
-import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab, mustBeHome, mustBeOwn, mustTakeRuns,
-  pathError } from '@netreel/lab';
+import { mustBeHome, mustBeOwn, mustTakeRuns, pathError, EXIT, UserError } from '@netreel/errors';
+import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab } from '@netreel/lab';
 import type { CommandContext } from './command/context.js';
-import { EXIT, UserError } from '@netreel/scenario';
 
 /** Runs one command line. Never throws for a user's mistake; a bug of ours says so and shows where. */
 export async function main(words: readonly string[], root: string): Promise<void> {

@@ -1,7 +1,8 @@
 // Runs a generated scenario and reads its hosts as if they were real engines.
 
 import { type OpenedRun, type Paths, openRun, pastHost, removeRun, runAndRecord, withRun } from '@netreel/lab';
-import { EXIT, UserError, readScenario } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
+import { readScenario } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
 import type { EngineApi } from './read/api.js';

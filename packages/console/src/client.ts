@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { checkedTlsFiles, isLoopback } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { type ClientOptions, WebSocket } from 'ws';
 import type { CommandResult, LabInfo } from './api.js';
 import { tunnel } from './tunnel.js';

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { type ListenAddress, checkedTlsFiles, originOf } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { Guard } from './guard.js';
 import { PageFiles } from './page-files.js';

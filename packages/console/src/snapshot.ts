@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type Paths, STORED_KINDS, readReplayPlan, withJournal } from '@netreel/lab';
-import { UserError } from '@netreel/scenario';
+import { UserError } from '@netreel/errors';
 import type { ReportData, RunSnapshot, SearchRecord } from './api.js';
 import { flowsBetween } from './flows.js';
 import { type RunSource, ServedRun } from './runs.js';

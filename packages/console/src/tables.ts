@@ -2,7 +2,7 @@
 
 import { HOST_NETNS, type HostTables, balancerSandboxOf, sandboxOf } from '@netreel/host';
 import { type OpenedRun, pastHost, shellWord } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { type LabFold, Names, askShell, balancedServices } from '@netreel/views';
 import { formatIpv4, formatMac } from '@netreel/wire';
 import type { Namespace, Printed } from './api.js';

@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { shareElsewhere } from '@netreel/lab';
+import { shareElsewhere } from '@netreel/share';
 import { quirks } from '@netreel/sim';
 import { type WrittenStep, isSeed } from '@netreel/world';
 import type { FindingRecord } from './search-record.js';

@@ -1,7 +1,8 @@
 // What a run of a search is asked for, and what it reports, as data that passes between threads.
 
 import type { CutOffRows } from '@netreel/nodejs';
-import { UserError, ScenarioData, scenarioOf } from '@netreel/scenario';
+import { UserError } from '@netreel/errors';
+import { ScenarioData, scenarioOf } from '@netreel/scenario';
 import { type Branch, runTrial } from './trial.js';
 import type { Stretch } from './stretches.js';
 import type { FailureSignature, Verdict } from './verdict.js';

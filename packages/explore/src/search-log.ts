@@ -2,7 +2,8 @@
 
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
-import { type Paths, runAndRecord, sharing } from '@netreel/lab';
+import { type Paths, runAndRecord } from '@netreel/lab';
+import { sharing } from '@netreel/share';
 import { readScenarioFile } from '@netreel/scenario';
 import { type FindingRecord, type SearchRecord, writeSearch } from './search-record.js';
 

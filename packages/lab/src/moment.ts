@@ -1,7 +1,8 @@
 // Moments of virtual time as they are typed.
 
 import { DEFAULT_EPOCH_SECONDS, type LabSpec, MILLISECOND, NEVER, type SimTime } from '@netreel/sim';
-import { EXIT, UserError, readClockTime, readDuration } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
+import { readClockTime, readDuration } from '@netreel/scenario';
 
 const HALF_DAY_MS = 43_200_000;
 

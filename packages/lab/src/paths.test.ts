@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileJournal } from '@netreel/runtime';
 import { readScenario } from '@netreel/scenario';
+import { mustBeOwn } from '@netreel/errors';
 import { pathsOf } from './paths.js';
 import { createRun } from './record/manifest.js';
 import { recordedRuns } from './record/shelves.js';
-import { mustBeOwn } from './user-file.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-paths-'));
 afterAll(() => rmSync(folder, { recursive: true }));

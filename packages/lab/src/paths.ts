@@ -2,7 +2,7 @@
 
 import { existsSync, lstatSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 
 export interface Paths {
   /** Where the code is: a checkout or an installed package. */

@@ -4,7 +4,8 @@
 import { setImmediate } from 'node:timers';
 import { type HostNode, NodeMaker } from '@netreel/host';
 import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
-import { OpenDebugging, Recorder } from '@netreel/lab';
+import { OpenDebugging } from '@netreel/debug';
+import { Recorder } from '@netreel/lab';
 import { type Journal, LiveLoop, type LiveWorld, failureLog, wallClock } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 import { type LabFold, liveLab } from '@netreel/views';

@@ -1,7 +1,7 @@
 // Faults as a test writes them: the words of scenarios, with types.
 
-import { EXIT, UserError, type WrittenFault, faultShape, faultError, knownOf, problemsOf,
-  rulesOf } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
+import { type WrittenFault, faultShape, faultError, knownOf, problemsOf, rulesOf } from '@netreel/scenario';
 import type { FaultRule } from '@netreel/host';
 import type { LabSpec } from '@netreel/sim';
 import { type Duration, nanosecondsOf } from './duration.js';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CallDesk, DockerSocket } from '@netreel/docker-socket';
-import { withFreePorts } from '@netreel/lab';
+import { withFreePorts } from '@netreel/outside';
 import type { LabSpec } from '@netreel/sim';
 import { apiVersionOf } from '@netreel/views';
 import type { LabOperator } from './lab-operator.js';

@@ -4,7 +4,7 @@
 import { base64Of, imageArchive } from '@netreel/engine';
 import type { Program } from '@netreel/process';
 import { catalogue } from '@netreel/programs';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { Images } from './image.js';
 import { readImage } from './read-image.js';
 

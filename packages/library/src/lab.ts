@@ -1,7 +1,7 @@
 // A lab for a test: hosts with Docker on one network, in this process. Its time is virtual, and a wait costs nothing.
 
 import { type AnyRecord, NEVER, type SimTime } from '@netreel/sim';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { LAB_CHECKS } from '@netreel/views';
 import { Driver } from './driver.js';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';

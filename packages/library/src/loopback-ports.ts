@@ -1,7 +1,7 @@
 // Published ports of a lab's hosts on this machine's loopback, for clients that act by the clock on the wall.
 
 import { HostNode, type NodeMaker, type OutsideNews } from '@netreel/host';
-import { Outside } from '@netreel/lab';
+import { Outside } from '@netreel/outside';
 import type { AnyRecord, LabSpec } from '@netreel/sim';
 
 export class LoopbackPorts {

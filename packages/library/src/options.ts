@@ -1,8 +1,9 @@
 // What a lab is made of: some keys of a scenario, from a program.
 
 import { resolve } from 'node:path';
-import { liveSharing } from '@netreel/lab';
-import { EXIT, ScenarioData, UserError, readShared, scenarioOf } from '@netreel/scenario';
+import { liveSharing } from '@netreel/share';
+import { EXIT, UserError } from '@netreel/errors';
+import { ScenarioData, readShared, scenarioOf } from '@netreel/scenario';
 import type { LabSpec } from '@netreel/sim';
 import { nearestPlaces } from './recording.js';
 import { type Duration, nanosecondsOf } from './duration.js';

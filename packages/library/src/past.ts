@@ -3,7 +3,7 @@
 import { dockerWords } from '@netreel/host';
 import { mustHaveReached, openRun as openRecorded, pastHost, withRun } from '@netreel/lab';
 import { NEVER } from '@netreel/sim';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { type PastHost, askDocker, askShell } from '@netreel/views';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
 import type { Result } from './failures.js';

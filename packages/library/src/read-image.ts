@@ -3,7 +3,8 @@
 import { type ArchivedImage, DEFAULT_PATH, type ImageConfig, PLAIN_CONFIG, fullReference, referenceFlaw,
   describedConfig, exposedPort, registryImage } from '@netreel/engine';
 import { type Program as RealProgram, executableText } from '@netreel/process';
-import { EXIT, UserError, didYouMean } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
+import { didYouMean } from '@netreel/scenario';
 import type { ImageDescription } from '@netreel/sim';
 import { nanosecondsOf } from './duration.js';
 import type { CommandWords, Image } from './image.js';

@@ -1,6 +1,7 @@
 // A scenario file as a test.
 
-import { fileWord, runAndRecord, sharing, shellWord } from '@netreel/lab';
+import { fileWord, runAndRecord, shellWord } from '@netreel/lab';
+import { sharing } from '@netreel/share';
 import { readScenarioFile } from '@netreel/scenario';
 import { failedChecks } from './failures.js';
 import { keepNewest, nearestPlaces } from './recording.js';

@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Paths } from '@netreel/lab';
 import { bundlesOf } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { RunStore } from '@netreel/store';
 import { ProcessPool } from './process/process-pool.js';
 import type { ScenarioRunner } from './task.js';

@@ -1,7 +1,7 @@
 // A value of a scenario checked by its shape: every mistake is told where it stands, in the words of the file.
 
 import { ZodArray, ZodObject, ZodRecord, ZodUnion, type z } from 'zod';
-import { EXIT, UserError } from './user-error.js';
+import { EXIT, UserError } from '@netreel/errors';
 import type { ScenarioSource } from './position.js';
 import { didYouMean } from './similar.js';
 

@@ -16,5 +16,5 @@ export { scenarioSchema } from './schema.js';
 export { type ShareFolders, type WantedFolder, shareShape } from './share.js';
 export { didYouMean } from './similar.js';
 export { readDuration, readSize } from './spelling.js';
-export { EXIT, UserError } from './user-error.js';
 export { isFlag } from './values.js';
+export { EXIT, UserError } from '@netreel/errors';

@@ -1,6 +1,6 @@
 // All that is wrong with a file, told at once: one line a mistake, in the order of the file.
 
-import { EXIT, UserError } from './user-error.js';
+import { EXIT, UserError } from '@netreel/errors';
 
 /** More are too many to read. */
 const SHOWN_MAX = 20;

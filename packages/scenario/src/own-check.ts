@@ -8,7 +8,7 @@ import * as sim from '@netreel/sim';
 import * as views from '@netreel/views';
 import type { LabCheck, LabFold } from '@netreel/views';
 import * as world from '@netreel/world';
-import { EXIT, UserError } from './user-error.js';
+import { EXIT, UserError } from '@netreel/errors';
 
 /** What checks may import: the bundled command has no packages that a path would lead to. */
 const PACKAGES: Readonly<Record<string, unknown>> = { '@netreel/host': host, '@netreel/sim': sim,

@@ -1,7 +1,7 @@
 // A scenario file as plain values, written out, that still knows where each of them stood.
 
 import { basename, dirname, join } from 'node:path';
-import { EXIT, UserError } from './user-error.js';
+import { EXIT, UserError } from '@netreel/errors';
 import { Expansion, type Include } from './expand.js';
 import { readWhole } from './spelling.js';
 import { strangeSpaceIn } from './yaml-problem.js';

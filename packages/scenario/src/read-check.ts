@@ -2,7 +2,7 @@
 
 import { HISTORY_CHECKS } from '@netreel/views';
 import type { AlwaysCheck, Availability, Happening, NamedCheck, Step } from '@netreel/world';
-import { EXIT } from './user-error.js';
+import { EXIT } from '@netreel/errors';
 import { type Path, checked } from './checked.js';
 import { UnknownName } from './mistakes.js';
 import type { ScenarioSource } from './position.js';

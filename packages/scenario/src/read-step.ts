@@ -3,7 +3,7 @@
 import { flawOfLine } from '@netreel/host';
 import { writeDuration } from '@netreel/sim';
 import type { CommandStep, Expectation, Step } from '@netreel/world';
-import { EXIT } from './user-error.js';
+import { EXIT } from '@netreel/errors';
 import { type Path, checked, withoutUndefined } from './checked.js';
 import { readChecks } from './read-check.js';
 import { ROUTER } from './expand.js';

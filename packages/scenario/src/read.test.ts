@@ -1,5 +1,5 @@
 import { quirkNames } from '@netreel/sim';
-import { UserError } from './user-error.js';
+import { UserError } from '@netreel/errors';
 import { readScenario } from './read.js';
 
 const GOOD = `name: two hosts

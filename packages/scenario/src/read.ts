@@ -5,6 +5,7 @@ import { MESSAGE_KINDS } from '@netreel/host';
 import { type Budget, DRIVERS, type Scenario, type Step, type WrittenStep, clusterOf, kindsFor } from '@netreel/world';
 import { formatIpv4 } from '@netreel/wire';
 import { stringify } from 'yaml';
+import { UserError } from '@netreel/errors';
 import { ownCheck } from './own-check.js';
 import { type Path, checked } from './checked.js';
 import type { Include } from './expand.js';
@@ -23,7 +24,6 @@ import type { ShareFolders } from './share.js';
 import { choices, didYouMean } from './similar.js';
 import { isAbsent, readTextFile } from './text-file.js';
 import { checkTotals } from './totals.js';
-import { UserError } from './user-error.js';
 
 /**
  * Reads the file; a missing or unreadable one is the user's fault too. `text` carries all that it includes, the name

@@ -2,7 +2,7 @@
 
 import { readFileSync, statSync } from 'node:fs';
 import { decodeText } from '@netreel/docker-cli';
-import { EXIT, UserError } from './user-error.js';
+import { EXIT, UserError } from '@netreel/errors';
 
 const FILE_MEGABYTES_MAX = 32;
 

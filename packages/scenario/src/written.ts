@@ -3,7 +3,7 @@
 
 import { flawAt, readYaml } from '@netreel/docker-cli';
 import { type Document, type LineCounter, type Node, type Pair, Scalar, isAlias, isMap, isScalar, isSeq } from 'yaml';
-import { EXIT, UserError } from './user-error.js';
+import { EXIT, UserError } from '@netreel/errors';
 import { Mistakes } from './mistakes.js';
 import { problemsOf, quoted, strangeSpaceIn } from './yaml-problem.js';
 

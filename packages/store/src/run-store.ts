@@ -9,7 +9,7 @@ import { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { JournalFault } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { z } from 'zod';
 import { storeAddress } from './address.js';
 import { folderStore } from './folder.js';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Conducted, concludeRun, pathsOf } from '@netreel/lab';
 import { type ServiceContext, WrongSetting } from '@netreel/runtime';
-import { UserError } from '@netreel/scenario';
+import { UserError } from '@netreel/errors';
 import type { Json } from '@netreel/sim';
 import type { ScenarioOperator } from '@netreel/world';
 

@@ -1,7 +1,7 @@
 // netreel agree: whether the hosts of a real swarm know the same about each other.
 
 import { type ConnectionOptions, agreementLines, agreementMetrics, checkAgreement, withEngines } from '@netreel/clone';
-import { EXIT } from '@netreel/scenario';
+import { EXIT } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 
 export interface AgreeOptions extends ConnectionOptions {

@@ -3,7 +3,7 @@
 import { askDocker, askShell } from '@netreel/views';
 import { netreelLine, shellWord, momentOf, isLive, openRun, pastHost, mustHaveReached, type JournalChoice,
   withRun } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 
 /** `docker …` asks the engine; any other line is one that is typed on the host. */

@@ -2,8 +2,9 @@
 // and `stop` are about it as about any other.
 
 import { DockerClient, type SentCall } from '@netreel/docker-socket';
-import { addressOf, askControl, enter, mustFindLab } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { addressOf, askControl, mustFindLab } from '@netreel/lab';
+import { enter } from '@netreel/outside';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 import { askEngine } from './engine-call.js';
 

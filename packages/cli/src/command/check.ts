@@ -1,6 +1,6 @@
 // netreel check: whether a scenario file is right, and what it comes to, without running it.
 
-import { presentFolders } from '@netreel/lab';
+import { presentFolders } from '@netreel/share';
 import { readScenarioFile, scenarioSchema } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 

@@ -3,9 +3,11 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { missedFolders, newManifest, sharing, withJournal } from '@netreel/lab';
+import { newManifest, withJournal } from '@netreel/lab';
+import { missedFolders, sharing } from '@netreel/share';
 import { WrongAddress, WrongSetting, accountFiles, checkName, keepFiles } from '@netreel/runtime';
-import { EXIT, UserError, readScenarioFile } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
+import { readScenarioFile } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 
 export interface PrepareOptions {

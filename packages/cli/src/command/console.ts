@@ -7,7 +7,7 @@ import { listSearches } from '@netreel/explore';
 import { CONSOLE_TOKEN, type JournalChoice, type LabState, labsUp, listenAddress, pathsOfLab,
   withJournal, withRun } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 
 export interface ConsoleCommandOptions extends JournalChoice {

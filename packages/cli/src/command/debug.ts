@@ -1,7 +1,8 @@
 // netreel debug: a recorded run executed again, with a debugger on one of its programs.
 
 import { relative } from 'node:path';
-import { type JournalChoice, debugRun, manifestOf, momentOf, withRun } from '@netreel/lab';
+import { debugRun } from '@netreel/debug';
+import { type JournalChoice, manifestOf, momentOf, replayOf, withRun } from '@netreel/lab';
 import { type LabSpec, formatTime } from '@netreel/sim';
 import type { CommandContext } from './context.js';
 
@@ -19,7 +20,7 @@ export async function debugCommand(context: CommandContext, reference: string, o
     const at = momentOf(options.at ?? '0', (await manifestOf(journal, run)).lab as unknown as LabSpec);
     let isDifferent = false;
     const changed = new Set<string>();
-    await debugRun(journal, run, { program: options.program, at, untilError: options.error === true,
+    await debugRun(replayOf(journal, run), { program: options.program, at, untilError: options.error === true,
       folder: options.files, port: options.port }, {
       listening: (url) => {
         const { host, port } = new URL(url);

@@ -4,7 +4,7 @@ import { historyHash } from '@netreel/protocol';
 import type { Journal } from '@netreel/runtime';
 import { type HistoryRecord, formatTime } from '@netreel/sim';
 import { Consequences, type Parting, earliest } from '@netreel/views';
-import { EXIT } from '@netreel/scenario';
+import { EXIT } from '@netreel/errors';
 import { type OpenedRun, openRun, recordsInOrder, partingsOf, type JournalChoice, withRun,
   causesOf } from '@netreel/lab';
 import type { CommandContext } from './context.js';

@@ -1,7 +1,7 @@
 // One call of a host's Docker API, for commands that make containers of their own.
 
 import type { DockerClient } from '@netreel/docker-socket';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 
 /** The body of its answer. */
 export async function askEngine(client: DockerClient, method: 'GET' | 'POST' | 'DELETE', path: string,

@@ -2,7 +2,8 @@
 
 import { describeRecord, historyCodec, recordToJson, rooms } from '@netreel/protocol';
 import type { LabSpec } from '@netreel/sim';
-import { EXIT, UserError, recordName, didYouMean } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
+import { recordName, didYouMean } from '@netreel/scenario';
 import { isLive, manifestOf, mustBeNode, recordsInOrder, mustHaveReached, spanOf, type JournalChoice,
   withPayloads, withRun } from '@netreel/lab';
 import type { Placed } from '@netreel/views';

@@ -5,8 +5,10 @@ import type { LabSpec } from '@netreel/sim';
 import type { Budget } from '@netreel/world';
 import { fastPool, localPool, FindingWriter, ResultCache, ProgressLine, bar, Search, SearchLog, type WorkerPool,
   WrittenScenario, slugOf, withRecordedRun, readSearch } from '@netreel/explore';
-import { EXIT, UserError, ScenarioText, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
-import { buildKey, sharing, mustBeWritable, writeUserFile } from '@netreel/lab';
+import { EXIT, UserError, mustBeWritable, writeUserFile } from '@netreel/errors';
+import { ScenarioText, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
+import { buildKey } from '@netreel/lab';
+import { sharing } from '@netreel/share';
 import { coverageLines, coverageWords, findingLines } from '../report/findings.js';
 import type { CommandContext } from './context.js';
 import type { OnOptions } from './submit.js';

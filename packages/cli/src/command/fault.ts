@@ -6,8 +6,9 @@ import { RandomStream } from '@netreel/sim';
 import type { Command } from 'commander';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { EXIT, UserError, problemsOf, draw, type FaultError, type KnownNodes, faultError, rulesOf, type FaultShape,
-  faultShape, knownOf, isFlag } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
+import { problemsOf, draw, type FaultError, type KnownNodes, faultError, rulesOf, type FaultShape, faultShape, knownOf,
+  isFlag } from '@netreel/scenario';
 import { type FaultRequest, type LabState, askControl, inventoryOf, mustFindLab, needsInventory,
   withNames } from '@netreel/lab';
 import type { CommandContext } from './context.js';

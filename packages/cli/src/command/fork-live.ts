@@ -3,7 +3,7 @@
 import type { RunFork } from '@netreel/runtime';
 import { netreelLine, findOwnLab, type LabPast, LiveService, type PreparedLab, testBed, readReplayPlan,
   forkMoment, withRun } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 import type { ForkOptions } from './fork.js';
 import { detach, stayUp } from './up.js';

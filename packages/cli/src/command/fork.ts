@@ -2,7 +2,7 @@
 
 import { type RunFork, threadedJournal } from '@netreel/runtime';
 import { formatTime } from '@netreel/sim';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { readReplayPlan, simulate, forkMoment, forkedOperator, sharedPast, type JournalChoice, withRun,
   BackgroundIndex, createRun, evaluate, withCauses, outcomeOf } from '@netreel/lab';
 import { outcomeLines } from '../report/outcome.js';

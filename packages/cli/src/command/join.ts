@@ -2,8 +2,9 @@
 
 import { isIPv4 } from 'node:net';
 import { DockerClient } from '@netreel/docker-socket';
-import { type JoinedMachine, addressOf, askControl, mustFindLab } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { addressOf, askControl, mustFindLab } from '@netreel/lab';
+import type { JoinedMachine } from '@netreel/outside';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 import { askEngine } from './engine-call.js';
 

@@ -1,10 +1,10 @@
 // netreel likely RUN: when a failure of a recorded run became likely, by living many other futures from many moments.
 
 import { formatTime } from '@netreel/sim';
-import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, type Outcome, mustBeWritable,
-  writeUserFile } from '@netreel/lab';
+import { mustBeWritable, writeUserFile, EXIT, UserError } from '@netreel/errors';
+import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, type Outcome } from '@netreel/lab';
 import { threadPool, likelihoods, ProgressLine, bar, WrittenScenario } from '@netreel/explore';
-import { EXIT, UserError, ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
+import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
 import { likelihoodLines, likelihoodSvg, steepest } from '../report/likelihood.js';
 import type { CommandContext } from './context.js';
 

@@ -3,10 +3,11 @@
 import type { Journal } from '@netreel/runtime';
 import { type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import { type HostMap, type MapChange, MapWatch, hostMap } from '@netreel/views';
+import { mustBeWritable, writeUserFile } from '@netreel/errors';
 import { Film } from '../map/film.js';
 import { mapText } from '../map/tree.js';
-import { momentOf, isLive, type OpenedRun, openRun, mustHaveReached, recordsInOrder, type JournalChoice, withRun,
-  mustBeWritable, writeUserFile } from '@netreel/lab';
+import { momentOf, isLive, type OpenedRun, openRun, mustHaveReached, recordsInOrder, type JournalChoice,
+  withRun } from '@netreel/lab';
 import { Roots } from '../story/roots.js';
 import type { CommandContext } from './context.js';
 

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type StoredRun, labsUp, netreelLine, pruneFiles, removeRun, runNamed, storedRuns,
   withJournal } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { type RunEntry, RunStore, expiredRuns } from '@netreel/store';
 import type { CommandContext } from './context.js';
 import { columns, sizeText } from './table.js';

@@ -1,7 +1,8 @@
 // netreel record without URLs: a stretch of a recording as a scenario and a run.
 
 import { type PlanOptions, recordedUntilMs, replayRecording } from '@netreel/clone';
-import { EXIT, UserError, readClockTime, readDuration } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
+import { readClockTime, readDuration } from '@netreel/scenario';
 import { MILLISECOND } from '@netreel/sim';
 import { type OutputOptions, writeGenerated } from '../report/generated.js';
 import type { CommandContext } from './context.js';

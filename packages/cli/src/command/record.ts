@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { ClusterRecorder, type ConnectionOptions, withEngines } from '@netreel/clone';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 import type { StretchOptions } from './record-replay.js';
 

@@ -2,7 +2,7 @@
 
 import { LAB_COMMANDS, LabClient } from '@netreel/console';
 import { runRemote } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 
 const LOCAL_ONLY = ['env', 'attach', 'join'];

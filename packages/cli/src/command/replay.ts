@@ -4,7 +4,7 @@ import { historyCodec, recordToJson } from '@netreel/protocol';
 import { wallClock } from '@netreel/runtime';
 import { type SimTime, formatTime } from '@netreel/sim';
 import { QUIET_KINDS, RECORD_KINDS, Timeline, type TimelineLine } from '@netreel/views';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { isLive, followRecords, mustBeNode, openRun, recordsInOrder, mustHaveReached, spanOf, type JournalChoice,
   withRun } from '@netreel/lab';
 import { Roots } from '../story/roots.js';

@@ -3,9 +3,10 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProgressLine, bar } from '@netreel/explore';
-import { missedFolders, mustBeWritable, sharing } from '@netreel/lab';
+import { mustBeWritable, EXIT, UserError } from '@netreel/errors';
+import { missedFolders, sharing } from '@netreel/share';
 import type { RunResult, RunTask, ScenarioRunner } from '@netreel/queue';
-import { EXIT, UserError, readScenarioFile } from '@netreel/scenario';
+import { readScenarioFile } from '@netreel/scenario';
 import type { StepResult } from '@netreel/world';
 import { junitXml } from '../report/junit.js';
 import { failureLines } from '../report/outcome.js';

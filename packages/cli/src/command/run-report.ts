@@ -1,8 +1,8 @@
 // What a single run and a batch report in the same way.
 
-import { type Outcome, fileWord, netreelLine, writeUserFile } from '@netreel/lab';
+import { writeUserFile, EXIT, UserError } from '@netreel/errors';
+import { type Outcome, fileWord, netreelLine } from '@netreel/lab';
 import type { RunResult } from '@netreel/queue';
-import { EXIT, UserError } from '@netreel/scenario';
 import type { Scenario, StepResult } from '@netreel/world';
 import type { CommandContext } from './context.js';
 

@@ -2,9 +2,11 @@
 
 import { statSync } from 'node:fs';
 import type { Scenario, StepResult } from '@netreel/world';
-import { type RunObserver, conductAndRecord, missedFolders, runAndRecord, mustBeWritable, sharing } from '@netreel/lab';
+import { mustBeWritable, EXIT } from '@netreel/errors';
+import { type RunObserver, conductAndRecord, runAndRecord } from '@netreel/lab';
+import { missedFolders, sharing } from '@netreel/share';
 import type { RunResult } from '@netreel/queue';
-import { EXIT, readScenarioFile } from '@netreel/scenario';
+import { readScenarioFile } from '@netreel/scenario';
 import { junitXml } from '../report/junit.js';
 import { outcomeLines } from '../report/outcome.js';
 import { stepPrinter } from '../report/steps.js';

@@ -2,7 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 
 const FILES_MAX = 10_000;

@@ -3,7 +3,7 @@
 import { rmSync } from 'node:fs';
 import { netreelLine, shellWord, askControl, startDetached, logOf, ServedMoment, type ServedState, findServed,
   type JournalChoice, withRun } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 
 export interface ServeOptions extends JournalChoice {

@@ -1,8 +1,8 @@
 // Runs in a store, as commands name and fetch them.
 
 import { fileJournal } from '@netreel/runtime';
-import { mustTakeRuns, netreelLine, runNamed } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { mustTakeRuns, EXIT, UserError } from '@netreel/errors';
+import { netreelLine, runNamed } from '@netreel/lab';
 import { RunStore } from '@netreel/store';
 import type { CommandContext } from './context.js';
 

@@ -2,7 +2,7 @@
 
 import { setMaxListeners } from 'node:events';
 import type { SubmitOptions } from '@netreel/queue';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 
 export interface OnOptions {

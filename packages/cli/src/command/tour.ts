@@ -3,7 +3,8 @@
 
 import { join } from 'node:path';
 import { netreelLine, runEmbedded, conductAndRecord, runAndRecord } from '@netreel/lab';
-import { EXIT, readScenarioFile } from '@netreel/scenario';
+import { EXIT } from '@netreel/errors';
+import { readScenarioFile } from '@netreel/scenario';
 import { outcomeLines } from '../report/outcome.js';
 import { stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';

@@ -7,11 +7,9 @@ import { type CopyChanges, type Journal, copyRun, recordedWindows, fileJournal, 
 import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import { PerfettoTrace, Timeline, type Placed, captureHead, capturedFrames, isFrame,
   withoutPayload } from '@netreel/views';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError, mustBeReadable, mustBeWritable, pathError, writeUserFile } from '@netreel/errors';
 import { manifestOf, recordsInOrder, mustHaveReached, spanOf, captureDevices, readReplayPlan, type JournalChoice,
-  type Outcome,
-  withPayloads, withRun,
-  mustBeReadable, mustBeWritable, pathError, writeUserFile } from '@netreel/lab';
+  type Outcome, withPayloads, withRun } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 
 /** Which form a run is written out in; exactly one is given. */

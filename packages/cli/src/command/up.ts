@@ -3,9 +3,11 @@
 import { API_VERSION } from '@netreel/docker-api';
 import { wallClock } from '@netreel/runtime';
 import { netreelLine, askControl, startDetached, findLab, findOwnLab, labWords, labsUp, mustFindLab, type LabState,
-  type LabStatus, readState, type LiveOptions, LiveService, liveSharing, programsNamed, shareNamed,
-  listenAddress, testBed } from '@netreel/lab';
-import { EXIT, UserError, readScenario, readScenarioFile, withImageOptions } from '@netreel/scenario';
+  type LabStatus, readState, type LiveOptions, LiveService, listenAddress, testBed } from '@netreel/lab';
+import { programsNamed } from '@netreel/outside';
+import { liveSharing, shareNamed } from '@netreel/share';
+import { EXIT, UserError } from '@netreel/errors';
+import { readScenario, readScenarioFile, withImageOptions } from '@netreel/scenario';
 import type { Scenario } from '@netreel/world';
 import type { CommandContext } from './context.js';
 import type { OnOptions } from './submit.js';

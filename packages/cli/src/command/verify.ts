@@ -2,7 +2,7 @@
 
 import { formatTime } from '@netreel/sim';
 import { ProgressLine, bar, timeLeft } from '@netreel/explore';
-import { EXIT } from '@netreel/scenario';
+import { EXIT } from '@netreel/errors';
 import { manifestOf, mustBeSameCode, type JournalChoice, withRun, verifyRun } from '@netreel/lab';
 import { describeProgram } from '@netreel/runtime';
 import type { CommandContext } from './context.js';

@@ -4,7 +4,7 @@
 import { type Journal } from '@netreel/runtime';
 import { formatTime } from '@netreel/sim';
 import { type Trace, compileFilter } from '@netreel/views';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { mustBeNode, TracingObserver, namesOf, type ReplayPlan, readReplayPlan, Reexecution, type JournalChoice,
   withRun, openRun,
   mustHaveReached, spanOf, causesOf } from '@netreel/lab';

@@ -2,7 +2,7 @@
 
 import { type LabSpec, formatTime } from '@netreel/sim';
 import { type JournalChoice, causesOf, openRun, withRun } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 
 export async function whyCommand(context: CommandContext, reference: string, event: string,

@@ -3,10 +3,9 @@
 import { isIP } from 'node:net';
 import { availableParallelism, hostname } from 'node:os';
 import { join } from 'node:path';
-import { mustTakeRuns } from '@netreel/lab';
+import { mustTakeRuns, EXIT, UserError } from '@netreel/errors';
 import { QueueWorker, type WorkerSettings } from '@netreel/queue';
 import { type LogLevel, createLog } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
 import { RunStore } from '@netreel/store';
 import { privateCredentials } from '../certificate/private.js';
 import type { CommandContext } from './context.js';

@@ -2,8 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { type Generated, isFaithful, reportLines } from '@netreel/clone';
-import { mustBeWritable, writeUserFile } from '@netreel/lab';
-import { EXIT } from '@netreel/scenario';
+import { mustBeWritable, writeUserFile, EXIT } from '@netreel/errors';
 import type { CommandContext } from '../command/context.js';
 
 export interface OutputOptions {

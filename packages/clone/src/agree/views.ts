@@ -1,6 +1,6 @@
 // What each host knows of the overlay networks. `GET /networks/ID?verbose=true` shows its gossip tables.
 
-import { UserError } from '@netreel/scenario';
+import { UserError } from '@netreel/errors';
 import { parseIpv4 } from '@netreel/wire';
 import { type ApiInfo, type ApiNetwork, type ApiSwarm, type EngineApi, list, readSwarm } from '../read/api.js';
 import { VNI_OPTION } from '../read/network.js';

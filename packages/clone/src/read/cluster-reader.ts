@@ -1,6 +1,6 @@
 // Combines what several engines report into one cluster. The result still contains secrets: see privacy/redact.ts.
 
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { type Cluster, type Host, type SwarmNode, merged } from '../cluster.js';
 import { type ApiInfo, type ApiNode, type EngineApi, nodeAddress } from './api.js';
 import { EngineReader, type EngineState, isHostAddress } from './engine-reader.js';

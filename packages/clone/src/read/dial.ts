@@ -8,7 +8,7 @@ import { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { readTlsFolder } from '@netreel/docker-socket';
 import { shellWord } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 
 export interface Dialer {
   /** Empty for a unix socket. */

@@ -1,6 +1,6 @@
 // Reads one engine. Repeated reads inspect only the containers that have changed.
 
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { SECOND } from '@netreel/sim';
 import { parseIpv4 } from '@netreel/wire';
 import type { Cluster, Container, Host, Image } from '../cluster.js';

@@ -1,7 +1,7 @@
 // The only code that talks to real engines. It can send nothing but GET requests for the paths listed here.
 
 import { Agent, type ClientRequest, type IncomingMessage, get } from 'node:http';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { assert } from '@netreel/sim';
 import type { EngineApi } from './api.js';
 import { dialerOf } from './dial.js';

@@ -2,7 +2,7 @@
 // lost event delays a change by one poll at most, and the command lines in exec events are never written.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { UserError } from '@netreel/scenario';
+import { UserError } from '@netreel/errors';
 import { namesIn, redact } from '../privacy/redact.js';
 import { ClusterReader } from '../read/cluster-reader.js';
 import { type EngineReader, TASK_LABEL } from '../read/engine-reader.js';

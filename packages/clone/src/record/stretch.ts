@@ -1,7 +1,7 @@
 // Reads a stretch of a recording as the series of states that the cluster went through.
 
 import { readFileSync } from 'node:fs';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { type Cluster, type Item, KINDS, byId, clusterOf, merged } from '../cluster.js';
 import { FORMAT, type Frame, HEARTBEAT_MS, segmentsIn } from './segments.js';
 

@@ -1,8 +1,7 @@
 // Reads the packets of a pcap or pcapng file, one at a time (IETF drafts opsawg-pcap and opsawg-pcapng).
 
 import { closeSync, openSync, readSync } from 'node:fs';
-import { mustBeReadable } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { mustBeReadable, EXIT, UserError } from '@netreel/errors';
 
 export interface CapturedPacket {
   readonly seconds: number;

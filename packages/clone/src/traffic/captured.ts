@@ -1,7 +1,7 @@
 // Finds traffic in packet captures, by matching the addresses of connections to containers and services.
 
 import { existsSync } from 'node:fs';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { type Cluster, type Runnable, type Service, splitPair } from '../cluster.js';
 import { type Stream, streamsOf } from './connections.js';
 import { type Flow, activeItems, listeningPorts, sharedNetworks } from './flow.js';

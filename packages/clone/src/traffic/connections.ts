@@ -1,6 +1,6 @@
 // The TCP connections in a capture, also inside VXLAN. Only headers are needed, so a short snapshot length will do.
 
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { ETHERNET, ETHERTYPE, IPV4, PROTOCOL, TCP, TCP_FLAG, UDP, VXLAN, VXLAN_PORT, formatIpv4, ipv4HeaderBytes,
   tcpHeaderBytes } from '@netreel/wire';
 import { packetsOf } from './capture-file.js';

@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { systemCalls } from '@netreel/runtime';
+import { systemCalls } from '@netreel/native';
 
 const PROGRAM = `
 const { ProcessCopy } = require('./process-copy.js');
-const system = require('@netreel/runtime').systemCalls();
+const system = require('@netreel/native').systemCalls();
 const ask = (answer) => {
   const copy = ProcessCopy.of(system, answer);
   const given = copy.ask('');

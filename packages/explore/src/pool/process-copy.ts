@@ -2,7 +2,7 @@
 // had in memory when it was made, and nothing that it does is seen here.
 
 import { closeSync, readFileSync } from 'node:fs';
-import { type SystemCalls, forkProcess } from '@netreel/runtime';
+import { type SystemCalls, forkProcess } from '@netreel/native';
 import { readFrame, writeFrame } from './frames.js';
 
 /** More than any run takes. A program of a user's that computes without end is ended by whoever lives it again. */

@@ -2,8 +2,8 @@
 // copied at any moment of a job.
 
 import { closeSync } from 'node:fs';
-import { takeFiles } from '@netreel/lab';
-import { systemCalls } from '@netreel/runtime';
+import { takeFiles } from '@netreel/share';
+import { systemCalls } from '@netreel/native';
 import type { Job } from '../job.js';
 import { readFrame, writeFrame } from './frames.js';
 import { SharedPast } from './shared-past.js';

@@ -1,7 +1,7 @@
 // A thread of a search: takes batches, one at a time, and reports.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { type HandedFiles, takeFiles } from '@netreel/lab';
+import { type HandedFiles, takeFiles } from '@netreel/share';
 import { type TrialBatch, executeBatch } from './executor.js';
 
 takeFiles(workerData as HandedFiles);

@@ -4,9 +4,10 @@
 
 import { setFlagsFromString } from 'node:v8';
 import { hasThreads } from '@netreel/nodejs';
-import { UserError, ScenarioData, scenarioOf } from '@netreel/scenario';
+import { UserError } from '@netreel/errors';
+import { ScenarioData, scenarioOf } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
-import type { SystemCalls } from '@netreel/runtime';
+import type { SystemCalls } from '@netreel/native';
 import { type Scenario, type WrittenStep, momentOf } from '@netreel/world';
 import { type Job, type Report, runJob } from '../job.js';
 import { Life } from '../trial.js';

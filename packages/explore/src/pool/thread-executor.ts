@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
-import { filesForThreads } from '@netreel/lab';
+import { filesForThreads } from '@netreel/share';
 import type { Report } from '../job.js';
 import type { TrialBatch, TrialExecutor } from './executor.js';
 

@@ -6,9 +6,10 @@ import type { Journal, RunFork, RunManifest } from '@netreel/runtime';
 import { type Commit, type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import { ForkedOperator, type Operator, RecordedOperator, type Scenario, ScenarioOperator,
   type StepResult } from '@netreel/world';
-import { EXIT, UserError, readScenario } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
+import { readScenario } from '@netreel/scenario';
 import { momentOf } from '../moment.js';
-import type { Outcome } from '../record/outcome.js';
+import type { Outcome } from '../outcome.js';
 import type { ReplayPlan } from '../reexecute/recorded-inputs.js';
 
 /** So many calls no scenario makes: those of each fork are numbered behind it. */

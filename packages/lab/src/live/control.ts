@@ -1,8 +1,8 @@
 // Requests to a live lab from other netreel commands: a line of JSON there and one back, over a socket of its own.
 
 import { createConnection } from 'node:net';
+import type { ForwardedPort, OutsideFigures } from '@netreel/outside';
 import type { FaultRequest, ActiveFault } from './fault-registry.js';
-import type { ForwardedPort, OutsideFigures } from './outside/outside.js';
 import { wait } from './wait.js';
 
 /** What a lab can be asked. */

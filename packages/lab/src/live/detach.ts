@@ -4,10 +4,9 @@ import { spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { wallClock } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError, writeUserFile } from '@netreel/errors';
 import type { Paths } from '../paths.js';
-import { writeUserFile } from '../user-file.js';
-import { logOf } from './state-files.js';
+import { logOf } from '../state-files.js';
 
 /** Another process gets this long to come up. */
 const UP_MS = 600_000;

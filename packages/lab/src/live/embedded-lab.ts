@@ -6,18 +6,18 @@ import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
 import { type Journal, type RunManifest, failureLog, fileJournal } from '@netreel/runtime';
 import type { AnyRecord, LabSpec, SimTime } from '@netreel/sim';
 import { type Operator, sideBySide, LiveOperator, World } from '@netreel/world';
+import type { NextPorts } from '@netreel/outside';
+import { OpenDebugging } from '@netreel/debug';
 import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { CALLS_APART } from '../fork/fork.js';
-import { OpenDebugging } from '../debug/open-debugging.js';
 import { createRun } from '../record/manifest.js';
-import type { Outcome } from '../record/outcome.js';
+import type { Outcome } from '../outcome.js';
 import { Recorder } from '../record/record.js';
 import { namesOf } from '../reexecute/packet-observer.js';
 import { watchPackets } from '../reexecute/watch-packets.js';
 import type { Closed, LabMaker, LiveLab } from './lab.js';
-import type { NextPorts } from './outside/free-ports.js';
-import { type LabPast, comparing, forksOf, runPast } from './past.js';
+import { type LabPast, comparing, forksOf, runPast } from '../fork/lab-past.js';
 
 /** A lab that has re-executed its past already. */
 export interface PreparedLab {

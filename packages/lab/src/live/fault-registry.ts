@@ -4,7 +4,7 @@ import { type FaultRule, describeFault } from '@netreel/host';
 import { type AnyRecord, type LabSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
 import type { StepResult } from '@netreel/world';
 import type { LiveLab } from './lab.js';
-import type { LabPast } from './past.js';
+import type { LabPast } from '../fork/lab-past.js';
 
 /** What a command wants done about faults; the book answers with what holds then. */
 export interface FaultRequest {

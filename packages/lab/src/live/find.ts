@@ -1,11 +1,11 @@
 // The lab that is up, for commands that need one.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '../invocation.js';
-import { EXIT, UserError } from '@netreel/scenario';
 import type { Paths } from '../paths.js';
 import { askControl } from './control.js';
-import { type LabState, labWords, logOf, readState, removeState } from './state-files.js';
+import { type LabState, labWords, logOf, readState, removeState } from '../state-files.js';
 
 /** Ends what a lab says that cannot go on. */
 export const LAB_ENDS = 'the lab ends here';

@@ -2,7 +2,7 @@
 
 import type { ApiAnswer, ApiRequest } from '@netreel/docker-api';
 import { DockerClient } from '@netreel/docker-socket';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { Json } from '@netreel/sim';
 
 const LISTEN = { ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '', DataPathAddr: '', Availability: 'active' };

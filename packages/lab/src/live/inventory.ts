@@ -2,7 +2,7 @@
 
 import { DockerClient } from '@netreel/docker-socket';
 import type { Json } from '@netreel/sim';
-import type { LabState } from './state-files.js';
+import type { LabState } from '../state-files.js';
 
 /** Something that goes by a name and an id. */
 export interface Named {

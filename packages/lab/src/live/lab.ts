@@ -6,9 +6,9 @@ import type { LiveWorld, RunManifest } from '@netreel/runtime';
 import type { AnyRecord, LabSpec, SimTime } from '@netreel/sim';
 import type { Names } from '@netreel/views';
 import type { Operator } from '@netreel/world';
-import type { Outcome } from '../record/outcome.js';
+import type { NextPorts } from '@netreel/outside';
+import type { Outcome } from '../outcome.js';
 import type { PacketObserver } from '../reexecute/watch-packets.js';
-import type { NextPorts } from './outside/free-ports.js';
 
 export interface LiveLab extends LiveWorld {
   readonly manifest: RunManifest;

@@ -2,13 +2,9 @@
 
 import { NEVER } from '@netreel/sim';
 import { STEP_CALLS_FROM, type Scenario, ScenarioOperator } from '@netreel/world';
+import type { PlayedSteps } from '../state-files.js';
 import type { FaultRegistry } from './fault-registry.js';
 import type { LiveLab } from './lab.js';
-
-export interface PlayedSteps {
-  readonly count: number;
-  readonly failures: readonly string[];
-}
 
 /** Background commands and later `meanwhile` steps go on afterwards. */
 export async function playSteps(lab: LiveLab, scenario: Scenario, faults: FaultRegistry):

@@ -11,12 +11,12 @@ import { type AnyRecord, type Json, type LabSpec, type SimTime, Underlay } from 
 import { type Operator, sideBySide, LiveOperator } from '@netreel/world';
 import type { Paths } from '../paths.js';
 import { createRun, namedAsIn } from '../record/manifest.js';
-import type { Outcome } from '../record/outcome.js';
+import type { Outcome } from '../outcome.js';
 import { archiveRun } from '../record/payload-budget.js';
 import { type NodeGroup, RunServers, groupsOf, journalOf } from '../record/processes.js';
 import { ServiceProcess, serviceFile } from '../record/service-process.js';
 import type { Closed, LabMaker, LiveLab } from './lab.js';
-import { socketFolder } from './state-files.js';
+import { socketFolder } from '../state-files.js';
 import { WindowLimit } from './window-limit.js';
 
 /** Where clients find each host, and with which certificates. */

@@ -2,8 +2,8 @@
 
 import { type HistoryRecord, type LabSpec } from '@netreel/sim';
 import { Names, tellRecord } from '@netreel/views';
+import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords } from '../invocation.js';
-import { EXIT, UserError } from '@netreel/scenario';
 import type { Seeker } from './seek.js';
 
 /** One record of the chain, in words. */

@@ -2,8 +2,8 @@
 
 import { SCHEMA_GENERATIONS, readsSchema } from '@netreel/protocol';
 import type { Journal, RunManifest } from '@netreel/runtime';
+import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '../invocation.js';
-import { EXIT, UserError } from '@netreel/scenario';
 
 /** What a run was made of; a fault when there is no such run, or its records are of a kind that is not read here. */
 export async function manifestOf(journal: Journal, run: string): Promise<RunManifest> {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type Journal, type RunManifest, Waymarks, bringFiles } from '@netreel/runtime';
 import { type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import { PastHost } from '@netreel/views';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { Paths } from '../paths.js';
 import { buildKey } from './build-key.js';
 import { manifestOf } from './manifest.js';

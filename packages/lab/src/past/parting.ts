@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { withDigests } from '@netreel/protocol';
 import type { StoredCommit } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { Commit } from '@netreel/sim';
 import type { Parting } from '@netreel/views';
 import { checkedCommits, decodeStored } from './stored-order.js';

@@ -2,10 +2,10 @@
 
 import type { Journal } from '@netreel/runtime';
 import { type LabSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
+import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords } from '../invocation.js';
-import { EXIT, UserError } from '@netreel/scenario';
 import { momentOf } from '../moment.js';
-import type { Outcome } from '../record/outcome.js';
+import type { Outcome } from '../outcome.js';
 import { commitsFrom, decodeStored } from './stored-order.js';
 
 export interface TypedSpan {

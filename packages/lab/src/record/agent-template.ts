@@ -1,7 +1,7 @@
 // Starts host agents as forks of one process that has loaded the code, which saves each of them Node's start-up.
 
 import type { ChildProcess } from 'node:child_process';
-import { Waker, type Woken } from '@netreel/runtime';
+import { Waker, type Woken } from '@netreel/native';
 import { spawnService } from './service-process.js';
 import { eachWholeLine } from './whole-lines.js';
 

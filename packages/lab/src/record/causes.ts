@@ -6,7 +6,7 @@ import { causesOf } from '../past/cause-chain.js';
 import { openRun } from '../past/open.js';
 import type { Paths } from '../paths.js';
 import type { Evaluation } from './evaluate.js';
-import type { CheckOutcome } from './outcome.js';
+import type { CheckOutcome } from '../outcome.js';
 
 /** Links of a chain that are told: the nearest, and the one at its beginning. */
 const NEAREST = 5;

@@ -4,7 +4,7 @@
 import { NEVER, type SimTime } from '@netreel/sim';
 import { complaintAboutLoad, readLoad } from '@netreel/views';
 import type { Availability, Scenario, StepResult } from '@netreel/world';
-import type { CheckOutcome } from './outcome.js';
+import type { CheckOutcome } from '../outcome.js';
 
 export function evaluateAvailability(scenario: Scenario, results: readonly StepResult[]): CheckOutcome[] {
   // A fork may run without the steps of its scenario.

@@ -8,7 +8,7 @@ import { type CheckAtMoment, HISTORY_CHECKS, Judge, type Judgement, LAB_CHECKS, 
 import type { AlwaysCheck, Ending, Happening, NamedCheck, Scenario, StepResult } from '@netreel/world';
 import { NO_PACKET_WITHOUT_REASON, evaluatePackets } from '../reexecute/unaccounted-packets.js';
 import { evaluateAvailability } from './evaluate-availability.js';
-import { type CheckOutcome, nameOf } from './outcome.js';
+import { type CheckOutcome, nameOf } from '../outcome.js';
 import { ownCheck } from '@netreel/scenario';
 
 export interface Evaluation {

@@ -1,11 +1,10 @@
 // Which journal a command reads or writes: files in the project's folder, one file, or Redis.
 
 import { type Journal, WrongAddress, redisJournal, reelFile, startServer } from '@netreel/runtime';
+import { mustBeReadable, EXIT, UserError } from '@netreel/errors';
 import { fileWord, netreelLine, noteReference } from '../invocation.js';
-import { EXIT, UserError } from '@netreel/scenario';
-import { redisOfLab } from '../live/state-files.js';
+import { redisOfLab } from '../state-files.js';
 import type { Paths } from '../paths.js';
-import { mustBeReadable } from '../user-file.js';
 import { recordedRuns } from './shelves.js';
 
 export interface JournalChoice {

@@ -3,7 +3,7 @@
 
 import { linkedBytes } from '@netreel/protocol';
 import { type Journal, copyRun } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { LabSpec } from '@netreel/sim';
 import { manifestOf } from '../past/manifest.js';
 

@@ -8,8 +8,8 @@ import { type Journal, type RunManifest, type RunningServer, type WaitCause, kee
   redisJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 import type { Ending, Scenario, StepResult } from '@netreel/world';
-import { EXIT, UserError } from '@netreel/scenario';
-import { socketFolder } from '../live/state-files.js';
+import { EXIT, UserError } from '@netreel/errors';
+import { socketFolder } from '../state-files.js';
 import type { Paths } from '../paths.js';
 import { AgentTemplate } from './agent-template.js';
 import { ServiceProcess, serviceFile } from './service-process.js';

@@ -9,7 +9,7 @@ import { runEmbedded } from './embedded.js';
 import { historyIn } from './histories.js';
 import { evaluate } from './evaluate.js';
 import { createRun, namedAsIn } from './manifest.js';
-import type { Outcome } from './outcome.js';
+import type { Outcome } from '../outcome.js';
 import { archiveRun } from './payload-budget.js';
 import { type Conducted, type LabProcesses, RunServers, conductProcesses, journalOf } from './processes.js';
 

@@ -4,7 +4,7 @@
 import { type CommitPack, genesisHash, chainHash, historyCodec, historyHash } from '@netreel/protocol';
 import type { Journal, NodeWriter } from '@netreel/runtime';
 import type { Commit, LabSpec } from '@netreel/sim';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { payloadBudget } from './payload-budget.js';
 
 interface NodeHistory {

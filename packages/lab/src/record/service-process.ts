@@ -4,7 +4,8 @@
 import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { FAILURE_MARK, bundle, SERVICE_EXIT, TIERING_FLAGS, Waker, type Woken } from '@netreel/runtime';
+import { Waker, type Woken } from '@netreel/native';
+import { FAILURE_MARK, bundle, SERVICE_EXIT, TIERING_FLAGS } from '@netreel/runtime';
 import type { Paths } from '../paths.js';
 import type { AgentTemplate } from './agent-template.js';
 import { eachWholeLine } from './whole-lines.js';

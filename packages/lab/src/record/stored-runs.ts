@@ -3,7 +3,7 @@
 import { existsSync, lstatSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { DiskBundles, type Journal, checkName } from '@netreel/runtime';
-import { labsUp } from '../live/state-files.js';
+import { labsUp } from '../state-files.js';
 import type { Paths } from '../paths.js';
 
 export interface StoredRun {

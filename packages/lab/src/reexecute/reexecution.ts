@@ -6,8 +6,8 @@ import { type Debugging, nodejsRepeating } from '@netreel/nodejs';
 import { chainHash, genesisHash, historyCodec } from '@netreel/protocol';
 import { type Commit, type SimTime, formatTime } from '@netreel/sim';
 import { type CommitSink, RecordedOperator, World } from '@netreel/world';
+import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords } from '../invocation.js';
-import { EXIT, UserError } from '@netreel/scenario';
 import type { ReplayPlan } from './recorded-inputs.js';
 import { type PacketObserver, watchPackets } from './watch-packets.js';
 

@@ -2,7 +2,7 @@
 // the first such record on and no further than the reader has come.
 
 import type { Journal } from '@netreel/runtime';
-import { UserError } from '@netreel/scenario';
+import { UserError } from '@netreel/errors';
 import { formatTime, isOmitted } from '@netreel/sim';
 import type { Placed } from '@netreel/views';
 import type { PayloadSource } from './payload-source.js';

@@ -4,7 +4,7 @@
 import type { Journal } from '@netreel/runtime';
 import { SECOND, formatTime } from '@netreel/sim';
 import { Fates, isAtHome } from '@netreel/views';
-import type { CheckOutcome } from '../record/outcome.js';
+import type { CheckOutcome } from '../outcome.js';
 import { namesOf } from './packet-observer.js';
 import { readReplayPlan } from './recorded-inputs.js';
 import { Reexecution } from './reexecution.js';

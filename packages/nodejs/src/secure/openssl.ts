@@ -4,7 +4,7 @@
 // hand out bytes that were put into them. Nothing else in this process is touched, not even other threads that
 // simulate, too.
 
-import { createRequire } from 'node:module';
+import { type Koffi, loadKoffi } from '@netreel/native';
 import { GENERATORS, type Supply } from './supply.js';
 
 export interface OpenSsl {
@@ -20,11 +20,6 @@ export interface OpenSsl {
   /** Connections that a native `SecureContext` opens from now on check certificates at this time. `address` is that of
    * its `SSL_CTX`. */
   setTime(address: bigint, epochSeconds: number): void;
-}
-
-interface Koffi {
-  load(file: null): { func(prototype: string): (...given: readonly unknown[]) => unknown };
-  address(bytes: Uint8Array): bigint;
 }
 
 /** `OSSL_PARAM` with 64-bit pointers: key, type, data, size, returned size. */
@@ -49,7 +44,7 @@ export function openSsl(): OpenSsl | undefined {
 
 function reach(): OpenSsl | undefined {
   try {
-    return new NodesOpenSsl(createRequire(__filename)('koffi') as Koffi);
+    return new NodesOpenSsl(loadKoffi());
   } catch {
     return undefined;
   }

@@ -1,7 +1,7 @@
 // The entry point of a job process: executes its parent's requests, one at a time.
 
 import { sourceTrace } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { execute } from './execute.js';
 import type { ProcessMessage, ProcessRequest } from './request.js';
 

@@ -3,7 +3,7 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { join } from 'node:path';
 import { endsWithParent } from '@netreel/runtime';
-import { UserError } from '@netreel/scenario';
+import { UserError } from '@netreel/errors';
 import type { Progress, Task } from '../task.js';
 import type { LabReady, ProcessMessage, ProcessRequest, ProcessResults } from './request.js';
 

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { WrongAddress, connectRedis, redisAddress } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import type { Redis } from 'ioredis';
 import { abortable } from '../abortable.js';
 

@@ -1,6 +1,6 @@
 // Tells a submitter what it is waiting for, and decides when to give up.
 
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { buildName } from '../build.js';
 import type { WorkerInfo } from '../redis/presence.js';
 

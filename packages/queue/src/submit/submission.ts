@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { keptBundle } from '@netreel/protocol';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
 import { abortable } from '../abortable.js';

@@ -1,7 +1,7 @@
 // Takes jobs from one queue, and supervises each attempt: cancellation, time limit, reply, return to the queue.
 
 import type { Log } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { type Job, WaitingError, Worker } from 'bullmq';
 import { abortable } from '../abortable.js';
 import { KEYS, QUEUE_PREFIX } from '../redis/keys.js';

@@ -4,7 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import type { Paths } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { abortable } from '../abortable.js';
 import { JobProcess } from '../process/job-process.js';
 import { queueName } from '../redis/keys.js';

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Monitoring, startMonitoring } from '@netreel/runtime';
-import { EXIT, UserError } from '@netreel/scenario';
+import { EXIT, UserError } from '@netreel/errors';
 import { expiredRuns } from '@netreel/store';
 import { Queue } from 'bullmq';
 import { buildName } from '../build.js';

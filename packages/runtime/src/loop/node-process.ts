@@ -3,11 +3,11 @@
 
 import { type Codec, type ControlMessage, controlCodec } from '@netreel/protocol';
 import type { LabSpec } from '@netreel/sim';
+import type { Sleepers } from '@netreel/native';
 import type { Bus, Subscription } from '../bus/bus.js';
 import { controlSubject, envelopesFor } from '../bus/subjects.js';
 import type { Journal } from '../journal/journal.js';
 import type { NodeClients } from '../live/client-side.js';
-import type { Sleepers } from '../sleeper/sleepers.js';
 import { failPoint, passFailPoints } from './fail-points.js';
 import type { NodeFactory } from './node-runner.js';
 import { Seat, type SeatHost } from './seat.js';

@@ -3,13 +3,13 @@
 import { type Codec, controlCodec } from '@netreel/protocol';
 import type { Json, LabSpec } from '@netreel/sim';
 import type { Ending, Operator } from '@netreel/world';
+import { Sleepers } from '@netreel/native';
 import { reportSubject } from '../bus/subjects.js';
 import { bringFiles } from '../journal/bundles/bundles.js';
 import type { RunManifest } from '../journal/journal.js';
 import type { NodeClients } from '../live/client-side.js';
 import type { Log } from '../log.js';
-import { Sleepers } from '../sleeper/sleepers.js';
-import { forkIfTemplate } from '../sleeper/template.js';
+import { forkIfTemplate } from './template.js';
 import { Conductor } from './conductor.js';
 import { runNodes } from './node-process.js';
 import type { NodeFactory } from './node-runner.js';

@@ -1,0 +1,85 @@
+// Programs of Node.js that a recorded run had, by what they told the history of themselves.
+
+import { EXIT, UserError } from '@netreel/errors';
+import { didYouMean } from '@netreel/scenario';
+import { type Commit, type SimTime, formatTime } from '@netreel/sim';
+
+interface Mark {
+  readonly container: string;
+  readonly pid: number;
+  readonly program: string;
+  readonly ended: boolean;
+}
+
+interface RecordedProgram {
+  readonly host: string;
+  readonly container: string;
+  readonly program: string;
+  /** Undefined for one that lived as long as the run. */
+  readonly endedAt: SimTime | undefined;
+}
+
+export interface Choice {
+  readonly name: string;
+  /** Whether a container is meant. */
+  fits(host: string, container: string): boolean;
+}
+
+export class RecordedPrograms {
+  private readonly programs = new Map<string, RecordedProgram>();
+  /** By host: containers, whatever they ran. */
+  private readonly containers = new Set<string>();
+
+  learn({ node: host, records }: Commit): void {
+    for (const { at, body } of records) {
+      const { name } = body as unknown as { name: string };
+      if (body.type === 'ContainerCreated') this.containers.add(`${host}/${name}`);
+      if (body.type !== 'ProgramMarked') continue;
+      const { container, pid, program, ended } = body as unknown as Mark;
+      if (!isOfUser(program)) continue;
+      this.programs.set(`${host}/${container}/${pid}`, { host, container, program, endedAt: ended ? at : undefined });
+    }
+  }
+
+  /** `name` may have its host before it, and may be that of a service. Refuses one that fits no container, and a moment
+   * at which nothing of it ran any more. */
+  choose(name: string | undefined, at: SimTime): Choice {
+    const programs = [...this.programs.values()];
+    const known = [...new Set(programs.map(({ host, container }) => `${host}/${container}`))];
+    if (name === undefined && known.length !== 1) {
+      throw new UserError(known.length === 0 ? EXIT.missing : EXIT.wrong, known.length === 0
+        ? 'no container of this run ran a Node.js program' : `choose a program with --program: ${this.listed()}`);
+    }
+    const fits = (host: string, container: string): boolean => isMeant(name ?? known[0]!, host, container);
+    const chosen = programs.filter(({ host, container }) => fits(host, container));
+    if (chosen.length === 0 && ![...this.containers].some((each) => fits(...each.split('/') as [string, string]))) {
+      throw new UserError(EXIT.missing, `no container ${name} in this run${
+        didYouMean(name!, programs.map(({ container }) => container))}; ${this.listed()}`);
+    }
+    const ends = chosen.map(({ endedAt }) => endedAt ?? Infinity);
+    if (chosen.length > 0 && Math.max(...ends) < at) {
+      const last = chosen[ends.indexOf(Math.max(...ends))]!;
+      throw new UserError(EXIT.missing, `${last.container}'s program ${last.program} had ended by then, at ` +
+        `${formatTime(last.endedAt!)}: choose an earlier moment`);
+    }
+    return { name: name ?? known[0]!, fits };
+  }
+
+  private listed(): string {
+    const names = [...this.programs.values()].map(({ container }) => container);
+    const isClear = new Set([...this.programs.values()].map(({ host, container }) => `${host}/${container}`)).size
+      === new Set(names).size;
+    const shown = new Set([...this.programs.values()].map(({ host, container }) =>
+      (isClear ? container : `${host}/${container}`)));
+    return shown.size === 0 ? 'none ran a Node.js program' : `Node.js programs ran in ${[...shown].join(', ')}`;
+  }
+}
+
+/** Not Netreel's own, such as PostgreSQL, and none of Python. */
+const isOfUser = (program: string): boolean => !/^\/usr\/lib\/netreel\/|\.py$|^-c$/.test(program);
+
+/** `api`, `host1/api`, and each task of a service `api`. */
+function isMeant(name: string, host: string, container: string): boolean {
+  const own = name.startsWith(`${host}/`) ? name.slice(host.length + 1) : name;
+  return container === own || container.startsWith(`${own}.`);
+}

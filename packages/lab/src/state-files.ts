@@ -1,0 +1,129 @@
+// Where a live lab keeps what others find it by: a folder that is there as long as the lab is.
+
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Paths } from './paths.js';
+
+/** The steps of a scenario that a live lab ran at its start. */
+export interface PlayedSteps {
+  readonly count: number;
+  readonly failures: readonly string[];
+}
+
+/** What is known of a lab that is up. */
+export interface LabState {
+  /** Of the scenario that it was started with. */
+  readonly steps?: PlayedSteps;
+  /** Absent for the first lab. */
+  readonly name?: string;
+  readonly pid: number;
+  readonly run: string;
+  readonly mode: 'embedded' | 'processes';
+  readonly pace: '1x' | 'max';
+  readonly apiVersion: string;
+  /** DOCKER_HOST of each host, in their order. */
+  readonly hosts: { readonly [name: string]: string };
+  /** Names of all that sends and receives: hosts, the router, the overlay service if there is one. */
+  readonly nodes: readonly string[];
+  /** Where the lab takes orders. */
+  readonly control: string;
+  /** Holds its sockets. */
+  readonly folder: string;
+  /** Of a lab over processes: the Redis that has its history until it is down. */
+  readonly redisUrl?: string;
+  /** Where debuggers of its programs connect. */
+  readonly debugger?: string;
+}
+
+/** The kernel takes paths of 107 bytes for a socket, and ends of names must fit too. */
+const FOLDER_BYTES_MAX = 70;
+
+/** Labs with names have them in the names of their files. */
+function ofLab({ lab }: Paths, name: string): string {
+  return lab === undefined ? name : `${name}-${lab}`;
+}
+
+/** What makes a command line mean this lab. */
+export function labWords({ lab }: Paths): readonly string[] {
+  return lab === undefined ? [] : ['--name', lab];
+}
+
+/** What a detached process writes while it runs: it may have to tell why it could not go on. */
+export function logOf(paths: Paths, name: string): string {
+  return join(paths.home, `${ofLab(paths, name)}.log`);
+}
+
+const stateFile = (paths: Paths): string => join(paths.home, `${ofLab(paths, 'live')}.json`);
+
+/** A new folder for sockets: in the project's own, or among temporary files when its path is too long for a socket. */
+export function socketFolder(paths: Paths, name = 'live'): string {
+  const folder = join(paths.home, ofLab(paths, name));
+  if (Buffer.byteLength(folder) > FOLDER_BYTES_MAX) return mkdtempSync(join(tmpdir(), 'netreel-'));
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true, mode: 0o750 });
+  return folder;
+}
+
+export function writeState(paths: Paths, state: LabState): void {
+  // Whole or not at all: others may read at any moment.
+  writeFileSync(`${stateFile(paths)}.new`, `${JSON.stringify(state, null, 2)}\n`);
+  renameSync(`${stateFile(paths)}.new`, stateFile(paths));
+}
+
+export function readState(paths: Paths): LabState | undefined {
+  return readStateFile(stateFile(paths));
+}
+
+function readStateFile(file: string): LabState | undefined {
+  try {
+    return JSON.parse(readFileSync(file, 'utf8')) as LabState;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether a lab that is up writes this run. */
+export function isLive(paths: Paths, run: string): boolean {
+  return labsUp(paths).some((lab) => lab.run === run);
+}
+
+/** Every lab that is up and writes runs that are read from here. */
+export function labsUp(paths: Paths): readonly LabState[] {
+  return [paths, ...(paths.beside === undefined ? [] : [paths.beside])].flatMap(labsIn);
+}
+
+function labsIn(paths: Paths): readonly LabState[] {
+  let files: readonly string[];
+  try {
+    files = readdirSync(paths.home);
+  } catch {
+    return [];
+  }
+  return files.filter((name) => /^live(-.*)?\.json$/.test(name)).sort().flatMap((name) => {
+    const state = readStateFile(join(paths.home, name));
+    return state !== undefined && isProcess(state.pid) ? [state] : [];
+  });
+}
+
+/** Asks whether there is such a process, and sends nothing. */
+export function isProcess(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return true;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}
+
+/** The Redis of the lab that is up, if it has one. */
+export function redisOfLab(paths: Paths): string | undefined {
+  const state = readState(paths);
+  return state !== undefined && isProcess(state.pid) ? state.redisUrl : undefined;
+}
+
+/** Takes away all traces of a lab. */
+export function removeState(paths: Paths, state: Pick<LabState, 'folder'>): void {
+  rmSync(stateFile(paths), { force: true });
+  rmSync(state.folder, { recursive: true, force: true });
+}

@@ -1,0 +1,32 @@
+import { readdirSync } from 'node:fs';
+import { conditionOffset, systemCalls } from './system-calls.js';
+
+const words = (...set: readonly [place: number, value: number][]): Int32Array => {
+  const all = new Int32Array(16);
+  for (const [place, value] of set) all[place] = value;
+  return all;
+};
+
+describe('a condition variable after a wait in vain', () => {
+  it('tells where its sleepers wait, in a C library whose signals wait for them', () => {
+    // As glibc 2.36 leaves it.
+    expect(conditionOffset(words([0, 2], [6, -1]))).toBe(40);
+  });
+
+  it('tells that it needs no care in one whose signals do not', () => {
+    // As glibc 2.43 leaves it.
+    expect(conditionOffset(words([0, 2], [4, -1]))).toBeUndefined();
+  });
+
+  it('of another shape is touched by nobody', () => {
+    for (const used of [words(), words([5, -1]), words([4, -1], [6, -1])]) {
+      expect(() => conditionOffset(used)).toThrow('not known');
+    }
+  });
+});
+
+const hasGlibc = process.platform === 'linux' && readdirSync('/lib').some((name) => name.includes('linux-gnu'));
+
+(hasGlibc ? it : it.skip)('processes can be copied on Linux with glibc, whatever its version', () => {
+  expect(systemCalls()?.processId()).toBe(process.pid);
+});

@@ -1,0 +1,17 @@
+// Loads koffi, the optional package through which Netreel calls C functions.
+
+import { createRequire } from 'node:module';
+
+/** The part of koffi's interface that Netreel uses. */
+export interface Koffi {
+  /** Opens a shared library; `null` opens the Node.js executable itself. */
+  load(file: string | null): { func(prototype: string): (...args: readonly unknown[]) => unknown };
+  address(bytes: Uint8Array): bigint;
+  errno(): number;
+  readonly node: { poll(file: number, options: object, callback: () => void): { close(): void } };
+}
+
+/** Throws if koffi is not installed or has no binary for this platform. */
+export function loadKoffi(): Koffi {
+  return createRequire(__filename)('koffi') as Koffi;
+}

@@ -1,0 +1,47 @@
+// Which programs of this machine a lab may run for its containers: those that whoever starts it names, and no others.
+
+import { accessSync, constants, readdirSync, statSync } from 'node:fs';
+import { basename, delimiter, join, resolve } from 'node:path';
+import { EXIT, UserError } from '@netreel/errors';
+
+/** Files for the names of programs, paths of programs, and folders, all programs of which are meant. */
+export function programsNamed(words: readonly string[]): readonly string[] {
+  const files = new Map<string, string>();
+  for (const file of words.flatMap(filesOf)) {
+    const other = files.get(basename(file));
+    if (other !== undefined && other !== file) {
+      throw new UserError(EXIT.wrong,
+        `--real: ${other} and ${file} have the same name; allow only one of them`);
+    }
+    files.set(basename(file), file);
+  }
+  return [...files.values()];
+}
+
+function filesOf(word: string): readonly string[] {
+  if (!word.includes('/')) {
+    const found = (process.env['PATH'] ?? '').split(delimiter).map((folder) => join(resolve(folder), word))
+      .find(isProgram);
+    if (found !== undefined) return [found];
+    throw new UserError(EXIT.wrong, `--real ${word}: no program of that name is in PATH (a folder is ./${word})`);
+  }
+  const path = resolve(word);
+  if (isProgram(path)) return [path];
+  const kind = statSync(path, { throwIfNoEntry: false });
+  if (kind?.isDirectory() !== true) {
+    throw new UserError(EXIT.wrong,
+      `--real ${word}: ${kind === undefined ? 'no such file or folder' : 'not an executable'}`);
+  }
+  const programs = readdirSync(path).map((name) => join(path, name)).filter(isProgram);
+  if (programs.length === 0) throw new UserError(EXIT.wrong, `--real ${word}: there is no program in that folder`);
+  return programs;
+}
+
+function isProgram(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}

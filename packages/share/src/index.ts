@@ -1,0 +1,3 @@
+export { missedFolders } from './missed.js';
+export { type Sharer, liveSharing, presentFolders, shareElsewhere, shareNamed, sharing } from './share.js';
+export { type HandedFiles, filesForThreads, takeFiles } from './threads.js';

@@ -1,0 +1,61 @@
+// How much a shared folder holds, counted while it is looked through: what is too much is refused at once, with the
+// place that most of it is in.
+
+import { EXIT, UserError } from '@netreel/errors';
+
+export const IGNORE_FILE = '.netreelignore';
+const MIB = 1_048_576;
+const FILE_MIB_MAX = 256;
+const FOLDER_MIB_MAX = 1024;
+export const FOLDER_BYTES_MAX = FOLDER_MIB_MAX * MIB;
+const ENTRIES_MAX = 200_000;
+
+interface Part {
+  entries: number;
+  bytes: number;
+}
+
+export class Tally {
+  private readonly all: Part = { entries: 0, bytes: 0 };
+  /** By the first name of the path below the folder. */
+  private readonly parts = new Map<string, Part>();
+
+  constructor(private readonly folder: string) {}
+
+  /** `name`: the path below the folder. */
+  entry(name: string): void {
+    this.partOf(name).entries++;
+    if (++this.all.entries > ENTRIES_MAX) {
+      this.refuse(`more than ${ENTRIES_MAX.toLocaleString('en')} files and folders`, 'entries');
+    }
+  }
+
+  file(name: string, bytes: number): void {
+    if (bytes > FILE_MIB_MAX * MIB) {
+      const file = name === '' ? this.folder : `${this.folder}/${name}`;
+      throw new UserError(EXIT.wrong, `${file} has ${Math.ceil(bytes / MIB)} MiB, and a shared file ${FILE_MIB_MAX} ` +
+        `at most${name === '' ? '' : `; ${this.remedy(name)}`}`);
+    }
+    this.partOf(name).bytes += bytes;
+    this.all.bytes += bytes;
+    if (this.all.bytes > FOLDER_BYTES_MAX) this.refuse(`more than ${FOLDER_MIB_MAX} MiB`, 'bytes');
+  }
+
+  private partOf(name: string): Part {
+    const slash = name.indexOf('/');
+    const first = slash < 0 ? name : name.slice(0, slash);
+    let part = this.parts.get(first);
+    if (part === undefined) this.parts.set(first, part = { entries: 0, bytes: 0 });
+    return part;
+  }
+
+  private refuse(what: string, by: keyof Part): never {
+    const [largest] = [...this.parts].sort(([, a], [, b]) => b[by] - a[by]);
+    throw new UserError(EXIT.wrong, `${this.folder} holds ${what}, which is too much to share; most of it is in ` +
+      `${largest![0]}: ${this.remedy(largest![0])}`);
+  }
+
+  private remedy(name: string): string {
+    return `a line ${name} in ${this.folder}/${IGNORE_FILE} leaves it out`;
+  }
+}
