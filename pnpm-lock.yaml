@@ -361,6 +361,9 @@ importers:
       '@netreel/raft':
         specifier: workspace:*
         version: link:../raft
+      '@netreel/servers':
+        specifier: workspace:*
+        version: link:../servers
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
@@ -621,9 +624,6 @@ importers:
       '@netreel/wire':
         specifier: workspace:*
         version: link:../wire
-      smol-toml:
-        specifier: 1.9.1
-        version: 1.9.1
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -793,6 +793,33 @@ importers:
       zod:
         specifier: 4.6.7
         version: 4.6.7
+
+  packages/servers:
+    dependencies:
+      '@netreel/kernel':
+        specifier: workspace:*
+        version: link:../kernel
+      '@netreel/patterns':
+        specifier: workspace:*
+        version: link:../patterns
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../process
+      '@netreel/programs':
+        specifier: workspace:*
+        version: link:../programs
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../wire
+      smol-toml:
+        specifier: 1.9.1
+        version: 1.9.1
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
 
   packages/share:
     dependencies:

@@ -1,7 +1,7 @@
 // Thousands of calls of the programs in images, right and wrong: each ends, waits or is refused in its own words, and
 // none by a fault of its own. The same seed makes the same calls.
 
-import { catalogue } from '../../packages/programs/src/catalogue.js';
+import { catalogue } from '../../packages/host/src/catalogue.js';
 import { type ProgramsUnderTest, alone } from '../../packages/programs/src/testing.js';
 import { RandomStream } from '../../packages/sim/src/index.js';
 import { Failures } from './failures.js';
@@ -16,7 +16,7 @@ const SECONDS = 2;
 const PROGRAMS = [...catalogue.keys()];
 
 function machineWith(failures: Failures, described: () => string): ProgramsUnderTest {
-  const lab = alone();
+  const lab = alone(catalogue);
   lab.machine.onFailure = ({ error }) => failures.add(described(), error);
   return lab;
 }

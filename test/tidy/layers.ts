@@ -15,6 +15,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'kernel': [...PURE_BASE],
   'process': [...PURE_BASE, 'kernel'],
   'programs': [...PURE_BASE, 'patterns', 'kernel', 'process'],
+  'servers': ['kernel', 'patterns', 'process', 'programs', 'sim', 'wire'],
   'engine': [...PURE_BASE, 'patterns'],
   'docker-api': [...PURE_BASE, 'patterns', 'engine'],
   'docker-cli': ['sim', 'patterns', 'docker-api'],
@@ -22,7 +23,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'networkdb': [...PURE_BASE],
   'network-plugins': [...PURE_BASE, 'networkdb'],
   'swarm': [...PURE_BASE, 'raft'],
-  'host': [...PURE_BASE, 'kernel', 'process', 'programs', 'engine', 'docker-api', 'docker-cli', ...OVERLAY],
+  'host': [...PURE_BASE, 'kernel', 'process', 'programs', 'engine', 'docker-api', 'docker-cli', ...OVERLAY, 'servers'],
   'world': [...PURE_BASE, 'host', 'docker-api', 'docker-cli'],
   'views': [...PURE_BASE, 'kernel', 'process', 'programs', 'engine', ...OVERLAY, 'docker-api', 'docker-cli', 'host'],
   // The line: above it no I/O, no async, no clock.
@@ -97,8 +98,8 @@ export const DOORS: Readonly<Record<string, Door>> = {
   '@types/ws': { rooms: ['console', 'debug'] },
   'sucrase': { room: 'scenario' },
   // Scenarios are read there, compose files by docker's own command line, Traefik's files by that program.
-  'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'docker-cli', 'programs'] },
-  'smol-toml': { room: 'programs', file: 'packages/programs/src/program/traefik/settings.ts' },
+  'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'docker-cli', 'programs', 'servers'] },
+  'smol-toml': { room: 'servers', file: 'packages/servers/src/traefik/settings.ts' },
   'zod': { rooms: ['scenario', 'cli', 'store', 'queue'] },
 };
 
@@ -106,7 +107,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
 const PARTS: ReadonlySet<string> = new Set(['@netreel/engine/age', '@netreel/engine/events', '@netreel/host/records',
   '@netreel/kernel/events', '@netreel/host/messages', '@netreel/network-plugins/records', '@netreel/networkdb/records',
   '@netreel/raft/records', '@netreel/swarm/records', '@netreel/protocol/chain', '@netreel/world/operator',
-  '@netreel/world/dated-operator', '@netreel/world/window']);
+  '@netreel/world/dated-operator', '@netreel/world/window', '@netreel/programs/testing']);
 
 const SCOPE = '@netreel/';
 

@@ -5,8 +5,8 @@ import ts from 'typescript-syntax';
 import { placeOf, visit } from './tree.js';
 
 export const PURE_ROOMS: readonly string[] =
-  ['wire', 'sim', 'patterns', 'kernel', 'process', 'programs', 'engine', 'docker-api', 'raft', 'networkdb',
-    'network-plugins', 'swarm', 'host', 'docker-cli',
+  ['wire', 'sim', 'patterns', 'kernel', 'process', 'programs', 'servers', 'engine', 'docker-api', 'raft',
+    'networkdb', 'network-plugins', 'swarm', 'host', 'docker-cli',
   'world', 'views'];
 
 /** Names that come from around the program, and what a pure room uses instead. */

@@ -8,10 +8,11 @@ import { Gossip, type GossipEvent, type GossipMessage, SYNC_MAX_BYTES,
 import type { SwarmMessage } from '@netreel/swarm';
 import { type PluginMessage, pluginMessages } from '@netreel/network-plugins';
 import { type ProcessTable, Processes } from '@netreel/process';
-import { catalogue, catalogueOf } from '@netreel/programs';
+import { catalogueOf } from '@netreel/programs';
 import { MachinePart, type AnyRecord, type Behaviour, type Envelope, type Machine, type NodeSpec,
   type SimTime, isFixed } from '@netreel/sim';
 import type { FramePool } from '@netreel/wire';
+import { catalogue } from './catalogue.js';
 import { Calm } from './calm.js';
 import { hostPrograms } from './client/programs.js';
 import { Dockerd } from './dockerd.js';

@@ -2,7 +2,8 @@
 
 import { STAND_INS, programText, programsOfImages } from '@netreel/engine';
 import { executableText } from '@netreel/process';
-import { APK, APT, catalogue, packages } from '@netreel/programs';
+import { APK, APT, packages } from '@netreel/programs';
+import { catalogue } from './catalogue.js';
 
 /** Named by images or packages already; their programs come with the rooms that they need. */
 const AWAITED = new Set(['dig', 'host', 'postgres', 'ss', 'telnet']);

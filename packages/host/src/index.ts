@@ -1,3 +1,4 @@
+export { catalogue } from './catalogue.js';
 export { NodeMaker } from './become.js';
 export type { LiveNode } from './become.js';
 export type { Guests } from './guests.js';

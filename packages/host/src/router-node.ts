@@ -6,6 +6,7 @@ import { MemoryTree, type ProcessTable, Processes } from '@netreel/process';
 import { DnsServer, catalogueOf, whoami } from '@netreel/programs';
 import { type AnyRecord, type Behaviour, type Envelope, type Machine, assert } from '@netreel/sim';
 import { type FramePool } from '@netreel/wire';
+import { catalogue } from './catalogue.js';
 import { HOST_NETNS } from './drivers/bridge.js';
 import { made } from './drivers/links.js';
 import { Faults } from './fault/faults.js';
@@ -56,7 +57,7 @@ export class RouterNode implements Behaviour {
     this.faults = new Faults(machine, this.tables.faults);
     this.nics = new Nics(machine, this.kernel, pool);
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
-    this.processes = new Processes(processPort(machine, this.kernel), catalogueOf());
+    this.processes = new Processes(processPort(machine, this.kernel), catalogueOf(catalogue));
     this.outside = new OutsideConnections(this.kernel, tellOutside);
     this.lines = new TypedLines(machine, this.processes, machine.name, this.files());
   }

@@ -3,7 +3,7 @@
 
 import { base64Of, imageArchive } from '@netreel/engine';
 import type { Program } from '@netreel/process';
-import { catalogue } from '@netreel/programs';
+import { catalogue } from '@netreel/host';
 import { EXIT, UserError } from '@netreel/errors';
 import type { Images } from './image.js';
 import { readImage } from './read-image.js';

@@ -15,7 +15,7 @@ import { textPrograms } from './program/text/catalogue.js';
 import { sh } from './shell/sh.js';
 
 /** By bare name, or by path where an image has it in one place only. */
-export const catalogue: ReadonlyMap<string, Program> = new Map<string, Program>([
+export const basePrograms: ReadonlyMap<string, Program> = new Map<string, Program>([
   ...networkPrograms, ...streamPrograms, ...systemPrograms, ...textPrograms, ...filePrograms,
   ...packagePrograms, ...iproute2Programs, ...bytePrograms,
   ['ash', sh], ['bash', sh], ['sh', sh],
@@ -28,8 +28,8 @@ export const packages: ReadonlyMap<string, ReadonlyMap<string, Program>> = new M
 /** What images of the registry have in the place of the long script that official images start with. */
 const ENTRY_POINT = { path: '/usr/local/bin/docker-entrypoint.sh', text: '#!/bin/sh\nexec "$@"\n' };
 
-/** What the loader needs to run `programs`, which are the usual ones or a lab's own. */
-export function catalogueOf(programs: ReadonlyMap<string, Program> = catalogue): Catalogue {
+/** What the loader needs to run `programs`. */
+export function catalogueOf(programs: ReadonlyMap<string, Program>): Catalogue {
   return { programs, packages, wrapScript };
 }
 

@@ -1,6 +1,6 @@
 import { CONTAINER_MEMORY_BYTES, Processes, type Program } from '@netreel/process';
 import { NEVER, SECOND } from '@netreel/sim';
-import { catalogue, catalogueOf } from './catalogue.js';
+import { basePrograms, catalogueOf } from './catalogue.js';
 import { type ProgramsUnderTest, type Ran, alone } from './testing.js';
 
 const MEBIBYTE = 1_048_576;
@@ -13,7 +13,7 @@ function labWith(programs: Readonly<Record<string, Program>>): ProgramsUnderTest
   const lab = alone();
   reports.length = 0;
   lab.machine.onFailure = ({ what, error }) => reports.push(`${what}: ${String(error)}`);
-  lab.processes = new Processes(lab.port, catalogueOf(new Map([...catalogue, ...Object.entries(programs)])));
+  lab.processes = new Processes(lab.port, catalogueOf(new Map([...basePrograms, ...Object.entries(programs)])));
   return lab;
 }
 

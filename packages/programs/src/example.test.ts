@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Processes, type Program } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
 import { serve } from './program/service/serve.js';
-import { catalogue, catalogueOf } from './catalogue.js';
+import { basePrograms, catalogueOf } from './catalogue.js';
 import { twoContainers } from './testing.js';
 
 const page = readFileSync(join(__dirname, '../../../docs/programs.md'), 'utf8');
@@ -18,7 +18,7 @@ const shout = new Function('serve', `${script}; return shout;`)(serve) as Progra
 describe('the example', () => {
   it('serves', () => {
     const lab = twoContainers();
-    const processes = new Processes(lab.port, catalogueOf(new Map([...catalogue, ['shout', shout]])));
+    const processes = new Processes(lab.port, catalogueOf(new Map([...basePrograms, ['shout', shout]])));
     let exitCode: number | undefined;
     const pid = processes.start({ argv: ['shout', '7000'], env: new Map(), netns: 'b', hostname: 'b', files: lab.files,
       init: true, stdin: 'closed', tty: false, privileged: false },

@@ -5,7 +5,7 @@ export type { LineVariables, PlainWord, SyntaxFlaw } from './shell/survey.js';
 export { matchingFiles } from './shell/glob.js';
 export { compileFilter } from './program/tcpdump/filter.js';
 export type { FrameFilter } from './program/tcpdump/filter.js';
-export { catalogue, catalogueOf, packages } from './catalogue.js';
+export { basePrograms, catalogueOf, packages } from './catalogue.js';
 export { REASONS, serveRequests, wantsToStay } from './program/http/server.js';
 export { serve } from './program/service/serve.js';
 export { connectTo, receiveSome, sendAll } from './program/stream/stream.js';
@@ -21,3 +21,17 @@ export { whoami } from './program/stream/whoami.js';
 export { PERCENTILES, describeFailures, describeLoad, loadWithin, summarise, worstSecond,
   writeShare } from './program/load/record.js';
 export type { LoadRecord, Percentile } from './program/load/record.js';
+export type { LookUp } from './dns/resolver.js';
+export { Nesting, TOO_DEEP } from './nesting.js';
+export { fromBase64, toBase64 } from './program/bytes/base64.js';
+export { sha1, sha256 } from './program/bytes/hash.js';
+export { passwordKey, sha512 } from './program/bytes/sha512.js';
+export { makeFolders } from './program/files/tree.js';
+export { AnswerReader } from './program/http/answer.js';
+export { HEAD_MAX, type HttpReply, type HttpRequest, contentType, entityTag, pathOfTarget, readHead,
+  written } from './program/http/server.js';
+export { type Connection, type ConnectionService, Connections, type Talk } from './program/stream/connections.js';
+export { logTime } from './program/stream/log-time.js';
+export { substituted } from './program/text/envsubst.js';
+export { searching } from './program/text/pattern.js';
+export { errorText } from './usage.js';

@@ -1,5 +1,5 @@
 import { type FileTree, MemoryTree, executableText, programAt } from '@netreel/process';
-import { catalogueOf } from './catalogue.js';
+import { basePrograms, catalogueOf } from './catalogue.js';
 import { alone } from './testing.js';
 
 /** A tree whose programs are files: a busybox with two names, a script, a file nobody may run. */
@@ -45,7 +45,8 @@ describe('programs that are files', () => {
         looks.push(path);
         return ImageTree.prototype.stat.call(tree, path);
       } });
-    const find = (files: FileTree, path = '/bin') => programAt(catalogueOf(), 'echo', { files, path, cwd: '/',
+    const find = (files: FileTree, path = '/bin') =>
+      programAt(catalogueOf(basePrograms), 'echo', { files, path, cwd: '/',
       packages: [] });
     const one = {};
     const program = find(ofImage(one, image()));

@@ -6,7 +6,7 @@ import { alone, twoContainers } from './testing.js';
 describe('the process table', () => {
   it('knows programs by bare name and by path', () => {
     const { processes } = alone();
-    for (const name of ['ping', '/bin/ping', '/usr/bin/env', '/usr/sbin/nginx', '/docker-entrypoint.sh',
+    for (const name of ['ping', '/bin/ping', '/usr/bin/env', '/usr/sbin/httpd', '/docker-entrypoint.sh',
       'docker-entrypoint.sh', '/bin/bash']) {
       expect([name, processes.has(name)]).toEqual([name, true]);
     }
@@ -66,9 +66,7 @@ describe('signals', () => {
     [['sleep', '600'], 'SIGTERM', true, undefined],
     [['sleep', 'inf'], 'SIGINT', true, undefined],
     [['sleep', '600'], 'SIGKILL', true, 137],
-    [['/docker-entrypoint.sh', 'nginx', '-g', 'daemon off;'], 'SIGQUIT', true, 0],
     [['docker-entrypoint.sh', 'mysqld'], 'SIGTERM', true, 0],
-    [['redis-server'], 'SIGTERM', true, 0],
     [['sh', '-c', 'sleep 600'], 'SIGTERM', false, 143],
     [['sh', '-c', 'trap "exit 7" TERM; sleep 600 & wait'], 'SIGTERM', true, 7],
   ] as const)('%j %s init=%s ends with %s', (argv, signal, init, exitCode) => {

@@ -1,10 +1,10 @@
-// Programs on a real kernel, for the tests of this room. Not exported.
+// Programs on a real kernel, for the tests of this package and of `servers`.
 
 import { Kernel, type KernelEvent, type KernelPort, type LinkRow, evolveKernel, isRefused } from '@netreel/kernel';
 import { MemoryTree, type NetView, type ProcessPort, type ProcessSpec, Processes } from '@netreel/process';
 import { Machine, SECOND, defineLab } from '@netreel/sim';
 import { parseCidr, parseIpv4, parseMac } from '@netreel/wire';
-import { catalogueOf } from './catalogue.js';
+import { basePrograms, catalogueOf } from './catalogue.js';
 
 /** What a process left behind. `exitCode` undefined: it is still running. */
 export interface Ran { stdout: string; stderr: string; exitCode: number | undefined; endedAt: number; pid: number }
@@ -16,7 +16,7 @@ export class ProgramsUnderTest {
   readonly port: ProcessPort;
   readonly files = new MemoryTree([['/etc/hosts', '127.0.0.1\tlocalhost\n']], () => this.machine.now());
 
-  constructor() {
+  constructor(programs = basePrograms) {
     const lab = defineLab({ name: 'test', seed: 7, nodes: [{ name: 'host1', kind: 'host', address: 0, mac: 2 }],
       underlay: {
       latencyNs: 1, bitsPerSecond: 0, mtu: 1500, subnet: 0, prefix: 24, gateway: 0, pairs: [] } });
@@ -37,7 +37,7 @@ export class ProgramsUnderTest {
     this.port = { ...base, sockets: (netns) => this.kernel.sockets(netns),
       packetSocket: (netns, link) => this.kernel.packetSocket(netns, link), netView: (netns, privileged) =>
       this.view(netns, privileged) };
-    this.processes = new Processes(this.port, catalogueOf());
+    this.processes = new Processes(this.port, catalogueOf(programs));
   }
 
   /** A namespace with `lo` up. */
@@ -129,8 +129,8 @@ export class ProgramsUnderTest {
 }
 
 /** Two containers on one bridge: `a` 172.18.0.2 and `b` 172.18.0.3, their gateway 172.18.0.1 the host's br0. */
-export function twoContainers(): ProgramsUnderTest {
-  const lab = new ProgramsUnderTest();
+export function twoContainers(programs = basePrograms): ProgramsUnderTest {
+  const lab = new ProgramsUnderTest(programs);
   lab.bridge('172.18.0.1/16');
   lab.attach('a', '172.18.0.2/16', '02:42:ac:12:00:02', '172.18.0.1');
   lab.attach('b', '172.18.0.3/16', '02:42:ac:12:00:03', '172.18.0.1');
@@ -138,8 +138,8 @@ export function twoContainers(): ProgramsUnderTest {
 }
 
 /** A namespace `alone` with nothing but lo. */
-export function alone(): ProgramsUnderTest {
-  const lab = new ProgramsUnderTest();
+export function alone(programs = basePrograms): ProgramsUnderTest {
+  const lab = new ProgramsUnderTest(programs);
   lab.namespace('alone');
   return lab;
 }

@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RandomStream } from '../../../packages/sim/src/index.js';
-import { Broker } from '../../../packages/programs/src/program/mqtt/broker.js';
-import { MosquittoSettings } from '../../../packages/programs/src/program/mqtt/settings.js';
-import { NatsServer } from '../../../packages/programs/src/program/nats/nats.js';
-import { NatsOptions } from '../../../packages/programs/src/program/nats/options.js';
+import { Broker } from '../../../packages/servers/src/mqtt/broker.js';
+import { MosquittoSettings } from '../../../packages/servers/src/mqtt/settings.js';
+import { NatsServer } from '../../../packages/servers/src/nats/nats.js';
+import { NatsOptions } from '../../../packages/servers/src/nats/options.js';
 
 interface Speaker { receive(piece: string): void; takeOutput(): string; readonly isClosing: boolean }
 

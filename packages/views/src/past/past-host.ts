@@ -3,8 +3,8 @@
 
 import { DockerApi, PatientCall, type ApiAnswer, type ApiRequest } from '@netreel/docker-api';
 import { Engine, usageOf, type EngineEvent, type EnginePort, evolveEngine } from '@netreel/engine';
-import { DockerSocket, HOST_PACKAGES, EMBEDDED_DNS, HOST_NETNS, type HostTables, ProcessDriver, hostPrograms,
-  gatewayOf, overlayPeers, overlayTasks } from '@netreel/host';
+import { DockerSocket, HOST_PACKAGES, EMBEDDED_DNS, HOST_NETNS, type HostTables, ProcessDriver, hostPrograms, gatewayOf,
+  overlayPeers, overlayTasks, catalogue } from '@netreel/host';
 import { linkNamed } from '@netreel/kernel';
 import type { ControlTables } from '@netreel/swarm';
 import { liveRecords } from '@netreel/networkdb';
@@ -63,7 +63,7 @@ export class PastHost {
       sockets: (netns) => this.socketsOf(netns),
       packetSocket: () => stillPacketSocket((what) => this.leave(what)),
       netView: (netns, privileged) => new PastInterfaces(tables.kernel, netns, privileged, {
-        counted: () => { this.counted = true; }, changes: (what) => this.leave(what) }) }, catalogueOf(),
+        counted: () => { this.counted = true; }, changes: (what) => this.leave(what) }) }, catalogueOf(catalogue),
     hostPrograms(() => this.socket, this.apiVersion, 0));
     this.engine = new Engine(this.enginePort(), tables.engine);
     this.api = new DockerApi(this.engine);
@@ -227,7 +227,7 @@ export class PastHost {
       isBridge: () => false,
       hasLink: (name) => linkNamed(this.tables.kernel, 'host', name) !== undefined,
       hasProgram: (container, program, path, cwd) => canRun(program,
-        { files: this.engine.files.of(container)!, path, cwd, packages: [] }, catalogueOf()),
+        { files: this.engine.files.of(container)!, path, cwd, packages: [] }, catalogueOf(catalogue)),
       hostFiles: [],
       signal: () => this.leave('signal a process'),
       input: (target, text) => this.driver.input(target, text),

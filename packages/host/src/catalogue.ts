@@ -1,0 +1,8 @@
+// All simulated programs: the shell and utilities of `programs`, and the imitations of `servers`.
+
+import type { Program } from '@netreel/process';
+import { basePrograms } from '@netreel/programs';
+import { serverPrograms } from '@netreel/servers';
+
+/** By bare name, or by path where an image has the program in one place only. */
+export const catalogue: ReadonlyMap<string, Program> = new Map([...basePrograms, ...serverPrograms]);

@@ -1,0 +1,1 @@
+export { serverPrograms } from './catalogue.js';

@@ -1,0 +1,108 @@
+// mosquitto: the program around the broker.
+
+import { type Sys, calendarAt } from '@netreel/process';
+import { type Operation, type SimTime } from '@netreel/sim';
+import { parseAddress } from '@netreel/wire';
+import { type Connection, type ConnectionService, Connections, type Talk } from '@netreel/programs';
+import { packed, unpacked } from '../redis/bytes.js';
+import { Broker } from './broker.js';
+import type { MqttClient } from './client.js';
+import { type MosquittoSettings, readMosquittoSettings } from './settings.js';
+import { restore, stored } from './storage.js';
+
+const DEFAULT_VERSION = '2.0.18';
+const DEFAULT_PORT = 1883;
+/** Whoever reads too slowly is let go. */
+const PENDING_MAX = 67_108_864;
+
+export function* mosquitto(sys: Sys, argv: readonly string[]): Operation<number> {
+  const version = sys.env.get('VERSION') ?? DEFAULT_VERSION;
+  if (argv.includes('-h') || argv.includes('--help')) {
+    sys.stdout(`mosquitto version ${version}\n\nmosquitto is an MQTT v5.0/v3.1.1/v3.1 broker.\n\n`
+      + 'Usage: mosquitto [-c config_file] [-d] [-h] [-p port]\n');
+    return 0;
+  }
+  const settings = readMosquittoSettings(sys, argv);
+  if (typeof settings === 'string') {
+    sys.stderr(`${settings}\n`);
+    return 1;
+  }
+  return yield* new MosquittoProgram(sys, settings, version).run();
+}
+
+class MosquittoProgram implements ConnectionService {
+  isExhausted = false;
+  private readonly broker: Broker;
+  private readonly connections: Connections;
+  private readonly byClient = new Map<MqttClient, Connection>();
+
+  constructor(private readonly sys: Sys, private readonly settings: MosquittoSettings,
+    private readonly version: string) {
+    this.broker = new Broker({ now: () => sys.now(), below: (bound) => sys.random.below(bound), log: (text) =>
+      this.log(text) }, settings);
+    this.connections = new Connections(sys, this);
+  }
+
+  private log(text: string): void {
+    this.sys.stderr(`${calendarAt(this.sys.now()).unixSeconds}: ${text}\n`);
+  }
+
+  private get databasePath(): string {
+    return `${this.settings.folder.replace(/\/$/, '')}/mosquitto.db`;
+  }
+
+  *run(): Operation<number> {
+    const { settings, connections, sys } = this;
+    this.log(`mosquitto version ${this.version} starting`);
+    const before = settings.persists ? sys.files.read(this.databasePath) : undefined;
+    if (before !== undefined) restore(this.broker, before);
+    const isLocal = settings.listeners.length === 0;
+    if (isLocal) {
+      this.log('Starting in local only mode. Connections will only be possible from clients running on this machine.');
+      this.log('Create a configuration file which defines a listener to allow remote access.');
+    }
+    for (const { port, address } of isLocal ? [{ port: DEFAULT_PORT, address: '127.0.0.1' }] : settings.listeners) {
+      this.log(`Opening ipv4 listen socket on port ${port}.`);
+      const refused = connections.listen(port, parseAddress(address));
+      if (refused === undefined) continue;
+      this.log(`Error: ${refused}`);
+      return 1;
+    }
+    this.log(`mosquitto version ${this.version} running`);
+    connections.stopOn(['SIGTERM', 'SIGINT']);
+    yield* connections.serve();
+    this.log(`mosquitto version ${this.version} terminating`);
+    if (settings.persists) {
+      const refused = sys.files.write(this.databasePath, stored(this.broker));
+      if (refused !== undefined) this.log(`Error saving in-memory database, unable to open ${this.databasePath} for `
+        + `writing.`);
+    }
+    return 0;
+  }
+
+  open(connection: Connection): Talk {
+    const client = this.broker.open(connection.peer);
+    this.byClient.set(client, connection);
+    return { receive: (bytes) => client.receive(packed(bytes)), closed: () => {
+      this.byClient.delete(client);
+      client.closed();
+    } };
+  }
+
+  goOn(): SimTime {
+    const { broker, sys } = this;
+    if (broker.wakesAt <= sys.now()) broker.wake();
+    for (const client of broker.talking) {
+      const connection = this.byClient.get(client);
+      connection?.send(unpacked(client.takeOutput()));
+      if (client.isClosing || (connection?.pendingBytes ?? 0) > PENDING_MAX) connection?.hangUp();
+    }
+    broker.talking.clear();
+    this.isExhausted = sys.usesProcessor(Math.ceil(broker.steps));
+    broker.steps = 0;
+    let waiting = broker.heldBytes;
+    for (const { pendingBytes } of this.byClient.values()) waiting += pendingBytes;
+    sys.memory.hold(broker, waiting);
+    return broker.wakesAt;
+  }
+}

@@ -1,0 +1,34 @@
+// Passwords as mosquitto_passwd writes them: `$7$ITERATIONS$SALT$KEY`, and the older `$6$SALT$HASH`.
+
+import { fromBase64, toBase64, passwordKey, sha512 } from '@netreel/programs';
+
+const ITERATIONS_MAX = 1000;
+
+/** Each takes as much work as a thousand messages: what was right once is remembered. */
+const known = new Map<string, string>();
+const KNOWN_MAX = 1000;
+
+function keyOf(hash: string, password: Uint8Array): string | undefined {
+  const [, kind, first = '', second = '', third = ''] = hash.split('$');
+  if (kind === '6') return toBase64(sha512(Uint8Array.of(...password, ...fromBase64(first)))) === second ? second
+    : undefined;
+  const iterations = Number(first);
+  if (kind !== '7' || !Number.isInteger(iterations) || iterations < 1 || iterations > ITERATIONS_MAX) return undefined;
+  return toBase64(passwordKey(password, fromBase64(second), iterations)) === third ? third : undefined;
+}
+
+export function passwordMatches(hash: string, password: Uint8Array): boolean {
+  const question = `${hash}:${String.fromCharCode(...password)}`;
+  let answer = known.get(question);
+  if (answer === undefined) {
+    answer = keyOf(hash, password) ?? '';
+    if (known.size >= KNOWN_MAX) known.clear();
+    known.set(question, answer);
+  }
+  return answer !== '';
+}
+
+/** A line's second half for a new password. */
+export function hashedPassword(password: Uint8Array, salt: Uint8Array): string {
+  return `$7$101$${toBase64(salt)}$${toBase64(passwordKey(password, salt, 101))}`;
+}

@@ -1,0 +1,223 @@
+// nats-server: the program around the server, with its sockets, its clock and its connections to other servers.
+
+import type { Sys } from '@netreel/process';
+import { type Operation, SECOND, type SimTime } from '@netreel/sim';
+import { formatAddress, parseAddress } from '@netreel/wire';
+import { makeFolders, type Connection, type ConnectionService, Connections, type Talk } from '@netreel/programs';
+import { packed, unpacked } from '../redis/bytes.js';
+import type { NatsClient } from './client.js';
+import { Cluster } from './cluster.js';
+import { JetStream } from './jetstream/jetstream.js';
+import { restoreStreams, storedStreams } from './jetstream/storage.js';
+import { logMoment } from './moment.js';
+import { monitorAnswer } from './monitor.js';
+import { NatsServer } from './nats.js';
+import { type NatsOptions, type Place, readNatsOptions } from './options.js';
+import type { Route } from './route.js';
+
+const DEFAULT_VERSION = '2.10.7';
+const RETRY_NS = SECOND;
+const DIAL_NS = 2 * SECOND;
+
+export function* natsServer(sys: Sys, argv: readonly string[]): Operation<number> {
+  const version = sys.env.get('NATS_SERVER') ?? DEFAULT_VERSION;
+  if (/^--?(?:v|version)$/.test(argv[1] ?? '')) {
+    sys.stdout(`nats-server: v${version}\n`);
+    return 0;
+  }
+  const options = readNatsOptions(sys, argv);
+  if (typeof options === 'string') {
+    sys.stderr(options);
+    return 1;
+  }
+  return yield* new NatsProgram(sys, options, version).run();
+}
+
+interface Neighbour {
+  readonly place: Place;
+  readonly isConfigured: boolean;
+  route: Route | undefined;
+  isDialling: boolean;
+  retryAt: SimTime;
+  /** Who answered there last. */
+  remoteId: string;
+}
+
+class NatsProgram implements ConnectionService {
+  isExhausted = false;
+  private readonly server: NatsServer;
+  private readonly connections: Connections;
+  private readonly bySpeaker = new Map<object, Connection>();
+  /** Servers that this one calls. */
+  private readonly neighbours: Neighbour[] = [];
+
+  constructor(private readonly sys: Sys, private readonly options: NatsOptions, version: string) {
+    this.server = new NatsServer({ now: () => sys.now(), below: (bound) => sys.random.below(bound),
+      log: (text, level) => this.log(text, level), addresses: () => this.addresses() }, options, version);
+    this.connections = new Connections(sys, this);
+    if (options.cluster !== undefined) {
+      const cluster = this.server.cluster = new Cluster(this.server);
+      for (const place of options.routes) this.meet(place, true);
+      cluster.onPlace = (place) => this.meet(place, false);
+    }
+    // The cluster hears of what it listens to.
+    if (options.jetStream) this.server.jetStream = new JetStream(this.server);
+  }
+
+  private meet(place: Place, isConfigured: boolean): void {
+    const isKnown = this.neighbours.some((each) => each.place.host === place.host && each.place.port === place.port)
+      || [...this.server.cluster!.routes.values()].some((route) => route.place.host === place.host
+        && route.place.port === place.port);
+    if (!isKnown) this.neighbours.push({ place, isConfigured, route: undefined, isDialling: false, retryAt: 0,
+      remoteId: '' });
+  }
+
+  private log(text: string, level = 'INF'): void {
+    this.sys.stderr(`[${this.sys.pid}] ${logMoment(this.sys.now())} [${level}] ${text}\n`);
+  }
+
+  /** Where others reach this machine. */
+  private addresses(): string[] {
+    return this.sys.net.links().filter(({ name }) => name !== 'lo').flatMap(({ addresses }) =>
+      addresses.map(({ address }) => formatAddress(address)));
+  }
+
+  *run(): Operation<number> {
+    const { server, options, connections } = this;
+    this.log('Starting nats-server');
+    this.log(`  Version:  ${server.version}`);
+    this.log(`  Name:     ${server.name}`);
+    this.log(`  ID:       ${server.id}`);
+    if (server.jetStream !== undefined) {
+      const before = this.sys.files.read(this.streamsPath);
+      if (before !== undefined) restoreStreams(server.jetStream, before);
+      this.log(`Starting JetStream, Store Directory: "${options.storeFolder}"`);
+    }
+    const ports: (readonly [string, number, string])[] = [];
+    if (options.httpPort > 0) ports.push([options.host, options.httpPort, 'Starting http monitor on']);
+    ports.push([options.host, options.port, 'Listening for client connections on']);
+    if (options.cluster !== undefined) {
+      this.log(`Cluster name is ${server.cluster!.name}`);
+      ports.push([options.cluster.host, options.cluster.port, 'Listening for route connections on']);
+    }
+    for (const [host, port, text] of ports) {
+      const refused = connections.listen(port, parseAddress(host === '0.0.0.0' ? '' : host));
+      if (refused !== undefined) {
+        this.log(`Error listening on port: ${host}:${port}, "listen tcp ${host}:${port}: bind: `
+          + `${refused.toLowerCase()}"`, 'FTL');
+        return 1;
+      }
+      this.log(`${text} ${host}:${port}`);
+    }
+    this.log('Server is ready');
+    connections.stopOn(['SIGTERM', 'SIGINT', 'SIGUSR2']);
+    yield* connections.serve();
+    this.log('Initiating Shutdown...');
+    if (server.jetStream !== undefined) this.keepStreams(server.jetStream);
+    this.log('Server Exiting..');
+    return 0;
+  }
+
+  private get streamsPath(): string {
+    return `${this.options.storeFolder.replace(/\/$/, '')}/streams.json`;
+  }
+
+  private keepStreams(jetStream: JetStream): void {
+    makeFolders(this.sys.files, this.options.storeFolder);
+    this.sys.files.write(this.streamsPath, storedStreams(jetStream));
+  }
+
+  open(connection: Connection, port: number): Talk {
+    if (port === this.options.httpPort) return this.monitor(connection);
+    return port === this.options.port ? this.client(connection) : this.route(connection, undefined);
+  }
+
+  private client(connection: Connection): Talk {
+    const client: NatsClient = this.server.open(connection.peer);
+    this.bySpeaker.set(client, connection);
+    return { receive: (bytes) => client.receive(packed(bytes)), closed: () => {
+      this.bySpeaker.delete(client);
+      this.server.close(client);
+    } };
+  }
+
+  private route(connection: Connection, neighbour: Neighbour | undefined): Talk {
+    const route = this.server.cluster!.open(connection.peer, neighbour !== undefined);
+    this.bySpeaker.set(route, connection);
+    if (neighbour !== undefined) neighbour.route = route;
+    return { receive: (bytes) => route.receive(packed(bytes)), closed: () => {
+      this.bySpeaker.delete(route);
+      route.closed();
+      if (neighbour?.route !== route) return;
+      neighbour.route = undefined;
+      neighbour.remoteId = route.remoteId;
+      neighbour.retryAt = this.sys.now() + RETRY_NS;
+      // What was only heard of is forgotten with its connection.
+      if (!neighbour.isConfigured) this.neighbours.splice(this.neighbours.indexOf(neighbour), 1);
+    } };
+  }
+
+  private monitor(connection: Connection): Talk {
+    let text = '';
+    return { closed: () => undefined, receive: (bytes) => {
+      text += packed(bytes);
+      const answer = monitorAnswer(this.server, text);
+      if (answer === undefined) return;
+      connection.send(unpacked(answer));
+      connection.hangUp();
+    } };
+  }
+
+  goOn(): SimTime {
+    const { server, sys } = this;
+    const now = sys.now();
+    if (server.wakesAt <= now) server.wake();
+    for (const route of server.cluster?.routes.values() ?? []) if (route.wakesAt <= now) route.wake();
+    this.isExhausted = sys.usesProcessor(Math.ceil(server.steps));
+    server.steps = 0;
+    const retryAt = this.callNeighbours(now);
+    let waiting = 0;
+    for (const speaker of server.talking) waiting += this.tell(speaker as NatsClient | Route);
+    server.talking.clear();
+    sys.memory.hold(server, waiting + server.interests.size * 200 + (server.jetStream?.heldBytes ?? 0));
+    const routesWake = [...server.cluster?.routes.values() ?? []].map(({ wakesAt }) => wakesAt);
+    return Math.min(server.wakesAt, retryAt, ...routesWake);
+  }
+
+  private tell(speaker: NatsClient | Route): number {
+    const connection = this.bySpeaker.get(speaker);
+    if (connection === undefined) return 0;
+    connection.send(unpacked(speaker.takeOutput()));
+    if ('checkPace' in speaker) speaker.checkPace(connection.pendingBytes);
+    if (speaker.isClosing) connection.hangUp();
+    return connection.pendingBytes;
+  }
+
+  /** Calls servers that there is no connection with; when to try again. */
+  private callNeighbours(now: SimTime): SimTime {
+    let next = Infinity;
+    for (const neighbour of this.neighbours) {
+      if (neighbour.route !== undefined || neighbour.isDialling || this.isReached(neighbour)) continue;
+      if (now < neighbour.retryAt) {
+        next = Math.min(next, neighbour.retryAt);
+        continue;
+      }
+      neighbour.isDialling = true;
+      const { host, port } = neighbour.place;
+      this.connections.dial(host, port, now + DIAL_NS, (reached) => {
+        neighbour.isDialling = false;
+        if (typeof reached !== 'string') return this.route(reached, neighbour);
+        this.log(`Error trying to connect to route (attempt 1): dial tcp ${host}:${port}: ${reached.toLowerCase()}`,
+          'ERR');
+        neighbour.retryAt = this.sys.now() + RETRY_NS;
+        return undefined;
+      });
+    }
+    return next;
+  }
+
+  /** Whether it is this server itself, or one that has called on its own. */
+  private isReached({ remoteId }: Neighbour): boolean {
+    return remoteId === this.server.id || this.server.cluster!.routes.has(remoteId);
+  }
+}

@@ -1,0 +1,148 @@
+// nginx with a configuration: its listeners, the requests on each connection, and reloads.
+
+import { type Sys, TextReader, bytesOf } from '@netreel/process';
+import { NEVER, type Operation, type SimTime } from '@netreel/sim';
+import { formatAddress } from '@netreel/wire';
+import { HEAD_MAX, type HttpReply, type HttpRequest, readHead, written, type Connection, type ConnectionService,
+  Connections, type Talk } from '@netreel/programs';
+import { readConfiguration } from './configuration.js';
+import { Handler } from './handler.js';
+import { Relay, type RelayRequest } from './relay.js';
+import { type Listener, inherited, listenersOf } from './routing.js';
+import { type Site, statusLine } from './site.js';
+import { Upstream, peerOf, resolveUpstreams } from './upstreams.js';
+
+interface Loaded {
+  readonly listeners: readonly Listener[];
+  readonly upstreams: ReadonlyMap<string, Upstream>;
+}
+
+/** A text says what is wrong. */
+export function* loadConfiguration(sys: Sys, file: string): Operation<Loaded | string> {
+  const configuration = readConfiguration(sys, file);
+  if (typeof configuration === 'string') return configuration;
+  const listeners = listenersOf(configuration);
+  const wrong = listeners.find(({ port }) => port < 1 || port > 0xffff);
+  if (wrong !== undefined) return `invalid port in "${wrong.port}" of the server in ${wrong.scope[0]!.place}`;
+  const upstreams = yield* resolveUpstreams(sys, configuration);
+  return typeof upstreams === 'string' ? upstreams : { listeners, upstreams };
+}
+
+export const bindFailure = (port: number, reason: string): string => `bind() to 0.0.0.0:${port} failed (98: ${reason})`;
+
+export class ConfiguredServer implements ConnectionService {
+  readonly isExhausted = false;
+  private readonly connections: Connections;
+  private readonly ports = new Set<number>();
+  private readonly relays = new Set<Relay>();
+
+  constructor(private readonly sys: Sys, private readonly site: Site, private loaded: Loaded) {
+    this.connections = new Connections(sys, this);
+  }
+
+  /** Serves until it is stopped; a text says why it cannot start. */
+  *run(file: string): Operation<string | undefined> {
+    const refused = this.adopt(this.loaded);
+    if (refused !== undefined) return refused;
+    this.connections.stopOn(['SIGQUIT', 'SIGTERM', 'SIGINT']);
+    this.sys.catchSignal('SIGUSR1', () => undefined);
+    this.sys.catchSignal('SIGHUP', () => this.sys.fork((child) => this.reload(child, file), ['nginx']));
+    yield* this.connections.serve();
+    return undefined;
+  }
+
+  /** A configuration with a mistake leaves the last one in force. */
+  private *reload(child: Sys, file: string): Operation<number> {
+    const loaded = yield* loadConfiguration(child, file);
+    const flaw = typeof loaded === 'string' ? loaded : this.adopt(loaded);
+    if (flaw !== undefined) child.stderr(`nginx: [emerg] ${flaw}\n`);
+    return 0;
+  }
+
+  private adopt(loaded: Loaded): string | undefined {
+    for (const { port } of loaded.listeners) {
+      const refused = this.ports.has(port) ? undefined : this.connections.listen(port);
+      if (refused !== undefined) return bindFailure(port, refused);
+      this.ports.add(port);
+    }
+    this.loaded = loaded;
+    return undefined;
+  }
+
+  goOn(): SimTime {
+    let next = NEVER;
+    for (const relay of this.relays) {
+      if (relay.deadline <= this.sys.now()) relay.fail('upstream timed out');
+      if (relay.isOver) this.relays.delete(relay);
+      next = Math.min(next, relay.deadline);
+    }
+    return next;
+  }
+
+  open(client: Connection, port: number): Talk {
+    const listeners = this.loaded.listeners.filter((listener) => listener.port === port);
+    const scope = listeners[0]?.scope;
+    if (scope === undefined) client.hangUp();
+    if (scope?.at(-1)!.name !== 'stream') return this.httpTalk(client, listeners);
+    return this.relay(inherited(scope, 'proxy_pass')[0]?.words[0] ?? '',
+      { client, scope, isIdempotent: false, answered: () => undefined, failed: () => undefined });
+  }
+
+  private relay(authority: string, request: Omit<RelayRequest, 'upstream'>): Relay {
+    const upstream = this.loaded.upstreams.get(authority) ?? new Upstream([peerOf([authority])]);
+    const relay = new Relay(this.sys, this.connections, { ...request, upstream });
+    this.relays.add(relay);
+    relay.connect();
+    return relay;
+  }
+
+  /** Reads heads only. A body is skipped, or belongs to the relay that takes the connection over. */
+  private httpTalk(client: Connection, listeners: readonly Listener[]): Talk {
+    let buffer: Uint8Array = new Uint8Array(0);
+    let skipBytes = 0;
+    let relay: Relay | undefined;
+    const receive = (bytes: Uint8Array): void => {
+      if (relay !== undefined) return relay.receive(bytes);
+      buffer = Uint8Array.from([...buffer, ...bytes]);
+      while (!client.isClosing && relay === undefined) {
+        [buffer, skipBytes] = [buffer.subarray(skipBytes), Math.max(0, skipBytes - buffer.length)];
+        const end = headLength(buffer);
+        if (end === 0 && buffer.length <= HEAD_MAX) return;
+        const request = readHead(new TextReader().read(buffer.subarray(0, end)).trim());
+        if (request === undefined) return this.reply(client, undefined, this.site.failure(400));
+        buffer = buffer.subarray(end);
+        skipBytes = Math.max(0, Number(request.field('content-length')) || 0);
+        relay = this.take(client, listeners, request);
+      }
+      relay?.receive(buffer);
+    };
+    return { receive, closed: () => relay?.closed() };
+  }
+
+  private take(client: Connection, listeners: readonly Listener[], request: HttpRequest): Relay | undefined {
+    const { sys, site } = this;
+    const address = formatAddress(client.socket.remoteAddress);
+    const outcome = new Handler(sys, site, listeners, request, address).handle();
+    if ('status' in outcome) return void this.reply(client, request, outcome);
+    const relay = this.relay(outcome.authority, { client, scope: outcome.scope,
+      isIdempotent: !['POST', 'PATCH', 'LOCK'].includes(request.method),
+      answered: (bytes) => site.log(address, request.line, Number(String.fromCharCode(...bytes.subarray(9, 12))) || 0),
+      failed: (status) => this.reply(client, request, site.failure(status)) });
+    relay.receive(bytesOf(outcome.head));
+    return relay;
+  }
+
+  private reply(client: Connection, request: HttpRequest | undefined, reply: HttpReply): void {
+    this.site.log(formatAddress(client.socket.remoteAddress), request?.line ?? '', reply.status);
+    client.send(bytesOf(written(reply, request, statusLine)));
+    if (reply.close) client.hangUp();
+  }
+}
+
+const LF = 10;
+const CR = 13;
+
+/** Up to and with the empty line; 0 while there is none. */
+function headLength(bytes: Uint8Array): number {
+  return bytes.findIndex((byte, at) => byte === LF && bytes[at - (bytes[at - 1] === CR ? 2 : 1)] === LF) + 1;
+}

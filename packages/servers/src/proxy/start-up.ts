@@ -1,0 +1,21 @@
+// The names that a proxy needs before it can start.
+
+import type { Sys } from '@netreel/process';
+import { MILLISECOND, type Operation, SECOND } from '@netreel/sim';
+import { type LookUp, resolve } from '@netreel/programs';
+
+const GRACE_NS = 3 * SECOND;
+const AGAIN_NS = 200 * MILLISECOND;
+
+/**
+ * Compose starts services at once unless they depend on each other. A real proxy takes long enough to load to find
+ * its neighbours, and a simulated one takes no time, so a container's own process asks again for a short while.
+ */
+export function* resolveAtStart(sys: Sys, host: string): Operation<LookUp> {
+  for (;;) {
+    const found = yield* resolve(sys, host);
+    if (found.ok || host.includes('.') || sys.pid !== 1) return found;
+    if (sys.now() >= sys.processes().find(({ pid }) => pid === 1)!.startedAt + GRACE_NS) return found;
+    yield* sys.sleep(AGAIN_NS);
+  }
+}

@@ -1,0 +1,53 @@
+// Numbers as Redis reads and writes them.
+
+import { generalText } from '../lua/number-text.js';
+import { NOT_FLOAT, NOT_INTEGER, type Refusal } from './refusal.js';
+
+export { generalText };
+
+const INTEGER = /^(?:0|-?[1-9]\d{0,18})$/;
+const LEAST = -(1n << 63n);
+const GREATEST = (1n << 63n) - 1n;
+/** Texts up to here are safe integers. */
+const SAFE_DIGITS = 15;
+
+/** A whole number of 64 bits; undefined when the text is none. */
+export function exactInteger(text: string): bigint | undefined {
+  if (!INTEGER.test(text)) return undefined;
+  const value = BigInt(text);
+  return value < LEAST || value > GREATEST ? undefined : value;
+}
+
+export function isInteger(text: string): boolean {
+  return INTEGER.test(text) && (text.length <= SAFE_DIGITS || exactInteger(text) !== undefined);
+}
+
+/** The same where what lies beyond 2^53 need not be exact. */
+export function integer(text: string | undefined, otherwise: Refusal = NOT_INTEGER): number {
+  if (text === undefined || !isInteger(text)) throw otherwise;
+  return Number(text);
+}
+
+/** A sum of two such numbers; undefined when it has more than 64 bits. */
+export function sumOf(left: bigint, right: bigint): bigint | undefined {
+  const sum = left + right;
+  return sum < LEAST || sum > GREATEST ? undefined : sum;
+}
+
+const FLOAT = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/;
+const INFINITY = /^([+-]?)inf(?:inity)?$/i;
+
+export function float(text: string | undefined, otherwise: Refusal = NOT_FLOAT): number {
+  if (text === undefined) throw otherwise;
+  if (FLOAT.test(text)) return Number(text);
+  const sign = INFINITY.exec(text)?.[1];
+  if (sign === undefined) throw otherwise;
+  return sign === '-' ? -Infinity : Infinity;
+}
+
+/** The fewest digits that are read back as the same number. */
+export function shortestText(value: number): string {
+  if (!Number.isFinite(value)) return generalText(value, 17);
+  if (Object.is(value, -0)) return '-0';
+  return String(value).replace(/e([+-])(\d)$/, 'e$10$2');
+}

@@ -1,0 +1,176 @@
+// redis-server: the program around the server. It has sockets, files and the clock; what is answered is in server.ts.
+
+import { MONTHS, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
+import { MICROSECOND, MILLISECOND, type Operation, SECOND, type SimTime } from '@netreel/sim';
+import { parseAddress } from '@netreel/wire';
+import { type Connection, type ConnectionService, Connections, type Talk } from '@netreel/programs';
+import { packed, unpacked } from './bytes.js';
+import { type Configuration, readConfiguration } from './configuration.js';
+import { MasterLink } from './master-link.js';
+import { RedisServer } from './server.js';
+import type { Session } from './session.js';
+import { Storage } from './storage.js';
+
+/** Of the image that every engine begins with: it starts without a word. */
+const DEFAULT_VERSION = '7.0.10';
+/** The version of Redis that Valkey is compatible with. */
+const VALKEY_SPEAKS = '7.2.4';
+const SAVE_CHECK_NS = SECOND;
+
+export function* redisServer(sys: Sys, argv: readonly string[]): Operation<number> {
+  const version = sys.env.get('REDIS_VERSION') ?? (sys.env.has('VALKEY_VERSION') ? VALKEY_SPEAKS : DEFAULT_VERSION);
+  if (argv[1] === '-v' || argv[1] === '--version') {
+    sys.stdout(`Redis server v=${version} sha=00000000:0 malloc=libc bits=64 build=0\n`);
+    return 0;
+  }
+  const configuration = readConfiguration(sys, argv, version);
+  if (typeof configuration === 'string') {
+    sys.stderr(configuration);
+    return 1;
+  }
+  return yield* new RedisProgram(sys, configuration, version).run();
+}
+
+class RedisProgram implements ConnectionService {
+  isExhausted = false;
+  private readonly server: RedisServer;
+  private readonly storage: Storage;
+  private readonly connections: Connections;
+  private readonly bySession = new Map<Session, Connection>();
+  private readonly link: MasterLink;
+  private readonly isQuiet: boolean;
+  /** Whether it saves when it is told to end. */
+  private savesAtEnd: boolean | undefined = undefined;
+
+  constructor(private readonly sys: Sys, { settings, users }: Configuration, version: string) {
+    this.isQuiet = version === DEFAULT_VERSION;
+    const epochUs = calendarAt(0).unixSeconds * 1_000_000;
+    this.server = new RedisServer({
+      nowUs: () => epochUs + Math.floor(sys.now() / MICROSECOND), below: (bound) => sys.random.below(bound),
+      asksMemory: (sizeBytes) => sys.memory.ask(sizeBytes), log: (text, sign) => this.log(text, sign),
+      save: () => this.save(), shutDown: (saves) => {
+        this.savesAtEnd = saves;
+        this.connections.isStopped = true;
+      },
+    }, settings, version);
+    for (const [name = '', ...rules] of users) for (const rule of rules) this.server.users.userFor(name).follow(rule);
+    this.storage = new Storage(sys, this.server);
+    this.connections = new Connections(sys, this);
+    this.link = new MasterLink(this.server, this.connections, () => sys.now());
+  }
+
+  private log(text: string, sign = '*'): void {
+    if (this.isQuiet) return;
+    const date = calendarAt(this.sys.now());
+    const ms = String(Math.floor((this.sys.now() % SECOND) / MILLISECOND)).padStart(3, '0');
+    const role = this.server.replication.master === undefined ? 'M' : 'S';
+    this.sys.stdout(`${this.sys.pid}:${role} ${twoDigits(date.day)} ${MONTHS[date.month]!} ${date.year} `
+      + `${clockText(date)}.${ms} `
+      + `${sign} ${text}\n`);
+  }
+
+  private save(): boolean {
+    const isSaved = this.storage.save();
+    this.log(isSaved ? 'DB saved on disk' : 'Failed saving the DB', isSaved ? '*' : '#');
+    return isSaved;
+  }
+
+  *run(): Operation<number> {
+    const { server, connections, storage } = this;
+    const { settings } = server;
+    const flaw = storage.load();
+    if (flaw !== undefined) {
+      this.sys.stdout(`Fatal error loading the DB, check server logs. Exiting.\n${flaw}\n`);
+      return 1;
+    }
+    const port = settings.number('port');
+    const [address = ''] = settings.get('bind').split(' ').map((each) => each.replace(/^-/, ''));
+    const refused = port === 0 ? undefined : connections.listen(port, parseAddress(address));
+    if (refused !== undefined) {
+      this.sys.stdout(`Could not create server TCP listening socket *:${port}: bind: ${refused}\n`);
+      return 1;
+    }
+    const [host, masterPort] = settings.get('replicaof').split(' ');
+    if (masterPort !== undefined) server.replication.follow({ host: host!, port: Number(masterPort) });
+    connections.stopOn(['SIGTERM', 'SIGINT']);
+    this.log('Ready to accept connections tcp');
+    yield* connections.serve();
+    if (this.savesAtEnd === undefined) this.log('Received SIGTERM scheduling shutdown...', '#');
+    if (this.savesAtEnd ?? settings.get('save') !== '') {
+      this.log('Saving the final RDB snapshot before exiting.');
+      server.save();
+    }
+    this.log('Redis is now ready to exit, bye bye...', '#');
+    return 0;
+  }
+
+  open(connection: Connection): Talk {
+    const { server } = this;
+    if (server.sessions.size >= server.settings.number('maxclients')) {
+      connection.send(unpacked('-ERR max number of clients reached\r\n'));
+      connection.hangUp();
+      return { receive: () => undefined, closed: () => undefined };
+    }
+    const session = server.open(connection.peer);
+    this.bySession.set(session, connection);
+    return {
+      receive: (bytes) => server.receive(session, packed(bytes)),
+      closed: () => {
+        this.bySession.delete(session);
+        server.close(session);
+      },
+    };
+  }
+
+  /** After every round: what time has brought, what is to be sent, how long nothing will happen. */
+  goOn(): SimTime {
+    const { server, sys } = this;
+    if (server.wakesAt <= server.nowMs) server.wake();
+    for (const session of server.talking) this.send(session);
+    server.talking.clear();
+    sys.memory.hold(server, server.keyspace.usedBytes + this.waitingBytes());
+    this.isExhausted = sys.usesProcessor(Math.ceil(server.steps));
+    server.steps = 0;
+    this.saveInTime();
+    const epochMs = calendarAt(0).unixSeconds * 1000;
+    return Math.min((server.wakesAt - epochMs) * MILLISECOND, this.nextSave, this.link.goOn());
+  }
+
+  private waitingBytes(): number {
+    let bytes = 0;
+    for (const [session, { pendingBytes }] of this.bySession) bytes += pendingBytes + session.requests.length;
+    return bytes;
+  }
+
+  private send(session: Session): void {
+    const connection = this.bySession.get(session);
+    if (connection === undefined) return;
+    connection.send(unpacked(session.takeOutput()));
+    if (session.isClosing || this.server.isTooSlow(session, connection.pendingBytes)) connection.hangUp();
+  }
+
+  // --- `save SECONDS CHANGES` ---
+
+  private nextSave: SimTime = Infinity;
+
+  private saveInTime(): void {
+    const { server } = this;
+    const changes = server.keyspace.dirty - server.savedDirty;
+    this.nextSave = Infinity;
+    if (changes === 0) return;
+    const rules = server.settings.get('save').split(' ').map(Number);
+    const passedMs = server.nowMs - server.lastSaveAt;
+    for (let at = 0; at + 1 < rules.length; at += 2) {
+      if (changes < rules[at + 1]!) continue;
+      const leftMs = rules[at]! * 1000 - passedMs;
+      if (leftMs <= 0) {
+        this.log(`${rules[at + 1]!} changes in ${rules[at]!} seconds. Saving...`);
+        server.save();
+        this.nextSave = Infinity;
+        return;
+      }
+      this.nextSave = Math.min(this.nextSave, this.sys.now() + Math.max(leftMs * MILLISECOND, SAVE_CHECK_NS));
+    }
+  }
+}
+
