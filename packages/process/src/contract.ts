@@ -7,6 +7,8 @@ import type { Errno, IcmpSocket, PacketSocket, StreamSocket, TcpListener, TcpSoc
   UdpSocket } from '@netreel/kernel';
 import type { Ipv6 } from '@netreel/wire';
 import type { Confines } from './confines.js';
+import type { Description } from './descriptor/description.js';
+import type { DescriptorTable } from './descriptor/table.js';
 import type { FileTree } from './file-tree.js';
 import type { Limits } from './control-group.js';
 import type { NodejsRuntime } from './nodejs-runtime.js';
@@ -54,6 +56,10 @@ export interface Sys {
   /** Of the machine, for root on it; undefined in a container. */
   readonly services: ServiceControl | undefined;
   readonly files: FileTree;
+  /** umask(2). Children get it. */
+  umask: number;
+  /** For guests that work with bytes. 0, 1 and 2 begin as the streams of the text calls below. */
+  readonly descriptors: DescriptorTable;
 
   /** What `readLine` and the like read from when they are told nothing else. */
   readonly stdin: TextSource;
@@ -200,6 +206,8 @@ export interface RunOptions {
   readonly stderr?: (text: string) => void | boolean;
   /** Says when whoever reads `stdout` lags behind: the writer reads no more until then. */
   readonly outlet?: Outlet | undefined;
+  /** By number, descriptors that it gets in the place of, or beside, those that it inherits. */
+  readonly descriptors?: readonly (Description | undefined)[];
   readonly env?: ReadonlyMap<string, string>;
   /** Called when it has ended: closes the pipes that it held. */
   readonly ended?: (() => void) | undefined;

@@ -5,6 +5,20 @@ export { processorsIn } from './confines.js';
 export type { Child, Credentials, FileStat, FileTree, LinkRow, Memory, MemoryGroup, NetControl, NetView, ProcessIo,
   ProcessOrigin, ProcessRow, ProcessSpec, ProcessTable, Program, ProgramMark, RunOptions, ServiceControl, Signal, Sys,
   TerminalView, TextSink, TextSource } from './contract.js';
+export { DescriptionSocket } from './descriptor/description-socket.js';
+export type { DescriptionKind } from './descriptor/description.js';
+export { Description, POLL } from './descriptor/description.js';
+export { createPipe } from './descriptor/pipe.js';
+export type { PollEntry } from './descriptor/poll.js';
+export { poll, pollNow } from './descriptor/poll.js';
+export type { InternetAddress, SocketAddress, SocketFamily, SocketOptions } from './descriptor/socket/socket.js';
+export { SocketDescription } from './descriptor/socket/socket.js';
+export { TcpDescription } from './descriptor/socket/tcp.js';
+export { UdpDescription } from './descriptor/socket/udp.js';
+export { UnixDescription, createSocketPair } from './descriptor/socket/unix.js';
+export type { DescriptorTable } from './descriptor/table.js';
+export type { Errno } from './errno.js';
+export { errnoNumber, errnoOf, errnoText } from './errno.js';
 export { ProgramFailure } from './failure.js';
 export { hasScriptForBash } from './file-tree.js';
 export { absolutePath, followedPath } from './files.js';

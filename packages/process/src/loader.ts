@@ -46,6 +46,11 @@ const SCRIPTS_MAX = 4;
 
 export const DEFAULT_SEARCH_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
+/** Where a process looks. */
+export function searchPlaceOf({ files, env, cwd }: Sys, packages: readonly string[]): SearchPlace {
+  return { files, path: env.get('PATH') ?? DEFAULT_SEARCH_PATH, cwd, packages };
+}
+
 /** The absolute path of the file that `name` runs; undefined when there is none, or none that may be run. */
 export function locate(name: string, { files, path, cwd }: SearchPlace): string | undefined {
   if (name === '') return undefined;

@@ -85,7 +85,9 @@ export class Pipe implements TextSource, Outlet {
   takeSome(length?: (text: string) => number): string | 'wait' | undefined {
     const all = this.whole();
     if (all === '') return this.ended ? undefined : 'wait';
-    const text = all.slice(0, length?.(all));
+    const wanted = all.slice(0, length?.(all));
+    // The word itself would be taken for the answer that there is nothing yet.
+    const text = wanted === 'wait' ? wanted.slice(0, -1) : wanted;
     this.text = all.slice(text.length);
     this.capacity = CAPACITY;
     this.taken();

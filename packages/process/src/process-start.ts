@@ -4,6 +4,8 @@ import type { RandomStream } from '@netreel/sim';
 import type { Confines } from './confines.js';
 import type { Credentials, FileTree, Outlet, Program, RunOptions, Sys, TerminalView, TextSource,
   Variables } from './contract.js';
+import { inheritedTable, streamsIn } from './descriptor/inheritance.js';
+import type { DescriptorTable } from './descriptor/table.js';
 import type { SearchPlace } from './loader.js';
 import type { PidNamespace } from './pid-namespace.js';
 import { Pipe } from './pipe.js';
@@ -40,6 +42,9 @@ export interface ProcessStart {
   readonly confines?: (() => Confines) | undefined;
   /** Those of whoever started it, once anybody changed them. */
   readonly limits?: ResourceLimits | undefined;
+  readonly umask?: number;
+  /** Absent until it, or a process before it, uses descriptors. */
+  descriptors?: DescriptorTable | undefined;
   readonly hostname: string;
   readonly files: FileTree;
   readonly init: boolean;
@@ -74,18 +79,33 @@ export interface ProcessWorld {
 }
 
 /** What a child takes over from its parent, which began with `start`. */
-export function childStart(start: ProcessStart, parent: Sys, options: RunOptions): ProcessStart {
+export function childStart(start: ProcessStart, parent: Sys, options: RunOptions, port: ProcessPort): ProcessStart {
   return {
     ...start, env: options.env ?? parent.env, cwd: parent.cwd, files: parent.files, limits: parent.limits,
     background: start.background || options.background === true, lasting: options.lasting === true,
-    ...streamsOf(start, options), ended: options.ended, init: false, rests: undefined,
+    ...inherited(start, options, port), umask: parent.umask, ended: options.ended, init: false, rests: undefined,
   };
 }
 
-type Streams = Pick<ProcessStart, 'stdin' | 'stdout' | 'stderr' | 'outlet' | 'onTerminal' | 'direct'>;
+/** What a process that began with `start` has after execve(2). */
+export function execStart(start: ProcessStart, options: RunOptions, port: ProcessPort): ProcessStart {
+  const next = { ...start, ...inherited(start, options, port) };
+  start.descriptors?.closeAll();
+  return next;
+}
+
+/** The standard streams of a process, as its text calls use them. */
+export type Streams = Pick<ProcessStart, 'stdin' | 'stdout' | 'stderr' | 'outlet' | 'onTerminal' | 'direct'>;
+
+function inherited(start: ProcessStart, options: RunOptions, port: ProcessPort):
+  Streams & Pick<ProcessStart, 'descriptors'> {
+  const streams = streamsOf(start, options);
+  const descriptors = inheritedTable(start.descriptors, streams, options, port);
+  return descriptors === undefined ? streams : { ...streamsIn(descriptors), descriptors };
+}
 
 /** Those of a child: its parent's, where it was given no others. */
-export function streamsOf(parent: ProcessStart, { stdin, input, stdout, stderr, outlet }: RunOptions): Streams {
+function streamsOf(parent: ProcessStart, { stdin, input, stdout, stderr, outlet }: RunOptions): Streams {
   const inherited = [stdin === undefined && input === undefined, stdout === undefined, stderr === undefined];
   return {
     stdin: stdin ?? (input === undefined ? parent.stdin : Pipe.of(input)),

@@ -11,15 +11,18 @@ import { awaitedServices } from './awaited-services.js';
 import { childOf } from './child.js';
 import type { ControlGroup } from './control-group.js';
 import { FORK_STEPS, TIME_SLICE_NS } from './cpu.js';
+import { tableOf } from './descriptor/inheritance.js';
+import type { DescriptorTable } from './descriptor/table.js';
 import { ProgramFailure, cannotFork, endingOf } from './failure.js';
 import { SystemFiles } from './files.js';
-import { DEFAULT_SEARCH_PATH, locate, type SearchPlace } from './loader.js';
+import { locate, searchPlaceOf } from './loader.js';
 import type { NodejsRuntime } from './nodejs-runtime.js';
 import type { Numbered } from './pid-namespace.js';
 import { PresentMoment } from './present-moment.js';
-import { childStart, streamsOf, variablesOf, type ProcessStart, type ProcessWorld } from './process-start.js';
+import { childStart, execStart, variablesOf, type ProcessStart, type ProcessWorld } from './process-start.js';
 import { seenProcess, type SeenProcess } from './proc-pid.js';
-import { type SignalActions, fromKeyboard, ignoredByDefault, inheritedActions, signalNumber, stops } from './signals.js';
+import { type SignalActions, fromKeyboard, ignoredByDefault, inheritedActions, signalNumber,
+  stops } from './signals.js';
 import { allFrom, lineFrom, lineOrSignal, roomIn, sleepBehind, someFrom } from './reading.js';
 import { UnixListener, connectedTo, type UnixEnd } from './unix.js';
 import { filesFor } from './unprivileged-files.js';
@@ -55,6 +58,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   private life: Running<number> | undefined = undefined;
   parentPid = 0;
   limits = this.start.limits;
+  umask = this.start.umask ?? 0o022;
   private doom: number | undefined = undefined;
   /** What it goes on as. */
   private successor: Program | undefined = undefined;
@@ -156,17 +160,16 @@ export class Process implements Sys, Child, Numbered, Waiter {
   get sinks(): Sys['sinks'] { return this.start; }
   get nodejs(): NodejsRuntime | undefined { return this.world.port.nodejs; }
 
+  get descriptors(): DescriptorTable {
+    return (this.start.descriptors ??= tableOf(this.start, this.world.port)).limitedFor(this);
+  }
+
   get env(): Map<string, string> {
     return this.variables ??= new Map(variablesOf(this.start.env));
   }
 
-  stdout(text: string): void {
-    if (this.start.stdout(text) === false) this.brokenPipe();
-  }
-
-  stderr(text: string): void {
-    if (this.start.stderr(text) === false) this.brokenPipe();
-  }
+  stdout(text: string): void { if (this.start.stdout(text) === false) this.brokenPipe(); }
+  stderr(text: string): void { if (this.start.stderr(text) === false) this.brokenPipe(); }
 
   *readLine(from: TextSource = this.start.stdin): Operation<string | undefined> {
     if (this.start.outlet?.full === true) yield* roomIn(this.waiting, this.start.outlet);
@@ -272,7 +275,8 @@ export class Process implements Sys, Child, Numbered, Waiter {
   private begun(program: Program, argv: readonly string[], options: RunOptions, world: ProcessWorld): Process {
     if (!this.group.hasRoom) throw cannotFork();
     this.usesProcessor(FORK_STEPS);
-    const child = new Process(world, { ...childStart(this.start, this, options), program, argv }, this.group);
+    const start = childStart(this.start, this, options, this.world.port);
+    const child = new Process(world, { ...start, program, argv }, this.group);
     child.catches = inheritedActions(this.catches);
     this.adopt(child);
     child.begin();
@@ -296,7 +300,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
     if (program === undefined) return 127;
     if (this.usesProcessor(FORK_STEPS)) yield* this.yieldProcessor();
     this.catches = inheritedActions(this.catches);
-    if (streams !== undefined) this.start = { ...this.start, ...streamsOf(this.start, streams) };
+    this.start = execStart(this.start, streams ?? {}, this.world.port);
     this.argv = argv;
     this.successor = program;
     return yield* suspended<number>(() => undefined);
@@ -320,17 +324,12 @@ export class Process implements Sys, Child, Numbered, Waiter {
   has(name: string): boolean { return this.programNamed(name) !== undefined; }
 
   locate(name: string): string | undefined {
-    if (this.files.holdsPrograms === true) return locate(name, this.searchPlace());
+    if (this.files.holdsPrograms === true) return locate(name, searchPlaceOf(this, this.start.packages));
     return this.has(name) ? name.includes('/') ? name : `/bin/${name}` : undefined;
   }
 
   private programNamed(name: string): Program | undefined {
-    return this.world.programOf(name, this.searchPlace());
-  }
-
-  private searchPlace(): SearchPlace {
-    return { files: this.files, path: this.env.get('PATH') ?? DEFAULT_SEARCH_PATH, cwd: this.cwd,
-      packages: this.start.packages };
+    return this.world.programOf(name, searchPlaceOf(this, this.start.packages));
   }
 
   // --- Child: waited for by itself only when nobody wraps it; see asChildOf ---
@@ -372,6 +371,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
     }
     for (const socket of this.sockets ?? []) socket.close();
     this.sockets = undefined;
+    this.start.descriptors?.closeAll();
     this.start.ended?.();
     this.onExit?.(exitCode);
   }
@@ -390,8 +390,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   }
 
   own<S extends Closable>(socket: S): S {
-    this.sockets ??= new Set();
-    this.sockets.add(socket);
+    (this.sockets ??= new Set()).add(socket);
     return socket;
   }
 

@@ -1,5 +1,5 @@
 // What a process may use, getrlimit(2): the limits that `ulimit` sets and /proc/self/limits shows. Children get them,
-// too. Nothing here is bounded by them.
+// too. Only the limit of open files is enforced, on descriptor tables.
 
 /** One limit; undefined: none. */
 export interface ResourceLimit {

@@ -77,6 +77,22 @@ export class TextReader {
 
 /** All of some bytes as a text, from which `bytesOf` makes them again. */
 export function textOf(bytes: Uint8Array): string {
+  const text = DECODER.decode(bytes);
+  return text.includes('\ufffd') ? escapedText(bytes) : text;
+}
+
+const DECODER = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/** How many more bytes the last character needs. */
+export function missingBytes(bytes: Uint8Array): number {
+  for (let count = 1; count <= Math.min(3, bytes.length); count++) {
+    const byte = bytes[bytes.length - count]!;
+    if ((byte & 0xc0) !== 0x80) return Math.max(0, (byte < 0xc0 ? 1 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4) - count);
+  }
+  return 0;
+}
+
+function escapedText(bytes: Uint8Array): string {
   const parts: string[] = [];
   for (let at = 0; at < bytes.length;) {
     const code = characterAt(bytes, at);
