@@ -1,30 +1,30 @@
-// What a run of a search is asked for, and what it reports, as data that passes between threads.
+// The request for a trial and its report, as JSON that passes between threads, processes and machines.
 
 import type { CutOffRows } from '@netreel/nodejs';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
 import { type Branch, runTrial } from './trial.js';
-import type { Stretch } from './stretches.js';
+import type { Phase } from './phases.js';
 import type { FailureSignature, Verdict } from './verdict.js';
 
 export interface Job {
-  /** What a scenario file holds. */
+  /** The parsed contents of a scenario file. */
   readonly scenario: unknown;
-  /** Texts of files that it names, such as checks of its own. */
+  /** The texts of the files that the scenario names, such as custom checks. */
   readonly files: Readonly<Record<string, string>>;
-  /** Chance takes another way from a moment on. */
+  /** Changes the seed from a moment on. */
   readonly branch?: Branch;
-  /** Nothing else is of interest: the run is over as soon as this has failed. */
+  /** The trial ends as soon as this failure occurs. */
   readonly until?: FailureSignature;
-  /** It has several schedules, one after the other, and is over when the lab is not whole after one of them. */
-  readonly stretches?: readonly Stretch[];
-  /** Where programs end that a limit of the machine has ended before. */
+  /** The trial's schedules. It ends after the first one from which the lab does not recover. */
+  readonly phases?: readonly Phase[];
+  /** The recorded kills that the trial repeats. */
   readonly cutOffs?: CutOffRows;
   /** The verdict lists what runs at the end. */
   readonly inventory?: true;
 }
 
-/** How it went; or why this is no scenario, as the simpler form of a fault may be none. */
+/** The verdict, or the reason why the scenario is invalid. Shrinking can produce an invalid fault. */
 export type Report = Verdict | { readonly refused: string };
 
 export function runJob({ scenario, files, ...options }: Job): Report {

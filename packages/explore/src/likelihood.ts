@@ -1,5 +1,5 @@
-// How likely a failure was at each moment of a run: from there on chance, and the faults that had not begun, are drawn
-// anew, many times. Where the share of futures that fail rises, the failure was made.
+// Estimates the probability of a failure at moments of a run. From each moment, many trials continue with new seeds and
+// newly drawn faults. The cause of the failure lies where the failing share rises.
 
 import type { CutOffRows } from '@netreel/nodejs';
 import type { SimTime } from '@netreel/sim';
@@ -15,13 +15,13 @@ export interface Likelihood {
 
 export interface Futures {
   readonly moments: readonly SimTime[];
-  /** Futures from each moment. */
+  /** The number of trials from each moment. */
   readonly count: number;
   /** Name of the check that fails. */
   readonly check: string;
-  /** Faults that come later are drawn again within it; they stay as they are without one. */
+  /** The budget from which later faults are drawn again. Without one they stay as recorded. */
   readonly budget: Budget | undefined;
-  /** Of the run whose futures these are. */
+  /** The recorded kills of the original run. */
   readonly cutOffs?: CutOffRows;
 }
 
@@ -44,12 +44,12 @@ export async function likelihoods(written: WrittenScenario, seed: number, pool: 
   }));
 }
 
-/** Chance of a later moment is drawn anew as well. */
+/** Removes the seed changes from `at` on, so that the branch's seed holds. */
 function unseeded(trial: Trial, at: SimTime): Trial {
   return { ...trial, meanwhile: trial.meanwhile.filter((step) => !isSeed(step) || momentOf(step) < at) };
 }
 
-/** What had not begun at `at` gives way to as much of something else. */
+/** Replaces the steps from `at` on by the same number of newly drawn ones. */
 function redrawn(trial: Trial, budget: Budget, at: SimTime, seed: number): Trial {
   const past = trial.meanwhile.filter((step) => momentOf(step) < at);
   const left = trial.meanwhile.filter((step) => momentOf(step) >= at && !isSeed(step)).length;

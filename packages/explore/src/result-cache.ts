@@ -1,5 +1,5 @@
-// What a search has seen, kept beside the runs: asked for the same again, it goes on where it was. Another build of the
-// simulation begins with an empty cache.
+// The reports of trials, cached in a file beside the runs, so that a repeated search resumes quickly. Another build
+// starts with an empty cache.
 
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ export class ResultCache {
   private pending = '';
   private sizeBytes = 0;
 
-  /** `build`: of the code that ran the trials. */
+  /** `build` names the code that runs the trials. */
   constructor(private readonly file: string, build: string) {
     const [first = '', ...lines] = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
     const sizeBytes = lines.reduce((sum, { length }) => sum + length + 1, 0);
@@ -28,11 +28,11 @@ export class ResultCache {
       // The last line may have been cut short when the machine went down.
       if (line.endsWith(']')) this.reports.set(...JSON.parse(line) as [string, Report]);
     }
-    // What was cut short is ended, so that the next line stands alone.
+    // A newline ends the torn line, so that the next entry can be read.
     if (lines.at(-1) !== '') this.pending = '\n';
   }
 
-  /** Name of a run: all that decides how it goes. */
+  /** The cache key: a hash of everything that determines the report. */
   static keyOf(job: Job): string {
     return createHash('sha256').update(JSON.stringify(job)).digest('hex').slice(0, 24);
   }

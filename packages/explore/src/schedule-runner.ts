@@ -1,20 +1,20 @@
-// Runs of one scenario with other faults: each is made once, and its result is kept.
+// Runs trials of one scenario on a pool, and caches their reports.
 
 import type { Trial } from '@netreel/world';
 import type { WorkerPool } from './pool/worker-pool.js';
 import type { Job, Report } from './job.js';
 import { ResultCache } from './result-cache.js';
-import type { Stretch } from './stretches.js';
+import type { Phase } from './phases.js';
 import { type FailureSignature, isSame } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
-export interface RunWishes {
-  /** It is over as soon as this has failed. */
+export interface RunOptions {
+  /** The trial ends as soon as this failure occurs. */
   readonly until?: FailureSignature;
-  /** It is a life with several schedules. */
-  readonly stretches?: readonly Stretch[];
+  /** The phases of a trial with several schedules. */
+  readonly phases?: readonly Phase[];
   readonly inventory?: true;
-  /** Whether it is still of interest when its turn has come. */
+  /** Called when a worker is free. If it returns false, the trial is skipped. */
   readonly isWanted?: () => boolean;
 }
 
@@ -22,19 +22,19 @@ export class ScheduleRunner {
   constructor(readonly written: WrittenScenario, private readonly pool: WorkerPool,
     private readonly cache: ResultCache | undefined) {}
 
-  /** How many runs are made at once. */
+  /** The number of trials that run at once. */
   get atOnce(): number {
     return this.pool.size;
   }
 
-  /** How many it is good to ask for at a time. */
+  /** The number of queued trials that keeps the pool busy. */
   get waiting(): number {
     return this.pool.waiting;
   }
 
-  async run(trial: Trial, { isWanted, stretches = [], ...wishes }: RunWishes = {}): Promise<Report | undefined> {
+  async run(trial: Trial, { isWanted, phases = [], ...options }: RunOptions = {}): Promise<Report | undefined> {
     const job: Job = { scenario: this.written.with(trial, this.written.seed), files: this.written.files,
-      ...wishes, ...(stretches.length === 0 ? {} : { stretches }) };
+      ...options, ...(phases.length === 0 ? {} : { phases }) };
     const key = ResultCache.keyOf(job);
     const known = this.cache?.recall(key);
     if (known !== undefined) return known;

@@ -8,7 +8,7 @@ import { Corpus } from './guidance/corpus.js';
 import { withInventory } from './inventory.js';
 import type { WorkerPool } from './pool/worker-pool.js';
 import type { ResultCache } from './result-cache.js';
-import { type RunWishes, ScheduleRunner } from './schedule-runner.js';
+import { type RunOptions, ScheduleRunner } from './schedule-runner.js';
 import type { CoverageSummary } from './search-record.js';
 import { type Schedule, Series, SeriesLength } from './series.js';
 import { type ShrinkHost, Shrinker } from './shrinker.js';
@@ -43,7 +43,7 @@ export interface SearchHost extends ShrinkHost {
 
 export interface SearchOptions {
   /** Known bugs that are fixed in every run. */
-  readonly mended?: readonly string[];
+  readonly fixedBugs?: readonly string[];
   /** Failures are attributed to bugs, but not shrunk. */
   readonly asFound?: boolean;
   /** Every schedule is random; coverage is only measured. */
@@ -81,29 +81,29 @@ export class Search {
   private bugs: readonly string[];
   private runs = 0;
   private trials = 0;
-  private calm: Verdict | undefined;
+  private baseline: Verdict | undefined;
 
   constructor(private readonly written: WrittenScenario, private readonly host: SearchHost,
     private readonly options: SearchOptions = {}) {
     this.runner = new ScheduleRunner(written, host.pool, host.cache);
-    this.bugs = written.trial.bugs.filter((bug) => options.mended?.includes(bug) !== true);
+    this.bugs = written.trial.bugs.filter((bug) => options.fixedBugs?.includes(bug) !== true);
   }
 
   get coverage(): CoverageSummary {
     return this.corpus.summary;
   }
 
-  /** How the scenario goes without any fault. */
+  /** The scenario's verdict without faults. */
   async undisturbed(): Promise<Verdict> {
-    return this.calm = (await this.verdictOf({ ...this.written.trial, bugs: this.bugs }, { inventory: true }))!;
+    return this.baseline = (await this.verdictOf({ ...this.written.trial, bugs: this.bugs }, { inventory: true }))!;
   }
 
   /** Runs the schedules of `seeds`, and awaits `found` for each finding. */
   async run(given: Budget, seeds: { readonly from: number; readonly count: number }, found: Found): Promise<void> {
-    const { calm, corpus, length } = this;
-    const budget = calm?.inventory === undefined ? given
-      : { ...given, cluster: withInventory(given.cluster, calm.inventory) };
-    const series = new Series(this.written, budget, calm);
+    const { baseline, corpus, length } = this;
+    const budget = baseline?.inventory === undefined ? given
+      : { ...given, cluster: withInventory(given.cluster, baseline.inventory) };
+    const series = new Series(this.written, budget, baseline);
     const end = seeds.from + seeds.count;
     for (let from = seeds.from; from < end && !this.host.isOver();) {
       const size = Math.min(Math.max(Math.floor(this.trials / GENERATION.part), GENERATION.least), GENERATION.most);
@@ -112,7 +112,7 @@ export class Search {
         this.options.unguided === true ? (seed) => drawPlan(budget, seed) : corpus.planner(budget));
       for (const { schedules, verdict } of outcomes) {
         corpus.add(schedules.map(({ plan }) => plan), verdict);
-        length.saw(schedules.length, verdict.lived?.isWhole === false);
+        length.saw(schedules.length, verdict.series?.hasRecovered === false);
         this.runs += schedules.length;
         this.trials++;
       }
@@ -128,7 +128,7 @@ export class Search {
     }
   }
 
-  /** In the order of their seeds. */
+  /** Returns the outcomes in the order of their seeds. */
   private async runGeneration(series: Series, from: number, until: number, planOf: (seed: number) => Plan):
   Promise<Outcome[]> {
     const outcomes: Outcome[] = [];
@@ -140,10 +140,10 @@ export class Search {
         const last = next = Math.min(next + this.length.count, until);
         // A trial that ends early leaves its other schedules to a new one.
         while (seed < last) {
-          const { trial, schedules, stretches } = series.life(this.bugs, seed, last, planOf);
-          const verdict = await this.verdictOf(trial, { stretches, isWanted });
+          const { trial, schedules, phases } = series.build(this.bugs, seed, last, planOf);
+          const verdict = await this.verdictOf(trial, { phases, isWanted });
           if (verdict === undefined) return;
-          const done = schedules.slice(0, verdict.lived?.schedules ?? 1);
+          const done = schedules.slice(0, verdict.series?.schedules ?? 1);
           outcomes.push({ schedules: done, verdict });
           done.forEach(() => this.host.ran());
           seed += done.length;
@@ -219,7 +219,7 @@ export class Search {
     return [...this.unexplained.keys()].some((signature) => isSame(signature, failure));
   }
 
-  /** Whether it is worth a look. A known bug may have the same symptom as a reported failure of a check. */
+  /** Whether a failure needs explaining. A known bug may have the same symptom as a reported failure of a check. */
   private isOpen(failure: Failure): boolean {
     return !this.isReported(failure) || (this.bugs.length > 0 && failure.isStep !== true);
   }
@@ -228,8 +228,8 @@ export class Search {
     return [...(await this.verdictOf(trial, {}))?.failures ?? []];
   }
 
-  private async verdictOf(trial: Trial, wishes: RunWishes): Promise<Verdict | undefined> {
-    const report = await this.runner.run(trial, wishes);
+  private async verdictOf(trial: Trial, options: RunOptions): Promise<Verdict | undefined> {
+    const report = await this.runner.run(trial, options);
     if (report === undefined || !('refused' in report)) return report;
     throw new Error(`the search drew an invalid scenario: ${report.refused}`);
   }

@@ -21,70 +21,70 @@ ${rest}explore: { faults: 2, between: [10s, 20s], lasting: [1s, 5s], kinds: [KIN
 function seriesOf(rest = '', kind = 'power-loss'): { readonly series: Series; readonly written: WrittenScenario } {
   const source = new ScenarioText('series.yaml', text(rest).replace('KIND', kind));
   const written = new WrittenScenario(source, scenarioOf(source).lab);
-  const calm = runJob({ scenario: written.with(written.trial, written.seed), files: {} }) as Verdict;
-  return { written, series: new Series(written, readBudget(source, [0, 0]), calm) };
+  const baseline = runJob({ scenario: written.with(written.trial, written.seed), files: {} }) as Verdict;
+  return { written, series: new Series(written, readBudget(source, [0, 0]), baseline) };
 }
 
-it('three schedules follow each other in one life, each with its own seed, and the lab is whole after each', () => {
+it('three schedules follow each other in one trial, each with its own seed, and the lab recovers from each', () => {
   const { series, written } = seriesOf('always: [{ tables-agree: { within: 30s } }]\n');
-  const { trial, stretches, schedules } = series.life([], 1, 4);
+  const { trial, phases, schedules } = series.build([], 1, 4);
   expect(schedules.map(({ seed }) => seed)).toEqual([1, 2, 3]);
   expect(trial.meanwhile.flatMap(({ seed }) => seed ?? [])).toEqual([1, 2, 3]);
   for (const [place, { alone }] of schedules.entries()) {
-    const [from, until] = [stretches[place - 1]?.until ?? 10 * SECOND, stretches[place]!.until];
+    const [from, until] = [phases[place - 1]?.until ?? 10 * SECOND, phases[place]!.until];
     const own = trial.meanwhile.filter((step) => momentOf(step) >= from && momentOf(step) < until);
-    // The same as when it is lived alone, and what is repaired behind it.
+    // The schedule has the same steps as when it runs alone, followed by its repairs.
     expect(own.slice(0, alone.meanwhile.length).map((step) => ({ ...step, at: '' })))
       .toEqual(alone.meanwhile.map((step) => ({ ...step, at: '' })));
   }
-  const life = { scenario: written.with(trial, written.seed), files: {}, stretches };
-  expect(runJob(life)).toMatchObject({ failures: [], lived: { schedules: 3, isWhole: true } });
+  const job = { scenario: written.with(trial, written.seed), files: {}, phases };
+  expect(runJob(job)).toMatchObject({ failures: [], series: { schedules: 3, hasRecovered: true } });
 });
 
 it('repairs wait for an engine that is still starting', () => {
   const { series, written } = seriesOf('', 'kill-engine');
-  const { trial, stretches } = series.life([], 1, 2);
+  const { trial, phases } = series.build([], 1, 2);
   const repairedAt = momentOf(trial.meanwhile.at(-1)!) / SECOND;
   const late = { at: `${repairedAt - 3}s`, fault: { 'kill-engine': ['host1', 'host2', 'host3'], 'for': '2s' } };
   const repair = repairs([late], clusterOf(trial.hosts, trial.steps))
     .map((step) => ({ ...step, at: `${repairedAt}s` }));
   const scenario = written.with({ ...trial, meanwhile: [late, ...repair] }, written.seed);
   const running = [['host1', 'aa'], ['host2', 'bb']] as const;
-  expect(runJob({ scenario, files: {}, stretches: [{ ...stretches[0]!, running }] }))
-    .toMatchObject({ lived: { isWhole: true } });
+  expect(runJob({ scenario, files: {}, phases: [{ ...phases[0]!, running }] }))
+    .toMatchObject({ series: { hasRecovered: true } });
 });
 
 it('with programs of the user\'s, only a schedule that needs repairs gets the time for them', () => {
   const lengthsWith = (kind: string, sharedFolders: unknown[]) => {
     const source = new ScenarioText('series.yaml', text('').replace('KIND', kind).replace('[move]', '[]'));
     const written = new WrittenScenario(source, { ...scenarioOf(source).lab, sharedFolders } as LabSpec);
-    const calm = runJob({ scenario: written.with(written.trial, written.seed), files: {} }) as Verdict;
-    const { trial, stretches } = new Series(written, readBudget(source, [0, 0]), calm).life([], 1, 4);
-    expect(runJob({ scenario: written.with(trial, written.seed), files: {}, stretches }))
-      .toMatchObject({ lived: { schedules: 3, isWhole: true } });
-    return stretches.map(({ until }, place) => (until - (stretches[place - 1]?.until ?? 10 * SECOND)) / SECOND);
+    const baseline = runJob({ scenario: written.with(written.trial, written.seed), files: {} }) as Verdict;
+    const { trial, phases } = new Series(written, readBudget(source, [0, 0]), baseline).build([], 1, 4);
+    expect(runJob({ scenario: written.with(trial, written.seed), files: {}, phases }))
+      .toMatchObject({ series: { schedules: 3, hasRecovered: true } });
+    return phases.map(({ until }, place) => (until - (phases[place - 1]?.until ?? 10 * SECOND)) / SECOND);
   };
   const whole = lengthsWith('loss', [])[0]!;
   expect(lengthsWith('loss', [{}])).toEqual([whole - 30, whole - 30, whole - 30]);
   expect(lengthsWith('power-loss', [{}])).toContain(whole);
 });
 
-it('a life ends where what ran before runs no more', () => {
+it('a trial ends when a container that ran before has stopped', () => {
   const { series, written } = seriesOf();
-  const { trial, stretches } = series.life([], 1, 3);
+  const { trial, phases } = series.build([], 1, 3);
   const stopped = { ...trial, meanwhile: [...trial.meanwhile.slice(0, 1), { at: '45s', host1: 'docker stop aa' },
     { at: '45s', host2: 'docker stop bb' }] };
-  expect(runJob({ scenario: written.with(stopped, written.seed), files: {}, stretches }))
-    .toMatchObject({ failures: [], lived: { schedules: 1, isWhole: false } });
+  expect(runJob({ scenario: written.with(stopped, written.seed), files: {}, phases }))
+    .toMatchObject({ failures: [], series: { schedules: 1, hasRecovered: false } });
 });
 
-it('a life has one schedule where something comes behind the wait, or is asked in the end', () => {
+it('a trial has one schedule if a step or a final check follows the wait', () => {
   expect(seriesOf('  - host1: docker ps\n').series.isPossible).toBe(false);
   expect(seriesOf('eventually: tables-agree\n').series.isPossible).toBe(false);
   expect(seriesOf().series.isPossible).toBe(true);
 });
 
-it('lives become longer as less fails', () => {
+it('trials get more schedules as fewer of them fail', () => {
   const length = new SeriesLength();
   for (const [schedules, wasCutShort, count] of [[50, false, 24], [6, true, 6], [1, true, 1]] as const) {
     length.saw(schedules, wasCutShort);

@@ -1,68 +1,67 @@
-// Several schedules of faults that follow each other in one life of a lab: most of a run is its start. Each begins once
-// the one before had the time to heal that it would have had alone, and from its first fault on chance follows its own
-// seed.
+// Several fault schedules run in sequence in one trial, because the set-up is most of a trial's cost. Each schedule
+// gets the recovery time that it would get alone, and switches to its own seed at its first fault.
 
 import { SECOND, type SimTime, parseDuration, writeDuration } from '@netreel/sim';
 import { type Budget, type Cluster, type Plan, type Trial, type WrittenStep, clusterAfter, drawPlan, inOrderOfTime,
   momentOf, pinned, repairs, scheduleOf } from '@netreel/world';
-import type { Stretch } from './stretches.js';
+import type { Phase } from './phases.js';
 import type { Verdict } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
-/** One schedule of a life. */
+/** One schedule of a trial. */
 export interface Schedule {
   readonly seed: number;
   readonly plan: Plan;
-  /** How much was drawn. */
+  /** The number of faults and commands in the schedule. */
   readonly drawn: number;
-  /** The run that has it alone. */
+  /** A trial with this schedule only. */
   readonly alone: Trial;
-  /** The life until then, with all that came before and what was repaired; undefined where that is no more. */
+  /** A trial with all schedules and repairs up to this one; undefined if it would equal `alone`. */
   readonly together: Trial | undefined;
 }
 
-export interface SeriesLife {
+export interface SeriesTrial {
   readonly trial: Trial;
-  /** None where it is an ordinary run. */
-  readonly stretches: readonly Stretch[];
+  /** Empty if the scenario has room for only one schedule. */
+  readonly phases: readonly Phase[];
   readonly schedules: readonly Schedule[];
 }
 
-/** After each schedule people have so long to start again what was ended. */
+/** The time after each schedule for restarting what it stopped. */
 const REPAIR_NS = 30 * SECOND;
 
 export class Series {
-  /** From the first moment of a schedule to the end of its repairs; undefined where a life has room for one alone. */
+  /** The time from the start of a schedule to the end of its repairs; undefined if only one schedule fits. */
   private readonly lengthNs: number | undefined;
-  /** When the wait begins in which all of it happens. */
+  /** The start of the scenario's last wait, in which all schedules run. */
   private readonly waitsAt: SimTime;
 
-  /** `undisturbed`: how the scenario goes without faults. */
+  /** `undisturbed` is the scenario's verdict without faults. */
   constructor(private readonly written: WrittenScenario, private readonly budget: Budget, undisturbed?: Verdict) {
     const { steps, meanwhile } = written.trial;
     const [from, to] = undisturbed?.quiet ?? [0, 0];
     const isLast = to > from && to - from === parseDuration(String(steps.at(-1)?.['wait'] ?? ''));
-    // What comes behind the wait, or is asked in the end, is there once; what is still being set up cannot be disturbed
-    // twice.
-    const isRoomy = isLast && from <= budget.between[0] && budget.between[1] < to && meanwhile.length === 0
-      && !written.asksInTheEnd;
+    // Schedules can follow each other only if the set-up is over before the first fault, and no step or final check
+    // follows the wait.
+    const hasRoom = isLast && from <= budget.between[0] && budget.between[1] < to && meanwhile.length === 0
+      && !written.hasFinalChecks;
     // A fault may be longer than the scenario's own wait.
     const healedAt = Math.max(to, budget.between[1] + budget.lastingNs[1] + written.settlingNs);
     this.waitsAt = from;
-    this.lengthNs = isRoomy ? inSeconds(healedAt - budget.between[0]) + REPAIR_NS : undefined;
+    this.lengthNs = hasRoom ? inSeconds(healedAt - budget.between[0]) + REPAIR_NS : undefined;
   }
 
-  /** Whether a life may have several. */
+  /** Whether a trial can have several schedules. */
   get isPossible(): boolean {
     return this.lengthNs !== undefined;
   }
 
-  /** A life with the schedules of these seeds. */
-  life(bugs: readonly string[], from: number, until: number,
-    planOf = (seed: number): Plan => drawPlan(this.budget, seed)): SeriesLife {
+  /** Builds a trial with the schedules of the seeds `from` to `until - 1`. */
+  build(bugs: readonly string[], from: number, until: number,
+    planOf = (seed: number): Plan => drawPlan(this.budget, seed)): SeriesTrial {
     const { budget, lengthNs = 0 } = this;
     const schedules: Schedule[] = [];
-    const stretches: Stretch[] = [];
+    const phases: Phase[] = [];
     const all: WrittenStep[] = [];
     let cluster: Cluster = budget.cluster;
     let laterNs = 0;
@@ -83,15 +82,15 @@ export class Series {
       const steps = all.length;
       const together = (): Trial | undefined =>
         (steps === own.length ? undefined : this.trial(bugs, all.slice(0, steps), until));
-      // Made when asked for, which is only of the last one, or of one that failed.
+      // `together` is built lazily: only the last schedule and failed ones need it.
       schedules.push({ seed, plan, drawn: drawn.length, alone, get together() { return together(); } });
-      stretches.push({ until, running: cluster.containers.map(({ host, name }) => [host, name]) });
+      phases.push({ until, running: cluster.containers.map(({ host, name }) => [host, name]) });
     }
     const { alone, together = alone } = schedules.at(-1)!;
-    return { schedules, trial: together, stretches: this.isPossible ? stretches : [] };
+    return { schedules, trial: together, phases: this.isPossible ? phases : [] };
   }
 
-  /** With a last wait that lasts `until` then. */
+  /** Builds a trial whose last wait ends at `until`. */
   private trial(bugs: readonly string[], meanwhile: readonly WrittenStep[], until: SimTime): Trial {
     const { trial } = this.written;
     const steps = this.lengthNs === undefined ? trial.steps : [...trial.steps.slice(0, -1), { ...trial.steps.at(-1),
@@ -100,29 +99,30 @@ export class Series {
   }
 }
 
-/** So that people can read it. */
+/** Rounds up to whole seconds, which keeps written scenarios readable. */
 const inSeconds = (ns: number): number => Math.ceil(ns / SECOND) * SECOND;
 
-/** How many schedules a life has, by how often lives had to end before their time. The same on every machine. */
+/** Chooses the number of schedules in a trial from how often trials ended early. It uses no wall time. */
 export class SeriesLength {
-  private lived = 0;
+  private schedules = 0;
   private ended = 0;
-  /** Of the next lives. */
+  /** The number of schedules in each of the next trials. */
   count = 1;
 
-  /** `schedules` were lived, and after the last of them the lab was not as before. */
+  /** Counts a trial that ran `schedules` schedules. `wasCutShort`: the lab did not recover from the last one. */
   saw(schedules: number, wasCutShort: boolean): void {
-    this.lived += schedules;
+    this.schedules += schedules;
     if (wasCutShort) this.ended++;
   }
 
-  /** After a round: looks at that one alone, as what was found has been mended since. */
+  /** Sets `count` from the last generation only, because the bugs that earlier ones found are switched off. */
   adapt(): void {
-    if (this.lived > 0) this.count = Math.min(MOST, Math.max(1, Math.round(this.lived / Math.max(this.ended, 1))));
-    this.lived = 0;
+    const perEarlyEnd = Math.round(this.schedules / Math.max(this.ended, 1));
+    if (this.schedules > 0) this.count = Math.min(SCHEDULES_MAX, Math.max(1, perEarlyEnd));
+    this.schedules = 0;
     this.ended = 0;
   }
 }
 
-/** From there on the start is a small part of a life. */
-const MOST = 24;
+/** With this many schedules, the set-up is a small part of a trial. */
+const SCHEDULES_MAX = 24;

@@ -1,6 +1,6 @@
-// A share that was counted in a sample, and how far it may be from the truth.
+// A proportion in a sample, with its confidence interval.
 
-/** Of `count` tries, `hits` hit; the true share lies between `least` and `most` 19 times in 20. */
+/** `hits` out of `count`. `least` and `most` bound the 95 % confidence interval. */
 export interface Share {
   readonly hits: number;
   readonly count: number;
@@ -9,10 +9,10 @@ export interface Share {
   readonly most: number;
 }
 
-/** Of the normal distribution, for 95 %. */
+/** The normal quantile for a 95 % interval. */
 const Z = 1.96;
 
-/** The interval of Wilson (1927), which is right for few tries, and for shares near 0 and 1 too. */
+/** Uses Wilson's score interval (1927), which also holds for small samples and for proportions near 0 or 1. */
 export function shareOf(hits: number, count: number): Share {
   if (count === 0) return { hits, count, share: 0, least: 0, most: 1 };
   const share = hits / count;

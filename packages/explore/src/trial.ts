@@ -1,4 +1,4 @@
-// One run of a search: a scenario simulated as fast as it can be, without a history, evaluated by the same checks.
+// One trial of a search: a scenario that runs without a recorded history and is evaluated by the usual checks.
 
 import { NodeMaker } from '@netreel/host';
 import { type CutOffRows, CutOffs, nodejsRepeating } from '@netreel/nodejs';
@@ -9,10 +9,10 @@ import { type Ending, ForkedOperator, type Operator, type Scenario, ScenarioOper
 import { questionsOf } from '@netreel/lab';
 import { CoverageProbe, type Features } from './guidance/probe.js';
 import { inventoryOf } from './inventory.js';
-import { type Stretch, Stretches } from './stretches.js';
+import { type Phase, Phases } from './phases.js';
 import { type FailureSignature, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
 
-/** From `at` on chance follows another seed. */
+/** From `at` on, random numbers come from `seed`. */
 export interface Branch {
   readonly at: SimTime;
   readonly seed: number;
@@ -20,32 +20,32 @@ export interface Branch {
 
 export interface TrialOptions {
   readonly branch?: Branch | undefined;
-  /** The run is over as soon as this has failed. */
+  /** The trial ends as soon as this failure occurs. */
   readonly until?: FailureSignature | undefined;
-  readonly stretches?: readonly Stretch[] | undefined;
-  /** Programs that a limit of the machine ended in the run whose past this one repeats. */
+  readonly phases?: readonly Phase[] | undefined;
+  /** The recorded kills of the run whose past this trial repeats. */
   readonly cutOffs?: CutOffRows | undefined;
   readonly inventory?: true;
 }
 
 /**
- * The lab of the last run, held and never asked. With the last object of a shape V8 drops the shape, and all code that
- * was optimised for it: runs one after the other would have most of it compiled again and again.
+ * Keeps the last trial's lab reachable. When the last object of a hidden class is collected, V8 discards the class and
+ * all code optimised for it, so each trial would compile most of that code again.
  */
 const kept: { world?: World } = {};
 
-/** Simulates a scenario to its end. The same scenario has the same verdict, always. */
-export function runTrial(scenario: Scenario, { branch, until, stretches, cutOffs, inventory }: TrialOptions = {}):
+/** Runs a scenario to its end. The verdict is a function of the scenario and the options. */
+export function runTrial(scenario: Scenario, { branch, until, phases, cutOffs, inventory }: TrialOptions = {}):
 Verdict {
-  const life = new Life(scenario, branch, cutOffs);
-  const verdict = life.finish(until, stretches);
-  life.close();
-  return inventory === true ? { ...verdict, inventory: inventoryOf(life.fold) } : verdict;
+  const run = new TrialRun(scenario, branch, cutOffs);
+  const verdict = run.finish(until, phases);
+  run.close();
+  return inventory === true ? { ...verdict, inventory: inventoryOf(run.fold) } : verdict;
 }
 
-/** A scenario on its way. It may be lived up to a moment before anybody knows what happens meanwhile. */
-export class Life {
-  /** Everything before was lived. */
+/** A trial in progress. It can run up to a moment before its `meanwhile` steps are chosen. */
+export class TrialRun {
+  /** The scenario's `meanwhile` steps, which `addSteps` extends. */
   private readonly meanwhile: Step[];
   private readonly scenario: Scenario;
   private readonly operator: ScenarioOperator;
@@ -54,7 +54,7 @@ export class Life {
   private readonly world: World;
   private readonly judge: Judge;
   readonly fold: LabFold;
-  /** Present from the first disturbance on: the set-up covers the same in every run. */
+  /** The probe starts at the first fault, since the set-up has the same coverage in every trial. */
   private probe: CoverageProbe | undefined;
   private readonly lookaheadNs: number;
 
@@ -65,7 +65,7 @@ export class Life {
     this.driver = branch === undefined ? this.operator : branched(scenario, this.operator, branch);
     const maker = this.maker =
       new NodeMaker({ nodejs: nodejsRepeating(new CutOffs(cutOffs, cutOffs && branch?.at)) });
-    // Whatever record a scenario may ask for has to be there; the checks need few of them.
+    // `never` and `sometimes` can match any record. The other checks need few, so the rest are not created.
     const asksForRecords = (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.world = new World(scenario.lab, {
       become: (machine) => maker.become(machine),
@@ -89,30 +89,30 @@ export class Life {
     };
   }
 
-  /** Lives every window that ends before `at`: nothing of that moment is decided yet. */
-  liveUntil(at: SimTime): void {
+  /** Executes every window that ends no later than `at`. */
+  runUntil(at: SimTime): void {
     while (this.nextAt() + this.lookaheadNs <= at) {
       if (this.step() !== undefined) return;
     }
   }
 
-  /** What happens beside the steps from here on. */
-  befall(steps: readonly Step[]): void {
+  /** Adds `meanwhile` steps. None may lie before the moment that the trial has reached. */
+  addSteps(steps: readonly Step[]): void {
     this.meanwhile.push(...steps);
   }
 
-  finish(until?: FailureSignature, parts?: readonly Stretch[]): Verdict {
+  finish(until?: FailureSignature, given?: readonly Phase[]): Verdict {
     const { scenario, operator, world, judge } = this;
-    const stretches = parts === undefined ? undefined : new Stretches(parts, judge, this.fold);
+    const phases = given === undefined ? undefined : new Phases(given, judge, this.fold);
     let ending: Ending | undefined;
     const features: Features[] = [];
     const probedFrom = (until === undefined ? this.meanwhile[0]?.at : undefined) ?? Infinity;
     try {
       while (ending === undefined) {
         const next = this.nextAt();
-        if (stretches?.isOver(next) === true) break;
+        if (phases?.isOver(next) === true) break;
         if (next + this.lookaheadNs > probedFrom) this.probe ??= new CoverageProbe(this.fold);
-        if (this.probe !== undefined && features.length + 1 < (stretches?.begun ?? 1)) features.push(this.probe.take());
+        if (this.probe !== undefined && features.length + 1 < (phases?.begun ?? 1)) features.push(this.probe.take());
         ending = this.step();
         this.probe?.windowEnded(world.until);
         if (until !== undefined && judge.violations().some(({ name, detail }) =>
@@ -120,23 +120,23 @@ export class Life {
       }
     } catch (error) {
       if (!(error instanceof BrokenAssertion)) throw error;
-      // The search has found a mistake of the simulation itself.
+      // A broken assertion is a bug of the simulator, and is reported as a failure.
       return { failures: [{ check: 'netreel', trouble: kindOf(error.message), detail: error.message, at: world.until }],
         reached: [], missed: [], virtualNs: world.until, quiet: [0, 0],
-        lived: { schedules: stretches?.begun ?? 1, isWhole: false } };
+        series: { schedules: phases?.begun ?? 1, hasRecovered: false } };
     }
     operator.abandon(world.until);
     kept.world = world;
     if (this.probe !== undefined) features.push(this.probe.take());
     for (const moment of questionsOf(scenario, [], world.until).moments) judge.add(moment);
-    if (stretches === undefined) {
+    if (phases === undefined) {
       return { ...verdictOf(scenario, operator.results, ending ?? 'done', judge.end(world.until), world.until),
         features };
     }
-    if (ending !== undefined) stretches.isOver(world.until);
-    const { begun: schedules, isWhole } = stretches;
+    if (ending !== undefined) phases.isOver(world.until);
+    const { begun: schedules, hasRecovered } = phases;
     return { ...verdictOf({ ...scenario, steps: [], meanwhile: [] }, [], 'done', judge.end(world.until), world.until),
-      features, lived: { schedules, isWhole } };
+      features, series: { schedules, hasRecovered } };
   }
 
   close(): void {

@@ -1,4 +1,4 @@
-// What comes out of a run of a search, as data: what failed, and by what one kind of failure is told from another.
+// The result of a trial as JSON: its failures, and the signatures that tell kinds of failure apart.
 
 import type { SimTime } from '@netreel/sim';
 import type { Judgement } from '@netreel/views';
@@ -7,35 +7,35 @@ import { evaluateSteps } from '@netreel/lab';
 import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';
 
-/** By what one kind of failure is told from another. */
+/** Failures with equal signatures are of the same kind. */
 export interface FailureSignature {
   readonly check: string;
-  /** What kind of trouble: the same words for the same kind, whatever the names and addresses. */
+  /** The failure's message without names, numbers and addresses. */
   readonly trouble: string;
 }
 
 /** A check that did not hold. */
 export interface Failure extends FailureSignature {
   readonly detail: string;
-  /** Since when. */
+  /** When the check began to fail. */
   readonly at: SimTime;
   /** When the check held again, if it did before the run ended. */
   readonly recoveredAt?: SimTime;
-  /** It is a step that failed, and not a check of the lab. */
+  /** Set if a step failed and not a check of the lab. */
   readonly isStep?: true;
 }
 
 export interface Verdict {
-  /** In the order of the checks; none when all held. */
+  /** The failures in the order of the checks. */
   readonly failures: readonly Failure[];
-  /** What has to happen sometimes, and did in this run; and what did not, which another run may make good. */
+  /** The `sometimes` checks that happened in this trial, and those that did not. */
   readonly reached: readonly string[];
   readonly missed: readonly string[];
   readonly virtualNs: SimTime;
-  /** When the longest wait began and ended: where there is room for faults. */
+  /** The start and end of the longest wait, which is the default interval for faults. */
   readonly quiet: readonly [SimTime, SimTime];
-  /** Of a life with several schedules: how many it had, and whether the lab was as before after the last. */
-  readonly lived?: { readonly schedules: number; readonly isWhole: boolean };
+  /** Set for a trial with phases: how many schedules ran, and whether the lab recovered from the last one. */
+  readonly series?: { readonly schedules: number; readonly hasRecovered: boolean };
   /** What each schedule covered. */
   readonly features?: readonly Features[];
   readonly inventory?: Inventory;
@@ -54,7 +54,7 @@ export function verdictOf(scenario: Scenario, results: readonly StepResult[], en
   const lab = judgements.filter((each) => !each.held && !isSometimes(each))
     .map(({ name, detail, at = until, recoveredAt }): Failure =>
       ({ check: name, trouble: kindOf(detail), detail, at, ...(recoveredAt === undefined ? {} : { recoveredAt }) }));
-  // Steps are numbered: another number is the same step once others are taken away.
+  // Shrinking renumbers steps, so a signature omits the number.
   const failures = [...lab, ...steps].map((each) => ({ ...each, check: each.check.replace(/^step \d+: /, '') }));
   const coverage = judgements.filter(isSometimes);
   return { failures, reached: coverage.filter(({ held }) => held).map(({ name }) => name),
@@ -62,12 +62,12 @@ export function verdictOf(scenario: Scenario, results: readonly StepResult[], en
     quiet: longestWait(results) };
 }
 
-/** The words before the colon, without what differs from run to run. */
+/** The kind of a failure: its message up to the colon, without numbers and ids. */
 export function kindOf(detail: string): string {
   return withoutNumbers(detail.split(':')[0]!);
 }
 
-/** What was expected of a step, and with which words its output ended: what came before differs from run to run. */
+/** The kind of a step's failure: the unmet expectation and the last line of output. Earlier lines vary between runs. */
 function troubleOf(name: string, detail: string, results: readonly StepResult[]): string {
   const place = Number(/^step (\d+): /.exec(name)?.[1] ?? 0) - 1;
   const result = results.find(({ index }) => index === place);

@@ -1,4 +1,4 @@
-// A scenario file as something that a search may change, and the file that comes of it.
+// A scenario file in the form that a search modifies, and the writer of the resulting files.
 
 import { type Json, type LabSpec, type QuirkName, SECOND, isFixed, quirkNames } from '@netreel/sim';
 import type { Trial } from '@netreel/world';
@@ -7,7 +7,7 @@ import { hostNames, type ScenarioText } from '@netreel/scenario';
 
 type File = { readonly [key: string]: Json };
 
-/** Four rounds of bulk sync. */
+/** The time for four rounds of gossip's bulk sync. */
 const CONVERGENCE_SECONDS = 120;
 const DEFAULT_CHECKS: readonly Json[] = [
   ...['tables-agree', 'derived-state', 'plugins-agree']
@@ -19,16 +19,16 @@ export class WrittenScenario {
   private file: File;
   /** The least time that a trial goes on after its last fault. */
   settlingNs = SECOND;
-  /** Files that it names, by path, once it was read. */
+  /** The texts of the files that the scenario names, by path. */
   readonly files: Readonly<Record<string, string>>;
 
-  /** What chance follows as long as nothing else is said. */
+  /** The seed that holds until a step sets another. */
   readonly seed: number;
-  /** Whether it may run programs of the user's. */
+  /** Whether the scenario shares folders, and so may run a user's programs. */
   readonly sharesFolders: boolean;
   private readonly bugs: readonly QuirkName[];
 
-  /** `source`, and the lab that was read from it. */
+  /** `lab` is the lab that was read from `source`. */
   constructor(source: ScenarioText, lab: LabSpec) {
     this.file = source.value as File;
     this.seed = lab.seed;
@@ -37,28 +37,28 @@ export class WrittenScenario {
     this.files = Object.fromEntries(source.included);
   }
 
-  /** Whether something is asked of a run as a whole, or once it is over. */
-  get asksInTheEnd(): boolean {
+  /** Whether a check applies to the whole run or to its end. */
+  get hasFinalChecks(): boolean {
     return ['eventually', 'never', 'availability'].some((key) => this.file[key] !== undefined);
   }
 
   /** Adds all built-in checks if the scenario has none and ends with a wait. Returns whether it did. */
   ensureChecks(): boolean {
     const { steps, meanwhile } = this.trial;
-    if (this.file['always'] !== undefined || this.asksInTheEnd || steps.at(-1)?.['wait'] === undefined
+    if (this.file['always'] !== undefined || this.hasFinalChecks || steps.at(-1)?.['wait'] === undefined
       || meanwhile.length > 0) return false;
     this.file = { ...this.file, always: DEFAULT_CHECKS };
     this.settlingNs = CONVERGENCE_SECONDS * SECOND;
     return true;
   }
 
-  /** The part that may be changed, as the file has it. */
+  /** The part of the file that a search may change. */
   get trial(): Trial {
     const { hosts, steps, meanwhile } = this.file as unknown as { hosts: unknown } & Partial<Trial>;
     return { bugs: this.bugs, hosts: hostNames(hosts), steps: steps ?? [], meanwhile: meanwhile ?? [] };
   }
 
-  /** What the file holds with that part changed. */
+  /** The file's contents with `trial` and `seed` put in. */
   with(trial: Trial, seed: number): File {
     const { name, hosts, explore, steps: _steps, meanwhile: _meanwhile, seed: _seed, always, behaviour, ...rest } =
       this.file;
@@ -75,7 +75,7 @@ export class WrittenScenario {
   }
 }
 
-/** What a search may do to a lab of which these hosts are left. */
+/** The `explore` section, restricted to the hosts in `left`. */
 function budgetOf(explore: File, left: readonly string[]): File {
   const { hosts, steps, ...rest } = explore as File & { hosts?: readonly string[]; steps?: readonly File[] };
   const known = (step: File): boolean => Object.keys(step).some((key) => left.includes(key) || key === 'fault');
@@ -84,7 +84,7 @@ function budgetOf(explore: File, left: readonly string[]): File {
     ...(steps === undefined ? {} : { steps: steps.filter(known) }) };
 }
 
-/** The text of a scenario file, as people write one: `about` as a comment, then a line a step where it is short. */
+/** Writes a scenario as YAML, with `about` as its opening comment and each short step on one line. */
 export function writeScenario(file: File, about: readonly string[]): string {
   const document = new Document(file);
   visit(document, { Collection: (_key, node, path) => {

@@ -43,11 +43,11 @@ function read(path, home) {
 const written = (name) => read(fileURLToPath(new URL(`../lab/${name}.yaml`, import.meta.url)), tmpdir());
 
 /** Runs a second, as a search makes them; what fails is not looked into. */
-async function searched({ source, lab, scenario }, warm, count, mended = []) {
+async function searched({ source, lab, scenario }, warm, count, fixedBugs = []) {
   const budget = readBudget(source, [0, 0]);
   const pool = fastPool(lab);
   const search = new Search(scenario, { pool, cache: undefined, isOver: () => false, isInterrupted: () => true,
-    ran: () => undefined, shrinking: () => undefined }, { mended });
+    ran: () => undefined, shrinking: () => undefined }, { fixedBugs });
   // Tells the search whether schedules can share a lab.
   await search.undisturbed();
   const runs = (from, many) => search.run(budget, { from, count: many }, () => undefined);

@@ -64,7 +64,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     shrinking: ({ check, trouble }, tries) => {
       pace.rest();
       progress.show(() => `shrinking a failure, run ${tries}: ${check}: ${trouble}`);
-    } }, { mended: options.fixed ?? [], asFound: !options.shrink, unguided: !options.guidance });
+    } }, { fixedBugs: options.fixed ?? [], asFound: !options.shrink, unguided: !options.guidance });
   try {
     const budget = await budgetFor(search, source);
     const writer = new FindingWriter(options.out ?? join(context.paths.home, 'found', slug), file, written);

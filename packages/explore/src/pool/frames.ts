@@ -1,4 +1,4 @@
-// Texts and bytes between two processes that wait for each other: the length of each, then the bytes.
+// Length-prefixed messages between two processes, read and written with blocking calls.
 
 import { readSync, writeSync } from 'node:fs';
 
@@ -15,7 +15,7 @@ export function writeFrame(file: number, text: string): void {
   for (let written = 0; written < bytes.length;) written += writeSync(file, bytes, written);
 }
 
-/** Waits for the next one; undefined when the other side is gone. */
+/** Blocks until a message is complete. Returns undefined at the end of the stream. */
 export function readFrame(file: number): Buffer | undefined {
   const length = read(file, LENGTH_BYTES);
   return length === undefined ? undefined : read(file, length.readUInt32LE());
@@ -31,12 +31,12 @@ function read(file: number, count: number): Buffer | undefined {
   return bytes;
 }
 
-/** The same out of the pieces in which a stream brings them. */
+/** Reassembles messages from the chunks of a stream. */
 export class FrameReader {
   private pieces: Buffer[] = [];
   private length = 0;
 
-  constructor(private readonly heard: (text: string) => void) {}
+  constructor(private readonly onMessage: (text: string) => void) {}
 
   take(piece: Buffer): void {
     this.pieces.push(piece);
@@ -48,7 +48,7 @@ export class FrameReader {
       if (all.length < end) return;
       this.pieces = [all.subarray(end)];
       this.length -= end;
-      this.heard(all.toString('utf8', LENGTH_BYTES, end));
+      this.onMessage(all.toString('utf8', LENGTH_BYTES, end));
     }
   }
 }

@@ -1,70 +1,74 @@
-// A copy of this process that answers questions, one after the other, while this one waits. It has all that this one
-// had in memory when it was made, and nothing that it does is seen here.
+// A forked copy of this process that answers requests one at a time while its parent blocks. It starts with the
+// parent's memory, and its changes are invisible to the parent.
 
 import { closeSync, readFileSync } from 'node:fs';
 import { type SystemCalls, forkProcess } from '@netreel/native';
 import { readFrame, writeFrame } from './frames.js';
 
-/** More than any run takes. A program of a user's that computes without end is ended by whoever lives it again. */
-const WORK_S_MAX = 120;
+/**
+ * The CPU limit of a copy. A trial that exceeds it is repeated in the parent, whose watchdog ends an endless program.
+ */
+const CPU_SECONDS_MAX = 120;
 /** A copy has no watchdog for users' programs. One that grows by this much is killed, and its run is repeated. */
 const GROWTH_KIB_MAX = 1_048_576;
-const LOOK_MS = 100;
-/** A copy waits for nothing but its own copy, at which it looks as often. One that sleeps for longer waits for a lock
- * that another thread held when it was forked. It is killed too. */
-const ASLEEP_LOOKS_MAX = 20;
+const POLL_MS = 100;
+/**
+ * A healthy copy wakes every `POLL_MS`. One that sleeps through this many polls waits for a lock that another thread
+ * held during the fork, and is killed.
+ */
+const ASLEEP_POLLS_MAX = 20;
 
 export class ProcessCopy {
   private constructor(private readonly system: SystemCalls, private readonly process: number,
-    private readonly line: number) {}
+    private readonly socket: number) {}
 
-  /** `answer` is called there for each question. */
-  static of(system: SystemCalls, answer: (question: string) => string): ProcessCopy {
+  /** Forks. The copy calls `answer` for each request. */
+  static of(system: SystemCalls, answer: (request: string) => string): ProcessCopy {
     const [here, there] = system.socketPair();
     const copy = forkProcess(system);
     if (copy !== 0) {
       closeSync(there);
       return new ProcessCopy(system, copy, here);
     }
-    // Nothing of Node's own end may run here: it would wait for threads that a copy does not have.
+    // The copy must leave by `_exit`: Node's shutdown would wait for threads that the copy lacks.
     try {
       system.endWithParent();
-      system.limitWork(WORK_S_MAX);
+      system.limitWork(CPU_SECONDS_MAX);
       closeSync(here);
-      for (let question = readFrame(there); question !== undefined; question = readFrame(there)) {
-        writeFrame(there, answer(question.toString()));
+      for (let request = readFrame(there); request !== undefined; request = readFrame(there)) {
+        writeFrame(there, answer(request.toString()));
       }
       system.exit(0);
     } catch {
-      // Whoever lives it again will have the same error, and can tell of it.
+      // The parent repeats the trial, meets the same error and reports it.
       system.exit(1);
     }
-    throw new Error('a process goes on after its end');
+    throw new Error('_exit returned');
   }
 
-  /** Undefined when the copy died of it. */
-  ask(question: string): string | undefined {
+  /** Returns the answer, or undefined if the copy died. */
+  ask(request: string): string | undefined {
     try {
-      writeFrame(this.line, question);
+      writeFrame(this.socket, request);
       this.awaitAnswer();
-      return readFrame(this.line)?.toString();
+      return readFrame(this.socket)?.toString();
     } catch {
-      // The line broke.
+      // The socket was closed.
       return undefined;
     }
   }
 
   end(): void {
-    closeSync(this.line);
+    closeSync(this.socket);
     this.system.waitFor(this.process);
   }
 
   private awaitAnswer(): void {
-    for (let asleep = 0, sleepsBefore = NaN; !this.system.awaitReadable(this.line, LOOK_MS);) {
+    for (let asleep = 0, sleepsBefore = NaN; !this.system.awaitReadable(this.socket, POLL_MS);) {
       const { residentKib, isAsleep, sleeps } = statusOf(this.process);
       asleep = isAsleep && sleeps === sleepsBefore ? asleep + 1 : 0;
       sleepsBefore = sleeps;
-      if (asleep > ASLEEP_LOOKS_MAX || residentKib - statusOf('self').residentKib > GROWTH_KIB_MAX) {
+      if (asleep > ASLEEP_POLLS_MAX || residentKib - statusOf('self').residentKib > GROWTH_KIB_MAX) {
         process.kill(this.process, 'SIGKILL');
       }
     }

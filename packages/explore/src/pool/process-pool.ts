@@ -1,4 +1,4 @@
-// Processes that make the runs of a search, one for each core, where a process can be copied.
+// A pool with one worker process for each core. Its workers fork a copy for each trial.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
@@ -9,15 +9,18 @@ import { systemCalls } from '@netreel/native';
 import type { LabSpec, SimTime } from '@netreel/sim';
 import type { Job, Report } from '../job.js';
 import { FrameReader, framed } from './frames.js';
-import { firstMomentOf, pastNameOf } from './shared-past.js';
+import { firstFaultAt, setupKeyOf } from './setup-snapshot.js';
 import { type WorkerPool, threadPool } from './worker-pool.js';
 
-/** Runs that wait for each process: the more there are, the longer one goes ahead before it has to turn back. */
+/**
+ * Queued trials for each process. With a longer queue a process runs more trials in order of time before it must
+ * rewind.
+ */
 const WAITING = 40;
 
-interface Waiting {
+interface QueuedJob {
   readonly job: Job;
-  readonly past: string;
+  readonly setup: string;
   readonly at: SimTime;
   readonly isWanted: () => boolean;
   readonly resolve: (report: Report | undefined) => void;
@@ -25,22 +28,22 @@ interface Waiting {
 }
 
 /**
- * The fastest for this lab. Copies of a process pay where users' programs are started, which costs seconds; simulated
- * ones start sooner than a copy is made, and threads compile and collect beside their work.
+ * Chooses the faster pool for a lab. Forking saves the start of users' programs, which takes seconds. Simulated
+ * programs start faster than a process forks, and threads have background compilation and garbage collection.
  */
 export function fastPool({ sharedFolders = [] }: LabSpec, size = availableParallelism()): WorkerPool {
   return sharedFolders.length === 0 || systemCalls() === undefined ? threadPool(size) : processPool(size);
 }
 
 function processPool(size: number): WorkerPool {
-  const queue: Waiting[] = [];
+  const queue: QueuedJob[] = [];
   const files = filesForThreads();
   const next = (): void => { for (const worker of workers) if (worker.isFree) worker.take(queue); };
   const workers = Array.from({ length: size }, () => new SearchProcess(files, next));
   return {
     size, waiting: size * WAITING,
     run: (job, isWanted = () => true) => new Promise((resolve, reject) => {
-      queue.push({ job, past: pastNameOf(job), at: firstMomentOf(job) ?? 0, isWanted, resolve, reject });
+      queue.push({ job, setup: setupKeyOf(job), at: firstFaultAt(job) ?? 0, isWanted, resolve, reject });
       next();
     }),
     close: async () => { await Promise.all(workers.map((worker) => worker.end())); },
@@ -50,15 +53,15 @@ function processPool(size: number): WorkerPool {
 class SearchProcess {
   private readonly child: ChildProcess;
   private readonly ended: Promise<void>;
-  private busy: Waiting | undefined;
-  /** Which past it shares, and how far it is there. */
-  private last: { readonly past: string; readonly at: SimTime } = { past: '', at: 0 };
+  private busy: QueuedJob | undefined;
+  /** The set-up of the last job, and the moment of its first fault. */
+  private last: { readonly setup: string; readonly at: SimTime } = { setup: '', at: 0 };
 
   constructor(files: ReturnType<typeof filesForThreads>, private readonly free: () => void) {
-    // A process that is copied has one thread that matters; each copy has pages of its own for what it makes anew.
+    // A copy has only the main thread. A small young generation limits the pages that each copy writes to.
     this.child = spawn(process.execPath, ['--single-threaded', '--always-sparkplug', '--max-semi-space-size=8',
       join(__dirname, 'search-process.js')],
-    // Ctrl-C is for the search: it lets the runs that have begun come to their end.
+    // A detached worker does not receive Ctrl-C, so its trial can finish.
     { stdio: ['pipe', 'inherit', 'inherit', 'pipe'], detached: true });
     const reader = new FrameReader((text) => {
       const { busy } = this;
@@ -85,11 +88,11 @@ class SearchProcess {
     return this.busy === undefined;
   }
 
-  /** The next that it comes by on its way, else the one that begins first. */
-  take(queue: Waiting[]): void {
+  /** Takes the earliest job that needs no rewind, or else the earliest of all. */
+  take(queue: QueuedJob[]): void {
     const { last } = this;
-    const isAhead = ({ past, at }: Waiting): boolean => past === last.past && at >= last.at;
-    let best: Waiting | undefined;
+    const isAhead = ({ setup, at }: QueuedJob): boolean => setup === last.setup && at >= last.at;
+    let best: QueuedJob | undefined;
     for (let place = queue.length - 1; place >= 0; place--) {
       const each = queue[place]!;
       if (!each.isWanted()) {

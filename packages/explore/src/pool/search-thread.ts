@@ -1,4 +1,4 @@
-// A thread of a search: takes batches, one at a time, and reports.
+// A worker thread of a search. It runs one batch at a time.
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { type HandedFiles, takeFiles } from '@netreel/share';
