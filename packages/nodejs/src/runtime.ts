@@ -1,6 +1,6 @@
 // `node` as a program of the simulation: starts the library, and lets its loop turn whenever there is something to do.
 
-import { MILLISECOND, type Operation } from '@netreel/sim';
+import { MILLISECOND, type Operation, runGuest } from '@netreel/sim';
 import type { NodejsRuntime, Sys } from '@netreel/process';
 import { bindingOf } from './bindings/table.js';
 import { pythonProgram } from '@netreel/python';
@@ -127,8 +127,8 @@ function enter(machine: Machine, node: NodeProcess, action: () => void): void {
   if (outer.hooks !== undefined || node.promiseHooks !== undefined) promiseHooks.set(node.promiseHooks);
   let isDone: boolean;
   try {
-    isDone = node.debugged === undefined ? machine.node.confined(() => limits.account.owner.charge(action), limits)
-      : debug(machine, node, action);
+    isDone = runGuest(() => (node.debugged === undefined
+      ? machine.node.confined(() => limits.account.owner.charge(action), limits) : debug(machine, node, action)));
   } finally {
     // Also when a bug of the simulator ended the step: the process goes on, and V8's callbacks are its own again.
     callbacks.current = outer.callbacks;

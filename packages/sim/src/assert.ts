@@ -1,10 +1,22 @@
 // What must hold, and what must not: a broken assertion is a bug of ours, never the user's mistake,
 // so it throws, and what it was about ends (containment.ts).
 
+const latest: BrokenAssertion[] = [];
+
 /** Thrown by {@link assert}. Its message says what was expected to hold. */
 export class BrokenAssertion extends Error {
   override readonly name = 'BrokenAssertion';
+  /** Whether the work that it broke has been ended. */
+  isReported = false;
+
+  constructor(message: string) {
+    super(message);
+    latest[0] = this;
+  }
 }
+
+/** The assertion that broke last, also if somebody caught it. */
+export const latestBrokenAssertion = (): BrokenAssertion | undefined => latest[0];
 
 /** Ends the process' work with `message` when `holds` is false. Never used for input that a user or a peer controls. */
 export function assert(holds: boolean, message: string): asserts holds {

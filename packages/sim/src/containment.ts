@@ -30,6 +30,7 @@ let listener: Listener | undefined;
 /** Tells of something that a bug ended. Where nobody listens, as in a test of one room, it is thrown on. */
 export function reportFailure(what: string, error: unknown): void {
   if (listener === undefined) throw error;
+  if (error instanceof BrokenAssertion) error.isReported = true;
   listener(what, error);
 }
 

@@ -5,6 +5,7 @@ import * as asserting from './assert.js';
 import * as calendar from './calendar.js';
 import * as caveat from './caveat.js';
 import * as containment from './containment.js';
+import * as guestBoundary from './guest-boundary.js';
 import * as convergentMap from './convergent-map.js';
 import * as counter from './counter.js';
 import * as fold from './fold.js';
@@ -49,6 +50,7 @@ export type { Cause, RecordHead, InputRecord, EventRecord, EnvelopeRecord, Histo
   from './record.js';
 export const { contained, failureText, reportFailure, whileListening } = containment;
 export type { ContainedFailure } from './containment.js';
+export const { runGuest } = guestBoundary;
 export const { caveatEvents, isCaveatEvent, reportCaveat, withCaveatLog } = caveat;
 export import CaveatLog = caveat.CaveatLog;
 export type { Caveat, CaveatEvent, CaveatKind } from './caveat.js';

@@ -6,6 +6,7 @@ import { BrokenAssertion, assert } from './assert.js';
 import { inCalendarOf } from './calendar.js';
 import { CaveatLog, withCaveatLog } from './caveat.js';
 import { type ContainedFailure, contained, reportFailure, whileListening } from './containment.js';
+import { checkGuestEvent } from './guest-boundary.js';
 import { type LabSpec, Underlay } from './lab.js';
 import { RandomStream, hexId } from './random.js';
 import type { Cause, Commit, Envelope, HistoryRecord } from './record.js';
@@ -118,6 +119,7 @@ export class Machine {
 
   /** Records an event and applies it. The only way a table changes. */
   emit(event: AnyRecord): void {
+    checkGuestEvent(event);
     const sequence = ++this.sequence;
     if (this.recording || this.kept?.(event) === true) {
       this.records.push({ kind: 'event', sequence, at: this.clock,

@@ -65,6 +65,11 @@ export interface AnyRecord {
 /** Numbers below this belong to the head that all records share. */
 export const FIRST_RECORD_NUMBER = 16;
 
+const shapes = new Map<string, RecordShape>();
+
+/** The fields of a record, if its table has been loaded. */
+export const shapeOf = (type: string): RecordShape | undefined => shapes.get(type);
+
 /** Checks a table when its room is loaded and gives it back with its literal type. */
 export function defineRecords<const T extends RecordTable>(table: T): T {
   const seen = new Set<number>();
@@ -72,6 +77,7 @@ export function defineRecords<const T extends RecordTable>(table: T): T {
     assert(/^[A-Z][A-Za-z0-9]+$/.test(name), `a record's name is a noun and a past tense in capitals: ${name}`);
     assert(shape.number >= FIRST_RECORD_NUMBER && !seen.has(shape.number), `number of ${name} is taken or too low`);
     seen.add(shape.number);
+    shapes.set(name, shape);
   }
   return table;
 }
