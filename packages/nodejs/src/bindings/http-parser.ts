@@ -7,6 +7,7 @@ import { adoptingClass } from './adopting.js';
 import { type Method, integer, object, size } from './guarded.js';
 import { forLibrary } from './library-calls.js';
 import type { BindingMaker } from './maker.js';
+import { NativeFrames } from './native-frames.js';
 
 /** Of one use of a parser: the library reuses them. */
 interface Parsing {
@@ -22,6 +23,9 @@ type Parsers = Map<Foreign, Parsing>;
 const PHASE_AFTER: Readonly<Record<string, Parsing['phase']>> =
   { kOnHeadersComplete: 'body', kOnMessageComplete: 'idle' };
 
+/** C++ parses on after these have failed. The failure of any other callback stops it. */
+const UNCHECKED: ReadonlySet<string> = new Set(['kOnMessageBegin', 'kOnHeaders']);
+
 /** Place of an argument of `initialize`. */
 const HEADER_LIMIT_PLACE = 2;
 
@@ -32,11 +36,12 @@ export const httpParser: BindingMaker = (node) => {
   const HTTPParser = adoptingClass(realm, Native);
   const ConnectionsList = adoptingClass(realm, foreign(native['ConnectionsList']));
   const shape = foreign(HTTPParser.prototype);
-  const parsers = trackParsers(node, shape);
+  const frames = new NativeFrames(node.machine.node);
+  const parsers = trackParsers(node, frames, shape);
   guardInitialize(node, shape);
   for (const [name, value] of Object.entries(Native)) {
     if (typeof value === 'number') HTTPParser[name] = value;
-    if (name.startsWith('kOn')) adoptCallback(node, parsers, shape, name, Number(value));
+    if (name.startsWith('kOn')) adoptCallback(node, frames, parsers, shape, name, Number(value));
   }
   listInVirtualTime(node, parsers, foreign(ConnectionsList.prototype),
     foreign(foreign(native['ConnectionsList']).prototype));
@@ -48,9 +53,9 @@ export const httpParser: BindingMaker = (node) => {
 
 const nowMs = ({ sys }: NodeProcess): number => sys.now() / 1e6;
 
-function trackParsers(node: NodeProcess, shape: Foreign): Parsers {
+function trackParsers(node: NodeProcess, frames: NativeFrames, shape: Foreign): Parsers {
   const parsers: Parsers = new Map();
-  const { initialize, execute, close } = shape;
+  const { initialize, execute, finish, close } = shape;
   let order = 0;
   Object.assign(shape, {
     initialize(this: Foreign, ...given: unknown[]) {
@@ -67,7 +72,10 @@ function trackParsers(node: NodeProcess, shape: Foreign): Parsers {
         parsing.phase = 'headers';
         parsing.sinceMs = nowMs(node);
       }
-      return execute!.call(this, bytes);
+      return frames.call(() => execute!.call(this, bytes));
+    },
+    finish(this: Foreign) {
+      return frames.call(() => finish!.call(this));
     },
     close(this: Foreign) {
       parsers.delete(this);
@@ -88,10 +96,12 @@ function guardInitialize({ realm }: NodeProcess, shape: Foreign): void {
 }
 
 /** A callback from C++: its arguments become the program's, and it runs in the async context of its parser. */
-function adoptCallback({ realm }: NodeProcess, parsers: Parsers, shape: Foreign, name: string, index: number): void {
+function adoptCallback({ realm }: NodeProcess, frames: NativeFrames, parsers: Parsers, shape: Foreign, name: string,
+  index: number): void {
   const handler = Symbol(name);
   const phase = PHASE_AFTER[name];
   const adopting = (own: Foreign) => function (this: Foreign, ...given: unknown[]): unknown {
+    if (frames.isUnwinding) return undefined;
     const parsing = parsers.get(this);
     if (parsing !== undefined && phase !== undefined) parsing.phase = phase;
     for (let place = 0; place < given.length; place++) given[place] = realm.adopt(given[place]);
@@ -100,9 +110,13 @@ function adoptCallback({ realm }: NodeProcess, parsers: Parsers, shape: Foreign,
     parsing.context(() => { answer = own.apply(this, given); });
     return answer;
   };
+  const shielding = (own: Method) => function (this: Foreign, ...given: unknown[]): unknown {
+    return frames.callback(() => own.apply(this, given));
+  };
+  const wrap = (own: Foreign): unknown => (UNCHECKED.has(name) ? shielding(adopting(own) as Method) : adopting(own));
   Object.defineProperty(shape, index, {
     get(this: Foreign) { return this[handler]; },
-    set(this: Foreign, own: Foreign) { this[handler] = typeof own === 'function' ? foreign(adopting(own)) : own; },
+    set(this: Foreign, own: Foreign) { this[handler] = typeof own === 'function' ? foreign(wrap(own)) : own; },
   });
 }
 

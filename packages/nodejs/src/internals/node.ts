@@ -25,6 +25,9 @@ export interface NodeInternals {
   confined(action: () => void, supervisor?: Supervisor): boolean;
   /** Ends the action that runs {@link confined}, past all its `catch` and `finally`. */
   terminate(): never;
+  /** Runs `action` within a step so that termination unwinds only to here. Returns false if it did: the caller then
+   * lets C++ return, and calls {@link terminate}. `action` must not throw. */
+  shielded(action: () => void): boolean;
   /** Runs the simulator's own work within a step, without charging the step for its time. */
   exempt(action: () => void): void;
 }
@@ -110,6 +113,19 @@ class Inspected implements NodeInternals {
     this.depth--;
     watch?.end();
     if (thrown !== undefined) throw thrown.error;
+    return isDone;
+  }
+
+  shielded(action: () => void): boolean {
+    let isDone = false;
+    this.depth++;
+    this.entry.run(() => {
+      action();
+      if (this.isTerminating) this.terminate();
+      isDone = true;
+    }, false);
+    this.depth--;
+    if (!isDone) this.supervisor = undefined;
     return isDone;
   }
 

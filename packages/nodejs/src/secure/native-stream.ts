@@ -25,9 +25,9 @@ export function nativeStream(node: NodeProcess, border: Border, below: StreamBas
   failed: (errno: number) => void): Foreign {
   const { JSStream } = node.native('js_stream') as Record<'JSStream', Foreign>;
   const stream = new JSStream!();
-  // What a socket of the simulation does needs no guard; a stream of the program's own is its code.
+  // A stream of the program's own is its code.
   const isSocket = below instanceof StreamHandle;
-  const ask = (action: () => number): number => (isSocket ? action() : border.program(action) ?? 0);
+  const ask = (action: () => number): number => (isSocket ? border.system(action) : border.program(action)) ?? 0;
   const finished = (method: 'finishWrite' | 'finishShutdown', request: unknown): StreamRequest =>
     ({ oncomplete: (status) => { border.native(() => stream[method]!(request, status)); } });
   Object.assign(stream, {

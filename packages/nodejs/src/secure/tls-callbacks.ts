@@ -33,7 +33,7 @@ export function listen(node: NodeProcess, border: Border, handle: Foreign, inner
   }
   const log = keyLogOf(node);
   inner['onkeylog'] = foreign((line: Buffer) => {
-    log?.(line);
+    if (log !== undefined) border.system(() => log(line));
     if (handle['wantsKeys']) heard(node, border, handle, 'onkeylog', () => adopted(line), context);
   });
   inner['enableKeylogCallback']!();
