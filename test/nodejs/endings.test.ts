@@ -7,6 +7,7 @@ import { CutOffs } from '../../packages/nodejs/src/cut-offs.js';
 import { type Machine, theMachine } from '../../packages/nodejs/src/internals/machine.js';
 import { Limits } from '../../packages/nodejs/src/process/limits.js';
 import { Loop } from '../../packages/nodejs/src/process/loop.js';
+import { NodeProcess } from '../../packages/nodejs/src/process/node-process.js';
 
 const lab = new TestLab(labOf(1, 1, false));
 const docker = (line: string) => lab.command('host1', `docker ${line}`, 60 * SECOND)!;
@@ -51,11 +52,27 @@ it('a bug of the simulator within a step ends that program only, and restores V8
   expect(run('Promise.resolve(2).then(console.log)')).toMatchObject({ exit: 0, stdout: '2\n' });
 });
 
+it('a value that no history can hold ends its program, though that catches the error', () => {
+  lab.expectsFailures = true;
+  const mark = jest.spyOn(NodeProcess.prototype, 'absolute').mockImplementationOnce(function (this: NodeProcess, path) {
+    this.mark(true, { limit: 'time', place: NaN as never });
+    return path;
+  });
+  const { exit, stderr } = docker('run node:20 node -e "try { net.connect(\'/none\') } catch {}"');
+  mark.mockRestore();
+  expect({ exit, stderr })
+    .toEqual({ exit: 139, stderr: 'node: internal error: ProgramMarked.place cannot be NaN\n' });
+  expect(docker('run node:20 node -p 1').stdout).toBe('1\n');
+});
+
 it.each([
   "JSON.parse('[' + '{},'.repeat(2e7) + '0]')",
   "'x'.repeat(4e7).match(/x/g)",
   'Array.from({ length: 1e9 }, (_, index) => index)',
   'Array.from({ length: 3e8 })',
+  "/x/g[Symbol.match]('x'.repeat(4e7))",
+  'Array.prototype.slice.call(Buffer.alloc(3e8))',
+  'Object.keys(Buffer.alloc(3e8))',
 ])('a built-in call whose result would be too large ends its program alone: %s', (code) => {
   expect(docker(`run node:20 node -e "${code}"`)).toMatchObject({ exit: 137, stderr: expect.stringContaining('256') });
 });

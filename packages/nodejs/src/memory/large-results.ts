@@ -17,13 +17,28 @@ const SOURCE = `(function (tooLarge) {
   const { apply } = Reflect;
   const Pattern = RegExp;
   const { from: arrayFrom } = Array;
-  const { fill } = Array.prototype;
-  const { split, match, replace, replaceAll, indexOf, charCodeAt } = String.prototype;
+  const { fill, slice } = Array.prototype;
+  const { [Symbol.match]: matchBy, [Symbol.replace]: replaceBy, [Symbol.split]: splitBy } = RegExp.prototype;
+  const { split, replaceAll, indexOf, charCodeAt } = String.prototype;
   const { parse } = JSON;
-  const { entries } = Object;
   const { isView } = ArrayBuffer;
 
   const isLong = (text) => typeof text === 'string' && text.length > ${ELEMENTS_MAX};
+  const isListOf = (value, least) => (typeof value === 'string' || isView(value)) && value.length > least;
+  // An array that long has ended its program already. A buffer or a string takes an eighth of the room.
+  const isLongList = (value) => isListOf(value, ${ELEMENTS_MAX});
+  const lengthOfSlice = (length, start = 0, end = length) => {
+    const clamped = (index) => (index < 0 ? Math.max(0, length + +index) : Math.min(length, +index || 0));
+    return clamped(end) - clamped(start);
+  };
+  const check = (holder, name, isTooLarge) => {
+    const original = holder[name];
+    holder[name] = { [name](...given) {
+      if (isTooLarge(this, given[0])) tooLarge();
+      return apply(original, this, given);
+    } }[name];
+    Object.defineProperty(holder[name], 'length', { value: original.length });
+  };
   const checkMatches = (text, sought) => {
     let endOfNext;
     if (typeof sought === 'string') {
@@ -36,6 +51,9 @@ const SOURCE = `(function (tooLarge) {
       if (matches > ${ELEMENTS_MAX}) tooLarge();
       from = end > from ? end : from + 1;
     }
+  };
+  const checkPieces = (text, separator, limit) => {
+    if (isLong(text) && !(limit >= 0 && limit <= ${ELEMENTS_MAX})) checkMatches(text, separator);
   };
   const checkJson = (text) => {
     let values = 0, objects = 0, isInString = false;
@@ -57,29 +75,40 @@ const SOURCE = `(function (tooLarge) {
   Object.assign(Array.prototype, { fill(value, start = undefined, end = undefined) {
     if (this?.length > ${ELEMENTS_MAX} && !(end >= 0 && end - (start ?? 0) <= ${ELEMENTS_MAX})) tooLarge();
     return apply(fill, this, [value, start, end]);
+  }, slice(start, end) {
+    if (isLongList(this) && lengthOfSlice(this.length, start, end) > ${ELEMENTS_MAX}) tooLarge();
+    return apply(slice, this, [start, end]);
   } });
+  for (const name of ['flat', 'toReversed', 'toSorted', 'toSpliced', 'with']) {
+    check(Array.prototype, name, (list) => isLongList(list));
+  }
+  for (const name of ['keys', 'values']) check(Object, name, (_, of) => isLongList(of));
+  check(Object, 'entries', (_, of) => isListOf(of, ${RESULT_ELEMENTS_MAX / OBJECT_ELEMENTS}));
+  // The methods of strings call those of a regular expression.
   Object.assign(String.prototype, {
     split(separator, limit) {
-      if (isLong(this) && !(limit >= 0 && limit <= ${ELEMENTS_MAX})) checkMatches(this, separator);
+      if (typeof separator === 'string') checkPieces(this, separator, limit);
       return apply(split, this, [separator, limit]);
     },
-    match(sought) {
-      if (isLong(this) && sought?.global) checkMatches(this, sought);
-      return apply(match, this, [sought]);
-    },
-    replace(sought, replacement) {
-      if (isLong(this) && sought?.global) checkMatches(this, sought);
-      return apply(replace, this, [sought, replacement]);
-    },
     replaceAll(sought, replacement) {
-      if (isLong(this)) checkMatches(this, sought);
+      if (isLong(this) && typeof sought === 'string') checkMatches(this, sought);
       return apply(replaceAll, this, [sought, replacement]);
     },
   });
-  Object.assign(Object, { entries(of) {
-    if ((typeof of === 'string' || isView(of)) && of.length * ${OBJECT_ELEMENTS} > ${RESULT_ELEMENTS_MAX}) tooLarge();
-    return apply(entries, this, [of]);
-  } });
+  Object.assign(RegExp.prototype, {
+    [Symbol.split](text, limit) {
+      checkPieces(text, this, limit);
+      return apply(splitBy, this, [text, limit]);
+    },
+    [Symbol.match](text) {
+      if (isLong(text) && this?.global) checkMatches(text, this);
+      return apply(matchBy, this, [text]);
+    },
+    [Symbol.replace](text, replacement) {
+      if (isLong(text) && this?.global) checkMatches(text, this);
+      return apply(replaceBy, this, [text, replacement]);
+    },
+  });
   Object.assign(JSON, { parse(given, reviver) {
     const text = typeof given === 'string' ? given : \`\${given}\`;
     if (isLong(text)) checkJson(text);
