@@ -1,7 +1,7 @@
 // Programs that print the same in real Node.js, over loopback, and in a simulated container.
 
-import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { execFile, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -20,6 +20,8 @@ const CERTIFICATES: Readonly<Record<string, Issued>> = {
   // An hour in the life of a lab.
   short: issue(['short'], year(2024), year(2024) + 3600),
 };
+
+interface Ending { readonly exit: number | null; readonly stderr: string }
 
 export class SideBySide {
   private constructor(private readonly folder: string, readonly lab: Lab) {}
@@ -48,6 +50,19 @@ export class SideBySide {
     const { stdout } = await promisify(execFile)(process.execPath, [join(this.folder, program!), ...words],
       { env: { PATH: process.env['PATH'], NODE_EXTRA_CA_CERTS: join(this.folder, 'ca.crt') } });
     return withoutThread(stdout);
+  }
+
+  /** The status and the standard error of a program that may fail, in real life. `words`: the arguments of `node`. */
+  realEnd(words: readonly string[]): Ending {
+    const { status, stderr } = spawnSync(process.execPath, words,
+      { cwd: this.folder, env: { PATH: process.env['PATH'] }, encoding: 'utf8' });
+    return { exit: status, stderr: stderr.replaceAll(realpathSync(this.folder), '/programs') };
+  }
+
+  async simulatedEnd(words: readonly string[]): Promise<Ending> {
+    const { exit, stderr } = await this.lab.hosts[0]!.try('docker run --rm -v /programs:/programs -w /programs node:20 '
+      + `node ${words.map((word) => `'${word}'`).join(' ')}`);
+    return { exit, stderr };
   }
 
   simulated(program: string, options = ''): Promise<string> {

@@ -16,7 +16,13 @@ export class Cloner {
   /** Buffers that are `moved` are empty afterwards where they were. */
   clone(value: unknown, moved: readonly ArrayBuffer[] = []): unknown {
     const { from, to } = this.ports ??= this.open();
-    from.postMessage(value, moved);
+    try {
+      from.postMessage(value, moved);
+    } catch (error) {
+      // C++ makes it in the simulator's realm.
+      if (Object.prototype.toString.call(error) !== '[object DOMException]') throw error;
+      throw new this.node.realm.perContext['DOMException']!((error as Error).message, (error as Error).name);
+    }
     return (receiveMessageOnPort(to) as { message: unknown }).message;
   }
 

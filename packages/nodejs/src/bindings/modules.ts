@@ -3,6 +3,7 @@
 import type { Foreign } from '../internals/foreign.js';
 import { foreign } from '../internals/foreign.js';
 import { COMMONJS_PARAMETERS } from '../internals/shared-scripts.js';
+import { correctSource } from '../process/error-source.js';
 import { configureEsbuild } from '../process/esbuild.js';
 import type { NodeProcess } from '../process/node-process.js';
 import type { Method } from './guarded.js';
@@ -36,7 +37,12 @@ export const contextify: BindingMaker = (node) => {
     runInContext: forLibrary(realm, 'runInContext', function (this: object, context: unknown, ...rest: unknown[]) {
       const run = (): unknown =>
         evalCache.withErrorLines(() => runInContext!.call(this, context ?? realm.context, ...rest));
-      return realm.guarded(context === null ? () => realm.withoutMicrotasks(run) : run);
+      try {
+        return context === null ? realm.withoutMicrotasks(run) : run();
+      } catch (error) {
+        correctSource(node, error);
+        throw realm.adopt(error);
+      }
     }),
   }));
   return {

@@ -70,7 +70,7 @@ function hrtime({ clock }: NodeProcess): Record<string, unknown> {
 function folderAt({ realm, sys }: NodeProcess, path: string): string {
   const folder = realm.require('path')['resolve']!(sys.cwd, path) as unknown as string;
   if (sys.files.stat(folder)?.kind === 'folder') return folder;
-  throw realm.error('ENOENT', `ENOENT: no such file or directory, chdir ${sys.cwd} -> '${path}'`, { errno: -2,
+  throw realm.error('ENOENT', `ENOENT: no such file or directory, chdir '${sys.cwd}' -> '${path}'`, { errno: -2,
     syscall: 'chdir', path: sys.cwd, dest: path });
 }
 

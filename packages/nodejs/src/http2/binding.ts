@@ -26,11 +26,16 @@ export interface Told {
 /** One program's HTTP/2. */
 export class Http2 {
   readonly fields: Fields;
+  /** Hidden from `util.inspect`, which reaches this object from every session. */
+  readonly #node: NodeProcess;
   private readonly callbacks = new Map<CallbackName, Callback>();
 
-  constructor(readonly node: NodeProcess, readonly native: Binding) {
+  constructor(node: NodeProcess, readonly native: Binding) {
+    this.#node = node;
     this.fields = new Fields(native);
   }
+
+  get node(): NodeProcess { return this.#node; }
 
   listen(callbacks: readonly Callback[]): void {
     CALLBACKS.forEach((name, place) => this.callbacks.set(name, callbacks[place]!));

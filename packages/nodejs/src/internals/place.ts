@@ -11,6 +11,9 @@ export const SIMULATOR = `${typeof NETREEL_BUNDLE === 'undefined' ? dirname(join
 /** What V8 calls the one script that holds all files of Node's library. */
 export const LIBRARY_FILE = 'node:internal';
 
+/** The file of the frame below code that runs with its microtasks held back. */
+export const HELD_FILE = 'node:internal/held';
+
 const ROOTS = [' /', '(/', ' file:///', '(file:///'];
 
 /** The file and the line that a line of a trace names, if that is no file of Node's own. Interrupts call this, so it

@@ -7,6 +7,7 @@ import { Adoption } from './adopt.js';
 import { type Binding, type Foreign, foreign } from './foreign.js';
 import type { Library, LibraryFunctions } from './library.js';
 import type { NodeInternals } from './node.js';
+import { HELD_FILE } from './place.js';
 
 /** Run for the sake of its end: V8 then works off the promises of the context. */
 const DRAIN = new vm.Script('0', { filename: 'node:internal/drain' });
@@ -111,7 +112,7 @@ export class Realm {
       Reflect.deleteProperty(this.global, HELD);
       try { outcome = { value: action() }; } catch (error) { outcome = { error }; }
     });
-    inspector.post('Runtime.evaluate', { expression: `${HELD}()\n//# sourceURL=node:internal/held`,
+    inspector.post('Runtime.evaluate', { expression: `${HELD}()\n//# sourceURL=${HELD_FILE}`,
       contextId: this.contextId ??= inspector.contextIds().get(this.name) });
     // The program has frozen its global object.
     if (outcome === undefined && !Object.isExtensible(this.global)) return action();

@@ -3,10 +3,11 @@
 
 import { foreign, type Foreign } from './foreign.js';
 import type { LibraryPlaces } from './library.js';
-import { LIBRARY_FILE, SIMULATOR } from './place.js';
+import { HELD_FILE, LIBRARY_FILE, SIMULATOR } from './place.js';
 
 interface Frame {
   getFileName(): string | null | undefined;
+  getScriptNameOrSourceURL(): string | null | undefined;
   getLineNumber(): number | null;
   getColumnNumber(): number | null;
   isEval(): boolean;
@@ -20,7 +21,7 @@ export function ownFrames(trace: Foreign, places: LibraryPlaces): unknown[] {
   return frames.slice(0, end < 0 ? frames.length : end).flatMap((frame) => {
     const file = frame.getFileName() ?? '';
     if (file === LIBRARY_FILE) return [libraryFrame(frame, places)];
-    return isSimulators(file) ? [] : [frame];
+    return isSimulators(file) || isHeld(frame) ? [] : [frame];
   });
 }
 
@@ -44,8 +45,10 @@ const isSimulators = (file: string): boolean => file.startsWith('node:') || file
 
 /** Below this one lies whoever let the program run. */
 function isOutermost(frame: Frame): boolean {
-  return !frame.getFileName() && !frame.isEval() && frame.getLineNumber() !== null;
+  return !frame.getFileName() && !frame.isEval() && frame.getLineNumber() !== null && !isHeld(frame);
 }
+
+const isHeld = (frame: Frame): boolean => frame.getScriptNameOrSourceURL() === HELD_FILE;
 
 /** A file's own code has no name; V8 calls it by that of the file. */
 function shown(text: string, file: string, line: number): string {

@@ -1,45 +1,48 @@
-// What Node.js prints of an error that ends a program: the line that threw, the trace, and its version.
+// An error that no code of the program caught (`TriggerUncaughtException` in `node_errors.cc`).
 
-import { foreign } from '../internals/foreign.js';
+import { type Foreign, foreign } from '../internals/foreign.js';
+import { sourceOf } from './error-source.js';
 import type { NodeProcess } from './node-process.js';
 
-export function fatalText(node: NodeProcess, error: unknown): string {
+/** Exit statuses of Node.js. */
+const UNCAUGHT_ERROR = 1;
+const HANDLER_IS_NO_FUNCTION = 6;
+const HANDLER_THREW = 7;
+
+const NO_TRACE = '(Use `node --trace-uncaught ...` to show where the exception was thrown)\n';
+
+/** Offers the error to the program's handlers, and ends the program unless one takes it. */
+export function handleUncaught(node: NodeProcess, error: unknown, fromPromise: boolean): void {
   const { process } = node.realm;
-  const isObject = (typeof error === 'object' && error !== null) || typeof error === 'function';
-  const stack = isObject ? foreign(error)['stack'] as unknown : undefined;
-  const text = typeof stack === 'string' && stack !== '' ? shown(node, error) : `Uncaught:\n${shown(node, error)}`;
-  const source = typeof stack === 'string' && !hasSource(node, error) ? sourceOf(node, stack) : '';
-  return `${source}${text}\n\nNode.js ${String(process['version'])}\n`;
+  if (typeof process['_fatalException'] !== 'function') endWith(node, error, HANDLER_IS_NO_FUNCTION);
+  try {
+    if (process['_fatalException']!(error, fromPromise) as unknown !== false) return;
+  } catch (second) {
+    endWith(node, second, HANDLER_THREW);
+  }
+  endWith(node, error, Number(process['exitCode'] ?? UNCAUGHT_ERROR));
 }
 
-/** As `console.error` shows it, with its own fields. */
-function shown(node: NodeProcess, error: unknown): string {
+function endWith(node: NodeProcess, error: unknown, status: number): never {
+  node.debugged?.uncaught(String((error as Error | undefined)?.stack ?? error));
+  node.write(2, `${describe(node, error)}\nNode.js ${process.version}\n`);
+  return node.exit(status);
+}
+
+/** Any property of what was thrown may be a getter that throws. */
+function describe(node: NodeProcess, error: unknown): string {
   try {
-    return String(node.realm.require('internal/util/inspect')['inspect']!(error));
+    if (Object(error) !== error) return `\n${String(error)}\n${NO_TRACE}`;
+    const source = sourceOf(node, foreign(error));
+    return `${source === '' ? '' : `${source}\n`}${enhancedTrace(node, foreign(error))}\n`;
   } catch {
-    return String(foreign(error)?.['stack'] ?? error);
+    return `<toString() threw exception>\n${NO_TRACE}`;
   }
 }
 
-/** C++ has put the line before the trace already, as it does for syntax errors. */
-function hasSource(node: NodeProcess, error: unknown): boolean {
-  const symbols = node.native('util')['privateSymbols'] as Readonly<Record<string, symbol>>;
-  return (error as Record<symbol, unknown>)[symbols['decorated_private_symbol']!] === true;
-}
-
-/** The line that threw, with a mark below it. */
-function sourceOf(node: NodeProcess, stack: string): string {
-  const place = /^ {4}at .*?\(?((?:file:\/\/)?\/[^()]*|node:[^()]*):(\d+):(\d+)\)?$/m.exec(stack);
-  if (place === null) return '';
-  const [, file, line, column] = place as unknown as readonly [string, string, string, string];
-  const code = textOf(node, file)?.split('\n')[Number(line) - 1];
-  if (code === undefined) return '';
-  // Where it was thrown, if that is where it was made.
-  const before = code.slice(0, Number(column) - 1).replace(/throw\s+$/, '');
-  return `${file}:${line}\n${code}\n${' '.repeat(before.length)}^\n\n`;
-}
-
-function textOf(node: NodeProcess, file: string): string | undefined {
-  if (!file.startsWith('node:')) return node.sys.files.read(file.replace(/^file:\/\//, ''));
-  return node.machine.library.builtins.natives[file.slice('node:'.length)];
+/** The library adds the place of an unhandled `'error'` event and the error's own fields. */
+function enhancedTrace({ realm }: NodeProcess, error: Foreign): string {
+  const { beforeInspector, afterInspector } = realm.require('internal/errors')['fatalExceptionStackEnhancers']!;
+  beforeInspector!(error);
+  return String(afterInspector!(error));
 }

@@ -24,7 +24,7 @@ import { environmentIn } from './environment.js';
 import { type LimitSettings, Limits } from './limits.js';
 import { Loop, type LoopOwner } from './loop.js';
 import type { CommandLine } from './options.js';
-import { fatalText } from './fatal.js';
+import { handleUncaught } from './fatal.js';
 import { SourceUrls } from './source-urls.js';
 import { VmContexts } from './vm-contexts.js';
 
@@ -240,12 +240,7 @@ export class NodeProcess implements LoopOwner {
 
   /** `fromPromise`: a rejection that nobody heeded. */
   uncaught(error: unknown, fromPromise = false): void {
-    const { process } = this.realm;
-    if (process['_fatalException']!(error, fromPromise) as unknown as boolean) return;
-    this.debugged?.uncaught(String((error as Error | undefined)?.stack ?? error));
-    this.write(2, fatalText(this, error));
-    const code = process['exitCode'] as unknown;
-    this.exit(typeof code === 'number' && code !== 0 ? code : 1);
+    handleUncaught(this, error, fromPromise);
   }
 
   // --- the system ---
