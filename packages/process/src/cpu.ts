@@ -1,7 +1,7 @@
 // The processor's time. Programs take none as long as they work little at one moment. Beyond that, work takes virtual
 // time, as it does on a real machine: a loop without end keeps a processor busy, and stops no clock.
 
-import { MILLISECOND, type SimTime } from '@netreel/sim';
+import { MICROSECOND, MILLISECOND, type SimTime } from '@netreel/sim';
 
 /** Steps that the processes of a container make at one moment before time has to pass. */
 const CONTAINER_STEPS_MAX = 100_000;
@@ -12,6 +12,9 @@ export const TIME_SLICE_NS = 100 * MILLISECOND;
 const SLICES = 20;
 /** So many times the steps of a moment, and the program never lets go of the processor by itself. */
 const OVERDRAWN = 50;
+
+/** Linux lets a sleep end this much late (prctl(2), PR_SET_TIMERSLACK), so none is shorter. */
+export const TIMER_SLACK_NS = 50 * MICROSECOND;
 
 /** What a process takes that goes on after a wait, and one that begins. */
 export const WAKE_STEPS = 5;

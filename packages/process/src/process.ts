@@ -51,7 +51,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   private sockets: Set<Closable> | undefined = undefined;
   private children: readonly Process[] = NOBODY;
   private variables: Map<string, string> | undefined = undefined;
-  private argv: readonly string[];
+  argv: readonly string[];
   readonly waiting: Waiting;
   /** Arrived from the keyboard while children run; acts when they have ended. */
   private deferred: Signal | undefined = undefined;

@@ -1,10 +1,11 @@
 // How one process waits. Every wake-up goes through the agenda, never straight from a packet into a program, so that no
 // program runs inside the kernel's receive path; and none reaches a program that is frozen.
 
-import { type Handler, NEVER, type Operation, type SimTime, type Ticket, suspended } from '@netreel/sim';
+import { type Handler, NEVER, type Operation, SPIN_GAP_NS, type SimTime, type Ticket, suspended } from '@netreel/sim';
 import type { Sys } from './contract.js';
 import type { ControlGroup } from './control-group.js';
 import { TIME_SLICE_NS, WAKE_STEPS } from './cpu.js';
+import { ProgramFailure } from './failure.js';
 import { CALL, type ProcessPort } from './process-port.js';
 
 export type Waitable = Parameters<Sys['waitReadable']>[0][number];
@@ -16,9 +17,16 @@ export interface Waiter {
   readonly exitCode: number | undefined;
   /** The program has made a step. */
   stepped(): void;
+  readonly argv: readonly string[];
   /** It threw. */
   failed(error: unknown): void;
 }
+
+/**
+ * So many waits in a row in which no time passes end a program. Work never gets there: after a fifth of that many steps
+ * at one moment, a container has to let time pass (cpu.ts).
+ */
+const SPIN_WAITS = 500_000;
 
 /** Thousands of containers do nothing but sleep: their alarms need no closures of their own. */
 const ALARM: Handler<Waiting> = { fire: (waiting) => waiting.woken() };
@@ -35,6 +43,10 @@ export class Waiting {
   /** While it only sleeps: when that is over, and what goes on then. */
   private alarmed: Ticket | undefined = undefined;
   private resume: (() => void) | undefined = undefined;
+
+  /** The waits since time last passed, and the moment of the latest. */
+  private spinWaits = 0;
+  private waitedAt: SimTime = 0;
 
   /** Stopped by a signal, with what has to wait until SIGCONT. */
   private halted: (() => void)[] | undefined = undefined;
@@ -68,6 +80,7 @@ export class Waiting {
   }
 
   sleep(ns: number): Operation<void> {
+    this.countWait();
     return suspended<void>((resume) => {
       const until = this.port.now() + ns;
       if (until >= NEVER) return;
@@ -114,6 +127,7 @@ export class Waiting {
 
   /** Until one of them has something to read, it is `until`, or a caught signal arrives. Whether one has. */
   *forSockets(sockets: readonly Waitable[], until: SimTime): Operation<boolean> {
+    this.countWait();
     const ready = (): boolean => sockets.some((socket) => socket.readable());
     if (ready()) return true;
     if (!this.signalled && until > this.port.now()) {
@@ -128,9 +142,22 @@ export class Waiting {
           for (const socket of sockets) socket.onReadable = undefined;
         };
       });
+      // Frames at a line's full speed wake their reader more often than once a microsecond.
+      if (this.port.now() < until) this.spinWaits = 0;
     }
     this.signalled = false;
     return ready();
+  }
+
+  /** Ends a program whose waits let no time pass: it would keep its node at one moment for ever. */
+  private countWait(): void {
+    const now = this.port.now();
+    if (now - this.waitedAt >= SPIN_GAP_NS) this.spinWaits = 0;
+    this.waitedAt = now;
+    if (++this.spinWaits < SPIN_WAITS) return;
+    const reason = `it woke ${SPIN_WAITS} times while no time passed`;
+    this.group.caveat('limit', `program ${this.waiter.argv[0] ?? ''} was ended: ${reason}`);
+    throw new ProgramFailure(`ended by Netreel: ${reason}`, 'SIGXCPU');
   }
 
   /** Lets the program run on, unless it is frozen or gone. */

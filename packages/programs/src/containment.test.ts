@@ -135,6 +135,38 @@ describe('a program that never waits', () => {
   });
 });
 
+describe('a program that wakes again and again while no time passes', () => {
+  const spinners: Record<string, Program> = {
+    'a deadline in the past': function* (sys) { for (;;) yield* sys.waitReadable([], 0); },
+    'a source that stays readable': function* (sys) {
+      for (;;) yield* sys.waitReadable([{ onReadable: undefined, readable: () => true }], NEVER);
+    },
+    'sleeps of a nanosecond': function* (sys) { for (;;) yield* sys.sleep(1); },
+    'deadlines nanoseconds ahead': function* (sys) { for (;;) yield* sys.waitReadable([], sys.now() + 20); },
+  };
+
+  it.each(Object.keys(spinners))('is ended alone and named: %s', (kind) => {
+    const lab = labWith({ spins: spinners[kind]! });
+    const ran = lab.run('alone', ['sh', '-c', 'spins; echo $?']);
+    expect(ran.stdout).toBe('152\n');
+    expect(ran.stderr).toContain('spins: ended by Netreel: it woke 500000 times while no time passed');
+    expect(lab.machine.takeCommit(0, 1)?.records.map(({ body }) => body))
+      .toContainEqual(expect.objectContaining({ type: 'CaveatReported', kind: 'limit',
+        detail: 'program spins was ended: it woke 500000 times while no time passed' }));
+  });
+
+  it('is not one that works much and lets time pass when it is told to', () => {
+    const lab = labWith({ works: function* (sys) {
+      for (let round = 0; round < 600_000; round++) {
+        yield* sys.waitReadable([], 0);
+        if (sys.usesProcessor(1)) yield* sys.yieldProcessor();
+      }
+      return 0;
+    } });
+    expect(lab.run('alone', ['works']).exitCode).toBe(0);
+  });
+});
+
 describe('processes', () => {
   it('are refused to who has too many', () => {
     const lab = alone();

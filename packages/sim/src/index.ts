@@ -84,3 +84,4 @@ export import SharedRows = sharedRows.SharedRows;
 export import TextMap = textMap.TextMap;
 export type { ImageDescription, LabImages } from './lab-images.js';
 export const { STAND_IN_FILE, UNOWNED_FILE } = labImages;
+export { SPIN_GAP_NS } from './spin-watch.js';

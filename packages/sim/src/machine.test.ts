@@ -71,23 +71,35 @@ describe('a node as a machine', () => {
     expect(() => a.machine.schedule(0, { fire: () => undefined }, undefined)).not.toThrow();
   });
 
-  it('names a loop at one moment instead of hanging', () => {
-    const a = node(0);
-    const again = { fire: () => { a.machine.schedule(a.machine.now(), again, undefined); } };
-    a.machine.schedule(0, again, undefined);
-    expect(() => a.machine.run(1)).toThrow('does not get past 0 ns');
-  });
-
-  it('stands still for a while at a loop at one moment, where somebody hears of it', () => {
+  it.each([[0, false], [3, true]])('ends a timer alone that repeats after %i ns (forks: %s)', (delayNs, forks) => {
     const a = node(0);
     const heard: string[] = [];
-    a.machine.onFailure = ({ what, error }) => heard.push(`${what}: ${String(error)}`);
-    const again = { fire: () => { a.machine.schedule(a.machine.now(), again, undefined); } };
+    a.machine.onFailure = ({ error }) => heard.push(String(error));
+    let fired = 0;
+    const again = { fire: () => {
+      a.machine.defer(delayNs, again, undefined);
+      if (forks && ++fired > 1_100_000 && fired % 100_000 === 0) a.machine.defer(delayNs, again, undefined);
+    } };
     a.machine.schedule(0, again, undefined);
     a.machine.admit(50, { type: 'Asked' });
-    a.machine.run(100_000_001);
-    expect(heard).toEqual(Array(2).fill(expect.stringMatching(/loop without end: .*does not get past/)));
-    expect(a.log).toEqual(['boot@0', 'Asked@100000000']);
+    a.machine.run(1_000_000_000);
+    const detail = 'a timer that follows from the boot was ended: it fired 1000000 times while no time passed';
+    expect(heard).toEqual([expect.stringContaining(detail)]);
+    expect(a.machine.takeCommit(0, 1)?.records.map(({ body }) => body))
+      .toContainEqual({ type: 'CaveatReported', kind: 'limit', subject: '', detail });
+    expect(a.log).toContain('Asked@50');
+  });
+
+  it('does millions of steps at one moment, if they are many short chains', () => {
+    const a = node(0);
+    let fired = 0;
+    const step = { fire: (left: number) => {
+      fired++;
+      if (left > 1) a.machine.defer(0, step, left - 1);
+    } };
+    for (let chain = 0; chain < 1000; chain++) a.machine.schedule(0, step, 2200);
+    a.machine.run(1);
+    expect(fired).toBe(2_200_000);
   });
 
   it('outlives what its events throw, where somebody hears of it', () => {

@@ -4,7 +4,7 @@
 import { Agenda, RANK, type Handler, type Ticket } from './agenda.js';
 import { BrokenAssertion, assert } from './assert.js';
 import { inCalendarOf } from './calendar.js';
-import { CaveatLog, withCaveatLog } from './caveat.js';
+import { CaveatLog, reportCaveat, withCaveatLog } from './caveat.js';
 import { type ContainedFailure, contained, reportFailure, whileListening } from './containment.js';
 import { checkGuestEvent } from './guest-boundary.js';
 import { type LabSpec, Underlay } from './lab.js';
@@ -12,7 +12,8 @@ import { RandomStream, hexId } from './random.js';
 import type { Cause, Commit, Envelope, HistoryRecord } from './record.js';
 import type { AnyRecord } from './schema.js';
 import { isSeedChanged } from './seed.js';
-import { MILLISECOND, type SimTime } from './time.js';
+import { SPIN_GAP_NS, SPIN_STEPS, SpinWatch } from './spin-watch.js';
+import type { SimTime } from './time.js';
 import { WrongClock } from './wrong-clock.js';
 
 /** What a node does with what reaches it, and how an event changes its tables. */
@@ -39,11 +40,6 @@ export type Recording = boolean | ((event: AnyRecord) => boolean);
 
 // Where every frame passes, the text of an assertion is built only once it is broken: it costs more than the step.
 
-/** Longer chains of things that happen at one single moment are a loop, not a network: the machine is overloaded, and
- * does nothing more for a while. */
-const STEPS_AT_ONE_MOMENT_MAX = 1_000_000;
-const OVERLOAD_NS = 100 * MILLISECOND;
-
 export class Machine {
   readonly name: string;
   /** What chance follows; a fork changes it. */
@@ -67,7 +63,9 @@ export class Machine {
   private readonly inputHandler: Handler<AnyRecord> = { fire: (body) => this.take(body) };
   private readonly heldInputHandler: Handler<AnyRecord> = { fire: (body) => this.node().onInput(body) };
   private still = false;
-  private overloaded = false;
+  /** Steps in a row that lay closer together than SPIN_GAP_NS. */
+  private denseSteps = 0;
+  private spinWatch: SpinWatch | undefined = undefined;
   /** By ticket, in the order in which it was due while the machine stood still. */
   private readonly overdue = new Map<Ticket, Overdue>();
   private wrongClock: WrongClock | undefined;
@@ -147,13 +145,15 @@ export class Machine {
       if (!this.late) assert(false, `${this.name} looks back: ${at} is before ${this.clock}`);
       at = this.clock;
     }
-    return this.agenda.push(at, RANK.timer, this.index, this.timers++, handler, argument, this.causeNode,
+    const ticket = this.agenda.push(at, RANK.timer, this.index, this.timers++, handler, argument, this.causeNode,
       this.causeSequence);
+    this.spinWatch?.scheduled(ticket, at - this.clock);
+    return ticket;
   }
 
   /** The same after a wait, and for good. Moments and tickets are large numbers, which cost an allocation each call. */
   defer<A>(delayNs: number, handler: Handler<A>, argument: A): void {
-    if (this.wrongClock !== undefined || delayNs < 0) {
+    if (this.wrongClock !== undefined || delayNs < SPIN_GAP_NS) {
       this.schedule(this.now() + delayNs, handler, argument);
       return;
     }
@@ -162,6 +162,7 @@ export class Machine {
   }
 
   cancel(ticket: Ticket): void {
+    this.spinWatch?.cancelled(ticket);
     if (this.overdue.size === 0 || !this.overdue.delete(ticket)) this.agenda.cancel(ticket);
   }
 
@@ -198,17 +199,6 @@ export class Machine {
   goOn(): void {
     this.still = false;
     if (this.overdue.size > 0) this.schedule(this.now(), { outside: true, fire: () => this.catchUp() }, undefined);
-  }
-
-  /** More happened at one moment than ever comes to an end. */
-  private overload(): void {
-    if (this.overloaded) return;
-    reportFailure('a loop without end', new BrokenAssertion(`${this.name} does not get past ${this.clock} ns`));
-    this.overloaded = true;
-    this.schedule(this.clock + OVERLOAD_NS, { outside: true, fire: () => {
-      this.overloaded = false;
-      this.catchUp();
-    } }, undefined);
   }
 
   /** Its clock shows `ratePpm` millionths of the time that passes; a million: it is set right, but never back. */
@@ -296,24 +286,38 @@ export class Machine {
 
   private live(until: SimTime): void {
     const { agenda } = this;
-    let steps = 0;
     while (agenda.pop(until)) {
       const { at } = agenda;
-      if (at === this.clock) {
-        if (++steps === STEPS_AT_ONE_MOMENT_MAX) {
-          steps = 0;
-          this.overload();
-        }
+      if (at - this.clock >= SPIN_GAP_NS) {
+        this.denseSteps = 0;
       } else {
         if (at < this.clock) assert(false, `time of ${this.name} goes back to ${at} from ${this.clock}`);
-        this.clock = at;
-        steps = 0;
+        if (++this.denseSteps === SPIN_STEPS) {
+          this.denseSteps = 0;
+          this.spinWatch ??= new SpinWatch();
+        }
       }
+      this.clock = at;
       this.causeNode = agenda.causeNode;
       this.causeSequence = agenda.causeSequence;
-      if ((this.still || this.overloaded) && this.postpones(agenda.handler!)) continue;
+      if (this.spinWatch !== undefined && this.endsSpin(this.spinWatch)) continue;
+      if (this.still && this.postpones(agenda.handler!)) continue;
       agenda.handler!.fire(agenda.argument as never);
     }
+  }
+
+  /** Whether the entry that is due belongs to a chain without end. Such an entry does not fire. */
+  private endsSpin(watch: SpinWatch): boolean {
+    const verdict = watch.due(this.agenda.ticket);
+    if (watch.isOver) this.spinWatch = undefined;
+    if (verdict !== 'end') return verdict === 'drop';
+    const cause = this.causeSequence === 0 ? 'the boot'
+      : `record ${this.lab.nodes[this.causeNode]!.name}/${this.causeSequence}`;
+    const detail = `a timer that follows from ${cause} was ended: it fired ${SPIN_STEPS} times while no time passed`;
+    reportCaveat({ kind: 'limit', subject: '', detail });
+    // Names of classes differ between builds, so the history must not have them.
+    reportFailure(`timer ${this.agenda.handler!.constructor.name}`, new BrokenAssertion(detail));
+    return true;
   }
 
   /** The envelopes sent since the last call, in order. */
@@ -351,7 +355,7 @@ export class Machine {
     }
     if (isSeedChanged(body)) {
       this.follow(body.seed);
-    } else if ((this.still || this.overloaded) && this.node().isOutside?.(body) !== true) {
+    } else if (this.still && this.node().isOutside?.(body) !== true) {
       this.overdue.set(this.agenda.ticket, { handler: this.heldInputHandler, argument: body, causeNode: this.index,
         causeSequence: sequence });
     } else {

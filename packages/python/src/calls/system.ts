@@ -1,5 +1,6 @@
 // Calls about time, signals, threads and the process itself.
 
+import { TIMER_SLACK_NS } from '@netreel/process';
 import { NEVER } from '@netreel/sim';
 import type { PythonProcess } from '../process/python-process.js';
 import type { Answer, Call } from './call.js';
@@ -23,7 +24,8 @@ const LOOK_NS = 1000;
 
 const sleep: Call = ({ space, sys }, [, flags = 0, wanted = 0, rest = 0]) => {
   const ns = space.long(wanted) * 1e9 + space.int(wanted + 8);
-  const until = (flags & ABSOLUTE) !== 0 ? ns : sys.now() + ns;
+  const leftNs = (flags & ABSOLUTE) !== 0 ? ns - sys.now() : ns;
+  const until = sys.now() + (leftNs > 0 ? Math.max(leftNs, TIMER_SLACK_NS) : 0);
   if (rest !== 0) space.zero(rest, 16);
   return { attempt: () => undefined, until, late: 0, interrupted: ERRORS.EINTR };
 };

@@ -19,6 +19,28 @@ function talk(lab: ProgramsUnderTest, place: string, text: string, seconds = 2):
   return lab.start(place, ['sh', '-c', `(printf '${HELLO}${text}'; sleep ${seconds}) | nc 127.0.0.1 4222`]);
 }
 
+describe('JetStream', () => {
+  const publish = (subject: string, payload: string): string =>
+    `PUB ${subject} inbox ${payload.length}\\r\\n${payload}\\r\\n`;
+  const PULL = `SUB inbox 1\\r\\n${publish('$JS.API.CONSUMER.MSG.NEXT.orders.packer', '1')}`;
+
+  it('keeps a message that was not acknowledged for the next puller, however late', () => {
+    const lab = twoContainers();
+    const server = lab.start('a', ['nats-server', '-js']);
+    lab.pass(SECOND);
+    const first = talk(lab, 'a', publish('$JS.API.STREAM.CREATE.orders', '{"name":"orders","subjects":["orders"]}')
+      + publish('$JS.API.CONSUMER.DURABLE.CREATE.orders.packer',
+        '{"stream_name":"orders","config":{"durable_name":"packer","ack_policy":"explicit"}}')
+      + publish('orders', 'book') + PULL);
+    lab.pass(200 * SECOND);
+    const second = talk(lab, 'a', PULL);
+    lab.pass(5 * SECOND);
+    expect(first.stdout).toContain('$JS.ACK.orders.packer.1.1.1.');
+    expect(second.stdout).toContain('$JS.ACK.orders.packer.2.1.2.');
+    expect(server.exitCode).toBeUndefined();
+  });
+});
+
 describe('a cluster of nats-server', () => {
   it('hands on to clients of other servers, and one of each queue', () => {
     const { lab } = cluster();

@@ -244,10 +244,12 @@ export class Consumer {
 
   wake(now: SimTime): void {
     for (const given of this.given.values()) {
-      if (given.until > now || this.again.includes(given.sequence)) continue;
+      if (given.until > now) continue;
+      // It waits for a puller now, not for a time.
+      given.until = Infinity;
+      if (this.again.includes(given.sequence)) continue;
       if (this.config.max_deliver > 0 && given.count >= this.config.max_deliver) this.given.delete(given.sequence);
       else this.again.push(given.sequence);
-      given.until = now + this.config.ack_wait;
     }
     for (const pull of [...this.pulls]) {
       if (pull.until <= now) {
