@@ -147,6 +147,9 @@ class Path:
         """Writes whenever there is room, until `size` bytes are written."""
         self.pouring[self.sockets[who].fileno()] = [self.sockets[who], int(size)]
 
+    def do_stops(self, who, node):
+        del self.pouring[self.sockets[who].fileno()]
+
     def pour(self, number):
         made, left = self.pouring[number]
         try:
@@ -191,9 +194,11 @@ class Path:
     def do_nodelay(self, who, node):
         self.tcp(who).setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
 
-    def do_keepalive(self, who, node, idle, interval, count):
+    def do_keepalive(self, who, node, idle=None, interval=None, count=None):
         made = self.tcp(who)
         made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+        if idle is None:
+            return
         made.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE, int(idle))
         made.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL, int(interval))
         made.setsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPCNT, int(count))
@@ -244,6 +249,10 @@ class Path:
 
     def do_mtu(self, who, node, mtu):
         ip('-n', PREFIX + node, 'link', 'set', 'eth0', 'mtu', mtu)
+
+    def do_sysctl(self, who, node, key, *value):
+        with open('/proc/sys/' + key.replace('.', '/'), 'w') as file:
+            file.write(' '.join(value))
 
     def do_route(self, who, node, mtu):
         """The server is a router to another network, whose MTU is `mtu`."""

@@ -113,6 +113,7 @@ export class SimulatedExchange {
       case 'connect': return this.connect(who, node, words[0] ?? 'server', Number(words[1] ?? PORT));
       case 'send': return send(socket!, number);
       case 'pours': return pour(socket!, number);
+      case 'stops': socket!.onWritable = undefined; return '';
       case 'read': return read(socket!, words[0] === undefined ? Infinity : number);
       case 'reads': return this.reads(who, socket!);
       case 'shutdown': return socket!.shutdown() ?? '';
@@ -161,7 +162,9 @@ export class SimulatedExchange {
   }
 
   private keepalive(socket: TcpSocket, [idle, interval, probes]: readonly number[]): string {
-    socket.keepaliveTimes = { idleNs: idle! * SECOND, intervalNs: interval! * SECOND, probes: probes! };
+    if (idle !== undefined) {
+      socket.keepaliveTimes = { idleNs: idle * SECOND, intervalNs: interval! * SECOND, probes: probes! };
+    }
     socket.keepalive = true;
     return '';
   }
@@ -200,6 +203,7 @@ export class SimulatedExchange {
     const { kernel } = this;
     switch (verb) {
       case 'mtu': done(kernel.setMtu(linkOf(kernel, node, 'eth0'), Number(words[0]))); return '';
+      case 'sysctl': done(kernel.setSysctl(node, words[0]!, words.slice(1).join(' '))); return '';
       case 'lose': this.losses.push({ node, kind: words[0]!, left: Number(words[1]) }); return '';
       case 'route': return this.route(Number(words[0]));
       case 'vxlan': return this.tunnel(Number(words[0]));

@@ -38,6 +38,8 @@ export interface EnginePort {
   hostRoutes(): readonly { readonly address: number; readonly prefix: number }[];
   /** Whether the host has a network interface of that name. */
   hasLink(name: string): boolean;
+  /** Whether the kernel would refuse `value` for the sysctl `key` of a new namespace; absent: never. */
+  refusesSysctl?(key: string, value: string): boolean;
   /** Whether that link is a bridge. */
   isBridge(name: string): boolean;
   /** Whether a container has a program of that name (a path, or a bare name along `path`), seen from a directory. */

@@ -2,6 +2,7 @@
 // the other hosts.
 
 import { type EngineEvent, type EnginePort, STANDARD_API } from '@netreel/engine';
+import { DEFAULT_TUNABLES, isTunable, withTunable } from '@netreel/kernel';
 import { canRun } from '@netreel/process';
 import { catalogueOf } from '@netreel/programs';
 import { isFixed } from '@netreel/sim';
@@ -36,6 +37,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     isUsedUp: (resource) => isUsedUp(tables.faults, name, resource),
     hostRoutes: () => tables.kernel.netns.get(HOST_NETNS)!.routes.filter((route) => route.prefix > 0)
       .map((route) => ({ address: route.destination, prefix: route.prefix })),
+    refusesSysctl: (key, value) => isTunable(key) && withTunable(DEFAULT_TUNABLES, key, value) === undefined,
     hasLink: (link) => kernel.linkByName(HOST_NETNS, link) !== undefined,
     isBridge: (link) => kernel.linkByName(HOST_NETNS, link)?.kind === 'bridge',
     hasProgram: (container, program, path, cwd) => canRun(program,

@@ -55,6 +55,8 @@ export const kernelEvents = defineRecords({
   SocketClosed: { number: 65, fields: { socket: 'int' } },
   /** net.ipv4.ip_forward of one namespace. */
   ForwardingSet: { number: 66, fields: { netns: 'text', enabled: 'flag' } },
+  /** One of tunables.ts. `value` as /proc/sys shows it. */
+  SysctlSet: { number: 2630, fields: { netns: 'text', key: 'text', value: 'text' } },
   /** `state` by its name in RFC 9293. A connection's row begins with its first one; SocketClosed ends it. */
   TcpStateChanged: {
     number: 67,

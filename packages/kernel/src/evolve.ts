@@ -11,6 +11,7 @@ import { evolveSecurity } from './xfrm/evolve.js';
 import { Link, LinkNames, type Rest } from './link.js';
 import { Namespace } from './namespace.js';
 import { permanentNeighbour } from './same-rows.js';
+import { isTunable, withTunable } from './tunables.js';
 import { TunnelNeighbours } from './tunnel-tables.js';
 import type { KernelTables, LinkBase, LinkKind, LinkRow, NeighbourRow,
   NeighbourState, RouteRow } from './tables.js';
@@ -33,6 +34,12 @@ export function evolveKernel(tables: KernelTables, event: KernelEvent): void {
     case 'ForwardingSet': {
       const netns = tables.netns.get(event.netns);
       if (netns !== undefined) netns.forwarding = event.enabled;
+      return;
+    }
+    case 'SysctlSet': {
+      const netns = tables.netns.get(event.netns);
+      if (netns === undefined || !isTunable(event.key)) return;
+      netns.tunables = withTunable(netns.tunables, event.key, event.value) ?? netns.tunables;
       return;
     }
     case 'Ipv6Set': case 'Forwarding6Set': case 'Route6Added': case 'Route6Deleted': {

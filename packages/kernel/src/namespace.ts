@@ -3,12 +3,13 @@
 
 import { RowMap } from '@netreel/sim';
 import type { NetnsFields, RouteRow } from './tables.js';
+import { DEFAULT_TUNABLES, type Tunables } from './tunables.js';
 
 /** A route of many namespaces: `link` is a place among its links, `source` 0 or a place in its sources, from 1. */
 type Way = RouteRow;
 
 /** What few namespaces have otherwise. Nobody changes the object. */
-type Rest = Readonly<Pick<NetnsFields, 'linksByName' | 'routes6'>>;
+type Rest = Readonly<Pick<NetnsFields, 'linksByName' | 'routes6'> & { tunables?: Tunables }>;
 
 /** Longer lists are those of hosts, which are few, and ask for them more often. */
 const SHORT = 8;
@@ -84,10 +85,13 @@ export class Namespace implements NetnsFields {
   set forwarding6(forwarding6: boolean) { this.flag(FORWARDING6, forwarding6); }
 
   get linksByName(): NetnsFields['linksByName'] { return this.rest.linksByName; }
-  set linksByName(linksByName: NetnsFields['linksByName']) { this.rest = { linksByName, routes6: this.routes6 }; }
+  set linksByName(linksByName: NetnsFields['linksByName']) { this.rest = { ...this.rest, linksByName }; }
 
   get routes6(): NetnsFields['routes6'] { return this.rest.routes6; }
-  set routes6(routes6: NetnsFields['routes6']) { this.rest = { linksByName: this.linksByName, routes6 }; }
+  set routes6(routes6: NetnsFields['routes6']) { this.rest = { ...this.rest, routes6 }; }
+
+  get tunables(): Tunables { return this.rest.tunables ?? DEFAULT_TUNABLES; }
+  set tunables(tunables: Tunables) { this.rest = { ...this.rest, tunables }; }
 
   get links(): readonly number[] {
     const { firstLink, secondLink, otherLinks } = this;

@@ -36,7 +36,7 @@ export interface UdpNotice {
 
 export interface UdpSocket extends Readable {
   readonly id: number;
-  /** `::` is every address of both families. Port 0: the next free ephemeral port (32768..60999). */
+  /** `::` is every address of both families. Port 0: the next free ephemeral port. */
   bind(address: Address, port: number): Errno | undefined;
   /** Only datagrams from there are received from now on, and errors from there are reported. */
   connect(address: Address, port: number): Errno | undefined;
@@ -143,8 +143,8 @@ export interface TcpSocket extends StreamSocket {
   /** Small segments go out at once (Nagle's algorithm off). */
   noDelay: boolean;
   keepalive: boolean;
-  /** TCP_KEEPIDLE, TCP_KEEPINTVL and TCP_KEEPCNT. */
-  keepaliveTimes: KeepaliveTimes;
+  /** TCP_KEEPIDLE, TCP_KEEPINTVL and TCP_KEEPCNT; the namespace's sysctls give those that are absent. */
+  keepaliveTimes: Partial<KeepaliveTimes>;
   /** TCP_MAXSEG: what a segment that is sent carries at the most; 0: what peer and path take. */
   segmentLimitBytes: number;
   /** SO_SNDBUF and SO_RCVBUF: what either buffer holds at the most; 0: as much as they grow to by themselves. */

@@ -6,6 +6,7 @@ import type { FilterRow } from './filter/tables.js';
 import type { BalancerRow } from './ipvs/tables.js';
 import { type Link, LinkTable } from './link.js';
 import { type Namespace, NetnsTable } from './namespace.js';
+import type { Tunables } from './tunables.js';
 import type { SecurityRow } from './xfrm/tables.js';
 
 export type LinkKind = 'loopback' | 'veth' | 'bridge' | 'vxlan' | 'nic' | 'macvlan' | 'vlan' | 'dummy';
@@ -115,6 +116,7 @@ export interface NetnsFields {
   ipv6: boolean;
   forwarding6: boolean;
   routes6: readonly Route6Row[];
+  tunables: Tunables;
 }
 
 export interface KernelTables {

@@ -13,13 +13,14 @@ import { type Moment, PROC_MACHINE_NAMES, procMachineFile } from './proc-machine
 import { PROC_NET_NAMES, linkFlagBits, procNetFile } from './proc-net.js';
 import { bytesOf, textOf } from './text-bytes.js';
 import { type ProcessRows, type SeenProcess, listProcPid, ownPath, procPidFile, procPidLink } from './proc-pid.js';
-import { listSettings, readSetting, settingKey } from './proc-settings.js';
+import { ignoredSetting, listSettings, readSetting, settingKey } from './proc-settings.js';
 
 /** The process whose files they are: some tell of itself. */
 interface Reader {
   readonly pid: number;
   now(): SimTime;
   seen(): SeenProcess;
+  caveat(kind: 'no-effect', detail: string): void;
 }
 
 type LinkFile = (link: LinkRow, net: NetView) => string | number;
@@ -119,9 +120,12 @@ export class SystemFiles implements FileTree {
 
   private writeSetting(path: string, key: string, content: string): string | undefined {
     if (this.setting(path) === undefined) return this.net.setSysctl(key, content);
-    if (readSysctl(this.net, path) !== undefined) return this.net.setSysctl(key, content);
     if (this.net.control === undefined) return 'Read-only file system';
-    if (content !== '') (this.processes.settings ??= new Map()).set(key, content.trim());
+    if (content === '') return undefined;
+    if (readSysctl(this.net, path) !== undefined) return this.net.setSysctl(key, content);
+    (this.processes.settings ??= new Map()).set(key, content.trim());
+    const ignored = ignoredSetting(key, content);
+    if (ignored !== undefined) this.reader.caveat('no-effect', ignored);
     return undefined;
   }
 

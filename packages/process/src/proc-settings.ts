@@ -1,6 +1,7 @@
 // /proc/sys: settings of the kernel, with the values that a Linux has after its start. What `--sysctl` asked for stands
 // in their place. Those that mean something here are the kernel's own, interface/sysctl.ts.
 
+import { isEffectiveSysctl } from '@netreel/kernel';
 import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY } from './machine.js';
 
 const ROOT = '/proc/sys/';
@@ -45,7 +46,6 @@ net.core.netdev_max_backlog 1000
 net.core.optmem_max 20480
 net.core.rmem_default 212992
 net.core.rmem_max 212992
-net.core.somaxconn 4096
 net.core.wmem_default 212992
 net.core.wmem_max 212992
 net.ipv4.conf.all.accept_redirects 0
@@ -55,28 +55,18 @@ net.ipv4.conf.default.rp_filter 0
 net.ipv4.icmp_echo_ignore_all 0
 net.ipv4.icmp_echo_ignore_broadcasts 1
 net.ipv4.ip_default_ttl 64
-net.ipv4.ip_local_port_range 32768 60999
 net.ipv4.ip_local_reserved_ports
 net.ipv4.ip_nonlocal_bind 0
 net.ipv4.ip_unprivileged_port_start 0
 net.ipv4.ping_group_range 0 2147483647
 net.ipv4.tcp_congestion_control cubic
 net.ipv4.tcp_fastopen 1
-net.ipv4.tcp_fin_timeout 60
-net.ipv4.tcp_keepalive_intvl 75
-net.ipv4.tcp_keepalive_probes 9
-net.ipv4.tcp_keepalive_time 7200
-net.ipv4.tcp_max_syn_backlog 256
 net.ipv4.tcp_max_tw_buckets 16384
 net.ipv4.tcp_mtu_probing 0
 net.ipv4.tcp_rmem 4096 131072 6291456
 net.ipv4.tcp_sack 1
 net.ipv4.tcp_slow_start_after_idle 1
-net.ipv4.tcp_syn_retries 6
-net.ipv4.tcp_synack_retries 5
-net.ipv4.tcp_syncookies 1
 net.ipv4.tcp_timestamps 1
-net.ipv4.tcp_tw_reuse 2
 net.ipv4.tcp_window_scaling 1
 net.ipv4.tcp_wmem 4096 16384 4194304
 net.netfilter.nf_conntrack_max 65536
@@ -129,6 +119,12 @@ export function readSetting(key: string, view: SettingsView): string | undefined
       return value === undefined ? VALUES.get(key) : value.trim().split(/\s+/).join('\t');
     }
   }
+}
+
+/** The caveat for a sysctl that was set and that the kernel ignores; undefined if it has its usual value. */
+export function ignoredSetting(key: string, value: string): string | undefined {
+  if (isEffectiveSysctl(key) || value.trim().split(/\s+/).join('\t') === VALUES.get(key)) return undefined;
+  return `sysctl ${key} has no effect`;
 }
 
 /** Names in a folder below /proc/sys; undefined when there is no such folder. */

@@ -99,7 +99,7 @@ function* broughtUpWhole(core: EngineCore, row: ContainerRow): Operation<Refusal
 const RUNTIME = 'failed to create shim task: OCI runtime create failed: ';
 
 function flawOf(core: EngineCore, row: ContainerRow): StartFlaw | undefined {
-  const sysctl = sysctlFlaw(row);
+  const sysctl = sysctlFlaw(core.port, row);
   if (sysctl !== undefined) return { text: sysctl, ofRuntime: true, exitCode: 127 };
   const flaw = startFlaw(core, row, undefined, commandLine(row.spec)[0]!);
   return flaw?.ofRuntime === true ? { ...flaw, text: `runc create failed: ${flaw.text}` } : flaw;

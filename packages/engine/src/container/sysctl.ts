@@ -1,5 +1,6 @@
 // `--sysctl`: what the container runtime makes of settings as a container starts. The host's kernel carries them out.
 
+import type { EnginePort } from '../port.js';
 import type { ContainerRow } from '../tables.js';
 import { hasHostsName, isHostMode } from './mode.js';
 
@@ -28,7 +29,7 @@ export function sysctlsOf({ spec }: Pick<ContainerRow, 'spec'>): readonly (reado
 const HOSTNAME_MAX = 64;
 
 /** Why the runtime cannot start a container with its settings, if so. */
-export function sysctlFlaw(row: ContainerRow): string | undefined {
+export function sysctlFlaw(port: EnginePort, row: ContainerRow): string | undefined {
   const init = 'runc create failed: unable to start container process: error during container init';
   if (row.spec.hostname.length > HOSTNAME_MAX) return `${init}: sethostname: invalid argument: unknown`;
   // The domain name is a setting too, and one of the host's where the host's own name is used.
@@ -42,7 +43,8 @@ export function sysctlFlaw(row: ContainerRow): string | undefined {
     const name = /^net\.ipv6\.conf\.[^.]+\.(.+)$/.exec(key)?.[1];
     const path = `/proc/sys/${key.replaceAll('.', '/')}`;
     if (name !== undefined && !CONF6.has(name)) return `${init}: open ${path}: no such file or directory: unknown`;
-    if (name !== undefined && !/^\s*-?\d+\s*$/.test(value)) return `${init}: write ${path}: invalid argument: unknown`;
+    const isInvalid = name === undefined ? port.refusesSysctl?.(key, value) === true : !/^\s*-?\d+\s*$/.test(value);
+    if (isInvalid) return `${init}: write ${path}: invalid argument: unknown`;
   }
   return undefined;
 }

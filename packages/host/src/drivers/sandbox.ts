@@ -2,6 +2,8 @@
 
 import { type ContainerRow, type EngineEvent, sysctlsOf } from '@netreel/engine';
 import type { Kernel } from '@netreel/kernel';
+import { ignoredSetting } from '@netreel/process';
+import { reportCaveat } from '@netreel/sim';
 import { IPV6_UNSPECIFIED, type Ipv6 } from '@netreel/wire';
 import { linkOf, made } from './links.js';
 
@@ -22,7 +24,11 @@ export class SandboxDriver {
 
   /** What was asked for by `--sysctl`, before the first process runs. */
   configure(row: ContainerRow): void {
-    for (const [key, value] of sysctlsOf(row)) this.kernel.setSysctl(row.netns, key, value);
+    for (const [key, value] of sysctlsOf(row)) {
+      this.kernel.setSysctl(row.netns, key, value);
+      const detail = ignoredSetting(key, value);
+      if (detail !== undefined) reportCaveat({ kind: 'no-effect', subject: `container ${row.name}`, detail });
+    }
   }
 
   /** The default routes of `netns` go through these gateways from now on; 0 and `::` take them away. */

@@ -1,17 +1,27 @@
 // `sysctl net.…`: the settings of a namespace that mean something here.
 
 import type { Kernel } from '../kernel.js';
-import type { Refused } from '../refusal.js';
+import { type Refused, noSuchNetns } from '../refusal.js';
+import { type Tunables, formatTunable, isTunable, withTunable } from '../tunables.js';
 import { setForwarding6, setIpv6, setLinkIpv6 } from './ipv6.js';
 import { setForwarding } from './netns.js';
 
+const IP_FORWARD = 'net.ipv4.ip_forward';
+const IPV6_CONF = /^net\.ipv6\.conf\.([^.]+)\.(disable_ipv6|forwarding)$/;
+
+/** Whether the kernel acts on the sysctl `key`. */
+export function isEffectiveSysctl(key: string): boolean {
+  return isTunable(key) || key === IP_FORWARD || IPV6_CONF.test(key);
+}
+
 /** A refusal in strerror(3)'s words. `key` as sysctl(8) writes it. */
 export function setSysctl(kernel: Kernel, netns: string, key: string, value: string): Refused | undefined {
+  if (isTunable(key)) return setTunable(kernel, netns, key, value);
   const number = /^\s*(\d+)\s*$/.exec(value)?.[1];
   if (number === undefined) return { refused: 'Invalid argument' };
   const on = Number(number) !== 0;
-  if (key === 'net.ipv4.ip_forward') return setForwarding(kernel, netns, on);
-  const [, name = '', what] = /^net\.ipv6\.conf\.([^.]+)\.(disable_ipv6|forwarding)$/.exec(key) ?? [];
+  if (key === IP_FORWARD) return setForwarding(kernel, netns, on);
+  const [, name = '', what] = IPV6_CONF.exec(key) ?? [];
   if (what === undefined) return { refused: 'No such file or directory' };
   if (what === 'forwarding') return setForwarding6(kernel, netns, on);
   if (name === 'all') return setIpv6(kernel, netns, !on);
@@ -21,4 +31,14 @@ export function setSysctl(kernel: Kernel, netns: string, key: string, value: str
   }
   const link = kernel.linkByName(netns, name);
   return link === undefined ? { refused: 'No such file or directory' } : setLinkIpv6(kernel, link, !on);
+}
+
+function setTunable(kernel: Kernel, netns: string, key: keyof Tunables, text: string): Refused | undefined {
+  const before = kernel.tables.netns.get(netns)?.tunables;
+  if (before === undefined) return noSuchNetns(netns);
+  const after = withTunable(before, key, text);
+  if (after === undefined) return { refused: 'Invalid argument' };
+  const value = formatTunable(after, key);
+  if (value !== formatTunable(before, key)) kernel.port.emit({ type: 'SysctlSet', netns, key, value });
+  return undefined;
 }

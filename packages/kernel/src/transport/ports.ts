@@ -3,11 +3,10 @@
 
 import type { RandomStream } from '@netreel/sim';
 import { IPV6_UNSPECIFIED, type Address } from '@netreel/wire';
+import type { KernelCore } from '../contract.js';
+import { DEFAULT_TUNABLES, type Tunables } from '../tunables.js';
 import { Places } from './places.js';
 
-/** net.ipv4.ip_local_port_range. */
-const EPHEMERAL_FIRST = 32768;
-const EPHEMERAL_LAST = 60999;
 const EVERY = IPV6_UNSPECIFIED;
 
 /** Whoever can have a port. */
@@ -18,12 +17,18 @@ export interface PortHolder {
   readonly v6only: boolean;
 }
 
+/** The sysctls of a namespace; its sockets may outlive its row. */
+export function tunablesOf({ tables }: KernelCore, netns: string): Tunables {
+  return tables.netns.get(netns)?.tunables ?? DEFAULT_TUNABLES;
+}
+
 /** The ports of one protocol in one namespace. */
 export class Ports<Holder extends PortHolder> {
   /** Holders of one port differ in their address; in the order in which they came. */
   private readonly holders = new Places<Holder[]>();
 
-  constructor(private readonly random: RandomStream) {}
+  constructor(private readonly core: KernelCore, private readonly netns: string,
+    private readonly random: RandomStream) {}
 
   /** Everybody who has `port`, for the demultiplexer; undefined when it is free. */
   at(port: number): readonly Holder[] | undefined {
@@ -38,11 +43,17 @@ export class Ports<Holder extends PortHolder> {
 
   /** A free ephemeral port; undefined when all are taken. */
   ephemeral(address: Address, v6only = false): number | undefined {
-    const count = EPHEMERAL_LAST - EPHEMERAL_FIRST + 1;
-    const first = this.random.below(count);
+    return this.findEphemeral((port) => this.isFree(address, port, v6only));
+  }
+
+  /** An ephemeral port that `fits`; undefined when there is none. */
+  findEphemeral(fits: (port: number) => boolean): number | undefined {
+    const [first, last] = tunablesOf(this.core, this.netns)['net.ipv4.ip_local_port_range'];
+    const count = last - first + 1;
+    const offset = this.random.below(count);
     for (let step = 0; step < count; step++) {
-      const port = EPHEMERAL_FIRST + ((first + step) % count);
-      if (this.isFree(address, port, v6only)) return port;
+      const port = first + ((offset + step) % count);
+      if (fits(port)) return port;
     }
     return undefined;
   }

@@ -39,7 +39,7 @@ export class Udp implements NetworkErrorReceiver {
   constructor(private readonly core: KernelCore, readonly netns: string, private readonly layers: NetworkLayers,
     random: RandomStream, readonly payloads: Payloads,
     private readonly security: Security) {
-    this.ports = new Ports(random);
+    this.ports = new Ports(core, netns, random);
     this.counters = core.snmp(netns);
   }
 

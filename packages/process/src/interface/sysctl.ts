@@ -1,5 +1,6 @@
 // /proc/sys/net, as far as its settings mean something here. proc(5), Documentation/networking/ip-sysctl.rst.
 
+import { DEFAULT_TUNABLES, formatTunable, isTunable } from '@netreel/kernel';
 import { ipv6Groups } from '@netreel/wire';
 import type { NetView } from '../contract.js';
 import { addresses6Of, scopeOf } from './addresses6.js';
@@ -14,6 +15,8 @@ export function readSysctl(net: NetView, path: string): string | undefined {
   if (!path.startsWith(ROOT)) return undefined;
   const key = path.slice(ROOT.length);
   const namespace = net.namespace();
+  const dotted = `net.${key.replaceAll('/', '.')}`;
+  if (isTunable(dotted)) return formatTunable(namespace.tunables, dotted);
   if (key === IP_FORWARD) return namespace.forwarding ? '1' : '0';
   const [name = '', what, ...more] = key.startsWith(CONF) ? key.slice(CONF.length).split('/') : [];
   if (more.length > 0) return undefined;
@@ -30,12 +33,17 @@ export function readSysctl(net: NetView, path: string): string | undefined {
 export function listSysctl(net: NetView, folder: string): readonly string[] | undefined {
   switch (folder) {
     case '/proc/sys': return ['net'];
-    case '/proc/sys/net': return ['ipv4', 'ipv6'];
-    case '/proc/sys/net/ipv4': return ['ip_forward'];
+    case '/proc/sys/net': return ['core', 'ipv4', 'ipv6'];
+    case '/proc/sys/net/core': return tunablesBelow('net.core.');
+    case '/proc/sys/net/ipv4': return ['ip_forward', ...tunablesBelow('net.ipv4.')];
     case '/proc/sys/net/ipv6': return ['conf'];
     case '/proc/sys/net/ipv6/conf': return ['all', 'default', ...net.links().map(({ name }) => name)].sort();
     default: return readSysctl(net, `${folder}/forwarding`) === undefined ? undefined : ['disable_ipv6', 'forwarding'];
   }
+}
+
+function tunablesBelow(prefix: string): string[] {
+  return Object.keys(DEFAULT_TUNABLES).filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
 }
 
 const SCOPES = { global: '00', host: '10', link: '20' } as const;

@@ -53,6 +53,8 @@ export const KERNEL_LINES: Readonly<Record<string, Telling>> = {
   SocketClosed: ({ socket }) => `socket ${Number(socket)} closed`,
   ForwardingSet: ({ netns, enabled }, names) =>
     `${names.place(netns)} forwards ${enabled === true ? 'packets' : 'no packets'}`,
+  SysctlSet: ({ netns, key, value }, names) =>
+    `${names.place(netns)} sets ${String(key)} to ${String(value).replace('\t', ' ')}`,
   TcpStateChanged: ({ netns, port, remoteAddress, remotePort, state }, names) =>
     `${names.place(netns)}: tcp port ${Number(port)} to ${ip(remoteAddress)}:${Number(remotePort)} ${String(state)}`,
   TableLoaded: ({ netns, table }, names) => `${names.place(netns)} uses table ${String(table)}`,

@@ -6,8 +6,8 @@ import { resetConnection } from './reset.js';
 import { pushOut } from './send.js';
 import { sendAck } from './transmit.js';
 
-/** net.ipv4.tcp_fin_timeout: FIN-WAIT-2 of a connection that nobody owns. */
-const FIN_WAIT_NS = 60 * SECOND;
+/** FIN-WAIT-2 outlasts three retransmissions of the peer's FIN, however small net.ipv4.tcp_fin_timeout is. */
+const FIN_WAIT_TIMEOUTS_MIN = 3.5;
 
 /** Nothing more is sent after what is queued. */
 export function finish(connection: Connection): void {
@@ -77,5 +77,7 @@ function waitForStragglers(connection: Connection): void {
 }
 
 function armFinWait(connection: Connection): void {
-  connection.lingerTimer.arm(connection.side.core.port.now() + FIN_WAIT_NS);
+  const { side, timeoutNs } = connection;
+  const waitNs = Math.max(side.tunables['net.ipv4.tcp_fin_timeout'] * SECOND, timeoutNs * FIN_WAIT_TIMEOUTS_MIN);
+  connection.lingerTimer.arm(side.core.port.now() + Math.floor(waitNs));
 }

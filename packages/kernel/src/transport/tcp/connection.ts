@@ -6,13 +6,13 @@ import { TCP, mappedOf, type Address, type Ipv6 } from '@netreel/wire';
 import type { KernelCore } from '../../contract.js';
 import type { SnmpCounters } from '../../network/snmp.js';
 import type { NetworkLayer, NetworkLayers } from '../../network/layer.js';
-import type { Errno } from '../../sockets.js';
+import type { Errno, KeepaliveTimes } from '../../sockets.js';
+import type { Tunables } from '../../tunables.js';
 import type { Payloads } from '../payloads.js';
 import type { Buffers } from './buffers.js';
 import type { Held } from './connections.js';
 import { Acknowledging } from './delayed-ack.js';
 import { Cubic } from './cubic.js';
-import { KEEPALIVE_TIMES } from './keepalive.js';
 import type { Secret } from './initial-sequence.js';
 import type { News } from './news.js';
 import { Rack } from './rack.js';
@@ -35,6 +35,7 @@ export interface TcpSide {
   readonly core: KernelCore;
   readonly netns: string;
   readonly counters: SnmpCounters;
+  readonly tunables: Tunables;
   readonly layers: NetworkLayers;
   readonly payloads: Payloads;
   readonly secret: Secret;
@@ -55,6 +56,7 @@ export interface TimerDuties {
   readonly acknowledge: (connection: Connection) => void;
   readonly linger: (connection: Connection) => void;
   readonly keepalive: (connection: Connection) => void;
+  readonly wake: (connection: Connection) => void;
 }
 
 /** Whom a connection belongs to. */
@@ -72,6 +74,8 @@ export const SEND_BUFFER_MOST_BYTES = 4 * 1024 * 1024;
 export const WINDOW_SHIFT = 7;
 /** RFC 9293 MUST-15: what a peer takes that does not say. */
 export const MSS_DEFAULT = 536;
+/** Those of a socket that leaves all three to the sysctls. */
+export const NO_KEEPALIVE_TIMES: Partial<KeepaliveTimes> = {};
 
 export class Connection implements Held {
   state: TcpState = { name: 'CLOSED', error: undefined };
@@ -163,18 +167,21 @@ export class Connection implements Held {
   /** Timeouts since there was a round-trip time, and since something was acknowledged. */
   backoffs = 0;
   retries = 0;
+  /** When the first of these retries was sent. */
+  firstTimeoutAt: SimTime = 0;
   /** Probes of a closed window that were not answered. */
   probes = 0;
   pending: Pending = 'none';
   heardAt: SimTime = 0;
   keepaliveProbes = 0;
-  keepaliveTimes = KEEPALIVE_TIMES;
+  keepaliveTimes = NO_KEEPALIVE_TIMES;
   /** What it waits for is `pending`. */
   readonly retransmitTimer: Timer<Connection>;
   readonly acknowledgeTimer: Timer<Connection>;
   /** FIN-WAIT-2 without an owner. */
   readonly lingerTimer: Timer<Connection>;
   readonly keepaliveTimer: Timer<Connection>;
+  readonly wakeTimer: Timer<Connection>;
 
   constructor(readonly side: TcpSide, readonly layer: NetworkLayer, duties: TimerDuties, readonly id: number,
     readonly local: Address, readonly localPort: number, readonly remote: Address, readonly remotePort: number) {
@@ -185,6 +192,7 @@ export class Connection implements Held {
     this.acknowledgeTimer = new Timer<Connection>(port, this, duties.acknowledge);
     this.lingerTimer = new Timer<Connection>(port, this, duties.linger);
     this.keepaliveTimer = new Timer<Connection>(port, this, duties.keepalive);
+    this.wakeTimer = new Timer<Connection>(port, this, duties.wake);
   }
 
   /** Every change of state is in the history. */
@@ -200,6 +208,7 @@ export class Connection implements Held {
     this.acknowledgeTimer.cancel();
     this.lingerTimer.cancel();
     this.keepaliveTimer.cancel();
+    this.wakeTimer.cancel();
     this.sendRing.clear();
     this.sent.clear();
     if (this.orphan || this.receiveRing.length === 0) this.receiveRing.clear();

@@ -1,19 +1,20 @@
 // Whether a silent peer is still there. RFC 9293 section 3.8.4; the times are Linux's.
 
-import { SECOND } from '@netreel/sim';
+import { MILLISECOND, SECOND } from '@netreel/sim';
 import { TCP_FLAG } from '@netreel/wire';
 import type { KeepaliveTimes } from '../../sockets.js';
 import type { Connection } from './connection.js';
 import { resetConnection } from './reset.js';
+import { hasUnsent } from './send.js';
 import { plus } from './sequence.js';
 import { transmit } from './transmit.js';
 
-/** net.ipv4.tcp_keepalive_time, _intvl and _probes. */
-export const KEEPALIVE_TIMES: KeepaliveTimes = { idleNs: 7200 * SECOND, intervalNs: 75 * SECOND, probes: 9 };
+/** A time of 0 fires at Linux's next clock tick. */
+const TICK_NS = 4 * MILLISECOND;
 
 /** Begins to watch, when the program asked for it. */
 export function startKeepalive(connection: Connection): void {
-  connection.keepaliveTimer.arm(connection.side.core.port.now() + connection.keepaliveTimes.idleNs);
+  arm(connection, timesOf(connection).idleNs);
 }
 
 export function stopKeepalive(connection: Connection): void {
@@ -25,20 +26,32 @@ export function stopKeepalive(connection: Connection): void {
  * that was acknowledged before calls for an answer.
  */
 export function keepaliveDue(connection: Connection): void {
-  const { name } = connection.state;
-  if (name === 'SYN-SENT' || name === 'SYN-RECEIVED') return startKeepalive(connection);
-  const leftNs = connection.heardAt + connection.keepaliveTimes.idleNs - connection.side.core.port.now();
+  // While a SYN or data are outstanding, only the retransmission timer can end the connection.
+  if (connection.una !== connection.nxt || hasUnsent(connection)) return startKeepalive(connection);
+  const { idleNs, intervalNs, probes } = timesOf(connection);
+  const leftNs = connection.heardAt + idleNs - connection.side.core.port.now();
   if (leftNs > 0) {
     connection.keepaliveProbes = 0;
-    connection.keepaliveTimer.arm(connection.side.core.port.now() + leftNs);
-    return;
+    return arm(connection, leftNs);
   }
-  if (connection.keepaliveProbes >= connection.keepaliveTimes.probes) {
+  if (connection.keepaliveProbes >= probes) {
     resetConnection(connection);
     return connection.end('ETIMEDOUT');
   }
   connection.keepaliveProbes++;
-  // Data on its way asks the same question.
-  if (connection.una === connection.nxt) transmit(connection, plus(connection.una, -1), 0, TCP_FLAG.ack);
-  connection.keepaliveTimer.arm(connection.side.core.port.now() + connection.keepaliveTimes.intervalNs);
+  transmit(connection, plus(connection.una, -1), 0, TCP_FLAG.ack);
+  arm(connection, intervalNs);
+}
+
+/** The socket's own times, and for the others those that the namespace has now. */
+function timesOf({ keepaliveTimes: own, side: { tunables } }: Connection): KeepaliveTimes {
+  return {
+    idleNs: own.idleNs ?? tunables['net.ipv4.tcp_keepalive_time'] * SECOND,
+    intervalNs: own.intervalNs ?? tunables['net.ipv4.tcp_keepalive_intvl'] * SECOND,
+    probes: own.probes ?? tunables['net.ipv4.tcp_keepalive_probes'],
+  };
+}
+
+function arm(connection: Connection, afterNs: number): void {
+  connection.keepaliveTimer.arm(connection.side.core.port.now() + (afterNs > 0 ? afterNs : TICK_NS));
 }

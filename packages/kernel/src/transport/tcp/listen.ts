@@ -15,8 +15,8 @@ import type { Segment } from './segment.js';
 import { BoundTcpSocket } from './socket.js';
 import type { Tcp } from './tcp.js';
 
-/** net.core.somaxconn. */
-const BACKLOG_MAX = 4096;
+/** The value of net.ipv4.tcp_syncookies with which every SYN gets a cookie. */
+const ALWAYS_COOKIES = 2;
 /** How long after a flood cookies are still looked for in what comes. */
 const COOKIES_LAST_NS = 120 * SECOND;
 
@@ -25,6 +25,7 @@ export class Listener implements TcpListener, Owner {
   localAddress: Address = 0;
   v6only = false;
   localPort = 0;
+  readonly sharesPort = false;
   /** See {@link TcpListener.redirect}; 0 for none. */
   redirectedPort = 0;
   listening = false;
@@ -61,7 +62,7 @@ export class Listener implements TcpListener, Owner {
       const refusal = this.bind(0, 0);
       if (refusal !== undefined) return refusal;
     }
-    this.backlog = Math.max(0, Math.min(backlog, BACKLOG_MAX));
+    this.backlog = Math.max(0, Math.min(backlog, this.tcp.tunables['net.core.somaxconn']));
     if (this.listening) return undefined;
     this.listening = true;
     const { id, localAddress: local, localPort } = this;
@@ -105,7 +106,12 @@ export class Listener implements TcpListener, Owner {
     // As Linux has it, nobody begins and ends in one segment.
     if (!segment.has(TCP_FLAG.syn) || segment.has(TCP_FLAG.fin)) return this.drop('bad-tcp');
     if (this.queue.length > this.backlog) return this.drop('listen-queue-full');
-    if (this.embryos >= this.backlog) {
+    const { 'net.ipv4.tcp_syncookies': cookies, 'net.ipv4.tcp_max_syn_backlog': synBacklog } = this.tcp.tunables;
+    if (cookies === 0) {
+      // Linux keeps the last quarter for peers of which it has metrics; here no peer has any.
+      const isFull = this.embryos > this.backlog || synBacklog - this.embryos < synBacklog >> 2;
+      if (isFull) return this.drop('listen-queue-full');
+    } else if (cookies === ALWAYS_COOKIES || this.embryos >= this.backlog) {
       this.cookiesAt = this.tcp.core.port.now();
       return sendCookie(this.tcp, segment);
     }

@@ -138,7 +138,13 @@ export function completeOpen(connection: Connection, segment: Segment): boolean 
     return false;
   }
   const { state } = connection;
-  if (state.name === 'SYN-RECEIVED' && state.listener !== undefined && !state.listener.admits()) return false;
+  if (state.name === 'SYN-RECEIVED' && state.listener !== undefined && !state.listener.admits()) {
+    if (connection.side.tunables['net.ipv4.tcp_abort_on_overflow'] !== 0) {
+      refuse(connection.side, segment);
+      connection.end(undefined);
+    }
+    return false;
+  }
   establish(connection, segment);
   takeWindow(connection, segment);
   if (connection.finQueued) connection.become({ name: 'FIN-WAIT-1' });

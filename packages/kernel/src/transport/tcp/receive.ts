@@ -13,6 +13,7 @@ import { pushOut } from './send.js';
 import { mayReceive } from './state.js';
 import { isOld, noteStamp, sinceStamp } from './timestamps.js';
 import { sendAck, sendSyn } from './transmit.js';
+import { announceData } from './wake.js';
 
 /** What options may take of a full segment, at most. */
 const MOST_OPTION_BYTES = 40;
@@ -28,6 +29,7 @@ export function receiveSegment(connection: Connection, segment: Segment): void {
   if (segment.has(TCP_FLAG.syn)) return challenge(connection);
   if (!segment.has(TCP_FLAG.ack)) return;
   noteStamp(connection, segment);
+  const hadRoom = hasRoom(connection);
   if (connection.state.name === 'SYN-RECEIVED') {
     if (!completeOpen(connection, segment)) return;
   } else if (!takeAcknowledgment(connection, segment)) {
@@ -39,9 +41,8 @@ export function receiveSegment(connection: Connection, segment: Segment): void {
   if (!isClosed(connection)) {
     pushOut(connection);
     acknowledge(connection);
-    const { owner } = connection;
-    if (news) owner?.wakeReader();
-    if (hasRoom(connection)) owner?.wakeWriter();
+    if (news) announceData(connection);
+    if (!hadRoom && hasRoom(connection)) connection.owner?.wakeWriter();
   }
   // The frame is released next.
   connection.receiveRing.settle();

@@ -1,10 +1,10 @@
 // The sender's one timer: SYNs, timeouts, probes of the tail and of a closed window, and segments that were only late.
 // RFC 6298 section 5, RFC 8985 sections 6.3 and 7, RFC 9293 section 3.8.
 
-import { MILLISECOND } from '@netreel/sim';
 import { TCP_FLAG } from '@netreel/wire';
 import { adjustWindow } from './congestion.js';
 import type { Connection } from './connection.js';
+import { isHandshakeOver, isProbingOver, isRetransmissionOver } from './give-up.js';
 import { markLate } from './rack.js';
 import { enterLoss, enterRecovery } from './recovery.js';
 import { hasUnsent, pushOut, resend, resendLost, sendFresh } from './send.js';
@@ -12,13 +12,6 @@ import { plus } from './sequence.js';
 import { maySend } from './state.js';
 import { armTailProbe, leftOfTimeout, tailProbeDue } from './tail-probe.js';
 import { sendSyn, transmit } from './transmit.js';
-
-/** net.ipv4.tcp_syn_retries, tcp_synack_retries, tcp_retries2. */
-const SYN_RETRIES = 6;
-const SYN_ACK_RETRIES = 5;
-const RETRIES = 15;
-/** What so many timeouts last that begin with 200 ms: the end also for who was told to hurry on (RFC 6069). */
-const SILENCE_MOST_NS = 924_600 * MILLISECOND;
 
 /** What the sender's timer waits for. */
 export type Pending = 'none' | 'timeout' | 'probe' | 'reorder' | 'window';
@@ -50,7 +43,7 @@ export function armSenderAnew(connection: Connection): void {
 
 function resendSyn(connection: Connection): void {
   const asked = connection.state.name === 'SYN-SENT';
-  if (connection.retries >= (asked ? SYN_RETRIES : SYN_ACK_RETRIES)) return connection.end('ETIMEDOUT');
+  if (isHandshakeOver(connection)) return connection.end('ETIMEDOUT');
   connection.retries++;
   connection.backoffs++;
   sendSyn(connection, !asked);
@@ -73,10 +66,8 @@ export function hurryOn(connection: Connection): void {
 
 /** RFC 6298 (5.4) to (5.6). */
 function timeout(connection: Connection): void {
-  const silentNs = connection.side.core.port.now() - connection.heardAt;
-  if (connection.backoffs >= RETRIES || (connection.retries >= RETRIES && silentNs >= SILENCE_MOST_NS)) {
-    return connection.end('ETIMEDOUT');
-  }
+  if (isRetransmissionOver(connection)) return connection.end('ETIMEDOUT');
+  if (connection.retries === 0) connection.firstTimeoutAt = connection.side.core.port.now();
   connection.probeEnd = -1;
   // A receiver that has taken back its window loses nothing on the way: one segment asks.
   if (connection.sendWindow > 0) enterLoss(connection);
@@ -112,9 +103,9 @@ function lateNow(connection: Connection): void {
 function probeWindow(connection: Connection): void {
   // It may have become worth a segment meanwhile.
   if (!hasUnsent(connection)) return;
-  if (connection.probes >= RETRIES) return connection.end('ETIMEDOUT');
+  if (isProbingOver(connection)) return connection.end('ETIMEDOUT');
   connection.probes++;
-  if (connection.backoffs < RETRIES) connection.backoffs++;
+  if (connection.backoffs < connection.side.tunables['net.ipv4.tcp_retries2']) connection.backoffs++;
   // Section 3.8.6.2.1: a window that is too small to be worth a segment is used up by now.
   if (connection.sendWindow > 0 && sendFresh(connection, true)) return;
   transmit(connection, plus(connection.una, -1), 0, TCP_FLAG.ack);

@@ -4,8 +4,8 @@ import type { Address } from '@netreel/wire';
 import type { Errno, KeepaliveTimes, TcpInfo, TcpSocket } from '../../sockets.js';
 import { hasRoom } from './acknowledge.js';
 import { abort, finish, release } from './close.js';
-import type { Connection, Owner } from './connection.js';
-import { KEEPALIVE_TIMES, startKeepalive, stopKeepalive } from './keepalive.js';
+import { type Connection, NO_KEEPALIVE_TIMES, type Owner } from './connection.js';
+import { startKeepalive, stopKeepalive } from './keepalive.js';
 import { announceRoom } from './receive.js';
 import { pushOut } from './send.js';
 import type { Tcp } from './tcp.js';
@@ -20,11 +20,12 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   localAddress: Address = 0;
   v6only = false;
   localPort = 0;
+  sharesPort = false;
   private connection: Connection | undefined = undefined;
   private error: Errno | undefined = undefined;
   private closed = false;
   private watched = false;
-  private times = KEEPALIVE_TIMES;
+  private times = NO_KEEPALIVE_TIMES;
   private hasty = false;
   private limitBytes = 0;
   private roomBytes = 0;
@@ -71,9 +72,9 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     else stopKeepalive(this.connection);
   }
 
-  get keepaliveTimes(): KeepaliveTimes { return this.times; }
+  get keepaliveTimes(): Partial<KeepaliveTimes> { return this.times; }
 
-  set keepaliveTimes(value: KeepaliveTimes) {
+  set keepaliveTimes(value: Partial<KeepaliveTimes>) {
     this.times = value;
     if (this.connection === undefined) return;
     this.connection.keepaliveTimes = value;

@@ -7,8 +7,9 @@ import type { KernelCore } from '../../contract.js';
 import { layerOf, type NetworkError, type NetworkErrorReceiver, type NetworkLayers } from '../../network/layer.js';
 import type { SnmpCounters } from '../../network/snmp.js';
 import type { Errno } from '../../sockets.js';
+import type { Tunables } from '../../tunables.js';
 import type { Payloads } from '../payloads.js';
-import { Ports, speaksBoth, takes, takesEvery, type PortHolder } from '../ports.js';
+import { Ports, speaksBoth, takes, takesEvery, tunablesOf, type PortHolder } from '../ports.js';
 import { lingered } from './close.js';
 import { Buffers } from './buffers.js';
 import { Connections } from './connections.js';
@@ -28,6 +29,7 @@ import { pushOut, resendLost } from './send.js';
 import { before } from './sequence.js';
 import { maySend } from './state.js';
 import { BoundTcpSocket } from './socket.js';
+import { wakeDue } from './wake.js';
 import { optionBytes } from './options.js';
 
 const PORT_MAX = 65535;
@@ -38,11 +40,13 @@ export interface Binder extends PortHolder {
   readonly id: number;
   bound(address: Address, port: number): void;
   readonly localPort: number;
+  /** connect(2) chose its port, which connections to other peers may therefore use too. */
+  readonly sharesPort: boolean;
   abandon(error: Errno): void;
 }
 
 const DUTIES: TimerDuties = { retransmit: retransmitDue, acknowledge: acknowledgeDue, linger: lingered,
-  keepalive: keepaliveDue };
+  keepalive: keepaliveDue, wake: wakeDue };
 
 /** The connections and listeners of one namespace. */
 export class Tcp implements TcpSide, NetworkErrorReceiver {
@@ -60,9 +64,13 @@ export class Tcp implements TcpSide, NetworkErrorReceiver {
   constructor(readonly core: KernelCore, readonly netns: string, readonly layers: NetworkLayers,
     readonly payloads: Payloads, secrets: RandomStream, ports: RandomStream,
     readonly takeSocketId: () => number) {
-    this.ports = new Ports(ports);
+    this.ports = new Ports(core, netns, ports);
     this.counters = core.snmp(netns);
     this.secret = new Secret(secrets);
+  }
+
+  get tunables(): Tunables {
+    return tunablesOf(this.core, this.netns);
   }
 
   hasPort(port: number): boolean {
@@ -120,9 +128,10 @@ export class Tcp implements TcpSide, NetworkErrorReceiver {
     const source = takesEvery(socket) ? path.source : socket.localAddress;
     let { localPort } = socket;
     if (localPort === 0) {
-      const free = this.ports.ephemeral(source);
+      const free = this.ports.findEphemeral((each) => this.claim(source, each, target, port));
       if (free === undefined) return 'EADDRNOTAVAIL';
       localPort = free;
+      socket.sharesPort = true;
       this.ports.add(localPort, socket);
     } else if (this.connections.find(source, localPort, target, port) !== undefined) {
       return 'EADDRNOTAVAIL';
@@ -134,6 +143,15 @@ export class Tcp implements TcpSide, NetworkErrorReceiver {
     this.counters.tcpActiveOpens++;
     begin(connection, { name: 'SYN-SENT' });
     return connection;
+  }
+
+  /** Whether connect(2) may take `localPort`. It ends a TIME-WAIT between the same ends if tcp_tw_reuse allows. */
+  private claim(local: Address, localPort: number, remote: Address, remotePort: number): boolean {
+    if (this.ports.at(localPort)?.some(({ sharesPort }) => !sharesPort) === true) return false;
+    const held = this.connections.find(local, localPort, remote, remotePort);
+    if (!(held instanceof TimeWait) || !held.isReusable) return held === undefined;
+    this.endWaitEarly(held);
+    return true;
   }
 
   connect(id: number, local: Address, localPort: number, remote: Address, remotePort: number): Connection {

@@ -4,6 +4,7 @@
 
 import { type Handler, MILLISECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import { TCP_FLAG, type Address } from '@netreel/wire';
+import { layerOf } from '../../network/layer.js';
 import type { PortHolder } from '../ports.js';
 import type { Connection, TcpSide } from './connection.js';
 import type { Held } from './connections.js';
@@ -14,6 +15,8 @@ import { transmitBare } from './transmit.js';
 
 /** Twice the longest life of a segment, as Linux has it (TCP_TIMEWAIT_LEN). */
 export const TIME_WAIT_NS = 60 * SECOND;
+/** net.ipv4.tcp_tw_reuse_delay. */
+const REUSE_DELAY_NS = SECOND;
 /** net.ipv4.tcp_invalid_ratelimit. */
 const ANSWER_INTERVAL_NS = 500 * MILLISECOND;
 
@@ -25,6 +28,7 @@ export class TimeWait implements Held, PortHolder {
   readonly remotePort: number;
   /** Whether the port is its own, and not a listener's. */
   readonly holdsPort: boolean;
+  readonly sharesPort: boolean;
   readonly v6only = false;
   next: Held | undefined = undefined;
   /** Neighbours in the order in which they end. */
@@ -46,6 +50,7 @@ export class TimeWait implements Held, PortHolder {
     this.remote = connection.remote;
     this.remotePort = connection.remotePort;
     this.holdsPort = connection.holder !== undefined;
+    this.sharesPort = connection.holder?.sharesPort === true;
     this.nxt = connection.nxt;
     this.rcvNxt = connection.rcvNxt;
     this.window = connection.receiveSpace.sizeBytes >> connection.receiveShift;
@@ -57,6 +62,14 @@ export class TimeWait implements Held, PortHolder {
   /** As whoever has a port: the address that the connection had. */
   get localAddress(): Address {
     return this.local;
+  }
+
+  /** Whether a connection from this side may take its place: by net.ipv4.tcp_tw_reuse, where 2 means loopback only. */
+  get isReusable(): boolean {
+    const reuse = this.side.tunables['net.ipv4.tcp_tw_reuse'];
+    const isAllowed = reuse === 1
+      || (reuse === 2 && layerOf(this.side.layers, this.remote).find(this.remote).kind === 'local');
+    return isAllowed && this.stamps && this.side.core.port.now() - (this.until - TIME_WAIT_NS) > REUSE_DELAY_NS;
   }
 
   /** Whether `segment` begins a new connection: a SYN beyond the old numbers, or with a later timestamp. */

@@ -1,0 +1,49 @@
+// When a sender gives up on a peer that does not answer. RFC 9293 section 3.8.3; the rules are Linux's.
+
+import { MILLISECOND } from '@netreel/sim';
+import type { Connection } from './connection.js';
+import { RTO_MOST_NS } from './round-trip.js';
+
+/** The timeout that net.ipv4.tcp_retries2 assumes, whatever the connection's own is. */
+const NOMINAL_TIMEOUT_NS = 200 * MILLISECOND;
+/** It doubles this often before it reaches the largest timeout. */
+const DOUBLINGS = 9;
+/**
+ * Linux's timers fire late by up to an eighth, and the count of timeouts hinges on it: with tcp_retries2 = 5 the sixth
+ * ends a connection, after 13 s, where exact timers would need a seventh and 25 s.
+ */
+const MEAN_LATENESS = 17 / 16;
+/** What net.ipv4.tcp_orphan_retries = 0 stands for. */
+const ORPHAN_RETRIES = 8;
+
+/** Whether an unanswered SYN, or answer to one, was the last. */
+export function isHandshakeOver({ retries, state, side: { tunables } }: Connection): boolean {
+  const isPassive = state.name === 'SYN-RECEIVED' && state.listener !== undefined;
+  return retries >= tunables[isPassive ? 'net.ipv4.tcp_synack_retries' : 'net.ipv4.tcp_syn_retries'];
+}
+
+/** Whether a retransmission timeout ends the connection. The number of retries stands for a time. */
+export function isRetransmissionOver(connection: Connection): boolean {
+  const now = connection.side.core.port.now();
+  // A receiver that has taken back its window may refuse data for as long as it answers.
+  if (connection.sendWindow === 0 && !connection.orphan) return now - connection.heardAt > RTO_MOST_NS;
+  const retriedNs = (now - connection.firstTimeoutAt) * MEAN_LATENESS;
+  return connection.retries > 0 && retriedNs >= nominalTimeNs(retriesOf(connection));
+}
+
+/** Whether a closed window is probed no more. */
+export function isProbingOver(connection: Connection): boolean {
+  return connection.probes >= retriesOf(connection);
+}
+
+function retriesOf({ orphan, timeoutNs, side: { tunables } }: Connection): number {
+  if (!orphan) return tunables['net.ipv4.tcp_retries2'];
+  const retries = tunables['net.ipv4.tcp_orphan_retries'];
+  return retries === 0 && timeoutNs < RTO_MOST_NS ? ORPHAN_RETRIES : retries;
+}
+
+/** 924.6 s for the default of 15. */
+function nominalTimeNs(retries: number): number {
+  const doublings = Math.min(retries, DOUBLINGS);
+  return ((2 << doublings) - 1) * NOMINAL_TIMEOUT_NS + (retries - doublings) * RTO_MOST_NS;
+}

@@ -1,0 +1,67 @@
+// The sysctls that tune a namespace's transports, with Linux's defaults and bounds
+// (Documentation/networking/ip-sysctl.rst). A new namespace has the defaults, not the values of its host.
+
+/** The values of one namespace. */
+export type Tunables = { readonly [Key in TunableKey]: number } & { readonly [PORT_RANGE]: PortRange };
+/** The first and the last ephemeral port. */
+export type PortRange = readonly [first: number, last: number];
+type TunableKey = keyof typeof INTEGERS;
+
+const BYTE_MAX = 255;
+const INT_MAX = 2 ** 31 - 1;
+/** Linux keeps times as an int of jiffies; this is the limit at HZ=250. */
+const SECONDS_MAX = Math.floor(INT_MAX / 250);
+const PORT_MAX = 65_535;
+const PORT_RANGE = 'net.ipv4.ip_local_port_range';
+
+const INTEGERS = {
+  'net.core.somaxconn': { initial: 4096, min: 0, max: INT_MAX },
+  'net.ipv4.tcp_abort_on_overflow': { initial: 0, min: 0, max: BYTE_MAX },
+  'net.ipv4.tcp_fin_timeout': { initial: 60, min: 0, max: SECONDS_MAX },
+  'net.ipv4.tcp_keepalive_intvl': { initial: 75, min: 0, max: SECONDS_MAX },
+  'net.ipv4.tcp_keepalive_probes': { initial: 9, min: 0, max: BYTE_MAX },
+  'net.ipv4.tcp_keepalive_time': { initial: 7200, min: 0, max: SECONDS_MAX },
+  'net.ipv4.tcp_max_syn_backlog': { initial: 256, min: 0, max: INT_MAX },
+  'net.ipv4.tcp_orphan_retries': { initial: 0, min: 0, max: BYTE_MAX },
+  // After this many timeouts Linux looks a connection's route up again. Here every segment does.
+  'net.ipv4.tcp_retries1': { initial: 3, min: 0, max: BYTE_MAX },
+  'net.ipv4.tcp_retries2': { initial: 15, min: 0, max: BYTE_MAX },
+  'net.ipv4.tcp_syn_retries': { initial: 6, min: 1, max: 127 },
+  'net.ipv4.tcp_synack_retries': { initial: 5, min: 0, max: BYTE_MAX },
+  'net.ipv4.tcp_syncookies': { initial: 1, min: 0, max: BYTE_MAX },
+  'net.ipv4.tcp_tw_reuse': { initial: 2, min: 0, max: 2 },
+} as const;
+
+/** What a namespace starts with. */
+export const DEFAULT_TUNABLES = {
+  ...Object.fromEntries(Object.entries(INTEGERS).map(([key, { initial }]) => [key, initial])),
+  [PORT_RANGE]: [32_768, 60_999] as PortRange,
+} as Tunables;
+
+/** Whether `key`, as sysctl(8) writes it, is one of the tunables. */
+export function isTunable(key: string): key is keyof Tunables {
+  return Object.hasOwn(DEFAULT_TUNABLES, key);
+}
+
+/** A value as /proc/sys shows it, without the newline. */
+export function formatTunable(tunables: Tunables, key: keyof Tunables): string {
+  return key === PORT_RANGE ? tunables[key].join('\t') : String(tunables[key]);
+}
+
+/** `tunables` after `text` was written to the file of `key`; undefined where Linux answers EINVAL. */
+export function withTunable(tunables: Tunables, key: keyof Tunables, text: string): Tunables | undefined {
+  // Linux reads as many numbers as it needs, and ignores the rest.
+  const [first = NaN, second] = text.trim().split(/\s+/, 2).map(parseUnsigned);
+  if (key === PORT_RANGE) {
+    const last = second ?? tunables[key][1];
+    return first >= 1 && first <= last && last <= PORT_MAX ? { ...tunables, [key]: [first, last] } : undefined;
+  }
+  const { min, max } = INTEGERS[key];
+  return first >= min && first <= max ? { ...tunables, [key]: first } : undefined;
+}
+
+/** strtoul(3) with base 0. */
+function parseUnsigned(word: string): number {
+  if (/^0[0-7]*$/.test(word)) return parseInt(word, 8);
+  return /^(?:[1-9]\d*|0x[\da-f]+)$/i.test(word) ? Number(word) : NaN;
+}
