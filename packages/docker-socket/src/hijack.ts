@@ -9,10 +9,18 @@ import { Outflow } from './outflow.js';
 /** Input is taken in no larger pieces than that, so that no single record holds all of a file. */
 const INPUT_CHARS_MAX = 64 * 1024;
 
+/**
+ * Docker's SDK for Python reads the head through a buffer and then reads from the bare socket, so it loses output that
+ * arrives together with the head. A real engine needs about this long to start a process; a lab does not.
+ */
+const HEAD_START_MS = 50;
+
 export class HijackedAnswer implements CallListener {
   private readonly outflow: Outflow;
   private begunAlready = false;
   private over = false;
+  /** Set while output is held back behind the head. */
+  private headStart: NodeJS.Timeout | undefined;
 
   /** `upgrade`: the client asked for it in HTTP's words, and is told so. */
   constructor(private readonly connection: Duplex, private readonly headers: { readonly [name: string]: string },
@@ -28,13 +36,19 @@ export class HijackedAnswer implements CallListener {
       for (let at = 0; at < text.length; at += INPUT_CHARS_MAX) call.given(text.slice(at, at + INPUT_CHARS_MAX));
     };
     if (early.length > 0) give(decoder.write(early));
-    connection.on('data', (bytes: Buffer) => { if (!this.over) give(decoder.write(bytes)); });
+    // A client that sends, or closes its side as the docker command does, has read the head.
+    connection.on('data', (bytes: Buffer) => {
+      this.releaseOutput();
+      if (!this.over) give(decoder.write(bytes));
+    });
     connection.on('end', () => {
+      this.releaseOutput();
       if (this.over) return;
       give(decoder.end());
       call.inputEnded();
     });
     connection.on('close', () => {
+      clearTimeout(this.headStart);
       if (!this.over) call.abandon();
       this.over = true;
     });
@@ -48,6 +62,17 @@ export class HijackedAnswer implements CallListener {
     const status = this.upgrade ? '101 UPGRADED' : '200 OK';
     const upgrade = this.upgrade ? { Connection: 'Upgrade', Upgrade: 'tcp' } : {};
     this.connection.write(headText(status, { 'Content-Type': type, ...upgrade, ...this.headers }));
+    if (this.connection.readableEnded) return;
+    this.connection.cork();
+    this.headStart = setTimeout(() => this.releaseOutput(), HEAD_START_MS);
+  }
+
+  private releaseOutput(): void {
+    if (this.headStart === undefined) return;
+    clearTimeout(this.headStart);
+    this.headStart = undefined;
+    this.connection.uncork();
+    if (this.over) this.connection.end();
   }
 
   piece(chunk: OutputChunk): void {
@@ -64,7 +89,7 @@ export class HijackedAnswer implements CallListener {
         { ...this.headers, ...headers, Connection: 'close' }));
       this.connection.write(bytes);
     }
-    this.connection.end();
+    if (this.headStart === undefined) this.connection.end();
     // A client that never closes its own side would hold the connection for good.
     this.connection.resume();
   }

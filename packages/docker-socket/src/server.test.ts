@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { connect, type Socket } from 'node:net';
@@ -243,6 +244,19 @@ describe('a connection that is taken over', () => {
     expect(text.slice(text.indexOf('\r\n\r\n') + 4)).toBe('\x01\0\0\0\0\0\0\x05echo\n');
     expect(script.requests[0]!.body).toEqual({ Tty: false });
     expect(script.log).toEqual(['given echo\n', 'ended']);
+  });
+
+  it('sends the head alone, so that a client may read it through a buffer of its own', async () => {
+    const script = new Script((_, listener) => {
+      listener.begun({ status: 200, framing: 'bytes', duplex: false, type: '' });
+      listener.piece({ stream: 'stdout', text: 'ready\n' });
+      listener.answered({ status: 200, body: null });
+    });
+    const socket = connect(await listen(script)).setEncoding('utf8');
+    const reads: string[] = [];
+    socket.on('data', (text: string) => reads.push(text)).write(EXEC('{}'));
+    await once(socket, 'end');
+    expect(reads).toEqual([expect.stringMatching(/^HTTP\/1.1 101 .*\r\n\r\n$/s), 'ready\n']);
   });
 
   it('gives a terminal its bytes as they are', async () => {
