@@ -1,19 +1,21 @@
 // The leader's end of the sessions with the nodes' agents: who is alive, and what each has to do. Three missed
-// heartbeats and a node is down. Swarmkit's dispatcher has the numbers: a period of 5 s, 0.5 s of chance around it, a
-// grace of three periods, of two for a node without a session after an election.
+// heartbeats and a node is down. Swarmkit's dispatcher has the numbers: the cluster's period (5 s), 0.5 s of chance
+// around it, a grace of three periods, of two for a node without a session after an election.
 
 import { SECOND, TextMap, type Handler, type Json, type SimTime, type Ticket } from '@netreel/sim';
 import type { StoreEvent } from '../events.js';
 import type { DispatchMessage, SwarmMessage } from '../messages.js';
 import { swarmId } from '../store/identity.js';
 import { secretsWanted } from '../store/secret/secret.js';
-import { textAt } from '../store/service/spec.js';
+import { numberAt, tableAt, textAt } from '../store/service/spec.js';
 import { isBefore, type AssignedTask, type SwarmNodeRow, type TaskRow } from '../store/swarm-objects.js';
 import { ingressOf } from '../store/tables.js';
 import type { LeaderController, ControllerHost } from './leader-controller.js';
 import type { TaskIndex } from './task-index.js';
 
-export const HEARTBEAT_PERIOD_NS = 5 * SECOND;
+const HEARTBEAT_PERIOD_NS = 5 * SECOND;
+/** A period that chance would make shorter is this long, so that time passes between two heartbeats. */
+const PERIOD_MIN_NS = SECOND / 10;
 const PERIOD_CHANCE_NS = SECOND / 2;
 const GRACE = 3;
 const GRACE_AFTER_ELECTION = 2;
@@ -30,6 +32,8 @@ interface Session {
   expiry: Ticket | undefined;
   heartbeatAt: SimTime;
   periodNs: SimTime;
+  /** The cluster's setting that `periodNs` was drawn from. */
+  clusterPeriodNs: SimTime;
   /** Tasks that changed since they were last sent. */
   readonly dirty: Set<string>;
   full: boolean;
@@ -85,6 +89,7 @@ export class Dispatcher implements LeaderController {
       else if (event.type === 'StoreNodeUpdated' || event.type === 'StoreNodeRemoved') this.nodeChanged(event.id);
       else if (event.type.startsWith('StoreTask')) this.taskChanged((event as { id: string }).id);
     }
+    if (events.some(({ type }) => type === 'StoreClusterUpdated')) this.adoptPeriod();
     const changed = [...this.changedSessions];
     this.changedSessions.clear();
     for (const session of changed) if (this.byId.has(session.id)) this.assign(session);
@@ -122,7 +127,7 @@ export class Dispatcher implements LeaderController {
     if (waiting !== undefined) this.host.cancel(waiting);
     this.expected.delete(node);
     const session: Session = { id: swarmId(this.host.newId, 'session'), node, target: source, expiry: undefined,
-      heartbeatAt: this.host.now(),
+      heartbeatAt: this.host.now(), clusterPeriodNs: this.clusterPeriod(),
       periodNs: this.nextPeriod(), dirty: new Set(), full: true, sent: 0, unconfirmed: undefined,
       resend: undefined };
     this.sessions.set(node, session);
@@ -241,7 +246,23 @@ export class Dispatcher implements LeaderController {
 
   private nextPeriod(): SimTime {
     const chance = this.host.random('dispatcher/period').below(2 * PERIOD_CHANCE_NS);
-    return HEARTBEAT_PERIOD_NS - PERIOD_CHANCE_NS + chance;
+    return Math.max(this.clusterPeriod() - PERIOD_CHANCE_NS + chance, PERIOD_MIN_NS);
+  }
+
+  private clusterPeriod(): SimTime {
+    const spec = this.host.tables.cluster?.spec ?? {};
+    return numberAt(tableAt(spec, 'Dispatcher'), 'HeartbeatPeriod', HEARTBEAT_PERIOD_NS);
+  }
+
+  /** `swarm update --dispatcher-heartbeat` changes the sessions that are open. */
+  private adoptPeriod(): void {
+    for (const session of this.sessions.values()) {
+      if (session.clusterPeriodNs === this.clusterPeriod()) continue;
+      session.clusterPeriodNs = this.clusterPeriod();
+      session.periodNs = this.nextPeriod();
+      this.sendSession(session, this.host.tables.nodes.get(session.node)!);
+      this.expectHeartbeat(session);
+    }
   }
 
   private isIdle(): boolean {

@@ -130,11 +130,13 @@ export class SwarmAgent {
     const isNew = given.session !== this.session;
     this.target = source;
     this.contactAt = this.host.now();
-    this.periodNs = given.periodNs;
     if (isNew) {
-      this.heartbeatAt = 0;
       this.session = given.session;
       this.taken = 0;
+    }
+    if (isNew || given.periodNs !== this.periodNs) {
+      this.periodNs = given.periodNs;
+      this.heartbeatAt = 0;
       this.startTimer(this.periodNs);
     }
     const { keys, role, managers } = this.tables;
