@@ -53,6 +53,30 @@ describe('clone', () => {
       'acme1/legacy to http://site:80/', 'api to http://tool:80/'].map((flow) => `${flow} at 1/s: 100% answered`));
   });
 
+  it('clones or lists the settings of newer engines', async () => {
+    const engines = await enginesOf(`api: 1.47
+hosts: [one]
+coordinator: false
+steps:
+  - one: docker network create back
+  - one: docker run -d --name plain --network back nginx
+  - one: docker run -d --name web --stop-timeout 0 --health-cmd true --health-start-interval 1s nginx
+  - one: docker network connect back web`);
+    const newer = engines.map((engine): EngineApi => ({ url: engine.url, name: engine.name,
+      async get(path, query) {
+        const answer: any = structuredClone(await engine.get(path, query));
+        if (path === '/networks') answer.find(({ Name }: any) => Name === 'back').EnableIPv4 = false;
+        if (answer?.Name !== '/web') return answer;
+        answer.NetworkSettings.Networks.back.GwPriority = 100;
+        answer.Config.Healthcheck.Jitter = 5;
+        return answer;
+      } }));
+    const { scenario, report } = await faithfulClone(newer);
+    expect(scenario).toMatch(/--stop-timeout 0 .*--health-start-interval 1s/);
+    expect(report.notCloned).toEqual({ 'EnableIPv4': ['network one/back'], 'GwPriority': ['container one/web'],
+      'Healthcheck.Jitter': ['container one/web'], 'host address (the engine does not report one)': ['host one'] });
+  });
+
   it('keeps a fixed overlay address', () => {
     expect(clone.scenario).toContain('--name tool --network mesh --ip 10.80.1.200');
   });

@@ -1,7 +1,7 @@
 // What a clone changes so that it reaches the real state. A trial run shows where that is needed: a program may exit
 // without its files or secrets, and the scheduler may pick other nodes.
 
-import { STAND_INS, catalogueImage, parseReference } from '@netreel/engine';
+import { STAND_INS, catalogueImage, isNewerEngine, parseReference } from '@netreel/engine';
 import { type Cluster, type Container, type Option, type Runnable, hasOption, isUp, valuesOf } from '../cluster.js';
 import type { Difference } from '../compare.js';
 import { HIDDEN } from '../privacy/vocabulary.js';
@@ -10,6 +10,7 @@ import { SCRIPTED_CHECK } from './commands.js';
 import { endpointKey, fixedOverlayAddresses } from './overlay-addresses.js';
 
 export const STAND_IN = 'stand-in';
+const START_INTERVAL = 'health-start-interval';
 
 /** Traefik and HAProxy do nothing without their configuration, which a clone never has. */
 const isProxy = (image: string): boolean => STAND_INS.some(({ names, programs }) =>
@@ -23,10 +24,13 @@ export class Adjustments {
   private readonly scriptedChecks = new Set<string>();
   private readonly pinnedPorts = new Map<string, readonly string[]>();
   private readonly fixedAddresses: ReadonlyMap<string, string>;
+  /** A lab has the API of the oldest engine, which may lack options of the others. */
+  private readonly hasOlderEngine: boolean;
   private readonly applied = new WeakMap<Runnable, { readonly count: number; readonly item: Runnable }>();
 
   constructor(states: readonly Cluster[]) {
     this.fixedAddresses = fixedOverlayAddresses(states[0]!);
+    this.hasOlderEngine = states.some(({ hosts }) => hosts.some(({ api }) => !isNewerEngine(api)));
     for (const { containers } of states) {
       for (const { id, health } of containers) if (health === 'unhealthy') this.scriptedChecks.add(id);
     }
@@ -92,8 +96,10 @@ export class Adjustments {
       && (this.scriptedChecks.has(id) || valuesOf(item, 'health-cmd')[0] === HIDDEN);
     const isPinned = ports.length > 0;
     const isReplaced = this.replacedCommands.has(id);
+    const losesInterval = this.hasOlderEngine && hasOption(item, START_INTERVAL);
     const options = [...ports.map((port): Option => ['publish', port]),
       ...item.options.filter(([flag]) => !(isPinned && flag.startsWith('publish')))
+        .filter(([flag]) => !(losesInterval && flag === START_INTERVAL))
         .map((each): Option => (isScripted && each[0] === 'health-cmd' ? ['health-cmd', SCRIPTED_CHECK] : each))];
     const endpoints = item.endpoints.map((each) => ({ ...each,
       options: [...each.options, ...option('ip', this.fixedAddresses.get(endpointKey(id, each.network)))] }));
@@ -102,6 +108,7 @@ export class Adjustments {
         'command (a stand-in runs instead)': isReplaced,
         'health check command (its result is cloned)': isScripted,
         'ephemeral ports (fixed at their present numbers)': isPinned,
+        'Healthcheck.StartInterval (an engine is older than API 1.44)': losesInterval,
       })] };
   }
 }

@@ -13,7 +13,7 @@ export const PLAIN_WORDS = setOf(`${HIDDEN} true false yes no on off none auto a
 
 /** Options whose values are numbers, addresses or Docker's own keywords, which the engine has validated. */
 export const TECHNICAL_FLAG = new RegExp('^(restart.*|update-.*|rollback-.*|stop-.*|replicas.*|default-addr-.*|cap-.*|'
-  + 'health-(interval|timeout|retries|start-period)|publish|expose|dns|dns-option|sysctl|memory|mac-address|ip|ip6|'
+  + 'health-(interval|timeout|retries|start-.*)|publish|expose|dns|dns-option|sysctl|memory|mac-address|ip|ip6|'
   + 'link-local-ip|subnet|gateway|ip-range|mode|endpoint-mode|dispatcher-heartbeat)$');
 
 /** Options whose values are names and paths. They are kept, and `--anonymous` renames them. */

@@ -57,6 +57,7 @@ export interface ApiHealthcheck {
   Interval?: number;
   Timeout?: number;
   StartPeriod?: number;
+  StartInterval?: number;
   Retries?: number;
 }
 
@@ -77,6 +78,7 @@ export interface ApiConfig {
   Entrypoint?: List<string>;
   Labels?: Table;
   ExposedPorts?: Table<unknown>;
+  Volumes?: Table<unknown>;
   Healthcheck?: ApiHealthcheck | null;
 }
 

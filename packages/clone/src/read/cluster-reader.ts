@@ -6,6 +6,7 @@ import { type ApiInfo, type ApiNode, type EngineApi, nodeAddress } from './api.j
 import { EngineReader, type EngineState, isHostAddress } from './engine-reader.js';
 import { option, those } from './options.js';
 import { serviceOf } from './service.js';
+import { known, unknownFields } from './unknown-fields.js';
 
 /** Words that mean something else as the key of a step. */
 const RESERVED = ('router overlay fault lift seed wait phase check together workload reachable unreachable title at '
@@ -92,7 +93,8 @@ export class ClusterReader {
       nodes: nodes.map((node): SwarmNode => ({ id: node.ID, name: hosts.get(node.ID)!, host: '', role: node.Spec.Role,
         availability: node.Spec.Availability, isLeader: node.ManagerStatus?.Leader === true, isDown: isDown(node),
         options: option('label', { ...node.Description?.Engine?.Labels, ...node.Spec.Labels }),
-        omitted: those({ 'job and plugin services': node.ManagerStatus?.Leader && services.includes(undefined) }) })),
+        omitted: [...unknownFields(node.Spec, known('Role Availability Labels')),
+          ...those({ 'job and plugin services': node.ManagerStatus?.Leader && services.includes(undefined) })] })),
       hosts: nodes.filter(({ ID }) => this.unreadNames.get(ID) === hosts.get(ID)).map((node): Host => ({
         id: hosts.get(node.ID)!, name: hosts.get(node.ID)!, host: '', contact: 'unread', api: manager.api,
         address: isHostAddress(nodeAddress(node)) ? nodeAddress(node) : '', clockOffsetMs: 0, daemon: {}, options: [],

@@ -3,8 +3,9 @@
 import { type Container, type Endpoint, type Image, type Option } from '../cluster.js';
 import { type ApiConfig, type ApiContainer, type ApiEndpoint, type ApiNetwork, type ApiPorts, type List,
   timeMs } from './api.js';
-import { type Flags, healthOptions, imageName, isSet, mountOption, option, optionsOf, otherFields,
+import { type Flags, healthOptions, imageName, isAnonymousVolume, isSet, mountOption, option, optionsOf,
   those } from './options.js';
+import { HEALTHCHECK, type Knowledge, MOUNT, known, unknownFields, usually } from './unknown-fields.js';
 
 export interface Surroundings {
   readonly host: string;
@@ -19,10 +20,24 @@ const CONFIG_FLAGS: Flags = { Tty: 'tty', OpenStdin: 'interactive', Domainname: 
 const HOST_FLAGS: Flags = { PublishAllPorts: 'publish-all', Dns: 'dns', DnsSearch: 'dns-search',
   DnsOptions: 'dns-option', ExtraHosts: 'add-host', CapAdd: 'cap-add', CapDrop: 'cap-drop', Privileged: 'privileged',
   Init: 'init', AutoRemove: 'rm', Sysctls: 'sysctl', Memory: 'memory' };
-/** Fields that are read below, or that the engine fills in for every container. */
-const HANDLED = [...Object.keys(HOST_FLAGS), 'NetworkMode', 'PortBindings', 'RestartPolicy', 'Links', 'Binds', 'Mounts',
-  'LogConfig', 'MaskedPaths', 'ReadonlyPaths', 'ConsoleSize', 'CgroupnsMode', 'MemorySwap'];
-const DEFAULTS: Readonly<Record<string, unknown>> = { IpcMode: 'private', ShmSize: 64 << 20, Runtime: 'runc' };
+const ADDRESS_FIELDS = 'Gateway IPAddress IPPrefixLen IPv6Gateway GlobalIPv6Address GlobalIPv6PrefixLen MacAddress';
+const FIELDS: Knowledge = {
+  ...known(`Id Name Created Path Args State Image ImageManifestDescriptor Platform RestartCount Driver GraphDriver
+    Storage ResolvConfPath HostnamePath HostsPath LogPath MountLabel ProcessLabel AppArmorProfile ExecIDs`),
+  Config: { ...known(...Object.keys(CONFIG_FLAGS), `Image Hostname User Cmd Entrypoint ExposedPorts Volumes AttachStdin
+    AttachStdout AttachStderr StdinOnce ArgsEscaped OnBuild Shell`), Healthcheck: HEALTHCHECK },
+  HostConfig: { ...known(...Object.keys(HOST_FLAGS), `NetworkMode PortBindings Links Binds LogConfig MaskedPaths
+    ReadonlyPaths ConsoleSize CgroupnsMode MemorySwap`), RestartPolicy: known('Name MaximumRetryCount'), Mounts: MOUNT,
+  IpcMode: usually('', 'private'), ShmSize: usually(0, 64 << 20), Runtime: usually('', 'runc'),
+  MemorySwappiness: usually(-1) },
+  Mounts: known('Type Name Source Destination Driver Mode RW Propagation'),
+  NetworkSettings: {
+    ...known(`Bridge SandboxID SandboxKey Ports HairpinMode LinkLocalIPv6Address LinkLocalIPv6PrefixLen EndpointID
+      SecondaryIPAddresses SecondaryIPv6Addresses`, ADDRESS_FIELDS),
+    Networks: { '*': { ...known('Aliases Links NetworkID EndpointID DNSNames', ADDRESS_FIELDS),
+      IPAMConfig: known('IPv4Address IPv6Address LinkLocalIPs') } },
+  },
+};
 
 export function containerOf(raw: ApiContainer, image: ApiConfig, around: Surroundings): Container {
   const { Config: config, HostConfig: settings, State: state } = raw;
@@ -41,11 +56,13 @@ export function containerOf(raw: ApiContainer, image: ApiConfig, around: Surroun
     status: state.Status, health: state.Status === 'running' ? state.Health?.Status ?? '' : '',
     exitCode: state.ExitCode, restarts: raw.RestartCount,
     createdMs: timeMs(raw.Created), startedMs: timeMs(state.StartedAt), finishedMs: timeMs(state.FinishedAt),
-    omitted: [...otherFields(settings, HANDLED).filter((field) => settings[field] !== DEFAULTS[field]), ...those({
+    omitted: [...unknownFields(raw, FIELDS), ...those({
       'bind mounts': mounts.includes(undefined),
       'User': config.User,
       'LogConfig': isSet(settings.LogConfig?.Config) || (settings.LogConfig?.Type || 'json-file') !== 'json-file',
-      'DriverOpts': attached.some(([, { DriverOpts }]) => isSet(DriverOpts)),
+      'MemorySwap': ![0, 2 * Number(settings['Memory'])].includes(Number(settings['MemorySwap'] ?? 0)),
+      'anonymous volumes': Object.keys(config.Volumes ?? {}).some((path) => image.Volumes?.[path] === undefined
+        && raw.Mounts?.some(({ Name = '', Destination }) => Destination === path && isAnonymousVolume(Name))),
       'restart loop': state.Status === 'restarting',
       'exit code': state.Status === 'exited',
       'attachment to a removed network or container': endpoints.length < attached.length

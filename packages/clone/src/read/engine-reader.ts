@@ -9,6 +9,7 @@ import { type ApiConfig, type ApiContainer, type ApiInfo, type ApiListedContaine
 import { containerOf, imageOf } from './container.js';
 import { daemonOf, networkOf, omittedDaemonSettings, volumeOf } from './network.js';
 import { isAnonymousVolume, option, those } from './options.js';
+import { type Knowledge, known, unknownFields, usually } from './unknown-fields.js';
 
 export interface EngineState {
   readonly info: ApiInfo;
@@ -29,6 +30,14 @@ export const TASK_LABEL = 'com.docker.swarm.task.id';
 const ALL = '*';
 /** A smaller difference between two clocks cannot be told from the time that a request takes. */
 const CLOCK_TOLERANCE_MS = 2_000;
+const CERTIFICATE_EXPIRY_NS = 90 * 24 * 3600 * SECOND;
+const SWARM_FIELDS: Knowledge = {
+  Name: usually('default'), Dispatcher: known('HeartbeatPeriod'), EncryptionConfig: known('AutoLockManagers'),
+  Orchestration: { TaskHistoryRetentionLimit: usually(5) },
+  Raft: { SnapshotInterval: usually(10_000), LogEntriesForSlowFollowers: usually(500), ElectionTick: usually(10),
+    HeartbeatTick: usually(1) },
+  CAConfig: { ...known('ForceRotate'), NodeCertExpiry: usually(CERTIFICATE_EXPIRY_NS) },
+};
 
 /** Whether a simulated host can have this address. */
 export const isHostAddress = (text = ''): boolean => parseIpv4(text) !== undefined && !/^(0|127)\./.test(text);
@@ -126,12 +135,13 @@ export class EngineReader {
       options: [...option('default-addr-pool', hasOwnPools && swarm?.DefaultAddrPool),
         ...option('default-addr-pool-mask-length', hasOwnPools && swarm?.SubnetSize),
         ...option('dispatcher-heartbeat', heartbeatNs > 0 && heartbeatNs !== 5 * SECOND && `${heartbeatNs / SECOND}s`)],
-      omitted: [...omittedDaemonSettings(bridge), ...those({
-        'full host name': info.Name !== name,
-        'config-only networks': networks.some(({ ConfigOnly }) => ConfigOnly),
-        'swarm autolock': swarm?.Spec?.EncryptionConfig?.AutoLockManagers,
-        'swarm data path port': (swarm?.DataPathPort || 4789) !== 4789,
-      })],
+      omitted: [...omittedDaemonSettings(bridge),
+        ...unknownFields(swarm?.Spec, SWARM_FIELDS).map((field) => `swarm ${field}`), ...those({
+          'full host name': info.Name !== name,
+          'config-only networks': networks.some(({ ConfigOnly }) => ConfigOnly),
+          'swarm autolock': swarm?.Spec?.EncryptionConfig?.AutoLockManagers,
+          'swarm data path port': (swarm?.DataPathPort || 4789) !== 4789,
+        })],
     };
   }
 }

@@ -4,12 +4,19 @@ import { formatIpv4, parseCidr } from '@netreel/wire';
 import type { Host, Item, Network } from '../cluster.js';
 import type { ApiInfo, ApiNetwork, ApiVolume } from './api.js';
 import { isSet, option, optionsOf, those } from './options.js';
+import { KNOWN, type Knowledge, known, unknownFields, usually } from './unknown-fields.js';
 
 export const VNI_OPTION = 'com.docker.network.driver.overlay.vxlanid_list';
 const BRIDGE = 'com.docker.network.bridge';
 /** Options of the built-in drivers. Those of plugins may hold credentials. */
 const KNOWN_OPTION = new RegExp('^(parent|encrypted|macvlan_mode|com\\.docker\\.network\\.(driver\\.mtu|'
   + 'bridge\\.(name|enable_icc|enable_ip_masquerade|host_binding_ipv4)))$');
+const NETWORK_FIELDS: Knowledge = {
+  ...known(`Id Name Created Scope Driver EnableIPv6 Internal Attachable Ingress ConfigOnly Options Labels Containers
+    Peers Services Status`),
+  EnableIPv4: usually(true), IPAM: { Driver: KNOWN, Config: known('Subnet Gateway IPRange AuxiliaryAddresses') },
+};
+const VOLUME_FIELDS = known('Name Driver Options Labels CreatedAt Mountpoint Scope Status UsageData');
 
 export function networkOf(raw: ApiNetwork, host: string): Network {
   const isShared = raw.Scope === 'swarm';
@@ -29,20 +36,20 @@ export function networkOf(raw: ApiNetwork, host: string): Network {
       ...pools.flatMap((pool) => optionsOf({ ...pool, Gateway: pool.Gateway?.split('/')[0] },
         { Subnet: 'subnet', Gateway: 'gateway', IPRange: 'ip-range', AuxiliaryAddresses: 'aux-address' })),
       ...option('opt', kept), ...option('label', raw.Labels)],
-    omitted: those({
+    omitted: [...unknownFields(raw, NETWORK_FIELDS), ...those({
       [`network driver (simulated as ${driver})`]: driver !== raw.Driver,
       'IPAM driver': (raw.IPAM.Driver || 'default') !== 'default',
       'IPv6': raw.EnableIPv6 && !hasIpv6,
       'driver options': given.length > Object.keys(kept).length,
       'parent interface (simulated as eth0)': kept['parent'] !== raw.Options?.['parent'],
-      'ConfigFrom': isSet(raw.ConfigFrom),
-    }),
+    })],
   };
 }
 
 export const volumeOf = (raw: ApiVolume, host: string): Item => ({
   id: `${host}/${raw.Name}`, name: raw.Name, host, options: option('label', raw.Labels),
-  omitted: those({ 'volume driver and its options': raw.Driver !== 'local' || isSet(raw.Options) }),
+  omitted: [...unknownFields(raw, VOLUME_FIELDS),
+    ...those({ 'volume driver and its options': raw.Driver !== 'local' || isSet(raw.Options) })],
 });
 
 /** The settings that differ from Docker's defaults. Most show only in the default bridge. */

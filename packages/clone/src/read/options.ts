@@ -9,10 +9,12 @@ import type { ApiHealthcheck } from './api.js';
 export type Flags = Readonly<Record<string, string>>;
 
 const DURATION = /^health-timeout$|-(interval|period|delay|window|monitor)$/;
+/** Options whose default is not 0. */
+const ZERO_COUNTS = /^(stop-timeout|stop-grace-period|restart-delay)$/;
 
 /** None for an empty value, one for each entry of a list or map. */
 export function option(flag: string, value: unknown): Option[] {
-  if (!value) return [];
+  if (!value && !(value === 0 && ZERO_COUNTS.test(flag))) return [];
   if (value === true) return [[flag]];
   if (Array.isArray(value)) return value.flatMap((each) => option(flag, each));
   if (typeof value === 'object') return option(flag, Object.entries(value).map((pair) => pair.join('=')).sort());
@@ -25,10 +27,6 @@ export const optionsOf = (fields: object | null | undefined, flags: Flags): Opti
 export const isSet = (value: unknown): boolean =>
   (typeof value === 'object' && value !== null ? Object.values(value).some(isSet) : Boolean(value));
 
-/** Names of the fields that have a value and are not among the `handled` ones. New API fields show up here too. */
-export const otherFields = (fields: object, handled: readonly string[]): string[] =>
-  Object.entries(fields).filter(([field, value]) => isSet(value) && !handled.includes(field)).map(([field]) => field);
-
 /** The keys whose condition holds. */
 export const those = (conditions: Readonly<Record<string, unknown>>): string[] =>
   Object.keys(conditions).filter((key) => conditions[key]);
@@ -38,7 +36,7 @@ export function healthOptions(check: ApiHealthcheck | null | undefined): Option[
   if (form === 'NONE') return [['no-healthcheck']];
   return [...option('health-cmd', (form === 'CMD' ? words.map(shellWord) : words).join(' ')),
     ...optionsOf(check, { Interval: 'health-interval', Timeout: 'health-timeout', Retries: 'health-retries',
-      StartPeriod: 'health-start-period' })];
+      StartPeriod: 'health-start-period', StartInterval: 'health-start-interval' })];
 }
 
 export const isAnonymousVolume = (name: string): boolean => /^([\da-f]{64})?$/.test(name);

@@ -2,8 +2,8 @@
 
 import type { Option, Service } from '../cluster.js';
 import { type ApiNetwork, type ApiService, type ApiSwarm, isServing, timeMs, withoutPrefix } from './api.js';
-import { type Flags, healthOptions, imageName, isSet, mountOption, option, optionsOf, otherFields,
-  those } from './options.js';
+import { type Flags, healthOptions, imageName, isSet, mountOption, option, optionsOf, those } from './options.js';
+import { HEALTHCHECK, KNOWN, type Knowledge, MOUNT, known, unknownFields, usually } from './unknown-fields.js';
 
 export interface SwarmSurroundings extends ApiSwarm {
   readonly networks: readonly ApiNetwork[];
@@ -14,9 +14,26 @@ export interface SwarmSurroundings extends ApiSwarm {
 const CONTAINER_FLAGS: Flags = { Hostname: 'hostname', Env: 'env', Labels: 'container-label', Dir: 'workdir',
   TTY: 'tty', Init: 'init', StopSignal: 'stop-signal', StopGracePeriod: 'stop-grace-period', Sysctls: 'sysctl',
   CapabilityAdd: 'cap-add', CapabilityDrop: 'cap-drop' };
-const HANDLED = [...Object.keys(CONTAINER_FLAGS), 'Image', 'Command', 'Args', 'Hosts', 'DNSConfig', 'Healthcheck',
-  'Mounts', 'Secrets', 'Configs', 'Isolation', 'ContainerSpec', 'Networks', 'Placement', 'RestartPolicy', 'Runtime',
-  'ForceUpdate'];
+const ATTACHMENT = known('Target Aliases');
+const ROLLOUT = known('Parallelism Delay FailureAction Monitor MaxFailureRatio Order');
+const FILE: Knowledge = { Name: KNOWN, UID: usually('0'), GID: usually('0'), Mode: usually(0o444) };
+const FIELDS: Knowledge = {
+  ...known('ID Version CreatedAt UpdatedAt PreviousSpec Endpoint UpdateStatus ServiceStatus'),
+  Spec: {
+    ...known('Name Labels'), Mode: { Replicated: known('Replicas'), Global: {} }, Networks: ATTACHMENT,
+    UpdateConfig: ROLLOUT, RollbackConfig: ROLLOUT,
+    EndpointSpec: { Mode: KNOWN, Ports: known('Protocol TargetPort PublishedPort PublishMode') },
+    TaskTemplate: {
+      ...known('Runtime ForceUpdate'), Networks: ATTACHMENT, RestartPolicy: known('Condition Delay MaxAttempts Window'),
+      // The client fills in the platforms of the image.
+      Placement: known('Constraints Preferences MaxReplicas Platforms'),
+      ContainerSpec: { ...known(...Object.keys(CONTAINER_FLAGS), 'Image Command Args Hosts Isolation'),
+        DNSConfig: known('Nameservers Search Options'), Healthcheck: HEALTHCHECK, Mounts: MOUNT,
+        Secrets: { ...known('SecretID SecretName'), File: FILE },
+        Configs: { ...known('ConfigID ConfigName'), File: FILE } },
+    },
+  },
+};
 const PLATFORM = /^\s*node\.platform\./;
 
 /** Undefined for jobs and plugin services. */
@@ -53,7 +70,7 @@ export function serviceOf(raw: ApiService, revision: number, around: SwarmSurrou
     tasks: tasks.filter(isServing).map((task) => ({ id: task.ID, host: around.hosts.get(task.NodeID ?? '') ?? '',
       addresses: (task.NetworksAttachments ?? []).flatMap(({ Addresses }) => Addresses ?? []).map(withoutPrefix) })),
     endedTasks: tasks.filter(({ Status }) => /^(failed|complete)$/.test(Status.State)).map(({ ID }) => ID),
-    omitted: [...otherFields({ ...template, ...container }, HANDLED), ...those({
+    omitted: [...unknownFields(raw, FIELDS), ...those({
       'bind mounts': mounts.includes(undefined),
       'volume driver and its options': container.Mounts?.some((each) => isSet(each.VolumeOptions?.['DriverConfig'])),
       'platform constraints': placement?.Constraints?.some((each) => PLATFORM.test(each)),
