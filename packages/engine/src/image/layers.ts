@@ -25,6 +25,8 @@ export interface Layer {
   readonly sizeBytes: number;
   readonly createdBy: string;
   readonly tree: FolderNode;
+  /** The folder of its links to busybox, if it has any. */
+  readonly appletFolder: string | undefined;
 }
 
 /** Put in by the bundler: digests by the names of layers, as JSON. To work them out takes longer than many a run. */
@@ -39,12 +41,14 @@ class DataLayer implements Layer {
   readonly digest: string;
   readonly sizeBytes: number;
   readonly createdBy: string;
+  readonly appletFolder: string | undefined;
   private grown: FolderNode | undefined;
 
   constructor(private readonly name: string) {
     const { sizeBytes, createdBy = '' } = DATA[name]!;
     this.sizeBytes = sizeBytes;
     this.createdBy = createdBy;
+    this.appletFolder = appletFolderOf(name);
     this.digest = DIGESTS[name] ?? layerDigest(this.tree);
   }
 
@@ -77,6 +81,20 @@ export function registryLayer(name: string): Layer {
 export function registryLayerOf(digest: string): Layer | undefined {
   if (!byDigest.has(digest)) for (const name of Object.keys(DATA)) registryLayer(name);
   return byDigest.get(digest);
+}
+
+function appletFolderOf(name: string): string | undefined {
+  const { applets, like } = DATA[name]!;
+  return applets ?? (like === undefined ? undefined : appletFolderOf(like));
+}
+
+/** Links to the applets that busybox gained after the digests of its layers were released. */
+export function laterApplets(folder: string): FolderNode {
+  const tree = folderNode(-1, 0);
+  let inner = tree;
+  for (const name of namesOf(folder)) inner.entries.set(name, inner = folderNode(-1, 0));
+  for (const applet of data.laterApplets) inner.entries.set(applet, { kind: 'link', target: 'busybox', modifiedAt: 0 });
+  return tree;
 }
 
 function treeOf(name: string): FolderNode {
@@ -125,7 +143,8 @@ export function programText(program: string): string {
 
 /** All programs that files of some layer run, and all applets of busybox. */
 export function programsOfImages(): ReadonlySet<string> {
-  return new Set([...data.applets, ...Object.values(DATA).flatMap((layer) => Object.values(layer.programs ?? {}))]);
+  return new Set([...data.applets, ...data.laterApplets,
+    ...Object.values(DATA).flatMap((layer) => Object.values(layer.programs ?? {}))]);
 }
 
 /** Bytes of a text, for whoever makes ids of documents. */

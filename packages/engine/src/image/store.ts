@@ -5,7 +5,7 @@ import { sizeIn } from '../file/content.js';
 import { folderNode, type FolderNode } from '../file/node.js';
 import { merged } from '../file/union.js';
 import type { EngineTables } from '../tables.js';
-import { registryLayerOf } from './layers.js';
+import { laterApplets, registryLayerOf } from './layers.js';
 import { fullReference } from './reference.js';
 import type { ImageRow } from './row.js';
 
@@ -53,11 +53,17 @@ const flat = new WeakMap<readonly string[], FolderNode>();
 export function imageTree(tables: EngineTables, layers: readonly string[]): FolderNode {
   let tree = flat.get(layers);
   if (tree === undefined) {
-    tree = [...layers.map((digest) => layerOf(tables, digest).tree), FIRST_FILES]
+    tree = [...layers.flatMap((digest) => treesOf(tables, digest)), FIRST_FILES]
       .reduce((lower, upper) => merged({ upper, lower }), folderNode(0o755, 0));
     flat.set(layers, tree);
   }
   return tree;
+}
+
+function treesOf(tables: EngineTables, digest: string): readonly FolderNode[] {
+  const { tree } = layerOf(tables, digest);
+  const folder = tables.layers.has(digest) ? undefined : registryLayerOf(digest)?.appletFolder;
+  return folder === undefined ? [tree] : [tree, laterApplets(folder)];
 }
 
 /** All that an image itself holds. */

@@ -92,6 +92,13 @@ List PIDs of all processes with names that match NAMEs`,
   free: `free [-bkmgh]
 
 Display free and used memory`,
+  top: `top [-bH] [-n COUNT] [-d SECONDS]
+
+Show the processes again and again, until Q is typed
+
+\t-b\tBatch mode
+\t-n N\tExit after N iterations
+\t-d SEC\tDelay between updates`,
   uptime: `uptime
 
 Display the time since the last boot`,

@@ -12,6 +12,7 @@ import { hostText } from '../stream/stream.js';
 
 const TIMEOUT_NS = 5 * SECOND;
 const RETRY_NS = TIMEOUT_NS / 2;
+const PORT_MAX = 65_535;
 const TYPES: ReadonlySet<string> = new Set(['a', 'aaaa', 'any', 'cname', 'mx', 'ns', 'ptr', 'soa', 'srv', 'txt']);
 
 interface Query {
@@ -21,7 +22,7 @@ interface Query {
   answered: boolean;
 }
 
-interface Server { readonly name: string; readonly address: Address }
+interface Server { readonly name: string; readonly address: Address; readonly port: number }
 
 export function* nslookup(sys: Sys, argv: readonly string[]): Operation<number> {
   const types: string[] = [];
@@ -50,10 +51,14 @@ export function* nslookup(sys: Sys, argv: readonly string[]): Operation<number> 
 
 function* chooseServers(sys: Sys, name: string | undefined): Operation<Server[] | undefined> {
   if (name === undefined) {
-    return readResolvConf(sys.files).servers.map((address) => ({ name: formatAddress(address), address }));
+    return readResolvConf(sys.files).servers.map((address) => ({ name: formatAddress(address), address,
+      port: DNS_PORT }));
   }
-  const found = yield* resolve(sys, name);
-  return found.ok ? [{ name, address: found.addresses[0]! }] : undefined;
+  // HOST:PORT or [HOST]:PORT. A name with several colons is an IPv6 address without a port.
+  const [, bracketed, plain, port = String(DNS_PORT)] = /^(?:\[(.*)\]|([^:]*))(?::(\d+))?$/.exec(name) ?? [];
+  if (Number(port) > PORT_MAX) return undefined;
+  const found = yield* resolve(sys, bracketed ?? plain ?? name);
+  return found.ok ? [{ name, address: found.addresses[0]!, port: Number(port) }] : undefined;
 }
 
 function queriesFor(sys: Sys, host: string, types: readonly string[]): Query[] {
@@ -99,7 +104,7 @@ class LookUp {
   private *ask(server: Server): Operation<number | 'unreachable'> {
     const { sys, queries } = this;
     const socket = sys.udpSocket();
-    const refused = socket.connect(server.address, DNS_PORT);
+    const refused = socket.connect(server.address, server.port);
     if (refused !== undefined) {
       sys.stderr(`nslookup: can't connect to ${hostText(server.address)}: ${errorText(refused)}\n`);
       return 'unreachable';
@@ -109,20 +114,22 @@ class LookUp {
     while (replies < queries.length && sys.now() < end) {
       for (const query of queries) {
         if (query.answered) continue;
-        const failed = socket.sendTo(server.address, DNS_PORT, query.bytes);
+        const failed = socket.sendTo(server.address, server.port, query.bytes);
         if (failed !== undefined) {
           sys.stderr(`nslookup: write to '${server.name}': ${errorText(failed)}\n`);
           socket.close();
           return -1;
         }
       }
-      replies += yield* this.listen(socket, server, replies, sys.now() + RETRY_NS);
+      const heard = yield* this.listen(socket, server, replies, sys.now() + RETRY_NS);
+      if (heard === 'refused') break;
+      replies += heard;
     }
     socket.close();
     return replies;
   }
 
-  private *listen(socket: UdpSocket, server: Server, before: number, until: number): Operation<number> {
+  private *listen(socket: UdpSocket, server: Server, before: number, until: number): Operation<number | 'refused'> {
     const { sys, queries } = this;
     let count = 0;
     // As often as there are questions, a server that failed is asked again at once.
@@ -131,6 +138,11 @@ class LookUp {
       const ready = yield* sys.waitReadable([socket], until);
       if (!ready && sys.now() >= until) break;
       const failed = socket.takeError();
+      if (failed === 'ECONNREFUSED' && before + count === 0 && queries.length > 1) {
+        // A near server has refused the first query before busybox writes the second.
+        sys.stderr(`nslookup: write to '${server.name}': ${errorText(failed)}\n`);
+        return 'refused';
+      }
       if (failed !== undefined) sys.stderr(`nslookup: read: ${errorText(failed)}\n`);
       const datagram = socket.receive();
       const message = datagram === undefined ? undefined : decodeDns(datagram.payload);
@@ -140,12 +152,12 @@ class LookUp {
       if (query === undefined) continue;
       if (packet.rcode === 'SERVFAIL' && again > 0) {
         again--;
-        socket.sendTo(server.address, DNS_PORT, query.bytes);
+        socket.sendTo(server.address, server.port, query.bytes);
         continue;
       }
       query.answered = true;
       if (before + count === 0) {
-        sys.stdout(`Server:\t\t${server.name}\nAddress:\t${placeText(server.address)}\n\n`);
+        sys.stdout(`Server:\t\t${server.name}\nAddress:\t${placeText(server)}\n\n`);
       }
       count++;
       this.print(query, packet);
@@ -166,8 +178,8 @@ class LookUp {
   }
 }
 
-function placeText(address: Address): string {
-  return `${typeof address === 'string' ? `[${address}]` : formatIpv4(address)}:${DNS_PORT}`;
+function placeText({ address, port }: Server): string {
+  return `${typeof address === 'string' ? `[${address}]` : formatIpv4(address)}:${port}`;
 }
 
 function describe(record: DnsRecord): string {

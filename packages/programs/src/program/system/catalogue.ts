@@ -14,6 +14,7 @@ import { attached } from './attached.js';
 import { machine, real } from './real.js';
 import { pip, python } from './python.js';
 import { sleep, time, usleep } from './sleep.js';
+import { top } from './top.js';
 import { clear, fail, mktemp, pwd, succeed, yes } from './trivial.js';
 import { stty, tty } from './tty.js';
 import { which } from './which.js';
@@ -25,7 +26,7 @@ export const systemPrograms: readonly (readonly [string, Program])[] = [
   ['nproc', nproc], ['pidof', pidof], ['printenv', printenv], ['pip', pip], ['ps', ps], ['pwd', pwd],
   ['python', python], ['sleep', sleep],
   ['stty', stty], ['sync', succeed], ['sysctl', sysctl], ['test', test], ['time', time], ['timeout', timeout],
-  ['attached', attached], ['machine', machine], ['real', real],
+  ['attached', attached], ['machine', machine], ['real', real], ['top', top],
   ['true', succeed], ['tty', tty], ['uname', uname], ['uptime', uptime], ['usleep', usleep], ['which', which],
   ['whoami', whoami], ['yes', yes], ['docker-entrypoint.sh', entrypoint], ['/docker-entrypoint.sh', entrypoint],
 ];
