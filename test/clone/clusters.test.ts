@@ -64,12 +64,9 @@ steps:
   - one: docker network connect back web`);
     const newer = engines.map((engine): EngineApi => ({ url: engine.url, name: engine.name,
       async get(path, query) {
-        const answer: any = structuredClone(await engine.get(path, query));
-        if (path === '/networks') answer.find(({ Name }: any) => Name === 'back').EnableIPv4 = false;
-        if (answer?.Name !== '/web') return answer;
-        answer.NetworkSettings.Networks.back.GwPriority = 100;
-        answer.Config.Healthcheck.Jitter = 5;
-        return answer;
+        const text = JSON.stringify(await engine.get(path, query)).replace('"Name":"back"', '$&,"EnableIPv4":false');
+        return JSON.parse(!text.includes('"Name":"/web"') ? text
+          : text.replace('"back":{', '$&"GwPriority":100,').replace('"Healthcheck":{', '$&"Jitter":5,'));
       } }));
     const { scenario, report } = await faithfulClone(newer);
     expect(scenario).toMatch(/--stop-timeout 0 .*--health-start-interval 1s/);

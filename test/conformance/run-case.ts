@@ -12,8 +12,8 @@ const RETRY_NS = 100_000_000;
 const SECOND = 1_000_000_000;
 
 /** A paragraph for each step that came out otherwise than recorded. */
-export function runCase(recorded: Case): string[] {
-  const lab = new TestLab(labOf(recorded.hosts, 1, false));
+export function runCase(recorded: Case, apiVersion?: string): string[] {
+  const lab = new TestLab({ ...labOf(recorded.hosts, 1, false), ...(apiVersion === undefined ? {} : { apiVersion }) });
   formSwarm(lab, recorded.swarm);
   const { Version: version } = lab.api('host1', 'GET', '/version').body as { Version: string };
   const normaliser = new Normaliser(recorded.steps.map(({ command }) => command),

@@ -58,7 +58,9 @@ export class Typist {
 
   private run(argv: readonly string[], input: string | undefined): CommandResult {
     switch (argv[0]) {
-      case 'docker': return this.docker(argv, input);
+      // Only the host's shell pipes input into a container.
+      case 'docker': return input !== undefined && argv[1] === 'run' ? this.shell(argv, input)
+        : this.docker(argv, input);
       // The clock of whoever types runs with the lab's.
       case 'date': return { ...NOTHING, stdout: `${epochSeconds() + Math.floor(this.lab.now / SECOND)}\n` };
       // Editing tools that a simulated host does not have.

@@ -6,8 +6,9 @@ import type { Actor } from './actor.js';
 import { answer, failure } from './answer.js';
 import type { ApiCall } from './call.js';
 import type { ApiAnswer, ApiRequest } from './http.js';
+import { reportIgnoredSettings } from './no-effect/report.js';
 import { readTables, type ReadContext } from './read.js';
-import { requestRefusal } from './request-check.js';
+import { decodeRequest, requestRefusal } from './request-check.js';
 import { RouteTable, type Route } from './route.js';
 import { ACTION_ROUTES } from './routes.js';
 import { swarmInfo, swarmState } from './swarm/info.js';
@@ -41,8 +42,13 @@ export class DockerApi {
 
   /** Answers one request; takes as long as the request does. What `call` was told before is the answer's beginning. */
   *handle(request: ApiRequest, call: ApiCall): Operation<ApiAnswer> {
-    const { asked, told, over } = translate(request, this.engine.port.apiVersion);
-    return isAnswer(asked) ? asked : told(yield* this.route(asked, over(call)));
+    const decoded = decodeRequest(request);
+    if (isAnswer(decoded)) return decoded;
+    const { asked, told, over } = translate(decoded, this.engine.port.apiVersion);
+    if (isAnswer(asked)) return asked;
+    const given = yield* this.route(asked, over(call));
+    reportIgnoredSettings(this.engine, asked, given);
+    return told(given);
   }
 
   /** In the words of API 1.41. */

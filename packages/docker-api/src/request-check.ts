@@ -1,14 +1,15 @@
 // What a request must be like before its route looks at it: a body of the right types, numbers where they are due.
 
+import type { Json } from '@netreel/sim';
 import { failure } from './answer.js';
 import { bodyRule } from './go/bodies.js';
-import { shapeFlaw } from './go/shapes.js';
+import { unmarshal } from './go/unmarshal.js';
 import type { ApiAnswer, ApiRequest } from './http.js';
 import { asObject, flagOf, textOf } from './json.js';
 
 /** Docker's answer to a request that no route would understand. */
 export function requestRefusal(request: ApiRequest): ApiAnswer | undefined {
-  return bodyRefusal(request) ?? emptyName(request) ?? oddNumber(request);
+  return emptyName(request) ?? oddNumber(request);
 }
 
 /** A time to wait that is no number. */
@@ -34,16 +35,19 @@ function emptyName({ method, path, body }: ApiRequest): ApiAnswer | undefined {
   return /^\/containers\/[^/]+\/exec$/.test(path) && nothing ? failure(400, 'No exec command specified') : undefined;
 }
 
-/** Bodies that were found to fit. Clients that say the same again send the same object. */
-const fitting = new WeakMap<object, string>();
+/** Bodies that were decoded before. The built-in client sends the same object when it repeats a request. */
+const decodedBodies = new WeakMap<object, { readonly type: string; readonly body: Json }>();
 
-function bodyRefusal({ method, path, body }: ApiRequest): ApiAnswer | undefined {
+/** The request with its body as Go decodes it, or Docker's answer to a body that does not fit its route. */
+export function decodeRequest(request: ApiRequest): ApiRequest | ApiAnswer {
+  const { method, path, body } = request;
   const rule = bodyRule(method, path);
-  if (rule === undefined || (body === null && rule.optional === true)) return undefined;
+  if (rule === undefined || (body === null && rule.optional === true)) return request;
   if (body === null) return failure(rule.status, rule.status === 500 ? 'EOF' : 'got EOF while reading request body');
-  const known = typeof body === 'object' ? body : undefined;
-  if (known !== undefined && fitting.get(known) === rule.type) return undefined;
-  const flaw = shapeFlaw(body, rule.type);
-  if (flaw === undefined && known !== undefined) fitting.set(known, rule.type);
-  return flaw === undefined ? undefined : failure(rule.status, flaw);
+  const known = typeof body === 'object' ? decodedBodies.get(body) : undefined;
+  if (known?.type === rule.type) return { ...request, body: known.body };
+  const decoded = unmarshal(body, rule.type);
+  if ('flaw' in decoded) return failure(rule.status, decoded.flaw);
+  if (typeof body === 'object') decodedBodies.set(body, { type: rule.type, body: decoded.value });
+  return { ...request, body: decoded.value };
 }

@@ -12,7 +12,8 @@ import { upstreamServers } from './container/files.js';
 import { findContainers, restartEngine, shutDownEngine, startAgain } from './container/found.js';
 import { findContainer } from './container/lookup.js';
 import { hasHostsName, hostnameOf } from './container/mode.js';
-import { pruneContainers, removeContainer, removeLink, renameContainer } from './container/remove.js';
+import { pruneContainers, removeContainer, removeLink, renameContainer,
+  type PrunedContainers } from './container/remove.js';
 import type { Sent } from './container/limits.js';
 import { updateContainer } from './container/update.js';
 import type { EndpointConfig, RestartPolicy } from './container/spec.js';
@@ -209,7 +210,7 @@ export class Engine {
     return unpauseContainer(this.core, reference);
   }
 
-  *pruneContainers(matches: (row: ContainerRow) => boolean): Operation<readonly string[]> {
+  *pruneContainers(matches: (row: ContainerRow) => boolean): Operation<PrunedContainers> {
     return pruneContainers(this.core, matches);
   }
 

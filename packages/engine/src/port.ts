@@ -154,7 +154,8 @@ export interface SwarmClient {
   nodeIdOf(index: number): string;
   /** `spec`: the API's SwarmSpec. `availability`: empty, active, pause or drain. Answers the node's id. */
   init(spec: { readonly [key: string]: Json | undefined }, availability: string, plan: {
-    readonly addressPools: readonly string[]; readonly subnetPrefix: number }): Operation<StoreAnswer<string>>;
+    readonly addressPools: readonly string[]; readonly subnetPrefix: number; readonly dataPathPort: number,
+  }): Operation<StoreAnswer<string>>;
   /** A manager goes on as the only one; answers the node's id. */
   foundAnew(): Operation<StoreAnswer<string>>;
   /** Opens a locked manager. */

@@ -3,7 +3,7 @@
 
 import { DockerApi } from '@netreel/docker-api';
 import { ENGINE_SOCKET, ENGINE_SOCKET_MODE, Engine, type ContainerRow, type ContainerUsage, type EngineEvent,
-  netnsName } from '@netreel/engine';
+  isNewerEngine, netnsName } from '@netreel/engine';
 import type { Kernel } from '@netreel/kernel';
 import type { Gossip } from '@netreel/networkdb';
 import type { PluginMessage } from '@netreel/network-plugins';
@@ -11,6 +11,7 @@ import type { ProcessTable, Program } from '@netreel/process';
 import { type Machine, MachinePart, SECOND, isFixed, startOperation, type Operation } from '@netreel/sim';
 import { ApiSide } from './api-side.js';
 import { DockerSocket } from './client/socket.js';
+import { Announcer } from './drivers/announcer.js';
 import { BalancerDriver } from './drivers/balancer.js';
 import { BridgeDriver } from './drivers/bridge.js';
 import { Encryption } from './drivers/encryption.js';
@@ -127,6 +128,7 @@ export class Dockerd {
       oldNames: this.oldNames,
       publisher: this.publisher,
       plugins: this.plugins,
+      announcer: isNewerEngine(this.engine.port.apiVersion) ? new Announcer(kernel, life) : undefined,
     });
   }
 

@@ -1,12 +1,13 @@
 // Requests that change containers or wait for them.
 
 import type { Operation } from '@netreel/sim';
-import { isRefusal, type Engine, type Refusal, type WaitCondition } from '@netreel/engine';
+import { architectureOf, findImage, isRefusal, type Engine, type Refusal, type WaitCondition } from '@netreel/engine';
 import type { Actor } from '../actor.js';
 import { NOT_MODIFIED, NO_CONTENT, answer, failure, refused } from '../answer.js';
 import { DOCUMENTS_HEAD, type ApiCall } from '../call.js';
 import { Filters, readFilters } from '../filters.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
+import { platformOf } from '../image/platform.js';
 import { asObject, queryFlag, textOf, type JsonObject } from '../json.js';
 import { untilOf } from '../until.js';
 import { pruned } from '../notice/pruned.js';
@@ -52,15 +53,22 @@ function* create(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
   if (!saysConfig(asObject(request.body))) {
     return failure(400, 'Config cannot be empty in order to create a container');
   }
-  const platform = request.query['platform'] ?? '';
-  if (!/^(linux(\/(amd64|x86_64))?)?$/.test(platform)) {
-    const image = textOf(asObject(request.body), 'Image');
-    return failure(404, `image with reference ${image} was found but does not match the ` +
-      `specified platform: wanted ${platform}, actual: linux/amd64`);
-  }
+  const mismatch = platformRefusal(engine, request);
+  if (mismatch !== undefined) return mismatch;
   const created = yield* engine.createContainer({ clientFolders: request.clientFolders ?? [],
     ...containerRequest(request.query['name'] ?? '', asObject(request.body)) });
   return isRefusal(created) ? refused(created) : answer(201, { Id: created.id, Warnings: created.warnings });
+}
+
+function platformRefusal({ tables }: Engine, request: ApiRequest): ApiAnswer | undefined {
+  const platform = platformOf(request);
+  if ('status' in platform) return platform;
+  const name = textOf(asObject(request.body), 'Image');
+  const image = platform.os === '' ? undefined : findImage(tables, name);
+  const [wanted, actual] = [`${platform.os}/${platform.architecture}`, `linux/${architectureOf(image)}`];
+  return image === undefined || wanted === actual ? undefined : failure(404,
+    `image with reference ${name} was found but does not match the specified platform: wanted ${wanted}, ` +
+    `actual: ${actual}`);
 }
 
 function* start(engine: Engine, _request: ApiRequest, reference: string): Operation<ApiAnswer> {
@@ -107,8 +115,8 @@ function* prune(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
   if (!(filters instanceof Filters)) return filters;
   const until = untilOf(filters, engine.port.now());
   if (typeof until === 'object') return until;
-  const removed = yield* engine.pruneContainers((row) => filters.prunes(row.spec.labels) &&
+  const { removed, bytes } = yield* engine.pruneContainers((row) => filters.prunes(row.spec.labels) &&
     (until === undefined || row.createdAt <= until));
-  engine.postNotice(pruned('container'));
-  return answer(200, { ContainersDeleted: removed.length === 0 ? null : removed, SpaceReclaimed: 0 });
+  engine.postNotice(pruned('container', bytes));
+  return answer(200, { ContainersDeleted: removed.length === 0 ? null : removed, SpaceReclaimed: bytes });
 }

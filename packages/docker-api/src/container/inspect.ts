@@ -82,10 +82,11 @@ function configShape(tables: EngineTables, row: ContainerRow): Json {
     Image: spec.image,
     Volumes: spec.volumes.length === 0 ? null : Object.fromEntries(spec.volumes.map((path) => [path, {}])),
     WorkingDir: spec.workingDir, Entrypoint: spec.entrypoint,
+    ...(spec.networkDisabled === true ? { NetworkDisabled: true } : {}),
     ...(macOf(row) === '' ? {} : { MacAddress: macOf(row) }), OnBuild: spec.onBuild ?? null,
     Labels: spec.labels,
     ...(spec.stopSignal === '' ? {} : { StopSignal: spec.stopSignal }),
-    ...(spec.stopTimeout < 0 ? {} : { StopTimeout: spec.stopTimeout }),
+    ...(spec.stopTimeout < 0 && spec.waitsAtStop !== true ? {} : { StopTimeout: spec.stopTimeout }),
     ...(spec.shell === undefined ? {} : { Shell: spec.shell }),
   };
 }

@@ -20,7 +20,8 @@ export function containerRequest(name: string, body: JsonObject): ContainerReque
     stopTimeout: numberOf(body, 'StopTimeout', -1), macAddress: textOf(body, 'MacAddress'),
     healthcheck: healthSpec(body['Healthcheck']),
     host: hostSettings(asObject(body['HostConfig'])),
-    ...listsOf(body),
+    ...listsOf(body), ...(flagOf(body, 'NetworkDisabled') ? { networkDisabled: true } : {}),
+    ...(numberOf(body, 'StopTimeout', 0) < 0 ? { waitsAtStop: true } : {}),
     networks: new Map(Object.keys(endpoints).sort().map((network) => [network,
       endpointConfig(asObject(endpoints[network]))])),
   };

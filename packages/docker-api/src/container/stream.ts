@@ -1,7 +1,8 @@
 // Requests that hand on what a container's process writes, as it writes it: attach and logs.
 
 import type { Operation } from '@netreel/sim';
-import { containerNotice, isRefusal, type ContainerRow, type Engine, type OutputPiece } from '@netreel/engine';
+import { containerNotice, isRefusal, parseDetachKeys, type ContainerRow, type Engine,
+  type OutputPiece } from '@netreel/engine';
 import type { Actor } from '../actor.js';
 import { NOTHING_MORE, answer, failure, refused } from '../answer.js';
 import { streamsHead, type ApiCall } from '../call.js';
@@ -24,6 +25,9 @@ export function writerOf(request: ApiRequest, call: ApiCall): (row: OutputPiece)
 }
 
 function* attach(engine: Engine, request: ApiRequest, reference: string, call: ApiCall): Operation<ApiAnswer> {
+  const { detachKeys: typed = '' } = request.query;
+  const detachKeys = parseDetachKeys(typed);
+  if (detachKeys === undefined) return failure(400, `Invalid detach keys (${typed}) provided`);
   const row = engine.findContainer(reference);
   if (isRefusal(row)) return refused(row);
   if (row.status === 'paused') return failure(409,
@@ -32,7 +36,7 @@ function* attach(engine: Engine, request: ApiRequest, reference: string, call: A
   call.begin(streamsHead(row.spec.tty, takesInput(request, row)));
   yield* engine.attachContainer(row.id, { history: queryFlag(request.query, 'logs'),
     stream: queryFlag(request.query, 'stream') }, {
-    write: writerOf(request, call),
+    write: writerOf(request, call), detachKeys,
     ...(takesInput(request, row) ? { listen: (input) => call.listen(input) } : {}),
   });
   return NOTHING_MORE;

@@ -1,7 +1,7 @@
 // Requests that make and start execs.
 
 import type { Operation } from '@netreel/sim';
-import { isRefusal, type Engine } from '@netreel/engine';
+import { isRefusal, parseDetachKeys, type Engine } from '@netreel/engine';
 import type { Actor } from '../actor.js';
 import { NOTHING_MORE, answer, failure, refused } from '../answer.js';
 import { streamsHead, type ApiCall } from '../call.js';
@@ -33,10 +33,10 @@ function* start(engine: Engine, request: ApiRequest, reference: string, call: Ap
   }
   const refusal = engine.execRefusal(exec.id);
   if (refusal !== undefined && exec.status === 'created') return refused(refusal);
-  const { tty, attachStdin } = exec.spec;
+  const { tty, attachStdin, detachKeys = '' } = exec.spec;
   call.begin(streamsHead(tty, attachStdin));
   const failed = yield* engine.startExec(exec.id, {
-    write: ({ stream, text }) => call.write(stream, text),
+    write: ({ stream, text }) => call.write(stream, text), detachKeys: parseDetachKeys(detachKeys)!,
     ...(attachStdin ? { listen: (input) => call.listen(input) } : {}),
   });
   if (failed !== undefined) call.write('stdout', `${failed.message}\r\n`);

@@ -1,6 +1,6 @@
 // Execs: what clients send, and what inspect shows.
 
-import type { ExecRow, ExecSpec } from '@netreel/engine';
+import { base64Of, bytesOf, parseDetachKeys, type ExecRow, type ExecSpec } from '@netreel/engine';
 import { flagOf, textOf, textsOf, type JsonObject } from '../json.js';
 
 /** Body of POST /containers/{id}/exec. */
@@ -8,7 +8,7 @@ export function execSpec(body: JsonObject): ExecSpec {
   return { cmd: textsOf(body, 'Cmd') ?? [], env: textsOf(body, 'Env') ?? [], workingDir: textOf(body, 'WorkingDir'),
     user: textOf(body, 'User'), tty: flagOf(body, 'Tty'), privileged: flagOf(body, 'Privileged'),
     attachStdin: flagOf(body, 'AttachStdin'), attachStdout: flagOf(body, 'AttachStdout'), attachStderr: flagOf(body,
-      'AttachStderr') };
+      'AttachStderr'), ...(textOf(body, 'DetachKeys') === '' ? {} : { detachKeys: textOf(body, 'DetachKeys') }) };
 }
 
 /** GET /exec/{id}/json. */
@@ -20,6 +20,7 @@ export function execShape(exec: ExecRow): JsonObject {
     ProcessConfig: { tty: spec.tty, entrypoint, arguments: args, privileged: spec.privileged,
       ...(spec.user === '' ? {} : { user: spec.user }) },
     OpenStdin: spec.attachStdin, OpenStderr: spec.attachStderr, OpenStdout: spec.attachStdout, CanRemove: false,
-    ContainerID: exec.container, DetachKeys: '', Pid: exec.pid,
+    ContainerID: exec.container, Pid: exec.pid,
+    DetachKeys: spec.detachKeys === undefined ? '' : base64Of(bytesOf(parseDetachKeys(spec.detachKeys)!)),
   };
 }

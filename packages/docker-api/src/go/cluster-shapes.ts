@@ -76,9 +76,9 @@ TaskSpec swarm.TaskSpec
   Runtime swarm.RuntimeType=string
 ServiceMode swarm.ServiceMode
   Replicated ReplicatedService
-  Global any
+  Global struct {}
   ReplicatedJob ReplicatedJob
-  GlobalJob any
+  GlobalJob struct {}
 ServiceUpdateConfig swarm.UpdateConfig
   Parallelism uint64
   Delay time.Duration
@@ -144,6 +144,7 @@ ContainerSpec swarm.ContainerSpec
   CapabilityAdd []string
   CapabilityDrop []string
   Ulimits []*Ulimit
+  OomScoreAdj int64
 NetworkAttachmentSpec swarm.NetworkAttachmentSpec
   ContainerID string
 ResourceRequirements swarm.ResourceRequirements
@@ -178,6 +179,14 @@ ExternalCA swarm.ExternalCA
 Privileges swarm.Privileges
   CredentialSpec CredentialSpec
   SELinuxContext SELinuxContext
+  Seccomp SeccompOpts
+  AppArmor AppArmorOpts
+  NoNewPrivileges bool
+SeccompOpts swarm.SeccompOpts
+  Mode swarm.SeccompMode=string
+  Profile bytes
+AppArmorOpts swarm.AppArmorOpts
+  Mode swarm.AppArmorMode=string
 Mount mount.Mount
   Type mount.Type=string
   Source string
@@ -197,7 +206,7 @@ SecretReference swarm.SecretReference
   SecretName string
 ServiceConfigReference swarm.ConfigReference
   File ConfigReferenceFileTarget
-  Runtime any
+  Runtime struct {}
   ConfigID string
   ConfigName string
 Limit swarm.Limit
@@ -226,13 +235,18 @@ SELinuxContext swarm.SELinuxContext
 BindOptions mount.BindOptions
   Propagation mount.Propagation=string
   NonRecursive bool
+  CreateMountpoint bool
+  ReadOnlyNonRecursive bool
+  ReadOnlyForceRecursive bool
 VolumeOptions mount.VolumeOptions
   NoCopy bool
+  Subpath string
   Labels map[string]
   DriverConfig Driver
 TmpfsOptions mount.TmpfsOptions
   SizeBytes int64
   Mode os.FileMode=uint32
+  Options [][]string
 SecretReferenceFileTarget swarm.SecretReferenceFileTarget
   Name string
   UID string

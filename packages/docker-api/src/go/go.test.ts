@@ -1,5 +1,5 @@
-import { shapeFlaw } from './shapes.js';
 import { decodeJson } from './syntax.js';
+import { unmarshal } from './unmarshal.js';
 
 describe('JSON as Go reads it', () => {
   it.each([
@@ -48,11 +48,31 @@ describe('the types of a body', () => {
       'json: cannot unmarshal number into Go struct field NetworkCreateRequest.Options of type string'],
     ['NetworkCreateRequest', 5, 'json: cannot unmarshal number into Go value of type types.NetworkCreateRequest'],
   ])('%s', (type, body, flaw) => {
-    expect(shapeFlaw(body as never, type)).toBe(flaw);
+    expect(unmarshal(body as never, type)).toEqual({ flaw });
   });
 
-  it('lets through what fits, members that nobody knows, and nothing', () => {
-    expect(shapeFlaw({ Image: 'busybox', Surprise: [1], HostConfig: { Memory: 7, Binds: null } },
-      'ContainerConfigWrapper')).toBeUndefined();
+  it('drops unknown members and nulls', () => {
+    expect(unmarshal({ Image: 'busybox', Surprise: [1], HostConfig: { Memory: 7, Binds: null } },
+      'ContainerConfigWrapper')).toEqual({ value: { Image: 'busybox', HostConfig: { Memory: 7 } } });
+  });
+
+  it('matches the keys of structs in any case, also inside lists and maps, and keeps the keys of maps', () => {
+    expect(unmarshal({ image: 'busybox', CMD: 'top', labels: { image: 'a', Image: 'b' },
+      hostconfig: { portbindings: { '80/TCP': [{ hostport: '8080' }] }, NanoCPUs: 5, 'Lin\u212a\u017f': ['db'] },
+      networkingconfig: { endpointsconfig: { aliases: { aliases: ['web'] } } } }, 'ContainerConfigWrapper')).toEqual({
+      value: { Image: 'busybox', Cmd: ['top'], Labels: { image: 'a', Image: 'b' },
+        HostConfig: { PortBindings: { '80/TCP': [{ HostPort: '8080' }] }, NanoCpus: 5, Links: ['db'] },
+        NetworkingConfig: { EndpointsConfig: { aliases: { Aliases: ['web'] } } } } });
+  });
+
+  it('lets the last spelling of a key win, and merges those of structs and maps', () => {
+    expect(unmarshal({ Name: 'a', name: 'b', Labels: { x: '1' }, labels: { y: '2' }, IPAM: { Driver: 'default' },
+      ipam: { config: [] } }, 'NetworkCreateRequest')).toEqual({
+      value: { Name: 'b', Labels: { x: '1', y: '2' }, IPAM: { Driver: 'default', Config: [] } } });
+  });
+
+  it('checks the type of a key in another case, and names the member', () => {
+    expect(unmarshal({ mode: { replicated: { replicas: '3' } } }, 'ServiceSpec')).toEqual({ flaw:
+      'json: cannot unmarshal string into Go struct field ReplicatedService.Mode.Replicated.Replicas of type uint64' });
   });
 });

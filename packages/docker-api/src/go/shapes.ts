@@ -1,16 +1,20 @@
-// The bodies that routes take, as Go's decoder knows their types, and its complaint about one that does not fit.
+// The Go types of request bodies, with the members of every API version.
 //
-//   Type                 a struct; members that are not listed are taken as they are
-//     Name string        name and type of a member: string bool int64 …, []T, map[T] (of texts to T), or a struct;
-//                        *T: the same, told with its star; words: a text or a list of texts; bytes: a text in base64;
-//                        T=string: a text that Go calls T; any: nobody looks at it
+//   Type go.Name         a struct, and what Go calls it
+//     Name string        name and type of a member: string bool int64 …, []T, map[T] (of strings to T), or a struct;
+//                        *T: a pointer; words: a string or a list of strings; bytes: a string in base64;
+//                        T=string: a string that Go calls T; any: a value that no route reads
+//     ...Other           the members of an embedded struct
 
-import type { Json } from '@netreel/sim';
 import { CLUSTER_SHAPES } from './cluster-shapes.js';
-import { goKind } from './syntax.js';
 
 const DESCRIPTION = `
 ContainerConfigWrapper runconfig.ContainerConfigWrapper
+  ...Config
+  ...HostConfig
+  HostConfig HostConfig
+  NetworkingConfig NetworkingConfig
+Config container.Config
   Hostname string
   Domainname string
   User string
@@ -35,8 +39,7 @@ ContainerConfigWrapper runconfig.ContainerConfigWrapper
   Labels map[string]
   StopSignal string
   StopTimeout int
-  HostConfig HostConfig
-  NetworkingConfig NetworkingConfig
+  ArgsEscaped bool
 HealthConfig container.HealthConfig
   Test []string
   Interval time.Duration
@@ -54,8 +57,8 @@ HostConfig container.HostConfig
   AutoRemove bool
   VolumeDriver string
   VolumesFrom []string
-  CapAdd []string
-  CapDrop []string
+  CapAdd words
+  CapDrop words
   Dns []string
   DnsOptions []string
   DnsSearch []string
@@ -71,25 +74,65 @@ HostConfig container.HostConfig
   ShmSize int64
   Sysctls map[string]
   Runtime string
+  CgroupnsMode container.CgroupnsMode=string
+  IpcMode container.IpcMode=string
+  Cgroup container.CgroupSpec=string
+  PidMode container.PidMode=string
+  UTSMode container.UTSMode=string
+  UsernsMode container.UsernsMode=string
+  StorageOpt map[string]
+  ConsoleSize []uint
+  Isolation container.Isolation=string
+  Init bool
+  Mounts []Mount
+  MaskedPaths []string
+  ReadonlyPaths []string
+  Annotations map[string]
+  ...ContainerResources
+ContainerResources container.Resources
   CpuShares int64
   Memory int64
   NanoCpus int64
   CgroupParent string
   BlkioWeight uint16
+  BlkioWeightDevice []*WeightDevice
+  BlkioDeviceReadBps []*ThrottleDevice
+  BlkioDeviceWriteBps []*ThrottleDevice
+  BlkioDeviceReadIOps []*ThrottleDevice
+  BlkioDeviceWriteIOps []*ThrottleDevice
   CpuPeriod int64
   CpuQuota int64
+  CpuRealtimePeriod int64
+  CpuRealtimeRuntime int64
   CpusetCpus string
   CpusetMems string
+  Devices []DeviceMapping
+  DeviceCgroupRules []string
+  DeviceRequests []DeviceRequest
+  KernelMemory int64
+  KernelMemoryTCP int64
   MemoryReservation int64
   MemorySwap int64
   MemorySwappiness int64
   OomKillDisable bool
   PidsLimit int64
-  Init bool
-  Mounts []Mount
   Ulimits []*Ulimit
-  Devices []DeviceMapping
-  Annotations map[string]
+  CpuCount int64
+  CpuPercent int64
+  IOMaximumIOps uint64
+  IOMaximumBandwidth uint64
+WeightDevice blkiodev.WeightDevice
+  Path string
+  Weight uint16
+ThrottleDevice blkiodev.ThrottleDevice
+  Path string
+  Rate uint64
+DeviceRequest container.DeviceRequest
+  Driver string
+  Count int
+  DeviceIDs []string
+  Capabilities [][]string
+  Options map[string]
 Ulimit units.Ulimit
   Name string
   Hard int64
@@ -115,6 +158,13 @@ EndpointSettings network.EndpointSettings
   Aliases []string
   NetworkID string
   EndpointID string
+  Gateway string
+  IPAddress string
+  IPPrefixLen int
+  IPv6Gateway string
+  GlobalIPv6Address string
+  GlobalIPv6PrefixLen int
+  GwPriority int
   MacAddress string
   DriverOpts map[string]
 EndpointIPAMConfig network.EndpointIPAMConfig
@@ -122,17 +172,7 @@ EndpointIPAMConfig network.EndpointIPAMConfig
   IPv6Address string
   LinkLocalIPs []string
 UpdateConfig container.UpdateConfig
-  CpuShares int64
-  Memory int64
-  NanoCpus int64
-  CpuPeriod int64
-  CpuQuota int64
-  CpusetCpus string
-  CpusetMems string
-  BlkioWeight uint16
-  MemoryReservation int64
-  MemorySwap int64
-  PidsLimit int64
+  ...ContainerResources
   RestartPolicy RestartPolicy
 ExecConfig types.ExecConfig
   User string
@@ -146,13 +186,16 @@ ExecConfig types.ExecConfig
   Env []string
   WorkingDir string
   Cmd []string
+  ConsoleSize []uint
 ExecStartCheck types.ExecStartCheck
   Detach bool
   Tty bool
+  ConsoleSize []uint
 NetworkCreateRequest types.NetworkCreateRequest
   CheckDuplicate bool
   Driver string
   Scope string
+  EnableIPv4 bool
   EnableIPv6 bool
   IPAM IPAM
   Internal bool
@@ -185,129 +228,49 @@ VolumeCreateBody volume.VolumeCreateBody
   DriverOpts map[string]
   Labels map[string]
   Name string
+  ClusterVolumeSpec any
 `;
 
-interface Shape {
-  readonly title: string;
-  readonly members: ReadonlyMap<string, string>;
+/** A member of a struct. */
+export interface Member {
+  readonly name: string;
+  readonly type: string;
+  /** The struct that declares it, which may be embedded in others. */
+  readonly owner: string;
 }
 
-const SHAPES: ReadonlyMap<string, Shape> = readShapes();
+/** A struct. */
+export interface Shape {
+  /** Its name in Go, with the package. */
+  readonly title: string;
+  /** By their names, and by their folded names. */
+  readonly members: ReadonlyMap<string, Member>;
+}
+
+/** All structs, by the names that members and routes use. */
+export const SHAPES: ReadonlyMap<string, Shape> = readShapes();
+
+/** The member that a key of a document sets. Go compares keys and names without regard to case. */
+export function memberOf({ members }: Shape, key: string): Member | undefined {
+  return members.get(key) ?? members.get(folded(key));
+}
+
+/** Beside ASCII, Go folds the Kelvin sign to k and the long s to s. */
+function folded(name: string): string {
+  return name.toLowerCase().replaceAll('\u017f', 's');
+}
 
 function readShapes(): ReadonlyMap<string, Shape> {
-  const shapes = new Map<string, { title: string; members: Map<string, string> }>();
-  let members = new Map<string, string>();
-  for (const line of `${DESCRIPTION}${CLUSTER_SHAPES}`.split('\n').filter((each) => each !== '')) {
-    const [, indent, name, rest] = /^( *)(\S+) (.+)$/.exec(line)!;
-    if (indent !== '') members.set(name!, rest!);
-    else shapes.set(name!, { title: rest!, members: members = new Map() });
-  }
-  return shapes;
-}
-
-/** Stands for a type where the text of a value is at fault. */
-const BASE64 = 'base64';
-
-/** What Go says of `value` where a `type` is expected; undefined when it fits. */
-export function shapeFlaw(value: Json | undefined, type: string): string | undefined {
-  const found = find(value, type, '', '');
-  if (found === undefined) return undefined;
-  if (found.type === BASE64) return `illegal base64 data at input byte ${found.kind}`;
-  const place = found.path === '' ? `Go value of type ${found.type}`
-    : `Go struct field ${titleOf(found.struct)}.${found.path} of type ${found.type}`;
-  return `json: cannot unmarshal ${found.kind} into ${place}`;
-}
-
-/** A struct is called by its name without its package. */
-function titleOf(struct: string): string {
-  return SHAPES.get(struct)!.title.replace(/^.*\./, '');
-}
-
-interface Misfit {
-  readonly kind: string;
-  readonly type: string;
-  /** The innermost struct, and the way to the member from the outermost. */
-  readonly struct: string;
-  readonly path: string;
-}
-
-function find(value: Json | undefined, given: string, struct: string, path: string): Misfit | undefined {
-  if (value === null || value === undefined) return undefined;
-  const type = given.startsWith('*') ? given.slice(1) : given;
-  const named = type.includes('=') ? /^([\w.]+)=(.+)$/.exec(type) : null;
-  if (named !== null) {
-    const found = find(value, named[2]!, struct, path);
-    return found?.path === path ? { ...found, type: named[1]! } : found;
-  }
-  if (type.startsWith('[]')) {
-    if (!Array.isArray(value)) return misfit(value, type, struct, path);
-    return firstAmong(value as readonly Json[], type.slice(2), struct, path);
-  }
-  const isObject = typeof value === 'object' && !Array.isArray(value);
-  if (type.startsWith('map[')) {
-    if (!isObject) return misfit(value, type, struct, path);
-    return firstAmong(Object.values(value as object) as Json[], type.slice(4, -1), struct, path);
-  }
-  const shape = SHAPES.get(type);
-  if (type === 'bytes' && typeof value === 'string') {
-    const at = value.search(/[^A-Za-z0-9+/=\r\n]/);
-    return at < 0 ? undefined : { kind: String(at), type: BASE64, struct, path };
-  }
-  if (shape === undefined) {
-    return fits(value, type) ? undefined : misfit(value, type, struct, path);
-  }
-  if (!isObject) return misfit(value, type, struct, path);
-  const members = value as { readonly [key: string]: Json };
-  for (const name of Object.keys(members)) {
-    const wanted = shape.members.get(name);
-    if (wanted === undefined) continue;
-    const found = find(members[name], wanted, type, path === '' ? name : `${path}.${name}`);
-    if (found !== undefined) return found;
-  }
-  return undefined;
-}
-
-function firstAmong(items: readonly Json[], type: string, struct: string, path: string): Misfit | undefined {
-  for (const item of items) {
-    const found = find(item, type, struct, path);
-    if (found !== undefined) return found;
-  }
-  return undefined;
-}
-
-function misfit(value: Json, type: string, struct: string, path: string): Misfit {
-  // A number of the wrong kind is told with its digits.
-  const kind = typeof value === 'number' && NUMBERS.test(type) ? `number ${String(value)}` : goKind(value);
-  return { kind, struct, path, type: goType(type) };
-}
-
-const NUMBERS = /^(u?int\d*|time\.Duration)$/;
-
-function fits(value: Json, type: string): boolean {
-  const whole = Number.isInteger(value);
-  switch (type) {
-    case 'any': return true;
-    case 'string': return typeof value === 'string';
-    case 'words': return typeof value === 'string' || areTexts(value);
-    case 'bytes': return Array.isArray(value) && value.every((each: Json) => Number.isInteger(each));
-    case 'bool': return typeof value === 'boolean';
-    case 'struct {}': return typeof value === 'object' && !Array.isArray(value);
-    case 'float32': return typeof value === 'number';
-    case 'uint16': return whole && (value as number) >= 0 && (value as number) <= 65_535;
-    case 'uint32': case 'uint64': return whole && (value as number) >= 0;
-    default: return whole;
-  }
-}
-
-function areTexts(value: Json): boolean {
-  return Array.isArray(value) && value.every((each: Json) => typeof each === 'string' || each === null);
-}
-
-/** As Go writes it. */
-function goType(type: string): string {
-  if (type.startsWith('*')) return `*${goType(type.slice(1))}`;
-  if (type.startsWith('[]')) return `[]${goType(type.slice(2))}`;
-  if (type.startsWith('map[')) return `map[string]${goType(type.slice(4, -1))}`;
-  if (type === 'words') return 'string';
-  return type === 'bytes' ? '[]uint8' : SHAPES.get(type)?.title ?? type;
+  const blocks = new Map(`${DESCRIPTION}${CLUSTER_SHAPES}`.trim().split(/\n+(?=\S)/).map((block) => {
+    const [head = '', ...lines] = block.split('\n  ');
+    const [name = '', title = ''] = head.split(' ');
+    return [name, { title, lines }];
+  }));
+  const membersOf = (struct: string): readonly Member[] => blocks.get(struct)!.lines.flatMap((line) => {
+    if (line.startsWith('...')) return membersOf(line.slice('...'.length));
+    const space = line.indexOf(' ');
+    return { name: line.slice(0, space), type: line.slice(space + 1), owner: struct };
+  });
+  return new Map([...blocks].map(([struct, { title }]) => [struct, { title, members: new Map(membersOf(struct)
+    .flatMap((member) => [[member.name, member], [folded(member.name), member]])) }]));
 }

@@ -12,6 +12,7 @@ import type { ApiAnswer, ApiRequest } from '../http.js';
 import { queryFlag } from '../json.js';
 import { pruned } from '../notice/pruned.js';
 import type { Route } from '../route.js';
+import { platformOf } from './platform.js';
 import { Progress } from './progress.js';
 
 /** Routes of /images, /commit, and the build cache, which is the images themselves. */
@@ -35,6 +36,8 @@ export const IMAGE_ACTIONS: readonly Route<Actor>[] = [
 
 function* pull(engine: Engine, request: ApiRequest, _name: string, call: ApiCall): Operation<ApiAnswer> {
   const { fromImage = '', fromSrc = '', tag: version = '', repo = '', message = '' } = request.query;
+  const platform = platformOf(request);
+  if ('status' in platform) return platform;
   const progress = new Progress(call);
   if (fromSrc !== '') {
     const image = yield* engine.images.import(fromBase64(request.content ?? ''), { name: nameOf(repo, version),
@@ -63,8 +66,12 @@ function changesOf({ query, repeated }: ApiRequest): readonly string[] {
 
 function* load(engine: Engine, request: ApiRequest, _name: string, call: ApiCall): Operation<ApiAnswer> {
   const loaded = yield* engine.images.load(fromBase64(request.content ?? ''));
-  if (isRefusal(loaded)) return refused(loaded);
   const progress = new Progress(call);
+  if (isRefusal(loaded)) {
+    // Docker has begun its answer by then.
+    progress.fail(loaded.message);
+    return progress.end();
+  }
   for (const each of loaded) {
     tellImage(engine, 'tag' in each ? each.tag : each.id, 'load');
     progress.tell({ stream: 'tag' in each ? `Loaded image: ${each.tag}\n` : `Loaded image ID: ${each.id}\n` });

@@ -6,9 +6,12 @@ import { contextTree, fromBase64, isRefusal, readArchive, type BuildRequest, typ
 import type { Actor } from '../actor.js';
 import { failure } from '../answer.js';
 import type { ApiCall } from '../call.js';
+import { decodeJson } from '../go/syntax.js';
+import { unmarshal } from '../go/unmarshal.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
-import { asObject, queryFlag, tableOf } from '../json.js';
+import { asObject, queryFlag, tableOf, type JsonObject } from '../json.js';
 import type { Route } from '../route.js';
+import { platformOf } from './platform.js';
 import { Progress } from './progress.js';
 
 export const BUILD_ACTIONS: readonly Route<Actor>[] = [
@@ -19,7 +22,10 @@ function* build(engine: Engine, request: ApiRequest, _name: string, call: ApiCal
   const { query } = request;
   if (query['version'] === '2') return failure(400, 'BuildKit is not here: set DOCKER_BUILDKIT=0');
   if ((query['remote'] ?? '') !== '') return failure(400, 'a context cannot be fetched from elsewhere here');
-  const wish = readRequest(request);
+  const platform = platformOf(request);
+  if ('status' in platform) return platform;
+  if (!['', 'linux'].includes(platform.os)) return failure(400, `operating system ${platform.os} is not supported`);
+  const wish = readRequest(request, platform.architecture);
   if (typeof wish === 'string') return failure(400, wish);
   const progress = new Progress(call);
   const quiet = queryFlag(query, 'q');
@@ -30,7 +36,8 @@ function* build(engine: Engine, request: ApiRequest, _name: string, call: ApiCal
   return progress.end();
 }
 
-function readRequest({ query, repeated, content = '', archive: near }: ApiRequest): BuildRequest | string {
+function readRequest({ query, repeated, content = '', archive: near }: ApiRequest,
+  architecture: string): BuildRequest | string {
   const archive = fromBase64(content);
   if (archive[0] === 0x1f && archive[1] === 0x8b) return 'a compressed context cannot be read here';
   const entries = near ?? readArchive(archive);
@@ -38,11 +45,31 @@ function readRequest({ query, repeated, content = '', archive: near }: ApiReques
   const args = tableIn(query['buildargs']);
   const labels = tableIn(query['labels']);
   if (args === undefined || labels === undefined) return 'error reading build args or labels';
-  return { context: contextTree(entries), dockerfile: query['dockerfile'] || 'Dockerfile',
+  const cacheFrom = listIn(query['cachefrom']);
+  if (cacheFrom === undefined) return 'error reading cache-from';
+  const extraHosts = (repeated?.['extrahosts'] ?? [query['extrahosts'] ?? '']).filter((line) => line !== '');
+  return { architecture, cacheFrom, extraHosts, hostConfig: limitsIn(query), context: contextTree(entries),
+    dockerfile: query['dockerfile'] || 'Dockerfile',
     target: query['target'] ?? '', args, labels, networkMode: query['networkmode'] ?? '',
     tags: (repeated?.['t'] ?? (query['t'] ?? '').split(',')).filter((tag) => tag !== '').map(withVersion),
     noCache: queryFlag(query, 'nocache'), pull: queryFlag(query, 'pull'),
     remove: (query['rm'] ?? '') === '' || queryFlag(query, 'rm'), forceRemove: queryFlag(query, 'forcerm') };
+}
+
+/** Parameters that are limits of the steps' containers, with their names in a HostConfig. */
+const LIMITS = { memory: 'Memory', memswap: 'MemorySwap', cpushares: 'CpuShares', cpuperiod: 'CpuPeriod',
+  cpuquota: 'CpuQuota', shmsize: 'ShmSize' };
+
+function limitsIn(query: ApiRequest['query']): JsonObject {
+  return Object.fromEntries(Object.entries(LIMITS).map(([parameter, name]) => [name, Number(query[parameter])] as const)
+    .filter(([, value]) => Number.isSafeInteger(value) && value !== 0));
+}
+
+/** A JSON list of strings. */
+function listIn(text: string | undefined): readonly string[] | undefined {
+  const decoded = decodeJson(text || 'null', true);
+  const list = 'value' in decoded ? unmarshal(decoded.value, '[]string') : decoded;
+  return 'value' in list ? (list.value ?? []) as readonly string[] : undefined;
 }
 
 /** A JSON object of texts; an argument without a value is not given. */

@@ -1,7 +1,8 @@
 // Images as inspect shows them.
 
 import type { Json } from '@netreel/sim';
-import { PLAIN_CONFIG, imageSize, type EngineTables, type ImageConfig, type ImageRow } from '@netreel/engine';
+import { PLAIN_CONFIG, architectureOf, imageSize, type EngineTables, type ImageConfig,
+  type ImageRow } from '@netreel/engine';
 import { graphDriver } from '../graph-driver.js';
 import type { JsonObject } from '../json.js';
 import { rfc3339 } from '../time.js';
@@ -14,7 +15,7 @@ export function imageShape(tables: EngineTables, image: ImageRow): JsonObject {
     Created: image.created, Container: image.container,
     ContainerConfig: configShape(image.containerConfig ?? PLAIN_CONFIG),
     DockerVersion: image.container === '' ? '' : '20.10.24', Author: image.author, Config: configShape(image.config),
-    Architecture: 'amd64', Os: 'linux', Size: size, VirtualSize: size,
+    Architecture: architectureOf(image), Os: 'linux', Size: size, VirtualSize: size,
     GraphDriver: graphDriver(image.layers.at(-1) ?? image.id, image.layers.slice(0, -1).reverse(), false),
     RootFS: { Type: 'layers', ...(image.layers.length === 0 ? {} : { Layers: image.layers }) },
     Metadata: { LastTagTime: rfc3339(image.taggedAt < 0 ? undefined : image.taggedAt) },

@@ -2,7 +2,7 @@
 
 import type { Operation } from '@netreel/sim';
 import { isRefusal, type Engine, type Refusal } from '@netreel/engine';
-import { NO_CONTENT, answer, refused } from '../answer.js';
+import { NO_CONTENT, answer, failure, refused } from '../answer.js';
 import { Filters, readFilters } from '../filters.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
 import { asObject, flagOf, textOf } from '../json.js';
@@ -37,7 +37,8 @@ function* list(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
 function* inspect(engine: Engine, request: ApiRequest, reference: string): Operation<ApiAnswer> {
   const verbose = boolOf(request, 'verbose');
   if (typeof verbose !== 'boolean') return verbose;
-  if (request.query['scope'] === 'swarm') {
+  const { scope = '' } = request.query;
+  if (scope === 'swarm') {
     // What every engine has goes by other ids when a swarm's services are meant.
     const networks = yield* swarmNetworks(engine);
     const own = isRefusal(networks) ? undefined
@@ -46,6 +47,9 @@ function* inspect(engine: Engine, request: ApiRequest, reference: string): Opera
   }
   const network = yield* engine.findNetworkAnywhere(reference);
   if (isRefusal(network)) return reworded(network, '$2 matches found based on name: $1');
+  if (scope !== '' && scope !== ('ipam' in network ? network.scope : 'swarm')) {
+    return failure(404, `network ${reference} not found`);
+  }
   if (!('ipam' in network)) return answer(200, overlayShape(network));
   const services = verbose ? servicesShape(network.id, engine.port.overlayTasks(network.id)) : {};
   return answer(200, { ...networkShape(engine.tables, network, peersOf(engine)),

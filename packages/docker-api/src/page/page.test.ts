@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { isAnswered, routeTable, unlisted } from './page.js';
+import { isAnswered, routeTable, settingsList, unlisted } from './page.js';
 import { SPEC } from './spec.js';
 
 const PAGE = join(__dirname, '../../../../docs/api.md');
@@ -20,7 +20,8 @@ describe('the page of all routes', () => {
   });
 
   it('is current (WRITE_PAGES=1 writes it)', () => {
-    const expected = readFileSync(PAGE, 'utf8').replace(/\| Route \|[^]*/, routeTable);
+    const expected = readFileSync(PAGE, 'utf8').replace(/\| Route \|[^]*/, () =>
+      `${routeTable()}\n### Settings that leave a caveat\n\n${settingsList()}`);
     if (process.env['WRITE_PAGES'] !== undefined) writeFileSync(PAGE, expected);
     expect(readFileSync(PAGE, 'utf8')).toBe(expected);
   });

@@ -1,5 +1,6 @@
 // The page of all routes, made from the specification's list and the routes that there are.
 
+import { SETTINGS } from '../no-effect/settings.js';
 import { READERS } from '../read.js';
 import { ACTION_ROUTES } from '../routes.js';
 import { SPEC, type SpecRoute } from './spec.js';
@@ -30,4 +31,10 @@ export function routeTable(): string {
       return `| \`${route.method} ${route.path}\` | ${route.verdict} | ${streams} | ${route.note} |\n`;
     });
   return `| Route | Status | Streams | Note |\n|---|---|---|---|\n${rows.join('')}`;
+}
+
+/** The list of docs/api.md of the settings that leave a caveat. */
+export function settingsList(): string {
+  const names = SETTINGS.map(({ name }) => name.replace(/--[\w=-]+|com\.docker\.network\./, '`$&`'));
+  return [...new Set(names)].map((name) => `- ${name}\n`).join('');
 }

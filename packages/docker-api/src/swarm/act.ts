@@ -2,11 +2,11 @@
 
 import { isRefusal, refuse, type Engine, type StoreAnswer } from '@netreel/engine';
 import type { Json, Operation } from '@netreel/sim';
-import { parseCidr, parseIpv4 } from '@netreel/wire';
+import { VXLAN_PORT, parseCidr, parseIpv4 } from '@netreel/wire';
 import type { Actor } from '../actor.js';
 import { answer, failure, refused } from '../answer.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
-import { asObject, queryFlag, textOf, textsOf, type JsonObject } from '../json.js';
+import { asObject, numberOf, queryFlag, textOf, textsOf, type JsonObject } from '../json.js';
 import type { Route } from '../route.js';
 import { rfc3339 } from '../time.js';
 import { accessRefusal, askLeader } from './access.js';
@@ -27,6 +27,8 @@ export const SWARM_ACTIONS: readonly Route<Actor>[] = [
 
 const LIVE_RESTORE = '--live-restore daemon configuration is incompatible with swarm mode';
 const SUBNET_PREFIX_MAX = 29;
+const DATA_PORT_MIN = 1024;
+const DATA_PORT_MAX = 49_151;
 /** What a host can be reached at by name. */
 const INTERFACES = ['eth0', 'docker0', 'lo'];
 
@@ -39,7 +41,12 @@ function* init(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
   const sizeSent = Number(body['SubnetSize'] ?? 0);
   // Swarm's own pool is told of only where a client left the size of subnets to it as well.
   const plan = { addressPools: textsOf(body, 'DefaultAddrPool') ?? (sizeSent === 0 ? ['10.0.0.0/8'] : []),
-    subnetPrefix: sizeSent || 24 };
+    subnetPrefix: sizeSent || 24, dataPathPort: numberOf(body, 'DataPathPort', 0) };
+  const isOddPort = plan.dataPathPort !== 0 && (plan.dataPathPort < DATA_PORT_MIN || plan.dataPathPort > DATA_PORT_MAX);
+  if (isOddPort && swarm.membership().cluster === '') {
+    return failure(500, `Datapath port number is not in valid range (${DATA_PORT_MIN}-${DATA_PORT_MAX}) : ` +
+      String(plan.dataPathPort));
+  }
   const poolFlaw = flawOfPools(textsOf(body, 'DefaultAddrPool'), plan.subnetPrefix);
   if (poolFlaw !== undefined) return failure(500, poolFlaw);
   const narrow = plan.addressPools.find((pool) => Number(pool.split('/')[1]) > plan.subnetPrefix);
@@ -134,6 +141,6 @@ export function clusterInfo(row: JsonObject): JsonObject {
     UpdatedAt: rfc3339(Number(row['updatedAt'])), Spec: asObject(row['spec']),
     TLSInfo: { ...rootOf(row) },
     RootRotationInProgress: false, DefaultAddrPool: pools.length === 0 ? null : pools,
-    SubnetSize: Number(row['subnetPrefix'] ?? 24), DataPathPort: 4789,
+    SubnetSize: Number(row['subnetPrefix'] ?? 24), DataPathPort: numberOf(row, 'dataPathPort', 0) || VXLAN_PORT,
   };
 }

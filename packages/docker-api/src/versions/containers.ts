@@ -2,6 +2,7 @@
 
 import type { Json } from '@netreel/sim';
 import { failure } from '../answer.js';
+import { SHAPES } from '../go/shapes.js';
 import type { ApiRequest } from '../http.js';
 import { asObject, isObject, textOf, type JsonObject } from '../json.js';
 import { withUnusedMac } from '../network/request.js';
@@ -54,10 +55,24 @@ const withUnusedMacs = withBody(inside(['NetworkingConfig', 'EndpointsConfig'], 
 /** A check says how often it runs at the start; 0 stands for the engine's own interval. */
 const withStartInterval = withBody(inside(['Healthcheck'], (check) => ({ StartInterval: 0, ...check })));
 
+/** Members of a HostConfig that 20.10 takes from the top of the body even beside a HostConfig. */
+const ALWAYS_FROM_TOP = ['Memory', 'MemorySwap', 'CpuShares', 'CpusetCpus', 'VolumeDriver'];
+
+/** The oldest clients sent the members of a HostConfig at the top of the body, where 20.10 still reads them. */
+const withHostFromTop = withBody((body) => {
+  const names = Object.keys(body).filter((name) => SHAPES.get('HostConfig')!.members.has(name));
+  if (names.length === 0) return body;
+  const host = asObject(body['HostConfig']);
+  const taken = names.filter((name) => !isObject(body['HostConfig']) || (ALWAYS_FROM_TOP.includes(name) && !host[name]))
+    .map((name) => [name, body[name]] as const);
+  return { ...omit(body, names), HostConfig: { ...host, ...Object.fromEntries(taken) } };
+});
+
 const MAC_WARNING = 'The container-wide MacAddress field is now deprecated. It should be specified in ' +
   'EndpointsConfig instead.';
 
 export const CONTAINER_CHANGES: readonly Change[] = [
+  { since: '1.44', routes: CREATE, by: 'engine', asked: { before: withHostFromTop } },
   // The client removes it.
   { since: '1.25', routes: CREATE, asked: { before: host(lacking('AutoRemove')) } },
   { since: '1.42', routes: ['POST /containers/{id}/wait'], by: 'either', asked: { before: (request) =>

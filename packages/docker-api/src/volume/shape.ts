@@ -29,12 +29,13 @@ function isShown({ type, anonymous }: MountSpec): boolean {
   return type !== 'tmpfs' || !anonymous;
 }
 
-function mountShape({ type, name, source, target, readOnly, mode, shown = target }: MountSpec): JsonObject {
+function mountShape({ type, name, source, target, readOnly, mode, shown = target,
+  propagation = 'rprivate' }: MountSpec): JsonObject {
   switch (type) {
     case 'volume': return { Type: 'volume', Name: name, Source: mountpointOf(name), Destination: shown,
       Driver: 'local', Mode: mode, RW: !readOnly, Propagation: '' };
     case 'bind': return { Type: 'bind', Source: source, Destination: target, Mode: mode, RW: !readOnly,
-      Propagation: 'rprivate' };
+      Propagation: propagation };
     case 'tmpfs': return { Type: 'tmpfs', Source: '', Destination: target, Mode: mode, RW: !readOnly,
       Propagation: '' };
   }

@@ -2,7 +2,7 @@
 
 import type { ApiAnswer } from '@netreel/docker-api';
 import { type Command, exactly, type Invocation } from '../command.js';
-import { answerOf, command, demand, request, succeeded } from '../daemon.js';
+import { answerOf, ask, command, demand, request, succeeded } from '../daemon.js';
 import { flagTable } from '../flags/declare.js';
 import { dig, numberOf, textOf } from '../json.js';
 import type { Output } from '../output.js';
@@ -20,6 +20,7 @@ export interface Stay {
   readonly tty: boolean;
   /** The engine removes the container when it ends: that is what to wait for. */
   readonly autoRemove: boolean;
+  readonly detachKeys: string;
 }
 
 /** A terminal that is asked for must be there. */
@@ -29,12 +30,13 @@ export function checkTerminal(context: CliContext, stdin: boolean, tty: boolean)
 
 /** Attaches and waits, starts the container between, and gives its exit status. */
 export function* startAndStay(output: Output, stay: Stay): Conversation<number> {
-  yield { kind: 'begin', handle: ATTACHED, request: attachRequest(stay.id, stay.attach),
+  yield { kind: 'begin', handle: ATTACHED, request: attachRequest(stay.id, stay.attach, stay.detachKeys),
     streams: processStreams(output, stay.tty, stay.attach.stdin) };
   const condition = stay.autoRemove ? 'removed' : 'next-exit';
   yield { kind: 'begin', handle: WAITING, request: request('POST', `/containers/${stay.id}/wait`, { condition }) };
   yield* command('POST', `/containers/${stay.id}/start`);
   relay(output, demand(yield* answerOf(ATTACHED)), stay.tty);
+  if (stay.tty && stay.attach.stdin && (yield* isDetached(stay.id))) return 0;
   const ended = yield* answerOf(WAITING);
   if (!succeeded(ended)) return 125;
   const problem = textOf(dig(ended.body, 'Error', 'Message'));
@@ -43,10 +45,16 @@ export function* startAndStay(output: Output, stay: Stay): Conversation<number> 
   return 125;
 }
 
-function attachRequest(id: string, attach: Attachments) {
+/** The engine ends the stream of a container that goes on running only when the detach keys were typed. */
+function* isDetached(id: string): Conversation<boolean> {
+  const { body } = yield* ask(request('GET', `/containers/${id}/json`));
+  return dig(body, 'State', 'Status') === 'running';
+}
+
+function attachRequest(id: string, attach: Attachments, detachKeys: string) {
   return request('POST', `/containers/${id}/attach`, {
     stream: '1', ...(attach.stdin ? { stdin: '1' } : {}), ...(attach.stdout ? { stdout: '1' } : {}),
-    ...(attach.stderr ? { stderr: '1' } : {}),
+    ...(attach.stderr ? { stderr: '1' } : {}), ...(detachKeys === '' ? {} : { detachKeys }),
   });
 }
 
@@ -89,9 +97,10 @@ function* attach({ flags, words, context, output }: Invocation): Conversation<nu
   const stdin = !flags.bool('no-stdin');
   checkTerminal(context, stdin, tty);
   const streams = { stdin: stdin && dig(body, 'Config', 'OpenStdin') === true, stdout: true, stderr: true };
-  yield { kind: 'begin', handle: ATTACHED, request: attachRequest(name, streams),
+  yield { kind: 'begin', handle: ATTACHED, request: attachRequest(name, streams, flags.text('detach-keys')),
     streams: processStreams(output, tty, streams.stdin) };
   relay(output, demand(yield* answerOf(ATTACHED)), tty);
+  if (tty && streams.stdin && (yield* isDetached(name))) refuse('read escape sequence');
   const ended = demand(yield* answerOf(WAITING));
   const problem = textOf(dig(ended.body, 'Error', 'Message'));
   if (problem !== '') refuse(problem);

@@ -53,5 +53,6 @@ function* exec({ flags, words, context, output }: Invocation): Conversation<numb
   if (detached) return 0;
   relay(output, answer, tty);
   const ended = yield* command('GET', `/exec/${id}/json`);
+  if (tty && stdin && dig(ended.body, 'Running') === true) refuse('read escape sequence');
   return numberOf(dig(ended.body, 'ExitCode'));
 }

@@ -3,6 +3,7 @@
 import { base64Of, fromBase64, readArchive, textOf as textOfBytes, writeArchive, type ApiRequest,
   type ArchiveEntry }
   from '@netreel/docker-api';
+import type { Json } from '@netreel/sim';
 import { between, type Command, type Invocation, exactly } from '../command.js';
 import { ask, command, refusalOf, request, succeeded } from '../daemon.js';
 import { flagTable } from '../flags/declare.js';
@@ -85,12 +86,16 @@ container source to stdout.`,
                       is attached
 `),
   words: exactly(2),
-  *run({ words, context, output }) {
+  *run({ flags, words, context, output }) {
     const [from, to] = words.map(splitPlace) as [Place, Place];
     if (from.container !== '' && to.container !== '') refuse('copying between containers is not supported');
     if (from.container === '' && to.container === '') refuse('must specify at least one container source');
-    if (to.container !== '') return yield* copyIn(context, from.path, to);
-    const { content } = yield* command('GET', `/containers/${from.container}/archive`, { path: from.path });
+    const follows = flags.bool('follow-link');
+    if (to.container !== '') return yield* copyIn(context, from.path, to, follows);
+    const archive = `/containers/${from.container}/archive`;
+    const head = follows ? yield* ask(request('HEAD', archive, { path: from.path })) : undefined;
+    const target = textOf(dig(pathStat(head?.headers ?? {}), 'linkTarget'));
+    const { content } = yield* command('GET', archive, { path: target || from.path });
     const bytes = fromBase64(content?.base64 ?? '');
     if (to.path === '-') {
       output.write('stdout', textOfBytes(bytes));
@@ -98,7 +103,8 @@ container source to stdout.`,
     }
     const entries = readArchive(bytes);
     if (typeof entries === 'string') refuse(entries);
-    place(filesOf(context), entries as readonly ArchiveEntry[], to.path, /\/\.$/.test(from.path));
+    const all = entries as readonly ArchiveEntry[];
+    place(filesOf(context), target === '' ? all : namedAfter(from.path, all), to.path, /\/\.$/.test(from.path));
     return 0;
   },
 };
@@ -124,8 +130,27 @@ export function filesOf({ files }: CliContext): ClientFiles {
   return files ?? refuse('this client has no files of its own here');
 }
 
-function* copyIn(context: CliContext, from: string, to: Place): Conversation<number> {
-  const entries = filesOf(context).pack(from);
+/** The archive of a link's target, under the name of the link. */
+function namedAfter(link: string, entries: readonly ArchiveEntry[]): readonly ArchiveEntry[] {
+  const name = link.slice(link.lastIndexOf('/') + 1);
+  return entries.map((entry) => ({ ...entry, name: [name, ...entry.name.split('/').slice(1)].join('/') }));
+}
+
+/** Linux follows no more links in a row. */
+const LINKS_MAX = 40;
+
+/** Packs a path, and follows at most so many links at its end. */
+function packed(files: ClientFiles, path: string, links: number): readonly ArchiveEntry[] | undefined {
+  const entries = files.pack(path);
+  const root = entries?.[0];
+  if (root?.kind !== 'link' || links === 0) return entries;
+  const folder = root.target.startsWith('/') ? '' : path.slice(0, path.lastIndexOf('/') + 1);
+  const target = packed(files, folder + root.target, links - 1);
+  return target && namedAfter(path, target);
+}
+
+function* copyIn(context: CliContext, from: string, to: Place, follows: boolean): Conversation<number> {
+  const entries = packed(filesOf(context), from, follows ? LINKS_MAX : 0);
   if (entries === undefined) refuse(`lstat ${from}: no such file or directory`);
   const root = entries![0]!;
   const head = yield* ask(request('HEAD', `/containers/${to.container}/archive`, { path: to.path }));
@@ -149,8 +174,11 @@ function* copyIn(context: CliContext, from: string, to: Place): Conversation<num
 
 /** Bit 31 of the mode marks a folder. */
 function statOf(headers: { readonly [name: string]: string }): 'file' | 'folder' {
-  const text = textOfBytes(fromBase64(headers['X-Docker-Container-Path-Stat'] ?? ''));
-  return numberOf(dig(JSON.parse(text === '' ? '{}' : text), 'mode')) >= 2_147_483_648 ? 'folder' : 'file';
+  return numberOf(dig(pathStat(headers), 'mode')) >= 2_147_483_648 ? 'folder' : 'file';
+}
+
+function pathStat(headers: { readonly [name: string]: string }): Json {
+  return JSON.parse(textOfBytes(fromBase64(headers['X-Docker-Container-Path-Stat'] ?? '')) || '{}') as Json;
 }
 
 /** Puts what came out of a container where it was wanted. */

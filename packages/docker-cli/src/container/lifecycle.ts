@@ -127,7 +127,7 @@ function* startAttached({ flags, words, context, output }: Invocation): Conversa
   checkTerminal(context, stdin, tty);
   return yield* startAndStay(output, {
     id: textOf(dig(body, 'Id')), attach: { stdin, stdout: true, stderr: true }, tty,
-    autoRemove: dig(body, 'HostConfig', 'AutoRemove') === true,
+    autoRemove: dig(body, 'HostConfig', 'AutoRemove') === true, detachKeys: flags.text('detach-keys'),
   });
 }
 

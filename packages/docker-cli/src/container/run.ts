@@ -26,7 +26,8 @@ function* run(invocation: Invocation): Conversation<number> {
   const { stdin, stdout, stderr } = made.attach;
   if (stdin || stdout || stderr) {
     return yield* orStatus(
-      startAndStay(output, { id, attach: made.attach, tty: made.tty, autoRemove: made.autoRemove }));
+      startAndStay(output, { id, attach: made.attach, tty: made.tty, autoRemove: made.autoRemove,
+        detachKeys: flags.text('detach-keys') }));
   }
   output.line(id);
   yield* orStatus(command('POST', `/containers/${id}/start`));

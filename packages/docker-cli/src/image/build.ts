@@ -19,7 +19,9 @@ export const imageBuild: Command = {
   usage: '[OPTIONS] PATH | URL | -',
   about: 'Build an image from a Dockerfile',
   flags: flagTable(`
+      --add-host list       Add a custom host-to-IP mapping ("host:ip")
       --build-arg list      Set build-time variables
+      --cache-from strings   Images to consider as cache sources
   -f, --file string         Name of the Dockerfile (Default is
                             "PATH/Dockerfile")
       --force-rm            Always remove intermediate containers
@@ -27,6 +29,7 @@ export const imageBuild: Command = {
       --network string      Set the networking mode for the RUN
                             instructions during build (default "default")
       --no-cache            Do not use cache when building the image
+      --platform string     Set platform if server is multi-platform capable
       --pull                Always attempt to pull a newer version of the
                             image
   -q, --quiet               Suppress the build output and print image ID on
@@ -67,7 +70,9 @@ function* build({ flags, words, context, output }: Invocation): Conversation<num
     ...(quiet ? { q: '1' } : {}), ...(flags.bool('pull') ? { pull: '1' } : {}),
     rm: flags.changed('rm') && !flags.bool('rm') ? '0' : '1',
     ...(flags.bool('force-rm') ? { forcerm: '1' } : {}),
-  }), ...archived(context, sent) }));
+    cachefrom: JSON.stringify(flags.list('cache-from')), platform: flags.text('platform'),
+  }), repeated: { extrahosts: flags.list('add-host').map((line) => line.replace('=', ':')) },
+  ...archived(context, sent) }));
   for (const message of messagesOf(answer)) {
     const error = textOf(dig(message, 'errorDetail', 'message'));
     if (error !== '') throw new Refusal(error, numberOf(dig(message, 'errorDetail', 'code')) || 1);

@@ -130,7 +130,11 @@ export const imageLoad: Command = {
     if (bytes.length === 0) refuse('requested load from stdin, but stdin is empty');
     const content = base64Of(bytes);
     const answer = demand(yield* ask({ ...request('POST', '/images/load', { quiet: '1' }), content }));
-    for (const message of messagesOf(answer)) output.write('stdout', textOf(dig(message, 'stream')));
+    for (const message of messagesOf(answer)) {
+      const error = textOf(dig(message, 'errorDetail', 'message'));
+      if (error !== '') refuse(error);
+      output.write('stdout', textOf(dig(message, 'stream')));
+    }
     return 0;
   },
 };

@@ -2,6 +2,7 @@
 // were taken before are not taken again.
 
 import type { Json, Operation } from '@netreel/sim';
+import type { Sent } from '../container/limits.js';
 import { shortId } from '../container/lookup.js';
 import type { EngineCore } from '../core.js';
 import type { Files } from '../file/files.js';
@@ -9,7 +10,7 @@ import type { FolderNode } from '../file/node.js';
 import { storeImage } from '../image/commit.js';
 import { shortImageId } from '../image/identifiers.js';
 import type { Images } from '../image/images.js';
-import { PLAIN_CONFIG, type ImageConfig, type ImageRow } from '../image/row.js';
+import { PLAIN_CONFIG, architectureOf, type ImageConfig, type ImageRow } from '../image/row.js';
 import { findImage } from '../image/store.js';
 import { PLATFORM_ARGS } from './buildkit.js';
 import { configStep, shellOf } from './config-step.js';
@@ -27,7 +28,15 @@ export interface BuildRequest {
   readonly labels: { readonly [name: string]: string };
   readonly args: { readonly [name: string]: string };
   readonly networkMode: string;
+  /** `NAME:ADDRESS`, for /etc/hosts of the steps' containers. */
+  readonly extraHosts: readonly string[];
+  /** Further members of their HostConfig, such as limits. */
+  readonly hostConfig: Sent;
+  /** The architecture that the image is labelled with; empty for that of its base. */
+  readonly architecture: string;
   readonly noCache: boolean;
+  /** If there are any, only these images and their ancestors serve as the cache. */
+  readonly cacheFrom: readonly string[];
   /** Whether images are fetched that are here already: there may be newer ones. */
   readonly pull: boolean;
   /** Whether containers of steps go when they ended well; and when they did not. */
@@ -212,12 +221,25 @@ export class Build {
     if (!this.cached) return undefined;
     const wanted = JSON.stringify({ ...config, Image: '' });
     const parent = state.image?.id ?? '';
-    const found = [...this.core.tables.images.values()].filter((row) => row.parent === parent &&
-      row.container !== '' && row.history.at(-1)?.createdBy === line &&
+    const architecture = this.architectureOn(state.image);
+    const found = this.cacheImages().filter((row) => row.parent === parent &&
+      row.container !== '' && row.history.at(-1)?.createdBy === line && architectureOf(row) === architecture &&
       JSON.stringify({ ...row.config, Image: '' }) === wanted).at(-1);
     if (found === undefined) this.cached = false;
     else this.say(' ---> Using cache\n');
     return found;
+  }
+
+  private cacheImages(): readonly ImageRow[] {
+    const { tables } = this.core;
+    const lineOf = (row: ImageRow | undefined): readonly ImageRow[] =>
+      (row === undefined ? [] : [...lineOf(tables.images.get(row.parent)), row]);
+    return this.request.cacheFrom.length === 0 ? [...tables.images.values()]
+      : this.request.cacheFrom.flatMap((name) => lineOf(findImage(tables, name)));
+  }
+
+  private architectureOn(parent: ImageRow | undefined): string {
+    return this.request.architecture || architectureOf(parent);
   }
 
   goOn(state: StageState, image: ImageRow): void {
@@ -231,7 +253,8 @@ export class Build {
     const parent = state.image;
     const own = { ...config, Image: parent?.id ?? '' };
     this.goOn(state, storeImage(this.core, { parent, config: own, createdBy: line, comment, author: '', container,
-      containerConfig: { ...own, Hostname: shortId(container), Cmd: command }, tree }));
+      containerConfig: { ...own, Hostname: shortId(container), Cmd: command }, tree,
+      architecture: this.architectureOn(parent) }));
   }
 }
 

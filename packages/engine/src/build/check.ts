@@ -11,8 +11,8 @@ export function instructionFlaw(instruction: Instruction): Flaw | undefined {
   const words = json === undefined || (json.length === 0 && /^(COPY|ADD)$/.test(keyword)) ? splitWords(rest) : json;
   switch (keyword) {
     case 'WORKDIR': case 'USER': case 'STOPSIGNAL': case 'MAINTAINER':
-      return rest.trim() === '' || (keyword !== 'MAINTAINER' && words.length !== 1)
-        ? at(`${keyword} requires exactly one argument`) : undefined;
+      // The argument is the rest of the line, with its spaces.
+      return rest.trim() === '' ? at(`${keyword} requires exactly one argument`) : undefined;
     case 'FROM':
       if (words.length !== 1 && (words.length !== 3 || words[1]!.toUpperCase() !== 'AS')) {
         return at('FROM requires either one or three arguments');

@@ -90,7 +90,8 @@ function containerFor({ request }: Build, { config }: StageState, image: ImageRo
     stopSignal: '', stopTimeout: -1,
     macAddress: '', networks: new Map(), healthcheck: { ...NO_CHECK, test: ['NONE'] },
     host: { networkMode: request.networkMode === '' ? 'default' : request.networkMode, autoRemove: false,
-      restartPolicy: { name: '', maximumRetryCount: 0 }, dns: [], dnsSearch: [], dnsOptions: [], extraHosts: [],
-      links: [], portBindings: {}, publishAllPorts: false, privileged: false, sent: {} },
+      restartPolicy: { name: '', maximumRetryCount: 0 }, dns: [], dnsSearch: [], dnsOptions: [],
+      extraHosts: request.extraHosts, links: [], portBindings: {}, publishAllPorts: false, privileged: false,
+      sent: request.hostConfig },
   };
 }

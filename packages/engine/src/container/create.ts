@@ -132,6 +132,7 @@ function completed(core: EngineCore, request: ContainerRequest, image: ImageRow,
     host: withLinkedIds(core, withFellowIds(core.tables, request.host)),
     volumes: volumesOf(request, image), mounts: mounts.length === 0 ? NO_MOUNTS : mounts,
     ...(request.onBuild === undefined ? undefined : { onBuild: request.onBuild }),
+    ...(request.networkDisabled && { networkDisabled: true }), ...(request.waitsAtStop && { waitsAtStop: true }),
     ...(request.shell === undefined ? undefined : { shell: request.shell }) };
 }
 
@@ -262,7 +263,7 @@ function checkLinks(core: EngineCore, request: ContainerRequest): Refusal | unde
 /** The networks the container is to be on: that of its mode first, with what was asked for there. */
 function attachmentsOf(request: ContainerRequest): readonly (readonly [string, EndpointConfig])[] {
   const network = networkOfMode(request.host.networkMode);
-  if (network === undefined) return [];
+  if (network === undefined || request.networkDisabled === true) return [];
   // A task is on the networks that its service asks for, and on no others.
   if (isOfTask(request)) return [...request.networks];
   const [first] = request.networks.values();

@@ -2,6 +2,7 @@
 
 import type { Operation } from '@netreel/sim';
 import type { EngineCore } from '../core.js';
+import { containerSizes } from '../file/files.js';
 import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import { endpointsOf, isRunning, type ContainerRow } from '../tables.js';
 import { namesOf } from '../network/join.js';
@@ -71,12 +72,19 @@ export function removeContainerNow(core: EngineCore, row: ContainerRow, volumes 
   core.ended('exit', row.id, ending);
 }
 
-/** Removes all containers without a process that `matches` takes; answers their ids, in order of creation. */
-export function pruneContainers(core: EngineCore, matches: (row: ContainerRow) => boolean): readonly string[] {
+/** The ids of pruned containers in order of creation, and the size of the files that they had written. */
+export interface PrunedContainers {
+  readonly removed: readonly string[];
+  readonly bytes: number;
+}
+
+/** Removes all containers without a process that `matches` takes. */
+export function pruneContainers(core: EngineCore, matches: (row: ContainerRow) => boolean): PrunedContainers {
   const removed = [...core.tables.containers.values()]
     .filter((row) => (row.status === 'created' || row.status === 'exited') && row.netns === '' && matches(row));
+  const bytes = removed.reduce((sum, row) => sum + containerSizes(core.tables, row).ownBytes, 0);
   for (const row of removed) removeContainerNow(core, row);
-  return removed.map((row) => row.id);
+  return { removed: removed.map((row) => row.id), bytes };
 }
 
 /** Gives a container another name; DNS follows at once. */
@@ -91,6 +99,7 @@ export function* renameContainer(core: EngineCore, reference: string, wanted: st
     const taken = checkName(core, name, `/${name}`);
     if (taken !== undefined) return { ...taken, message: `Error when allocating new name: ${taken.message}` };
     core.emit({ type: 'ContainerRenamed', id: row.id, name });
+    renameInLinks(core, row);
     for (const endpoint of endpointsOf(core.tables, row.id)) {
       const network = core.tables.networks.get(endpoint.network)?.name ?? '';
       const config = row.attachments.get(network);
@@ -100,4 +109,15 @@ export function* renameContainer(core: EngineCore, reference: string, wanted: st
     }
     return undefined;
   });
+}
+
+/** A link keeps the last name of its target, which inspect and errors still show after the target is removed. */
+function renameInLinks(core: EngineCore, target: ContainerRow): void {
+  for (const { id, spec } of core.tables.containers.values()) {
+    const { links, linkedIds = [] } = spec.host;
+    if (!linkedIds.includes(target.id)) continue;
+    const renamed = links.map((text, place) =>
+      (linkedIds[place] === target.id ? `${target.name}:${parseLink(text).alias}` : text));
+    core.emit({ type: 'ContainerUpdated', id, spec: { ...spec, host: { ...spec.host, links: renamed } } });
+  }
 }

@@ -71,6 +71,10 @@ export type ContainerSpec = {
   /** For images made from it and the builder; kept, and shown. */
   readonly onBuild?: readonly string[];
   readonly shell?: readonly string[];
+  /** It has a namespace of its own and never joins a network. */
+  readonly networkDisabled?: true;
+  /** Its StopTimeout was negative: a stop waits for its end without a limit. */
+  readonly waitsAtStop?: true;
   /** The name that the engine gave it, as the client gave none. */
   readonly madeUpName?: string;
 };

@@ -60,7 +60,7 @@ function* stopSilently(core: EngineCore, row: ContainerRow, timeoutSeconds: numb
   if (!isRunning(row)) return false;
   core.stoppedByHand.add(row.id);
   const own = row.spec.stopTimeout < 0 ? DEFAULT_TIMEOUT_SECONDS : row.spec.stopTimeout;
-  const graceSeconds = timeoutSeconds ?? own;
+  const graceSeconds = timeoutSeconds ?? (row.spec.waitsAtStop === true ? -1 : own);
   // Listening before the signal: a process may end within it.
   const { startedAt } = row;
   sendSignal(core, row, signalName(signal) ?? signalName(row.spec.stopSignal) ?? 'SIGTERM');

@@ -1,6 +1,7 @@
 import { startOperation } from '@netreel/sim';
 import type { OutputPiece } from '../tables.js';
 import { TestHost } from '../testing.js';
+import { parseDetachKeys } from './detach-keys.js';
 
 const EXEC = { cmd: ['sh'], env: [], workingDir: '', user: '', tty: false, privileged: false, attachStdin: true,
   attachStdout: true, attachStderr: true };
@@ -30,6 +31,23 @@ describe('a client that stays with a process', () => {
     expect(pending.result).toBe(undefined);
     host.must(host.engine.killContainer('box'));
     expect(pending.result).toBeDefined();
+  });
+
+  it('leaves a terminal by its detach keys, which the process does not get', () => {
+    const host = new TestHost();
+    host.run('box', { openStdin: true, stdinOnce: true, tty: true });
+    const client = Object.assign(new Typist(), { detachKeys: parseDetachKeys('')! });
+    const pending = host.begin(host.engine.attachContainer('box', { history: false, stream: true }, client));
+    for (const text of ['a\x10', 'b\x10']) client.input!.given(text);
+    expect(pending.result).toBe(undefined);
+    client.input!.given('\x11c');
+    expect([pending.result === undefined, host.inputs]).toEqual([false, ['box: a', 'box: \x10b']]);
+    expect(host.engine.tables.notices.at(-1)!.action).toBe('detach');
+  });
+
+  it('names its detach keys as Docker does', () => {
+    expect(['ctrl-a,x,DEL,ctrl-\\', 'ctrl-1', 'ab'].map(parseDetachKeys))
+      .toEqual(['\x01x\x7f\x1c', undefined, undefined]);
   });
 
   it('is done when its input ends and the container keeps its own open', () => {

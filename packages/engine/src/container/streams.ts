@@ -3,12 +3,17 @@
 
 import { suspended, type Operation } from '@netreel/sim';
 import type { EngineCore, WaitKind } from '../core.js';
+import { containerNotice } from '../notice/derive.js';
+import { postNotice } from '../notice/post.js';
 import type { ProcessTarget } from '../port.js';
 import type { OutputPiece } from '../tables.js';
+import { DetachScanner } from './detach-keys.js';
 
 /** The client's end of a process' standard streams. */
 export interface StreamsClient {
   write(piece: OutputPiece): void;
+  /** The characters that end its stay at a terminal; absent for none. */
+  readonly detachKeys?: string;
   /** Absent when the client sends nothing. It may call `given` at once, with what was sent already. */
   listen?(input: { given(text: string): void; ended(): void }): void;
 }
@@ -30,6 +35,7 @@ export function* stayWith(core: EngineCore, client: StreamsClient, stay: Stay): 
   const { target } = stay;
   const [kind, id]: [WaitKind, string] = target.exec === '' ? ['exit', target.container] : ['exec', target.exec];
   const handsOnEnd = stay.closesInput && !stay.terminal;
+  const scanner = stay.terminal && client.detachKeys !== undefined ? new DetachScanner(client.detachKeys) : undefined;
   let open = client.listen !== undefined;
   let over = false;
   let forget = (): void => undefined;
@@ -45,7 +51,14 @@ export function* stayWith(core: EngineCore, client: StreamsClient, stay: Stay): 
       stay.start?.();
       if (over) return;
       client.listen?.({
-        given: (text) => { if (open && !over) core.port.input(target, text); },
+        given: (text) => {
+          if (!open || over) return;
+          const passed = scanner?.scan(text) ?? text;
+          if (passed !== '') core.port.input(target, passed);
+          if (scanner?.isDetached !== true || over) return;
+          tellDetached(core, target);
+          leave();
+        },
         ended: () => {
           if (!open || over) return;
           open = false;
@@ -61,4 +74,10 @@ export function* stayWith(core: EngineCore, client: StreamsClient, stay: Stay): 
     if (open && !over && handsOnEnd) core.port.endInput(target);
     over = true;
   }
+}
+
+function tellDetached(core: EngineCore, { container, exec }: ProcessTarget): void {
+  const row = core.tables.containers.get(container)!;
+  postNotice(core, exec === '' ? containerNotice(row, 'detach')
+    : containerNotice(row, 'exec_detach', { execID: exec }));
 }

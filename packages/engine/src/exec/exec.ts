@@ -1,6 +1,7 @@
 // docker exec: a further process in a running container.
 
 import type { Operation } from '@netreel/sim';
+import { parseDetachKeys } from '../container/detach-keys.js';
 import { missingLink } from '../container/link.js';
 import { findContainer } from '../container/lookup.js';
 import { startFlaw } from '../container/environment.js';
@@ -17,6 +18,9 @@ export function createExec(core: EngineCore, reference: string, spec: ExecSpec):
   const refusal = notReady(row, reference);
   if (refusal !== undefined) return refusal;
   if (spec.cmd.length === 0) return refuse('InvalidParameter', 'No exec command specified');
+  if (parseDetachKeys(spec.detachKeys ?? '') === undefined) {
+    return refuse('System', `Invalid escape keys (${spec.detachKeys}) provided`);
+  }
   const missing = missingLink(core.tables, row);
   if (missing !== undefined) return missing;
   const id = core.port.newId('exec');

@@ -11,4 +11,6 @@ export type ExecSpec = {
   readonly attachStdin: boolean;
   readonly attachStdout: boolean;
   readonly attachStderr: boolean;
+  /** As typed: `ctrl-a,x`. Absent for the usual ones. */
+  readonly detachKeys?: string;
 };

@@ -7,7 +7,8 @@ import { rfc3339 } from '../time.js';
 import { changedTree } from './changed-tree.js';
 import { healthConfig } from './describe.js';
 import { configId } from './identity.js';
-import { type HistoryLine, type ImageConfig, type ImageRow, nameSet } from './row.js';
+import { type HistoryLine, type ImageConfig, type ImageRow, architectureOf, nameSet,
+  withArchitecture } from './row.js';
 
 /** What a new image is to be, beside what it is made from. */
 export interface NewImage {
@@ -22,6 +23,8 @@ export interface NewImage {
   readonly container: string;
   /** The tree whose changes are its top layer; empty for none. */
   readonly tree: string;
+  /** Absent for that of the parent. */
+  readonly architecture?: string;
 }
 
 /** Stores the image; its row. */
@@ -33,9 +36,10 @@ export function storeImage(core: EngineCore, wanted: NewImage): ImageRow {
   const { parent, config, containerConfig, comment, author, container } = wanted;
   const layers = [...(parent?.layers ?? []), ...(digest === undefined ? [] : [digest])];
   const history = [...(parent?.history ?? []), line];
-  const id = configId({ created, author, config, layers, history, container, containerConfig });
+  const platform = withArchitecture(wanted.architecture ?? architectureOf(parent));
+  const id = configId({ created, author, config, layers, history, container, containerConfig, ...platform });
   const image: ImageRow = { id, tags: [], digests: [], parent: parent?.id ?? '', created, author, comment, container,
-    containerConfig, config, layers, history, taggedAt: -1 };
+    containerConfig, config, layers, history, taggedAt: -1, ...platform };
   core.emit({ type: 'ImageStored', image });
   return core.tables.images.get(id)!;
 }

@@ -1,16 +1,16 @@
 // An image's id is the digest of its configuration, the document that archives of images carry.
 
 import { digestOfText } from './layers.js';
-import type { ImageRow } from './row.js';
+import { type ImageRow, architectureOf } from './row.js';
 
 type Described = Pick<ImageRow, 'created' | 'author' | 'config' | 'layers' | 'history'> &
-  Partial<Pick<ImageRow, 'container' | 'containerConfig' | 'comment'>>;
+  Partial<Pick<ImageRow, 'container' | 'containerConfig' | 'comment' | 'architecture'>>;
 
 /** The configuration as an archive has it (image specification 1.2). */
-export function configDocument({ created, author, config, layers, history, container, containerConfig }: Described):
-  string {
+export function configDocument(image: Described): string {
+  const { created, author, config, layers, history, container, containerConfig } = image;
   return JSON.stringify({
-    architecture: 'amd64', ...(author === '' ? {} : { author }), config,
+    architecture: architectureOf(image), ...(author === '' ? {} : { author }), config,
     ...(container === undefined || container === '' ? {} : { container }),
     ...(containerConfig === undefined || containerConfig === null ? {} : { container_config: containerConfig }),
     created, docker_version: '20.10.24',

@@ -9,7 +9,7 @@ import type { EngineCore } from '../core.js';
 import type { LayerEntry } from '../evolve-files.js';
 import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import { registryLayerOf } from './layers.js';
-import { PLAIN_CONFIG, type HistoryLine, type ImageConfig, type ImageRow } from './row.js';
+import { PLAIN_CONFIG, type HistoryLine, type ImageConfig, type ImageRow, withArchitecture } from './row.js';
 
 /** What was loaded: by its name, or by id when it has none. */
 export type Loaded = { readonly tag: string } | { readonly id: string };
@@ -124,5 +124,6 @@ function rowOf(id: string, document: Fields, layers: readonly string[]): ImageRo
     .map((line): HistoryLine => ({ created: String(line['created'] ?? ''), createdBy: String(line['created_by'] ?? ''),
       comment: String(line['comment'] ?? ''), empty: line['empty_layer'] === true }));
   return { id, tags: [], digests: [], parent: '', created: text('created'), author: text('author'), comment: '',
-    container: text('container'), containerConfig, config, layers, history, taggedAt: -1 };
+    container: text('container'), containerConfig, config, layers, history, taggedAt: -1,
+    ...withArchitecture(text('architecture')) };
 }

@@ -56,7 +56,21 @@ export type ImageRow = {
   readonly history: readonly HistoryLine[];
   /** When it got its last tag here; -1 for never. */
   readonly taggedAt: SimTime;
+  /** Absent for that of the hosts. It is only a label: simulated programs run on every architecture. */
+  readonly architecture?: string;
 };
+
+const HOST_ARCHITECTURE = 'amd64';
+
+/** The architecture of an image; without an image, that of the hosts. */
+export function architectureOf(image: Pick<ImageRow, 'architecture'> | undefined): string {
+  return image?.architecture ?? HOST_ARCHITECTURE;
+}
+
+/** The member of a row that says so. */
+export function withArchitecture(architecture: string): Pick<ImageRow, 'architecture'> {
+  return architecture === '' || architecture === HOST_ARCHITECTURE ? {} : { architecture };
+}
 
 export const PLAIN_CONFIG: ImageConfig = { Hostname: '', User: '', Env: null, Cmd: null, Image: '', Volumes: null,
   WorkingDir: '', Entrypoint: null, OnBuild: null, Labels: null };

@@ -89,6 +89,7 @@ export function createMounts(core: EngineCore, wanted: readonly (WantedMount | M
     }
     made.push({ type, name, source: type === 'bind' ? source : '', target, readOnly, mode,
       ...(mount.shown === undefined ? {} : { shown: mount.shown }),
+      ...(type === 'bind' && mount.propagation ? { propagation: mount.propagation } : {}),
       anonymous: type === 'volume' ? source === '' : type === 'tmpfs' && mount.makeSource });
   }
   return made;

@@ -12,6 +12,7 @@ export interface WantedMount {
   readonly source: string;
   readonly target: string;
   readonly shown?: string;
+  readonly propagation?: string | undefined;
   readonly readOnly: boolean;
   readonly mode: string;
   /** Whether the host's path is made when it is missing (-v), or must be there (--mount). */
@@ -48,7 +49,7 @@ export function parseBind(text: string): WantedMount | Refusal {
   }
   return { ...PLAIN, type, source: type === 'bind' ? clean(source) : source, target: clean(target),
     readOnly: flags.includes('ro'), mode: type === 'volume' && mode === '' ? 'z' : mode, makeSource: true,
-    copy: !flags.includes('nocopy') };
+    copy: !flags.includes('nocopy'), propagation: flags.find((flag) => /^r?(shared|slave|private)$/.test(flag)) };
 }
 
 /** One of HostConfig.Mounts. */
@@ -70,9 +71,11 @@ export function parseMount(fields: Fields): WantedMount | Refusal {
   const volume = objectOf(fields['VolumeOptions']);
   const driver = objectOf(volume['DriverConfig']);
   return { type, source: type === 'bind' ? clean(source) : source, target: clean(target),
-    readOnly: fields['ReadOnly'] === true, mode: type === 'volume' ? 'z' : '', makeSource: false,
+    readOnly: fields['ReadOnly'] === true, mode: type === 'volume' ? 'z' : '',
+    makeSource: type === 'bind' && objectOf(fields['BindOptions'])['CreateMountpoint'] === true,
     driver: typeof driver['Name'] === 'string' ? driver['Name'] : '', labels: textsOf(volume['Labels']),
-    options: textsOf(driver['Options']), copy: volume['NoCopy'] !== true };
+    options: textsOf(driver['Options']), copy: volume['NoCopy'] !== true,
+    propagation: textsOf(fields['BindOptions'])['Propagation'] };
 }
 
 /** A place that wants a volume of its own, or a tmpfs. */

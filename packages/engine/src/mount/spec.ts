@@ -15,6 +15,8 @@ export type MountSpec = {
   readonly anonymous: boolean;
   /** The target as it was typed, if that was a relative path. */
   readonly shown?: string;
+  /** Of a bind mount; absent for `rprivate`. It is only shown, as nothing in a container can mount. */
+  readonly propagation?: string;
 };
 
 export const NO_MOUNTS: readonly MountSpec[] = [];

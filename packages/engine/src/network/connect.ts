@@ -25,6 +25,7 @@ export function* connect(core: EngineCore, reference: string, container: string,
   Operation<undefined | Refusal> {
   const row = findContainer(core.tables, container);
   if (isRefusal(row)) return row;
+  if (row.spec.networkDisabled === true) return undefined;
   return yield* core.locked(row.id, function* () {
     if (core.tables.containers.get(row.id) !== row) return refuse('NotFound', `No such container: ${container}`);
     return isRunning(row) ? yield* connectRunning(core, row, reference, config) : yield* connectStopped(core, row,

@@ -2,12 +2,14 @@
 
 import { MILLISECOND, type Operation } from '@netreel/sim';
 import { parseCidr } from '@netreel/wire';
+import { isNewerEngine } from '../age.js';
 import type { EngineCore } from '../core.js';
 import type { EngineEvent } from '../events.js';
 import { defaultBridgePlan } from '../ipam/plan.js';
 import type { OverlayNetwork } from '../port.js';
 import { fromStore, isRefusal, refuse, type Refusal } from '../refusal.js';
 import type { NetworkRow } from '../tables.js';
+import { announcementRefusal } from './announcements.js';
 import { gatewayBridge } from './gateway-bridge.js';
 import { BRIDGE_NAME } from './bridge-options.js';
 import { type CreatedNetwork, createBridge, emitLocal } from './local.js';
@@ -38,8 +40,9 @@ export function* createNetwork(core: EngineCore, asked: NetworkSpec): Operation<
   const spec = asked.configOnly ? asked : withConfigFrom(core, asked);
   if (isRefusal(spec)) return spec;
   if (spec.configOnly) return configOnly(core, spec, warning);
-  const scope = scopeRefusal(core, spec);
-  if (scope !== undefined) return scope;
+  const refusal = scopeRefusal(core, spec)
+    ?? (isNewerEngine(core.port.apiVersion) ? announcementRefusal(spec.options) : undefined);
+  if (refusal !== undefined) return refusal;
   if (!IPAM_DRIVERS.includes(spec.ipamDriver) && core.port.plugin?.(spec.ipamDriver) === undefined) {
     return yield* missingPlugin(core, spec.ipamDriver);
   }

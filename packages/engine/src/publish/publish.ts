@@ -6,7 +6,7 @@ import { BINDING_ADDRESS } from '../network/bridge-options.js';
 import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import type { ContainerRow, EndpointRow, NetworkRow } from '../tables.js';
 import { takeHostPort } from './host-port.js';
-import { wantedPorts, type WantedPort } from './wanted.js';
+import { distinctPorts, wantedPorts, type WantedPort } from './wanted.js';
 
 /** A port of a container that can be reached at a port of its host. Travels in events as JSON. */
 export type PublishedPort = {
@@ -43,7 +43,7 @@ export function publishPorts(core: EngineCore, row: ContainerRow, endpoint: Endp
       return port;
     }
   }
-  const exposed = row.spec.exposedPorts;
+  const exposed = distinctPorts(row.spec.exposedPorts);
   if (published.length > 0 || exposed.length > 0) {
     core.emit({ type: 'PortsPublished', endpoint: endpoint.id, container: row.id, network: network.id, exposed,
       ports: published });

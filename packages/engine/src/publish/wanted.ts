@@ -51,10 +51,16 @@ export function wantedPorts(spec: ContainerSpec): readonly WantedPort[] {
     ({ port, protocol, hostAddress, ...hostRange(hostPort) }));
 }
 
-/** `80/tcp` in its parts. */
+/** Each port once, as `80/tcp`. Clients also write `80` and `80/TCP`, and an image may expose the same port. */
+export function distinctPorts(exposed: readonly string[]): readonly string[] {
+  if (exposed.every((text) => /^[1-9]\d*\/[a-z]+$/.test(text))) return exposed;
+  return [...new Set(exposed.map(readPort).map(({ port, protocol }) => `${port}/${protocol}`))];
+}
+
+/** `80/tcp` in its parts. Docker reads a range as port 0. */
 export function readPort(text: string): { readonly port: number; readonly protocol: string } {
-  const [port = '0', protocol = 'tcp'] = text.split('/');
-  return { port: Number(port), protocol };
+  const [port = '', protocol = ''] = text.split('/');
+  return { port: Number(port) || 0, protocol: protocol.toLowerCase() || 'tcp' };
 }
 
 /** All bindings of one port stand together, where its first one stands. */

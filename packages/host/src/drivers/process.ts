@@ -125,7 +125,7 @@ export class ProcessDriver implements ProcessOrigin {
       pidns: container, credentials: { uid: identity.uid, gid: identity.gid,
         groups: identity.groups, rawSockets: identity.uid === 0 && mayUseRawSockets(row.spec.host) },
       confines: () => ({ ...confinesOf(row), standIn: () => this.standInContext(row, exec) }),
-      privileged: mayChangeNetwork(row.spec.host),
+      privileged: mayChangeNetwork(row.spec.host) || this.tables.execs.get(exec)?.spec.privileged === true,
       ...(workingDir === '' ? {} : { workdir: workingDir }), ...limitsOf(row.spec.host) };
   }
 

@@ -6,6 +6,7 @@ import { type EngineEvent, type EngineTables, GATEWAY_BRIDGE, type NetworkRow, e
 import type { Kernel } from '@netreel/kernel';
 import type { TableEntry } from '@netreel/networkdb';
 import { TextMap, assert } from '@netreel/sim';
+import type { Announcer } from './announcer.js';
 import type { BalancerDriver } from './balancer.js';
 import type { BridgeDriver } from './bridge.js';
 import { addLinkLocals } from './links.js';
@@ -32,6 +33,8 @@ export interface Drivers {
   readonly oldNames: OldNames;
   readonly publisher: Publisher;
   readonly plugins: Plugins;
+  /** Absent in engines whose MACs follow from the addresses. */
+  readonly announcer: Announcer | undefined;
 }
 
 export class Reactor {
@@ -165,6 +168,9 @@ export class Reactor {
     const wanted = this.tables.containers.get(event.container)?.attachments.get(network.name);
     addLinkLocals(this.kernel, inner, wanted?.linkLocalIps);
     this.joined.set(event.id, inner);
+    if (network.driver === 'bridge' || network.driver === 'macvlan') {
+      this.drivers.announcer?.announce(network, inner, event);
+    }
     if (network.name !== 'bridge' && event.names.length > 0) names.opened(event.container, netns);
   }
 

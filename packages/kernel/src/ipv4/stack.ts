@@ -3,7 +3,7 @@
 
 import type { SimTime } from '@netreel/sim';
 import { ETHERNET, ETHERTYPE, ICMP_TYPE, ICMP_UNREACHABLE, PROTOCOL, read16, type Frame,
-  type Ipv4 } from '@netreel/wire';
+  type Ipv4, type Ipv6 } from '@netreel/wire';
 import type { Device, KernelCore, Stack, TunnelReceiver, TunnelSender } from '../contract.js';
 import type { SocketFactory } from '../sockets.js';
 import { Filter } from '../filter/filter.js';
@@ -39,6 +39,8 @@ export interface NamespaceStack extends Stack {
   forgetFlows(address: Ipv4): void;
   /** RFC 5227 section 2.3: announces `address` to everybody on `link`. */
   sendGratuitousArp(link: LinkRow, address: Ipv4): void;
+  /** RFC 4861 section 7.2.6: the same for an IPv6 address. */
+  sendUnsolicitedAdvertisement(link: LinkRow, address: Ipv6): void;
   /** An upper protocol heard from `address`, so the neighbour it is behind works (RFC 1122 section 2.3.2.1). */
   confirmNeighbour(address: Ipv4): void;
 }
@@ -107,6 +109,11 @@ class Ipv4Stack implements NamespaceStack {
   sendGratuitousArp(link: LinkRow, address: Ipv4): void {
     const device = this.core.device(link.index);
     if (device !== undefined) this.awake().arp.announce(link, device, address);
+  }
+
+  sendUnsolicitedAdvertisement(link: LinkRow, address: Ipv6): void {
+    const device = this.core.device(link.index);
+    if (device !== undefined) this.awake().internet6().discovery.advertise(link, device, address);
   }
 
   confirmNeighbour(address: Ipv4): void {

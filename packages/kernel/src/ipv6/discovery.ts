@@ -61,6 +61,11 @@ export class NeighbourDiscovery {
     this.send(link, device, IPV6_UNSPECIFIED, target, groupMacOf6(target), question(address, 0));
   }
 
+  /** Section 7.2.6: tells all nodes that `address` is at this link's MAC. */
+  advertise(link: LinkRow, device: Device, address: Ipv6): void {
+    this.answer(link, device, address, IPV6_ALL_NODES, BROADCAST_MAC, false);
+  }
+
   /** Section 7.2.3. */
   private solicited({ target, mac }: NdpPacket, source: Ipv6, device: Device): void {
     const { row } = device;

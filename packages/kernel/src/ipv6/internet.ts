@@ -20,6 +20,7 @@ import { Routes6 } from './route.js';
 export class Internet6 {
   readonly layer: Ipv6Layer;
   readonly pings: Pings<Ipv6>;
+  readonly discovery: NeighbourDiscovery;
   private readonly routes: Routes6;
   private readonly neighbours: Neighbours<Ipv6>;
   private readonly detection: DuplicateDetection;
@@ -32,7 +33,7 @@ export class Internet6 {
     const routes = this.routes = new Routes6(core, netns);
     const output = this.output = new Output6(core, netns, routes);
     const icmp = this.icmp = new Icmp6(core, netns, routes, output);
-    const discovery = new NeighbourDiscovery(core, routes, output);
+    const discovery = this.discovery = new NeighbourDiscovery(core, routes, output);
     this.neighbours = new Neighbours<Ipv6>(core, netns, {
       solicit: (link, device, address, target, waiting) => discovery.solicit(link, device, address, target, waiting),
       undeliverable: (place, frame) => {

@@ -14,7 +14,7 @@ export const swarmEvents = defineRecords({
   StoreClusterCreated: {
     number: 264,
     fields: { id: 'text', spec: 'json', workerToken: 'text', managerToken: 'text', at: 'ns', hostNetwork: 'text',
-      bridgeNetwork: 'text', unlockKey: 'text', addressPools: 'texts', subnetPrefix: 'int' },
+      bridgeNetwork: 'text', unlockKey: 'text', addressPools: 'texts', subnetPrefix: 'int', dataPathPort: 'int' },
   },
   /** `index`: of the node in the lab. `spec`: the API's NodeSpec. */
   StoreNodeCreated: {

@@ -16,6 +16,7 @@ export function evolveSwarm(tables: StoreTables, event: SwarmEvent): void {
       // Histories of before there were such keys have none.
       tables.cluster = { id, spec: spec as JsonTable, workerToken, managerToken, unlockKey: event.unlockKey ?? '',
         addressPools: event.addressPools ?? [], subnetPrefix: event.subnetPrefix || 24,
+        ...(event.dataPathPort ? { dataPathPort: event.dataPathPort } : {}),
         hostNetwork, bridgeNetwork, createdAt: at, updatedAt: at, version };
       return;
     }

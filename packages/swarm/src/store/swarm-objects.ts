@@ -6,7 +6,9 @@ import type { Json, SimTime } from '@netreel/sim';
 export type JsonTable = { readonly [key: string]: Json | undefined };
 
 /** Where subnets of networks come from when the user gives none: pools in CIDR notation, cut into parts of a size. */
-export type AddressPlan = { readonly addressPools: readonly string[]; readonly subnetPrefix: number };
+export type AddressPlan = { readonly addressPools: readonly string[]; readonly subnetPrefix: number;
+  /** The UDP port of tunnels that `swarm init` asked for; absent or 0 for the default. */
+  readonly dataPathPort?: number };
 
 export type ClusterRow = AddressPlan & {
   readonly id: string;

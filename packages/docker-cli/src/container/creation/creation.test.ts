@@ -190,7 +190,8 @@ it('takes a MAC address for an engine that can have it', () => {
       {
         expect: 'POST /containers/create',
         answer: { Id: BOX },
-        body: expect.objectContaining({ MacAddress: '02:42:de:ad:be:ef' }) as Json,
+        body: expect.objectContaining({ NetworkingConfig: { EndpointsConfig: {
+          default: expect.objectContaining({ MacAddress: '02:42:de:ad:be:ef' }) } } }) as Json,
       },
     ],
     { apiVersion: '1.47' },

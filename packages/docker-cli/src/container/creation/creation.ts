@@ -59,7 +59,6 @@ export function creation(flags: Flags, words: readonly string[], detached: boole
     Cmd: typedCommand.length === 0 ? null : typedCommand,
     ...(healthcheck === undefined ? {} : { Healthcheck: healthcheck }),
     Image: image, Volumes: volumes, WorkingDir: flags.text('workdir'), Entrypoint: entrypoint,
-    ...(networking.mac === '' ? {} : { MacAddress: networking.mac }),
     OnBuild: null, Labels: labels,
     ...(flags.text('stop-signal') === '' ? {} : { StopSignal: flags.text('stop-signal') }),
     ...(flags.changed('stop-timeout') ? { StopTimeout: flags.integer('stop-timeout') } : {}),

@@ -10,6 +10,8 @@ import { refuse } from '../../refusal.js';
 import { goQuote } from '../../template/number.js';
 import type { TypedPorts } from './ports.js';
 
+const API_SOCKET = 'type=bind,source=/var/run/docker.sock,target=/var/run/docker.sock';
+
 /** Everything but the network mode. */
 export function hostConfig(flags: Flags, ports: TypedPorts, binds: readonly string[]): JsonRecord {
   const { Devices, DeviceRequests } = readDevices(flags);
@@ -22,6 +24,7 @@ export function hostConfig(flags: Flags, ports: TypedPorts, binds: readonly stri
   if (storage.some((each) => !each.includes('='))) refuse('invalid storage option');
   const tmpfs = flags.list('tmpfs')
     .map((each) => [each.split(':')[0]!, each.slice(each.split(':')[0]!.length + 1)] as const);
+  const mounts = [...flags.list('mount'), ...(flags.bool('use-api-socket') ? [API_SOCKET] : [])].map(readMount);
   return {
     Binds: orNull(binds), ContainerIDFile: flags.text('cidfile'),
     LogConfig: { Type: flags.text('log-driver'), Config: logOptions }, NetworkMode: '', PortBindings: ports.bindings,
@@ -44,7 +47,7 @@ export function hostConfig(flags: Flags, ports: TypedPorts, binds: readonly stri
     ...(flags.text('runtime') === '' ? {} : { Runtime: flags.text('runtime') }),
     Isolation: flags.text('isolation'),
     ...resources(flags), Devices, DeviceRequests,
-    ...(flags.changed('mount') ? { Mounts: flags.list('mount').map(readMount) } : {}),
+    ...(mounts.length === 0 ? {} : { Mounts: mounts }),
     MaskedPaths: security.unconfinedPaths ? [] : null, ReadonlyPaths: security.unconfinedPaths ? [] : null,
     ...(flags.changed('init') ? { Init: flags.bool('init') } : {}),
   };

@@ -28,8 +28,6 @@ export interface TypedNetworking {
   readonly endpoints: Json;
   /** A MAC address for one network, of which engines before API 1.44 know nothing. */
   readonly macs: boolean;
-  /** That of the first network: Config.MacAddress. */
-  readonly mac: string;
 }
 
 /** Reads the network flags of `docker run`. */
@@ -38,7 +36,7 @@ export function readNetworking(flags: Flags): TypedNetworking {
   const mode = attachments[0]?.target ?? 'default';
   if (attachments.length === 0) {
     const unnamed = applyOldFlags(blank('default'), flags);
-    return { mode, endpoints: { default: endpointOf(unnamed) }, macs: unnamed.mac !== '', mac: unnamed.mac };
+    return { mode, endpoints: { default: endpointOf(unnamed) }, macs: unnamed.mac !== '' };
   }
   const endpoints = new Map<string, Json>();
   for (const [index, attachment] of attachments.entries()) {
@@ -53,7 +51,7 @@ export function readNetworking(flags: Flags): TypedNetworking {
     refuse('conflicting options: cannot attach both user-defined and non-user-defined network-modes');
   }
   return {
-    mode, endpoints: jsonRecord(endpoints), macs: attachments.some((each) => each.mac !== ''), mac: attachments[0]!.mac,
+    mode, endpoints: jsonRecord(endpoints), macs: attachments.some((each) => each.mac !== ''),
   };
 }
 

@@ -43,7 +43,7 @@ export function foundCluster(tables: StoreTables, id: string, spec: JsonTable, c
   plan: AddressPlan = { addressPools: [], subnetPrefix: 24 }): readonly StoreEvent[] {
   const digest = clusterDigest(context.newId);
   const events: StoreEvent[] = [{ type: 'StoreClusterCreated', id, spec: mergedSpec(DEFAULT_CLUSTER_SPEC, spec),
-    ...plan, unlockKey: locksManagers(spec) ? unlockKey(context.newId) : '',
+    dataPathPort: 0, ...plan, unlockKey: locksManagers(spec) ? unlockKey(context.newId) : '',
     workerToken: joinToken(digest, context.newId),
     managerToken: joinToken(digest, context.newId), at: context.now,
     hostNetwork: swarmId(context.newId, 'network'), bridgeNetwork: swarmId(context.newId, 'network') }];
