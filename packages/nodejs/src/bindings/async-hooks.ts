@@ -1,6 +1,7 @@
 // Which asynchronous operation the program is in: numbers that its library keeps in these fields.
 
 import type { Foreign } from '../internals/foreign.js';
+import { importMetaSymbols } from './import-meta.js';
 import { type BindingMaker, nothing } from './maker.js';
 
 /** Places in `async_hook_fields`, `AsyncHooks::Fields`. */
@@ -32,6 +33,6 @@ export const asyncWrap: BindingMaker = (node) => {
 
 /** By these C++ would take the numbers of the program's operations for those of the simulator. */
 export const symbols: BindingMaker = (node) => ({
-  ...node.native('symbols'), async_id_symbol: Symbol('async_id_symbol'),
+  ...node.native('symbols'), ...importMetaSymbols(node), async_id_symbol: Symbol('async_id_symbol'),
   trigger_async_id_symbol: Symbol('trigger_async_id_symbol'),
 });

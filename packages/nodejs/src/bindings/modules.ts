@@ -7,6 +7,7 @@ import { correctSource } from '../process/error-source.js';
 import { configureEsbuild } from '../process/esbuild.js';
 import type { NodeProcess } from '../process/node-process.js';
 import type { Method } from './guarded.js';
+import { importMetaCalls } from './import-meta.js';
 import { forLibrary } from './library-calls.js';
 import type { BindingMaker } from './maker.js';
 import { refusal } from './refused.js';
@@ -120,6 +121,6 @@ export const moduleWrap: BindingMaker = (node) => {
   return {
     ...native, ModuleWrap,
     setImportModuleDynamicallyCallback: (callback: Foreign) => { callbacks.importing = callback; },
-    setInitializeImportMetaObjectCallback: (callback: Foreign) => { callbacks.importMeta = callback; },
+    ...importMetaCalls(node),
   };
 };

@@ -14,6 +14,9 @@ const EXEC_PATH = '/usr/local/bin/node';
 export const processMethods: BindingMaker = (node) => {
   const { clock, realm, sys } = node;
   const empty = (): Foreign => realm.array([]);
+  const dlopen = (): never => {
+    throw realm.error('ERR_DLOPEN_FAILED', 'native addons cannot run in a simulated container');
+  };
   return {
     ...node.native('process_methods'),
     ...hrtime(node),
@@ -41,7 +44,7 @@ export const processMethods: BindingMaker = (node) => {
     abort: () => node.exit(134),
     _kill: (pid: number, signal: number) => kill(node, pid, signal),
     _rawDebug: (text: string) => node.write(2, `${text}\n`),
-    dlopen: () => { throw realm.error('ERR_DLOPEN_FAILED', 'native addons cannot run in a simulated container'); },
+    dlopen, dlopenBinary: dlopen,
     execve: () => { throw realm.error('ERR_FEATURE_UNAVAILABLE_ON_PLATFORM',
       'process.execve cannot be used in a simulated container'); },
     _getActiveRequests: empty, _getActiveHandles: empty, getActiveResourcesInfo: empty,

@@ -11,6 +11,8 @@ interface Serdes {
   readonly Deserializer: new () => { readHeader(): unknown; readValue(): unknown };
 }
 
+const LENGTH_BYTES = 4;
+
 export const serdes: BindingMaker = (node) => {
   const { realm } = node;
   const native = node.native('serdes') as unknown as Serdes;
@@ -24,6 +26,17 @@ export const serdes: BindingMaker = (node) => {
     },
   };
 };
+
+/** Messages of `serialization: 'advanced'` in Node.js 26: a big-endian length, then what `v8.serialize` writes. */
+export const ipcSerdes: BindingMaker = ({ realm }) => ({
+  serialize: (message: unknown) => {
+    const body = realm.require('v8')['serialize']!(message) as unknown as Uint8Array;
+    const framed = Buffer.concat([Buffer.alloc(LENGTH_BYTES), body]);
+    framed.writeUInt32BE(body.length);
+    return framed;
+  },
+  deserialize: (body: Uint8Array) => realm.require('v8')['deserialize']!(body),
+});
 
 /** Gives every object of a deserialized value the realm's prototype of the same name. */
 function adoptGraph(realm: Realm, value: unknown): unknown {

@@ -33,6 +33,8 @@ export class StreamState {
 
   /** What was read last; an error where it is below zero. */
   get readBytes(): number { return this.fields[READ_BYTES_OR_ERROR]!; }
+  /** Where in their buffer those bytes begin. */
+  get readOffset(): number { return this.fields[ARRAY_BUFFER_OFFSET]!; }
   /** Whether the last write has still to be answered. */
   get wasAsync(): boolean { return this.fields[LAST_WRITE_WAS_ASYNC] !== 0; }
 

@@ -39,7 +39,7 @@ export const performance: BindingMaker = (node) => {
     ...native, Histogram, now: () => (clock.now() - clock.startedAt) / 1e6, milestones,
     observerCounts: new Uint32Array((native['observerCounts'] as Uint32Array).length),
     setupObservers: nothing, notify: nothing, markBootstrapComplete: nothing, loopIdleTime: () => 0,
-    uvMetricsInfo: () => node.realm.array([0, 0, 0]),
+    uvMetricsInfo: () => node.realm.array([0, 0, 0]), uvMetricsBuffer: new Float64Array(3),
     // The machine's own event loop is no concern of the program's, and this one is never late.
     createELDHistogram: () => Object.assign(new Histogram(1, 3.6e12, 3), { start: nothing, stop: nothing }),
     installGarbageCollectionTracking: nothing, removeGarbageCollectionTracking: nothing,
@@ -50,6 +50,8 @@ export const buffer: BindingMaker = (node) => {
   const { realm } = node;
   return { ...node.native('buffer'), ...heapSlices(node.native('buffer')),
     setBufferPrototype: nothing, getZeroFillToggle: nothing,
+    // The real offset depends on an address, and would show as `byteOffset`.
+    arrayBufferAlignedOffset: () => 0,
     createUnsafeArrayBuffer: (sizeBytes: number) => new realm.global['ArrayBuffer']!(sizeBytes) };
 };
 
@@ -67,6 +69,10 @@ export const report: BindingMaker = (node) => {
   return Object.fromEntries(Object.entries(refused).map(([name, value]) =>
     [name, /^(set|should)/.test(name) ? () => false : value]));
 };
+
+/** Only C++ publishes to linked channels, and what it publishes concerns the simulator. */
+export const diagnosticsChannel: BindingMaker = () =>
+  ({ subscribers: new Uint32Array(0), linkNativeChannel: nothing, getOrCreateChannelIndex: nothing });
 
 export const wasmWebApi: BindingMaker = () => ({ setImplementation: nothing });
 

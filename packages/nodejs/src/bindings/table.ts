@@ -15,8 +15,10 @@ import { asyncWrap, symbols } from './async-hooks.js';
 import { blob } from './blob.js';
 import { processWrap, spawnSyncBinding } from './children.js';
 import { caresWrap } from './dns.js';
+import { withFileJobs } from './file-jobs.js';
 import { httpParser } from './http-parser.js';
 import { jsStream } from './js-stream.js';
+import { allowLazyWrites } from './lazy-writes.js';
 import type { BindingMaker } from './maker.js';
 import { messaging } from './messages.js';
 import { contextify, moduleWrap } from './modules.js';
@@ -24,9 +26,9 @@ import { modules } from './packages.js';
 import { pipeWrap } from './pipe.js';
 import { processMethods } from './process-methods.js';
 import { refusedBinding } from './refused.js';
-import { serdes } from './serdes.js';
+import { ipcSerdes, serdes } from './serdes.js';
 import { signalWrap } from './signals.js';
-import { buffer, config, errors, internalOnlyV8, mksnapshot, options, performance, report, sea,
+import { buffer, config, diagnosticsChannel, errors, internalOnlyV8, mksnapshot, options, performance, report, sea,
   traceEvents, wasmWebApi } from './surroundings.js';
 import { credentials, os } from './system.js';
 import { streamWrap, tcpWrap } from './tcp.js';
@@ -41,8 +43,9 @@ import { zlib } from './zlib.js';
 
 /** Written for the simulation. */
 export const OURS: Readonly<Record<string, BindingMaker>> = {
-  async_wrap: asyncWrap, blob, buffer, cares_wrap: caresWrap, config, contextify, credentials, crypto, errors, fs,
-  fs_dir: fsDir, http2, http_parser: httpParser, internal_only_v8: internalOnlyV8, js_stream: jsStream, messaging,
+  async_wrap: asyncWrap, blob, buffer, cares_wrap: caresWrap, config, contextify, credentials, crypto,
+  diagnostics_channel: diagnosticsChannel, errors, fs: withFileJobs(fs), fs_dir: fsDir, http2, http_parser: httpParser,
+  internal_only_v8: internalOnlyV8, ipc_serdes: ipcSerdes, js_stream: jsStream, messaging,
   mksnapshot, module_wrap: moduleWrap, modules, options, os, performance, pipe_wrap: pipeWrap,
   process_methods: processMethods, process_wrap: processWrap, report, sea, serdes, signal_wrap: signalWrap,
   spawn_sync: spawnSyncBinding, stream_pipe: streamPipe, stream_wrap: streamWrap, symbols, task_queue: taskQueue,
@@ -52,7 +55,7 @@ export const OURS: Readonly<Record<string, BindingMaker>> = {
 
 /** Node's own: they compute, and know nothing of the machine. */
 export const PURE: ReadonlySet<string> = new Set(['async_context_frame', 'block_list', 'builtins', 'cjs_lexer',
-  'constants', 'diagnostics_channel', 'permission', 'types', 'uv']);
+  'constants', 'permission', 'types', 'uv']);
 
 /** Pure as well, but what they answer has to be of the program's realm. */
 export const ADOPTED: ReadonlySet<string> = new Set(['encoding_binding', 'icu', 'string_decoder', 'url',
@@ -60,16 +63,19 @@ export const ADOPTED: ReadonlySet<string> = new Set(['encoding_binding', 'icu', 
 
 /** What the program is told of those that it cannot have. */
 export const REFUSED: Readonly<Record<string, string>> = {
+  dtls: 'DTLS', ffi: 'node:ffi',
   fs_event_wrap: 'watching files', heap_utils: 'heap snapshots',
   inspector: 'the inspector (`netreel debug` and `netreel up --inspect` let debuggers in)',
-  ipc_serdes: 'IPC channels', locks: 'web locks', profiler: 'the profiler', quic: 'QUIC',
+  locks: 'web locks', profiler: 'the profiler', quic: 'QUIC',
   sqlite: 'node:sqlite',
   wasi: 'WASI', watchdog: 'the watchdog', webstorage: 'web storage',
 };
 
 /** What the program's library is given under a name. */
 export function bindingOf(node: NodeProcess, name: string): Binding {
-  return guardedClasses(node, name, madeFor(node, name));
+  const binding = guardedClasses(node, name, madeFor(node, name));
+  allowLazyWrites(node, binding);
+  return binding;
 }
 
 function madeFor(node: NodeProcess, name: string): Binding {

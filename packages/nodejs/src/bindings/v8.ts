@@ -7,6 +7,7 @@ import { refusal, refusedClass } from './refused.js';
 const HEAP_FIELD = 32e6;
 /** Health checks and load shedders compare the heap's size with its limit. */
 const HEAP_LIMIT_BYTES = 2 ** 30;
+const PROFILER_CALLS = ['startCpuProfile', 'startHeapProfile', 'stopHeapProfile', 'setHeapProfileNearHeapLimit'];
 
 export const v8: BindingMaker = (node) => {
   const native = node.native('v8');
@@ -21,5 +22,5 @@ export const v8: BindingMaker = (node) => {
     getCppHeapStatistics: () => node.realm.object({ committed_size_bytes: 0, resident_size_bytes: 0,
       used_size_bytes: 0, space_statistics: node.realm.array([]), type_names: node.realm.array([]) }),
     GCProfiler: refusedClass(node, 'profilers'),
-    startCpuProfile: () => { throw refusal(node, 'profilers'); } };
+    ...Object.fromEntries(PROFILER_CALLS.map((name) => [name, () => { throw refusal(node, 'profilers'); }])) };
 };

@@ -4,6 +4,7 @@
 import vm from 'node:vm';
 import { virtualizeDates } from '../locale/dates.js';
 import { localeOf, virtualizeIntl } from '../locale/intl.js';
+import { virtualizeTemporal } from '../locale/temporal.js';
 import { TimeZone } from '../locale/time-zone.js';
 import type { NodeProcess } from '../process/node-process.js';
 import type { Words } from '../threads/shared-words.js';
@@ -95,6 +96,7 @@ export function bringAmbient(context: object, node: NodeProcess): Foreign {
   const zone = zoneOf(node.main);
   virtualizeDates(global as unknown as typeof globalThis, now, zone);
   virtualizeIntl(global, localeOf(sys.env), zone);
+  virtualizeTemporal(global, now, zone);
   return global;
 }
 

@@ -10,7 +10,7 @@ import { STEP_FILE, StepEntry } from './step-entry.js';
 import { INTERRUPT_FILE, Watch } from './watch.js';
 
 /** Majors whose library has been tested; another one may have moved what is taken here. */
-const MAJORS: ReadonlySet<string> = new Set(['20', '22', '24']);
+const MAJORS: ReadonlySet<string> = new Set(['20', '22', '24', '26']);
 
 export interface NodeInternals {
   binding(name: string): Binding;

@@ -29,6 +29,7 @@ export const crypto: BindingMaker = (node) => {
     // C++ makes these classes once for a process: each program derives its own from them.
     createNativeKeyObjectClass: (derive: (Base: unknown) => unknown) => derive(nativeBase(node, 'KeyObject')),
     createCryptoKeyClass: (derive: (Base: unknown) => unknown) => derive(nativeBase(node, 'InternalCryptoKey')),
+    createX509CertificateClass: (derive: (Base: unknown) => unknown) => derive(certificateBase(node)),
     ...(border === undefined ? { SecureContext: refusedClass(node, WITHOUT_KOFFI) }
       : { SecureContext: secureContext(node, border, native, trust) }),
     ...trust.binding(native),
@@ -38,6 +39,7 @@ export const crypto: BindingMaker = (node) => {
     secureHeapUsed: nothing,
     // These would change OpenSSL for the whole process.
     setFipsCrypto: (isOn: unknown) => { if (isOn) throw refusal(node, 'FIPS mode'); },
+    setupFipsIndicatorChannel: nothing,
     setEngine: () => { throw refusal(node, 'OpenSSL engines'); },
     RandomBytesJob: randomBytesJob(node, native) };
 };
@@ -47,6 +49,17 @@ function nativeBase({ machine, realm }: NodeProcess, name: string): unknown {
   const keys = machine.node.require('internal/crypto/keys');
   return adoptingClass(realm, foreign(Object.getPrototypeOf(keys[name])));
 }
+
+/** Node.js 26 derives a class from this one, and calls its methods on the objects. */
+function certificateBase({ machine, realm }: NodeProcess): unknown {
+  const Native = foreign(Object.getPrototypeOf(machine.node.require('internal/crypto/x509')['InternalX509Certificate']));
+  return adoptingClass(realm, Native, (action) => adoptPlainData(realm, action()));
+}
+
+/** `toLegacy` answers with nested plain objects. The constructor's result has to keep its class. */
+const adoptPlainData = <T>(realm: NodeProcess['realm'], value: T): T =>
+  (typeof value === 'object' && value !== null && Object.hasOwn(value, 'fingerprint')
+    ? adoptDeeply(realm, value) as T : value);
 
 function own(node: NodeProcess, border: Border | undefined, native: Binding, name: string, value: unknown): unknown {
   if (typeof value !== 'function') return value;

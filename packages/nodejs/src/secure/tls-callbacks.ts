@@ -22,7 +22,8 @@ export function listen(node: NodeProcess, border: Border, handle: Foreign, inner
   const { onpskexchange } = node.native('symbols') as { readonly onpskexchange: symbol };
   const adopted = (...given: unknown[]): unknown[] => given.map((each) => adoptDeeply(realm, each));
   const callbacks: readonly (readonly [name: string | symbol, seen: (...given: unknown[]) => unknown[]])[] = [
-    ['onread', adopted], ['onhandshakedone', () => []], ['onhandshakestart', () => [node.clock.loopMs]],
+    ['onread', (buffer) => [ownBytes(node, buffer)]],
+    ['onhandshakedone', () => []], ['onhandshakestart', () => [node.clock.loopMs]],
     ['ALPNCallback', adopted], ['onclienthello', adopted], ['oncertcb', adopted], ['onocspresponse', adopted],
     [onpskexchange, adopted], ['onerror', (error) => [withoutThread(realm.adopt(error))]],
     // The session itself holds the machine's time, and nobody may come back with it.
@@ -37,4 +38,13 @@ export function listen(node: NodeProcess, border: Border, handle: Foreign, inner
     if (handle['wantsKeys']) heard(node, border, handle, 'onkeylog', () => adopted(line), context);
   });
   inner['enableKeylogCallback']!();
+}
+
+/** Node.js 26 reads into one large buffer that all streams of the process share. */
+function ownBytes({ realm, streams }: NodeProcess, buffer: unknown): unknown {
+  if (buffer === undefined) return undefined;
+  const { readBytes, readOffset } = streams;
+  const bytes = new Uint8Array(buffer as ArrayBuffer, readOffset, readBytes);
+  streams.read(readBytes);
+  return bytes.buffer.byteLength === readBytes ? realm.adopt(buffer) : realm.arrayBuffer(bytes);
 }

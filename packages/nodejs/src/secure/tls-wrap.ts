@@ -9,6 +9,7 @@ import { type Foreign, foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { adoptDeeply, withoutThread } from './answers.js';
 import { Border } from './border.js';
+import { HelloGate, defersHelloCallbacks } from './hello-gate.js';
 import { WITHOUT_KOFFI } from './openssl.js';
 import { isSecureContext } from './secure-context.js';
 import { hasSignature, isReadyFor, rightArguments } from './signatures.js';
@@ -38,7 +39,8 @@ export const tlsWrap: BindingMaker = (node) => {
     border.setTime(secureContext as never);
     const handle = foreign(new TLSWrap());
     const context = node.contexts.capture('TLSWRAP');
-    const stream = natives.get(below) ?? nativeStream(node, border, below, (errno) =>
+    const isGated = isServer && defersHelloCallbacks(node);
+    const stream = (isGated ? undefined : natives.get(below)) ?? nativeStream(node, border, below, (errno) =>
       heard(node, border, handle, 'onread', () => {
         node.streams.read(errno);
         return [undefined];
@@ -47,6 +49,7 @@ export const tlsWrap: BindingMaker = (node) => {
     natives.set(handle, inner);
     open.add(handle);
     listen(node, border, handle, inner, context);
+    if (isGated) new HelloGate(node, border, handle, inner, stream, context).install();
     return handle;
   };
   return { ...native, TLSWrap, wrap };
