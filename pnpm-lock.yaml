@@ -301,6 +301,9 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
+      '@netreel/guests':
+        specifier: workspace:*
+        version: link:../guests
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
@@ -310,9 +313,6 @@ importers:
       '@netreel/native':
         specifier: workspace:*
         version: link:../native
-      '@netreel/nodejs':
-        specifier: workspace:*
-        version: link:../nodejs
       '@netreel/scenario':
         specifier: workspace:*
         version: link:../scenario
@@ -331,6 +331,21 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+
+  packages/guests:
+    dependencies:
+      '@netreel/nodejs':
+        specifier: workspace:*
+        version: link:../nodejs
+      '@netreel/postgres':
+        specifier: workspace:*
+        version: link:../postgres
+      '@netreel/process':
+        specifier: workspace:*
+        version: link:../process
+      '@netreel/python':
+        specifier: workspace:*
+        version: link:../python
 
   packages/host:
     dependencies:
@@ -400,6 +415,9 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
+      '@netreel/guests':
+        specifier: workspace:*
+        version: link:../guests
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
@@ -451,15 +469,15 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
+      '@netreel/guests':
+        specifier: workspace:*
+        version: link:../guests
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
       '@netreel/lab':
         specifier: workspace:*
         version: link:../lab
-      '@netreel/nodejs':
-        specifier: workspace:*
-        version: link:../nodejs
       '@netreel/outside':
         specifier: workspace:*
         version: link:../outside
@@ -523,18 +541,12 @@ importers:
       '@netreel/native':
         specifier: workspace:*
         version: link:../native
-      '@netreel/postgres':
-        specifier: workspace:*
-        version: link:../postgres
       '@netreel/process':
         specifier: workspace:*
         version: link:../process
       '@netreel/programs':
         specifier: workspace:*
         version: link:../programs
-      '@netreel/python':
-        specifier: workspace:*
-        version: link:../python
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
@@ -885,12 +897,15 @@ importers:
       '@netreel/docker-api':
         specifier: workspace:*
         version: link:../docker-api
+      '@netreel/guests':
+        specifier: workspace:*
+        version: link:../guests
       '@netreel/host':
         specifier: workspace:*
         version: link:../host
-      '@netreel/nodejs':
+      '@netreel/process':
         specifier: workspace:*
-        version: link:../nodejs
+        version: link:../process
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
@@ -993,12 +1008,12 @@ importers:
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../../packages/docker-socket
+      '@netreel/guests':
+        specifier: workspace:*
+        version: link:../../packages/guests
       '@netreel/host':
         specifier: workspace:*
         version: link:../../packages/host
-      '@netreel/nodejs':
-        specifier: workspace:*
-        version: link:../../packages/nodejs
       '@netreel/protocol':
         specifier: workspace:*
         version: link:../../packages/protocol

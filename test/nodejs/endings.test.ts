@@ -3,7 +3,7 @@
 
 import { SECOND } from '@netreel/sim';
 import { TestLab, labOf } from '@netreel/testkit';
-import { CutOffs } from '../../packages/nodejs/src/cut-offs.js';
+import { CutOffs } from '../../packages/process/src/guest/cut-offs.js';
 import { type Machine, theMachine } from '../../packages/nodejs/src/internals/machine.js';
 import { Limits } from '../../packages/nodejs/src/process/limits.js';
 import { Loop } from '../../packages/nodejs/src/process/loop.js';

@@ -1,6 +1,6 @@
 // The request for a trial and its report, as JSON that passes between threads, processes and machines.
 
-import type { CutOffRows } from '@netreel/nodejs';
+import type { CutOffRows } from '@netreel/guests';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
 import { type Branch, runTrial } from './trial.js';

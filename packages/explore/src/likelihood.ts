@@ -1,7 +1,7 @@
 // Estimates the probability of a failure at moments of a run. From each moment, many trials continue with new seeds and
 // newly drawn faults. The cause of the failure lies where the failing share rises.
 
-import type { CutOffRows } from '@netreel/nodejs';
+import type { CutOffRows } from '@netreel/guests';
 import type { SimTime } from '@netreel/sim';
 import { type Budget, type Trial, drawSchedule, inOrderOfTime, isSeed, momentOf } from '@netreel/world';
 import type { WorkerPool } from './pool/worker-pool.js';

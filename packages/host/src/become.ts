@@ -3,7 +3,7 @@
 import type { ContainedFailure, Envelope, FrameBytes, Machine } from '@netreel/sim';
 import { Frame, FramePool } from '@netreel/wire';
 import type { Guests } from './guests.js';
-import type { HostNode } from './host.js';
+import { HostNode } from './host.js';
 import type { OutsideNews, TellOutside } from './outside/news.js';
 import { OverlayNode } from './overlay-node.js';
 import { PoweredHost } from './power.js';
@@ -37,7 +37,8 @@ export class NodeMaker {
 
   /** The lab has ended, and no node executes again. Without this, users' running programs would keep it in memory. */
   close(): void {
-    this.guests.nodejs?.close?.();
+    for (const node of this.nodes.values()) if (node instanceof HostNode) node.processes.discard('lab-end');
+    for (const runtime of this.guests.runtimes ?? []) runtime.close?.();
   }
 
   /** The envelope has been written and goes on as bytes: its frame's buffer is free again. */

@@ -7,7 +7,7 @@ import { ENGINE_SOCKET, ENGINE_SOCKET_MODE, Engine, type ContainerRow, type Cont
 import type { Kernel } from '@netreel/kernel';
 import type { Gossip } from '@netreel/networkdb';
 import type { PluginMessage } from '@netreel/network-plugins';
-import type { ProcessTable, Program } from '@netreel/process';
+import type { Catalogue, ProcessTable } from '@netreel/process';
 import { type Machine, MachinePart, SECOND, isFixed, startOperation, type Operation } from '@netreel/sim';
 import { ApiSide } from './api-side.js';
 import { DockerSocket } from './client/socket.js';
@@ -45,7 +45,7 @@ export interface Ground {
   readonly kernel: Kernel;
   readonly processes: ProcessTable;
   /** All that files of images can name. */
-  readonly programs: ReadonlyMap<string, Program>;
+  readonly catalogue: Catalogue;
   readonly gossip: Gossip;
   readonly swarm: SwarmSide;
   /** Agents of network plugins tell each other something; whether that is sure to arrive. */

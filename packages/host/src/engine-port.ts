@@ -4,7 +4,6 @@
 import { type EngineEvent, type EnginePort, STANDARD_API } from '@netreel/engine';
 import { DEFAULT_TUNABLES, isTunable, withTunable } from '@netreel/kernel';
 import { canRun } from '@netreel/process';
-import { catalogueOf } from '@netreel/programs';
 import { isFixed } from '@netreel/sim';
 import type { Dockerd } from './dockerd.js';
 import { HOST_NETNS } from './drivers/bridge.js';
@@ -17,7 +16,7 @@ import { overlayPeers } from './peers.js';
 import { hostFiles } from './process-port.js';
 
 export function enginePort(dockerd: Dockerd): EnginePort {
-  const { machine, life, tables, kernel, gossip, swarm, programs } = dockerd.ground;
+  const { machine, life, tables, kernel, gossip, swarm, catalogue } = dockerd.ground;
   const { lab, index, name } = machine;
   return {
     hostName: name,
@@ -41,7 +40,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     hasLink: (link) => kernel.linkByName(HOST_NETNS, link) !== undefined,
     isBridge: (link) => kernel.linkByName(HOST_NETNS, link)?.kind === 'bridge',
     hasProgram: (container, program, path, cwd) => canRun(program,
-      { files: dockerd.engine.files.of(container)!, path, cwd, packages: [] }, catalogueOf(programs)),
+      { files: dockerd.engine.files.of(container)!, path, cwd, packages: [] }, catalogue),
     hostFiles: hostFiles(lab, index), sharedFolders: lab.sharedFolders,
     realPrograms: lab.realPrograms, images: lab.images,
     signal: (target, signal) => dockerd.processDriver.signal(target, signal),

@@ -1,10 +1,10 @@
 // What runs in the containers of a lab, and comes from outside of netreel.
 
-import type { NodejsRuntime, Program } from '@netreel/process';
+import type { GuestRuntime, Program } from '@netreel/process';
 
 export interface Guests {
-  /** Runs `node` in containers and on hosts; without it that program says that it cannot. */
-  readonly nodejs?: NodejsRuntime;
+  /** They run `node`, `python` and other guests; without them those programs say that they cannot run. */
+  readonly runtimes?: readonly GuestRuntime[];
   /** All programs that files of images can name; those of netreel's own catalogue if absent. */
   readonly programs?: ReadonlyMap<string, Program>;
 }

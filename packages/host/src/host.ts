@@ -69,7 +69,7 @@ export class HostNode implements Behaviour {
 
   /** `tables`: what an earlier life of the machine left on its disk, after a {@link evolveHost} of PowerLost. */
   constructor(private readonly machine: Machine, private readonly pool: FramePool,
-    { nodejs, programs = catalogue }: Guests, tellOutside: TellOutside, faults: Faults | undefined,
+    { runtimes, programs = catalogue }: Guests, tellOutside: TellOutside, faults: Faults | undefined,
     tables?: HostTables) {
     const { lab } = machine;
     const life = this.life = new MachinePart(machine);
@@ -86,8 +86,9 @@ export class HostNode implements Behaviour {
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
     this.uplink.isWired = () => this.reach.isWired;
     this.realPrograms = new OutsidePrograms(machine, this.tables.engine, tellOutside);
+    const runnable = catalogueOf(programs, runtimes);
     this.processes = new Processes(processPort(machine, this.kernel, new Services(() => this.dockerd,
-      (answers) => this.restartDockerd(answers)), this.unix, nodejs, this.realPrograms), catalogueOf(programs),
+      (answers) => this.restartDockerd(answers)), this.unix, this.realPrograms), runnable,
       hostPrograms(() => this.dockerd.socket, lab.apiVersion));
     this.calm = new Calm(machine, () => this.tables.faults.size > 0 || !this.reach.isWhole, () => {
       this.gossip.faultsChanged();
@@ -102,7 +103,7 @@ export class HostNode implements Behaviour {
     this.ports = new PublishedPorts(tellOutside);
     this.interfaces = new RealInterfaces(this.kernel, pool, this.tables.engine, tellOutside);
     this.dockerd = new Dockerd({ machine, life, ports: this.ports, realPrograms: this.realPrograms,
-      tables: this.tables, kernel: this.kernel, processes: this.processes, programs, gossip: this.gossip,
+      tables: this.tables, kernel: this.kernel, processes: this.processes, catalogue: runnable, gossip: this.gossip,
       swarm: this.swarm,
       isFaultFree: () => this.calm.isFaultFree(),
       send: (target, message) => this.uplink.message(target, message),

@@ -141,6 +141,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
     // What came while the machine stood still is lost with it, and whoever sent it is told.
     for (const body of this.machine.forgetTimers()) this.note(body);
     this.troubles.forget();
+    this.host.processes.discard('power-loss');
     for (const [call, kind] of [...this.waiting]) this.hangUp(call, kind, false);
   }
 

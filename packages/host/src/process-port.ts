@@ -2,7 +2,7 @@
 
 import type { DeviceCounters, FilterRow, Kernel, LinkRow, NeighbourRow, NetnsRow, SnmpCounters,
   SocketRow, UnixListeners } from '@netreel/kernel';
-import type { NetControl, NetView, NodejsRuntime, ProcessPort, RealProgram, ServiceControl,
+import type { NetControl, NetView, ProcessPort, RealProgram, ServiceControl,
   WantedProgram } from '@netreel/process';
 import type { LabSpec, Machine } from '@netreel/sim';
 import { type Ipv6, compareIpv6, formatIpv4 } from '@netreel/wire';
@@ -11,9 +11,8 @@ import { HOST_NETNS } from './drivers/bridge.js';
 import type { OutsidePrograms } from './outside/programs.js';
 
 export function processPort(machine: Machine, kernel: Kernel, services?: ServiceControl,
-  unix?: UnixListeners, nodejs?: NodejsRuntime, realPrograms?: OutsidePrograms): ProcessPort {
+  unix?: UnixListeners, realPrograms?: OutsidePrograms): ProcessPort {
   return {
-    ...(nodejs === undefined ? {} : { nodejs }),
     ...(unix === undefined ? {} : { unix }),
     ...(services === undefined ? {} : { services }),
     now: () => machine.now(),

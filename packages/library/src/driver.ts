@@ -3,7 +3,7 @@
 
 import { setImmediate } from 'node:timers';
 import { type HostNode, NodeMaker } from '@netreel/host';
-import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
+import { CutOffs, guestRuntimes } from '@netreel/guests';
 import { OpenDebugging } from '@netreel/debug';
 import { Recorder } from '@netreel/lab';
 import { type Journal, LiveLoop, type LiveWorld, failureLog, wallClock } from '@netreel/runtime';
@@ -41,7 +41,7 @@ export class Driver {
     this.operator = new LabOperator(lab, files);
     if (images !== undefined) this.operator.loadImages(images.archive);
     const debugging = new OpenDebugging(lab, () => this.maker.nodes);
-    this.maker = new NodeMaker({ nodejs: nodejsRepeating(new CutOffs(), debugging),
+    this.maker = new NodeMaker({ runtimes: guestRuntimes(new CutOffs(), debugging),
       ...(images === undefined ? {} : { programs: images.programs }) });
     this.maker.onFailure = failureLog();
     this.world = new World(lab, { become: (machine) => this.maker.become(machine), sink: recorder.sink });

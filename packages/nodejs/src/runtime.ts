@@ -1,37 +1,22 @@
 // `node` as a program of the simulation: starts the library, and lets its loop turn whenever there is something to do.
 
 import { MILLISECOND, type Operation, runGuest } from '@netreel/sim';
-import type { NodejsRuntime, Sys } from '@netreel/process';
+import type { Sys } from '@netreel/process';
 import { bindingOf } from './bindings/table.js';
-import { pythonProgram } from '@netreel/python';
-import type { CutOffs } from './cut-offs.js';
-import type { DebuggedProgram, Debugging } from './debugging.js';
+import type { DebuggedProgram } from './debugging.js';
 import { type Machine, theMachine } from './internals/machine.js';
 import { theStops } from './internals/stops.js';
-import { CallDigest } from './process/call-digest.js';
 import { readEnvFiles } from './process/env-files.js';
 import { mainOf } from './process/main.js';
 import { NodeProcess, type ProcessSettings } from './process/node-process.js';
 import { readCommandLine } from './process/options.js';
-import { type NodeWith, productProgram } from './product/product-programs.js';
 
 /** What a round of the event loop takes that goes on at once, over and over. */
 const ROUNDS_NS = 10 * MILLISECOND;
 
-export { hasThreads } from '@netreel/python';
-
-/** `natives`: what frees the native resources of the programs that run. */
-export function runtimeWith(cutOffs: CutOffs, natives: Set<() => void>, debugging?: Debugging):
-Pick<NodejsRuntime, 'run' | 'program'> {
-  const node: NodeWith = (sys, argv, given) => run(sys, argv, given, { cutOffs, natives, isBuiltIn: true });
-  const digest = (whose: string): CallDigest => new CallDigest(whose, () => undefined);
-  return { run: (sys, argv) => run(sys, argv, {}, { cutOffs, natives, isBuiltIn: false }, debugging?.programOf(sys)),
-    program: (name) => (name === 'python' ? pythonProgram({ cutOffs, natives, digest }) : productProgram(name, node)) };
-}
-
 /** `given`: global values that the program finds. */
-function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, unknown>>, settings: ProcessSettings,
-  debugged?: DebuggedProgram): Operation<number> {
+export function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, unknown>>,
+  settings: ProcessSettings, debugged?: DebuggedProgram): Operation<number> {
   const machine = theMachine();
   if (typeof machine === 'string') {
     sys.stderr(`node: ${machine}\n`);
@@ -57,7 +42,7 @@ function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<string, 
     const status = yield* live(machine, sys, node, main);
     return node.isOutOfMemory ? sys.memoryGroup.killForMemory() : status;
   } finally {
-    node.mark(true);
+    node.digest.markEnd();
     for (const action of node.onEnd) action();
   }
 }
@@ -70,7 +55,7 @@ function* live(machine: Machine, sys: Sys, node: NodeProcess, main: string): Ope
   for (;;) {
     if (node.exitCode === undefined) step(machine, node, () => loop.turn());
     threads.turn();
-    node.mark();
+    if (!node.hasEnded) node.digest.markIfDue();
     yield* letPass(sys, node);
     if (node.exitCode === undefined && !loop.isAlive) step(machine, node, () => end(node));
     if (node.exitCode !== undefined) return node.exitCode;

@@ -21,7 +21,8 @@ export interface PostgresFiles {
   readonly given: () => Readonly<Record<string, unknown>>;
 }
 
-const PROGRAMS = ['postgres', 'psql', 'createdb', 'dropdb'];
+/** The programs that this package provides. */
+export const POSTGRES_PROGRAMS: readonly string[] = ['postgres', 'psql', 'createdb', 'dropdb'];
 
 /** Undefined where PGlite is not installed. */
 export function postgresFiles(): PostgresFiles | undefined {
@@ -30,7 +31,7 @@ export function postgresFiles(): PostgresFiles | undefined {
   const engine = engineFolder();
   if (own === undefined || engine === undefined) return undefined;
   return { folders: [{ path: OWN_FOLDER, folder: own }, { path: PGLITE_FOLDER, folder: engine }],
-    programs: new Map(PROGRAMS.map((name) => [name, `${OWN_FOLDER}/${name}.js`])),
+    programs: new Map(POSTGRES_PROGRAMS.map((name) => [name, `${OWN_FOLDER}/${name}.js`])),
     given: () => ({ [GIVEN_PARTS]: engineParts(own) }) };
 }
 

@@ -11,7 +11,7 @@ import type { Description } from './descriptor/description.js';
 import type { DescriptorTable } from './descriptor/table.js';
 import type { FileTree } from './file-tree.js';
 import type { Limits } from './control-group.js';
-import type { NodejsRuntime } from './nodejs-runtime.js';
+import type { Ending } from './guest/runtime.js';
 import type { SeenProcess } from './proc-pid.js';
 import type { RealProgram, WantedProgram } from './real-programs.js';
 import type { ResourceLimits } from './resource-limits.js';
@@ -50,8 +50,6 @@ export interface Sys {
   readonly random: RandomStream;
   /** Draws of this process alone: one more of them changes no other process. */
   readonly draws: RandomStream;
-  /** What runs JavaScript, if anything does. */
-  readonly nodejs: NodejsRuntime | undefined;
   readonly net: NetView;
   /** Of the machine, for root on it; undefined in a container. */
   readonly services: ServiceControl | undefined;
@@ -123,6 +121,10 @@ export interface Sys {
    * number (pid 1 of a container, like Linux's, only heeds those it catches, and SIGKILL). No handler restores that.
    * An ignored signal stays ignored in children and after `exec`. */
   catchSignal(signal: Signal, handler: (() => void) | 'ignore' | undefined): void;
+
+  /** Calls `listener` once when this process ends, also by a power loss or with its lab. It frees what the process
+   * holds of the real machine, and must not touch the simulation. Returns a function that removes it. */
+  onEnd(listener: (ending: Ending) => void): () => void;
 
   /** Tells the history what the program did since it told last. */
   mark(done: ProgramMark): void;
@@ -382,6 +384,8 @@ export interface ProcessTable {
   /** SIGSTOP and SIGCONT of a container: a paused process does not go on until it is resumed. */
   pause(pid: number): void;
   resume(pid: number): void;
+  /** No process will run again, and none is unwound: only the listeners of {@link Sys.onEnd} are called. */
+  discard(ending: Exclude<Ending, 'exit'>): void;
   /** `docker update` of the container that the process is in. */
   setLimits(pid: number, limits: Limits): void;
   /** Whether `name` (a bare name or a path) can be run, by an image with these packages. */

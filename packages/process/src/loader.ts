@@ -4,6 +4,7 @@
 import { type Operation, STAND_IN_FILE } from '@netreel/sim';
 import type { FileTree, Program, Sys } from './contract.js';
 import { absolutePath } from './files.js';
+import { type GuestRuntime, guestFor, resolveGuest } from './guest/runtime.js';
 
 /**
  * A file that is a simulated program begins with this; the program's name follows, with the Debian package before it
@@ -17,6 +18,8 @@ export interface Catalogue {
   readonly programs: ReadonlyMap<string, Program>;
   /** By Debian package: the programs that replace those of the same name where it is installed. */
   readonly packages: ReadonlyMap<string, ReadonlyMap<string, Program>>;
+  /** They run the entries made by `guestOr`, and files that are neither scripts nor simulated programs. */
+  readonly runtimes?: readonly GuestRuntime[];
   /** May put another program in the place of `run`, which runs the script `file`. */
   readonly wrapScript?: (run: Program, file: string, text: string) => Program;
 }
@@ -85,20 +88,32 @@ interface Search {
   readonly program: Program;
 }
 
-/** By image, the last search: whoever starts many containers of one mostly runs the same in all. */
-const searches = new WeakMap<object, Search>();
+const NO_RUNTIMES: readonly GuestRuntime[] = [];
+
+/** The last search in each image: whoever starts many containers of one mostly runs the same in all. Labs share images
+ * but not runtimes, so each list of runtimes has its own searches. */
+const searchesByRuntimes = new WeakMap<object, WeakMap<object, Search>>();
+
+function searchesOf(runtimes: readonly GuestRuntime[]): WeakMap<object, Search> {
+  let searches = searchesByRuntimes.get(runtimes);
+  if (searches === undefined) searchesByRuntimes.set(runtimes, searches = new WeakMap());
+  return searches;
+}
 
 /** The program that `name`, a bare name or a path, runs there. */
 export function programAt(catalogue: Catalogue, name: string, place: SearchPlace): Program | undefined {
-  const { programs } = catalogue;
+  const { programs, runtimes = NO_RUNTIMES } = catalogue;
   const { files, path, packages: installed } = place;
   const cwd = place.cwd || '/';
-  if (files.holdsPrograms !== true) return programNamed(catalogue, name, installed) ?? scriptAt(catalogue, name, place);
+  if (files.holdsPrograms !== true) {
+    return resolveGuest(runtimes, programNamed(catalogue, name, installed)) ?? scriptAt(catalogue, name, place);
+  }
+  const searches = searchesOf(runtimes);
   const image = files.untouched;
   const last = image === undefined ? undefined : searches.get(image);
   if (last?.name === name && last.path === path && last.cwd === cwd && last.programs === programs) return last.program;
   const file = locate(name, place);
-  const program = (file === undefined ? undefined : programOf(catalogue, file, place))
+  const program = (file === undefined ? undefined : resolveGuest(runtimes, programOf(catalogue, file, place)))
     ?? (name === '' || files.stat(STAND_IN_FILE) === undefined ? undefined : programs.get('stand-in'));
   if (image !== undefined && program !== undefined) searches.set(image, { programs, name, path, cwd, program });
   return program;
@@ -117,8 +132,8 @@ function programOf(catalogue: Catalogue, file: string, place: SearchPlace): Prog
     const run = script(catalogue, file, text, place);
     return run === undefined ? undefined : catalogue.wrapScript?.(run, file, text) ?? run;
   }
-  if (!text.startsWith(EXECUTABLE)) return undefined;
-  const { programs, packages } = catalogue;
+  const { programs, packages, runtimes = NO_RUNTIMES } = catalogue;
+  if (!text.startsWith(EXECUTABLE)) return guestFor(runtimes, { kind: 'binary', path: file, files: place.files });
   const name = text.slice(EXECUTABLE.length).trimEnd();
   if (name === 'busybox') return busyboxOf(programs);
   const slash = name.indexOf('/');

@@ -3,7 +3,6 @@
 import type { PacketSocket, SocketFactory, UnixListeners } from '@netreel/kernel';
 import type { Handler, RandomStream, SimTime, Ticket } from '@netreel/sim';
 import type { NetView, ServiceControl } from './contract.js';
-import type { NodejsRuntime } from './nodejs-runtime.js';
 
 export interface ProcessPort {
   now(): SimTime;
@@ -19,8 +18,6 @@ export interface ProcessPort {
   readonly services?: ServiceControl;
   /** Who listens at which socket file; absent where nobody does. */
   readonly unix?: UnixListeners;
-  /** Absent where `node` cannot run. */
-  readonly nodejs?: NodejsRuntime;
 }
 
 /** Calls what it is given: for schedules that need no argument. */

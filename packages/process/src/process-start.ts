@@ -6,6 +6,7 @@ import type { Credentials, FileTree, Outlet, Program, RunOptions, Sys, TerminalV
   Variables } from './contract.js';
 import { inheritedTable, streamsIn } from './descriptor/inheritance.js';
 import type { DescriptorTable } from './descriptor/table.js';
+import type { EndListeners } from './guest/end-listeners.js';
 import type { SearchPlace } from './loader.js';
 import type { PidNamespace } from './pid-namespace.js';
 import { Pipe } from './pipe.js';
@@ -75,6 +76,7 @@ export interface ProcessWorld {
   readonly port: ProcessPort;
   /** What their random devices draw from. */
   readonly deviceDraws: () => RandomStream;
+  readonly endListeners: EndListeners;
   programOf(name: string, place: SearchPlace): Program | undefined;
 }
 

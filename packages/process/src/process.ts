@@ -15,8 +15,8 @@ import { tableOf } from './descriptor/inheritance.js';
 import type { DescriptorTable } from './descriptor/table.js';
 import { ProgramFailure, cannotFork, endingOf } from './failure.js';
 import { SystemFiles } from './files.js';
+import type { Ending } from './guest/runtime.js';
 import { locate, searchPlaceOf } from './loader.js';
-import type { NodejsRuntime } from './nodejs-runtime.js';
 import type { Numbered } from './pid-namespace.js';
 import { PresentMoment } from './present-moment.js';
 import { childStart, execStart, variablesOf, type ProcessStart, type ProcessWorld } from './process-start.js';
@@ -158,7 +158,6 @@ export class Process implements Sys, Child, Numbered, Waiter {
   get draws(): RandomStream { return this.world.port.random(`process/${this.pid}/${this.start.netns}`); }
   get stdin(): TextSource { return this.start.stdin; }
   get sinks(): Sys['sinks'] { return this.start; }
-  get nodejs(): NodejsRuntime | undefined { return this.world.port.nodejs; }
 
   get descriptors(): DescriptorTable {
     return (this.start.descriptors ??= tableOf(this.start, this.world.port)).limitedFor(this);
@@ -201,6 +200,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   queueInterpreter(): number { return this.group.queueInterpreter(this.now()); }
 
   get container(): string | undefined { return this.group.owner?.container; }
+  onEnd(listener: (ending: Ending) => void): () => void { return this.world.endListeners.add(this, listener); }
   mark(done: ProgramMark): void { this.group.owner?.marked?.(done); }
   caveat(kind: CaveatKind, detail: string): void { this.group.caveat(kind, detail); }
 
@@ -363,6 +363,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
     this.start.pids.leave(this);
     this.group.processEnded(this.waiting);
     this.abandonLife();
+    this.world.endListeners.notify(this, 'exit');
     const heir = this.start.pids.find(1);
     for (const child of this.children) {
       if (child.start.lasting && heir instanceof Process && heir !== this && heir.exitCode === undefined)

@@ -4,6 +4,8 @@ import { type Handler, NEVER, RowMap, TextMap } from '@netreel/sim';
 import { ControlGroup, type Limits, MachineLimits } from './control-group.js';
 import type { Credentials, Outlet, ProcessIo, ProcessRow, ProcessSpec, ProcessTable, Program, Signal,
   TextSource } from './contract.js';
+import { EndListeners } from './guest/end-listeners.js';
+import type { Ending } from './guest/runtime.js';
 import { type Catalogue, DEFAULT_SEARCH_PATH, programAt, programNamed } from './loader.js';
 import { LogOutlet } from './log-outlet.js';
 import { PidNamespace } from './pid-namespace.js';
@@ -74,7 +76,7 @@ export class Processes implements ProcessTable {
   constructor(private readonly port: ProcessPort, private readonly catalogue: Catalogue,
     own: ReadonlyMap<string, Program> = NO_PROGRAMS) {
     const ownCatalogue: Catalogue = { programs: own, packages: catalogue.packages };
-    this.world = { port, deviceDraws: () => port.random('devices'),
+    this.world = { port, deviceDraws: () => port.random('devices'), endListeners: new EndListeners(),
       programOf: (name, place) => (place.files.holdsPrograms === true ? undefined : programNamed(ownCatalogue, name))
         ?? programAt(catalogue, name, place) };
   }
@@ -181,6 +183,10 @@ export class Processes implements ProcessTable {
 
   list(pidns: string | undefined): readonly ProcessRow[] {
     return pidns === undefined || this.namespaces.has(pidns) ? this.namespaceOf(pidns).rows() : [];
+  }
+
+  discard(ending: Exclude<Ending, 'exit'>): void {
+    this.world.endListeners.notifyAll(ending);
   }
 
   setLimits(pid: number, limits: Limits): void {

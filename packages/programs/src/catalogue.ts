@@ -1,6 +1,6 @@
 // Which program a name runs.
 
-import type { Catalogue, Program } from '@netreel/process';
+import type { Catalogue, GuestRuntime, Program } from '@netreel/process';
 import { bytePrograms } from './program/bytes/catalogue.js';
 import { filePrograms } from './program/files/catalogue.js';
 import { iproute2Packages, iproute2Programs } from './program/iproute2/catalogue.js';
@@ -29,8 +29,8 @@ export const packages: ReadonlyMap<string, ReadonlyMap<string, Program>> = new M
 const ENTRY_POINT = { path: '/usr/local/bin/docker-entrypoint.sh', text: '#!/bin/sh\nexec "$@"\n' };
 
 /** What the loader needs to run `programs`. */
-export function catalogueOf(programs: ReadonlyMap<string, Program>): Catalogue {
-  return { programs, packages, wrapScript };
+export function catalogueOf(programs: ReadonlyMap<string, Program>, runtimes?: readonly GuestRuntime[]): Catalogue {
+  return { programs, packages, wrapScript, ...(runtimes && { runtimes }) };
 }
 
 function wrapScript(run: Program, file: string, text: string): Program {

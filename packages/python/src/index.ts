@@ -1,16 +1,20 @@
-// Python programs in simulated containers.
+// Runs Python programs in simulated containers. The first program loads the runtime.
 
-import type { Program } from '@netreel/process';
-import { interpreter } from './code/interpreter.js';
-import { run } from './run.js';
-import { Seat } from './thread/seat.js';
-import type { Tools } from './tools.js';
+import type { CutOffs, GuestRuntime, Program } from '@netreel/process';
+import { findPyodide } from './code/pyodide.js';
 
-/** Whether any program has run in this process. */
-export const hasThreads = (): boolean => Seat.count > 0;
+let loaded: typeof import('./run.js') | undefined;
 
-/** Undefined where the package `pyodide` is not installed. */
-export function pythonProgram(tools: Tools): Program | undefined {
-  const python = interpreter();
-  return python === undefined ? undefined : (sys, argv) => run(sys, argv, python, tools);
+/** The runtime of one lab. It takes no program where the package `pyodide` is not installed. */
+export function pythonRuntime(cutOffs: CutOffs): GuestRuntime {
+  const python: Program = (sys, argv) => {
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- a program cannot wait for `import()`
+    loaded ??= require('./run.js') as NonNullable<typeof loaded>;
+    return loaded.run(sys, argv, cutOffs);
+  };
+  return {
+    programFor: (executable) =>
+      (executable.kind === 'named' && executable.name === 'python' && findPyodide() !== undefined ? python : undefined),
+    canFork: () => loaded?.hasThreads() !== true,
+  };
 }

@@ -1,27 +1,38 @@
 // `python` as a program of the simulation.
 
+import type { CutOffs, Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import type { Sys } from '@netreel/process';
-import type { Interpreter } from './code/interpreter.js';
+import { type Interpreter, loadInterpreter } from './code/interpreter.js';
+import { findPyodide } from './code/pyodide.js';
 import { PythonProcess } from './process/python-process.js';
-import type { Tools } from './tools.js';
+import { Seat } from './thread/seat.js';
 
-export function* run(sys: Sys, argv: readonly string[], python: Interpreter, tools: Tools): Operation<number> {
+let python: Interpreter | string | undefined;
+
+/** Whether any program has started a thread in this process. */
+export const hasThreads = (): boolean => Seat.count > 0;
+
+/** Needs the package `pyodide`. */
+export function* run(sys: Sys, argv: readonly string[], cutOffs: CutOffs): Operation<number> {
+  const interpreter = python ??= loadInterpreter(findPyodide()!);
+  if (typeof interpreter === 'string') {
+    sys.stderr(`python: ${interpreter}\n`);
+    return 126;
+  }
   const queuedNs = sys.queueInterpreter();
   if (queuedNs > 0) yield* sys.sleep(queuedNs);
-  const process = new PythonProcess(sys, python, argv, tools);
-  const release = (): void => process.release();
-  tools.natives.add(release);
+  const process = new PythonProcess(sys, interpreter, argv, cutOffs);
+  const forget = sys.onEnd(() => process.release());
   try {
     for (;;) {
       process.turn();
       if (process.status !== undefined) return process.status;
-      process.mark();
+      process.digest.markIfDue();
       if (process.mustPass) yield* process.takeExhausted() ? sys.yieldProcessor() : sys.sleep(0);
       else yield* sys.waitReadable([process], process.nextAt);
     }
   } finally {
-    tools.natives.delete(release);
+    forget();
     process.close();
   }
 }

@@ -2,7 +2,7 @@
 
 import type { ApiAnswer, ApiRequest, OutputChunk } from '@netreel/docker-api';
 import { HostNode, NodeMaker, hostFileChange } from '@netreel/host';
-import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
+import { guestRuntimes } from '@netreel/guests';
 import { type AnyRecord, type Commit, type FrameBytes, type HistoryRecord, type LabSpec, NEVER, type SimTime,
   defineLab, inCalendarOf } from '@netreel/sim';
 import { type LabFold, liveLab } from '@netreel/views';
@@ -124,14 +124,15 @@ export class TestLab {
   /** What bugs have ended. */
   readonly failures: string[] = [];
   readonly world: World;
-  readonly maker = new NodeMaker({ nodejs: nodejsRepeating(new CutOffs()) });
+  readonly maker: NodeMaker;
   /** By node index. */
   readonly commits: Commit[][];
   private readonly calls = new Calls();
   private lastCall = 0;
 
   /** `onCommit` sees each commit while its frames are still what they were when they were sent. */
-  constructor(readonly lab: LabSpec, onCommit: CommitSink = () => undefined) {
+  constructor(readonly lab: LabSpec, onCommit: CommitSink = () => undefined, runtimes = guestRuntimes()) {
+    this.maker = new NodeMaker({ runtimes });
     this.commits = lab.nodes.map(() => []);
     this.maker.onFailure = ({ node, what, error }) => {
       if (this.expectsFailures) this.failures.push(`${node}: ${what}: ${String(error)}`);

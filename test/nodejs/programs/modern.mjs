@@ -18,7 +18,8 @@ if (process.send) {
   await report({
     'import.meta': () => [Object.keys(import.meta), basename(import.meta.filename), import.meta.main,
       import.meta.resolve('./x.mjs') === new URL('x.mjs', import.meta.url).href, import.meta.resolve('fs')],
-    'import.meta of a data URL': async () => (await import('data:text/javascript,export default Object.keys(import.meta)')).default,
+    'import.meta of a data URL': async () =>
+      (await import('data:text/javascript,export default Object.keys(import.meta)')).default,
     'whole files by promises': async () => {
       await fs.promises.mkdir(join(tree, 'a/b'), { recursive: true });
       await fs.promises.writeFile(join(tree, 'a/b/small'), 'text');

@@ -3,7 +3,7 @@
 // the machine, so both are timed.
 
 import { setFlagsFromString } from 'node:v8';
-import { hasThreads } from '@netreel/nodejs';
+import { canFork } from '@netreel/guests';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
@@ -65,7 +65,7 @@ export class SetupSnapshot {
   run(job: Job): Report {
     const at = firstFaultAt(job);
     // The first trial runs without a copy and shows whether programs start threads, which a copy would lack.
-    if (at === undefined || this.system === undefined || hasThreads()) return runJob(job);
+    if (at === undefined || this.system === undefined || !canFork()) return runJob(job);
     const key = setupKeyOf(job);
     if (key !== this.key) this.switchTo(key);
     this.runs++;

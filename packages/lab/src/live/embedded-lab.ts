@@ -2,7 +2,7 @@
 
 import { CallDesk, type EngineDoor } from '@netreel/docker-socket';
 import { HostNode, type LiveNode, NodeMaker, type OutsideNews, RouterNode } from '@netreel/host';
-import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
+import { CutOffs, guestRuntimes } from '@netreel/guests';
 import { type Journal, type RunManifest, failureLog, fileJournal } from '@netreel/runtime';
 import type { AnyRecord, LabSpec, SimTime } from '@netreel/sim';
 import { type Operator, sideBySide, LiveOperator, World } from '@netreel/world';
@@ -81,7 +81,7 @@ export class EmbeddedLab implements LiveLab {
   constructor(public manifest: RunManifest, private readonly lab: LabSpec, private readonly recorder: Recorder,
     private readonly past: LabPast | undefined, cutOffs: CutOffs, isDebugged = false) {
     const debugging = isDebugged ? new OpenDebugging(lab, () => this.maker.nodes, () => true) : undefined;
-    const maker = this.maker = new NodeMaker({ nodejs: nodejsRepeating(cutOffs, debugging) });
+    const maker = this.maker = new NodeMaker({ runtimes: guestRuntimes(cutOffs, debugging) });
     maker.onFailure = failureLog();
     this.world = new World(lab, { become: (machine) => maker.become(machine), 
       sink: past === undefined ? recorder.sink : comparing(past, recorder.sink) });

@@ -4,7 +4,7 @@
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { type CutOffRows, CutOffs } from '@netreel/nodejs';
+import { type CutOffRows, CutOffs } from '@netreel/guests';
 import { DraftReel, type Journal, type RunManifest, Waymarks, fileJournal } from '@netreel/runtime';
 import { NEVER, type SimTime, Underlay, formatTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';

@@ -1,7 +1,7 @@
 // What it takes to re-execute a run: its inputs, and the links that its commits must come to. Read commit by commit,
 // so that a long run needs memory for little more than what was typed.
 
-import { CutOffs } from '@netreel/nodejs';
+import { CutOffs } from '@netreel/guests';
 import { type Journal, type RunManifest, type StoredCommit, bringFiles, buildHash } from '@netreel/runtime';
 import type { AnyRecord, Commit, LabSpec, SimTime } from '@netreel/sim';
 import type { Order } from '@netreel/world';

@@ -2,7 +2,7 @@
 // the recorded one no more is in memory than the window that is simulated.
 
 import { NodeMaker } from '@netreel/host';
-import { CutOffs, nodejsRepeating } from '@netreel/nodejs';
+import { CutOffs, guestRuntimes } from '@netreel/guests';
 import { describeRecord, genesisHash, historyCodec, historyHash, withDigests } from '@netreel/protocol';
 import { type DifferingProgram, type Journal, ProgramComparison, type RecordedCommit, type RecordedWindow, bringFiles,
   mayStayUnstored, recordedWindows } from '@netreel/runtime';
@@ -120,7 +120,7 @@ class Verifier {
   private window: RecordedWindow = [];
   private isExplaining = false;
   private readonly cutOffs = new CutOffs();
-  readonly maker = new NodeMaker({ nodejs: nodejsRepeating(this.cutOffs) });
+  readonly maker = new NodeMaker({ runtimes: guestRuntimes(this.cutOffs) });
   private readonly programs = new ProgramComparison();
 
   constructor(lab: LabSpec, private readonly isCutOff: (node: number, commit: Commit) => boolean) {

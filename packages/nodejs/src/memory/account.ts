@@ -1,7 +1,6 @@
 // The memory of one program with its threads, held against its limits.
 
-import type { MemoryGroup } from '@netreel/process';
-import type { CutOff } from '../cut-offs.js';
+import type { CutOff, MemoryGroup } from '@netreel/process';
 import { MIB } from '../internals/heap.js';
 import { newOwner } from '../internals/heap-owners.js';
 import type { Machine } from '../internals/machine.js';

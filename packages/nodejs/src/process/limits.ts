@@ -1,7 +1,7 @@
 // Ends a program at its measured limits, CPU time and memory. No input says when these strike, so the history records
 // the point, and a re-execution ends the program at the recorded point and measures nothing.
 
-import type { CutOff, CutOffs } from '../cut-offs.js';
+import type { CutOff } from '@netreel/process';
 import { oldSpaceBytesIn } from '../internals/heap.js';
 import type { Supervisor } from '../internals/node.js';
 import type { Realm } from '../internals/realm.js';
@@ -17,7 +17,6 @@ const STEPS_BETWEEN_MACHINE_CHECKS = 64;
 const OVERDUE_INTERRUPTS_OF_PAST = 200;
 
 export interface LimitSettings {
-  readonly cutOffs: CutOffs;
   /** A server that Netreel provides. Its memory use says nothing about the real server's, so `--memory` is ignored. */
   readonly isBuiltIn: boolean;
 }
@@ -30,7 +29,7 @@ export class Limits implements Supervisor {
   private overdueInterrupts = 0;
   private isDeferring = false;
 
-  constructor(private readonly node: NodeProcess, private readonly settings: LimitSettings) {
+  constructor(private readonly node: NodeProcess, settings: LimitSettings) {
     const { machine, sys, line } = node;
     this.account = new Account(machine, settings.isBuiltIn ? undefined : sys.memoryGroup,
       oldSpaceBytesIn(sys.env.get('NODE_OPTIONS'), line.options));
@@ -77,7 +76,8 @@ export class Limits implements Supervisor {
 
   interrupted(isOverdue: boolean, place = this.node.place): boolean {
     this.measure();
-    const isOver = isOverdue && (!this.isInPast || ++this.overdueInterrupts > OVERDUE_INTERRUPTS_OF_PAST);
+    const { isReplaying } = this.node.digest;
+    const isOver = isOverdue && (!isReplaying || ++this.overdueInterrupts > OVERDUE_INTERRUPTS_OF_PAST);
     this.passed ??= isOver ? { limit: 'time', place } : this.account.checkMachine();
     return this.passed !== undefined && !this.isDeferring;
   }
@@ -99,12 +99,8 @@ export class Limits implements Supervisor {
   }
 
   private get isMeasured(): boolean {
-    const { hasEnded, debugged } = this.node;
-    return !hasEnded && debugged === undefined && !this.isInPast;
-  }
-
-  private get isInPast(): boolean {
-    return this.settings.cutOffs.covers(this.node.sys.trueNow());
+    const { hasEnded, debugged, digest } = this.node;
+    return !hasEnded && debugged === undefined && !digest.isReplaying;
   }
 
   private measure(unreportedBytes = 0): void {
@@ -118,7 +114,7 @@ export class Limits implements Supervisor {
 
   private endIfOver(): boolean {
     const { node } = this;
-    const cutOff = this.settings.cutOffs.at(node.digest.calls, node.digest.value) ?? this.passed;
+    const cutOff = node.digest.recordedCutOff ?? this.passed;
     if (cutOff === undefined || node.hasEnded) return false;
     node.cutOff(cutOff);
     return true;

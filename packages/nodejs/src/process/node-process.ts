@@ -1,9 +1,7 @@
 // One process that runs `node`: its clock, its loop, and Node's library on bindings that lead to the simulated system.
 
 import { constants } from 'node:os';
-import type { SimTime } from '@netreel/sim';
-import { type Signal, type Sys, absolutePath } from '@netreel/process';
-import type { CutOff } from '../cut-offs.js';
+import { CallLog, type CutOff, type CutOffs, type Signal, type Sys, absolutePath } from '@netreel/process';
 import type { DebuggedProgram } from '../debugging.js';
 import { bringAmbient } from '../internals/ambient.js';
 import type { EngineCallbacks } from '../internals/callbacks.js';
@@ -18,7 +16,6 @@ import { Realm } from '../internals/realm.js';
 import { ownFrames } from '../internals/traces.js';
 import { AsyncContexts } from './async-context.js';
 import { Budget } from './budget.js';
-import { CallDigest } from './call-digest.js';
 import { Clock } from './clock.js';
 import { environmentIn } from './environment.js';
 import { type LimitSettings, Limits } from './limits.js';
@@ -35,18 +32,13 @@ const ENDINGS: Readonly<Record<CutOff['limit'], readonly [status: number, messag
   heap: [134, 'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory'],
 };
 
-const NOT_CUT_OFF = { limit: '', place: '' } as const;
-
-/** After so many system calls the history hears what a program did. */
-const CALLS_MARKED = 25;
-
 /** By number. */
 const SIGNALS: ReadonlyMap<number, Signal> = new Map(Object.entries(constants.signals)
   .map(([name, number]) => [number, name as Signal]));
 
 export interface ProcessSettings extends LimitSettings {
-  /** Called if the lab ends first. */
-  readonly natives: Set<() => void>;
+  /** Of the recorded run that the lab re-executes. */
+  readonly cutOffs: CutOffs;
 }
 
 /** What sets one of `worker_threads` apart from the main thread. */
@@ -66,7 +58,7 @@ export class NodeProcess implements LoopOwner {
   readonly threads: Threads;
   readonly clock: Clock;
   readonly budget: Budget;
-  readonly digest: CallDigest;
+  readonly digest: CallLog;
   readonly limits: Limits;
   readonly loop: Loop;
   readonly realm: Realm;
@@ -88,8 +80,6 @@ export class NodeProcess implements LoopOwner {
   /** Called when it has ended, however that came. */
   readonly onEnd = new Set<() => void>();
   private status: number | undefined = undefined;
-  /** What the history was told last. */
-  private marked: { readonly at: SimTime; readonly calls: number };
   private lastAsyncId = 1;
 
   constructor(readonly sys: Sys, readonly machine: Machine, readonly line: CommandLine,
@@ -100,9 +90,8 @@ export class NodeProcess implements LoopOwner {
     this.sources = debugged && new SourceUrls(debugged);
     this.threads = main?.threads ?? new Threads(this);
     this.budget = main?.budget ?? new Budget(this);
-    this.digest = main?.digest ?? new CallDigest(`${sys.net.netns}/${sys.pid}`, () => this.limits.afterCall());
+    this.digest = main?.digest ?? new CallLog(sys, settings.cutOffs, () => this.program, () => this.limits.afterCall());
     this.limits = main?.limits ?? new Limits(this, settings);
-    this.marked = { at: sys.now(), calls: 0 };
     this.clock = main?.clock ?? new Clock(sys, () => this.budget.looked());
     this.streams = new StreamState(machine.node.binding('stream_wrap')['streamBaseState'] as Int32Array);
     this.contexts = new AsyncContexts(this);
@@ -189,12 +178,14 @@ export class NodeProcess implements LoopOwner {
     this.status ??= code;
   }
 
-  /** For an object that C++ keeps alive, and with it the whole lab: `release` is called when the program or the lab
-   * ends. It must not touch the simulation. */
+  /** For an object that C++ keeps alive, and with it the whole lab: `release` is called when the thread ends,
+   * however that comes. It must not touch the simulation. */
   holdNative(release: () => void): void {
-    const { natives } = this.settings;
-    natives.add(release);
-    this.onEnd.add(() => { if (natives.delete(release)) release(); });
+    const forget = this.sys.onEnd(release);
+    this.onEnd.add(() => {
+      forget();
+      release();
+    });
   }
 
   /** Gives back what it holds of the system. */
@@ -205,7 +196,7 @@ export class NodeProcess implements LoopOwner {
 
   /** Ends it at a measured limit, and records that for re-executions. */
   cutOff(cutOff: CutOff): void {
-    this.mark(true, cutOff);
+    this.digest.markEnd(cutOff);
     this.endedFor(cutOff.limit, cutOff.place);
   }
 
@@ -223,14 +214,10 @@ export class NodeProcess implements LoopOwner {
     this.write(2, `${message}${place}\n`);
   }
 
-  /** Tells the history what it did, every so many calls and when it ends, `isOver`. */
-  mark(isOver = false, { limit, place }: CutOff | typeof NOT_CUT_OFF = NOT_CUT_OFF): void {
-    const { digest: { calls, value }, sys, marked, line: { rest, values } } = this;
-    if (!isOver && (this.hasEnded || calls - marked.calls < CALLS_MARKED)) return;
-    const isFile = values['[has_eval_string]'] !== true && rest[0] !== undefined && rest[0] !== '-';
-    sys.mark({ pid: sys.pid, program: isFile ? this.absolute(rest[0]!) : '[eval]', since: marked.at, calls,
-      digest: value, ended: isOver, limit, place });
-    this.marked = { at: sys.now(), calls };
+  /** Names the program in records. */
+  private get program(): string {
+    const { rest: [file], values } = this.line;
+    return values['[has_eval_string]'] === true || file === undefined || file === '-' ? '[eval]' : this.absolute(file);
   }
 
   /** The event loop has nothing left to do. */

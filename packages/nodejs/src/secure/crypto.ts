@@ -52,7 +52,8 @@ function nativeBase({ machine, realm }: NodeProcess, name: string): unknown {
 
 /** Node.js 26 derives a class from this one, and calls its methods on the objects. */
 function certificateBase({ machine, realm }: NodeProcess): unknown {
-  const Native = foreign(Object.getPrototypeOf(machine.node.require('internal/crypto/x509')['InternalX509Certificate']));
+  const { InternalX509Certificate } = machine.node.require('internal/crypto/x509');
+  const Native = foreign(Object.getPrototypeOf(InternalX509Certificate));
   return adoptingClass(realm, Native, (action) => adoptPlainData(realm, action()));
 }
 

@@ -64,7 +64,8 @@ export class HelloGate {
     this.hello = hello;
     if (!this.wantsSessions) return this.askForCertificate();
     const { sessionId, servername, hasTicket } = hello;
-    return this.tell('onclienthello', { sessionId: this.node.realm.buffer(sessionId), servername, tlsTicket: hasTicket });
+    return this.tell('onclienthello',
+      { sessionId: this.node.realm.buffer(sessionId), servername, tlsTicket: hasTicket });
   }
 
   private askForCertificate(): void {

@@ -3,13 +3,13 @@
 
 import { constants } from 'node:os';
 import { NEVER, type SimTime } from '@netreel/sim';
-import { type Signal, type Sys, absolutePath, bytesOf } from '@netreel/process';
+import { CallLog, type CutOff, type CutOffs, type GuestLoop, type Signal, type Sys, absolutePath,
+  bytesOf } from '@netreel/process';
 import type { Answer } from '../calls/call.js';
 import { ERRORS } from '../calls/errors.js';
 import { TABLE } from '../calls/table.js';
 import type { Interpreter } from '../code/interpreter.js';
 import { withLibrary } from '../files/seen-files.js';
-import type { CallDigest, CutOff, CutOffs, Tools } from '../tools.js';
 import { NAMES } from '../thread/calls.js';
 import type { Job } from '../thread/body.js';
 import { Seat, type Stop } from '../thread/seat.js';
@@ -24,17 +24,13 @@ const NEVER_WAITS_STATUS = 152;
 const BROKEN_STATUS = 134;
 /** What it may write before others have a chance to take it. */
 const WRITTEN_AT_ONCE = 65_536;
-/** After so many system calls the history hears what a program did. */
-const CALLS_MARKED = 25;
-
-const NOT_CUT_OFF = { limit: '', place: '' } as const;
 
 const SIGNALS: ReadonlyMap<number, Signal> = new Map(Object.entries(constants.signals)
   .map(([name, number]) => [number, name as Signal]));
 
 let programs = 0;
 
-export class PythonProcess {
+export class PythonProcess implements GuestLoop {
   onReadable: (() => void) | undefined = undefined;
   readonly space: Space;
   readonly descriptors = new Descriptors();
@@ -46,15 +42,12 @@ export class PythonProcess {
   status: number | undefined = undefined;
   /** It watches the clock without an end: since when, and when it will look again. */
   looked: { readonly since: SimTime; readonly until: SimTime } | undefined = undefined;
-  /** Of calls that others work on beside it. */
-  readonly alarms = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
   /** Room for threads, by its place in memory. */
   readonly stacks: number[] = [];
   readonly onEnd = new Set<() => void>();
+  readonly digest: CallLog;
+  private readonly alarms = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
   private readonly number = ++programs;
-  private readonly digest: CallDigest;
-  private readonly cutOffs: CutOffs;
-  private marked: { readonly at: SimTime; readonly calls: number };
   private isAwake = false;
   /** A thread whose call is answered, and that goes on before any other: it may hold the interpreter's lock. */
   private interrupted: ProgramThread | undefined = undefined;
@@ -64,11 +57,9 @@ export class PythonProcess {
   private last = 0;
 
   constructor(readonly sys: Sys, private readonly python: Interpreter, private readonly words: readonly string[],
-    tools: Tools) {
+    cutOffs: CutOffs) {
     this.space = new Space(python.memories.take());
-    this.digest = tools.digest(`${sys.net.netns}/${sys.pid}`);
-    this.cutOffs = tools.cutOffs;
-    this.marked = { at: sys.now(), calls: 0 };
+    this.digest = new CallLog(sys, cutOffs, () => this.program);
     this.files = withLibrary(sys.files, python.library);
     this.environment = [...sys.env].map(([name, value]) => bytesOf(`${name}=${value}\0`));
     this.descriptors.put(0, new StandardInput(this));
@@ -163,7 +154,7 @@ export class PythonProcess {
     if (this.sys.usesProcessor(1)) this.isExhausted = true;
     const answer = TABLE[name]?.(this, thread.given, thread) ?? (TABLE[name] === undefined ? -ERRORS.ENOSYS : 0);
     this.digest.number(number ^ (typeof answer === 'number' ? answer << 8 : 0));
-    const foreseen = this.cutOffs.at(this.digest.calls, this.digest.value);
+    const foreseen = this.digest.recordedCutOff;
     if (foreseen !== undefined && this.status === undefined) this.cutOff(foreseen);
     return answer;
   }
@@ -191,6 +182,17 @@ export class PythonProcess {
   wake(): void {
     this.isAwake = true;
     this.onReadable?.();
+  }
+
+  soon(action: () => void): void {
+    this.alarm(0, action);
+    this.wake();
+  }
+
+  alarm(at: SimTime, wake: () => void): () => void {
+    const alarm = { at, wake };
+    this.alarms.add(alarm);
+    return () => { this.alarms.delete(alarm); };
   }
 
   readable(): boolean { return this.isAwake; }
@@ -238,7 +240,7 @@ export class PythonProcess {
   }
 
   private cutOff(cutOff: CutOff): void {
-    this.mark(true, cutOff);
+    this.digest.markEnd(cutOff);
     this.status = NEVER_WAITS_STATUS;
     this.sys.stderr(`python: ended, as the program never waits: ${cutOff.place}\n`);
   }
@@ -254,7 +256,7 @@ export class PythonProcess {
     for (const action of this.onEnd) action();
     this.release();
     for (const open of this.descriptors.all()) open.close();
-    this.mark(true);
+    this.digest.markEnd();
   }
 
   /** Gives its threads and its memory to other programs. Does not touch the simulation. */
@@ -271,15 +273,6 @@ export class PythonProcess {
   private get program(): string {
     const file = this.words.slice(1).find((word) => !word.startsWith('-'));
     return file === undefined || this.words.includes('-c') ? '-c' : this.absolute(file);
-  }
-
-  /** Tells the history what it did, every so many calls and when it ends. */
-  mark(isOver = false, { limit, place }: CutOff | typeof NOT_CUT_OFF = NOT_CUT_OFF): void {
-    const { digest: { calls, value }, sys, marked } = this;
-    if (marked.calls < 0 || (!isOver && calls - marked.calls < CALLS_MARKED)) return;
-    sys.mark({ pid: sys.pid, program: this.program, since: marked.at, calls, digest: value, ended: isOver, limit,
-      place });
-    this.marked = { at: sys.now(), calls: isOver ? -1 : calls };
   }
 }
 

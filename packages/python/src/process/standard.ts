@@ -18,7 +18,7 @@ export class StandardInput implements Open {
   constructor(private readonly process: PythonProcess) {}
 
   private pull(): void {
-    const { process: { sys, alarms }, process } = this;
+    const { process: { sys }, process } = this;
     const { stdin } = sys;
     stdin.onReadable = () => process.wake();
     if (this.held.length > 0 || this.hasEnded || sys.now() < this.nextAt) return;
@@ -28,7 +28,7 @@ export class StandardInput implements Open {
     else this.held = bytesOf(text);
     if (stdin.paceNs === undefined) return;
     this.nextAt = sys.now() + stdin.paceNs;
-    alarms.add({ at: this.nextAt, wake: () => undefined });
+    process.alarm(this.nextAt, () => undefined);
   }
 
   readable(): boolean {

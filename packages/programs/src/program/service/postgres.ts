@@ -2,7 +2,7 @@
 // in. PostgreSQL protocol 3.0, Message Flow, Start-up.
 
 import type { TcpSocket } from '@netreel/kernel';
-import { type Sys, bytesOf, calendarAt, clockText, twoDigits } from '@netreel/process';
+import { type Sys, bytesOf, calendarAt, clockText, guestOr, twoDigits } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { resolve } from '../../dns/resolver.js';
 import { connectTo, receiveSome, sendAll } from '../stream/stream.js';
@@ -17,21 +17,17 @@ const SASL = 10;
 const MECHANISM = 'SCRAM-SHA-256';
 const STARTUP_BYTES_MAX = 10_000;
 
-export function* postgres(sys: Sys, argv: readonly string[]): Operation<number> {
-  const server = sys.nodejs?.program('postgres');
-  if (server !== undefined) return yield* server(sys, argv);
+export const postgres = guestOr('postgres', function* (sys, argv): Operation<number> {
   sys.stderr(`${logTime(sys)} [${sys.pid}] WARNING:  this is a stand-in that lets nobody in; the package `
     + '@electric-sql/pglite makes it a real PostgreSQL\n');
   return yield* standIn(sys, argv);
-}
+});
 
 /** `psql` and the like: parts of the same package. */
-export const postgresClient = (name: string) => function* (sys: Sys, argv: readonly string[]): Operation<number> {
-  const client = sys.nodejs?.program(name);
-  if (client !== undefined) return yield* client(sys, argv);
+export const postgresClient = (name: string) => guestOr(name, function* (sys): Operation<number> {
   sys.stderr(`${name}: error: the package @electric-sql/pglite is needed for PostgreSQL and its clients\n`);
   return 2;
-};
+});
 
 function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
   if (argv.includes('--version') || argv.includes('-V')) {

@@ -1,10 +1,9 @@
 // node: a program of the user's own, run by Node's library on the simulated system.
 
-import type { Sys } from '@netreel/process';
+import { guestOr } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 
-export function* node(sys: Sys, argv: readonly string[]): Operation<number> {
-  if (sys.nodejs !== undefined) return yield* sys.nodejs.run(sys, argv);
+export const node = guestOr('node', function* (sys): Operation<number> {
   sys.stderr('node: this lab was started without a runtime for Node.js\n');
   return 126;
-}
+});

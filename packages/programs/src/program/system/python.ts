@@ -1,15 +1,13 @@
 // python: programs of the user's own, run by the real Python where Pyodide is installed. pip has nowhere to fetch from.
 
-import type { Sys } from '@netreel/process';
+import { type Sys, guestOr } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { fail, succeed } from './trivial.js';
 
-export function* python(sys: Sys, argv: readonly string[]): Operation<number> {
-  const interpreter = sys.nodejs?.program('python');
-  if (interpreter !== undefined) return yield* interpreter(sys, argv);
+export const python = guestOr('python', function* (sys): Operation<number> {
   sys.stderr('python: Python comes with the package pyodide; install it beside netreel: npm install pyodide@314.0.8\n');
   return 126;
-}
+});
 
 export function pip(sys: Sys, argv: readonly string[]): Operation<number> {
   if (argv.includes('--version') || argv.includes('-V')) {

@@ -1,0 +1,19 @@
+// The runtimes of a lab's guests. Each loads its code when the first program needs it.
+
+import { type Debugging, NodejsRuntime } from '@netreel/nodejs';
+import { type CutOffRows, CutOffs, type GuestRuntime } from '@netreel/process';
+import { pythonRuntime } from '@netreel/python';
+import { postgresRuntime } from './postgres.js';
+
+export { type CutOffRows, CutOffs };
+
+/** The runtimes for one lab. `cutOffs` come from the recorded run that it re-executes, if any. */
+export function guestRuntimes(cutOffs = new CutOffs(), debugging?: Debugging): readonly GuestRuntime[] {
+  const nodejs = new NodejsRuntime(cutOffs, debugging);
+  return [nodejs, pythonRuntime(cutOffs), postgresRuntime(nodejs)];
+}
+
+/** Whether a copy of this process made by fork(2) would be complete. Threads belong to the process, not to one lab. */
+export function canFork(runtimes = guestRuntimes()): boolean {
+  return runtimes.every((runtime) => runtime.canFork?.() ?? true);
+}

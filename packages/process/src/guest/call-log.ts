@@ -1,0 +1,54 @@
+// A guest's system calls as the history sees them: a digest that is recorded now and then, and by which a re-execution
+// finds the point where a measured limit ended the guest.
+
+import type { SimTime } from '@netreel/sim';
+import type { Sys } from '../contract.js';
+import { CallDigest } from './call-digest.js';
+import type { CutOff, CutOffs } from './cut-offs.js';
+
+/** The digest is recorded after at least this many calls. */
+const CALLS_BETWEEN_MARKS = 25;
+const NOT_CUT_OFF = { limit: '', place: '' } as const;
+
+export class CallLog extends CallDigest {
+  private markedAt: SimTime;
+  private markedCalls = 0;
+  private hasEnded = false;
+
+  /** `program` names the guest in records. `called` runs after each call. */
+  constructor(private readonly sys: Sys, private readonly cutOffs: CutOffs, private readonly program: () => string,
+    called: () => void = () => undefined) {
+    super(`${sys.net.netns}/${sys.pid}`, called);
+    this.markedAt = sys.now();
+  }
+
+  /** The limit that ended the guest at this very call in the run that is being re-executed. */
+  get recordedCutOff(): CutOff | undefined {
+    return this.cutOffs.at(this.calls, this.value);
+  }
+
+  /** True while a recorded run is re-executed: its records decide about limits, and measurements must not. */
+  get isReplaying(): boolean {
+    return this.cutOffs.covers(this.sys.trueNow());
+  }
+
+  /** Records the digest if enough calls were made since the last record. */
+  markIfDue(): void {
+    if (this.calls - this.markedCalls >= CALLS_BETWEEN_MARKS) this.mark(false, NOT_CUT_OFF);
+  }
+
+  /** Records the last digest, with the limit that ended the guest if one did. Later marks are ignored. */
+  markEnd(cutOff?: CutOff): void {
+    this.mark(true, cutOff ?? NOT_CUT_OFF);
+  }
+
+  private mark(ended: boolean, { limit, place }: CutOff | typeof NOT_CUT_OFF): void {
+    if (this.hasEnded) return;
+    const { sys, calls } = this;
+    sys.mark({ pid: sys.pid, program: this.program(), since: this.markedAt, calls, digest: this.value, ended, limit,
+      place });
+    this.hasEnded = ended;
+    this.markedAt = sys.now();
+    this.markedCalls = calls;
+  }
+}

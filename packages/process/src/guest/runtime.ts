@@ -1,0 +1,50 @@
+// A guest is a program that Netreel runs and does not imitate, such as a user's Node.js program. Its runtime needs the
+// real machine, so it lies outside the pure core and is passed in.
+
+import type { FileTree, Program } from '../contract.js';
+
+/** Runs one kind of guest. What a guest does must follow from the answers to its system calls alone. */
+export interface GuestRuntime {
+  /** The program that runs `executable`; undefined if it is not this runtime's, or the runtime is not installed. The
+   * loader also asks about programs that are never started, so this must be cheap. */
+  programFor(executable: Executable): Program | undefined;
+  /** False while the runtime has threads or processes of the machine, which a copy made by fork(2) would lack. */
+  canFork?(): boolean;
+  /** The lab has ended, and each of its guests has been told by `Sys.onEnd`. */
+  close?(): void;
+}
+
+/** What a process was asked to run. */
+export type Executable =
+  /** A program that Netreel's images name, such as `node`, under whatever path. */
+  | { readonly kind: 'named'; readonly name: string }
+  /** An executable file that is neither a script nor a simulated program. */
+  | { readonly kind: 'binary'; readonly path: string; readonly files: FileTree };
+
+/** Why a process ended. Only `exit`, which includes signals and the end of its container, runs the `finally` blocks of
+ * its program. */
+export type Ending = 'exit' | 'power-loss' | 'lab-end';
+
+const guestNames = new WeakMap<Program, string>();
+
+/** A catalogue entry for the guest `name`. `fallback` runs where no runtime takes that name. */
+export function guestOr(name: string, fallback: Program): Program {
+  const entry: Program = (sys, argv) => fallback(sys, argv);
+  guestNames.set(entry, name);
+  return entry;
+}
+
+/** What runs in the place of a catalogue's entry. */
+export function resolveGuest(runtimes: readonly GuestRuntime[], entry: Program | undefined): Program | undefined {
+  const name = entry && guestNames.get(entry);
+  return name === undefined ? entry : guestFor(runtimes, { kind: 'named', name }) ?? entry;
+}
+
+/** Asks the runtimes in their order. */
+export function guestFor(runtimes: readonly GuestRuntime[], executable: Executable): Program | undefined {
+  for (const runtime of runtimes) {
+    const program = runtime.programFor(executable);
+    if (program !== undefined) return program;
+  }
+  return undefined;
+}
