@@ -1,15 +1,37 @@
-// One configuration for the whole house: TypeScript through swc, packages resolved to their sources,
-// so that tests need no build.
-module.exports = {
-  testMatch: ['<rootDir>/packages/*/src/**/*.test.ts', '<rootDir>/packages/*/test/**/*.test.ts',
-    '<rootDir>/services/*/src/**/*.test.ts', '<rootDir>/test/**/*.test.ts'],
-  testPathIgnorePatterns: ['/node_modules/', '/dist/'],
+// The test projects. TypeScript goes through swc and packages resolve to their sources, so tests need no build.
+// `npm test` runs all projects but `release`; `npm run test:release` runs that one.
+
+/** Beginnings of paths. A test file belongs to the first project that names it. */
+const PROJECTS = {
+  release: ['test/release/', 'test/package/', 'test/examples/shop', 'test/e2e/node-versions'],
+  rules: ['test/tidy/', 'test/lint/', 'test/docs/reference'],
+  conformance: ['test/conformance/', 'test/api/', 'test/linux/', 'test/servers/', 'test/recordings/'],
+  system: ['test/', 'packages/runtime/test/'],
+  unit: ['packages/', 'services/'],
+};
+
+// Sharing modules between test files halves the CPU time, but relies on private parts of jest.
+const sharedModules = process.env.NETREEL_STOCK_JEST ? {}
+  : { testEnvironment: '<rootDir>/test/worker-context.cjs', runtime: '<rootDir>/test/kept-modules.cjs' };
+
+const common = {
+  // With one id the projects share jest's file map, which each would otherwise build for itself.
+  id: 'netreel',
   modulePathIgnorePatterns: ['/dist/', '<rootDir>/.netreel/'],
   transform: { '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'es2022', parser: { syntax: 'typescript' },
     transform: { useDefineForClassFields: false } }, module: { type: 'commonjs' } }] },
   resolver: '<rootDir>/test/source-resolver.cjs',
-  testEnvironment: '<rootDir>/test/worker-context.cjs',
-  runtime: '<rootDir>/test/kept-modules.cjs',
+  ...sharedModules,
+};
+
+const globOf = (start) => `<rootDir>/${start}${start.endsWith('/') ? '**/' : ''}*.test.ts`;
+
+module.exports = {
+  projects: Object.entries(PROJECTS).map(([displayName, starts], place) => {
+    const taken = Object.values(PROJECTS).slice(0, place).flat().map((start) => `<rootDir>/${start}`);
+    return { ...common, displayName, testMatch: starts.map(globOf),
+      testPathIgnorePatterns: ['/node_modules/', '/dist/', ...taken] };
+  }),
   testSequencer: '<rootDir>/test/longest-first.cjs',
   maxWorkers: '100%',
   // Only ends a test that hangs: on a busy machine one of a few seconds takes minutes.

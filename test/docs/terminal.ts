@@ -15,9 +15,6 @@ export interface Terminal {
   type(block: string, replaced?: Readonly<Record<string, string | number>>): Promise<string>;
 }
 
-/** WHOLE_PAGES=1 also types what takes minutes, as written. */
-export const isWhole = process.env['WHOLE_PAGES'] !== undefined;
-
 export const isInstalled = (program: string): boolean => spawnSync('sh', ['-c', `command -v ${program}`]).status === 0;
 
 /** Call it where `beforeAll` may be called. A lab or `serve` that a failed block left running is stopped afterwards. */

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import ts from 'typescript-syntax';
 import { freePort } from '../../packages/runtime/src/servers.js';
 import { blocksOf } from '../docs/markdown.js';
-import { isWhole, terminal } from '../docs/terminal.js';
+import { terminal } from '../docs/terminal.js';
 
 const root = join(__dirname, '../..');
 /** The README shows the body of a test. */
@@ -40,7 +40,6 @@ it('they compile, and a wrong block beside them does not', () => {
 
 describe('in a project', () => {
   const { folder, type } = terminal();
-  const install = (project: string): void => symlinkSync(root, join(folder, project, 'node_modules/netreel'));
 
   beforeAll(() => {
     for (const name of ['node_modules', 'shop']) mkdirSync(join(folder, 'project', name), { recursive: true });
@@ -50,7 +49,7 @@ describe('in a project', () => {
   });
 
   it('they pass in Jest', async () => {
-    install('project');
+    symlinkSync(root, join(folder, 'project/node_modules/netreel'));
     const port = String(await freePort());
     const compilerOptions = { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.CommonJS };
     writeFileSync(join(folder, 'project/blocks.test.js'), BLOCKS.map((block) => block.replace(/8080(?=:80|'\))/g, port))
@@ -58,14 +57,5 @@ describe('in a project', () => {
     const config = JSON.stringify({ transform: {}, testTimeout: 200_000, watchman: false, cacheDirectory: 'cache' });
     expect(await type(`cd project; node "${root}/node_modules/jest/bin/jest.js" --config '${config}'`))
       .toContain(`${BLOCKS.length} passed, ${BLOCKS.length} total`);
-  });
-
-  (isWhole ? it : it.skip)('the one for testcontainers gets a page', async () => {
-    await type('npm install --prefix other --no-save --ignore-scripts --no-audit testcontainers@11.7.1');
-    install('other');
-    const block = blocksOf('docs/library.md', 'js')[0]!.replace('await fetch', 'const response = $&');
-    writeFileSync(join(folder, 'other/web.mjs'), `const lab = await (await import('netreel')).startLab();
-      ${block}console.log(await response.text());\nawait lab.end();`);
-    expect(await type('cd other; node web.mjs')).toContain('Welcome to nginx');
   });
 });

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { freePort } from '../../packages/runtime/src/servers.js';
 import { blocksOf } from '../docs/markdown.js';
-import { isWhole, terminal } from '../docs/terminal.js';
+import { terminal } from '../docs/terminal.js';
 import { ROOT } from '../e2e/command.js';
 
 const PAGE = 'examples/shop/README.md';
@@ -46,7 +46,7 @@ it('README.md: the shop passes without faults', async () => {
   expect([statusesOf(output), output]).toEqual([[0, 0], expect.stringContaining(ONCE)]);
 });
 
-(isWhole ? it : it.skip)('README.md: the search finds the second payment', async () => {
+it('README.md: the search finds the second payment', async () => {
   expect(await typeNew(SEARCH)).toMatch(new RegExp(`${TWICE}[^]*partition:[^]*exit 1`));
 });
 

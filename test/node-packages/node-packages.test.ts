@@ -1,4 +1,4 @@
-// A shop of well-known packages, as npm has them, runs in a lab. All others are in the soak, `run.mjs`.
+// A shop of well-known packages, as npm has them, runs in a lab. `test/release` tries all others.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -27,16 +27,20 @@ describe('from a tarball', () => {
   let place: string;
   beforeAll(() => { place = project('tarball', tarball()); }, 120_000);
 
-  it('plays the tour, in one process and over several', () => {
-    const history = historyOf(place, []);
+  let history: string;
+
+  it('plays the tour', () => {
+    history = historyOf(place, []);
     expect(run(place, 'npx', ['netreel', 'verify', 'last'])).toContain('every one equal');
     // Nothing is written beside the code: the next installation would take it away.
     expect(existsSync(join(place, 'node_modules', 'netreel', '.netreel'))).toBe(false);
     expect(readdirSync(place)).toContain('.netreel');
-    const [redis, nats] = [findServer('redis'), findServer('nats')];
-    if (redis === undefined || nats === undefined) return;
-    expect(historyOf(place, ['--mode', 'processes'], { ...redis.environment, NETREEL_REDIS_SERVER: redis.file,
-      NETREEL_NATS_SERVER: nats.file })).toBe(history);
+  });
+
+  const [redis, nats] = [findServer('redis'), findServer('nats')];
+  (redis === undefined || nats === undefined ? it.skip : it)('plays it alike over several processes', () => {
+    expect(historyOf(place, ['--mode', 'processes'], { ...redis!.environment, NETREEL_REDIS_SERVER: redis!.file,
+      NETREEL_NATS_SERVER: nats!.file })).toBe(history);
   });
 
   it('has the library', () => expectLibrary(place), 60_000);

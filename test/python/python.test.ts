@@ -72,7 +72,7 @@ const line = (program: string, options = ''): string =>
     const run = () => lab.host('host1').run('docker run --rm python:3 python -c "print(6 * 7)"');
     await run();
     const terminate = jest.spyOn(Worker.prototype, 'terminate');
-    await setTimeout(1100);
+    while (terminate.mock.calls.length === 0) await setTimeout(100);
     expect(terminate).toHaveBeenCalled();
     terminate.mockRestore();
     expect(await run()).toBe('42\n');

@@ -140,11 +140,9 @@ describeWith('nats', 'the bus over NATS', () => {
       line.pipe(real).pipe(line);
     });
     await new Promise<void>((resolve) => { between.listen(0, '127.0.0.1', resolve); });
-    const started = performance.now();
-    const bus = await natsBus(`nats://127.0.0.1:${(between.address() as AddressInfo).port}`, { patienceMs: 30_000 });
+    // Left to itself, the client would wait 20 s for the first greeting.
+    const bus = await natsBus(`nats://127.0.0.1:${(between.address() as AddressInfo).port}`, { patienceMs: 18_000 });
     expect(calls).toBeGreaterThanOrEqual(2);
-    // The client's own patience is 20 s.
-    expect(performance.now() - started).toBeLessThan(18_000);
     await bus.close();
     for (const line of lines) line.destroy();
     between.close();

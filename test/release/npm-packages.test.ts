@@ -1,0 +1,18 @@
+// Every package of npm that docs/node-programs.md calls tested, in one process and over several, and re-executed.
+
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { describeWithServers } from '../e2e/cluster.js';
+import { ROOT, temporaryFolder } from '../e2e/command.js';
+
+describeWithServers('packages of npm', () => {
+  const home = temporaryFolder();
+
+  it('do their work in containers, in one history', async () => {
+    const output = await new Promise((resolve) => {
+      execFile(process.execPath, [join(ROOT, 'test/node-packages/run.mjs')],
+        { env: { ...process.env, NETREEL_HOME: home } }, (_error, stdout, stderr) => resolve(stdout + stderr));
+    });
+    expect(output).toMatch(/^✓ all packages did their work/);
+  }, 1_200_000);
+});

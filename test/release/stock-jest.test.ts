@@ -1,0 +1,16 @@
+// The unit tests without the shared modules of `kept-modules.cjs`: none may depend on what another file left behind.
+
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { ROOT } from '../e2e/command.js';
+
+it('the unit tests pass under stock jest', async () => {
+  const { status, report } = await new Promise<{ status: unknown; report: string }>((resolve) => {
+    execFile(process.execPath, [join(ROOT, 'node_modules/jest/bin/jest.js'), '--maxWorkers=2',
+      '--workerIdleMemoryLimit=2GB', '--reporters=summary', '--selectProjects', 'unit'],
+    { cwd: ROOT, env: { ...process.env, NETREEL_STOCK_JEST: '1' }, maxBuffer: 2 ** 26 },
+    (error, _stdout, stderr) => resolve({ status: error?.code ?? 0, report: stderr }));
+  });
+  expect(report).toMatch(/^Test Suites: (\d+) passed, \1 total$/m);
+  expect(status).toBe(0);
+}, 2_400_000);
