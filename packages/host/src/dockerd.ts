@@ -55,6 +55,8 @@ export interface Ground {
   /** Told whose processes stand still. */
   readonly realPrograms: OutsidePrograms;
   isFaultFree(): boolean;
+  /** A container or a network has come, or has a new name. */
+  nameAppeared(): void;
   /** Looks for the hosts that this one took its leave of. */
   meetOthers(): void;
 }
@@ -204,6 +206,8 @@ export class Dockerd {
     if (type === 'ContainerRemoved') this.forgetDraws(event.id);
     else if (type === 'ContainerPaused' || type === 'ContainerUnpaused') {
       this.ground.realPrograms.paused(event.id, type === 'ContainerPaused');
+    } else if (type === 'ContainerStarted' || type === 'ContainerRenamed' || type === 'NetworkCreated') {
+      this.ground.nameAppeared();
     }
   }
 

@@ -21,6 +21,7 @@ import { listenAtEngineSocket } from './engine-socket/engine-socket.js';
 import { gatewayOf } from './fabric.js';
 import { Faults } from './fault/faults.js';
 import { InsideFaults } from './fault/inside.js';
+import { FoundTargets } from './fault/targets.js';
 import type { Guests } from './guests.js';
 import { kernelPort } from './kernel-port.js';
 import { Nics } from './nics.js';
@@ -49,6 +50,7 @@ export class HostNode implements Behaviour {
   readonly processes: ProcessTable;
   readonly uplink: Uplink;
   readonly faults: Faults;
+  readonly targets: FoundTargets;
   readonly swarm: SwarmSide;
   readonly dockerd: Dockerd;
   /** Connections of real clients to ports that are published on its loopback alone. */
@@ -82,6 +84,7 @@ export class HostNode implements Behaviour {
     this.kernel.flowCache.mode = lab.flowCache ?? 'on';
     this.tables = tables ?? emptyHostTables(this.kernel.tables);
     this.faults = faults ?? new Faults(machine, this.tables.faults, () => this.tables.engine.networks.values());
+    this.targets = new FoundTargets(machine, this.tables.engine, this.tables.faults);
     this.nics = new Nics(machine, this.kernel, pool);
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
     this.uplink.isWired = () => this.reach.isWired;
@@ -105,7 +108,7 @@ export class HostNode implements Behaviour {
     this.dockerd = new Dockerd({ machine, life, ports: this.ports, realPrograms: this.realPrograms,
       tables: this.tables, kernel: this.kernel, processes: this.processes, catalogue: runnable, gossip: this.gossip,
       swarm: this.swarm,
-      isFaultFree: () => this.calm.isFaultFree(),
+      isFaultFree: () => this.calm.isFaultFree(), nameAppeared: () => this.targets.look(),
       send: (target, message) => this.uplink.message(target, message),
       meetOthers: () => { if (this.tables.gossip.members.size === 0) this.meetOthers(); } });
     listenAtEngineSocket(this.unix, this.dockerd, machine);

@@ -13,6 +13,7 @@ export { overlayPeers } from './peers.js';
 export { overlayTasks } from './overlay-tasks.js';
 export { isOfFault, ruleOf } from './fault/tables.js';
 export { describeFault } from './fault/describe.js';
+export { describeTarget, serviceNamesOf, targetsOf } from './fault/targets.js';
 export { MESSAGE_KINDS } from './fault/traffic.js';
 export { isAboutTraffic } from './fault/rule.js';
 export { isFrom, subnetOf } from './fault/match.js';

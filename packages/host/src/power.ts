@@ -91,6 +91,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
 
   changed(): void {
     this.host.faultsChanged();
+    if (this.hasPower) this.host.targets.look();
   }
 
   began(rule: FaultRule, effect: MachineEffect | NameEffect): void {

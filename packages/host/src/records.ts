@@ -32,6 +32,8 @@ export const hostEvents = defineRecords({
   HostCommandEnded: { number: 25, fields: { call: 'int', exitCode: 'int', stdout: 'text', stderr: 'text' } },
   FaultAdded: { number: 26, fields: { rule: 'json' } },
   FaultRemoved: { number: 27, fields: { id: 'text' } },
+  /** The host has what the rule with this id names. `target`: such as `container web`. Changes no table. */
+  FaultTargetFound: { number: 2691, fields: { rule: 'text', target: 'text' } },
   /** The head of an answer that comes in pieces, an AnswerHead; ApiAnswered is its end. */
   ApiBegun: { number: 28, fields: { call: 'int', status: 'int', framing: 'text', duplex: 'flag', media: 'text' } },
   /** The machine has no power: of its tables only those on its disk are left. */

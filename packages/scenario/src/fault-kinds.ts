@@ -173,8 +173,8 @@ export const FAULT_TABLE = {
   'kill-engine': onHosts({ kind: 'engine-killed' },
     'Kill dockerd on these hosts; containers keep running without DNS and proxies until it restarts',
     { name: 'kill-engine', rank: 14, description: 'A host\'s engine is killed' }),
-  kill: onContainers('kill', 'Kill these containers'),
-  freeze: onContainers('pause', 'Pause these containers'),
+  kill: onContainers('kill', 'Kill these containers, or those of these services'),
+  freeze: onContainers('pause', 'Pause these containers, or those of these services'),
   'link-down': row({
     scope: 'host', description: 'Take down links of the hosts in from: eth0, docker0, or a container\'s by its name',
     value: names, example: 'eth0',

@@ -1,18 +1,18 @@
 // Faults at the links of containers: asked where a frame crosses a veth pair, in either direction.
 
-import type { EngineTables, NetworkRow } from '@netreel/engine';
+import type { ContainerRow, EngineTables, NetworkRow } from '@netreel/engine';
 import type { Crossing, KernelTables, LinkRow } from '@netreel/kernel';
 import type { AnyRecord } from '@netreel/sim';
 import type { Frame, FramePool } from '@netreel/wire';
 import { resetFor, tooBigFor } from './answer.js';
 import type { Faults } from './faults.js';
 import type { FaultRule } from './rule.js';
+import { isNamed } from './targets.js';
 import { Traffic } from './traffic.js';
 
 /** Who is at the inner end of a pair, and whether the frame goes there. */
 interface Place {
-  readonly container: string;
-  readonly name: string;
+  readonly container: ContainerRow;
   readonly network: NetworkRow | undefined;
   readonly direction: 'in' | 'out';
 }
@@ -45,19 +45,19 @@ export class InsideFaults implements Crossing {
     if (inside === undefined || place === undefined) return false;
     const { container, network, direction } = inside;
     return (direction === 'both' || direction === place.direction)
-      && (container === '' || container === place.name
-        || (container.length >= 12 && place.container.startsWith(container)))
+      && (container === '' || isNamed(place.container, container))
       && (network === '' || network === place.network?.name || network === place.network?.id);
   }
 
   private placeOf(link: LinkRow): Place | undefined {
     const peer = this.kernel.links.get(link.peer);
-    for (const { id, name, netns, endpoints } of this.tables.containers.values()) {
+    for (const container of this.tables.containers.values()) {
+      const { netns, endpoints } = container;
       if (netns === '' || netns === 'host') continue;
       const inner = link.netns === netns ? link : peer?.netns === netns ? peer : undefined;
       if (inner === undefined) continue;
       const endpoint = endpoints.find((each) => each.interface === inner.name);
-      return { container: id, name, network: this.tables.networks.get(endpoint?.network ?? ''),
+      return { container, network: this.tables.networks.get(endpoint?.network ?? ''),
         direction: inner === link ? 'out' : 'in' };
     }
     return undefined;

@@ -5,6 +5,7 @@ import type { NameTrouble } from '@netreel/programs';
 import type { FaultRule, NameEffect } from './rule.js';
 import { isFrom } from './match.js';
 import type { FaultRules } from './tables.js';
+import { isNamed } from './targets.js';
 
 type Resolved = ReturnType<Engine['resolveName']>;
 type NameRule = FaultRule & { readonly effect: NameEffect };
@@ -43,11 +44,11 @@ export class NameFaults {
 
   private rulesFor(container: string, name: string): readonly NameRule[] {
     if (this.rules.size === 0) return NONE;
-    const client = this.engine.tables.containers.get(container)?.name ?? '';
+    const client = this.engine.tables.containers.get(container);
     return [...this.rules.values()].filter(isAboutNames).filter((rule) => isFrom(rule, this.host)
       && (rule.effect.names.length === 0 || rule.effect.names.includes(name))
-      && (rule.effect.clients.length === 0 || rule.effect.clients.some((each) =>
-        each === client || (each.length >= 12 && container.startsWith(each)))));
+      && (rule.effect.clients.length === 0
+        || rule.effect.clients.some((each) => client !== undefined && isNamed(client, each))));
   }
 }
 

@@ -6,6 +6,7 @@ import { HOST_NETNS } from '../drivers/bridge.js';
 import type { HostNode } from '../host.js';
 import { isFrom } from './match.js';
 import type { FaultRule, MachineEffect } from './rule.js';
+import { containersNamed } from './targets.js';
 
 type Effect<K extends MachineEffect['kind']> = Extract<MachineEffect, { readonly kind: K }>;
 
@@ -13,9 +14,9 @@ export class Troubles {
   /** The next time that a container is hit, by rule. */
   private readonly timers = new Map<string, Ticket>();
   /** Links that a rule took down, by rule. */
-  private readonly silenced = new Map<string, number>();
+  private readonly silenced = new Map<string, number[]>();
   /** Containers that a rule paused, by rule: one that somebody else paused stays so. */
-  private readonly frozen = new Map<string, string>();
+  private readonly frozen = new Map<string, string[]>();
 
   constructor(private readonly machine: Machine, private readonly host: () => HostNode) {}
 
@@ -37,10 +38,7 @@ export class Troubles {
     }
     if (effect.kind === 'neighbour-limit') this.limit();
     if (effect.kind !== 'link-down') return;
-    const link = this.silenced.get(rule);
-    this.silenced.delete(rule);
-    // Another rule may hold it still.
-    if (link !== undefined && ![...this.silenced.values()].includes(link)) this.restore(link);
+    for (const link of release(this.silenced, rule)) this.restore(link);
   }
 
   /** The machine lost its power: what rules had done to it is gone with its timers. */
@@ -70,13 +68,12 @@ export class Troubles {
   }
 
   private hit(rule: string, effect: Effect<'container'>): void {
-    const { engine } = this.host();
-    if (effect.action === 'pause') {
-      this.freeze(rule, effect.container);
-    } else {
+    const { engine, targets } = this.host();
+    for (const { id } of containersNamed(engine.tables, effect.container)) {
+      targets.note(rule, { kind: 'container', name: effect.container });
+      if (effect.action === 'pause') this.freeze(rule, id);
       // As by the kernel that is out of memory: nobody meant it, so restart policies apply.
-      const container = engine.tables.containersByName.get(effect.container)?.id ?? effect.container;
-      engine.port.signal({ container, exec: '' }, 'SIGKILL');
+      else engine.port.signal({ container: id, exec: '' }, 'SIGKILL');
     }
     if (effect.everyNs === 0) return;
     this.timers.set(rule, this.machine.schedule(this.machine.now() + effect.everyNs, { fire: () => {
@@ -85,36 +82,35 @@ export class Troubles {
     } }, undefined));
   }
 
-  private freeze(rule: string, name: string): void {
-    const { engine } = this.host();
-    const container = engine.tables.containersByName.get(name)?.id ?? name;
-    if ([...this.frozen.values()].includes(container)) this.frozen.set(rule, container);
-    else startOperation<unknown>(engine.pauseContainer(container), (refusal) => {
-      if (refusal === undefined) this.frozen.set(rule, container);
+  private freeze(rule: string, container: string): void {
+    if (isHeld(this.frozen, container)) hold(this.frozen, rule, container);
+    else startOperation<unknown>(this.host().engine.pauseContainer(container), (refusal) => {
+      if (refusal === undefined) hold(this.frozen, rule, container);
     });
   }
 
   private thaw(rule: string): void {
-    const container = this.frozen.get(rule);
-    this.frozen.delete(rule);
-    // Another rule may hold it still.
-    if (container === undefined || [...this.frozen.values()].includes(container)) return;
-    startOperation<unknown>(this.host().engine.unpauseContainer(container), () => undefined);
+    for (const container of release(this.frozen, rule)) {
+      startOperation<unknown>(this.host().engine.unpauseContainer(container), () => undefined);
+    }
   }
 
   private silence(rule: string, name: string): void {
-    const { kernel, tables } = this.host();
-    const container = tables.engine.containersByName.get(name);
+    const { kernel, tables, targets } = this.host();
+    const containers = containersNamed(tables.engine, name);
     // The end that is the host's: whoever is behind it keeps addresses and routes.
-    const link = container === undefined ? kernel.linkByName(HOST_NETNS, name)
-      : kernel.link(kernel.linkByName(container.netns, 'eth0')?.peer ?? 0);
-    if (link === undefined) return;
-    const held = [...this.silenced.values()].includes(link.index);
-    if (!held && (!link.up || (link.kind === 'nic' && !link.carrier))) return;
-    this.silenced.set(rule, link.index);
-    if (held) return;
-    if (link.kind === 'nic') kernel.setCarrier(link, false);
-    else kernel.setDown(link);
+    const links = containers.length === 0 ? [kernel.linkByName(HOST_NETNS, name)]
+      : containers.map(({ netns }) => kernel.link(kernel.linkByName(netns, 'eth0')?.peer ?? 0));
+    for (const link of links) {
+      if (link === undefined) continue;
+      targets.note(rule, { kind: 'link', name });
+      const held = isHeld(this.silenced, link.index);
+      if (!held && (!link.up || (link.kind === 'nic' && !link.carrier))) continue;
+      hold(this.silenced, rule, link.index);
+      if (held) continue;
+      if (link.kind === 'nic') kernel.setCarrier(link, false);
+      else kernel.setDown(link);
+    }
   }
 
   private restore(index: number): void {
@@ -122,4 +118,19 @@ export class Troubles {
     if (kernel.link(index)?.kind === 'nic') kernel.setCarrier(index, true);
     else kernel.setUp(index);
   }
+}
+
+function hold<T>(byRule: Map<string, T[]>, rule: string, item: T): void {
+  byRule.set(rule, [...byRule.get(rule) ?? [], item]);
+}
+
+function isHeld<T>(byRule: ReadonlyMap<string, readonly T[]>, item: T): boolean {
+  return [...byRule.values()].some((items) => items.includes(item));
+}
+
+/** Forgets what a rule held, and returns the part of it that no other rule holds. */
+function release<T>(byRule: Map<string, T[]>, rule: string): readonly T[] {
+  const items = byRule.get(rule) ?? [];
+  byRule.delete(rule);
+  return items.filter((item) => !isHeld(byRule, item));
 }

@@ -1,6 +1,7 @@
 // What the hosts of a live lab have that a fault may name: containers, networks, links, as their engines tell.
 
 import { DockerClient } from '@netreel/docker-socket';
+import { serviceNamesOf } from '@netreel/host';
 import type { Json } from '@netreel/sim';
 import type { LabState } from '../state-files.js';
 
@@ -43,6 +44,7 @@ Promise<readonly Json[] | undefined> {
 interface ListedContainer {
   readonly Id: string;
   readonly Names: readonly string[];
+  readonly Labels?: { readonly [key: string]: string } | null;
 }
 
 interface ListedNetwork {
@@ -59,8 +61,9 @@ const OWN_DRIVERS: ReadonlySet<string> = new Set(['bridge', 'host', 'null', 'ove
 export function readInventory(host: string, containers: readonly Json[], networks: readonly Json[]): Inventory {
   const listed = networks as unknown as readonly ListedNetwork[];
   return { host,
-    containers: (containers as unknown as readonly ListedContainer[]).map(({ Id, Names }) =>
-      ({ id: Id, name: (Names.find((name) => name.lastIndexOf('/') === 0) ?? '').slice(1) })),
+    containers: (containers as unknown as readonly ListedContainer[]).flatMap(({ Id, Names, Labels }) =>
+      [{ id: Id, name: (Names.find((name) => name.lastIndexOf('/') === 0) ?? '').slice(1) },
+        ...serviceNamesOf(Labels ?? {}).map((name) => ({ id: '', name }))]),
     networks: listed.map(({ Id, Name }) => ({ id: Id, name: Name })),
     links: listed.some(({ Driver }) => !OWN_DRIVERS.has(Driver)) ? undefined
       : [...new Set(['eth0', 'docker0', ...listed.flatMap(linkOf)])] };

@@ -45,6 +45,7 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   HostCommandEnded: ({ exitCode }) => `the command exited with ${Number(exitCode)}`,
   FaultAdded: ({ rule }) => `fault begins, ${ruleText(rule)}`,
   FaultRemoved: ({ id }) => `fault ${String(id)} lifted`,
+  FaultTargetFound: ({ rule, target }) => `fault ${String(rule)} applies to ${String(target)}`,
   CaveatReported: ({ subject, detail }) =>
     `not covered: ${subject === '' ? '' : `${String(subject)}: `}${String(detail)}`,
   SeedChanged: ({ seed }) => `random numbers now follow seed ${Number(seed)}`,

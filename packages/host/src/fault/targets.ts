@@ -1,0 +1,79 @@
+// The containers, links and networks that fault rules name, and the record that a host has one of them.
+
+import type { ContainerRow, EngineTables } from '@netreel/engine';
+import type { AnyRecord, Machine } from '@netreel/sim';
+import { isFrom } from './match.js';
+import type { FaultRule } from './rule.js';
+
+export interface FaultTarget {
+  readonly kind: 'container' | 'link' | 'network';
+  readonly name: string;
+}
+
+/** Docker's short id. A shorter prefix could be part of a name. */
+const ID_PREFIX_MIN = 12;
+
+export const describeTarget = ({ kind, name }: FaultTarget): string => `${kind} ${name}`;
+
+/** All that a rule names beside hosts. */
+export function targetsOf({ effect, inside, traffic }: FaultRule): readonly FaultTarget[] {
+  const containers = effect.kind === 'container' ? [effect.container] : effect.kind === 'dns' ? effect.clients
+    : [inside?.container ?? ''];
+  const networks = effect.kind === 'addresses-taken' ? [effect.network]
+    : [inside?.network ?? '', ...traffic.networks ?? []];
+  const named = (kind: FaultTarget['kind'], names: readonly string[]): FaultTarget[] =>
+    names.filter((name) => name !== '').map((name) => ({ kind, name }));
+  return [...named('container', containers), ...named('network', networks),
+    ...named('link', effect.kind === 'link-down' ? [effect.link] : [])];
+}
+
+/** Whether `reference` is a container's name or id, its service in a swarm or Compose project, or `SERVICE.SLOT`. */
+export function isNamed({ id, name, spec: { labels } }: ContainerRow, reference: string): boolean {
+  return reference === name || (reference.length >= ID_PREFIX_MIN && id.startsWith(reference))
+    || serviceNamesOf(labels).includes(reference);
+}
+
+/** The names by which a fault reaches a container with these labels, beside its own. */
+export function serviceNamesOf(labels: { readonly [key: string]: unknown }): readonly string[] {
+  const task = labels['com.docker.swarm.task.name'];
+  const names = typeof task === 'string' ? [labels['com.docker.swarm.service.name'], task.replace(/\.[^.]*$/, '')]
+    : [labels['com.docker.compose.service']];
+  return names.filter((name) => typeof name === 'string');
+}
+
+/** The running containers that `reference` stands for. */
+export function containersNamed(tables: EngineTables, reference: string): readonly ContainerRow[] {
+  return [...tables.containers.values()].filter((row) => row.netns !== '' && isNamed(row, reference));
+}
+
+/** Records once for each rule and target that this host has the target. */
+export class FoundTargets {
+  /** Descriptions of targets, by rule. A rule that is added again is another object. */
+  private readonly found = new WeakMap<FaultRule, Set<string>>();
+
+  constructor(private readonly machine: Machine, private readonly tables: EngineTables,
+    private readonly rules: ReadonlyMap<string, FaultRule>) {}
+
+  /** For rules that act on whatever has the name while they hold. The others call {@link note} when they strike. */
+  look(): void {
+    for (const rule of this.rules.values()) {
+      if (rule.effect.kind === 'container') continue;
+      for (const target of targetsOf(rule)) if (this.has(rule, target)) this.note(rule.id, target);
+    }
+  }
+
+  note(id: string, target: FaultTarget): void {
+    const rule = this.rules.get(id)!;
+    const found = this.found.get(rule) ?? new Set();
+    const description = describeTarget(target);
+    if (found.has(description)) return;
+    this.found.set(rule, found.add(description));
+    this.machine.emit({ type: 'FaultTargetFound', rule: id, target: description } as AnyRecord);
+  }
+
+  private has(rule: FaultRule, { kind, name }: FaultTarget): boolean {
+    if (kind === 'container') return isFrom(rule, this.machine.name) && containersNamed(this.tables, name).length > 0;
+    return kind === 'network'
+      && [...this.tables.networks.values()].some((network) => network.name === name || network.id.startsWith(name));
+  }
+}
