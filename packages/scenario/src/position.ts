@@ -1,6 +1,6 @@
 // A scenario file as plain values, written out, that still knows where each of them stood.
 
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, isAbsolute, join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { Expansion, type Include } from './expand.js';
 import { readWhole } from './spelling.js';
@@ -78,7 +78,7 @@ export class ScenarioText implements ScenarioSource {
     this.find = (path, from) => {
       // Keys are relative to the scenario, so equal paths in two folders stay apart. Older runs have them as written.
       const parent = from === file ? undefined : keys.get(from);
-      const key = parent === undefined ? path : join(dirname(parent), path);
+      const key = parent === undefined || isAbsolute(path) ? path : join(dirname(parent), path);
       const carriedText = known.get(key) ?? known.get(path);
       const found = carriedText === undefined ? include?.(path, from) : { name: key, text: carriedText };
       if (found === undefined) return undefined;

@@ -1,6 +1,6 @@
 // A scenario file as a Scenario, or one line that says what is wrong, where, and what was expected.
 
-import { dirname, join } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
 import { MESSAGE_KINDS } from '@netreel/host';
 import { type Budget, DRIVERS, type Scenario, type Step, type WrittenStep, clusterOf, kindsFor } from '@netreel/world';
 import { formatIpv4 } from '@netreel/wire';
@@ -70,7 +70,7 @@ export function readScenario(file: string, text: string, seed?: number, include?
 
 /** A file as named in another one. */
 const beside: Include = (path, from) => {
-  const name = join(dirname(from), path);
+  const name = isAbsolute(path) ? path : join(dirname(from), path);
   try {
     return { name, text: readTextFile(name) };
   } catch (error) {
