@@ -37,6 +37,21 @@ describe('a store', () => {
     expect(report).toHaveBeenCalledWith(expect.stringContaining('skipped a'));
   });
 
+  it('leaves no listing of an upload that failed', async () => {
+    const packed = await packRun(join(folder, 'from'), 'a', join(folder, 'from', 'again'));
+    const listing = { ...packed.listing, run: 'c' };
+    await expect(store.upload({ file: folder, listing })).rejects.toThrow();
+    expect(existsSync(join(folder, 'c.run.json'))).toBe(false);
+  });
+
+  it('deletes the listing of a killed upload, but not while the upload may go on', async () => {
+    rmSync(join(folder, 'a.reel'));
+    await store.removeLeftovers(Date.now());
+    expect(readdirSync(folder)).toContain('a.run.json');
+    await store.removeLeftovers(Date.now() + 86_400_000);
+    expect(readdirSync(folder)).toEqual(['b.reel', 'b.run.json', 'from']);
+  });
+
   it('downloads a run whole or not at all', async () => {
     truncateSync(join(folder, 'a.reel'), statSync(join(folder, 'a.reel')).size - 3);
     await expect(store.download('a', join(folder, 'to'))).rejects.toMatchObject({ exit: 4 });

@@ -19,6 +19,9 @@ import { type PackedRun, unpackRun } from './packed-run.js';
 import type { RunEntry } from './retention.js';
 
 const PARALLEL_REQUESTS = 16;
+/** A younger listing without its run may belong to an upload that is under way. */
+const UPLOAD_MS_MAX = 6 * 3_600_000;
+const DRAFT = /^\.(probe-[0-9a-f-]{36}|[0-9a-f-]{36}\.part)$/;
 
 const listingShape = z.object({ run: z.string(), name: z.string(), createdAt: z.string(), seed: z.number(),
   mode: z.string(), verdict: z.string(), virtualNs: z.number(), events: z.number(), history: z.string() });
@@ -33,11 +36,13 @@ export class RunStore {
       : new RunStore(location, (await import('./s3.js')).s3Store(address));
   }
 
-  /** Opens a store and tries a write, so that a wrong setting shows before the first run. */
-  static async openForWriting(location: string): Promise<RunStore> {
+  /** Opens a store and tries a write, so that a wrong setting shows before the first run. `mayBeFull`: for a caller
+   * whose retention will make room. */
+  static async openForWriting(location: string, { mayBeFull = false } = {}): Promise<RunStore> {
     const store = await RunStore.open(location);
     const probe = `.probe-${randomUUID()}`;
-    await store.explained(() => store.objects.write(probe, Readable.from([Buffer.from('\n')])));
+    await store.explained(() => store.objects.write(probe, Readable.from([Buffer.from('\n')]))
+      .catch((error: StoreError) => { if (!mayBeFull || !isFull(error)) throw error; }));
     // An account that only uploads needs no right to delete.
     await store.objects.remove(probe).catch(() => undefined);
     return store;
@@ -71,7 +76,10 @@ export class RunStore {
   upload({ file, listing }: PackedRun): Promise<void> {
     return this.explained(async () => {
       await this.objects.write(`${listing.run}.run.json`, Readable.from([Buffer.from(JSON.stringify(listing))]));
-      await this.objects.write(`${listing.run}.reel`, createReadStream(file));
+      await this.objects.write(`${listing.run}.reel`, createReadStream(file)).catch(async (error: unknown) => {
+        await this.objects.remove(`${listing.run}.run.json`).catch(() => undefined);
+        throw error;
+      });
     });
   }
 
@@ -89,6 +97,19 @@ export class RunStore {
     await this.forEach(runs, async ({ run }) => {
       await this.objects.remove(`${run}.reel`);
       await this.objects.remove(`${run}.run.json`);
+    });
+  }
+
+  /** Deletes what killed uploads left behind: listings without a run, and drafts. */
+  removeLeftovers(nowMs: number): Promise<void> {
+    return this.explained(async () => {
+      const objects = await this.objects.list();
+      const names = new Set(objects.map(({ name }) => name));
+      for (const { name, modifiedMs } of objects) {
+        const run = /^([\w-]+)\.run\.json$/.exec(name)?.[1];
+        const isLeftover = run === undefined ? DRAFT.test(name) : !names.has(`${run}.reel`);
+        if (isLeftover && nowMs - modifiedMs > UPLOAD_MS_MAX) await this.objects.remove(name);
+      }
     });
   }
 
@@ -111,6 +132,9 @@ export class RunStore {
 }
 
 type StoreError = NodeJS.ErrnoException & { readonly $metadata?: { readonly httpStatusCode?: number } };
+
+const isFull = ({ code, $metadata }: StoreError): boolean =>
+  code === 'ENOSPC' || code === 'EDQUOT' || $metadata?.httpStatusCode === 507;
 
 function diagnose(error: StoreError): readonly [exit: number, reason: string] {
   if (error instanceof UserError) return [error.exit, error.message];

@@ -75,7 +75,9 @@ function pruneHome({ paths, notice }: CommandContext, options: PruneOptions): Pr
 async function pruneStore(location: string, options: PruneOptions): Promise<readonly RunEntry[]> {
   const store = await RunStore.open(location);
   const pruned = runsToPrune(await store.runs(), options, Date.now());
-  if (options.dryRun !== true) await store.remove(pruned);
+  if (options.dryRun === true) return pruned;
+  await store.remove(pruned);
+  await store.removeLeftovers(Date.now());
   return pruned;
 }
 

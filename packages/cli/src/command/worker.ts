@@ -41,7 +41,8 @@ export async function workerCommand({ paths }: CommandContext, options: WorkerOp
   const log = createLog('worker', options.log, { node: name });
   const worker = await QueueWorker.start({ url: options.redis, name, paths, log, parallel,
     jobTimeoutMs: options.jobTimeout, stallTimeoutMs: options.stallTimeout, metrics: options.metrics || undefined,
-    labs: labSettings(options), store: await RunStore.openForWriting(store ?? join(paths.home, 'store')),
+    labs: labSettings(options),
+    store: await RunStore.openForWriting(store ?? join(paths.home, 'store'), { mayBeFull: true }),
     retention: { maxAgeMs: maxAge, maxRuns, maxBytes: maxSize } });
   await nextSignal();
   log.info({ graceSeconds: options.grace / 1000 }, 'stopping; a second signal requeues running jobs at once');

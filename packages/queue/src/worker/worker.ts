@@ -131,6 +131,7 @@ export class QueueWorker {
     if (Object.values(retention).every((limit) => limit === undefined)) return;
     const expired = expiredRuns(await store.runs(), retention, Date.now());
     await store.remove(expired);
+    await store.removeLeftovers(Date.now());
     for (const { run } of expired) log.info({ run }, 'run expired');
   }
 
