@@ -1,28 +1,17 @@
-// All hosts of a lab that has just come up in one swarm, by the calls that `docker swarm init` and `join` make.
+// The steps of `up --swarm`: the first host becomes a swarm's manager, and all others join it as workers.
 
-import type { ApiAnswer, ApiRequest } from '@netreel/docker-api';
-import { DockerClient } from '@netreel/docker-socket';
-import { EXIT, UserError } from '@netreel/errors';
-import type { Json } from '@netreel/sim';
+import { readScenario } from '@netreel/scenario';
+import type { LabSpec } from '@netreel/sim';
+import { formatIpv4 } from '@netreel/wire';
+import type { Step } from '@netreel/world';
 
-const LISTEN = { ListenAddr: '0.0.0.0:2377', AdvertiseAddr: '', DataPathAddr: '', Availability: 'active' };
-
-/** The first host manages, all others are workers. `hosts`: addresses of their unix sockets, by name. */
-export async function formSwarm(hosts: Readonly<Record<string, string>>, apiVersion: string): Promise<void> {
-  const [first, ...others] = Object.entries(hosts).map(([name, address]) => (method: ApiRequest['method'], path: string,
-    body: Json = null): Promise<Json> => new DockerClient(address.replace(/^unix:\/\//, ''), apiVersion)
-    .send({ method, path, query: {}, body }).answer.then((answer) => bodyOf(name, answer)));
-  await first!('POST', '/swarm/init', { ...LISTEN, ForceNewCluster: false, Spec: {} });
-  if (others.length === 0) return;
-  const { JoinTokens: tokens } = await first!('GET', '/swarm') as { JoinTokens: { Worker: string } };
-  const { Swarm: swarm } = await first!('GET', '/info') as { Swarm: { NodeAddr: string } };
-  for (const join of others) {
-    await join('POST', '/swarm/join', { ...LISTEN, RemoteAddrs: [`${swarm.NodeAddr}:2377`], JoinToken: tokens.Worker });
-  }
-}
-
-function bodyOf(host: string, { status, body }: ApiAnswer): Json {
-  if (status >= 200 && status < 300) return body as Json;
-  const { message = `status ${status}` } = body as { message?: string };
-  throw new UserError(EXIT.unreachable, `${host} could not join the swarm: ${message}`);
+export function swarmSteps({ nodes }: LabSpec): readonly Step[] {
+  const hosts = nodes.filter(({ kind }) => kind === 'host');
+  const manager = hosts[0]!;
+  const steps = [{ [manager.name]: 'docker swarm init' },
+    { [manager.name]: 'docker swarm join-token -q worker', save: 'netreel_join_token' },
+    ...hosts.slice(1).map(({ name }) =>
+      ({ [name]: `docker swarm join --token \${netreel_join_token} ${formatIpv4(manager.address)}:2377` }))];
+  return readScenario('--swarm', JSON.stringify({ hosts: hosts.map(({ name }) => name), coordinator: false, steps }))
+    .steps;
 }
