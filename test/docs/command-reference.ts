@@ -14,7 +14,7 @@ const below = (command: Command): Command[] => command.commands.flatMap((each) =
 
 export function allCommands(): Command[] {
   return below(programOf({ paths: pathsOf(ROOT, {}), out: ignore, err: ignore, notice: ignore, exit: ignore,
-    colour: false, taken: () => Promise.resolve() }));
+    raw: { out: ignore, err: ignore }, colour: false, taken: () => Promise.resolve() }));
 }
 
 function section(command: Command): string {

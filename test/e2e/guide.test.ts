@@ -56,7 +56,8 @@ describe(PAGE, () => {
     let out = '';
     const write = (text: string): void => { out += text; };
     const program = programOf({ paths: pathsOf(root, { NETREEL_HOME: home }), out: write, err: write, colour: false,
-      notice: write, taken: () => Promise.resolve(), exit: () => undefined }, words.slice(end + 1));
+      raw: { out: write, err: write }, notice: write, taken: () => Promise.resolve(), exit: () => undefined },
+    words.slice(end + 1));
     await program.parseAsync(words.slice(0, end), { from: 'user' });
     return cut === undefined ? out : out.split('\n').map((line) => line.slice(0, Number(cut))).join('\n');
   }

@@ -7,13 +7,15 @@ import type { JournalFault } from '@netreel/runtime';
 import { mustBeHome, mustBeOwn, mustTakeRuns, pathError, EXIT, UserError } from '@netreel/errors';
 import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab } from '@netreel/lab';
 import type { CommandContext } from './command/context.js';
+import { visible } from './report/visible.js';
 
 /** Runs one command line. Never throws for a user's mistake; a bug of ours says so and shows where. */
 export async function main(words: readonly string[], root: string): Promise<void> {
-  const out = (text: string): void => { process.stdout.write(text); };
   // A docker line is the user's own text, and so is what its container prints.
   const options = words[0] === 'docker' ? [] : words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
-  const err = (text: string): void => { process.stderr.write(hidePasswords(text, options)); };
+  const raw: CommandContext['raw'] = { out: (text) => { process.stdout.write(text); },
+    err: (text) => { process.stderr.write(hidePasswords(text, options)); } };
+  const err = (text: string): void => raw.err(visible(text));
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     // Whoever reads us may stop reading (`| head`). What was begun for more than its words goes on to its own status.
     if (error.code === 'EPIPE') return GOES_ON.has(words[0] ?? '') ? undefined : process.exit(EXIT.held);
@@ -28,7 +30,8 @@ export async function main(words: readonly string[], root: string): Promise<void
   const isNew = paths.isFound === true && !existsSync(paths.home);
   const first: CommandContext = {
     paths,
-    out,
+    raw,
+    out: (text) => raw.out(visible(text)),
     taken: async () => { if (process.stdout.writableNeedDrain) await once(process.stdout, 'drain'); },
     err,
     colour: process.stdout.isTTY === true && process.env['NO_COLOR'] === undefined,
@@ -100,6 +103,10 @@ async function statusOf(error: unknown, err: (text: string) => void): Promise<nu
   if (error instanceof BusUnreachable || error instanceof BusRefused) {
     err(`netreel: ${error.message}\n`);
     return error instanceof BusRefused ? EXIT.wrong : EXIT.unreachable;
+  }
+  if (['ECONNRESET', 'EPIPE'].includes((error as NodeJS.ErrnoException | undefined)?.code ?? '')) {
+    err('netreel: the connection ended before the answer was complete\n');
+    return EXIT.unreachable;
   }
   const fault = pathError(error);
   if (fault !== undefined) {

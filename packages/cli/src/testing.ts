@@ -36,8 +36,8 @@ export class TestHome {
   async run(command: (context: CommandContext) => Promise<void>): Promise<Printed> {
     let text = '';
     let status = 0;
-    await command({ paths: this.paths, out: (more) => { text += more; },
-      taken: async () => undefined, err: () => undefined, colour: false,
+    const raw = { out: (more: string) => { text += more; }, err: () => undefined };
+    await command({ paths: this.paths, ...raw, raw, taken: async () => undefined, colour: false,
       notice: () => undefined, exit: (given) => { status = given; } });
     return { text, status };
   }

@@ -17,7 +17,7 @@ export class FindingWriter {
     private readonly written: WrittenScenario) {}
 
   write(finding: Finding): FindingRecord {
-    const { failure, run, seed, drawn, trial, causes, after, shrinkRuns } = finding;
+    const { failure, run, seed, drawn, trial, causes, after, shrinkRuns, unfinished } = finding;
     const name = this.nameOf(finding);
     const file = resolve(this.folder, `${name}.yaml`);
     const bugs = causes.map((bug) => ({ name: bug, source: quirks[bug].source, description: quirks[bug].faithful }));
@@ -33,7 +33,7 @@ export class FindingWriter {
     writeFileSync(file, scenario);
     const schedule = trial.meanwhile.filter((step) => !isSeed(step));
     return { ...failure, name, bugs, schedule, scheduleLines: schedule.map(lineOf), file, scenario,
-      foundAfterRuns: after, shrinkRuns };
+      foundAfterRuns: after, shrinkRuns, ...(unfinished === undefined ? {} : { unfinished }) };
   }
 
   /** The bug's name, else a few words of the failure. */

@@ -1,7 +1,6 @@
 export { FindingWriter, slugOf } from './finding-writer.js';
 export { likelihoods } from './likelihood.js';
 export type { Likelihood } from './likelihood.js';
-export { ProgressLine, bar, timeLeft } from './progress.js';
 export { ResultCache } from './result-cache.js';
 export { Search } from './search.js';
 export type { Finding } from './search.js';

@@ -22,6 +22,8 @@ export interface Job {
   readonly cutOffs?: CutOffRows;
   /** The verdict lists what runs at the end. */
   readonly inventory?: true;
+  /** Wall time that each of its schedules may take. */
+  readonly limitMs?: number;
 }
 
 /** The verdict, or the reason why the scenario is invalid. Shrinking can produce an invalid fault. */

@@ -1,11 +1,12 @@
 // Runs trials of one scenario on a pool, and caches their reports.
 
 import type { Trial } from '@netreel/world';
+import { Deadline } from './deadline.js';
 import type { WorkerPool } from './pool/worker-pool.js';
 import type { Job, Report } from './job.js';
 import { ResultCache } from './result-cache.js';
 import type { Phase } from './phases.js';
-import { type FailureSignature, isSame } from './verdict.js';
+import { type FailureSignature, isSame, isTimedOut } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
 export interface RunOptions {
@@ -19,8 +20,11 @@ export interface RunOptions {
 }
 
 export class ScheduleRunner {
+  /** Wall time that one schedule may take. */
+  limitMs = Infinity;
+
   constructor(readonly written: WrittenScenario, private readonly pool: WorkerPool,
-    private readonly cache: ResultCache | undefined) {}
+    private readonly cache: ResultCache | undefined, private readonly deadline = new Deadline()) {}
 
   /** The number of trials that run at once. */
   get atOnce(): number {
@@ -32,14 +36,23 @@ export class ScheduleRunner {
     return this.pool.waiting;
   }
 
+  /** Undefined if the run is not wanted any more, or the deadline comes first. */
   async run(trial: Trial, { isWanted, phases = [], ...options }: RunOptions = {}): Promise<Report | undefined> {
     const job: Job = { scenario: this.written.with(trial, this.written.seed), files: this.written.files,
       ...options, ...(phases.length === 0 ? {} : { phases }) };
     const key = ResultCache.keyOf(job);
-    const known = this.cache?.recall(key);
-    if (known !== undefined) return known;
-    const report = await this.pool.run(job, isWanted);
-    if (report !== undefined) this.cache?.keep(key, report);
+    // The run without faults is timed, so it is never taken from the cache.
+    const known = job.inventory === true ? undefined : this.cache?.recall(key);
+    const { deadline } = this;
+    if (known !== undefined || deadline.hasPassed) return known;
+    // A run in this thread cannot be left behind at the deadline: it has to end itself.
+    const limitMs = Math.min(this.limitMs, deadline.leftMs, Number.MAX_SAFE_INTEGER);
+    const isOwnLimit = limitMs === this.limitMs;
+    const report = await deadline.race(
+      this.pool.run({ ...job, limitMs }, () => !deadline.hasPassed && isWanted?.() !== false));
+    if (report === undefined) return undefined;
+    if (!('refused' in report) && isTimedOut(report)) return isOwnLimit ? report : undefined;
+    this.cache?.keep(key, report);
     return report;
   }
 

@@ -6,11 +6,12 @@ import { type Paths, runAndRecord } from '@netreel/lab';
 import { sharing } from '@netreel/share';
 import { readScenarioFile } from '@netreel/scenario';
 import { type FindingRecord, type SearchRecord, writeSearch } from './search-record.js';
+import { TIMED_OUT, isSame } from './verdict.js';
 
 /** Progress is written at most this often. */
 const INTERVAL_MS = 1000;
 
-type Progress = Pick<SearchRecord, 'runs' | 'runsPerSecond' | 'coverage'>;
+type Progress = Pick<SearchRecord, 'runs' | 'runsPerSecond' | 'coverage' | 'caveats'>;
 
 export class SearchLog {
   readonly id = randomBytes(6).toString('hex');
@@ -39,9 +40,10 @@ export class SearchLog {
   }
 }
 
-/** Runs the finding's file as `netreel run` does. A finding that cannot be recorded is still a finding. */
+/** Records a run of the finding's file, unless that may never end. One that is not recorded is still a finding. */
 export async function withRecordedRun(context: { readonly paths: Paths; readonly notice: (text: string) => void },
   finding: FindingRecord): Promise<FindingRecord> {
+  if (isSame(finding, TIMED_OUT)) return finding;
   try {
     const { scenario, text } = readScenarioFile(finding.file, undefined, sharing({ ...context, notice: () => {} }));
     const { run, verdict } = await runAndRecord(context, scenario, text, { result: () => {}, notice: () => {} });

@@ -3,6 +3,7 @@
 import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isProcess } from '@netreel/lab';
+import type { CaveatGroup } from '@netreel/views';
 import type { WrittenStep } from '@netreel/world';
 import type { Failure } from './verdict.js';
 
@@ -27,6 +28,8 @@ export interface SearchRecord {
   readonly coverage: CoverageSummary;
   /** In the order of discovery. */
   readonly findings: readonly FindingRecord[];
+  /** What the verdicts of its runs do not cover. */
+  readonly caveats?: readonly CaveatGroup[];
 }
 
 export interface CoverageSummary {
@@ -55,6 +58,8 @@ export interface FindingRecord extends Failure {
   readonly recordedRun?: string;
   readonly foundAfterRuns: number;
   readonly shrinkRuns: number;
+  /** The step that the search's time did not suffice for. Without attribution, `bugs` says nothing. */
+  readonly unfinished?: 'attribution' | 'shrinking';
 }
 
 const folderOf = (home: string): string => join(home, 'explore', 'searches');

@@ -3,7 +3,9 @@
 // seeds find the same on any number of workers.
 
 import type { QuirkName } from '@netreel/sim';
+import { type CaveatGroup, mergeCaveats } from '@netreel/views';
 import { type Budget, type Plan, type Trial, drawPlan, isSeed } from '@netreel/world';
+import { Deadline } from './deadline.js';
 import { Corpus } from './guidance/corpus.js';
 import { withInventory } from './inventory.js';
 import type { WorkerPool } from './pool/worker-pool.js';
@@ -12,7 +14,7 @@ import { type RunOptions, ScheduleRunner } from './schedule-runner.js';
 import type { CoverageSummary } from './search-record.js';
 import { type Schedule, Series, SeriesLength } from './series.js';
 import { type ShrinkHost, Shrinker } from './shrinker.js';
-import { type Failure, type FailureSignature, type Verdict, isSame } from './verdict.js';
+import { type Failure, type FailureSignature, TIMED_OUT, type Verdict, isSame, isTimedOut } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
 /** A failure with the smallest trial that has it. */
@@ -30,12 +32,14 @@ export interface Finding {
   /** Runs until it was found. */
   readonly after: number;
   readonly shrinkRuns: number;
+  /** The step that the search's time did not suffice for. Without attribution, `causes` says nothing. */
+  readonly unfinished?: 'attribution' | 'shrinking';
 }
 
 export interface SearchHost extends ShrinkHost {
   readonly pool: WorkerPool;
   readonly cache: ResultCache | undefined;
-  /** Whether the time is up: no further schedule starts. */
+  /** Whether no further schedule is to start. */
   isOver(): boolean;
   /** A schedule has run, or its result was in the cache. */
   ran(): void;
@@ -48,7 +52,14 @@ export interface SearchOptions {
   readonly asFound?: boolean;
   /** Every schedule is random; coverage is only measured. */
   readonly unguided?: boolean;
+  /** Wall time for the whole search, shrinking included. */
+  readonly timeMs?: number | undefined;
+  /** Wall time for one schedule. */
+  readonly runTimeMs?: number | undefined;
 }
+
+/** Without a given limit, the run without faults may take `firstMs`, and later ones `factor` times what it took. */
+const RUN_TIME = { firstMs: 600_000, factor: 20, leastMs: 60_000 } as const;
 
 /** Trials in a generation: few at first, for quick feedback, then an eighth of all so far, for many workers. */
 const GENERATION = { least: 20, most: 320, part: 8 } as const;
@@ -68,6 +79,8 @@ type Found = (finding: Finding) => unknown;
 
 export class Search {
   readonly findings: Finding[] = [];
+  /** Of all runs so far. */
+  caveats: readonly CaveatGroup[] = [];
   /** Failures that no known bug explains, and how many runs had each. */
   readonly unexplained = new Map<FailureSignature, number>();
   /**
@@ -75,6 +88,7 @@ export class Search {
    * timing. So a combination is reported at its second failure, or at the end if none of its bugs was found.
    */
   private readonly combinations = new Map<string, Suspect>();
+  private readonly deadline: Deadline;
   private readonly corpus = new Corpus();
   private readonly length = new SeriesLength();
   private readonly runner: ScheduleRunner;
@@ -85,7 +99,9 @@ export class Search {
 
   constructor(private readonly written: WrittenScenario, private readonly host: SearchHost,
     private readonly options: SearchOptions = {}) {
-    this.runner = new ScheduleRunner(written, host.pool, host.cache);
+    this.deadline = new Deadline(options.timeMs);
+    this.runner = new ScheduleRunner(written, host.pool, host.cache, this.deadline);
+    this.runner.limitMs = options.runTimeMs ?? RUN_TIME.firstMs;
     this.bugs = written.trial.bugs.filter((bug) => options.fixedBugs?.includes(bug) !== true);
   }
 
@@ -93,9 +109,14 @@ export class Search {
     return this.corpus.summary;
   }
 
-  /** The scenario's verdict without faults. */
-  async undisturbed(): Promise<Verdict> {
-    return this.baseline = (await this.verdictOf({ ...this.written.trial, bugs: this.bugs }, { inventory: true }))!;
+  /** The scenario's verdict without faults; undefined if the search's time does not suffice for that. */
+  async undisturbed(): Promise<Verdict | undefined> {
+    const startedMs = performance.now();
+    this.baseline = await this.verdictOf({ ...this.written.trial, bugs: this.bugs }, { inventory: true });
+    this.caveats = this.baseline?.caveats ?? [];
+    this.runner.limitMs = this.options.runTimeMs
+      ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
+    return this.baseline;
   }
 
   /** Runs the schedules of `seeds`, and awaits `found` for each finding. */
@@ -105,7 +126,7 @@ export class Search {
       : { ...given, cluster: withInventory(given.cluster, baseline.inventory) };
     const series = new Series(this.written, budget, baseline);
     const end = seeds.from + seeds.count;
-    for (let from = seeds.from; from < end && !this.host.isOver();) {
+    for (let from = seeds.from; from < end && !this.isOver();) {
       const size = Math.min(Math.max(Math.floor(this.trials / GENERATION.part), GENERATION.least), GENERATION.most);
       const until = Math.min(from + size * length.count, end);
       const outcomes = await this.runGeneration(series, from, until,
@@ -117,6 +138,7 @@ export class Search {
         this.trials++;
       }
       corpus.mark(this.runs);
+      this.caveats = mergeCaveats([...this.caveats, ...outcomes.flatMap(({ verdict }) => verdict.caveats ?? [])]);
       const failed = outcomes.filter(({ verdict }) => verdict.failures.length > 0)
         .sort((a, b) => a.schedules.at(-1)!.drawn - b.schedules.at(-1)!.drawn);
       for (const each of failed) await this.explain(each, found);
@@ -132,7 +154,7 @@ export class Search {
   private async runGeneration(series: Series, from: number, until: number, planOf: (seed: number) => Plan):
   Promise<Outcome[]> {
     const outcomes: Outcome[] = [];
-    const isWanted = (): boolean => !this.host.isOver();
+    const isWanted = (): boolean => !this.isOver();
     let next = from;
     const work = async (): Promise<void> => {
       while (next < until && isWanted()) {
@@ -163,6 +185,9 @@ export class Search {
       const isLeft = verdict.failures.some((each) => isOpen(each) && !seen.some((other) => isSame(each, other)));
       if (together !== undefined && isLeft) await this.explainTrial(together, seed, found);
     }
+    for (const failure of this.deadline.hasPassed || isTimedOut(verdict) ? verdict.failures : []) {
+      await this.reportAsFound(failure, seed, together ?? alone, found);
+    }
     for (const [signature, times] of this.unexplained) {
       if (times === 0 || verdict.failures.some((each) => isSame(each, signature))) {
         this.unexplained.set(signature, times + 1);
@@ -175,7 +200,7 @@ export class Search {
     const seen: Failure[] = [];
     let trial = given;
     let failures = known?.failures.slice();
-    while (!this.host.isInterrupted()) {
+    while (!this.isStopped()) {
       if (failures === undefined || trial.bugs !== this.bugs) {
         trial = { ...trial, bugs: this.bugs };
         failures = await this.failuresOf(trial);
@@ -183,6 +208,7 @@ export class Search {
       const failure = failures.shift();
       if (failure === undefined) break;
       seen.push(failure);
+      if (isSame(failure, TIMED_OUT)) await this.reportAsFound(failure, run, trial, found);
       const suspect = this.isOpen(failure) ? await this.attribute(trial, failure, run) : undefined;
       if (suspect !== undefined) await this.report(suspect, found);
     }
@@ -191,11 +217,12 @@ export class Search {
 
   /** Undefined if there is nothing to report yet. */
   private async attribute(failing: Trial, failure: Failure, run: number): Promise<Suspect | undefined> {
-    const shrinker = new Shrinker(this.runner, failure, this.host);
+    const shrinker = new Shrinker(this.runner, failure,
+      { isInterrupted: () => this.isStopped(), shrinking: (...progress) => this.host.shrinking(...progress) });
     const trial = await shrinker.attribute(failing);
     const { bugs } = trial;
     // An interrupted attribution has not ruled out all innocent bugs.
-    if (bugs.length > 0 && this.host.isInterrupted()) return undefined;
+    if (bugs.length > 0 && this.isStopped()) return undefined;
     if (this.isReported(failure) && (bugs.length === 0 || !await shrinker.isRepeatable(trial))) return undefined;
     const suspect = { failure, run, trial, shrinker };
     if (bugs.length < 2 || this.combinations.has(bugs.join())) return suspect;
@@ -207,12 +234,31 @@ export class Search {
     const trial = this.options.asFound === true ? failing : await shrinker.shrink(failing);
     const finding: Finding = { failure: (await this.failuresOf(trial)).find((each) => isSame(each, failure)) ?? failure,
       run, trial, seed: this.written.seed, drawn: failing.meanwhile.filter((step) => !isSeed(step)).length,
-      after: this.runs, causes: trial.bugs as readonly QuirkName[], shrinkRuns: shrinker.runs };
+      after: this.runs, causes: trial.bugs as readonly QuirkName[], shrinkRuns: shrinker.runs,
+      ...(this.deadline.hasPassed && this.options.asFound !== true ? { unfinished: 'shrinking' } : {}) };
     if (trial.bugs.length === 0) this.unexplained.set(failure, 0);
     // Fixing one is enough to end this failure; the others may cause more.
     else this.bugs = this.bugs.filter((bug) => bug !== trial.bugs[0]);
     this.findings.push(finding);
     await found(finding);
+  }
+
+  /** For a failure that no further run can be spent on. One finding stands for all with the same symptom. */
+  private async reportAsFound(failure: Failure, run: number, trial: Trial, found: Found): Promise<void> {
+    if ([...this.findings, ...this.combinations.values()].some((each) => isSame(each.failure, failure))) return;
+    const finding: Finding = { failure, run, trial, seed: this.written.seed, after: this.runs, causes: [],
+      shrinkRuns: 0, drawn: trial.meanwhile.filter((step) => !isSeed(step)).length, unfinished: 'attribution' };
+    this.unexplained.set(failure, 0);
+    this.findings.push(finding);
+    await found(finding);
+  }
+
+  private isOver(): boolean {
+    return this.deadline.hasPassed || this.host.isOver();
+  }
+
+  private isStopped(): boolean {
+    return this.deadline.hasPassed || this.host.isInterrupted();
   }
 
   private isReported(failure: Failure): boolean {
@@ -221,7 +267,8 @@ export class Search {
 
   /** Whether a failure needs explaining. A known bug may have the same symptom as a reported failure of a check. */
   private isOpen(failure: Failure): boolean {
-    return !this.isReported(failure) || (this.bugs.length > 0 && failure.isStep !== true);
+    return !isSame(failure, TIMED_OUT)
+      && (!this.isReported(failure) || (this.bugs.length > 0 && failure.isStep !== true));
   }
 
   private async failuresOf(trial: Trial): Promise<Failure[]> {

@@ -2,15 +2,15 @@
 
 import { NodeMaker } from '@netreel/host';
 import { type CutOffRows, CutOffs, guestRuntimes } from '@netreel/guests';
-import { type AnyRecord, BrokenAssertion, type SimTime, Underlay } from '@netreel/sim';
-import { Judge, type LabFold, liveLab } from '@netreel/views';
+import { type AnyRecord, BrokenAssertion, type SimTime, Underlay, formatTime } from '@netreel/sim';
+import { CaveatCollector, Judge, type LabFold, liveLab } from '@netreel/views';
 import { type Ending, ForkedOperator, type Operator, type Scenario, ScenarioOperator, type Step, World,
   isAnswerEvent } from '@netreel/world';
 import { questionsOf } from '@netreel/lab';
 import { CoverageProbe, type Features } from './guidance/probe.js';
 import { inventoryOf } from './inventory.js';
 import { type Phase, Phases } from './phases.js';
-import { type FailureSignature, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
+import { type Failure, type FailureSignature, TIMED_OUT, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
 
 /** From `at` on, random numbers come from `seed`. */
 export interface Branch {
@@ -26,6 +26,8 @@ export interface TrialOptions {
   /** The recorded kills of the run whose past this trial repeats. */
   readonly cutOffs?: CutOffRows | undefined;
   readonly inventory?: true;
+  /** Wall time that each schedule may take. */
+  readonly limitMs?: number | undefined;
 }
 
 /**
@@ -34,11 +36,11 @@ export interface TrialOptions {
  */
 const kept: { world?: World } = {};
 
-/** Runs a scenario to its end. The verdict is a function of the scenario and the options. */
-export function runTrial(scenario: Scenario, { branch, until, phases, cutOffs, inventory }: TrialOptions = {}):
-Verdict {
+/** Runs a scenario to its end. Apart from a time-out, the verdict is a function of the scenario and the options. */
+export function runTrial(scenario: Scenario, options: TrialOptions = {}): Verdict {
+  const { branch, cutOffs, inventory } = options;
   const run = new TrialRun(scenario, branch, cutOffs);
-  const verdict = run.finish(until, phases);
+  const verdict = run.finish(options);
   run.close();
   return inventory === true ? { ...verdict, inventory: inventoryOf(run.fold) } : verdict;
 }
@@ -53,6 +55,7 @@ export class TrialRun {
   private readonly maker: NodeMaker;
   private readonly world: World;
   private readonly judge: Judge;
+  private readonly caveats: CaveatCollector;
   readonly fold: LabFold;
   /** The probe starts at the first fault, since the set-up has the same coverage in every trial. */
   private probe: CoverageProbe | undefined;
@@ -67,12 +70,15 @@ export class TrialRun {
       new NodeMaker({ runtimes: guestRuntimes(new CutOffs(cutOffs, cutOffs && branch?.at)) });
     // `never` and `sometimes` can match any record. The other checks need few, so the rest are not created.
     const asksForRecords = (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
+    this.caveats = new CaveatCollector(scenario.lab);
     this.world = new World(scenario.lab, {
       become: (machine) => maker.become(machine),
       recording: asksForRecords
-        || ((event) => this.probe !== undefined || isAnswerEvent(event) || judge.watches(event)),
-      sink: ({ records }, node) => {
-        for (const record of records) {
+        || ((event) => this.probe !== undefined || isAnswerEvent(event) || judge.watches(event)
+          || CaveatCollector.watches(event)),
+      sink: (commit, node) => {
+        this.caveats.see(commit, node);
+        for (const record of commit.records) {
           judge.see({ node, record });
           if (record.kind === 'event') this.probe?.event(node, record.body.type);
         }
@@ -101,7 +107,14 @@ export class TrialRun {
     this.meanwhile.push(...steps);
   }
 
-  finish(until?: FailureSignature, given?: readonly Phase[]): Verdict {
+  finish(options: TrialOptions): Verdict {
+    const verdict = this.judgeToEnd(options);
+    const caveats = this.caveats.groups();
+    return caveats.length === 0 ? verdict : { ...verdict, caveats };
+  }
+
+  private judgeToEnd({ until, phases: given, limitMs = Infinity }: TrialOptions): Verdict {
+    const startedMs = performance.now();
     const { scenario, operator, world, judge } = this;
     const phases = given === undefined ? undefined : new Phases(given, judge, this.fold);
     let ending: Ending | undefined;
@@ -111,6 +124,10 @@ export class TrialRun {
       while (ending === undefined) {
         const next = this.nextAt();
         if (phases?.isOver(next) === true) break;
+        if (performance.now() - startedMs > limitMs * (phases?.begun ?? 1)) {
+          return this.aborted({ ...TIMED_OUT, detail: `the run was still at ${formatTime(world.until)} after its limit `
+            + `of ${Math.ceil(limitMs / 1000)} s of wall time` }, phases);
+        }
         if (next + this.lookaheadNs > probedFrom) this.probe ??= new CoverageProbe(this.fold);
         if (this.probe !== undefined && features.length + 1 < (phases?.begun ?? 1)) features.push(this.probe.take());
         ending = this.step();
@@ -121,9 +138,7 @@ export class TrialRun {
     } catch (error) {
       if (!(error instanceof BrokenAssertion)) throw error;
       // A broken assertion is a bug of the simulator, and is reported as a failure.
-      return { failures: [{ check: 'netreel', trouble: kindOf(error.message), detail: error.message, at: world.until }],
-        reached: [], missed: [], virtualNs: world.until, quiet: [0, 0],
-        series: { schedules: phases?.begun ?? 1, hasRecovered: false } };
+      return this.aborted({ check: 'netreel', trouble: kindOf(error.message), detail: error.message }, phases);
     }
     operator.abandon(world.until);
     kept.world = world;
@@ -141,6 +156,12 @@ export class TrialRun {
 
   close(): void {
     this.maker.close();
+  }
+
+  private aborted(failure: Omit<Failure, 'at'>, phases: Phases | undefined): Verdict {
+    const at = this.world.until;
+    return { failures: [{ ...failure, at }], reached: [], missed: [], virtualNs: at, quiet: [0, 0],
+      series: { schedules: phases?.begun ?? 1, hasRecovered: false } };
   }
 
   private nextAt(): SimTime {

@@ -1,7 +1,7 @@
 // The result of a trial as JSON: its failures, and the signatures that tell kinds of failure apart.
 
 import type { SimTime } from '@netreel/sim';
-import type { Judgement } from '@netreel/views';
+import type { CaveatGroup, Judgement } from '@netreel/views';
 import type { Ending, Scenario, StepResult } from '@netreel/world';
 import { evaluateSteps } from '@netreel/lab';
 import type { Features } from './guidance/probe.js';
@@ -39,7 +39,14 @@ export interface Verdict {
   /** What each schedule covered. */
   readonly features?: readonly Features[];
   readonly inventory?: Inventory;
+  /** What the verdict does not cover; absent for nothing. */
+  readonly caveats?: readonly CaveatGroup[];
 }
+
+/** The failure of a run that passed its wall-clock limit. It alone depends on the machine's speed. */
+export const TIMED_OUT: FailureSignature = { check: 'run-time', trouble: 'the run did not end in time' };
+
+export const isTimedOut = ({ failures }: Verdict): boolean => failures.some((each) => isSame(each, TIMED_OUT));
 
 export function isSame(one: FailureSignature, other: FailureSignature): boolean {
   return one.check === other.check && one.trouble === other.trouble;

@@ -74,3 +74,4 @@ export { verifyRun } from './reexecute/verify.js';
 export type { Difference, Verified } from './reexecute/verify.js';
 export { CODE_VERSION, versionText } from './version.js';
 export { withPayloads } from './reexecute/restore-payloads.js';
+export type { Closed } from './live/lab.js';

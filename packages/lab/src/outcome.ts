@@ -1,6 +1,7 @@
 // How a run ended: what `--json` prints and what the journal keeps beside the history.
 
 import { writeDuration } from '@netreel/sim';
+import type { CaveatGroup } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 
 export interface CheckOutcome {
@@ -25,6 +26,8 @@ export interface Outcome {
   readonly frames: number;
   readonly history: string;
   readonly checks: readonly CheckOutcome[];
+  /** What the verdict does not cover. Absent in runs of release 0.1.0. */
+  readonly caveats?: readonly CaveatGroup[];
   /** What real programs sent into a live lab; absent for nothing. */
   readonly realBytes?: number;
 }

@@ -5,7 +5,7 @@ import { setImmediate } from 'node:timers';
 import { type HostNode, NodeMaker } from '@netreel/host';
 import { CutOffs, guestRuntimes } from '@netreel/guests';
 import { OpenDebugging } from '@netreel/debug';
-import { Recorder } from '@netreel/lab';
+import { type Closed, Recorder } from '@netreel/lab';
 import { type Journal, LiveLoop, type LiveWorld, failureLog, wallClock } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 import { type LabFold, liveLab } from '@netreel/views';
@@ -92,8 +92,7 @@ export class Driver {
   }
 
   /** Ends the history; what it came to. */
-  async close(): Promise<{ readonly until: number; readonly records: number; readonly frames: number;
-    readonly history: string }> {
+  async close(): Promise<Closed> {
     await this.sockets?.close();
     this.loop?.stop();
     this.operator.abandon();
@@ -103,7 +102,8 @@ export class Driver {
     await this.recorder.flush();
     await this.recorder.close();
     const { recordCount, frameCount } = this.world;
-    return { until: this.operator.until, records: recordCount, frames: frameCount, history: this.recorder.history() };
+    return { until: this.operator.until, records: recordCount, frames: frameCount, history: this.recorder.history(),
+      caveats: this.recorder.caveats.groups() };
   }
 
   private async live(): Promise<void> {

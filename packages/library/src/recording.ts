@@ -3,7 +3,7 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Outcome, type Paths, createRun, pathsOf } from '@netreel/lab';
+import { type Closed, type Outcome, type Paths, createRun, pathsOf } from '@netreel/lab';
 import { type Journal, type RunManifest, fileJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 
@@ -44,15 +44,14 @@ export class Recording {
   }
 
   /** Keeps how the lab ended. */
-  async close({ until, records, frames, history }: { readonly until: number; readonly records: number;
-    readonly frames: number; readonly history: string }): Promise<void> {
+  async close({ until, records, frames, history, caveats }: Closed): Promise<void> {
     const { run, seed, createdAt } = this.manifest;
     const checks = [...this.failures].map((failure) => {
       const [name = '', ...detail] = (failure as Error).message.split('\n');
       return { name, held: false, detail: detail[0]?.trim() ?? '' };
     });
     const outcome: Outcome = { run, seed, mode: 'embedded', verdict: checks.length === 0 ? 'held' : 'failed',
-      virtualNs: until, wallMs: Date.now() - Date.parse(createdAt), events: records, frames, history, checks };
+      virtualNs: until, wallMs: Date.now() - Date.parse(createdAt), events: records, frames, history, checks, caveats };
     await this.journal.finish(run, outcome as never);
     await this.journal.close();
     if (checks.length === 0) keepNewest(this.paths, run);

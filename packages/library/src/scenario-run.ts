@@ -17,6 +17,9 @@ export interface ScenarioOutcome {
   /** One for each step that can fail, and for each check; `at`: when it failed, in nanoseconds. */
   readonly checks: readonly { readonly name: string; readonly held: boolean; readonly detail: string;
     readonly at?: number }[];
+  /** What the verdict does not cover, such as stand-ins and settings without effect, with what each concerns. */
+  readonly caveats?: readonly { readonly kind: string; readonly detail: string;
+    readonly subjects: readonly string[] }[];
 }
 
 /** A scenario with a step or check that failed. Thrown by {@link runScenario}. */

@@ -6,6 +6,8 @@ export type { LabCheck, Violation } from './check-watch.js';
 export { PERCENTILES, complaintAboutLoad, readLoad, answeredShare, readableLoad } from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
+export { CaveatCollector, describeCaveat, mergeCaveats } from './caveats.js';
+export type { CaveatGroup } from './caveats.js';
 export { tableDifferences } from './table-differences.js';
 export { Judge, judgeHistory } from './judge.js';
 export type { CheckAtMoment, Judgement, Occurrence, Questions } from './judge.js';

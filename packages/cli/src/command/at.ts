@@ -17,8 +17,8 @@ export async function atCommand(context: CommandContext, reference: string, time
     if (!isLive(context.paths, run)) await mustHaveReached(journal, run, opened.lab, at);
     const host = await pastHost(opened, at, options.host);
     const result = words[0] === 'docker' ? askDocker(host, words.slice(1)) : askShell(host, shellLine(words));
-    context.out(result.stdout);
-    context.err(result.stderr);
+    context.raw.out(result.stdout);
+    context.raw.err(result.stderr);
     context.exit(result.exit);
   });
 }

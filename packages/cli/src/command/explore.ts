@@ -3,13 +3,15 @@
 import { join, relative } from 'node:path';
 import type { LabSpec } from '@netreel/sim';
 import type { Budget } from '@netreel/world';
-import { fastPool, localPool, FindingWriter, ResultCache, ProgressLine, bar, Search, SearchLog, type WorkerPool,
-  WrittenScenario, slugOf, withRecordedRun, readSearch } from '@netreel/explore';
+import { fastPool, localPool, FindingWriter, ResultCache, Search, SearchLog, type WorkerPool, WrittenScenario,
+  slugOf, withRecordedRun, readSearch } from '@netreel/explore';
 import { EXIT, UserError, mustBeWritable, writeUserFile } from '@netreel/errors';
 import { ScenarioText, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
 import { buildKey } from '@netreel/lab';
 import { sharing } from '@netreel/share';
+import { caveatLines } from '../report/caveats.js';
 import { coverageLines, coverageWords, findingLines } from '../report/findings.js';
+import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import type { OnOptions } from './submit.js';
 
@@ -17,6 +19,10 @@ export interface ExploreOptions extends OnOptions {
   readonly runs: number;
   /** Stops after so many seconds. */
   readonly time?: number;
+  /** Seconds that one schedule may take. */
+  readonly runTime?: number;
+  /** Caveats make the search fail. */
+  readonly strict?: boolean;
   readonly parallel?: number;
   readonly seed: number;
   /** Bugs of Docker that no run has: those that are known already make room for others. */
@@ -42,18 +48,18 @@ export async function exploreCommand(context: CommandContext, file: string, opti
   const slug = slugOf(scenario.name) || 'scenario';
   const cache = new ResultCache(join(context.paths.home, 'explore', `${slug}.jsonl`), buildKey());
   const pool = await poolFor(context, scenario.lab, options);
-  const until = options.time === undefined ? Infinity : Date.now() + options.time * 1000;
   let interrupted = false;
   const interrupt = (): void => { interrupted = true; };
   process.once('SIGINT', interrupt);
-  const progress = new ProgressLine(context.err, process.stderr.isTTY === true);
+  const progress = new ProgressLine(context);
   const pace = new Pace();
   const write = options.json === true ? context.err : context.out;
   const log = new SearchLog(context.paths.home,
     { name: scenario.name, file, seed: options.seed, runsWanted: options.runs },
-    () => ({ runs: pace.runs, runsPerSecond: Number(pace.rate()), coverage: search.coverage }));
+    () => ({ runs: pace.runs, runsPerSecond: Number(pace.rate()), coverage: search.coverage,
+      caveats: search.caveats }));
   const search: Search = new Search(written, { pool, cache,
-    isOver: () => interrupted || Date.now() > until,
+    isOver: () => interrupted,
     isInterrupted: () => interrupted,
     ran: () => {
       pace.ran();
@@ -64,7 +70,8 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     shrinking: ({ check, trouble }, tries) => {
       pace.rest();
       progress.show(() => `shrinking a failure, run ${tries}: ${check}: ${trouble}`);
-    } }, { fixedBugs: options.fixed ?? [], asFound: !options.shrink, unguided: !options.guidance });
+    } }, { fixedBugs: options.fixed ?? [], asFound: !options.shrink, unguided: !options.guidance,
+    timeMs: options.time && options.time * 1000, runTimeMs: options.runTime && options.runTime * 1000 });
   try {
     const budget = await budgetFor(search, source);
     const writer = new FindingWriter(options.out ?? join(context.paths.home, 'found', slug), file, written);
@@ -77,9 +84,11 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     });
     log.write(interrupted ? 'interrupted' : 'finished');
     progress.end();
+    const isRefused = options.strict === true && search.caveats.length > 0;
     for (const line of endingLines(search, pace, interrupted)) write(`${line}\n`);
+    if (isRefused) write('✗ --strict: the runs have caveats\n');
     if (options.json === true) context.out(`${JSON.stringify(asJson(search, pace, interrupted, log))}\n`);
-    context.exit(interrupted ? EXIT.interrupted : search.findings.length === 0 ? EXIT.held : EXIT.failed);
+    context.exit(interrupted ? EXIT.interrupted : search.findings.length > 0 || isRefused ? EXIT.failed : EXIT.held);
     if (options.html !== undefined) await writeHtml(context, options.html, log.id);
   } finally {
     process.off('SIGINT', interrupt);
@@ -99,6 +108,9 @@ async function poolFor(context: CommandContext, lab: LabSpec, options: ExploreOp
 async function budgetFor(search: Search, source: ScenarioText): Promise<Budget> {
   const { file } = source;
   const undisturbed = await search.undisturbed();
+  if (undisturbed === undefined) {
+    throw new UserError(EXIT.failed, `${file} did not end within --time, even without any fault`);
+  }
   const [failure] = undisturbed.failures;
   if (failure !== undefined) {
     throw new UserError(EXIT.failed, `${file} fails without any fault: ${failure.check}: ${failure.detail}`);
@@ -136,7 +148,7 @@ class Pace {
   }
 }
 
-function endingLines({ findings, unexplained, coverage }: Search, pace: Pace, interrupted: boolean): string[] {
+function endingLines({ findings, unexplained, coverage, caveats }: Search, pace: Pace, interrupted: boolean): string[] {
   const lines = coverageLines(coverage);
   for (const [{ check, trouble }, runs] of unexplained) {
     lines.push(`  ${runs} runs failed like this: ${check}: ${trouble}`);
@@ -145,14 +157,15 @@ function endingLines({ findings, unexplained, coverage }: Search, pace: Pace, in
   if (known.length > 0) {
     lines.push(`Known bugs, each fixed for the runs after it was found: ${known.join(', ')}`);
   }
-  return [...lines, `${findings.length === 0 ? '✓ no run failed' : `✗ ${findings.length} found`}: ` +
+  return [...lines, ...caveatLines(caveats),
+    `${findings.length === 0 ? '✓ no run failed' : `✗ ${findings.length} found`}: ` +
     `${pace.runs} runs, ${pace.rate()} a second${interrupted ? ', interrupted' : ''}`];
 }
 
-function asJson({ findings, coverage }: Search, pace: Pace, interrupted: boolean, log: SearchLog): unknown {
+function asJson({ findings, coverage, caveats }: Search, pace: Pace, interrupted: boolean, log: SearchLog): unknown {
   const { sometimes, ...covered } = coverage;
   return { search: log.id, runs: pace.runs, runsPerSecond: Number(pace.rate()), interrupted, coverage: sometimes,
-    covered, failures: findings.map(({ failure, trial, ...rest }, index) => {
+    covered, caveats, failures: findings.map(({ failure, trial, ...rest }, index) => {
       const { file, recordedRun } = log.findings[index]!;
       return { ...failure, ...rest, schedule: trial.meanwhile, file: relative(process.cwd(), file), recordedRun };
     }) };

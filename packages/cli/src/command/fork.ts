@@ -42,7 +42,7 @@ export async function forkCommand(context: CommandContext, reference: string, op
     const { operator, results, scenario } = forkedOperator(plan, forks,
       (result) => { if (result.endedAt >= at) printer.result(result); });
     const steps = (scenario?.steps.length ?? 0) + forks.reduce((sum, each) => sum + each.add.length, 0);
-    const printer = stepPrinter(write, context.colour, steps);
+    const printer = stepPrinter(context, steps, options.json);
     const startedMs = Date.now();
     const files = threadedJournal({ kind: 'files', directory: context.paths.runs }, { report: context.notice });
     try {

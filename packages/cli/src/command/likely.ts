@@ -3,9 +3,10 @@
 import { formatTime } from '@netreel/sim';
 import { mustBeWritable, writeUserFile, EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, type Outcome } from '@netreel/lab';
-import { threadPool, likelihoods, ProgressLine, bar, WrittenScenario } from '@netreel/explore';
+import { threadPool, likelihoods, WrittenScenario } from '@netreel/explore';
 import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
 import { likelihoodLines, likelihoodSvg, steepest } from '../report/likelihood.js';
+import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 
 export interface LikelyOptions extends JournalChoice {
@@ -39,7 +40,7 @@ export async function likelyCommand(context: CommandContext, reference: string, 
       Math.max(grain, Math.round((until * place) / options.moments / grain) * grain)))];
     const budget = (source.value as { explore?: unknown }).explore === undefined ? undefined
       : readBudget(source, [0, until]);
-    const progress = new ProgressLine(context.err, process.stderr.isTTY === true);
+    const progress = new ProgressLine(context);
     const pool = threadPool(options.parallel);
     let lived = 0;
     const all = moments.length * options.futures;

@@ -24,8 +24,8 @@ export async function remoteCommand(context: CommandContext, url: string, words:
     context.exit(await client.withDockerSocket(host, (socket) => runRemote(socket, apiVersion, line)));
   } else {
     const { stdout, stderr, status } = await client.command(words);
-    context.out(stdout);
-    context.err(stderr);
+    context.raw.out(stdout);
+    context.raw.err(stderr);
     context.exit(status);
   }
   return true;

@@ -8,6 +8,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { isLive, followRecords, mustBeNode, openRun, recordsInOrder, mustHaveReached, spanOf, type JournalChoice,
   withRun } from '@netreel/lab';
 import { Roots } from '../story/roots.js';
+import { visible } from '../report/visible.js';
 import type { CommandContext } from './context.js';
 
 export interface ReplayOptions extends JournalChoice {
@@ -49,7 +50,7 @@ export async function replayCommand(context: CommandContext, reference: string,
         roots.note(placed, line.text);
         if (!kinds.has(line.kind) || options.host?.includes(names[line.node]!) === false) continue;
         await pace.until(line.at);
-        context.out(printed(line, said, names, roots, context.colour));
+        context.raw.out(printed(line, said, names, roots, context.colour));
         said = line;
       }
       await context.taken();
@@ -59,17 +60,18 @@ export async function replayCommand(context: CommandContext, reference: string,
 
 function printed(line: TimelineLine, before: TimelineLine | undefined, names: readonly string[], roots: Roots,
   colour: boolean): string {
-  const to = line.target === undefined ? '' : ` to ${names[line.target]!}`;
+  const nameOf = (node: number): string => visible(names[node]!);
+  const to = line.target === undefined ? '' : ` to ${nameOf(line.target)}`;
   const { cause } = line;
   let from = '';
   // What the line above says already is not said again.
   if (cause !== undefined && !isSame(cause, before?.cause) && !isSame(cause, before)) {
     const root = roots.of(cause.node, cause.sequence);
-    from = `  <- ${names[cause.node]!}/${cause.sequence}${root === undefined ? '' : ` ${shortened(root)}`}`;
+    from = `  <- ${nameOf(cause.node)}/${cause.sequence}${root === undefined ? '' : ` ${visible(shortened(root))}`}`;
     if (colour) from = `${GREY}${from}${PLAIN}`;
   }
-  const place = `${names[line.node]!}/${line.sequence}`;
-  return `${formatTime(line.at).padStart(14)}  ${place.padEnd(12)}  ${line.text}${to}${from}\n`;
+  const place = `${nameOf(line.node)}/${line.sequence}`;
+  return `${formatTime(line.at).padStart(14)}  ${place.padEnd(12)}  ${visible(line.text)}${to}${from}\n`;
 }
 
 function isSame(cause: { readonly node: number; readonly sequence: number },

@@ -2,17 +2,18 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ProgressLine, bar } from '@netreel/explore';
 import { mustBeWritable, EXIT, UserError } from '@netreel/errors';
 import { missedFolders, sharing } from '@netreel/share';
 import type { RunResult, RunTask, ScenarioRunner } from '@netreel/queue';
 import { readScenarioFile } from '@netreel/scenario';
 import type { StepResult } from '@netreel/world';
+import { caveatLines } from '../report/caveats.js';
 import { junitXml } from '../report/junit.js';
 import { failureLines } from '../report/outcome.js';
+import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import type { RunOptions } from './run.js';
-import { reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
+import { judged, reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
 import { openRunner } from './runner.js';
 import { scenarioFiles } from './scenario-files.js';
 
@@ -29,14 +30,15 @@ export async function runBatch(context: CommandContext, names: readonly string[]
   if (options.junit !== undefined) mustBeWritable(options.junit);
   const tasks = files.map((file) => readTask(context, file, options));
   const write = options.json === true ? context.err : context.out;
-  const line = new ProgressLine(context.err, process.stderr.isTTY === true);
+  const line = new ProgressLine(context);
   const beside = { ...context, notice: (text: string) => line.tell(`netreel: ${text}`) };
   const runner = await openRunner(beside, options);
   const printed = new Set<Entry['ended']>();
   let done = 0;
   const entries = await Promise.all(files.map(async (file, index): Promise<Entry> => {
     const task = tasks[index]!;
-    const entry = task instanceof UserError ? { file, ended: task } : await runTask(beside, runner, file, task);
+    const entry = task instanceof UserError ? { file, ended: task }
+      : await runTask(beside, runner, file, task, options);
     line.end();
     // An interruption or an outage ends all remaining files with one error.
     if (!printed.has(entry.ended)) write(`${entryLines(entry).join('\n    ')}\n`);
@@ -64,12 +66,13 @@ function asUserError(error: unknown): UserError {
   throw error;
 }
 
-async function runTask(context: CommandContext, runner: ScenarioRunner, file: string, task: RunTask): Promise<Entry> {
+async function runTask(context: CommandContext, runner: ScenarioRunner, file: string, task: RunTask,
+  options: RunOptions): Promise<Entry> {
   const results: StepResult[] = [];
   const ended = await runner.run(task, (progress) => {
     if (progress.type === 'step') results.push(progress.result);
     else if (progress.type === 'notice') context.notice(`${file}: ${progress.text}`);
-  }).catch(asUserError);
+  }).then((result) => judged(result, options), asUserError);
   if (ended instanceof UserError) return { file, ended };
   return { file, ended, writePage: (folder, status) => writeReport(context, status,
     join(folder, `${ended.outcome.run}.html`), () => runPage(context, file, task, ended.outcome, results)) };
@@ -79,8 +82,9 @@ function entryLines({ file, ended }: Entry): string[] {
   if (ended instanceof UserError) return [`! ${file}`, ...ended.message.split('\n')];
   const { outcome, worker } = ended;
   const head = `${file}  ${(outcome.wallMs / 1000).toFixed(1)} s${worker === undefined ? '' : ` on ${worker}`}`;
-  return outcome.verdict === 'held' ? [`✓ ${head}`]
-    : [`✗ ${head}`, ...failureLines(outcome), `again    ${reproduceLine(file, outcome)}`, `run      ${outcome.run}`];
+  return outcome.verdict === 'held' ? [`✓ ${head}`, ...caveatLines(outcome.caveats)]
+    : [`✗ ${head}`, ...caveatLines(outcome.caveats), ...failureLines(outcome),
+      `again    ${reproduceLine(file, outcome)}`, `run      ${outcome.run}`];
 }
 
 function statusOf(ended: Entry['ended']): number {

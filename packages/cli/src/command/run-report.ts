@@ -4,10 +4,15 @@ import { writeUserFile, EXIT, UserError } from '@netreel/errors';
 import { type Outcome, fileWord, netreelLine } from '@netreel/lab';
 import type { RunResult } from '@netreel/queue';
 import type { Scenario, StepResult } from '@netreel/world';
+import { STRICT, judgedStrictly } from '../report/caveats.js';
 import type { CommandContext } from './context.js';
 
-export const reproduceLine = (file: string, { seed }: Outcome): string =>
-  netreelLine('run', fileWord(file), '--seed', String(seed));
+export const reproduceLine = (file: string, { seed, checks }: Outcome): string =>
+  netreelLine('run', fileWord(file), '--seed', String(seed), ...(checks.at(-1)?.name === STRICT ? ['--strict'] : []));
+
+/** The result as the user asked to have it judged. */
+export const judged = (result: RunResult, { strict }: { readonly strict?: boolean }): RunResult =>
+  (strict === true ? { ...result, outcome: judgedStrictly(result.outcome) } : result);
 
 export const resultJson = ({ outcome, ...where }: RunResult): object => ({ ...outcome, ...where });
 

@@ -11,13 +11,15 @@ import { junitXml } from '../report/junit.js';
 import { outcomeLines } from '../report/outcome.js';
 import { stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
-import { reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
+import { judged, reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
 import type { OnOptions } from './submit.js';
 
 export interface RunOptions extends OnOptions {
   readonly mode: 'embedded' | 'processes';
   readonly seed?: number;
   readonly json?: boolean;
+  /** Caveats make a run fail. */
+  readonly strict?: boolean;
   /** A file; for a batch, a folder. */
   readonly html?: string;
   readonly junit?: string;
@@ -50,14 +52,14 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   for (const report of [options.html, options.junit]) if (report !== undefined) mustBeWritable(report);
   // With --json, standard output holds only the object.
   const write = options.json === true ? context.err : context.out;
-  const steps = stepPrinter(write, context.colour, scenario.steps.length);
+  const steps = stepPrinter(context, scenario.steps.length, options.json);
   const results: StepResult[] = [];
-  const ran = await execute(context, scenario, text, options, {
+  const ran = judged(await execute(context, scenario, text, options, {
     notice: (notice) => steps.notice(notice),
     result: (result) => {
       results.push(result);
       steps.result(result);
-    } });
+    } }), options);
   const { outcome, worker, store } = ran;
   const reproduce = reproduceLine(file, outcome);
   write(`${outcomeLines(outcome, reproduce).join('\n')}\n`);

@@ -1,10 +1,10 @@
 // netreel verify: a recorded run lived again, and compared record by record.
 
 import { formatTime } from '@netreel/sim';
-import { ProgressLine, bar, timeLeft } from '@netreel/explore';
 import { EXIT } from '@netreel/errors';
 import { manifestOf, mustBeSameCode, type JournalChoice, withRun, verifyRun } from '@netreel/lab';
 import { describeProgram } from '@netreel/runtime';
+import { ProgressLine, bar, timeLeft } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 
 /** Of programs: clock, chance, files and network are the lab's, and the same each time. */
@@ -19,7 +19,7 @@ export async function verifyCommand(context: CommandContext, reference: string,
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const manifest = await manifestOf(journal, run);
     if (options.anyway !== true) mustBeSameCode(manifest);
-    const line = new ProgressLine(context.err, process.stderr.isTTY === true);
+    const line = new ProgressLine(context);
     // Opening a long history takes a while, and says nothing about how fast it is lived.
     let startedMs: number | undefined;
     const verified = await verifyRun(journal, run, (soFar) => {

@@ -17,6 +17,7 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--json', 'print the result as one JSON object on the last line')
     .option('--html <file>', 'write an HTML report; for a batch, one per run into this folder')
     .option('--junit <file>', 'write the checks as JUnit XML')
+    .option('--strict', 'fail if the verdict does not cover something, such as a stand-in or an ignored setting')
     .action(async (files: string[], options: RunOptions) =>
       (await import('../command/run.js')).runCommand(context, files, options));
   program.command('check').argument('<files...>', 'scenarios')
@@ -36,7 +37,10 @@ export function addRuns(program: Command, context: CommandContext): void {
   program.command('explore').argument('<file>', 'a scenario')
     .description('run a scenario under many fault schedules and shrink each failure to a minimal one')
     .option('--runs <number>', 'number of schedules to try', seed, 1000)
-    .option('--time <duration>', 'wall-clock limit, such as 60s', seconds)
+    .option('--time <duration>', 'wall-clock limit, shrinking included, such as 60s', seconds)
+    .option('--run-time <duration>', 'wall-clock limit of one schedule (default: 20 times the run without faults, ' +
+      'and at least 60s)', seconds)
+    .option('--strict', 'fail if the verdicts do not cover something, such as a stand-in or an ignored setting')
     .option('--parallel <number>', 'concurrent runs (default: the number of cores)', seed)
     .option('--seed <number>', 'seed of the first run; later runs count up from it', seed, 1)
     .addOption(new Option('--fixed <name...>', 'known Docker bugs to switch off in every run').choices(quirkNames))

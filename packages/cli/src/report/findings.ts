@@ -10,12 +10,14 @@ const STEPS_MAX = 12;
 
 /** One finding: what fails, why, and what it takes. */
 export function findingLines({ drawn, run }: Finding, record: FindingRecord): string[] {
-  const { check, detail, bugs, scheduleLines, shrinkRuns, file, recordedRun, recoveredAt } = record;
+  const { check, detail, bugs, scheduleLines, shrinkRuns, file, recordedRun, recoveredAt, unfinished } = record;
   const left = scheduleLines.length;
   return [
     `✗ ${check}: ${detail.slice(0, 300)}`,
     ...bugs.flatMap(({ name, source, description }) => [`  known bug ${name}, ${source}:`, `    ${description}`]),
-    ...(bugs.length === 0 ? ['  no known bug explains it: it also fails with all of them fixed'] : []),
+    ...(unfinished === 'attribution' ? ['  as found: there was no time to shrink it or to try it without known bugs']
+      : bugs.length === 0 ? ['  no known bug explains it: it also fails with all of them fixed'] : []),
+    ...(unfinished === 'shrinking' ? ['  the time was up before it was fully shrunk'] : []),
     ...(recoveredAt === undefined ? [] : [`  temporary: the check holds again at ${formatTime(recoveredAt)}`]),
     `  found in run ${run}${left < drawn ? `; shrunk from ${drawn} steps to ${left} in ${shrinkRuns} runs` : ''}:`,
     ...scheduleLines.slice(0, STEPS_MAX).map((line) => `    ${line}`),

@@ -4,6 +4,7 @@
 import { type EmbeddedConsole, embeddedConsole } from '@netreel/console';
 import type { SearchRecord } from '@netreel/explore';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
+import { type CaveatGroup, describeCaveat } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import type { CheckOutcome, Outcome, Paths } from '@netreel/lab';
 import { escaped } from './junit.js';
@@ -34,6 +35,7 @@ export async function htmlReport(paths: Paths, report: ReportedRun): Promise<str
     table: { 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
       seed: outcome.seed, records: outcome.events, frames: outcome.frames, run: outcome.run } }, `
 ${failed.length === 0 ? '' : `<section><h2>What failed</h2>${failed.map(failure).join('')}</section>`}
+${caveatSection(outcome.caveats)}
 <div id="console"></div>
 <section><h2>Timeline</h2><div class="timeline">${timelineSvg(lab, results, outcome.virtualNs)}</div>
 ${KEY}
@@ -55,7 +57,7 @@ export async function searchReport(paths: Paths, search: SearchRecord): Promise<
     state: findings.length === 0 ? 'held' : 'failed',
     verdict: findings.length === 0 ? 'No run failed' : `${findings.length} finding${findings.length === 1 ? '' : 's'}`,
     table: { runs, 'runs a second': runsPerSecond, seed, search: id } },
-  `<div id="console"></div><noscript><h2>Findings</h2>${plain.join('')}</noscript>`);
+  `${caveatSection(search.caveats)}<div id="console"></div><noscript><h2>Findings</h2>${plain.join('')}</noscript>`);
 }
 
 interface Heading {
@@ -94,6 +96,11 @@ function failure({ name, detail, at, because = [] }: CheckOutcome): string {
   const chain = because.length === 0 ? ''
     : `<ol class="because">${because.map((line) => `<li>${escaped(line)}</li>`).join('')}</ol>`;
   return `<article class="failure"><h3>${escaped(name)}${when}</h3><p>${escaped(detail)}</p>${chain}</article>`;
+}
+
+function caveatSection(caveats: readonly CaveatGroup[] = []): string {
+  return caveats.length === 0 ? '' : `<section><h2>What the verdict does not cover</h2><ul class="caveats">${
+    caveats.map((caveat) => `<li>${escaped(describeCaveat(caveat))}</li>`).join('')}</ul></section>`;
 }
 
 const OUTPUT_MAX = 4000;

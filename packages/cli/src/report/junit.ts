@@ -1,6 +1,7 @@
 // The checks of a run as JUnit XML, which build servers show.
 
 import type { Outcome } from '@netreel/lab';
+import { describeCaveat } from '@netreel/views';
 
 interface RunSuite { readonly name: string; readonly outcome: Outcome; readonly reproduce: string }
 /** A scenario that has no result. */
@@ -35,6 +36,7 @@ function runSuite({ name, outcome, reproduce }: RunSuite): string[] {
   const { checks } = outcome;
   const failed = checks.filter(({ held }) => !held).length;
   const seconds = (outcome.wallMs / 1000).toFixed(3);
+  const caveats = (outcome.caveats ?? []).map((caveat) => describeCaveat(caveat));
   const cases = checks.map((check) => {
     const head = `    <testcase classname="${escaped(name)}" name="${escaped(check.name)}"`;
     if (check.held) return `${head}/>`;
@@ -47,8 +49,11 @@ function runSuite({ name, outcome, reproduce }: RunSuite): string[] {
     '    <properties>',
     ...Object.entries({ run: outcome.run, seed: outcome.seed, history: outcome.history }).map(([key, value]) =>
       `      <property name="${key}" value="${escaped(String(value))}"/>`),
+    ...caveats.map((caveat) => `      <property name="caveat" value="${escaped(caveat)}"/>`),
     '    </properties>',
     ...cases,
+    ...(caveats.length === 0 ? []
+      : [`    <system-out>The verdict does not cover:\n${escaped(caveats.join('\n'))}</system-out>`]),
     '  </testsuite>',
   ];
 }

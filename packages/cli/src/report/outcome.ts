@@ -2,6 +2,7 @@
 
 import { formatTime } from '@netreel/sim';
 import type { Outcome } from '@netreel/lab';
+import { caveatLines } from './caveats.js';
 
 /** `reproduce`: the command that brings the same run. */
 export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
@@ -9,6 +10,7 @@ export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
   const held = outcome.checks.length - failed.length;
   return [
     '',
+    ...caveatLines(outcome.caveats),
     ...failureLines(outcome),
     `${outcome.verdict === 'held' ? '✓' : '✗'} ${held} checks held, ${failed.length} failed`,
     ...(failed.length === 0 || reproduce === undefined ? [] : [`again    ${reproduce}`]),

@@ -5,6 +5,8 @@ import { formatTime, writeDuration } from '@netreel/sim';
 import { readableLoad } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import type { RunObserver } from '@netreel/lab';
+import type { CommandContext } from '../command/context.js';
+import { visible } from './visible.js';
 
 /** Lines of a command's output that are shown; the history has them all. */
 const LINES_SHOWN = 10;
@@ -12,9 +14,11 @@ const LINES_SHOWN = 10;
 /** What a run tells while it goes on, printed. */
 export type StepPrinter = RunObserver;
 
-/** Prints to `write`; `colour` for terminals. `steps`: how many there are in all. */
-export function stepPrinter(write: (text: string) => void, colour: boolean, steps: number): StepPrinter {
-  const paint = (code: number, text: string): string => (colour ? `\u001b[${code}m${text}\u001b[0m` : text);
+/** Prints to standard output, or with `isJson` to standard error. `steps`: how many there are in all. */
+export function stepPrinter({ raw, colour }: CommandContext, steps: number, isJson = false): StepPrinter {
+  const write = isJson ? raw.err : raw.out;
+  const paint = (code: number, text: string): string =>
+    (colour ? `\u001b[${code}m${visible(text)}\u001b[0m` : visible(text));
   return {
     result(result) {
       const { step } = result;
@@ -24,7 +28,7 @@ export function stepPrinter(write: (text: string) => void, colour: boolean, step
       if (step.title !== '') write(`\n${paint(1, step.title)}\n`);
       if (step.kind === 'gather' || (step.kind === 'phase' && step.title === step.name)) return;
       const mark = held ? paint(32, '✓') : paint(31, '✗');
-      write(`${mark} ${paint(2, `${place} ${at}`)}  ${headline(result)}\n`);
+      write(`${mark} ${paint(2, `${place} ${at}`)}  ${visible(headline(result))}\n`);
       const shows = step.kind === 'command' && !(held && step.brief === true);
       if (shows) for (const line of shown(result)) write(`      ${paint(2, line)}\n`);
       for (const complaint of result.complaints) write(`      ${paint(31, complaint)}\n`);

@@ -136,7 +136,7 @@ function advanceAndFork(system: SystemCalls, trial: TrialRun, request: string): 
   const copy = ProcessCopy.of(system, () => {
     if (isShort) setFlagsFromString('--no-turbofan');
     trial.addSteps(meanwhile);
-    const report = trial.finish(job.until, job.phases);
+    const report = trial.finish(job);
     return JSON.stringify({ report, cpuTimeMs: cpuMs() } satisfies Answer);
   });
   const answer = copy.ask('');

@@ -180,7 +180,8 @@ export class EmbeddedLab implements LiveLab {
     await this.recorder.flush();
     await this.recorder.close();
     const { until, recordCount, frameCount } = this.world;
-    return { until, records: recordCount, frames: frameCount, history: this.recorder.history() };
+    return { until, records: recordCount, frames: frameCount, history: this.recorder.history(),
+      caveats: this.recorder.caveats.groups() };
   }
 
   order(node: number, body: AnyRecord): void {

@@ -4,7 +4,7 @@ import type { EngineDoor } from '@netreel/docker-socket';
 import type { OutsideNews } from '@netreel/host';
 import type { LiveWorld, RunManifest } from '@netreel/runtime';
 import type { AnyRecord, LabSpec, SimTime } from '@netreel/sim';
-import type { Names } from '@netreel/views';
+import type { CaveatGroup, Names } from '@netreel/views';
 import type { Operator } from '@netreel/world';
 import type { NextPorts } from '@netreel/outside';
 import type { Outcome } from '../outcome.js';
@@ -39,6 +39,7 @@ export interface Closed {
   readonly records: number;
   readonly frames: number;
   readonly history: string;
+  readonly caveats: readonly CaveatGroup[];
 }
 
 /** Makes labs, and owns what they have in common. */

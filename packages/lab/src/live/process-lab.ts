@@ -10,6 +10,7 @@ import { type Bus, type ClientNews, Conductor, type Journal, type MORE, type Run
 import { type AnyRecord, type Json, type LabSpec, type SimTime, Underlay } from '@netreel/sim';
 import { type Operator, sideBySide, LiveOperator } from '@netreel/world';
 import type { Paths } from '../paths.js';
+import { caveatsIn } from '../record/histories.js';
 import { createRun, namedAsIn } from '../record/manifest.js';
 import type { Outcome } from '../outcome.js';
 import { archiveRun } from '../record/payload-budget.js';
@@ -54,7 +55,7 @@ export class ProcessLabs implements LabMaker {
     const processes = groupsOf(lab).map((group, index) =>
       this.start(manifest.run, group, join(sleepers, `${index}.sock`)));
     const bus = await natsBus(this.servers.nats.url);
-    const opened = new ProcessLab(manifest, lab, bus, processes, sleepers);
+    const opened = new ProcessLab(manifest, lab, bus, processes, sleepers, this.journal);
     await opened.gather();
     return opened;
   }
@@ -98,7 +99,8 @@ class ProcessLab implements LiveLab {
   private told = false;
 
   constructor(readonly manifest: RunManifest, lab: LabSpec, private readonly bus: Bus,
-    private readonly processes: readonly ServiceProcess[], private readonly sleepers: string) {
+    private readonly processes: readonly ServiceProcess[], private readonly sleepers: string,
+    private readonly journal: Journal) {
     this.crowding = new WindowLimit(Underlay.of(lab).lookaheadNs);
     this.conductor = new Conductor({ run: manifest.run, lab, bus, codec: controlCodec, patienceMs: PATIENCE_MS,
       onClients: (news) => this.hear(news) });
@@ -150,7 +152,8 @@ class ProcessLab implements LiveLab {
     rmSync(this.sleepers, { recursive: true, force: true });
     await this.bus.close();
     const { until, records, frames } = this.conductor;
-    return { until, records, frames, history: historyHash(this.conductor.lastLinks()) };
+    return { until, records, frames, history: historyHash(this.conductor.lastLinks()),
+      caveats: await caveatsIn(this.journal, this.manifest) };
   }
 
   private tellOutside(node: number, list: readonly Json[]): void {

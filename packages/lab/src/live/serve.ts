@@ -18,7 +18,6 @@ import { ConsoleDoor } from './console-door.js';
 import { EmbeddedLabs, type PreparedLab } from './embedded-lab.js';
 import { FaultRegistry } from './fault-registry.js';
 import { LAB_ENDS } from './find.js';
-import { formSwarm } from './form-swarm.js';
 import type { LabMaker, LiveLab } from './lab.js';
 import type { LabPast } from '../fork/lab-past.js';
 import type { ListenAddress } from './listen-address.js';
@@ -118,7 +117,6 @@ export class LiveService {
     for (const socket of this.sockets) socket.hangUp();
     await this.begin();
     this.state = this.stateOf(this.state);
-    await this.formSwarm();
     writeState(this.paths, this.state);
   }
 
@@ -161,7 +159,7 @@ export class LiveService {
     // Published ports open once there is a clock for their traffic.
     const early: Parameters<LiveLab['onOutside']>[] = [];
     lab.onOutside = (...news) => { early.push(news); };
-    this.played = await playSteps(lab, { ...this.scenario, lab: spec }, this.faults);
+    this.played = await playSteps(lab, { ...this.scenario, lab: spec }, this.faults, this.options.swarm);
     lab.onOutside = () => undefined;
     this.loop = new LiveLoop(lab, this.options.pace, () => wallClock.nowMs());
     lab.clock = () => this.loop.now();
@@ -194,7 +192,7 @@ export class LiveService {
     const closed = await this.lab.close();
     const outcome: Outcome = { run: manifest.run, seed: manifest.seed, mode: this.options.mode, verdict: 'held',
       virtualNs: closed.until, wallMs: Date.now() - Date.parse(manifest.createdAt), events: closed.records,
-      frames: closed.frames, history: closed.history, checks: [],
+      frames: closed.frames, history: closed.history, checks: [], caveats: closed.caveats,
       ...(realBytes === 0 ? {} : { realBytes }) };
     // Without a summary a history may lack the end of its last window, and is whole all the same.
     await this.labs.finish(manifest.run, whole ? outcome : undefined);
@@ -233,12 +231,7 @@ export class LiveService {
         return undefined;
       });
     }
-    await this.formSwarm();
     writeState(this.paths, this.state);
-  }
-
-  private async formSwarm(): Promise<void> {
-    if (this.options.swarm === true) await formSwarm(this.state.hosts, this.options.apiVersion);
   }
 
   private stateOf({ hosts, control, folder }: Pick<LabState, 'hosts' | 'control' | 'folder'>): LabState {

@@ -6,6 +6,7 @@ import { type Journal, failureLog } from '@netreel/runtime';
 import { type CommitSink, type Ending, type Operator, type Scenario, ScenarioOperator, type StepResult,
   World } from '@netreel/world';
 import type { LabSpec, SimTime } from '@netreel/sim';
+import type { CaveatGroup } from '@netreel/views';
 import { Recorder } from './record.js';
 
 export interface Simulated {
@@ -16,6 +17,7 @@ export interface Simulated {
   readonly records: number;
   readonly frames: number;
   readonly history: string;
+  readonly caveats: readonly CaveatGroup[];
 }
 
 /** Windows between two appends to the journal. */
@@ -54,7 +56,7 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
   await stored;
   await recorder.close();
   return { ending, until: world.until, windows: world.windows, records: world.recordCount, frames: world.frameCount,
-    history: recorder.history() };
+    history: recorder.history(), caveats: recorder.caveats.groups() };
 }
 
 /** Runs a scenario; `onResult` is called with each step as it ends. */

@@ -2,8 +2,9 @@
 // long is read window by window.
 
 import { historyCodec, historyHash } from '@netreel/protocol';
-import { type Journal, JournalFault, type RunManifest } from '@netreel/runtime';
+import { type Journal, JournalFault, type RunManifest, recordedWindows } from '@netreel/runtime';
 import type { Commit, LabSpec, SimTime } from '@netreel/sim';
+import { CaveatCollector, type CaveatGroup } from '@netreel/views';
 import { manifestOf } from '../past/manifest.js';
 
 export interface RecordedRun {
@@ -41,4 +42,14 @@ export async function historyIn(journal: Journal, { run, lab }: RunManifest): Pr
   const chains = new Map<string, string>();
   for (const { name } of (lab as unknown as LabSpec).nodes) chains.set(name, (await journal.last(run, name)).chain);
   return historyHash(chains);
+}
+
+/** The caveats of a run that other processes recorded. */
+export async function caveatsIn(journal: Journal, manifest: RunManifest): Promise<readonly CaveatGroup[]> {
+  const lab = manifest.lab as unknown as LabSpec;
+  const collector = new CaveatCollector(lab);
+  for await (const window of recordedWindows(journal, manifest.run, lab)) {
+    for (const { node, commit } of window) collector.see(commit, node);
+  }
+  return collector.groups();
 }

@@ -5,8 +5,8 @@ import type { Scenario, StepResult } from '@netreel/world';
 import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { withCauses } from './causes.js';
-import { runEmbedded } from './embedded.js';
-import { historyIn } from './histories.js';
+import { type Simulated, runEmbedded } from './embedded.js';
+import { caveatsIn, historyIn } from './histories.js';
 import { evaluate } from './evaluate.js';
 import { createRun, namedAsIn } from './manifest.js';
 import type { Outcome } from '../outcome.js';
@@ -83,16 +83,17 @@ export async function concludeRun(paths: Paths, journal: Journal, manifest: RunM
   const history = await historyIn(journal, manifest);
   const checks = await withCauses(paths, journal, manifest.run,
     await evaluate(scenario, results, conducted.ending, conducted.until, journal, manifest.run));
-  const outcome = outcomeOf(manifest, 'processes', checks, { ...conducted, history });
+  const outcome = outcomeOf(manifest, 'processes', checks,
+    { ...conducted, history, caveats: await caveatsIn(journal, manifest) });
   await journal.finish(manifest.run, outcome as never);
   return outcome;
 }
 
 /** How a run ended, from what its checks came to. */
 export function outcomeOf(manifest: RunManifest, mode: Outcome['mode'], checks: Outcome['checks'],
-  lived: { until: number; wallMs: number; records: number; frames: number; history: string }): Outcome {
+  lived: Omit<Simulated, 'ending' | 'results' | 'windows'> & { readonly wallMs: number }): Outcome {
   return { run: manifest.run, seed: manifest.seed, mode,
     verdict: checks.every((check) => check.held) ? 'held' : 'failed',
     virtualNs: lived.until, wallMs: lived.wallMs, events: lived.records, frames: lived.frames, history: lived.history,
-      checks };
+    checks, caveats: lived.caveats };
 }

@@ -5,6 +5,7 @@ import { type CommitPack, genesisHash, chainHash, historyCodec, historyHash } fr
 import type { Journal, NodeWriter } from '@netreel/runtime';
 import type { Commit, LabSpec } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
+import { CaveatCollector } from '@netreel/views';
 import { payloadBudget } from './payload-budget.js';
 
 interface NodeHistory {
@@ -16,18 +17,20 @@ interface NodeHistory {
 }
 
 export class Recorder {
-  private constructor(private readonly nodes: readonly NodeHistory[], private payloadBytesLeft: number) {}
+  private constructor(private readonly nodes: readonly NodeHistory[], private payloadBytesLeft: number,
+    readonly caveats: CaveatCollector) {}
 
   /** Without a journal only the hashes are kept. */
   static async open(lab: LabSpec, run: string, journal: Journal | undefined): Promise<Recorder> {
     return new Recorder(await Promise.all(lab.nodes.map(async ({ name }) => ({ name,
       writer: await journal?.writer(run, name), chain: genesisHash(name), pack: historyCodec.commitPack() }))),
-    payloadBudget(lab));
+    payloadBudget(lab), new CaveatCollector(lab));
   }
 
   /** A commit of a node, by its index. */
   readonly sink = (commit: Commit, node: number): void => {
     const history = this.nodes[node]!;
+    this.caveats.see(commit, node);
     // A writer links what it is given itself.
     if (history.writer !== undefined) this.payloadBytesLeft -= history.pack.add(commit, this.payloadBytesLeft > 0);
     else history.chain = chainHash(history.chain, historyCodec.encodeCommit(commit, false));

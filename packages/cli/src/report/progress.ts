@@ -1,4 +1,7 @@
-// The progress line of a search. It is redrawn in place on a terminal, and printed at intervals elsewhere.
+// The progress line of a long command. It is redrawn in place on a terminal, and printed at intervals elsewhere.
+
+import type { CommandContext } from '../command/context.js';
+import { visible } from './visible.js';
 
 const BAR = 24;
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'];
@@ -17,27 +20,29 @@ export function timeLeft(share: number, wallMs: number): string {
 }
 
 export class ProgressLine {
-  private lastMs = 0;
+  private readonly terminal = process.stderr.isTTY === true;
+  private lastMs = this.terminal ? 0 : Date.now();
 
-  constructor(private readonly write: (text: string) => void, private readonly terminal: boolean,
-    private readonly nowMs: () => number = Date.now) {
-    this.lastMs = terminal ? 0 : nowMs();
-  }
+  constructor(private readonly context: CommandContext) {}
 
   /** Calls `text` only if the line is due for an update. */
   show(text: () => string): void {
-    const now = this.nowMs();
+    const now = Date.now();
     if (now - this.lastMs < (this.terminal ? 100 : 10_000)) return;
     this.lastMs = now;
-    this.write(this.terminal ? `\r\u001b[K${text()}` : `${text()}\n`);
+    this.replace(this.terminal ? text() : `${text()}\n`);
   }
 
   /** Prints a permanent line above the progress line. */
   tell(text: string): void {
-    this.write(this.terminal ? `\r\u001b[K${text}\n` : `${text}\n`);
+    this.replace(`${text}\n`);
   }
 
   end(): void {
-    if (this.terminal) this.write('\r\u001b[K');
+    if (this.terminal) this.replace('');
+  }
+
+  private replace(text: string): void {
+    this.context.raw.err(`${this.terminal ? '\r\u001b[K' : ''}${visible(text)}`);
   }
 }

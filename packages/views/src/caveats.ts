@@ -1,0 +1,81 @@
+// What the verdict of a run or a search does not cover, gathered from the records of all nodes.
+
+import { type FaultRule, describeTarget, targetsOf } from '@netreel/host';
+import { type AnyRecord, type CaveatKind, type Commit, type LabSpec, isCaveatEvent } from '@netreel/sim';
+
+/** Equal caveats of a run, with everything that they concern. */
+export interface CaveatGroup {
+  readonly kind: CaveatKind;
+  readonly detail: string;
+  /** Such as `container db on host1`; at most 100 of them. */
+  readonly subjects: readonly string[];
+  /** The number of subjects, those beyond the list included. */
+  readonly count: number;
+}
+
+const SUBJECTS_MAX = 100;
+const GROUPS_MAX = 1000;
+const TYPES: ReadonlySet<string> = new Set(['CaveatReported', 'FaultAdded', 'FaultTargetFound']);
+
+/** Follows a history. The result does not depend on the order in which the nodes are read. */
+export class CaveatCollector {
+  private readonly reported: CaveatGroup[] = [];
+  /** No single host knows that a fault's target exists nowhere. */
+  private readonly named = new Set<string>();
+  private readonly found = new Set<string>();
+
+  constructor(private readonly lab: LabSpec) {}
+
+  /** Whether {@link see} needs this record. */
+  static watches({ type }: AnyRecord): boolean {
+    return TYPES.has(type);
+  }
+
+  /** Takes in a commit of the node with this index. */
+  see({ records }: Commit, node: number): void {
+    for (const { body } of records) if (TYPES.has(body.type)) this.take(body, this.lab.nodes[node]!.name);
+  }
+
+  groups(): readonly CaveatGroup[] {
+    const missed = [...this.named].filter((target) => !this.found.has(target)).map((target): CaveatGroup =>
+      ({ kind: 'no-effect', detail: 'a fault had no effect, as nothing had this name', subjects: [target], count: 1 }));
+    return mergeCaveats([...this.reported, ...missed]);
+  }
+
+  private take(body: AnyRecord, node: string): void {
+    if (isCaveatEvent(body)) {
+      const subject = body.subject === '' ? node : `${body.subject} on ${node}`;
+      this.reported.push({ kind: body.kind as CaveatKind, detail: body.detail, subjects: [subject], count: 1 });
+    } else if ('rule' in body && body.type === 'FaultAdded') {
+      const rule = body.rule as FaultRule;
+      for (const target of targetsOf(rule)) this.named.add(missKey(rule.id, describeTarget(target)));
+    } else if ('rule' in body && 'target' in body) {
+      this.found.add(missKey(String(body.rule), String(body.target)));
+    }
+  }
+}
+
+/** The rules of one fault have the ids `FAULT/PART`. */
+const missKey = (rule: string, target: string): string => `${target} of ${rule.split('/')[0]!}`;
+
+/** Joins groups that say the same, such as those of several runs. Sorted, with stand-ins first. */
+export function mergeCaveats(groups: readonly CaveatGroup[]): readonly CaveatGroup[] {
+  const merged = new Map<string, { first: CaveatGroup; subjects: Set<string>; count: number }>();
+  for (const group of groups) {
+    const key = `${group.kind === 'stand-in' ? '' : group.kind}\n${group.detail}`;
+    const known = merged.get(key) ?? { first: group, subjects: new Set<string>(), count: 0 };
+    merged.set(key, known);
+    for (const subject of group.subjects) known.subjects.add(subject);
+    known.count = Math.max(known.count, group.count, known.subjects.size);
+  }
+  return [...merged.keys()].sort().slice(0, GROUPS_MAX).map((key) => {
+    const { first: { kind, detail }, subjects, count } = merged.get(key)!;
+    return { kind, detail, subjects: [...subjects].sort().slice(0, SUBJECTS_MAX), count };
+  });
+}
+
+/** One line, such as `a stand-in ran for mongo:7 (container db on host1)`, that names at most `most` subjects. */
+export function describeCaveat({ detail, subjects, count }: CaveatGroup, most = SUBJECTS_MAX): string {
+  const shown = subjects.slice(0, most);
+  return `${detail} (${shown.join(', ')}${count > shown.length ? ` and ${count - shown.length} more` : ''})`;
+}
