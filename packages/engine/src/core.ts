@@ -3,6 +3,7 @@
 
 import { TextMap, suspended, type Operation, type Table } from '@netreel/sim';
 import type { EngineEvent } from './events.js';
+import { Disk } from './file/disk.js';
 import type { Checks } from './health/monitor.js';
 import type { EnginePort } from './port.js';
 import type { EngineTables, NoticeRow, OutputPiece } from './tables.js';
@@ -45,6 +46,7 @@ export class EngineCore {
   readonly restartDelays = new Map<string, number>();
   /** Whoever watches notices now. */
   readonly watchers = new Set<(row: NoticeRow) => void>();
+  readonly disk: Disk;
   /** How many notices the watchers have been told of. */
   private told: number;
   private readonly waiters: { readonly [kind in WaitKind]: Table<string, Listed<Waiter>> } =
@@ -54,6 +56,7 @@ export class EngineCore {
 
   constructor(readonly port: EnginePort, readonly tables: EngineTables) {
     this.told = tables.noticeCount;
+    this.disk = new Disk(tables.trees, () => port.now());
   }
 
   emit(event: EngineEvent): void {

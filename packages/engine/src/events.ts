@@ -93,7 +93,13 @@ export const engineEvents = defineRecords({
   /** What was at `from` is at `to`, whatever was there. `hidden` and `covers`: the image has something, too, at the old
    * and at the new place. */
   FileMoved: { number: 1404, fields: { tree: 'text', from: 'text', to: 'text', hidden: 'flag', covers: 'flag' } },
-  /** Somebody set the moment at which a file was changed. */
+  /** The file at `from` has the further name `to`: a hard link. */
+  FileLinked: { number: 2530, fields: { tree: 'text', from: 'text', to: 'text' } },
+  /** What was just stored at `path` is the node that the image has there: it keeps its inode number. */
+  FileCopiedUp: { number: 2531, fields: { tree: 'text', path: 'text', modifiedAt: 'json' } },
+  /** Times in nanoseconds since the start of the run, negative before it; null leaves one as it is. */
+  FileTimesSet: { number: 2532, fields: { tree: 'text', path: 'text', accessedAt: 'json', modifiedAt: 'json' } },
+  /** Somebody set the moment at which a file was changed. Only in older histories. */
   FileDated: { number: 1405, fields: { tree: 'text', path: 'text', modifiedAt: 'ns' } },
   /** `hidden`: the image has it too, and does not show it any more. */
   FileRemoved: { number: 207, fields: { tree: 'text', path: 'text', hidden: 'flag' } },

@@ -5,8 +5,8 @@ import type { TextTable } from './container/spec.js';
 import { textIn } from './file/content.js';
 import { unpacked } from './file/written.js';
 import type { EngineEvent } from './events.js';
-import { date, grow, move, patch, remove, store, type StoredKind } from './file/change.js';
-import { folderNode, namesOf, nodeAt, type FolderNode } from './file/node.js';
+import { copiedUp, date, grow, link, move, patch, remove, store, type StoredKind } from './file/change.js';
+import { folderNode, namesOf, nodeAt, type FolderNode, writableRoot } from './file/node.js';
 import { containerTree, tmpfsTree } from './file/spaces.js';
 import { registryImages } from './image/registry.js';
 import type { ImageRow } from './image/row.js';
@@ -17,7 +17,7 @@ import { volumeTree } from './volume/volume.js';
 
 export type FilesEvent = Extract<EngineEvent, { type: 'FileStored' | 'FileGrown' | 'FileRemoved' | 'VolumeCreated' |
   'VolumeRemoved' | 'ImageStored' | 'ImageTagged' | 'ImageRemoved' | 'LayerStored' |
-  'FolderShared' | 'FilePatched' | 'FileMoved' | 'FileDated' }>;
+  'FolderShared' | 'FilePatched' | 'FileMoved' | 'FileDated' | 'FileLinked' | 'FileCopiedUp' | 'FileTimesSet' }>;
 
 /** One thing of a layer that came in an archive. */
 export type LayerEntry = { readonly path: string; readonly kind: StoredKind | 'whiteout' | 'opaque';
@@ -34,7 +34,12 @@ export function evolveFiles(tables: EngineTables, event: FilesEvent, at: SimTime
     case 'FileGrown': return grow(treeFor(tables, event.tree), event.path, textIn(unpacked(event.added)), at);
     case 'FilePatched': return patch(treeFor(tables, event.tree), event, at);
     case 'FileMoved': return move(treeFor(tables, event.tree), event, at);
-    case 'FileDated': return date(treeFor(tables, event.tree), event.path, event.modifiedAt);
+    case 'FileDated': return date(treeFor(tables, event.tree), event.path, { modifiedAt: event.modifiedAt }, at);
+    case 'FileTimesSet':
+      return date(treeFor(tables, event.tree), event.path,
+        { accessedAt: timeIn(event.accessedAt), modifiedAt: timeIn(event.modifiedAt) }, at);
+    case 'FileLinked': return link(treeFor(tables, event.tree), event.from, event.to, at);
+    case 'FileCopiedUp': return copiedUp(treeFor(tables, event.tree), event.path, event.modifiedAt as SimTime);
     case 'FileRemoved': return remove(treeFor(tables, event.tree), event.path, event.hidden, at);
     case 'VolumeCreated':
       tables.volumes.set(event.name, { name: event.name, driver: event.driver, labels: event.labels as TextTable,
@@ -68,9 +73,11 @@ export function forgetTrees(tables: EngineTables, { id, spec }: ContainerRow, re
   if (removed) tables.trees.delete(containerTree(id));
 }
 
+const timeIn = (written: Json): SimTime | undefined => (typeof written === 'number' ? written : undefined);
+
 function treeFor(tables: EngineTables, name: string): FolderNode {
   let tree = tables.trees.get(name);
-  if (tree === undefined) tables.trees.set(name, tree = folderNode(0o755, 0));
+  if (tree === undefined) tables.trees.set(name, tree = writableRoot());
   return tree;
 }
 

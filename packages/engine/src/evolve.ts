@@ -52,7 +52,7 @@ export function evolveEngine(tables: EngineTables, event: EngineEvent, at: SimTi
       }
       return;
     case 'FolderShared': case 'FileStored': case 'FileGrown': case 'FilePatched': case 'FileMoved': case 'FileDated':
-    case 'FileRemoved': case 'VolumeCreated':
+    case 'FileLinked': case 'FileCopiedUp': case 'FileTimesSet': case 'FileRemoved': case 'VolumeCreated':
     case 'VolumeRemoved':
     case 'ImageStored': case 'ImageTagged': case 'ImageRemoved': case 'LayerStored':
       return evolveFiles(tables, event, at);

@@ -26,7 +26,7 @@ export function rfc3339(at: SimTime | undefined): string {
   const rest = seconds - days * DAY_SECONDS;
   const clock = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60].map((part) => padded(part,
     2)).join(':');
-  const fraction = padded(at % SECOND, 9).replace(/0+$/, '');
+  const fraction = padded(((at % SECOND) + SECOND) % SECOND, 9).replace(/0+$/, '');
   return `${padded(year, 4)}-${padded(month, 2)}-${padded(day, 2)}T${clock}${fraction === '' ? '' : `.${fraction}`}Z`;
 }
 

@@ -12,7 +12,7 @@ export function stepSpace(build: Build, state: StageState, container: string): {
   const tree = `${STEP_TREE}${container}`;
   const layers = state.image?.layers ?? [];
   const space = new FileSpace({ tree, lower: () => imageTree(core.tables, layers),
-    treeOf: (name) => core.tables.trees.get(name), trees: () => core.tables.trees.values(), mounts: () => [],
+    treeOf: (name) => core.tables.trees.get(name), disk: core.disk, mounts: () => [],
     shared: () => undefined,
     readOnly: false, kept: () => undefined, keep: () => undefined, emit: (event) => core.emit(event) }, true);
   return { tree, space };

@@ -38,3 +38,20 @@ it.each([['a text', 'ä text'], ['bytes', Uint8Array.of(0, 255, 128, 7)], ['a ru
 it('puts a text behind bytes', () => {
   expect(textIn(grown(Uint8Array.of(97, 255), 'é'))).toBe('a\udcffé');
 });
+
+it('keeps each version of a file that grows, also where two versions grow apart', () => {
+  const versions: [FileContent, string][] = [[bytesOf('a'.repeat(60_000)), 'a'.repeat(60_000)]];
+  const random = new RandomStream(7, 'files');
+  for (let round = 0; round < 60; round++) {
+    const [content, text] = versions[round % 4 === 3 ? random.below(versions.length) : versions.length - 1]!;
+    const added = String(round).repeat(random.below(2000));
+    versions.push(round % 9 === 8 ? [resized(content, text.length + 5), `${text}\0\0\0\0\0`]
+      : [grown(content, added), text + added]);
+  }
+  expect(versions.filter(([content, text]) => textIn(content) !== text)).toHaveLength(0);
+});
+
+it('appends to a large file without copying it', () => {
+  const first = grown(new Uint8Array(100_000), 'one');
+  expect(partOf(grown(first, 'two'), 100_000, 100_006).buffer).toBe(partOf(first, 100_000, 100_003).buffer);
+});

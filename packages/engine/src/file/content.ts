@@ -3,7 +3,7 @@
 
 import { byteCount, bytesOf, textOf } from './bytes.js';
 import { keptBytes } from './kept.js';
-import { PAGE_BYTES, type PagedContent, pagesOf, pagesIn, withBytes, withSize } from './pages.js';
+import { type PagedContent, pagesOf, pagesIn, withBytes, withSize } from './pages.js';
 
 /** In a text bytes that are no UTF-8 stand as code units from 0xdc80 to 0xdcff. */
 export type FileContent = string | Uint8Array | KeptContent | PagedContent;
@@ -65,6 +65,9 @@ export function lengthOf(content: FileContent): number {
   return typeof content === 'string' || content instanceof Uint8Array ? content.length : content.sizeBytes;
 }
 
+/** A larger file that changes is kept as pages, so that a change does not copy all of it. */
+const WHOLE_BYTES_MAX = 16_384;
+
 /** With a text behind it. */
 export function grown(content: FileContent, added: string): FileContent {
   return typeof content === 'string' ? content + added : patched(content, lengthOf(content), bytesOf(added));
@@ -73,7 +76,7 @@ export function grown(content: FileContent, added: string): FileContent {
 /** With other bytes from `at` on; zeros fill what was not there before. */
 export function patched(content: FileContent, at: number, bytes: Uint8Array): FileContent {
   const sizeBytes = Math.max(sizeIn(content), at + bytes.length);
-  if (sizeBytes > PAGE_BYTES) return withBytes(pagesFor(content), at, bytes);
+  if (sizeBytes > WHOLE_BYTES_MAX) return withBytes(pagesFor(content), at, bytes);
   const whole = new Uint8Array(sizeBytes);
   whole.set(bytesIn(content));
   whole.set(bytes, at);
@@ -82,10 +85,16 @@ export function patched(content: FileContent, at: number, bytes: Uint8Array): Fi
 
 /** Cut off, or filled up with zeros. */
 export function resized(content: FileContent, sizeBytes: number): FileContent {
-  if (sizeBytes > PAGE_BYTES) return withSize(pagesFor(content), sizeBytes);
+  if (sizeBytes > WHOLE_BYTES_MAX) return withSize(pagesFor(content), sizeBytes);
   const whole = new Uint8Array(sizeBytes);
   whole.set(partOf(content, 0, sizeBytes));
   return whole;
+}
+
+/** With other bytes from `at` on, and then of that size. */
+export function withPatch(content: FileContent, at: number, bytes: Uint8Array, sizeBytes: number): FileContent {
+  const after = bytes.length === 0 ? content : patched(content, at, bytes);
+  return sizeIn(after) === sizeBytes ? after : resized(after, sizeBytes);
 }
 
 const pagesFor = (content: FileContent): PagedContent =>

@@ -5,6 +5,7 @@ import { refuse, type Refusal } from '../refusal.js';
 import { rfc3339 } from '../time.js';
 import { byteCount } from './bytes.js';
 import { sizeIn } from './content.js';
+import { FOLDER_BYTES } from './inode.js';
 import { folderNode, type SeenNode } from './node.js';
 import type { FileSpace } from './space.js';
 import { contentOf, entriesOf, readArchive, writeArchive, type ArchiveEntry } from './tar.js';
@@ -23,7 +24,6 @@ export type PathStat = {
 const GO_FOLDER = 2_147_483_648;
 const GO_LINK = 134_217_728;
 const GO_SOCKET = 16_777_216;
-const FOLDER_BYTES = 4096;
 
 export function statPath(space: FileSpace, path: string): PathStat | undefined {
   // A slash at the end means what a link points to.

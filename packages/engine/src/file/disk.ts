@@ -1,20 +1,114 @@
-// How much a host's disk holds: the files of its containers, its volumes and its own.
+// A host's disk while the host has power: how much it holds, what is open or watched on it, and what is not synced yet.
+// File spaces tell it of each change after they have recorded it. None of this is in the tables.
 
-import { lengthOf } from './content.js';
-import type { FolderNode } from './node.js';
+import type { SimTime } from '@netreel/sim';
+import { type FileContent, lengthOf } from './content.js';
+import { pathsOf, statusOf } from './inode.js';
+import { type NodeChange, NameHolders } from './name-holders.js';
+import type { FolderNode, SeenNode } from './node.js';
+import { OpenInode, type Orphan } from './open-inode.js';
+import type { Place } from './seen-files.js';
+import type { FileSpace } from './space.js';
+import { Unsynced } from './unsynced.js';
 
 const MIB = 1_048_576;
 export const FILE_MOST = 256 * MIB;
 export const DISK_MOST = 1024 * MIB;
 
-/** Why a file cannot grow from `before` to `after`, in strerror(3)'s words. The disk is measured once for each MiB. */
-export function roomFor(before: number, after: number, disk: { trees(): Iterable<FolderNode> }): string | undefined {
-  if (after <= before) return undefined;
-  if (after > FILE_MOST) return 'File too large';
-  if (Math.floor(before / MIB) === Math.floor(after / MIB)) return undefined;
-  let taken = after - before;
-  for (const tree of disk.trees()) taken += lengthIn(tree);
-  return taken > DISK_MOST ? 'No space left on device' : undefined;
+export class Disk {
+  readonly holders = new NameHolders();
+  /** Open files that have no name any more. */
+  readonly orphans = new Set<OpenInode>();
+  readonly unsynced: Unsynced;
+
+  constructor(private readonly trees: ReadonlyMap<string, FolderNode>, readonly now: () => SimTime) {
+    this.unsynced = new Unsynced(trees, now);
+  }
+
+  /** Why a file cannot grow from `before` to `after`, in strerror(3)'s words. The disk is measured once a MiB. */
+  roomFor(before: number, after: number): string | undefined {
+    if (after <= before) return undefined;
+    if (after > FILE_MOST) return 'File too large';
+    if (Math.floor(before / MIB) === Math.floor(after / MIB)) return undefined;
+    let taken = after - before;
+    for (const tree of this.trees.values()) taken += lengthIn(tree);
+    for (const orphan of new Set([...this.orphans].map((open) => open.orphan!))) taken += orphan.status.sizeBytes;
+    return taken > DISK_MOST ? 'No space left on device' : undefined;
+  }
+
+  /** Reports the changes of what is at a place, until the returned function is called. */
+  watch({ tree, inner }: Place, report: (change: NodeChange) => void): () => void {
+    const holder = { tree, path: inner, report };
+    this.holders.add(holder);
+    return () => this.holders.delete(holder);
+  }
+
+  created(space: FileSpace, place: Place, isFolder: boolean): void {
+    this.unsynced.named(space, place, { kind: 'create', path: place.inner });
+    this.holders.reportToFolder(place.tree, place.inner, 'created', isFolder);
+  }
+
+  /** `before`: what the file held until now. */
+  modified(space: FileSpace, place: Place, before: FileContent): void {
+    this.unsynced.written(space, place, before);
+    this.report(place, 'modified', false);
+  }
+
+  /** Tells the watches of a node, under all of its names, and those of its folder. */
+  report(place: Place, kind: 'modified' | 'attributes', isFolder: boolean): void {
+    if (!this.holders.hasWatches) return;
+    this.holders.reportToFolder(place.tree, place.inner, kind, isFolder);
+    this.reportToOwn(place, kind, isFolder);
+  }
+
+  linked(space: FileSpace, from: Place, to: Place): void {
+    if (this.holders.hasWatches) this.reportToOwn(from, 'attributes', false);
+    this.created(space, to, false);
+  }
+
+  /** `node`: what was at the place. */
+  removed(space: FileSpace, place: Place, node: SeenNode): void {
+    this.unsynced.named(space, place, { kind: 'remove', path: place.inner, lost: node });
+    this.unlinked(place, node);
+    this.holders.reportToFolder(place.tree, place.inner, 'removed', node.kind === 'folder');
+  }
+
+  /** `replaced`: what was at `to`. */
+  moved(space: FileSpace, from: Place, to: Place, isFolder: boolean, replaced: SeenNode | undefined): void {
+    const { holders } = this;
+    this.unsynced.named(space, from, { kind: 'rename', path: from.inner, to: to.inner, lost: replaced });
+    holders.reportToFolder(from.tree, from.inner, 'moved-from', isFolder);
+    holders.reportToFolder(to.tree, to.inner, 'moved-to', isFolder);
+    if (replaced !== undefined) this.unlinked(to, replaced);
+    holders.move(from.tree, from.inner, to.inner, isFolder);
+    holders.reportToOwn(to.tree, to.inner, 'moved-to', isFolder);
+  }
+
+  private reportToOwn({ tree, inner, pair: { upper } }: Place, kind: NodeChange['kind'], isFolder: boolean): void {
+    const paths = upper?.kind === 'file' && (upper.inode?.links ?? 1) > 1 ? pathsOf(this.trees.get(tree)!, upper)
+      : [inner];
+    for (const path of paths) this.holders.reportToOwn(tree, path, kind, isFolder);
+  }
+
+  /** The node has lost the name at `place`. Its holders go over to another name, or learn that it has none. */
+  private unlinked({ tree, inner }: Place, node: SeenNode): void {
+    const { holders } = this;
+    const held = holders.at(tree, inner);
+    if (held.length === 0) return;
+    const isFolder = node.kind === 'folder';
+    if (!isFolder) holders.reportToOwn(tree, inner, 'attributes', false);
+    const [other] = node.kind === 'file' && (node.inode?.links ?? 0) > 0 ? pathsOf(this.trees.get(tree)!, node) : [];
+    if (other !== undefined) return holders.move(tree, inner, other, false);
+    holders.reportToOwn(tree, inner, 'removed', isFolder);
+    const orphan: Orphan = { status: { ...statusOf(node, tree, inner), links: 0 },
+      content: node.kind === 'file' ? node.content : '' };
+    for (const holder of held) {
+      holders.delete(holder);
+      if (!(holder instanceof OpenInode)) continue;
+      holder.orphan = orphan;
+      this.orphans.add(holder);
+    }
+  }
 }
 
 function lengthIn(folder: FolderNode): number {

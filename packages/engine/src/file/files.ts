@@ -11,6 +11,7 @@ import type { FileSpace } from './space.js';
 import { containerSpace, containerTree, hostSpace, lowerOf } from './spaces.js';
 import { type ArchiveEntry, entriesOf, writeArchive } from './tar.js';
 import { changes, merged, type Change } from './union.js';
+import type { PowerLossChoices } from './unsynced.js';
 
 export class Files {
   readonly host: FileSpace;
@@ -34,6 +35,11 @@ export class Files {
   of(container: string): FileSpace | undefined {
     const row = this.core.tables.containers.get(container);
     return row === undefined ? undefined : containerSpace(this.core, row);
+  }
+
+  /** Drops, keeps or tears what was not synced, as a power loss at this moment would. */
+  loseUnsynced(choices: PowerLossChoices): void {
+    this.core.disk.unsynced.losePower(choices);
   }
 
   /** docker diff. */

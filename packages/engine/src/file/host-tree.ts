@@ -3,7 +3,7 @@
 import type { SharedFolder } from '@netreel/sim';
 import { store } from './change.js';
 import { keptTree } from './kept.js';
-import { folderNode, namesOf, type FolderNode, type Node, type SeenNode } from './node.js';
+import { folderNode, namesOf, type FolderNode, type Node, type SeenNode, writableRoot } from './node.js';
 import { merged } from './union.js';
 
 /** The name of their tree. */
@@ -49,7 +49,7 @@ function placedAt(tree: Node | undefined, names: readonly string[], node: SeenNo
 
 /** The folders that any Linux has. */
 export function firstHostTree(): FolderNode {
-  const root = folderNode(0o755, 0);
+  const root = writableRoot();
   for (const name of FOLDERS) root.entries.set(name, folderNode(0o755, 0));
   root.entries.set('tmp', folderNode(0o1777, 0));
   const run = folderNode(0o755, 0);

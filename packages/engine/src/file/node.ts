@@ -1,27 +1,33 @@
-// What a tree of files is made of. Files and links are replaced, never changed, so that layers can share them.
+// What a tree of files is made of. The nodes of layers are shared and never change. Those of a host's own trees
+// change in place, and a file with hard links is one node under several names.
 
 import type { SimTime } from '@netreel/sim';
 import type { FileContent } from './content.js';
+import type { InodeFacts } from './inode.js';
 
-export interface FileNode {
-  readonly kind: 'file';
-  readonly content: FileContent;
-  /** Permission bits, such as 0o644. */
-  readonly mode: number;
-  readonly modifiedAt: SimTime;
+interface NodeBase {
+  /** Negative for a date before the start of the run. */
+  modifiedAt: SimTime;
+  /** Absent in layers, and on a folder that is there only because something below it changed. */
+  inode?: InodeFacts;
 }
 
-export interface LinkNode {
+export interface FileNode extends NodeBase {
+  readonly kind: 'file';
+  content: FileContent;
+  /** Permission bits, such as 0o644. */
+  mode: number;
+}
+
+export interface LinkNode extends NodeBase {
   readonly kind: 'link';
   readonly target: string;
-  readonly modifiedAt: SimTime;
 }
 
 /** Where a process listens for others of its machine, unix(7). */
-export interface SocketNode {
+export interface SocketNode extends NodeBase {
   readonly kind: 'socket';
-  readonly mode: number;
-  readonly modifiedAt: SimTime;
+  mode: number;
 }
 
 /** In an upper tree: what lies below under that name is gone. */
@@ -29,11 +35,12 @@ export interface Whiteout {
   readonly kind: 'whiteout';
 }
 
-export interface FolderNode {
+export interface FolderNode extends NodeBase {
   readonly kind: 'folder';
   /** LOWER_MODE in an upper tree: as the folder below has it. */
   mode: number;
-  modifiedAt: SimTime;
+  /** On the root of a host's own tree: the inode number that was given out last. */
+  lastInode?: number;
   /** In an upper tree: nothing of the folder below shows through. */
   opaque: boolean;
   readonly entries: Map<string, Node>;
@@ -49,6 +56,11 @@ export const LOWER_MODE = -1;
 
 export function folderNode(mode: number, modifiedAt: SimTime): FolderNode {
   return { kind: 'folder', mode, modifiedAt, opaque: false, entries: new Map() };
+}
+
+/** The root of a tree that a host writes to. As on ext4, the first inode numbers are reserved. */
+export function writableRoot(): FolderNode {
+  return { ...folderNode(0o755, 0), lastInode: 11 };
 }
 
 /** The names that a path consists of. */

@@ -1,6 +1,7 @@
 // A large file as pages: a write copies those that it touches, and the others are shared with what the file was before.
+// An append copies nothing: it writes behind the end, where no earlier version of the file looks.
 
-/** All pages have this size, the last one too: what lies behind the end is zero. */
+/** All pages have this size, the last one too. What lies behind the end of the file has no meaning. */
 export const PAGE_BYTES = 65_536;
 
 /** A type alias: it is written down as it is. */
@@ -16,28 +17,34 @@ export function pagesOf(bytes: Uint8Array): PagedContent {
   return withBytes({ pages: [], sizeBytes: 0 }, 0, bytes);
 }
 
-export function withBytes({ pages, sizeBytes }: PagedContent, at: number, bytes: Uint8Array): PagedContent {
+/** For lists whose last page was made for them: up to where they are written. Only a file of that size may append. */
+const filled = new WeakMap<readonly Uint8Array[], number>();
+
+export function withBytes(content: PagedContent, at: number, bytes: Uint8Array): PagedContent {
+  const { pages, sizeBytes } = content;
   const end = at + bytes.length;
-  const after = [...pages];
-  while (after.length * PAGE_BYTES < end) after.push(ZEROS);
+  const isInPlace = at === sizeBytes && filled.get(pages) === sizeBytes;
+  const after = (isInPlace ? pages : withSize(content, Math.max(sizeBytes, at)).pages) as Uint8Array[];
   for (let from = at; from < end;) {
     const number = Math.floor(from / PAGE_BYTES);
     const inside = from % PAGE_BYTES;
     const piece = bytes.subarray(from - at, from - at + PAGE_BYTES - inside);
-    const page = piece.length === PAGE_BYTES ? new Uint8Array(PAGE_BYTES) : after[number]!.slice();
+    const before = piece.length === PAGE_BYTES ? undefined : after[number];
+    const page = before === undefined ? new Uint8Array(PAGE_BYTES) : isInPlace ? before : before.slice();
     page.set(piece, inside);
     after[number] = page;
     from += piece.length;
   }
+  if (bytes.length > 0 && end >= sizeBytes) filled.set(after, end);
   return { pages: after, sizeBytes: Math.max(sizeBytes, end) };
 }
 
+/** Cut off, or filled up with zeros. The list of pages is a new one. */
 export function withSize({ pages, sizeBytes: before }: PagedContent, sizeBytes: number): PagedContent {
-  const after = pages.slice(0, Math.ceil(sizeBytes / PAGE_BYTES));
+  const after = pages.slice(0, Math.ceil(Math.min(before, sizeBytes) / PAGE_BYTES));
+  const rest = before % PAGE_BYTES;
+  if (sizeBytes > before && rest > 0) after[after.length - 1] = after.at(-1)!.slice().fill(0, rest);
   while (after.length * PAGE_BYTES < sizeBytes) after.push(ZEROS);
-  const rest = sizeBytes % PAGE_BYTES;
-  // What is cut off must not come back when the file grows again.
-  if (sizeBytes < before && rest > 0) after[after.length - 1] = after.at(-1)!.slice().fill(0, rest);
   return { pages: after, sizeBytes };
 }
 

@@ -1,6 +1,7 @@
 // The files that somebody sees: a tree over the one below it, with other trees mounted in it. Paths are absolute.
 
 import { type FileContent, partOf, sizeIn, textIn } from './content.js';
+import { FOLDER_BYTES, type NodeStatus, statusOf } from './inode.js';
 import { folderNode, type FolderNode, type SeenNode } from './node.js';
 import { followPlain } from './plain-path.js';
 import type { KeptFiles } from '../tables.js';
@@ -36,6 +37,8 @@ export interface Place {
   readonly pair: Pair;
   readonly readOnly: boolean;
   readonly isMount: boolean;
+  /** The mount that it lies in; undefined in the source's own tree. */
+  readonly mount: MountPoint | undefined;
 }
 
 /** What a path led to: a place, which may be empty while the folder it is in exists; or why it leads nowhere. */
@@ -43,7 +46,6 @@ export type Found = { readonly path: string; readonly place: Place; readonly nod
 
 export const NO_SUCH = 'No such file or directory';
 const LINK_LIMIT = 40;
-const FOLDER_BYTES = 4096;
 
 export interface SpaceStat {
   readonly kind: 'file' | 'folder' | 'socket';
@@ -106,6 +108,17 @@ export class SeenFiles<S extends FileSource = FileSource> {
       sizeBytes: sizeIn(kept ?? node.content) };
   }
 
+  /** stat(2) and lstat(2); or why the path leads to nothing. */
+  status(path: string, followsLink: boolean): NodeStatus | string {
+    const found = this.find(path, followsLink);
+    if (typeof found === 'string') return found;
+    const { node, place: { tree, inner, pair } } = found;
+    if (node === undefined) return NO_SUCH;
+    if (node.kind === 'folder') return statusOf({ ...node, ...folderFacts(pair) }, tree, inner);
+    const kept = node.kind === 'file' ? this.source.kept()?.[found.path] : undefined;
+    return statusOf(kept === undefined ? node : { ...node, kind: 'file', content: kept, mode: 0o644 }, tree, inner);
+  }
+
   /** Why a path leads to nothing, in strerror(3)'s words; undefined when something is there. */
   trouble(path: string): string | undefined {
     const found = this.find(path, true);
@@ -141,7 +154,7 @@ export class SeenFiles<S extends FileSource = FileSource> {
 
   protected find(path: string, followLast: boolean): Found {
     const { source } = this;
-    const root: Place = { tree: source.tree, inner: '/', readOnly: source.readOnly, isMount: true,
+    const root: Place = { tree: source.tree, inner: '/', readOnly: source.readOnly, isMount: true, mount: undefined,
       pair: { upper: source.treeOf(source.tree), lower: source.lower() } };
     const mount = mountAbove(source.mounts(), path);
     const start = mount === undefined ? root : mountedAt(mount, source);
@@ -201,12 +214,13 @@ function follow(root: Place, source: FileSource, path: string, followLast: boole
   return { path: pathOf(), place, node: seen(place.pair) };
 }
 
-function within({ tree, inner, pair, readOnly }: Place, name: string): Place {
-  return { tree, inner: joined(inner, name), pair: inside(pair, name), readOnly, isMount: false };
+function within({ tree, inner, pair, readOnly, mount }: Place, name: string): Place {
+  return { tree, inner: joined(inner, name), pair: inside(pair, name), readOnly, isMount: false, mount };
 }
 
-function mountedAt({ tree, root, readOnly, lower }: MountPoint, source: FileSource): Place {
+function mountedAt(mount: MountPoint, source: FileSource): Place {
+  const { tree, root, readOnly, lower } = mount;
   // A volume that nobody has written to is a folder all the same.
   const pair = root.reduce(inside, { upper: source.treeOf(tree) ?? folderNode(0o755, 0), lower });
-  return { tree, inner: `/${root.join('/')}`, pair, readOnly, isMount: true };
+  return { tree, inner: `/${root.join('/')}`, pair, readOnly, isMount: true, mount };
 }

@@ -1,32 +1,28 @@
 // Files that can be changed. What changes them answers a refusal in strerror(3)'s words; undefined when it is done.
 
-import type { Json, SimTime } from '@netreel/sim';
+import type { SimTime } from '@netreel/sim';
+import type { EngineEvent } from '../events.js';
 import { bytesOf, isText, textOf } from './bytes.js';
 import type { StoredKind } from './change.js';
-import { type FileContent, bytesIn, lengthOf, sizeIn, textIn } from './content.js';
-import { roomFor } from './disk.js';
-import type { FileNode, FolderNode } from './node.js';
+import { type FileContent, bytesIn, lengthOf, sizeIn, textIn, withPatch } from './content.js';
+import type { Disk } from './disk.js';
+import type { NodeTimes } from './inode.js';
+import { nameFlaw, rangeFlaw, storedTime, targetFlaw, timeFlaw } from './limits.js';
+import type { NodeChange } from './name-holders.js';
+import { type FileNode, type FolderNode, type SeenNode, folderNode } from './node.js';
+import { OpenInode } from './open-inode.js';
 import { installPackages } from './packages.js';
 import { type FileSource, type Found, NO_SUCH, type Place, SeenFiles } from './seen-files.js';
-import { namesIn } from './union.js';
+import { folderFacts, namesIn } from './union.js';
 import { packed, packedText } from './written.js';
 
 /** What a change of files is recorded as. */
-export type FileEvent =
-  | { readonly type: 'FileStored'; readonly tree: string; readonly path: string; readonly kind: StoredKind;
-    readonly mode: number; readonly content: Json }
-  | { readonly type: 'FileGrown'; readonly tree: string; readonly path: string; readonly added: Json }
-  | { readonly type: 'FilePatched'; readonly tree: string; readonly path: string; readonly at: number;
-    readonly bytes: Uint8Array; readonly sizeBytes: number }
-  | { readonly type: 'FileMoved'; readonly tree: string; readonly from: string; readonly to: string;
-    readonly hidden: boolean; readonly covers: boolean }
-  | { readonly type: 'FileDated'; readonly tree: string; readonly path: string; readonly modifiedAt: SimTime }
-  | { readonly type: 'FileRemoved'; readonly tree: string; readonly path: string; readonly hidden: boolean };
+export type FileEvent = Extract<EngineEvent, { type: 'FileStored' | 'FileGrown' | 'FilePatched' | 'FileMoved'
+  | 'FileLinked' | 'FileCopiedUp' | 'FileTimesSet' | 'FileRemoved' }>;
 
 /** Where the files of a space come from and go to. */
 export interface SpaceSource extends FileSource {
-  /** All that lie on the host's disk. */
-  trees(): Iterable<FolderNode>;
+  readonly disk: Disk;
   /** What the host has from outside. */
   shared(): FolderNode | undefined;
   keep(path: string, content: string): void;
@@ -34,56 +30,62 @@ export interface SpaceSource extends FileSource {
 }
 
 const READ_ONLY = 'Read-only file system';
+const BUSY = 'Device or resource busy';
+const CROSS_DEVICE = 'Invalid cross-device link';
 const BYTES_IN_TEXT = /[\udc80-\udcff]/;
 const NOTHING = new Uint8Array(0);
+const PERMISSIONS = 0o7777;
+/** Finding the end of a text means counting its bytes, so a longer file that is written by offset becomes bytes. */
+const TEXT_LENGTH_MAX = 4096;
 
-type FoundFile = Exclude<Found, string> & { readonly node: FileNode };
+type Located = Exclude<Found, string>;
+type Existing<N = SeenNode> = Located & { readonly node: N };
 
 export class FileSpace extends SeenFiles<SpaceSource> {
-  write(path: string, given: FileContent): string | undefined {
+  /** Replaces what a file holds. `mode`: of the file, if it has to be made. */
+  write(path: string, given: FileContent, mode = 0o644): string | undefined {
     // Programs hand bytes over as texts, and a byte that is none takes much room in one.
     const content = typeof given === 'string' && BYTES_IN_TEXT.test(given) ? bytesOf(given) : given;
     const found = this.find(path, true);
     if (typeof found === 'string') return found;
     const { node, place } = found;
+    const { disk } = this.source;
     if (node !== undefined && node.kind !== 'file') return noFile(node.kind);
-    if (node !== undefined && this.source.kept()?.[found.path] !== undefined) {
+    if (node !== undefined && this.isKept(found)) {
       this.source.keep(found.path, textIn(content));
+      disk.report(place, 'modified', false);
       return undefined;
     }
-    if (place.readOnly) return READ_ONLY;
-    const refused = roomFor(lengthOf(node?.content ?? ''), lengthOf(content), this.source);
+    const before = node?.content ?? '';
+    const refused = place.readOnly ? READ_ONLY
+      : (node === undefined ? nameFlaw(found.path) : undefined) ?? disk.roomFor(lengthOf(before), lengthOf(content));
     if (refused !== undefined) return refused;
-    const own = place.pair.upper?.kind === 'file' ? place.pair.upper.content : undefined;
-    if (typeof own === 'string' && own !== '' && typeof content === 'string' && content.length > own.length
-      && content.startsWith(own)) {
+    if (node === place.pair.upper && typeof before === 'string' && before !== '' && typeof content === 'string'
+      && content.length > before.length && content.startsWith(before)) {
       this.source.emit({ type: 'FileGrown', tree: place.tree, path: place.inner,
-        added: packed(content.slice(own.length)) });
+        added: packed(content.slice(before.length)) });
     } else {
-      this.put(place, 'file', node?.mode ?? 0o644, content);
+      this.put(place, 'file', node?.mode ?? mode, content);
     }
+    if (node === undefined) disk.created(this, place, false);
+    else if (place.pair.upper === undefined) this.markCopiedUp(place, disk.now());
+    if (node !== undefined || lengthOf(content) > 0) disk.modified(this, place, before);
     return undefined;
   }
 
   /** Adds to the end of a file, of which only what is new is recorded, and nothing when that is empty. */
-  append(path: string, text: string): string | undefined {
-    const found = this.find(path, true);
-    const own = typeof found === 'string' || this.source.kept()?.[found.path] !== undefined ? undefined
-      : found.place.pair.upper;
-    if (typeof found === 'string' || found.place.readOnly || own?.kind !== 'file') {
-      return this.write(path, `${this.read(path) ?? ''}${text}`);
-    }
+  append(path: string, text: string, mode?: number): string | undefined {
+    const file = this.writable(path);
+    if (file === NO_SUCH) return this.write(path, text, mode);
+    if (typeof file === 'string') return file;
     if (text === '') return undefined;
-    const refused = roomFor(lengthOf(own.content), lengthOf(own.content) + text.length, this.source);
-    if (refused !== undefined) return refused;
-    this.source.emit({ type: 'FileGrown', tree: found.place.tree, path: found.place.inner, added: packedText(text) });
-    return undefined;
+    return this.isKept(file) ? this.write(path, textIn(file.node.content) + text) : this.grow(file, text);
   }
 
   /** Gives a file what another one holds: of what came from outside only the digest is recorded. */
-  copy(from: string, to: string): string | undefined {
+  copy(from: string, to: string, mode?: number): string | undefined {
     const content = this.contentAt(from);
-    return content === undefined ? this.trouble(from) ?? noFile('folder') : this.write(to, content);
+    return content === undefined ? this.trouble(from) ?? noFile('folder') : this.write(to, content, mode);
   }
 
   /** Gives a program the packages that its package.json names, if a folder from outside has them. */
@@ -93,49 +95,23 @@ export class FileSpace extends SeenFiles<SpaceSource> {
 
   /** Puts other bytes into a file that is there, from `at` on. */
   writeBytes(path: string, at: number, bytes: Uint8Array): string | undefined {
-    const file = this.writable(path);
+    const file = rangeFlaw(at) ?? this.writable(path);
     if (typeof file === 'string') return file;
     if (bytes.length === 0) return undefined;
     const { content } = file.node;
     const before = sizeIn(content);
-    // A text stays one as long as nothing but text comes to its end.
-    if (typeof content === 'string' && at === before && isText(bytes)) return this.append(path, textOf(bytes));
+    // A short text stays one as long as nothing but text comes to its end.
+    if (typeof content === 'string' && at === before && before < TEXT_LENGTH_MAX && !this.isKept(file)
+      && isText(bytes)) return this.grow(file, textOf(bytes));
     return this.patch(file, at, bytes, Math.max(before, at + bytes.length));
   }
 
   /** Cuts a file off, or fills it up with zeros. */
   resize(path: string, sizeBytes: number): string | undefined {
-    const file = this.writable(path);
+    const file = rangeFlaw(sizeBytes) ?? this.writable(path);
     if (typeof file === 'string') return file;
     if (sizeBytes === 0) return this.write(path, '');
     return sizeIn(file.node.content) === sizeBytes ? undefined : this.patch(file, 0, NOTHING, sizeBytes);
-  }
-
-  /** A file that may be changed and is the tree's own, or why there is none. */
-  private writable(path: string): FoundFile | string {
-    const found = this.find(path, true);
-    if (typeof found === 'string') return found;
-    const { node, place } = found;
-    if (node?.kind !== 'file') return node === undefined ? NO_SUCH : noFile(node.kind);
-    const kept = this.source.kept()?.[found.path];
-    if (kept === undefined && place.readOnly) return READ_ONLY;
-    return { ...found, node: kept === undefined ? node : { ...node, content: kept } };
-  }
-
-  private patch({ path, place, node }: FoundFile, at: number, bytes: Uint8Array, sizeBytes: number): string
-    | undefined {
-    if (this.source.kept()?.[path] !== undefined) {
-      const whole = new Uint8Array(sizeBytes);
-      whole.set(this.bytes(path, 0, sizeBytes)!);
-      whole.set(bytes, at);
-      return this.write(path, whole);
-    }
-    const refused = roomFor(lengthOf(node.content), sizeBytes, this.source);
-    if (refused !== undefined) return refused;
-    if (place.pair.upper === undefined) this.put(place, 'file', node.mode, node.content);
-    // Whoever wrote them goes on to use the buffer.
-    this.source.emit({ type: 'FilePatched', tree: place.tree, path: place.inner, at, bytes: bytes.slice(), sizeBytes });
-    return undefined;
   }
 
   makeFolder(path: string, mode = 0o755): string | undefined {
@@ -143,88 +119,90 @@ export class FileSpace extends SeenFiles<SpaceSource> {
   }
 
   makeLink(path: string, target: string): string | undefined {
-    return this.make(path, 'link', 0o777, target);
+    return targetFlaw(target) ?? this.make(path, 'link', 0o777, target);
   }
 
   makeSocket(path: string, mode: number): string | undefined {
     return this.make(path, 'socket', mode, '');
   }
 
-  private make(path: string, kind: 'folder' | 'link' | 'socket', mode: number, content: string): string | undefined {
-    const found = this.find(path, false);
-    if (typeof found === 'string') return found;
-    if (found.node !== undefined) return 'File exists';
-    if (found.place.readOnly) return READ_ONLY;
-    this.put(found.place, kind, mode, content);
+  /** link(2). A symbolic link never changes, so a copy of it stands for its further name. */
+  link(from: string, to: string): string | undefined {
+    const old = this.existing(from, false);
+    if (typeof old === 'string') return old;
+    const target = this.vacant(to);
+    if (typeof target === 'string') return target;
+    const { node, place } = old;
+    if (place.mount?.target !== target.place.mount?.target || place.isMount || this.isKept(old)) {
+      return node.kind === 'folder' ? 'Operation not permitted' : CROSS_DEVICE;
+    }
+    if (node.kind === 'link') return this.makeLink(to, node.target);
+    if (node.kind !== 'file') return 'Operation not permitted';
+    this.copyUp(old);
+    this.source.emit({ type: 'FileLinked', tree: place.tree, from: place.inner, to: target.place.inner });
+    this.source.disk.linked(this, place, target.place);
     return undefined;
   }
 
   setMode(path: string, mode: number): string | undefined {
-    const found = this.find(path, true);
+    const found = this.existing(path, true);
     if (typeof found === 'string') return found;
     const { node, place } = found;
-    if (node === undefined || node.kind === 'link') return NO_SUCH;
     if (place.readOnly) return READ_ONLY;
-    if (node.kind === 'folder') this.put(place, 'folder', mode, '');
-    else if (node.kind === 'socket' || place.pair.upper?.kind === 'file') this.put(place, 'mode', mode, '');
-    else this.put(place, 'file', mode, node.content);
+    if (place.pair.upper === undefined) this.copyUp(found, mode);
+    else this.put(place, node.kind === 'folder' ? 'folder' : 'mode', mode, '');
+    this.source.disk.report(place, 'attributes', node.kind === 'folder');
     return undefined;
   }
 
-  /** Says when a file or a folder was changed last. */
+  /** Says when a file or a folder was changed and read last. */
   setTime(path: string, modifiedAt: SimTime): string | undefined {
-    const found = this.find(path, true);
+    return this.setTimes(path, { accessedAt: modifiedAt, modifiedAt }, true);
+  }
+
+  /** utimensat(2). */
+  setTimes(path: string, { accessedAt, modifiedAt }: NodeTimes, followsLink: boolean): string | undefined {
+    const found = timeFlaw(accessedAt) ?? timeFlaw(modifiedAt) ?? this.existing(path, followsLink);
     if (typeof found === 'string') return found;
     const { node, place } = found;
-    if (node === undefined) return NO_SUCH;
     if (place.readOnly) return READ_ONLY;
-    if (place.pair.upper === undefined) {
-      if (node.kind === 'file') this.put(place, 'file', node.mode, node.content);
-      else if (node.kind === 'folder') this.put(place, 'folder', node.mode, '');
-    }
-    this.source.emit({ type: 'FileDated', tree: place.tree, path: place.inner, modifiedAt });
+    this.copyUp(found);
+    this.source.emit({ type: 'FileTimesSet', tree: place.tree, path: place.inner,
+      accessedAt: accessedAt === undefined ? null : storedTime(accessedAt),
+      modifiedAt: modifiedAt === undefined ? null : storedTime(modifiedAt) });
+    this.source.disk.report(place, 'attributes', node.kind === 'folder');
     return undefined;
   }
 
   /** rename(2). A folder of the image stays where it is, as with overlayfs. */
   move(from: string, to: string): string | undefined {
-    const old = this.find(from, false);
+    const old = this.existing(from, false);
     const target = this.find(to, false);
     if (typeof old === 'string' || typeof target === 'string') return typeof old === 'string' ? old : target as string;
     const { node, place } = old;
-    if (node === undefined) return NO_SUCH;
-    if (old.path === target.path) return undefined;
-    if (place.isMount || target.place.isMount || this.source.kept()?.[old.path] !== undefined
-      || this.source.kept()?.[target.path] !== undefined) return 'Device or resource busy';
-    if (place.tree !== target.place.tree) return 'Invalid cross-device link';
-    if (place.readOnly || target.place.readOnly) return READ_ONLY;
-    if (target.path.startsWith(`${old.path}/`)) return 'Invalid argument';
-    if (target.node !== undefined) {
-      if (node.kind === 'folder' && target.node.kind !== 'folder') return 'Not a directory';
-      if (node.kind !== 'folder' && target.node.kind === 'folder') return 'Is a directory';
-      if (target.node.kind === 'folder' && namesIn(target.place.pair).length > 0) return 'Directory not empty';
-    }
-    const { upper, lower } = place.pair;
-    if (node.kind === 'folder' && lower !== undefined && !(upper?.kind === 'folder' && upper.opaque)) {
-      return 'Invalid cross-device link';
-    }
-    if (upper === undefined && node.kind === 'file') this.put(place, 'file', node.mode, node.content);
-    if (upper === undefined && node.kind === 'link') this.put(place, 'link', 0o777, node.target);
+    // Two names of one file both stay.
+    if (old.path === target.path || (node.inode !== undefined && node === target.node)) return undefined;
+    if (place.isMount || target.place.isMount || this.isKept(old) || this.isKept(target)) return BUSY;
+    const refused = moveFlaw(old, target);
+    if (refused !== undefined) return refused;
+    const replaced = target.node && withMode({ ...target, node: target.node });
+    this.copyUp(old);
     this.source.emit({ type: 'FileMoved', tree: place.tree, from: place.inner, to: target.place.inner,
-      hidden: lower !== undefined, covers: target.place.pair.lower !== undefined });
+      hidden: place.pair.lower !== undefined, covers: target.place.pair.lower !== undefined });
+    this.source.disk.moved(this, place, target.place, node.kind === 'folder', replaced);
     return undefined;
   }
 
   remove(path: string): string | undefined {
-    const found = this.find(path, false);
+    const found = this.existing(path, false);
     if (typeof found === 'string') return found;
     const { node, place } = found;
-    if (node === undefined) return NO_SUCH;
-    if (place.isMount || this.source.kept()?.[found.path] !== undefined) return 'Device or resource busy';
+    if (place.isMount || this.isKept(found)) return BUSY;
     if (place.readOnly) return READ_ONLY;
     if (node.kind === 'folder' && namesIn(place.pair).length > 0) return 'Directory not empty';
     this.source.emit({ type: 'FileRemoved', tree: place.tree, path: place.inner,
       hidden: place.pair.lower !== undefined });
+    this.source.disk.removed(this, place, withMode(found));
     return undefined;
   }
 
@@ -239,13 +217,135 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     return this.remove(path);
   }
 
+  /** Whether what is at a path could be written: undefined, or why not. */
+  writeRefusal(path: string): string | undefined {
+    const found = this.existing(path, true);
+    return typeof found === 'string' ? found : found.place.readOnly && !this.isKept(found) ? READ_ONLY : undefined;
+  }
+
+  /** The file or folder at a path, whatever becomes of its name. It has to be closed. */
+  open(path: string): OpenInode | string {
+    const found = this.existing(path, true);
+    if (typeof found === 'string') return found;
+    return new OpenInode(this.source.disk, this.treeAt(found.place), found.place);
+  }
+
+  /** Reports the changes of a file, or of a folder and its entries, until the returned function is called. */
+  watch(path: string, report: (change: NodeChange) => void): (() => void) | string {
+    const found = this.existing(path, true);
+    return typeof found === 'string' ? found : this.source.disk.watch(found.place, report);
+  }
+
+  /** The tree that a place is in, from its root and without mounts. */
+  treeAt({ tree, mount, readOnly }: Place): FileSpace {
+    const { source } = this;
+    return new FileSpace({
+      tree, readOnly, disk: source.disk, mounts: () => [], shared: () => undefined,
+      lower: () => (mount === undefined ? source.lower() : mount.lower),
+      // A volume that nobody has written to is an empty folder.
+      treeOf: (name) => source.treeOf(name) ?? (mount && folderNode(0o755, 0)),
+      kept: () => (mount === undefined ? source.kept() : undefined),
+      keep: (path, content) => source.keep(path, content), emit: (event) => source.emit(event),
+    }, this.holdsPrograms);
+  }
+
+  private isKept({ path }: Located): boolean {
+    return this.source.kept()?.[path] !== undefined;
+  }
+
+  private existing(path: string, followsLink: boolean): Existing | string {
+    const found = this.find(path, followsLink);
+    return typeof found !== 'string' && found.node === undefined ? NO_SUCH : found as Existing | string;
+  }
+
+  /** A place at which something can be made, or why there is none. */
+  private vacant(path: string): Located | string {
+    const found = this.find(path, false);
+    if (typeof found === 'string') return found;
+    return found.node !== undefined ? 'File exists' : found.place.readOnly ? READ_ONLY : nameFlaw(found.path) ?? found;
+  }
+
+  /** A file that may be changed, or why there is none. */
+  private writable(path: string): Existing<FileNode> | string {
+    const found = this.existing(path, true);
+    if (typeof found === 'string') return found;
+    const { node, place } = found;
+    if (node.kind !== 'file') return noFile(node.kind);
+    const kept = this.source.kept()?.[found.path];
+    if (kept !== undefined) return { ...found, node: { ...node, content: kept } };
+    return place.readOnly ? READ_ONLY : found as Existing<FileNode>;
+  }
+
+  private grow(file: Existing<FileNode>, text: string): string | undefined {
+    const { place, node: { content } } = file;
+    const refused = this.source.disk.roomFor(lengthOf(content), lengthOf(content) + text.length);
+    if (refused !== undefined) return refused;
+    this.copyUp(file);
+    this.source.emit({ type: 'FileGrown', tree: place.tree, path: place.inner, added: packedText(text) });
+    this.source.disk.modified(this, place, content);
+    return undefined;
+  }
+
+  private patch(file: Existing<FileNode>, at: number, bytes: Uint8Array, sizeBytes: number): string | undefined {
+    const { place, node: { content } } = file;
+    const refused = this.source.disk.roomFor(lengthOf(content), sizeBytes);
+    if (refused !== undefined) return refused;
+    if (this.isKept(file)) return this.write(file.path, withPatch(content, at, bytes, sizeBytes));
+    this.copyUp(file);
+    // Whoever wrote them goes on to use the buffer.
+    this.source.emit({ type: 'FilePatched', tree: place.tree, path: place.inner, at, bytes: new Uint8Array(bytes),
+      sizeBytes });
+    this.source.disk.modified(this, place, content);
+    return undefined;
+  }
+
+  private make(path: string, kind: 'folder' | 'link' | 'socket', mode: number, content: string): string | undefined {
+    const found = this.vacant(path);
+    if (typeof found === 'string') return found;
+    this.put(found.place, kind, mode, content);
+    this.source.disk.created(this, found.place, kind === 'folder');
+    return undefined;
+  }
+
+  /** Brings a node of the tree below into the tree itself, where it can be changed. */
+  private copyUp({ node, place }: Existing, mode = node.kind === 'link' ? 0o777 : node.mode): void {
+    if (place.pair.upper !== undefined) return;
+    this.put(place, node.kind, mode, node.kind === 'file' ? node.content : node.kind === 'link' ? node.target : '');
+    this.markCopiedUp(place, node.modifiedAt);
+  }
+
+  private markCopiedUp({ tree, inner }: Place, modifiedAt: SimTime): void {
+    this.source.emit({ type: 'FileCopiedUp', tree, path: inner, modifiedAt });
+  }
+
   private put({ tree, inner }: Place, kind: StoredKind, mode: number, content: FileContent): void {
     const isBinary = typeof content === 'object' && !('digest' in content) && !isText(bytesIn(content));
-    this.source.emit({ type: 'FileStored', tree, path: inner, kind, mode, content: isBinary ? '' : packed(content) });
+    this.source.emit({ type: 'FileStored', tree, path: inner, kind, mode: mode & PERMISSIONS,
+      content: isBinary ? '' : packed(content) });
     if (!isBinary) return;
-    this.source.emit({ type: 'FilePatched', tree, path: inner, at: 0, bytes: bytesIn(content).slice(),
+    this.source.emit({ type: 'FilePatched', tree, path: inner, at: 0, bytes: new Uint8Array(bytesIn(content)),
       sizeBytes: sizeIn(content) });
   }
+}
+
+/** Why rename(2) refuses. */
+function moveFlaw({ path, node, place }: Existing, target: Located): string | undefined {
+  if (place.tree !== target.place.tree) return CROSS_DEVICE;
+  if (place.readOnly || target.place.readOnly) return READ_ONLY;
+  if (target.path.startsWith(`${path}/`)) return 'Invalid argument';
+  if (target.node !== undefined) {
+    if (node.kind === 'folder' && target.node.kind !== 'folder') return 'Not a directory';
+    if (node.kind !== 'folder' && target.node.kind === 'folder') return 'Is a directory';
+    if (target.node.kind === 'folder' && namesIn(target.place.pair).length > 0) return 'Directory not empty';
+  }
+  const { upper, lower } = place.pair;
+  const isOfImage = node.kind === 'folder' && lower !== undefined && !(upper?.kind === 'folder' && upper.opaque);
+  return isOfImage ? CROSS_DEVICE : nameFlaw(target.path);
+}
+
+/** The node; a folder with the permissions that it shows. */
+function withMode({ node, place }: Existing): SeenNode {
+  return node.kind === 'folder' ? { ...node, ...folderFacts(place.pair) } : node;
 }
 
 function noFile(kind: 'folder' | 'link' | 'socket'): string {

@@ -6,6 +6,7 @@ import { imageTree } from '../image/store.js';
 import type { MountSpec } from '../mount/spec.js';
 import type { ContainerRow, EngineTables, KeptFiles } from '../tables.js';
 import { mountpointOf, volumeTree } from '../volume/volume.js';
+import type { Disk } from './disk.js';
 import { HOST_TREE, sharedTree } from './host-tree.js';
 import { namesOf, type FolderNode } from './node.js';
 import { resolvedPath } from './resolved-path.js';
@@ -51,8 +52,8 @@ class ContainerSource implements SpaceSource {
     return this.core.tables.trees.get(name);
   }
 
-  trees(): Iterable<FolderNode> {
-    return this.core.tables.trees.values();
+  get disk(): Disk {
+    return this.core.disk;
   }
 
   shared(): FolderNode | undefined {
@@ -114,7 +115,7 @@ export function hostSpace(core: EngineCore): FileSpace {
   const { tables } = core;
   return new FileSpace({
     tree: HOST_TREE, lower: () => sharedTree(tables.sharedFolders), treeOf: (name) => tables.trees.get(name),
-    trees: () => tables.trees.values(), shared: () => sharedTree(tables.sharedFolders), readOnly: false,
+    disk: core.disk, shared: () => sharedTree(tables.sharedFolders), readOnly: false,
     mounts: () => [...tables.volumes.keys()].map((name) =>
       ({ target: mountpointOf(name), tree: volumeTree(name), root: [], readOnly: false })),
     kept: () => undefined, keep: () => undefined, emit: (event) => core.emit(event),

@@ -36,6 +36,9 @@ const LINK = [157, 100] as const;
 const MAGIC = 257;
 const PREFIX = [345, 155] as const;
 
+/** Eleven octal digits. */
+const MTIME_MAX = 8 ** 11 - 1;
+
 const TYPES = { file: '0', hardlink: '1', link: '2', folder: '5' } as const;
 
 /** Entries of a tree, `prefix` before their names; folders before what is in them. */
@@ -48,7 +51,7 @@ export function entriesOf(folder: FolderNode, prefix = ''): ArchiveEntry[] {
     }
     // What was there when the run began came with an image, whose digest is the same on every day.
     const seconds = node.modifiedAt === 0 ? DEFAULT_EPOCH_SECONDS
-      : epochSeconds() + Math.floor(node.modifiedAt / SECOND);
+      : Math.min(Math.max(0, epochSeconds() + Math.floor(node.modifiedAt / SECOND)), MTIME_MAX);
     switch (node.kind) {
       case 'file': return [{ ...EMPTY, name: path, mode: node.mode, seconds, bytes: bytesIn(node.content) }];
       // No archive has sockets: Docker passes them over.

@@ -19,7 +19,14 @@ function settled(upper: FolderNode, lower: Node | undefined): FolderNode {
   const folder: FolderNode = { ...folderNode(mode, modifiedAt), opaque: upper.opaque };
   for (const [name, node] of upper.entries) {
     const below = lower?.kind === 'folder' ? lower.entries.get(name) : undefined;
-    folder.entries.set(name, node.kind === 'folder' ? settled(node, below) : node);
+    folder.entries.set(name, node.kind === 'folder' ? settled(node, below) : frozen(node));
   }
   return folder;
+}
+
+/** A copy that later changes of the container do not reach. */
+function frozen(node: Node): Node {
+  const copy = { ...node };
+  if (copy.kind !== 'whiteout') delete copy.inode;
+  return copy;
 }

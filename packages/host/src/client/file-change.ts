@@ -27,7 +27,7 @@ export function hostFileChange(event: AnyRecord): HostFileChange | undefined {
     case 'FileStored': return { path, kind, mode, text: textIn(unpacked(content)) };
     case 'FileGrown': return { path, kind: 'more', mode: 0, text: textIn(unpacked(added)) };
     case 'FileRemoved': return { path, kind: 'gone', mode: 0, text: '' };
-    case 'FilePatched': case 'FileMoved': return { path, kind: 'other', mode: 0, text: '' };
+    case 'FilePatched': case 'FileMoved': case 'FileLinked': return { path, kind: 'other', mode: 0, text: '' };
     default: return undefined;
   }
 }

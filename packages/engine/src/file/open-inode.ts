@@ -1,0 +1,109 @@
+// A file or folder that a process has open. While it has a name, changes are events on that name. Once its last name is
+// gone it lives on here, outside the tables, as nothing but its descriptors can show it.
+
+import type { SimTime } from '@netreel/sim';
+import { type FileContent, partOf, sizeIn, withPatch } from './content.js';
+import type { Disk } from './disk.js';
+import type { NodeStatus, NodeTimes } from './inode.js';
+import { rangeFlaw } from './limits.js';
+import type { NameHolder } from './name-holders.js';
+import { type MountPoint, NO_SUCH, type Place } from './seen-files.js';
+import type { FileSpace } from './space.js';
+
+/** A file without a name. All that had it open share it. */
+export interface Orphan {
+  status: NodeStatus;
+  content: FileContent;
+}
+
+const NOTHING = new Uint8Array(0);
+
+/** Calls that can fail answer in strerror(3)'s words, as those of a {@link FileSpace} do. */
+export class OpenInode implements NameHolder {
+  readonly tree: string;
+  path: string;
+  orphan: Orphan | undefined = undefined;
+  private readonly mount: MountPoint | undefined;
+
+  /** `space`: the tree of `place` alone. */
+  constructor(private readonly disk: Disk, private readonly space: FileSpace, place: Place) {
+    this.tree = place.tree;
+    this.path = place.inner;
+    this.mount = place.mount;
+    disk.holders.add(this);
+  }
+
+  /** Where its opener finds it now; undefined when it has no name, or was moved out of that mount. */
+  location(): string | undefined {
+    const { mount, path } = this;
+    if (this.orphan !== undefined) return undefined;
+    if (mount === undefined) return path;
+    const root = mount.root.map((name) => `/${name}`).join('');
+    return `${path}/`.startsWith(`${root}/`) ? (mount.target + path.slice(root.length)).replace(/\/$/, '') : undefined;
+  }
+
+  status(): NodeStatus | string {
+    return this.orphan?.status ?? this.space.status(this.path, false);
+  }
+
+  sizeBytes(): number {
+    return (this.orphan?.status ?? this.space.stat(this.path))?.sizeBytes ?? 0;
+  }
+
+  read(at: number, mostBytes: number): Uint8Array {
+    return this.orphan === undefined ? this.space.bytes(this.path, at, at + mostBytes) ?? NOTHING
+      : partOf(this.orphan.content, at, at + mostBytes);
+  }
+
+  write(at: number, bytes: Uint8Array): string | undefined {
+    if (this.orphan === undefined) return this.space.writeBytes(this.path, at, bytes);
+    return bytes.length === 0 ? undefined
+      : rangeFlaw(at) ?? this.patchOrphan(this.orphan, at, bytes, Math.max(this.sizeBytes(), at + bytes.length));
+  }
+
+  resize(sizeBytes: number): string | undefined {
+    return this.orphan === undefined ? this.space.resize(this.path, sizeBytes)
+      : rangeFlaw(sizeBytes) ?? this.patchOrphan(this.orphan, 0, NOTHING, sizeBytes);
+  }
+
+  setMode(mode: number): string | undefined {
+    return this.orphan === undefined ? this.space.setMode(this.path, mode)
+      : this.updateOrphan(this.orphan, { mode: mode & 0o7777 });
+  }
+
+  setTimes(times: NodeTimes): string | undefined {
+    if (this.orphan === undefined) return this.space.setTimes(this.path, times, false);
+    const { accessedAt = this.orphan.status.accessedAt, modifiedAt = this.orphan.status.modifiedAt } = times;
+    return this.updateOrphan(this.orphan, { accessedAt, modifiedAt });
+  }
+
+  list(): readonly string[] | string {
+    return (this.orphan === undefined ? this.space.list(this.path) : undefined) ?? NO_SUCH;
+  }
+
+  /** fsync(2): of a file its data, of a folder the names in it. */
+  sync(): string | undefined {
+    if (this.orphan === undefined) this.disk.unsynced.sync(this.tree, this.path);
+    return undefined;
+  }
+
+  close(): void {
+    this.disk.holders.delete(this);
+    this.disk.orphans.delete(this);
+  }
+
+  private patchOrphan(orphan: Orphan, at: number, bytes: Uint8Array, sizeBytes: number): string | undefined {
+    const refused = this.disk.roomFor(sizeIn(orphan.content), sizeBytes);
+    if (refused !== undefined) return refused;
+    orphan.content = withPatch(orphan.content, at, bytes, sizeBytes);
+    return this.updateOrphan(orphan, { sizeBytes, modifiedAt: this.now });
+  }
+
+  private updateOrphan(orphan: Orphan, changes: Partial<NodeStatus>): undefined {
+    orphan.status = { ...orphan.status, ...changes, changedAt: this.now };
+  }
+
+  private get now(): SimTime {
+    return this.disk.now();
+  }
+}
