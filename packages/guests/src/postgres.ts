@@ -2,8 +2,8 @@
 
 import type { NodejsRuntime } from '@netreel/nodejs';
 import { POSTGRES_PROGRAMS, postgresFiles } from '@netreel/postgres';
-import type { GuestRuntime, Program, Sys } from '@netreel/process';
-import { withFolders } from './machine-folders.js';
+import type { GuestRuntime, Program } from '@netreel/process';
+import { machineFolder } from './machine-folders.js';
 
 /** Takes no program where PGlite is not installed. */
 export function postgresRuntime(nodejs: NodejsRuntime): GuestRuntime {
@@ -15,10 +15,8 @@ function programNamed(name: string, nodejs: NodejsRuntime): Program | undefined 
   const found = postgresFiles();
   if (found === undefined) return undefined;
   return (sys, argv) => {
-    const files = withFolders(sys.files, found.folders);
-    const seeing: Sys = new Proxy(sys, { get: (target, key, receiver) =>
-      (key === 'files' ? files : Reflect.get(target, key, receiver) as unknown) });
-    return nodejs.runBuiltIn(seeing, ['node', found.programs.get(name)!, ...argv.slice(1)],
+    for (const { path, folder } of found.folders) sys.files.mount(path, machineFolder(folder));
+    return nodejs.runBuiltIn(sys, ['node', found.programs.get(name)!, ...argv.slice(1)],
       name === 'postgres' ? found.given() : {});
   };
 }

@@ -4,7 +4,7 @@ import { SECOND, epochSeconds, type SimTime } from '@netreel/sim';
 
 const FIRST_YEAR = 2024;
 const DAY_SECONDS = 86_400;
-/** Seconds from 1970 to the beginning of that year: no date before it is known here. */
+/** Seconds from 1970 to the beginning of that year. */
 const FIRST_SECONDS = 1_704_067_200;
 export const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 export const DAYS = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
@@ -29,14 +29,16 @@ export function calendarAt(at: SimTime): Calendar {
   return calendarOf(Math.floor(at / SECOND) + epochSeconds());
 }
 
-/** Of a number of seconds since 1970, not before 2024. */
+/** Of a number of seconds since 1970. */
 export function calendarOf(unixSeconds: number): Calendar {
-  const seconds = unixSeconds - FIRST_SECONDS;
-  const days = Math.floor(seconds / DAY_SECONDS);
+  const days = Math.floor((unixSeconds - FIRST_SECONDS) / DAY_SECONDS);
+  const seconds = unixSeconds - FIRST_SECONDS - days * DAY_SECONDS;
   let day = days;
   let year = FIRST_YEAR;
   let month = 0;
-  let dayOfYear = days;
+  // Files may have dates from before the run.
+  while (day < 0) day += 337 + daysOf(--year, 1);
+  let dayOfYear = day;
   while (day >= daysOf(year, month)) {
     day -= daysOf(year, month);
     month = (month + 1) % 12;
@@ -44,7 +46,7 @@ export function calendarOf(unixSeconds: number): Calendar {
     year++;
     dayOfYear = day;
   }
-  return { year, month, day: day + 1, weekday: days % 7, dayOfYear: dayOfYear + 1, unixSeconds,
+  return { year, month, day: day + 1, weekday: ((days % 7) + 7) % 7, dayOfYear: dayOfYear + 1, unixSeconds,
     hour: Math.floor(seconds / 3600) % 24, minute: Math.floor(seconds / 60) % 60, second: seconds % 60 };
 }
 

@@ -9,7 +9,7 @@ import type { Ipv6 } from '@netreel/wire';
 import type { Confines } from './confines.js';
 import type { Description } from './descriptor/description.js';
 import type { DescriptorTable } from './descriptor/table.js';
-import type { FileTree } from './file-tree.js';
+import type { FileTree, ProcessFiles } from './file-tree.js';
 import type { Limits } from './control-group.js';
 import type { Ending } from './guest/runtime.js';
 import type { SeenProcess } from './proc-pid.js';
@@ -53,7 +53,7 @@ export interface Sys {
   readonly net: NetView;
   /** Of the machine, for root on it; undefined in a container. */
   readonly services: ServiceControl | undefined;
-  readonly files: FileTree;
+  readonly files: ProcessFiles;
   /** umask(2). Children get it. */
   umask: number;
   /** For guests that work with bytes. 0, 1 and 2 begin as the streams of the text calls below. */

@@ -2,6 +2,8 @@
 
 import type { SimTime } from '@netreel/sim';
 import type { TextSource } from './contract.js';
+import type { FileChange, FileStatus, FileTimes, Inode } from './file/inode.js';
+import type { ReadOnlyFiles } from './file/read-only-mount.js';
 
 /** The small tree of files in a container or on a host. Paths are absolute. What changes it answers a refusal in
  * strerror(3)'s words, such as `Read-only file system`; undefined when it is done. */
@@ -9,10 +11,10 @@ export interface FileTree {
   /** Content of a file; undefined when there is none. A byte that is no part of UTF-8 stands as one code unit from
    * 0xdc80 to 0xdcff. */
   read(path: string): string | undefined;
-  /** Writes or replaces a file. */
-  write(path: string, content: string): string | undefined;
+  /** Replaces what a file holds. `mode`, here and below: of the file or folder, if it has to be made. */
+  write(path: string, content: string, mode?: number): string | undefined;
   /** Adds to the end of a file, which is made when there is none. Costs the same however long the file is. */
-  append(path: string, text: string): string | undefined;
+  append(path: string, text: string, mode?: number): string | undefined;
   /** Bytes of a file from one place to another, as far as there are any; undefined when there is none. They must not be
    * changed. */
   bytes(path: string, from?: number, to?: number): Uint8Array | undefined;
@@ -21,7 +23,7 @@ export interface FileTree {
   /** Cuts a file off, or fills it up with zeros. */
   resize(path: string, sizeBytes: number): string | undefined;
   /** Gives a file what another one holds, and makes it when there is none. Costs the same however long that is. */
-  copy(from: string, to: string): string | undefined;
+  copy(from: string, to: string, mode?: number): string | undefined;
   /** rename(2). */
   move(from: string, to: string): string | undefined;
   /** Says when a file or a folder was changed last. */
@@ -38,7 +40,7 @@ export interface FileTree {
   endless?(path: string): TextSource | undefined;
   /** Undefined when there is nothing of that name. */
   stat(path: string): FileStat | undefined;
-  makeFolder(path: string): string | undefined;
+  makeFolder(path: string, mode?: number): string | undefined;
   /** Takes away a file or an empty directory. */
   remove(path: string): string | undefined;
   setMode(path: string, mode: number): string | undefined;
@@ -46,12 +48,30 @@ export interface FileTree {
    * follows it. */
   readLink(path: string): string | undefined;
   makeLink(path: string, target: string): string | undefined;
+  /** link(2). */
+  link(from: string, to: string): string | undefined;
+  /** All that stat(2) or lstat(2) tells, or why the path leads to nothing. */
+  status(path: string, followsLink: boolean): FileStatus | string;
+  /** utimensat(2). */
+  setTimes(path: string, times: FileTimes, followsLink: boolean): string | undefined;
+  /** Why what is at a path could not be written; undefined if it could. */
+  writeRefusal(path: string): string | undefined;
+  /** The file or folder at a path, apart from its name. It has to be closed. */
+  open(path: string): Inode | string;
+  /** Reports the changes of a file, or of a folder and its entries, until the returned function is called. */
+  watch(path: string, report: (change: FileChange) => void): (() => void) | string;
   /** By which name the machine knows the socket at a path; undefined when there is none. */
   socketAt?(path: string): string | undefined;
   /** Whether programs are files of this tree, as in an image; elsewhere all that there are can be run. */
   readonly holdsPrograms?: boolean;
   /** The image that shows through everywhere, as nobody changed anything: where it is the same, programs are. */
   readonly untouched?: object | undefined;
+}
+
+/** The files of one process. */
+export interface ProcessFiles extends FileTree {
+  /** Shows read-only files at an absolute path, to this process and to the children that it starts from now on. */
+  mount(target: string, files: ReadOnlyFiles): void;
 }
 
 export interface FileStat {

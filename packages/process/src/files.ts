@@ -6,6 +6,10 @@ import { type RandomStream, type SimTime, hexId } from '@netreel/sim';
 import { formatMac } from '@netreel/wire';
 import type { FileStat, FileTree, NetView, TextSource } from './contract.js';
 import { DEVICE_NAMES, deviceAt, endlessSource } from './devices.js';
+import type { ProcessFiles } from './file-tree.js';
+import { openByPath, statusByPath, watchByPath } from './file/by-path.js';
+import type { FileChange, FileStatus, FileTimes, Inode } from './file/inode.js';
+import { type ReadOnlyFiles, ReadOnlyMount } from './file/read-only-mount.js';
 import { linkNumber, operState, queueLength } from './interface/state.js';
 import { listSysctl, readSysctl } from './interface/sysctl.js';
 import { controlFile, listControls, systemFile } from './control-files.js';
@@ -18,6 +22,7 @@ import { ignoredSetting, listSettings, readSetting, settingKey } from './proc-se
 /** The process whose files they are: some tell of itself. */
 interface Reader {
   readonly pid: number;
+  readonly umask: number;
   now(): SimTime;
   seen(): SeenProcess;
   caveat(kind: 'no-effect', detail: string): void;
@@ -56,8 +61,8 @@ const FOLDERS: ReadonlyMap<string, readonly string[]> = new Map([['/sys', ['clas
   ['/sys/class', ['net']], ['/sys/fs', ['cgroup']]]);
 const BOOT_KEY = 0xb007;
 
-export class SystemFiles implements FileTree {
-  constructor(private readonly given: FileTree, private readonly net: NetView,
+export class SystemFiles implements ProcessFiles {
+  constructor(private given: FileTree, private readonly net: NetView,
     private readonly random: () => RandomStream, private readonly processes: ProcessRows,
     private readonly reader: Reader) {}
 
@@ -65,6 +70,12 @@ export class SystemFiles implements FileTree {
   readBy(reader: Reader): SystemFiles {
     return new SystemFiles(this.given, this.net, this.random, this.processes, reader);
   }
+
+  mount(target: string, files: ReadOnlyFiles): void {
+    this.given = new ReadOnlyMount(this.given, target, files);
+  }
+
+  private get fileMode(): number { return 0o666 & ~this.reader.umask; }
 
   endless(path: string): TextSource | undefined {
     const kind = deviceAt(path)?.endless;
@@ -104,18 +115,18 @@ export class SystemFiles implements FileTree {
         : Array.from({ length: 4 }, () => this.random().word().toString(16).padStart(8, '0')).join('')) });
   }
 
-  write(path: string, content: string): string | undefined {
+  write(path: string, content: string, mode = this.fileMode): string | undefined {
     const device = deviceAt(path);
     if (device !== undefined) return content === '' ? undefined : device.refuses;
     const key = settingKey(path);
     if (key !== undefined) return this.writeSetting(path, key, content);
-    if (!isMadeUp(path)) return this.given.write(path, content);
+    if (!isMadeUp(path)) return this.given.write(path, content, mode);
     return this.stat(path) === undefined ? 'No such file or directory' : 'Read-only file system';
   }
 
-  append(path: string, text: string): string | undefined {
+  append(path: string, text: string, mode = this.fileMode): string | undefined {
     const isGiven = deviceAt(path) === undefined && settingKey(path) === undefined && !isMadeUp(path);
-    return isGiven ? this.given.append(path, text) : this.write(path, text);
+    return isGiven ? this.given.append(path, text, mode) : this.write(path, text);
   }
 
   private writeSetting(path: string, key: string, content: string): string | undefined {
@@ -149,16 +160,16 @@ export class SystemFiles implements FileTree {
   }
 
   resize(path: string, sizeBytes: number): string | undefined {
-    if (deviceAt(path) !== undefined) return undefined;
-    return isMadeUp(path) ? 'Operation not permitted' : this.given.resize(path, sizeBytes);
+    // The kernel's files ignore a new size.
+    return isVirtual(path) ? this.writeRefusal(path) : this.given.resize(path, sizeBytes);
   }
 
-  copy(from: string, to: string): string | undefined {
+  copy(from: string, to: string, mode = this.fileMode): string | undefined {
     if (deviceAt(from) === undefined && !isMadeUp(from) && deviceAt(to) === undefined && !isMadeUp(to)) {
-      return this.given.copy(from, to);
+      return this.given.copy(from, to, mode);
     }
     const text = this.read(from);
-    return text === undefined ? this.trouble(from) ?? 'Is a directory' : this.write(to, text);
+    return text === undefined ? this.trouble(from) ?? 'Is a directory' : this.write(to, text, mode);
   }
 
   move(from: string, to: string): string | undefined {
@@ -167,6 +178,32 @@ export class SystemFiles implements FileTree {
 
   setTime(path: string, modifiedAt: SimTime): string | undefined {
     return isMadeUp(path) ? 'Operation not permitted' : this.given.setTime(path, modifiedAt);
+  }
+
+  setTimes(path: string, times: FileTimes, followsLink: boolean): string | undefined {
+    return isVirtual(path) ? 'Operation not permitted' : this.given.setTimes(path, times, followsLink);
+  }
+
+  link(from: string, to: string): string | undefined {
+    return isVirtual(from) || isVirtual(to) ? 'Invalid cross-device link' : this.given.link(from, to);
+  }
+
+  status(path: string, followsLink: boolean): FileStatus | string {
+    return isVirtual(path) ? statusByPath(this, path, followsLink) : this.given.status(path, followsLink);
+  }
+
+  writeRefusal(path: string): string | undefined {
+    if (!isVirtual(path)) return this.given.writeRefusal(path);
+    const isWritable = !isMadeUp(path) || (settingKey(path) !== undefined && this.net.control !== undefined);
+    return this.trouble(path) ?? (isWritable ? undefined : 'Read-only file system');
+  }
+
+  open(path: string): Inode | string {
+    return isVirtual(path) || path === '/dev' ? openByPath(this, path) : this.given.open(path);
+  }
+
+  watch(path: string, report: (change: FileChange) => void): (() => void) | string {
+    return isVirtual(path) ? watchByPath(this, path) : this.given.watch(path, report);
   }
 
   trouble(path: string): string | undefined {
@@ -187,8 +224,8 @@ export class SystemFiles implements FileTree {
     return isMadeUp(path) ? undefined : this.given.socketAt?.(path);
   }
 
-  makeFolder(path: string): string | undefined {
-    return isMadeUp(path) ? 'No such file or directory' : this.given.makeFolder(path);
+  makeFolder(path: string, mode = 0o777 & ~this.reader.umask): string | undefined {
+    return isMadeUp(path) ? 'No such file or directory' : this.given.makeFolder(path, mode);
   }
 
   remove(path: string): string | undefined {
@@ -251,6 +288,11 @@ export class SystemFiles implements FileTree {
 /** Whether the kernel answers for a path, not a disk. */
 function isMadeUp(path: string): boolean {
   return /^\/(?:sys|proc)(?:\/|$)/.test(path);
+}
+
+/** The same, or a device. */
+function isVirtual(path: string): boolean {
+  return isMadeUp(path) || deviceAt(path) !== undefined;
 }
 
 /** `path` seen from `cwd`, without `.`, `..` and doubled slashes. */

@@ -1,7 +1,10 @@
-// A tree of files in memory: the plain implementation of FileTree.
+// A tree of files in memory, for nodes that run only simulated programs. Its files have no identity apart from their
+// names, and its watches report nothing.
 
 import type { SimTime } from '@netreel/sim';
 import type { FileStat, FileTree } from './contract.js';
+import { openByPath, statusByPath, watchByPath } from './file/by-path.js';
+import type { FileStatus, FileTimes, Inode } from './file/inode.js';
 import { absolutePath } from './files.js';
 import { bytesOf, textOf } from './text-bytes.js';
 
@@ -30,14 +33,14 @@ export class MemoryTree implements FileTree {
     return node?.kind === 'file' ? node.text : undefined;
   }
 
-  write(path: string, content: string): string | undefined {
+  write(path: string, content: string, mode = 0o644): string | undefined {
     const place = this.placeOf(this.followed(path));
     if (typeof place === 'string') return place;
     const node = place.folder.entries.get(place.name);
     if (node?.kind === 'link') return 'Symbolic link loop';
     if (node?.kind === 'folder' || place.name === '') return 'Is a directory';
     if (node === undefined) {
-      place.folder.entries.set(place.name, { kind: 'file', text: content, mode: 0o644, modifiedAt: this.now() });
+      place.folder.entries.set(place.name, { kind: 'file', text: content, mode, modifiedAt: this.now() });
       place.folder.modifiedAt = this.now();
     } else {
       node.text = content;
@@ -46,8 +49,8 @@ export class MemoryTree implements FileTree {
     return undefined;
   }
 
-  append(path: string, text: string): string | undefined {
-    return this.write(path, `${this.read(path) ?? ''}${text}`);
+  append(path: string, text: string, mode?: number): string | undefined {
+    return this.write(path, `${this.read(path) ?? ''}${text}`, mode);
   }
 
   bytes(path: string, from?: number, to?: number): Uint8Array | undefined {
@@ -77,9 +80,9 @@ export class MemoryTree implements FileTree {
     return before === undefined ? this.trouble(path) ?? 'Is a directory' : this.write(path, textOf(change(before)));
   }
 
-  copy(from: string, to: string): string | undefined {
+  copy(from: string, to: string, mode?: number): string | undefined {
     const text = this.read(from);
-    return text === undefined ? this.trouble(from) ?? 'Is a directory' : this.write(to, text);
+    return text === undefined ? this.trouble(from) ?? 'Is a directory' : this.write(to, text, mode);
   }
 
   move(from: string, to: string): string | undefined {
@@ -100,6 +103,16 @@ export class MemoryTree implements FileTree {
     return undefined;
   }
 
+  setTimes(path: string, { modifiedAt }: FileTimes): string | undefined {
+    return modifiedAt === undefined ? this.trouble(path) : this.setTime(path, modifiedAt);
+  }
+
+  link(): string { return 'Operation not permitted'; }
+  status(path: string, followsLink: boolean): FileStatus | string { return statusByPath(this, path, followsLink); }
+  writeRefusal(path: string): string | undefined { return this.trouble(path); }
+  open(path: string): Inode | string { return openByPath(this, path); }
+  watch(path: string): (() => void) | string { return watchByPath(this, path); }
+
   trouble(path: string): string | undefined {
     return this.find(path) === undefined ? 'No such file or directory' : undefined;
   }
@@ -116,11 +129,11 @@ export class MemoryTree implements FileTree {
     return { kind, mode, modifiedAt, sizeBytes: node.kind === 'file' ? utf8Bytes(node.text) : FOLDER_BYTES };
   }
 
-  makeFolder(path: string): string | undefined {
+  makeFolder(path: string, mode = 0o755): string | undefined {
     const place = this.placeOf(path);
     if (typeof place === 'string') return place;
     if (place.name === '' || place.folder.entries.has(place.name)) return 'File exists';
-    place.folder.entries.set(place.name, folderNode(this.now()));
+    place.folder.entries.set(place.name, { ...folderNode(this.now()), mode });
     place.folder.modifiedAt = this.now();
     return undefined;
   }

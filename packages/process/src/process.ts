@@ -5,7 +5,7 @@ import { type CaveatKind, type Operation, type RandomStream, type Running, type 
 import type { Errno, IcmpSocket, PacketSocket, SocketFactory, TcpListener, TcpSocket,
   UdpSocket } from '@netreel/kernel';
 import type { Ipv6 } from '@netreel/wire';
-import type { Child, Credentials, FileTree, Memory, NetView, ProcessRow, Program, ProgramMark, RunOptions,
+import type { Child, Credentials, Memory, NetView, ProcessRow, Program, ProgramMark, RunOptions,
   ServiceControl, Signal, Sys, TerminalView, TextSource } from './contract.js';
 import { awaitedServices } from './awaited-services.js';
 import { childOf } from './child.js';
@@ -37,7 +37,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   readonly pid: number;
   startedAt: SimTime;
   readonly hostname: string;
-  readonly files: FileTree;
+  readonly files: SystemFiles;
   readonly net: NetView;
   readonly services: ServiceControl | undefined;
   readonly random: RandomStream;

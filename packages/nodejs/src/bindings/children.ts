@@ -1,7 +1,6 @@
 // Other programs of the container, and `node` itself, as children of the program.
 
 import { type Child, type RunOptions, bytesOf, textOf } from '@netreel/process';
-import { filesOf } from '../files/binding.js';
 import type { Foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';
 import { ChildInput, ChildOutput } from '../process/child-streams.js';
@@ -153,7 +152,9 @@ function streamsOf(node: NodeProcess, stdio: readonly Stdio[], ended: () => void
   const outputs = [1, 2].map((descriptor) => {
     const { type, handle, fd = descriptor } = stdio[descriptor] ?? { type: 'ignore' };
     if (type === 'ignore') return { take: NOWHERE };
-    if (handle === undefined) return fd === descriptor ? undefined : { take: filesOf(node).files.writerTo(fd) };
+    if (handle === undefined) {
+      return fd === descriptor ? undefined : { take: node.sys.descriptors.get(fd)?.asTextOutput().sink ?? NOWHERE };
+    }
     const output = new ChildOutput();
     PipeStream.attach(handle, output);
     return output;

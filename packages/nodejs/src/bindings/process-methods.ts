@@ -24,8 +24,8 @@ export const processMethods: BindingMaker = (node) => {
     cwd: () => sys.cwd,
     chdir: (path: string) => { sys.cwd = folderAt(node, path); },
     umask: (mask?: number) => {
-      const before = node.umask;
-      if (mask !== undefined) node.umask = mask & 0o777;
+      const before = node.sys.umask;
+      if (mask !== undefined) node.sys.umask = mask & 0o777;
       return before;
     },
     memoryUsage: (fields: Float64Array) => fields.set([RESIDENT_BYTES, HEAP_BYTES, HEAP_BYTES / 2, 1e6, 1e5]),

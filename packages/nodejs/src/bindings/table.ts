@@ -2,7 +2,7 @@
 // that a new one cannot lead to the machine.
 
 import type { Binding } from '../internals/foreign.js';
-import { fs } from '../files/binding.js';
+import { fs, fsEventWrap } from '../files/binding.js';
 import { fsDir } from '../files/folder-handles.js';
 import { http2 } from '../http2/binding.js';
 import { streamPipe } from '../http2/stream-pipe.js';
@@ -50,7 +50,7 @@ export const OURS: Readonly<Record<string, BindingMaker>> = {
   process_methods: processMethods, process_wrap: processWrap, report, sea, serdes, signal_wrap: signalWrap,
   spawn_sync: spawnSyncBinding, stream_pipe: streamPipe, stream_wrap: streamWrap, symbols, task_queue: taskQueue,
   tcp_wrap: tcpWrap, timers, tls_wrap: tlsWrap, trace_events: traceEvents, tty_wrap: ttyWrap, udp_wrap: udpWrap,
-  util: toolbox, v8, wasm_web_api: wasmWebApi, worker, zlib,
+  fs_event_wrap: fsEventWrap, util: toolbox, v8, wasm_web_api: wasmWebApi, worker, zlib,
 };
 
 /** Node's own: they compute, and know nothing of the machine. */
@@ -63,8 +63,7 @@ export const ADOPTED: ReadonlySet<string> = new Set(['encoding_binding', 'icu', 
 
 /** What the program is told of those that it cannot have. */
 export const REFUSED: Readonly<Record<string, string>> = {
-  dtls: 'DTLS', ffi: 'node:ffi',
-  fs_event_wrap: 'watching files', heap_utils: 'heap snapshots',
+  dtls: 'DTLS', ffi: 'node:ffi', heap_utils: 'heap snapshots',
   inspector: 'the inspector (`netreel debug` and `netreel up --inspect` let debuggers in)',
   locks: 'web locks', profiler: 'the profiler', quic: 'QUIC',
   sqlite: 'node:sqlite',

@@ -1,16 +1,19 @@
 // The `fs` binding: what Node's library calls for each function of `node:fs`, over the simulated tree of files.
 
+import { type FileTimes, fromTimespec } from '@netreel/process';
 import type { Binding } from '../internals/foreign.js';
 import type { BindingMaker } from '../bindings/maker.js';
-import { refusedClass } from '../bindings/refused.js';
 import type { NodeProcess } from '../process/node-process.js';
+import { checkedCalls } from './arguments.js';
 import { Copying } from './copying.js';
-import { FileCalls } from './file-calls.js';
+import { FileCalls, type Position } from './file-calls.js';
 import { FileHandles } from './file-handle.js';
 import { FolderCalls } from './folder-calls.js';
 import { ModuleFiles } from './modules.js';
+import { nameAs, typedPath } from './names.js';
 import { Places } from './places.js';
 import { Requests } from './requests.js';
+import { FileWatch, StatusPoll } from './watching.js';
 
 interface Files {
   readonly places: Places;
@@ -31,8 +34,6 @@ export function filesOf(node: NodeProcess): Files {
   return files;
 }
 
-type Position = number | bigint | null | undefined;
-
 export const fs: BindingMaker = (node) => {
   const native = node.native('fs');
   const { places, files, requests } = filesOf(node);
@@ -41,19 +42,28 @@ export const fs: BindingMaker = (node) => {
   const modules = new ModuleFiles(places);
   const handles = new FileHandles(node, files, requests);
   const calls = requests.answering({ ...openings(files, handles), ...looks(places, files, folders),
-    ...changes(places, files, folders), ...copies(copying) });
+    ...changes(places, files, folders), ...copies(copying) },
+  (name, number) => (name === 'read' || name === 'readBuffers' ? files.awaitedInput(number as number) : undefined));
   return {
-    ...constantsOf(native), ...calls,
-    read: requests.waiting(calls['read'], (number) => files.awaitedInput(number)),
+    ...constantsOf(native), ...calls, ...checkedCalls(node, calls),
     internalModuleStat: (...given: unknown[]) => modules.kindOf(given),
     internalModuleReadJSON: (path: unknown) => modules.readJson(path),
     getFormatOfExtensionlessFile: (path: unknown) => modules.formatOf(path),
     legacyMainResolve: (at: string, main?: string, from?: string) => modules.legacyMain(at, main, from),
     FSReqCallback: requests.FSReqCallback, FileHandle: handles.FileHandle,
-    StatWatcher: refusedClass(node, 'watching files'),
+    StatWatcher: class StatWatcher extends StatusPoll {
+      constructor(isBig: boolean) { super(places, isBig); }
+    },
     statValues: places.stats.numbers, bigintStatValues: places.stats.bigNumbers,
   };
 };
+
+/** The `fs_event_wrap` binding. */
+export const fsEventWrap: BindingMaker = (node) => ({
+  FSEvent: class FSEvent extends FileWatch {
+    constructor() { super(filesOf(node).places); }
+  },
+});
 
 /** What is neither a call nor a class. */
 const constantsOf = (native: Binding): Binding =>
@@ -61,125 +71,107 @@ const constantsOf = (native: Binding): Binding =>
 
 type Calls = Readonly<Record<string, (...given: never[]) => unknown>>;
 
+/** A view of this realm: the buffer is the program's. */
+function viewOf(buffer: ArrayBufferView, offset?: number | null, length?: number | null): Uint8Array {
+  return new Uint8Array(buffer.buffer, buffer.byteOffset + (offset ?? 0), length ?? buffer.byteLength - (offset ?? 0));
+}
+
 function openings(files: FileCalls, handles: FileHandles): Calls {
-  const bytesOf = (buffer: Uint8Array, offset = 0, length = buffer.byteLength - offset): Uint8Array =>
-    new Uint8Array(buffer.buffer, buffer.byteOffset + offset, length);
+  const sync = (syscall: string) => (number: number) =>
+    files.callOnFile(syscall, number, (file) => file.sync(), 'EINVAL');
   return {
     open: (path: unknown, flags: number, mode: number) => files.open(path, flags, mode),
     openFileHandle: (path: unknown, flags: number, mode: number) => handles.open(path, flags, mode),
     close: (number: number) => files.close(number),
     read: (number: number, buffer: Uint8Array, offset: number, length: number, position: Position) =>
-      files.read(number, buffer, offset, length, position),
+      files.read(number, viewOf(buffer, offset, length), position),
     readBuffers: (number: number, buffers: readonly Uint8Array[], position: Position) =>
-      each(buffers, position, (buffer, at) => files.read(number, buffer, 0, buffer.byteLength, at)),
+      files.readEach(number, Array.from(buffers, (buffer) => viewOf(buffer)), position),
     readFileUtf8: (path: unknown, flags: number) => files.readText(path, flags),
     writeBuffer: (number: number, buffer: Uint8Array, offset: number, length: number, position: Position) =>
-      files.write(number, bytesOf(buffer, offset, length), position),
+      files.write(number, viewOf(buffer, offset, length), position),
     writeBuffers: (number: number, buffers: readonly Uint8Array[], position: Position) =>
-      each(buffers, position, (buffer, at) => files.write(number, bytesOf(buffer), at)),
-    writeString: (number: number, text: string, position: Position, encoding?: BufferEncoding) =>
-      files.write(number, Buffer.from(text, encoding), position),
+      files.write(number, Buffer.concat(Array.from(buffers, (buffer) => viewOf(buffer))), position),
+    writeString: (number: number, text: string, position: Position, encoding: string) =>
+      files.write(number, Buffer.from(text, Buffer.isEncoding(encoding) ? encoding : 'utf8'), position),
     writeFileUtf8: (path: unknown, text: string, flags: number, mode: number) => {
-      const number = typeof path === 'number' ? path : files.open(path, flags, mode);
-      try {
-        if (text !== '') files.write(number, Buffer.from(text), null);
-      } finally {
-        if (typeof path !== 'number') files.close(number);
-      }
+      files.using(path, flags, mode, (number) => text === '' || files.write(number, Buffer.from(text), null));
     },
-    // Nothing of a simulated disk is ever on its way.
-    fsync: (number: number) => { files.opened(number, 'fsync'); },
-    fdatasync: (number: number) => { files.opened(number, 'fdatasync'); },
+    fsync: sync('fsync'), fdatasync: sync('fdatasync'),
   };
-}
-
-/** One buffer after the other, until one is not filled, or not taken whole. */
-function each(buffers: readonly Uint8Array[], position: Position,
-  work: (buffer: Uint8Array, at: Position) => number): number {
-  let all = 0;
-  for (const buffer of buffers) {
-    const done = work(buffer, typeof position === 'number' && position >= 0 ? position + all : null);
-    all += done;
-    if (done < buffer.byteLength) break;
-  }
-  return all;
-}
-
-function looks(places: Places, files: FileCalls, folders: FolderCalls): Calls {
-  const stat = (path: unknown, isBig: boolean, throws: unknown, syscall: 'stat' | 'lstat'): unknown => {
-    const place = places.at(path);
-    const found = syscall === 'stat' ? places.seen(place.path) : places.seenItself(place.path);
-    if (found !== undefined) return places.stats.fill(found, place.path, isBig);
-    return throws === false ? undefined : places.lost(place.path, { syscall, path: place.typed });
-  };
-  return {
-    access: (path: unknown, mode: number) => access(places, path, mode),
-    existsSync: (path: unknown) => places.seen(places.at(path).path) !== undefined,
-    stat: (path: unknown, isBig: boolean, _request: unknown, throws: unknown) => stat(path, isBig, throws, 'stat'),
-    lstat: (path: unknown, isBig: boolean, _request: unknown, throws: unknown) => stat(path, isBig, throws, 'lstat'),
-    fstat: (number: number, isBig: boolean) => files.stat(number, isBig),
-    statfs: (path: unknown, isBig: boolean) => fileSystem(places, path, isBig),
-    readdir: (path: unknown, encoding: unknown, withKinds: boolean) => folders.read(path, encoding, withKinds),
-    readlink: (path: unknown, encoding: unknown) => folders.readLink(path, encoding),
-    realpath: (path: unknown, encoding: unknown) => folders.realPath(path, encoding),
-  };
-}
-
-const EXECUTES = 1;
-const WRITES = 2;
-
-function access(places: Places, given: unknown, mode: number): void {
-  const { path, typed } = places.at(given);
-  const asked = { syscall: 'access', path: typed };
-  const found = places.mustBe(path, asked);
-  if ((mode & WRITES) !== 0 && !places.mayWrite(path)) places.errors.fail('EACCES', asked);
-  if ((mode & EXECUTES) !== 0 && (found.mode & 0o111) === 0) places.errors.fail('EACCES', asked);
-  if (mode > WRITES) places.errors.check(places.tree.trouble(path), asked);
 }
 
 /** ext4 with 1 GiB, of which half is free. */
 const FILE_SYSTEM = [0xef53, 4096, 262_144, 131_072, 131_072, 65_536, 32_768, 4096] as const;
 
-function fileSystem(places: Places, given: unknown, isBig: boolean): unknown {
-  const { path, typed } = places.at(given);
-  places.mustBe(path, { syscall: 'statfs', path: typed });
-  return isBig ? BigInt64Array.from(FILE_SYSTEM, BigInt) : Float64Array.from(FILE_SYSTEM);
+function looks(places: Places, files: FileCalls, folders: FolderCalls): Calls {
+  const { stats, errors, node } = places;
+  const stat = (syscall: string) => (given: unknown, isBig: boolean, _request: unknown, throws: unknown): unknown => {
+    const path = typedPath(given);
+    const status = places.system.status(path, syscall === 'stat');
+    if (throws === false && (status === 'ENOENT' || status === 'ENOTDIR')) return undefined;
+    return stats.fill(errors.check(status, { syscall, path }), isBig);
+  };
+  return {
+    access: (given: unknown, mode: number) => places.call('access', given, (system, path) => system.access(path, mode)),
+    existsSync: (given: unknown) => places.status(given) !== undefined,
+    stat: stat('stat'), lstat: stat('lstat'),
+    fstat: (number: number, isBig: boolean) => stats.fill(files.call('fstat', number, (open) => open.status()), isBig),
+    statfs: (given: unknown, isBig: boolean) => {
+      places.call('statfs', given, (system, path) => system.status(path));
+      return isBig ? BigInt64Array.from(FILE_SYSTEM, BigInt) : Float64Array.from(FILE_SYSTEM);
+    },
+    readdir: (given: unknown, encoding: unknown, withKinds: boolean) => folders.read(given, encoding, withKinds),
+    readlink: (given: unknown, encoding: unknown) =>
+      nameAs(node, places.call('readlink', given, (system, path) => system.readLink(path)).path, encoding),
+    realpath: (given: unknown, encoding: unknown) =>
+      nameAs(node, places.call('realpath', given, (system, path) => system.realPath(path)).path, encoding),
+  };
 }
 
 function changes(places: Places, files: FileCalls, folders: FolderCalls): Calls {
-  /** Everything belongs to root, whoever is said to own it. */
-  const own = (path: unknown, syscall: string): void => {
-    const place = places.at(path);
-    places.mustBe(place.path, { syscall, path: place.typed });
+  const own = (syscall: string) => (given: unknown, uid: number, gid: number): void => {
+    places.call(syscall, given, (system, path) => system.status(path, syscall === 'chown'));
+    places.system.setOwner(uid, gid);
   };
-  const date = (syscall: string) => (path: unknown, _read: number, modified: number): void => {
-    const place = places.at(path);
-    folders.setTime(place.path, modified, syscall, place.typed);
-  };
+  const times = (accessed: number, modified: number): FileTimes =>
+    ({ accessedAt: timeOf(places.node, accessed), modifiedAt: timeOf(places.node, modified) });
+  const date = (syscall: string) => (given: unknown, accessed: number, modified: number): void =>
+    places.call(syscall, given, (system, path) =>
+      system.setTimes(path, times(accessed, modified), syscall === 'utime'));
   return {
-    mkdir: (path: unknown, mode: number, isRecursive: boolean) => folders.make(path, mode, isRecursive),
+    mkdir: (given: unknown, mode: number, isRecursive: boolean) => folders.make(given, mode, isRecursive),
     mkdtemp: (prefix: unknown, encoding: unknown) => folders.makeTemporary(prefix, encoding),
-    rmdir: (path: unknown) => folders.removeFolder(path),
-    unlink: (path: unknown) => folders.unlink(path),
-    rename: (from: unknown, to: unknown) => folders.rename(from, to),
-    symlink: (target: unknown, path: unknown) => folders.symlink(target, path),
-    ftruncate: (number: number, sizeBytes: number) => files.resize(number, sizeBytes),
-    chmod: (path: unknown, mode: number) => {
-      const place = places.at(path);
-      folders.setMode(place.path, mode, 'chmod', place.typed);
-    },
-    fchmod: (number: number, mode: number) => folders.setMode(files.opened(number, 'fchmod').path, mode, 'fchmod'),
-    chown: (path: unknown) => own(path, 'chown'), lchown: (path: unknown) => own(path, 'lchown'),
-    fchown: (number: number) => { files.opened(number, 'fchown'); },
+    rmdir: (given: unknown) => places.call('rmdir', given, (system, path) => system.removeFolder(path)),
+    unlink: (given: unknown) => places.call('unlink', given, (system, path) => system.unlink(path)),
+    rename: (from: unknown, to: unknown) =>
+      places.callWithTwo('rename', from, to, (system, path, dest) => system.rename(path, dest)),
+    link: (from: unknown, to: unknown) =>
+      places.callWithTwo('link', from, to, (system, path, dest) => system.link(path, dest)),
+    symlink: (target: unknown, to: unknown) =>
+      places.callWithTwo('symlink', target, to, (system, path, dest) => system.symlink(path, dest)),
+    ftruncate: (number: number, sizeBytes: number) =>
+      files.callOnFile('ftruncate', number, (file) => file.resize(sizeBytes), 'EINVAL'),
+    chmod: (given: unknown, mode: number) => places.call('chmod', given, (system, path) => system.setMode(path, mode)),
+    fchmod: (number: number, mode: number) => files.callOnFile('fchmod', number, (file) => file.setMode(mode)),
+    chown: own('chown'), lchown: own('lchown'),
+    fchown: (number: number, uid: number, gid: number) =>
+      files.call('fchown', number, () => places.system.setOwner(uid, gid)),
     utimes: date('utime'), lutimes: date('lutime'),
-    futimes: (number: number, _read: number, modified: number) =>
-      folders.setTime(files.opened(number, 'futime').path, modified, 'futime'),
+    futimes: (number: number, accessed: number, modified: number) =>
+      files.callOnFile('futime', number, (file) => file.setTimes(times(accessed, modified))),
   };
+}
+
+/** Of seconds since 1970, in libuv's whole microseconds. To libuv, infinity means now, and NaN no change. */
+function timeOf({ sys }: NodeProcess, seconds: number): number | undefined {
+  if (!Number.isFinite(seconds)) return Number.isNaN(seconds) ? undefined : sys.now();
+  const whole = Math.floor(seconds);
+  return fromTimespec(whole, Math.floor((seconds - whole) * 1e6) * 1000);
 }
 
 const copies = (copying: Copying): Calls => ({
   copyFile: (from: unknown, to: unknown, flags: number) => copying.copyFile(from, to, flags),
-  link: (from: unknown, to: unknown) => copying.link(from, to),
   cpSyncCheckPaths: (from: unknown, to: unknown, follows: boolean, isRecursive: boolean) =>
     copying.checkPaths(from, to, follows, isRecursive),
   cpSyncOverrideFile: (from: unknown, to: unknown, mode: number, keepsTimes: boolean) =>

@@ -2,70 +2,61 @@
 // their library.
 
 import { constants } from 'node:fs';
+import type { Errno } from '@netreel/process';
 import type { FolderCalls } from './folder-calls.js';
-import type { Place, Places } from './places.js';
+import { typedPath } from './names.js';
+import type { Places } from './places.js';
 
-const { COPYFILE_EXCL } = constants;
+const { COPYFILE_EXCL, COPYFILE_FICLONE_FORCE } = constants;
 
 export class Copying {
   constructor(private readonly places: Places, private readonly folders: FolderCalls) {}
 
-  copyFile(from: unknown, to: unknown, flags: number, syscall = 'copyfile'): void {
-    const { errors } = this.places;
-    const source = this.places.at(from);
-    const target = this.places.at(to);
-    const asked = { syscall, path: source.typed, dest: target.typed };
-    const found = this.places.mustBe(source.path, asked);
-    if (found.kind === 'folder') errors.fail(syscall === 'link' ? 'EPERM' : 'EISDIR', asked);
-    if ((flags & COPYFILE_EXCL) !== 0 && this.places.seenItself(target.path) !== undefined) {
-      errors.fail('EEXIST', asked);
-    }
-    this.copy(source.path, target.path, asked);
+  copyFile(from: unknown, to: unknown, flags: number): void {
+    this.places.callWithTwo('copyfile', from, to, (_system, path, dest) => this.copy(path, dest, flags));
   }
 
-  /** `link`: a copy stands for the second name. */
-  link(from: unknown, to: unknown): void {
-    this.copyFile(from, to, COPYFILE_EXCL, 'link');
-  }
-
-  private copy(from: string, to: string, asked: Parameters<Places['lost']>[1]): void {
-    const { tree, errors } = this.places;
-    const isNew = tree.stat(to) === undefined;
-    errors.check(tree.copy(from, to), asked);
-    const { mode } = tree.stat(from)!;
-    if (isNew && tree.stat(to)!.mode !== mode) tree.setMode(to, mode);
+  /** uv_fs_copyfile: the copy gets the mode of the original. */
+  private copy(from: string, to: string, flags: number): Errno | undefined {
+    const { system } = this.places;
+    const source = system.status(from);
+    if (typeof source === 'string') return source;
+    if ((flags & COPYFILE_EXCL) !== 0 && this.places.status(to, false) !== undefined) return 'EEXIST';
+    if (source.kind === 'folder') return 'EISDIR';
+    if ((flags & COPYFILE_FICLONE_FORCE) !== 0) return 'ENOTSUP';
+    const target = this.places.status(to);
+    if (target?.inode === source.inode && target.device === source.device) return undefined;
+    return system.copy(from, to, source.mode)
+      ?? (target?.kind === 'file' && target.mode !== source.mode ? system.setMode(to, source.mode) : undefined);
   }
 
   /** All that is wrong with a copy is found before it begins. */
   checkPaths(from: unknown, to: unknown, follows: boolean, isRecursive: boolean): void {
-    const source = this.places.at(from);
-    const target = this.places.at(to);
-    const look = (place: Place): ReturnType<Places['seen']> =>
-      (follows ? this.places.seen(place.path) : this.places.seenItself(place.path));
-    const found = look(source) ?? this.places.lost(source.path, { syscall: 'cp', path: source.typed });
-    const there = look(target);
+    const { places } = this;
+    const [source, target] = [typedPath(from), typedPath(to)];
+    const found = places.call('cp', source, (system) => system.status(source, follows));
+    const there = places.status(target, follows);
     const isFolder = found.kind === 'folder';
     if (there !== undefined) {
-      if (this.places.realPath(source.path) === this.places.realPath(target.path)) {
-        this.refuse('ERR_FS_CP_EINVAL', `src and dest cannot be the same ${target.typed}`);
+      if (there.inode === found.inode && there.device === found.device) {
+        this.refuse('ERR_FS_CP_EINVAL', `src and dest cannot be the same ${target}`);
       }
       if (isFolder && there.kind !== 'folder') {
-        this.refuse('ERR_FS_CP_DIR_TO_NON_DIR', `Cannot overwrite non-directory ${target.typed} with directory ${
-          source.typed}`);
+        this.refuse('ERR_FS_CP_DIR_TO_NON_DIR', `Cannot overwrite non-directory ${target} with directory ${source}`);
       }
       if (!isFolder && there.kind === 'folder') {
-        this.refuse('ERR_FS_CP_NON_DIR_TO_DIR', `Cannot overwrite directory ${target.typed} with non-directory ${
-          source.typed}`);
+        this.refuse('ERR_FS_CP_NON_DIR_TO_DIR', `Cannot overwrite directory ${target} with non-directory ${source}`);
       }
     }
     if (isFolder && !isRecursive) {
-      this.refuse('ERR_FS_EISDIR', `Recursive option not enabled, cannot copy a directory: ${source.typed}/`);
+      this.refuse('ERR_FS_EISDIR', `Recursive option not enabled, cannot copy a directory: ${source}/`);
     }
-    if (isFolder && `${target.path}/`.startsWith(`${source.path}/`)) {
-      this.refuse('ERR_FS_CP_EINVAL', `Cannot copy ${source.typed}/ to a subdirectory of self ${target.typed}`);
+    const path = places.absolute(target);
+    if (isFolder && `${path}/`.startsWith(`${places.absolute(source)}/`)) {
+      this.refuse('ERR_FS_CP_EINVAL', `Cannot copy ${source}/ to a subdirectory of self ${target}`);
     }
-    if (found.kind === 'socket') this.refuse('ERR_FS_CP_SOCKET', `Cannot copy a socket file: ${target.typed}`);
-    const outer = target.path.slice(0, target.path.lastIndexOf('/'));
+    if (found.kind === 'socket') this.refuse('ERR_FS_CP_SOCKET', `Cannot copy a socket file: ${target}`);
+    const outer = path.slice(0, path.lastIndexOf('/'));
     if (outer !== '') this.folders.make(outer, 0o777, true);
   }
 
@@ -75,36 +66,35 @@ export class Copying {
 
   /** Over a file that is there. */
   overwrite(from: unknown, to: unknown, mode: number, keepsTimes: boolean): void {
-    this.folders.unlink(to);
+    this.places.call('unlink', to, (system, path) => system.unlink(path));
     this.copyFile(from, to, mode);
-    if (keepsTimes) this.keepTime(this.places.at(from).path, this.places.at(to).path);
+    if (keepsTimes) this.keepTimes(from, to);
   }
 
-  private keepTime(from: string, to: string): void {
-    const { tree } = this.places;
-    tree.setTime(to, tree.stat(from)!.modifiedAt);
+  private keepTimes(from: unknown, to: unknown): void {
+    this.places.call('utime', to, (system, path) => system.setTimes(path, this.places.status(from)!));
   }
 
   copyFolder(from: unknown, to: unknown, isForced: boolean, follows: boolean, refusesOld: boolean, keepsLinks: boolean,
     keepsTimes: boolean): void {
-    const { tree, errors } = this.places;
-    const source = this.places.at(from);
-    const target = this.places.at(to);
-    if (tree.stat(target.path) === undefined) this.folders.make(target.path, 0o777, true);
-    for (const name of this.folders.names(source, 'cp')) {
-      const inner = `${source.path}/${name}`;
-      const place = `${target.path}/${name}`;
-      const found = follows ? this.places.seen(inner) : this.places.seenItself(inner);
+    const { places } = this;
+    const { tree, errors } = places;
+    const [source, target] = [places.absolute(from), places.absolute(to)];
+    if (tree.stat(target) === undefined) this.folders.make(target, 0o777, true);
+    for (const name of places.call('cp', from, (system, path) => system.list(path))) {
+      const inner = `${source}/${name}`;
+      const place = `${target}/${name}`;
+      const found = places.status(inner, follows);
       if (found?.kind === 'folder') {
         this.copyFolder(inner, place, isForced, follows, refusesOld, keepsLinks, keepsTimes);
       } else if (found?.kind === 'link') {
         const link = tree.readLink(inner)!;
         if (tree.readLink(place) !== undefined) tree.remove(place);
-        const wanted = keepsLinks || link.startsWith('/') ? link : this.places.at(`${source.path}/${link}`).path;
-        errors.check(tree.makeLink(place, wanted), { syscall: 'cp', dest: place });
+        const wanted = keepsLinks || link.startsWith('/') ? link : places.absolute(`${source}/${link}`);
+        errors.check(places.system.symlink(wanted, place), { syscall: 'cp', dest: place });
       } else if (tree.stat(place) === undefined || isForced) {
-        this.copy(inner, place, { syscall: 'cp', path: inner, dest: place });
-        if (keepsTimes) this.keepTime(inner, place);
+        errors.check(this.copy(inner, place, 0), { syscall: 'cp', path: inner, dest: place });
+        if (keepsTimes) this.keepTimes(inner, place);
       } else if (refusesOld) {
         this.refuse('ERR_FS_CP_EEXIST', `[ERR_FS_CP_EEXIST]: Target already exists: cp returned EEXIST (${place
           } already exists) ${place}`);
@@ -114,15 +104,13 @@ export class Copying {
 
   /** `fs.rmSync`. */
   remove(given: unknown, isRecursive: boolean): void {
-    const { path, typed } = this.places.at(given);
-    const found = this.places.seenItself(path);
+    const { places } = this;
+    const path = typedPath(given);
+    const found = places.status(path, false);
     if (found === undefined) return;
-    if (found.kind !== 'folder') {
-      this.folders.unlink(given);
-      return;
-    }
-    if (!isRecursive) this.refuse('ERR_FS_EISDIR', `Path is a directory: ${typed}`);
-    for (const name of this.folders.names({ path, typed }, 'rm')) this.remove(`${path}/${name}`, true);
-    this.folders.removeFolder(given);
+    if (found.kind !== 'folder') return places.call('unlink', path, (system) => system.unlink(path));
+    if (!isRecursive) this.refuse('ERR_FS_EISDIR', `Path is a directory: ${path}`);
+    for (const name of places.call('rm', path, (system) => system.list(path))) this.remove(`${path}/${name}`, true);
+    places.call('rmdir', path, (system) => system.removeFolder(path));
   }
 }

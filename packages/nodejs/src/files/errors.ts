@@ -1,16 +1,8 @@
-// Errors of files as Node.js has them, from what the simulated tree answers.
+// Errors of file calls as Node.js throws them.
 
+import type { Errno } from '@netreel/process';
 import type { Foreign } from '../internals/foreign.js';
 import type { Realm } from '../internals/realm.js';
-
-/** By strerror(3)'s words, in which the tree refuses. */
-const CODES: Readonly<Record<string, string>> = {
-  'No such file or directory': 'ENOENT', 'File exists': 'EEXIST', 'Is a directory': 'EISDIR',
-  'Not a directory': 'ENOTDIR', 'Directory not empty': 'ENOTEMPTY', 'Read-only file system': 'EROFS',
-  'Permission denied': 'EACCES', 'Operation not permitted': 'EPERM', 'No space left on device': 'ENOSPC',
-  'File too large': 'EFBIG', 'Symbolic link loop': 'ELOOP', 'Device or resource busy': 'EBUSY',
-  'Invalid cross-device link': 'EXDEV', 'Invalid argument': 'EINVAL', 'No such device or address': 'ENXIO',
-};
 
 /** What was asked for, as the message repeats it. */
 export interface Asked {
@@ -26,9 +18,14 @@ export class FileErrors {
     this.texts = uv['getErrorMap']!() as unknown as ReadonlyMap<number, readonly [string, string]>;
   }
 
+  /** libuv's number for an error. */
+  numberOf(code: Errno): number {
+    return this.realm.uv[`UV_${code}`]!;
+  }
+
   /** Throws what libuv's error of that code is in Node.js. */
-  fail(code: string, { syscall, path, dest }: Asked): never {
-    const errno = this.realm.uv[`UV_${code}`]!;
+  fail(code: Errno, { syscall, path, dest }: Asked): never {
+    const errno = this.numberOf(code);
     const [, text] = this.texts.get(errno) ?? [code, code];
     const places = (path === undefined ? '' : ` '${path}'`) + (dest === undefined ? '' : ` -> '${dest}'`);
     const error = this.realm.error(code, `${code}: ${text}, ${syscall}${places}`);
@@ -38,8 +35,8 @@ export class FileErrors {
       dest === undefined ? {} : { dest });
   }
 
-  /** Throws when the tree refused. */
-  check(refusal: string | undefined, asked: Asked): void {
-    if (refusal !== undefined) this.fail(CODES[refusal] ?? 'EIO', asked);
+  /** The result of a system call; throws if that is an errno. */
+  check<T>(result: T, asked: Asked): Exclude<T, string> {
+    return typeof result === 'string' ? this.fail(result as Errno, asked) : result as Exclude<T, string>;
   }
 }

@@ -2,7 +2,7 @@
 
 import type { BindingMaker } from '../bindings/maker.js';
 import { FolderCalls } from './folder-calls.js';
-import { nameAs } from './names.js';
+import { nameAs, typedPath } from './names.js';
 import { filesOf } from './binding.js';
 
 export const fsDir: BindingMaker = (node) => {
@@ -35,8 +35,9 @@ export const fsDir: BindingMaker = (node) => {
 
   /** Asked at once, Node.js does not say in its error what was opened. */
   const open = (given: unknown, isNamed = false): DirHandle => {
-    const place = places.at(given);
-    return new DirHandle(place.path, folders.names(place, 'opendir', isNamed));
+    const path = typedPath(given);
+    const asked = { syscall: 'opendir', path: isNamed ? path : undefined };
+    return new DirHandle(places.absolute(path), places.errors.check(places.system.list(path), asked));
   };
   return {
     opendir: (path: unknown, _encoding: unknown, request?: unknown) =>

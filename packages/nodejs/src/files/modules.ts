@@ -18,14 +18,14 @@ export class ModuleFiles {
   kindOf(given: readonly unknown[]): number {
     // Some versions hand the binding over first.
     const typed = given.find((each) => typeof each === 'string');
-    const found = this.places.tree.stat(this.places.at(typed).path);
+    const found = this.places.tree.stat(this.places.absolute(typed));
     return found === undefined ? NOTHING_THERE : found.kind === 'folder' ? 1 : 0;
   }
 
   /** The text of a package.json, and whether it says anything of modules. */
   readJson(path: unknown): unknown {
     const { tree, node } = this.places;
-    const text = tree.read(this.places.at(path).path);
+    const text = tree.read(this.places.absolute(path));
     // A policy knows the digest of the whole.
     const isWhole = (node.line.values['--experimental-policy'] ?? '') !== '';
     return node.realm.array(text === undefined ? [] : [isWhole ? text : shortPackage(text), true]);
@@ -33,7 +33,7 @@ export class ModuleFiles {
 
   /** 1 for WebAssembly, 0 for JavaScript. */
   formatOf(path: unknown): number {
-    const head = this.places.tree.bytes(this.places.at(path).path, 0, WASM.length);
+    const head = this.places.tree.bytes(this.places.absolute(path), 0, WASM.length);
     return head !== undefined && Buffer.compare(head, WASM) === 0 ? 1 : 0;
   }
 
@@ -41,7 +41,7 @@ export class ModuleFiles {
   legacyMain(packageAt: string, main: string | undefined, from: string | undefined): number {
     const { tree, node } = this.places;
     const folder = packageAt.startsWith('file:') ? fileURLToPath(new URL('.', packageAt)) : packageAt;
-    const isFile = (name: string): boolean => tree.stat(this.places.at(`${folder}/${name}`).path)?.kind === 'file';
+    const isFile = (name: string): boolean => tree.stat(this.places.absolute(`${folder}/${name}`))?.kind === 'file';
     const place = main === undefined ? -1 : MAIN_ENDINGS.findIndex((ending) => isFile(main + ending));
     if (place >= 0) return place;
     const index = INDEXES.findIndex(isFile);

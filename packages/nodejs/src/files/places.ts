@@ -1,74 +1,47 @@
-// What all calls about files have in common: the tree, the paths that lead into it, and the errors of what does not.
+// What all calls about files have in common: the system calls, their errors, and the arrays for their answers.
 
-import { type FileTree, followedPath, mayWriteAnywhere } from '@netreel/process';
+import { type Errno, type FileStatus, FileSystem, type FileTree } from '@netreel/process';
 import { foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
-import { type Asked, FileErrors } from './errors.js';
+import { FileErrors } from './errors.js';
 import { fullPath, typedPath } from './names.js';
-import { OpenFiles } from './open-files.js';
-import { type SeenStat, Stats } from './stats.js';
-
-/** A path that was given to a call. */
-export interface Place {
-  readonly typed: string;
-  readonly path: string;
-}
-
-const OTHERS_WRITE = 0o002;
+import { Stats } from './stats.js';
 
 export class Places {
+  readonly system: FileSystem;
   readonly errors: FileErrors;
-  readonly stats: Stats;
-  readonly open = new OpenFiles();
+  readonly stats = new Stats();
 
   constructor(readonly node: NodeProcess) {
+    this.system = new FileSystem(node.sys);
     this.errors = new FileErrors(node.realm, foreign(node.native('uv')));
-    this.stats = new Stats(node);
   }
 
+  /** For the loaders of modules, which need no errors. */
   get tree(): FileTree {
     return this.node.sys.files;
   }
 
-  at(given: unknown): Place {
-    const typed = typedPath(given);
-    return { typed, path: fullPath(this.node, typed) };
+  absolute(given: unknown): string {
+    return fullPath(this.node, typedPath(given));
   }
 
-  /** What is there, links followed. */
-  seen(path: string): SeenStat | undefined {
-    const found = this.tree.stat(path);
-    if (found === undefined || !path.startsWith('/dev/') || found.kind !== 'file') return found;
-    return this.tree.endless?.(path) !== undefined || path === '/dev/null' ? { ...found, kind: 'device' } : found;
+  /** Makes a system call on a path that Node's library gave; throws if it fails. */
+  call<T>(syscall: string, given: unknown, call: (system: FileSystem, path: string) => T): Exclude<T, string> {
+    const path = typedPath(given);
+    return this.errors.check(call(this.system, path), { syscall, path });
   }
 
-  /** The same of a link itself. */
-  seenItself(path: string): SeenStat | undefined {
-    const target = this.tree.readLink(path);
-    return target === undefined ? this.seen(path)
-      : { kind: 'link', mode: 0o777, sizeBytes: Buffer.byteLength(target), modifiedAt: 0 };
+  /** The same with two paths. */
+  callWithTwo(syscall: string, from: unknown, to: unknown,
+    call: (system: FileSystem, path: string, dest: string) => Errno | undefined): void {
+    const [path, dest] = [typedPath(from), typedPath(to)];
+    this.errors.check(call(this.system, path, dest), { syscall, path, dest });
   }
 
-  /** Throws where a path leads to nothing. */
-  mustBe(path: string, asked: Asked): SeenStat {
-    return this.seen(path) ?? this.lost(path, asked);
-  }
-
-  lost(path: string, asked: Asked): never {
-    this.errors.check(this.tree.trouble(path) ?? 'No such file or directory', asked);
-    throw new Error('unreachable');
-  }
-
-  realPath(path: string): string {
-    return followedPath(this.tree, path);
-  }
-
-  /** Whether this program may write there: what is open to all, or lies below it, is one's own. */
-  mayWrite(path: string): boolean {
-    if (mayWriteAnywhere(this.node.sys)) return true;
-    for (let at = path; ; at = at.slice(0, Math.max(at.lastIndexOf('/'), 1))) {
-      if (((this.tree.stat(at)?.mode ?? 0) & OTHERS_WRITE) !== 0) return true;
-      if (at.length <= 1) return false;
-    }
+  /** Undefined where nothing is. */
+  status(given: unknown, followsLink = true): FileStatus | undefined {
+    const status = this.system.status(typedPath(given), followsLink);
+    return typeof status === 'string' ? undefined : status;
   }
 }

@@ -1,11 +1,9 @@
 // The three ways in which Node's library asks something of files: for an answer at once, with a request whose callback
 // gets it, or for a promise. What real Node.js does by another thread is done at once, and told in order of the calls.
 
-import type { StreamSocket } from '@netreel/kernel';
-import { NEVER } from '@netreel/sim';
+import type { Description } from '@netreel/process';
 import { type Binding, type Foreign, foreign } from '../internals/foreign.js';
 import { SYSTEM } from '../internals/heap-owners.js';
-import { beside } from '../process/beside.js';
 import type { NodeProcess } from '../process/node-process.js';
 
 /** Stands for the answer of a call that throws. */
@@ -24,20 +22,13 @@ export class Requests {
 
   constructor(private readonly node: NodeProcess, private readonly promises: unknown) {}
 
-  /** The same calls, for all three ways. */
-  answering(calls: Readonly<Record<string, (...given: never[]) => unknown>>): Binding {
+  /** The same calls, for all three ways. `awaited` says what has to become readable before a call is made that need
+   * not answer at once. */
+  answering(calls: Readonly<Record<string, (...given: never[]) => unknown>>,
+    awaited?: (name: string, first: unknown) => Description | undefined): Binding {
     return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name,
-      this.wrapped(this.counted(name.startsWith('read') ? call as Call : uncharged(call as Call)))]));
-  }
-
-  /** The same call, put off until its descriptor's stream is readable if it has a callback. */
-  waiting(call: unknown, streamOf: (descriptor: number) => StreamSocket | undefined): Call {
-    const waiting: Call = (...given) => {
-      const stream = given.at(-1) instanceof this.FSReqCallback ? streamOf(given[0] as number) : undefined;
-      if (stream === undefined) return (call as Call)(...given);
-      return beside(this.node, (sys) => sys.waitReadable([stream], NEVER), () => waiting(...given));
-    };
-    return waiting;
+      this.wrapped(this.counted(name.startsWith('read') ? call as Call : uncharged(call as Call)),
+        (first) => awaited?.(name, first))]));
   }
 
   /** What files hold is recorded by itself: which one it was and how the answer looks tells enough. */
@@ -56,7 +47,7 @@ export class Requests {
     };
   }
 
-  private wrapped(call: Call): Call {
+  private wrapped(call: Call, awaited: (first: unknown) => Description | undefined): Call {
     const wrapped: Call = (...given) => {
       this.node.budget.called();
       const place = given.findIndex((each) => each === this.promises || each instanceof this.FSReqCallback);
@@ -64,7 +55,7 @@ export class Requests {
       const request = given[place];
       // What stands behind the request counts as well: `throwIfNoEntry`.
       given[place] = undefined;
-      return this.answer(request, () => call(...given));
+      return this.answer(request, () => call(...given), () => awaited(given[0]));
     };
     return wrapped;
   }
@@ -80,30 +71,50 @@ export class Requests {
     }
   }
 
-  /** Lets whoever asked know, in its way. */
-  answer(request: unknown, work: () => unknown): unknown {
-    const { loop, realm } = this.node;
-    const { error, result } = attempt(work);
-    // Nobody's call is under way any more when the answer comes.
-    if (error instanceof (realm.global['Error'] as never)) {
-      const { name, message } = error as Error;
-      (error as Error).stack = `${name}: ${message}`;
+  /** Lets whoever asked know, in its way. The work begins when `awaited` names nothing any more. */
+  answer(request: unknown, work: () => unknown, awaited?: () => Description | undefined): unknown {
+    if (request === this.promises) {
+      return new this.node.realm.global['Promise']!((done: Foreign, failed: Foreign) =>
+        this.perform(work, awaited, ({ error, result }) => (error === undefined ? done(result) : failed(error))));
     }
-    if (request !== this.promises) {
-      loop.complete(() => {
-        const asked = foreign(request);
-        if (error !== undefined) asked['oncomplete']!(error);
-        else if (result === undefined) asked['oncomplete']!(null);
-        else asked['oncomplete']!(null, result);
+    this.perform(work, awaited, ({ error, result }) => {
+      const asked = foreign(request);
+      if (error !== undefined) asked['oncomplete']!(error);
+      else if (result === undefined) asked['oncomplete']!(null);
+      else asked['oncomplete']!(null, result);
+    });
+    return undefined;
+  }
+
+  private perform(work: () => unknown, awaited: (() => Description | undefined) | undefined,
+    report: (outcome: Outcome) => void): void {
+    const { loop, realm, contexts } = this.node;
+    const description = awaited?.();
+    if (description !== undefined) {
+      const context = contexts.capture();
+      loop.begin();
+      const unsubscribe = description.subscribe(() => {
+        unsubscribe();
+        loop.soon(() => {
+          loop.end();
+          this.perform(work, awaited, report);
+        }, context);
       });
-      return undefined;
+      return;
     }
-    return new realm.global['Promise']!((done: Foreign, failed: Foreign) =>
-      loop.complete(() => { if (error === undefined) done(result); else failed(error); }));
+    const outcome = attempt(work);
+    // Nobody's call is under way any more when the answer comes.
+    if (outcome.error instanceof (realm.global['Error'] as never)) {
+      const { name, message } = outcome.error as Error;
+      (outcome.error as Error).stack = `${name}: ${message}`;
+    }
+    loop.complete(() => report(outcome));
   }
 }
 
-function attempt(work: () => unknown): { readonly error?: unknown; readonly result?: unknown } {
+interface Outcome { readonly error?: unknown; readonly result?: unknown }
+
+function attempt(work: () => unknown): Outcome {
   try {
     const result = work();
     // The next call writes over the one array that answers of numbers stand in.

@@ -1,49 +1,34 @@
 // What `stat` answers: an array of numbers, in the order in which Node's library reads them.
 
-import type { FileStat } from '@netreel/process';
-import type { NodeProcess } from '../process/node-process.js';
+import { BLOCK_BYTES, type FileStatus, modeBits, sectorCount, toTimespec } from '@netreel/process';
 
-/** S_IFMT of inode(7). */
-const KINDS = { file: 0o100_000, folder: 0o040_000, socket: 0o140_000, link: 0o120_000, device: 0o020_000,
-  pipe: 0o010_000 } as const;
-const BLOCK_BYTES = 4096;
-const SECTOR_BYTES = 512;
-/** Those of a second look, too: `fs.watchFile` compares. */
-const NUMBERS = 36;
+/** kFsStatsFieldsNumber. */
+const FIELDS = 18;
 
-export type StatKind = keyof typeof KINDS;
-export type SeenStat = { readonly kind: StatKind } & Omit<FileStat, 'kind'>;
+export type StatValues = Float64Array | BigInt64Array;
 
 export class Stats {
-  /** The library knows these two: an answer that it reads at once need not have an array of its own. */
-  readonly numbers = new Float64Array(NUMBERS);
-  readonly bigNumbers = new BigInt64Array(NUMBERS);
+  /** The library knows these two: an answer that it reads at once need not have an array of its own. Each has room for
+   * a second status, which `fs.watchFile` compares with. */
+  readonly numbers = new Float64Array(2 * FIELDS);
+  readonly bigNumbers = new BigInt64Array(2 * FIELDS);
 
-  constructor(private readonly node: NodeProcess) {}
-
-  /** `path`: by which a file is told from others. */
-  fill({ kind, mode, sizeBytes, modifiedAt }: SeenStat, path: string, isBig: boolean): Float64Array | BigInt64Array {
-    const seconds = Math.floor(this.node.clock.epochAt(0)) + Math.floor(modifiedAt / 1e9);
-    const nanoseconds = modifiedAt % 1e9;
-    const blocks = Math.ceil(sizeBytes / BLOCK_BYTES) * (BLOCK_BYTES / SECTOR_BYTES);
-    const values = [1, KINDS[kind] | (mode & 0o7777), kind === 'folder' ? 2 : 1, 0, 0, 0, BLOCK_BYTES, numberOf(path),
-      sizeBytes, blocks, seconds, nanoseconds, seconds, nanoseconds, seconds, nanoseconds, seconds, nanoseconds];
-    if (!isBig) {
-      this.numbers.set(values);
-      return this.numbers;
-    }
-    for (let place = 0; place < values.length; place++) this.bigNumbers[place] = BigInt(values[place]!);
-    return this.bigNumbers;
+  /** Without a status, all fields are zero. */
+  fill(status: FileStatus | undefined, isBig: boolean, isSecond = false): StatValues {
+    const values = status === undefined ? new Array<number>(FIELDS).fill(0) : valuesOf(status);
+    const start = isSecond ? FIELDS : 0;
+    if (isBig) this.bigNumbers.set(values.map(BigInt), start);
+    else this.numbers.set(values, start);
+    return isBig ? this.bigNumbers : this.numbers;
   }
 }
 
-/** In the place of an inode's number: FNV-1a, with room for 53 bits of it. */
-function numberOf(path: string): number {
-  let low = 0x811c9dc5;
-  let high = 0;
-  for (let at = 0; at < path.length; at++) {
-    low = Math.imul(low ^ path.charCodeAt(at), 0x01000193);
-    high = Math.imul(high ^ low, 0x01000193);
-  }
-  return (low >>> 0) + (high & 0xfffff) * 0x1_0000_0000;
+function valuesOf(status: FileStatus): number[] {
+  const accessed = toTimespec(status.accessedAt);
+  const modified = toTimespec(status.modifiedAt);
+  const changed = toTimespec(status.changedAt);
+  const created = toTimespec(status.createdAt);
+  return [status.device, modeBits(status), status.links, 0, 0, 0, BLOCK_BYTES, status.inode, status.sizeBytes,
+    sectorCount(status), accessed[0], accessed[1], modified[0], modified[1], changed[0], changed[1], created[0],
+    created[1]];
 }

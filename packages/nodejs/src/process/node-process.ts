@@ -74,8 +74,6 @@ export class NodeProcess implements LoopOwner {
   readonly vmContexts = new VmContexts(this);
   /** While a debugger is about. */
   readonly sources: SourceUrls | undefined;
-  /** `process.umask()`. */
-  umask = 0o022;
   isOutOfMemory = false;
   /** Called when it has ended, however that came. */
   readonly onEnd = new Set<() => void>();

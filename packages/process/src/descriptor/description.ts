@@ -2,6 +2,7 @@
 // its offset and its flags. No call here waits: it fails with EAGAIN, and listeners learn when to try again.
 
 import type { Errno } from '../errno.js';
+import { type FileStatus, virtualStatus } from '../file/inode.js';
 import type { Outlet, TextSink, TextSource } from '../text-stream.js';
 import { ByteQueue, copyOf } from './byte-queue.js';
 import { TextReading, TextWriting } from './text-view.js';
@@ -69,6 +70,12 @@ export abstract class Description {
     if (this.closed) return POLL.NVAL;
     const events = this.readiness() | (this.reading?.hasReadAhead === true ? POLL.IN : 0);
     return this.backlog === undefined ? events : events & ~POLL.OUT;
+  }
+
+  /** fstat(2). */
+  status(): FileStatus | Errno {
+    const { kind } = this;
+    return kind === 'terminal' ? virtualStatus('device', 0o620, kind) : virtualStatus(kind, 0o600, kind);
   }
 
   /** shutdown(2). Only sockets have it. */

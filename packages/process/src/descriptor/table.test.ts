@@ -35,7 +35,8 @@ describe('a descriptor table', () => {
   });
 
   it('heeds the limit of open files, and closes what it cannot take', () => {
-    const table = new DescriptorTable().limitedFor({ limits: new Map([['nofile', { soft: 1, hard: 1 }]]) });
+    const limits = new Map([['nofile', { soft: 1, hard: 1 }]]);
+    const table = new DescriptorTable().limitedFor({ limits: undefined, seen: () => ({ limits }) });
     const [reader, writer] = createPipe();
     expect([table.add(reader), table.add(writer), reader.poll()]).toEqual([0, 'EMFILE', POLL.HUP]);
     expect([1, -1, 0.5, NaN].map((number) => table.put(number, reader))).toEqual(Array(4).fill('EBADF'));

@@ -1,11 +1,16 @@
 // The descriptor table of one process.
 
-import type { Sys } from '../contract.js';
 import type { Errno } from '../errno.js';
-import { RESOURCES, limitOf } from '../resource-limits.js';
+import { RESOURCES, type ResourceLimits, limitOf } from '../resource-limits.js';
 import type { Description } from './description.js';
 
 const OPEN_FILES = RESOURCES.find(({ name }) => name === 'nofile')!;
+
+/** The process of a table. Until it sets limits of its own, those of its container hold. */
+interface Owner {
+  readonly limits: ResourceLimits | undefined;
+  seen(): { readonly limits: ResourceLimits | undefined };
+}
 
 interface Entry {
   readonly description: Description;
@@ -25,10 +30,11 @@ export class DescriptorTable {
   /** All numbers from `takenFrom` up to this one, exclusive, are in use: a search for a free one skips them. */
   private takenUntil = 0;
   private takenFrom = 0;
-  private owner: Pick<Sys, 'limits'> | undefined = undefined;
+  private owner: Owner | undefined = undefined;
+  private containerLimit: number | undefined = undefined;
 
   /** From now on the table heeds the RLIMIT_NOFILE of that process. */
-  limitedFor(owner: Pick<Sys, 'limits'>): this {
+  limitedFor(owner: Owner): this {
     this.owner = owner;
     return this;
   }
@@ -113,6 +119,9 @@ export class DescriptorTable {
 
   /** One more than the highest number allowed. */
   private get limit(): number {
-    return limitOf(this.owner?.limits, OPEN_FILES).soft ?? Infinity;
+    const { owner } = this;
+    if (owner?.limits !== undefined) return limitOf(owner.limits, OPEN_FILES).soft ?? Infinity;
+    return owner === undefined ? Infinity
+      : this.containerLimit ??= limitOf(owner.seen().limits, OPEN_FILES).soft ?? Infinity;
   }
 }

@@ -1,8 +1,8 @@
 // Addresses of sockets in a program's memory (`struct sockaddr`).
 
+import type { SocketAddress } from '@netreel/process';
 import { type Address, mappedIpv4, mappedOf, parseAddress } from '@netreel/wire';
 import type { Space } from '../process/space.js';
-import type { Name } from '../process/sockets.js';
 
 export const UNIX = 1;
 export const INET = 2;
@@ -27,7 +27,7 @@ export function bytesOfAddress(address: Address): number[] {
 const pairs = ([a = 0, b = 0, c = 0, d = 0]: readonly number[]): number[] => [a << 8 | b, c << 8 | d];
 
 /** Undefined for one of a family that there is not. */
-export function readName(space: Space, at: number, size: number): Name | undefined {
+export function readName(space: Space, at: number, size: number): SocketAddress | undefined {
   const family = space.view.getUint16(at >>> 0, true);
   if (family === UNIX) return { path: space.text(at + 2) };
   const port = space.view.getUint16((at >>> 0) + 2, false);
@@ -46,7 +46,7 @@ export function readIpv6(space: Space, at: number): Address {
 }
 
 /** `sizeAt`: where it says how much room there is, and is told how much it took. */
-export function putName(space: Space, at: number, sizeAt: number, name: Name, family: number): void {
+export function putName(space: Space, at: number, sizeAt: number, name: SocketAddress, family: number): void {
   if (at === 0) return;
   const bytes = nameBytes(name, family);
   const room = sizeAt === 0 ? bytes.length : space.int(sizeAt);
@@ -55,7 +55,7 @@ export function putName(space: Space, at: number, sizeAt: number, name: Name, fa
 }
 
 /** Sockets of IPv6 show an IPv4 peer as `::ffff:10.0.0.2`. */
-export function nameBytes(name: Name, family: number): number[] {
+export function nameBytes(name: SocketAddress, family: number): number[] {
   if ('path' in name) return [UNIX, 0, ...Buffer.from(name.path), 0];
   const { address, port } = name;
   const shown = family === INET6 && typeof address === 'number' ? mappedOf(address) : address;

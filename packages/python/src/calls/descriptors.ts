@@ -1,14 +1,12 @@
 // Calls about what a program has open.
 
+import { type Description, OPEN, OpenFile, createPipe, pollNow } from '@netreel/process';
 import { NEVER } from '@netreel/sim';
-import { OpenFile } from '../files/open-file.js';
-import { PipeEnd } from '../process/pipe.js';
-import type { Open } from '../process/descriptors.js';
 import type { PythonProcess } from '../process/python-process.js';
 import { type Answer, type Call, whenReady } from './call.js';
-import { ERRORS } from './errors.js';
-import { long } from './files.js';
-import { type Seen, putStat } from './stat.js';
+import { ERRORS, answerOf } from './errors.js';
+import { long, onFile } from './files.js';
+import { putStat } from './stat.js';
 
 /** Calls of the WebAssembly System Interface answer an error as it is, not below zero. */
 const wasi = (answer: number): number => (answer < 0 ? -answer : 0);
@@ -16,56 +14,57 @@ const wasi = (answer: number): number => (answer < 0 ? -answer : 0);
 /** Commands of fcntl(2). */
 const DUPLICATE = 0;
 const DUPLICATE_CLOSED = 1030;
+const GET_CLOSE_ON_EXEC = 1;
+const SET_CLOSE_ON_EXEC = 2;
 const GET_FLAGS = 3;
 const SET_FLAGS = 4;
-const NONBLOCKING = 0o4000;
 
 /** Requests of ioctl(2). */
 const GET_TERMINAL = 0x5401;
 const SET_TERMINAL = [0x5402, 0x5403, 0x5404];
 const GET_WINDOW = 0x5413;
 const SET_NONBLOCKING = 0x5421;
+const SET_INHERITED = 0x5450;
+const SET_CLOSED = 0x5451;
 const ECHO = 0o10;
 const LINES = 0o2;
 const SIGNALS = 0o1;
 
-/** Events of poll(2). */
-const IN = 1;
-const OUT = 4;
-const ERROR = 8;
-const HUNG_UP = 16;
-const NOT_OPEN = 32;
+/** `struct pollfd`. */
 const POLLED_BYTES = 8;
+
+const SEEK_FROM = ['start', 'current', 'end'] as const;
 
 const ENTRY_BYTES = 280;
 const ENTRY_NAME = 19;
 const ENTRY_KINDS = { folder: 4, file: 8, link: 10, socket: 12, device: 2, pipe: 1 } as const;
 
-/** Waits until there is something, unless it never waits. */
-export function reading(process: PythonProcess, open: Open, size: number, take: (bytes: Uint8Array) => number): Answer {
-  const attempt = (): number | undefined => {
+/** Waits until there is something, if it `waits`. */
+export function reading(process: PythonProcess, open: Description, size: number, take: (bytes: Uint8Array) => number,
+  waits = !open.nonblocking): Answer {
+  return whenReady(() => {
     const some = open.read(size);
-    if (some === undefined) return open.isNonblocking ? -ERRORS.EAGAIN : undefined;
-    if (typeof some === 'number') return some;
+    if (some === 'EAGAIN' && waits) return process.wakeOn(open);
+    if (typeof some === 'string') return answerOf(some);
     if (open.kind !== 'file') process.heard(some);
     return take(some);
-  };
-  return whenReady(attempt, { interrupted: -ERRORS.EINTR });
+  }, { interrupted: -ERRORS.EINTR });
 }
 
-/** All of it, if it takes some time; one that never waits takes as much as it can. */
-export function writing(open: Open, bytes: Uint8Array): Answer {
+/** All of it, if it `waits`; otherwise as much as there is room for. */
+export function writing(process: PythonProcess, open: Description, bytes: Uint8Array,
+  waits = !open.nonblocking): Answer {
   let done = 0;
   return whenReady(() => {
-    for (;;) {
+    do {
       const count = open.write(bytes.subarray(done));
-      if (count === undefined || (count === 0 && done < bytes.length)) {
-        return open.isNonblocking ? done || -ERRORS.EAGAIN : undefined;
-      }
-      if (count < 0) return done || count;
+      if (count === 'EAGAIN' && waits) return process.wakeOn(open);
+      if (typeof count === 'string') return done || answerOf(count);
+      if (open.kind === 'socket') process.heard(bytes.subarray(done, done + count));
+      else if (!(open instanceof OpenFile)) process.wrote(bytes.subarray(done, done + count));
       done += count;
-      if (done === bytes.length) return done;
-    }
+    } while (done < bytes.length);
+    return done;
   }, { interrupted: -ERRORS.EINTR });
 }
 
@@ -82,54 +81,50 @@ function told(answer: Answer, tell: (count: number) => void): Answer {
   } };
 }
 
-const poll: Call = ({ descriptors, space, sys }, [list = 0, count = 0, waitMs = 0]) => whenReady(() => {
-  let ready = 0;
-  for (let place = list; place < list + count * POLLED_BYTES; place += POLLED_BYTES) {
-    const number = space.int(place);
-    const events = space.int(place + 4) & 0xffff;
-    const open = number < 0 ? undefined : descriptors.get(number);
-    const found = number < 0 ? 0 : open === undefined ? NOT_OPEN
-      : ((events & IN) !== 0 && open.readable() ? IN : 0) | ((events & OUT) !== 0 && open.writable() ? OUT : 0)
-        | (open.hungUp?.() === true ? (open.kind === 'socket' ? HUNG_UP | ERROR : HUNG_UP) : 0);
-    space.putShort(place + 6, found);
-    if (found !== 0) ready++;
-  }
-  return ready > 0 || waitMs === 0 ? ready : undefined;
-}, { until: waitMs < 0 ? NEVER : sys.now() + waitMs * 1e6, interrupted: -ERRORS.EINTR });
+const poll: Call = (process, [list = 0, count = 0, waitMs = 0]) => {
+  const { space, sys: { descriptors } } = process;
+  const places = Array.from({ length: count }, (_, index) => list + index * POLLED_BYTES);
+  const entries = places.map((place) => ({ descriptor: space.int(place), events: space.int(place + 4) & 0xffff }));
+  return whenReady(() => {
+    const found = pollNow(descriptors, entries);
+    found.forEach((events, index) => space.putShort(places[index]! + 6, events));
+    const ready = found.filter((events) => events !== 0).length;
+    if (ready > 0 || waitMs === 0) return ready;
+    for (const { descriptor } of entries) if (descriptor >= 0) process.wakeOn(descriptors.get(descriptor)!);
+    return undefined;
+  }, { until: waitMs < 0 ? NEVER : process.sys.now() + waitMs * 1e6, interrupted: -ERRORS.EINTR });
+};
 
-function tellOfOpen(process: PythonProcess, number: number, target: number): number {
-  const open = process.descriptors.get(number);
-  if (open === undefined) return -ERRORS.EBADF;
-  const isTerminal = number <= 2 && process.sys.isTerminal(number as 0 | 1 | 2);
-  const found = open instanceof OpenFile && !open.isRemoved ? process.files.stat(open.path) : undefined;
-  const seen: Seen = { mode: 0o600, modifiedAt: 0, ...found, kind: isTerminal ? 'device' : open.kind,
-    sizeBytes: open instanceof OpenFile ? open.sizeBytes : 0 };
-  return putStat(process, target, seen, open instanceof OpenFile ? open.path : `/dev/fd/${number}`);
-}
-
-const control: Call = (process, [number = 0, command = 0, rest = 0]) => {
-  const open = process.descriptors.get(number);
+const control: Call = ({ space, sys: { descriptors } }, [number = 0, command = 0, rest = 0]) => {
+  const open = descriptors.get(number);
   if (open === undefined) return -ERRORS.EBADF;
   switch (command) {
-    case DUPLICATE: case DUPLICATE_CLOSED: return process.descriptors.add(open, process.space.int(rest));
-    case GET_FLAGS: return (open.isNonblocking ? NONBLOCKING : 0) | (open instanceof OpenFile ? open.flags : 2);
+    case DUPLICATE: case DUPLICATE_CLOSED:
+      return answerOf(descriptors.add(open, { least: space.int(rest), closeOnExec: command === DUPLICATE_CLOSED }));
+    case GET_CLOSE_ON_EXEC: return Number(descriptors.closesOnExec(number));
+    case SET_CLOSE_ON_EXEC: return answerOf(descriptors.setCloseOnExec(number, (space.int(rest) & 1) !== 0));
+    case GET_FLAGS: return (open.nonblocking ? OPEN.NONBLOCK : 0) | (open instanceof OpenFile ? open.flags : OPEN.RDWR);
     case SET_FLAGS:
-      open.isNonblocking = (process.space.int(rest) & NONBLOCKING) !== 0;
+      open.nonblocking = (space.int(rest) & OPEN.NONBLOCK) !== 0;
+      if (open instanceof OpenFile) open.flags = (open.flags & ~OPEN.APPEND) | (space.int(rest) & OPEN.APPEND);
       return 0;
     default: return 0;
   }
 };
 
 /** termios(3): what the simulated terminal knows of it. */
-const terminal: Call = ({ descriptors, space, sys }, [number = 0, request = 0, rest = 0]) => {
-  const open = descriptors.get(number);
+const terminal: Call = ({ space, sys }, [number = 0, request = 0, rest = 0]) => {
+  const open = sys.descriptors.get(number);
   if (open === undefined) return -ERRORS.EBADF;
   const at = rest === 0 ? 0 : space.int(rest);
   if (request === SET_NONBLOCKING) {
-    open.isNonblocking = space.int(at) !== 0;
+    open.nonblocking = space.int(at) !== 0;
     return 0;
   }
-  const seen = number <= 2 && sys.isTerminal(number as 0 | 1 | 2) ? sys.terminal : undefined;
+  if (request === SET_CLOSED || request === SET_INHERITED) {
+    return answerOf(sys.descriptors.setCloseOnExec(number, request === SET_CLOSED));
+  }
+  const seen = open.kind === 'terminal' ? sys.terminal : undefined;
   if (seen === undefined) return -ERRORS.ENOTTY;
   if (request === GET_WINDOW) {
     space.putShort(at, seen.rows);
@@ -147,106 +142,102 @@ const terminal: Call = ({ descriptors, space, sys }, [number = 0, request = 0, r
   return 0;
 };
 
-const list: Call = (process, [number = 0, target = 0, size = 0]) => {
-  const { space, files, descriptors } = process;
-  const open = descriptors.get(number);
-  if (open === undefined) return -ERRORS.EBADF;
-  if (!(open instanceof OpenFile) || open.kind !== 'folder') return -ERRORS.ENOTDIR;
-  const names = ['.', '..', ...files.list(open.path) ?? []];
+/** The names of each folder as they were when reading it began, so that a later change does not shift the offset. */
+const listings = new WeakMap<OpenFile, readonly string[]>();
+
+const list: Call = (process, [number = 0, target = 0, size = 0]) => onFile(process, number, (open) => {
+  const { space, files } = process;
+  const listed = (open.offset === 0 ? undefined : listings.get(open)) ?? open.list();
+  if (typeof listed === 'string') return listed;
+  listings.set(open, listed);
   let at = target;
-  for (; open.at < names.length && at + ENTRY_BYTES <= target + size; at += ENTRY_BYTES) {
-    const name = names[open.at++]!;
-    const path = `${open.path === '/' ? '' : open.path}/${name}`;
-    const kind = open.at <= 2 ? 'folder' : files.readLink(path) !== undefined ? 'link'
-      : files.stat(path)?.kind ?? 'file';
-    space.putLong(at, open.at);
-    space.putLong(at + 8, open.at);
+  for (; open.offset < listed.length + 2 && at + ENTRY_BYTES <= target + size; at += ENTRY_BYTES) {
+    const name = ['.', '..'][open.offset] ?? listed[open.offset - 2]!;
+    const status = files.status(`${open.path ?? ''}/${name}`, false);
+    space.putLong(at, typeof status === 'string' ? 1 : status.inode);
+    space.putLong(at + 8, ++open.offset);
     space.putShort(at + 16, ENTRY_BYTES);
-    space.bytes[at + 18] = ENTRY_KINDS[kind];
+    space.bytes[at + 18] = typeof status === 'string' ? 0 : ENTRY_KINDS[status.kind];
     space.putText(at + ENTRY_NAME, name, ENTRY_BYTES - ENTRY_NAME);
   }
   return at - target;
-};
+}, 'ENOTDIR');
 
-const seek: Call = ({ descriptors, space }, [number = 0, low = 0, high = 0, from = 0, target = 0]) => {
-  const open = descriptors.get(number);
-  if (!(open instanceof OpenFile)) return open === undefined ? ERRORS.EBADF : ERRORS.ESPIPE;
-  const at = long(low, high) + (from === 1 ? open.at : from === 2 ? open.sizeBytes : 0);
-  if (at < 0) return ERRORS.EINVAL;
-  open.at = at;
-  space.putLong(target, at);
+const seek: Call = (process, [number = 0, low = 0, high = 0, from = 0, target = 0]) =>
+  wasi(onFile(process, number, (file) => {
+    const at = SEEK_FROM[from] === undefined ? 'EINVAL' : file.seek(long(low, high), SEEK_FROM[from]);
+    return typeof at === 'string' ? at : void process.space.putLong(target, at);
+  }, 'ESPIPE'));
+
+const pipe: Call = ({ space, sys: { descriptors } }, [target = 0]) => {
+  const [reader, writer] = createPipe().map((end) => descriptors.add(end));
+  if (typeof writer === 'string') {
+    if (typeof reader === 'number') descriptors.close(reader);
+    return answerOf(writer);
+  }
+  space.putInt(target, reader as number);
+  space.putInt(target + 4, writer!);
   return 0;
 };
 
+const sync = (process: PythonProcess, number: number): number =>
+  onFile(process, number, (file) => file.sync(), 'EINVAL');
+
+const sizeOf = ({ space }: PythonProcess, pieces: number, count: number): number =>
+  space.pieces(pieces, count).reduce((sum, { size }) => sum + size, 0);
+
 export const DESCRIPTOR_CALLS = {
   fd_read: (process, [number = 0, pieces = 0, count = 0, target = 0]) => {
-    const open = process.descriptors.get(number);
+    const open = process.sys.descriptors.get(number);
     if (open === undefined) return ERRORS.EBADF;
     const { space } = process;
-    const size = space.pieces(pieces, count).reduce((sum, piece) => sum + piece.size, 0);
-    return told(reading(process, open, size, (bytes) => {
+    return told(reading(process, open, sizeOf(process, pieces, count), (bytes) => {
       space.scatter(pieces, count, bytes);
       return bytes.length;
     }), (done) => space.putInt(target, done));
   },
-  fd_write: ({ descriptors, space }, [number = 0, pieces = 0, count = 0, target = 0]) => {
-    const open = descriptors.get(number);
+  fd_write: (process, [number = 0, pieces = 0, count = 0, target = 0]) => {
+    const { space, sys } = process;
+    const open = sys.descriptors.get(number);
     if (open === undefined) return ERRORS.EBADF;
-    return told(writing(open, space.gather(pieces, count)), (done) => space.putInt(target, done));
+    return told(writing(process, open, space.gather(pieces, count)), (done) => space.putInt(target, done));
   },
-  fd_pread: ({ descriptors, space }, [number = 0, pieces = 0, count = 0, low = 0, high = 0, target = 0]) => {
-    const open = descriptors.get(number);
-    if (!(open instanceof OpenFile)) return open === undefined ? ERRORS.EBADF : ERRORS.ESPIPE;
-    const bytes = open.readAt(long(low, high), space.pieces(pieces, count).reduce((sum, { size }) => sum + size, 0));
-    if (typeof bytes === 'number') return -bytes;
-    space.scatter(pieces, count, bytes);
-    space.putInt(target, bytes.length);
-    return 0;
-  },
-  fd_pwrite: ({ descriptors, space }, [number = 0, pieces = 0, count = 0, low = 0, high = 0, target = 0]) => {
-    const open = descriptors.get(number);
-    if (!(open instanceof OpenFile)) return open === undefined ? ERRORS.EBADF : ERRORS.ESPIPE;
-    const done = open.writeAt(long(low, high), space.gather(pieces, count));
-    if (done >= 0) space.putInt(target, done);
-    return wasi(done);
-  },
-  fd_close: ({ descriptors }, [number = 0]) => wasi(descriptors.close(number)),
-  fd_sync: () => 0,
+  fd_pread: (process, [number = 0, pieces = 0, count = 0, low = 0, high = 0, target = 0]) =>
+    told(onFile(process, number, (file) => {
+      const bytes = file.readAt(long(low, high), sizeOf(process, pieces, count));
+      if (typeof bytes === 'string') return bytes;
+      process.space.scatter(pieces, count, bytes);
+      return bytes.length;
+    }, 'ESPIPE'), (done) => process.space.putInt(target, done)),
+  fd_pwrite: (process, [number = 0, pieces = 0, count = 0, low = 0, high = 0, target = 0]) =>
+    told(onFile(process, number, (file) => file.writeAt(long(low, high), process.space.gather(pieces, count)),
+      'ESPIPE'), (done) => process.space.putInt(target, done)),
+  fd_close: ({ sys }, [number = 0]) => wasi(answerOf(sys.descriptors.close(number))),
+  fd_sync: (process, [number = 0]) => wasi(sync(process, number)),
   fd_seek: seek,
-  fd_fdstat_get: ({ descriptors, space, sys }, [number = 0, target = 0]) => {
-    const open = descriptors.get(number);
-    if (open === undefined) return ERRORS.EBADF;
+  fd_fdstat_get: ({ space, sys }, [number = 0, target = 0]) => {
+    const kind = sys.descriptors.get(number)?.kind;
+    if (kind === undefined) return ERRORS.EBADF;
     space.zero(target, 24);
-    const isTerminal = number <= 2 && sys.isTerminal(number as 0 | 1 | 2);
-    space.bytes[target] = isTerminal ? 2 : open.kind === 'folder' ? 3 : open.kind === 'socket' ? 6 : 4;
+    space.bytes[target] = kind === 'terminal' ? 2 : kind === 'folder' ? 3 : kind === 'socket' ? 6 : 4;
     return 0;
   },
-  __syscall_fstat64: (process, [number = 0, target = 0]) => tellOfOpen(process, number, target),
-  __syscall_ftruncate64: ({ descriptors }, [number = 0, low = 0, high = 0]) => {
-    const open = descriptors.get(number);
-    return open instanceof OpenFile ? open.resize(long(low, high)) : -ERRORS.EINVAL;
-  },
-  __syscall_fdatasync: () => 0,
+  __syscall_fstat64: ({ space, sys }, [number = 0, target = 0]) =>
+    putStat(space, target, sys.descriptors.get(number)?.status() ?? 'EBADF'),
+  __syscall_ftruncate64: (process, [number = 0, low = 0, high = 0]) =>
+    onFile(process, number, (file) => file.resize(long(low, high)), 'EINVAL'),
+  __syscall_fdatasync: (process, [number = 0]) => sync(process, number),
   __syscall_fadvise64: () => 0,
   __syscall_fallocate: () => -ERRORS.ENOTSUP,
   __syscall_getdents64: list,
   __syscall_fcntl64: control,
   __syscall_ioctl: terminal,
   __syscall_poll: poll,
-  __syscall_dup: ({ descriptors }, [number = 0]) => {
+  __syscall_dup: ({ sys }, [number = 0]) => answerOf(sys.descriptors.duplicate(number)),
+  __syscall_dup3: ({ sys: { descriptors } }, [number = 0, target = 0, flags = 0]) => {
     const open = descriptors.get(number);
-    return open === undefined ? -ERRORS.EBADF : descriptors.add(open);
+    return answerOf(open === undefined ? 'EBADF'
+      : descriptors.put(target, open, (flags & OPEN.CLOEXEC) !== 0) ?? target);
   },
-  __syscall_dup3: ({ descriptors }, [number = 0, target = 0]) => {
-    const open = descriptors.get(number);
-    if (open === undefined || target < 0) return -ERRORS.EBADF;
-    if (number !== target) descriptors.put(target, open);
-    return target;
-  },
-  __syscall_pipe: (process, [target = 0]) => {
-    const [near, far] = PipeEnd.pair(() => process.wake());
-    process.space.putInt(target, process.descriptors.add(near));
-    process.space.putInt(target + 4, process.descriptors.add(far));
-    return 0;
-  },
+  __syscall_pipe: pipe,
 } satisfies Record<string, Call>;

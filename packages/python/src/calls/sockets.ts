@@ -1,16 +1,18 @@
 // Calls about sockets.
 
+import { OPEN, SocketDescription, type SocketFamily, type SocketOptions, TcpDescription, UdpDescription,
+  UnixDescription } from '@netreel/process';
 import type { PythonProcess } from '../process/python-process.js';
-import { ProgramSocket, TcpOpen, UdpOpen, UnixOpen } from '../process/sockets.js';
 import { INET, INET6, UNIX, putName, readName } from './addresses.js';
 import { type Answer, type Call, whenReady } from './call.js';
 import { reading, writing } from './descriptors.js';
-import { ERRORS } from './errors.js';
+import { ERRORS, answerOf } from './errors.js';
 
+const FAMILIES: Readonly<Record<SocketFamily, number>> = { unix: UNIX, ipv4: INET, ipv6: INET6 };
+const SHUTDOWNS = ['read', 'write', 'both'] as const;
 const STREAM = 1;
 const DATAGRAM = 2;
 const KINDS = 15;
-const NONBLOCKING = 0o4000;
 const DONT_WAIT = 0x40;
 const PEEK = 2;
 
@@ -22,82 +24,100 @@ const RECEIVE_BUFFER = 8;
 const ACCEPTS = 30;
 const PROTOCOL = 38;
 const DOMAIN = 39;
-const PROTOCOLS = { [STREAM]: 6, [DATAGRAM]: 17 } as const;
+const PROTOCOLS = { stream: 6, datagram: 17 } as const;
 const BUFFER_BYTES = 212_992;
 
-type SocketCall = (socket: ProgramSocket, given: Int32Array, process: PythonProcess) => Answer;
+/** By level and option, those that have an effect. */
+const OPTIONS: ReadonlyMap<string, keyof SocketOptions> = new Map([['6/1', 'noDelay'], ['1/9', 'keepalive'],
+  ['41/26', 'v6only']]);
+
+/** All options as they were set, for `getsockopt`. */
+const setOptions = new WeakMap<SocketDescription, Map<string, number>>();
+
+type SocketCall = (socket: SocketDescription, given: Int32Array, process: PythonProcess) => Answer;
 
 const onSocket = (call: SocketCall): Call => (process, given) => {
-  const open = process.descriptors.get(given[0]!);
+  const open = process.sys.descriptors.get(given[0]!);
   if (open === undefined) return -ERRORS.EBADF;
-  return open instanceof ProgramSocket ? call(open, given, process) : -ERRORS.ENOTSOCK;
+  return open instanceof SocketDescription ? call(open, given, process) : -ERRORS.ENOTSOCK;
 };
 
-const create: Call = (process, [family = 0, type = 0]) => {
+/** SOCK_NONBLOCK and SOCK_CLOEXEC have the values of the flags of open(2). */
+function add({ sys }: PythonProcess, socket: SocketDescription, flags: number): number {
+  socket.nonblocking = (flags & OPEN.NONBLOCK) !== 0;
+  return answerOf(sys.descriptors.add(socket, { closeOnExec: (flags & OPEN.CLOEXEC) !== 0 }));
+}
+
+const create: Call = (process, [number = 0, type = 0]) => {
+  const { sys } = process;
   const kind = type & KINDS;
-  if (family !== INET && family !== INET6 && family !== UNIX) return -ERRORS.EAFNOSUPPORT;
-  if (kind !== STREAM && (kind !== DATAGRAM || family === UNIX)) return -ERRORS.ENOTSUP;
-  const socket = family === UNIX ? new UnixOpen(process, family, kind)
-    : kind === STREAM ? new TcpOpen(process, family, kind) : new UdpOpen(process, family, kind);
-  socket.isNonblocking = (type & NONBLOCKING) !== 0;
-  return process.descriptors.add(socket);
+  const family = number === UNIX ? 'unix' : number === INET ? 'ipv4' : number === INET6 ? 'ipv6' : undefined;
+  if (family === undefined) return -ERRORS.EAFNOSUPPORT;
+  if (kind !== STREAM && (kind !== DATAGRAM || family === 'unix')) return -ERRORS.ENOTSUP;
+  return add(process, family === 'unix' ? new UnixDescription(sys)
+    : kind === STREAM ? new TcpDescription(sys, family) : new UdpDescription(sys, family), type);
 };
 
-const connect: SocketCall = (socket, [, at = 0, size = 0], { space }) => {
-  const name = readName(space, at, size);
+const connect: SocketCall = (socket, [, at = 0, size = 0], process) => {
+  const name = readName(process.space, at, size);
   if (name === undefined) return -ERRORS.EAFNOSUPPORT;
-  const answer = socket.connect(name);
-  if (answer !== undefined) return answer;
-  return socket.isNonblocking ? -ERRORS.EINPROGRESS
-    : { attempt: () => socket.connect(name), interrupted: -ERRORS.EINTR };
-};
-
-const accept: SocketCall = (socket, [, at = 0, sizeAt = 0, flags = 0], { space, descriptors }) => {
-  if (!socket.isListening) return -ERRORS.EINVAL;
   return whenReady(() => {
-    const client = socket.accept();
-    if (client === undefined) return socket.isNonblocking ? -ERRORS.EAGAIN : undefined;
-    client.isNonblocking = (flags & NONBLOCKING) !== 0;
-    putName(space, at, sizeAt, client.far ?? client.near, client.family);
-    return descriptors.add(client);
+    const error = socket.connect(name);
+    return error === 'EINPROGRESS' && !socket.nonblocking ? process.wakeOn(socket) : answerOf(error);
   }, { interrupted: -ERRORS.EINTR });
 };
 
-/** With flags, a call may wait or not by itself. */
-function waitingAs(socket: ProgramSocket, flags: number, call: () => Answer): Answer {
-  const before = socket.isNonblocking;
-  if ((flags & DONT_WAIT) !== 0) socket.isNonblocking = true;
-  const answer = call();
-  socket.isNonblocking = before;
-  return answer;
+const accept: SocketCall = (socket, [, at = 0, sizeAt = 0, flags = 0], process) => whenReady(() => {
+  const client = socket.accept();
+  if (client === 'EAGAIN' && !socket.nonblocking) return process.wakeOn(socket);
+  if (typeof client === 'string') return answerOf(client);
+  putName(process.space, at, sizeAt, client.peerAddress ?? client.localAddress, FAMILIES[client.family]);
+  return add(process, client, flags);
+}, { interrupted: -ERRORS.EINTR });
+
+const waits = (socket: SocketDescription, flags: number): boolean => !socket.nonblocking && (flags & DONT_WAIT) === 0;
+
+/** Of a datagram that was just read. */
+function putSender({ space }: PythonProcess, socket: SocketDescription, at: number, sizeAt: number): void {
+  const sender = socket instanceof UdpDescription ? socket.lastSender : undefined;
+  if (sender !== undefined) putName(space, at, sizeAt, sender, FAMILIES[socket.family]);
 }
 
 const receive: SocketCall = (socket, [, target = 0, size = 0, flags = 0, at = 0, sizeAt = 0], process) => {
   if ((flags & PEEK) !== 0) return -ERRORS.ENOTSUP;
-  return waitingAs(socket, flags, () => reading(process, socket, size, (bytes) => {
+  return reading(process, socket, size, (bytes) => {
     process.space.put(target, bytes);
-    const from = socket instanceof UdpOpen ? socket.from : undefined;
-    if (from !== undefined) putName(process.space, at, sizeAt, from, socket.family);
+    putSender(process, socket, at, sizeAt);
     return bytes.length;
-  }));
+  }, waits(socket, flags));
 };
 
-function sending(socket: ProgramSocket, bytes: Uint8Array, flags: number, at: number, size: number,
-  { space }: PythonProcess): Answer {
-  if (socket instanceof UdpOpen) return socket.sendTo(bytes, at === 0 ? undefined : readName(space, at, size));
-  return waitingAs(socket, flags, () => writing(socket, bytes));
+function sending(socket: SocketDescription, bytes: Uint8Array, flags: number, at: number, size: number,
+  process: PythonProcess): Answer {
+  if (!(socket instanceof UdpDescription)) return writing(process, socket, bytes, waits(socket, flags));
+  process.heard(bytes);
+  return answerOf(socket.sendTo(bytes, at === 0 ? undefined : readName(process.space, at, size)));
 }
 
 const getOption: SocketCall = (socket, [, level = 0, option = 0, target = 0, sizeAt = 0], { space }) => {
   const values: Readonly<Record<number, () => number>> = {
-    [TYPE]: () => socket.type, [ERROR]: () => socket.takeError(), [DOMAIN]: () => socket.family,
-    [PROTOCOL]: () => (socket.family === UNIX ? 0 : PROTOCOLS[socket.type as 1 | 2]),
+    [TYPE]: () => (socket.type === 'stream' ? STREAM : DATAGRAM), [ERROR]: () => -answerOf(socket.takeError()),
+    [DOMAIN]: () => FAMILIES[socket.family], [PROTOCOL]: () => (socket.family === 'unix' ? 0 : PROTOCOLS[socket.type]),
     [ACCEPTS]: () => (socket.isListening ? 1 : 0),
     [SEND_BUFFER]: () => BUFFER_BYTES, [RECEIVE_BUFFER]: () => BUFFER_BYTES,
   };
   const known = level === SOCKET ? values[option]?.() : undefined;
-  space.putInt(target, known ?? socket.options.get(`${level}/${option}`) ?? 0);
+  space.putInt(target, known ?? setOptions.get(socket)?.get(`${level}/${option}`) ?? 0);
   space.putInt(sizeAt, 4);
+  return 0;
+};
+
+const setOption: SocketCall = (socket, [, level = 0, option = 0, at = 0, size = 0], { space }) => {
+  const key = `${level}/${option}`;
+  const value = size >= 4 ? space.int(at) : 0;
+  setOptions.set(socket, (setOptions.get(socket) ?? new Map<string, number>()).set(key, value));
+  const name = OPTIONS.get(key);
+  if (name !== undefined) socket.setOption(name, value !== 0);
   return 0;
 };
 
@@ -107,24 +127,22 @@ export const SOCKET_CALLS = {
   __syscall_accept4: onSocket(accept),
   __syscall_bind: onSocket((socket, [, at = 0, size = 0], { space }) => {
     const name = readName(space, at, size);
-    return name === undefined ? -ERRORS.EAFNOSUPPORT : socket.bind(name);
+    return name === undefined ? -ERRORS.EAFNOSUPPORT : answerOf(socket.bind(name));
   }),
-  __syscall_listen: onSocket((socket, [, backlog = 0]) => socket.listen(backlog)),
+  __syscall_listen: onSocket((socket, [, backlog = 0]) => answerOf(socket.listen(backlog))),
   __syscall_getsockname: onSocket((socket, [, at = 0, sizeAt = 0], { space }) => {
-    putName(space, at, sizeAt, socket.near, socket.family);
+    putName(space, at, sizeAt, socket.localAddress, FAMILIES[socket.family]);
     return 0;
   }),
   __syscall_getpeername: onSocket((socket, [, at = 0, sizeAt = 0], { space }) => {
-    if (socket.far === undefined) return -ERRORS.ENOTCONN;
-    putName(space, at, sizeAt, socket.far, socket.family);
+    if (socket.peerAddress === undefined) return -ERRORS.ENOTCONN;
+    putName(space, at, sizeAt, socket.peerAddress, FAMILIES[socket.family]);
     return 0;
   }),
   __syscall_getsockopt: onSocket(getOption),
-  setsockopt: onSocket((socket, [, level = 0, option = 0, value = 0, size = 0], { space }) => {
-    socket.setOption(level, option, size >= 4 ? space.int(value) : 0);
-    return 0;
-  }),
-  shutdown: onSocket((socket, [, how = 0]) => socket.shutdown(how)),
+  setsockopt: onSocket(setOption),
+  shutdown: onSocket((socket, [, how = 0]) =>
+    answerOf(SHUTDOWNS[how] === undefined ? 'EINVAL' : socket.shutdown(SHUTDOWNS[how]))),
   __syscall_recvfrom: onSocket(receive),
   __syscall_sendto: onSocket((socket, [, from = 0, size = 0, flags = 0, at = 0, nameSize = 0], process) =>
     sending(socket, process.space.slice(from, size), flags, at, nameSize, process)),
@@ -139,13 +157,12 @@ export const SOCKET_CALLS = {
     const pieces = space.int(message + 8);
     const count = space.int(message + 12);
     const size = space.pieces(pieces, count).reduce((sum, piece) => sum + piece.size, 0);
-    return waitingAs(socket, flags, () => reading(process, socket, size, (bytes) => {
+    return reading(process, socket, size, (bytes) => {
       space.scatter(pieces, count, bytes);
-      const from = socket instanceof UdpOpen ? socket.from : undefined;
-      if (from !== undefined) putName(space, space.int(message), message + 4, from, socket.family);
+      putSender(process, socket, space.int(message), message + 4);
       space.putInt(message + 20, 0);
       space.putInt(message + 24, 0);
       return bytes.length;
-    }));
+    }, waits(socket, flags));
   }),
 } satisfies Record<string, Call>;

@@ -3,21 +3,19 @@
 
 import { constants } from 'node:os';
 import { NEVER, type SimTime } from '@netreel/sim';
-import { CallLog, type CutOff, type CutOffs, type GuestLoop, type Signal, type Sys, absolutePath,
-  bytesOf } from '@netreel/process';
+import { CallLog, type CutOff, type CutOffs, type Description, FileSystem, type GuestLoop, type Signal, type Sys,
+  absolutePath, bytesOf } from '@netreel/process';
 import type { Answer } from '../calls/call.js';
 import { ERRORS } from '../calls/errors.js';
 import { TABLE } from '../calls/table.js';
 import type { Interpreter } from '../code/interpreter.js';
-import { withLibrary } from '../files/seen-files.js';
+import { LIBRARY_FOLDER } from '../files/library.js';
 import { NAMES } from '../thread/calls.js';
 import type { Job } from '../thread/body.js';
 import { Seat, type Stop } from '../thread/seat.js';
-import { Descriptors } from './descriptors.js';
 import { ProgramThread } from './program-thread.js';
 import { Signals } from './signals.js';
 import { Space } from './space.js';
-import { StandardInput, StandardOutput } from './standard.js';
 
 /** 128 and the number of SIGXCPU, of SIGABRT. */
 const NEVER_WAITS_STATUS = 152;
@@ -33,12 +31,10 @@ let programs = 0;
 export class PythonProcess implements GuestLoop {
   onReadable: (() => void) | undefined = undefined;
   readonly space: Space;
-  readonly descriptors = new Descriptors();
   readonly threads: ProgramThread[] = [];
   readonly signals = new Signals(this);
-  readonly files: Sys['files'];
+  readonly files: FileSystem;
   readonly environment: Uint8Array[];
-  umask = 0o022;
   status: number | undefined = undefined;
   /** It watches the clock without an end: since when, and when it will look again. */
   looked: { readonly since: SimTime; readonly until: SimTime } | undefined = undefined;
@@ -49,6 +45,8 @@ export class PythonProcess implements GuestLoop {
   private readonly alarms = new Set<{ readonly at: SimTime; readonly wake: () => void }>();
   private readonly number = ++programs;
   private isAwake = false;
+  /** Descriptions that a call waits for, each with the end of its subscription. */
+  private readonly awaited = new Map<Description, () => void>();
   /** A thread whose call is answered, and that goes on before any other: it may hold the interpreter's lock. */
   private interrupted: ProgramThread | undefined = undefined;
   private written = 0;
@@ -60,11 +58,9 @@ export class PythonProcess implements GuestLoop {
     cutOffs: CutOffs) {
     this.space = new Space(python.memories.take());
     this.digest = new CallLog(sys, cutOffs, () => this.program);
-    this.files = withLibrary(sys.files, python.library);
+    sys.files.mount(LIBRARY_FOLDER, python.library);
+    this.files = new FileSystem(sys);
     this.environment = [...sys.env].map(([name, value]) => bytesOf(`${name}=${value}\0`));
-    this.descriptors.put(0, new StandardInput(this));
-    this.descriptors.put(1, new StandardOutput(this, 1));
-    this.descriptors.put(2, new StandardOutput(this, 2));
     this.addThread({ words });
   }
 
@@ -195,6 +191,16 @@ export class PythonProcess implements GuestLoop {
     return () => { this.alarms.delete(alarm); };
   }
 
+  /** Wakes the program at the next change of the description. Returns what a call that has to wait answers. */
+  wakeOn(description: Description): undefined {
+    if (this.awaited.has(description)) return;
+    this.awaited.set(description, description.subscribe(() => {
+      this.awaited.get(description)?.();
+      this.awaited.delete(description);
+      this.wake();
+    }));
+  }
+
   readable(): boolean { return this.isAwake; }
 
   get nextAt(): SimTime {
@@ -255,7 +261,7 @@ export class PythonProcess implements GuestLoop {
   close(): void {
     for (const action of this.onEnd) action();
     this.release();
-    for (const open of this.descriptors.all()) open.close();
+    for (const unsubscribe of this.awaited.values()) unsubscribe();
     this.digest.markEnd();
   }
 
