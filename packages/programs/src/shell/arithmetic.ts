@@ -1,149 +1,179 @@
-// $((…)): whole numbers. POSIX section 2.6.4.
+// $((…)): signed integers of 64 bits. POSIX section 2.6.4.
 
+import type { Effort } from '@netreel/patterns';
 import { Nesting, TOO_DEEP } from '../nesting.js';
+import { ShellError } from './error.js';
 
-type Lookup = (name: string) => string | undefined;
+/** The variables of an expression. A name may have a subscript. */
+export interface Operands {
+  get(name: string): string | undefined;
+  set(name: string, value: string): void;
+  readonly effort: Effort;
+}
 
-/** Binary operators from the loosest to the tightest. */
-const LEVELS: readonly (readonly string[])[] = [
-  ['||'], ['&&'], ['|'], ['^'], ['&'], ['==', '!='], ['<=', '>=', '<', '>'], ['<<', '>>'], ['+', '-'], ['*', '/', '%'],
-];
+/** Binary operators by how tightly they bind. */
+const PRECEDENCE: ReadonlyMap<string, number> = new Map(['||', '&&', '|', '^', '&', '== !=', '<= >= < >', '<< >>',
+  '+ -', '* / %', '**'].flatMap((level, rank) => level.split(' ').map((operator) => [operator, rank] as const)));
+const BINARY = /\s*(\|\||&&|\*\*|<<|>>|[=!<>]=|[-+*/%<>&|^])/y;
+const NAME = String.raw`[A-Za-z_]\w*(?:\[(?:[^[\]]|\[[^[\]]*\])*\])?`;
+const ASSIGNMENT = new RegExp(String.raw`\s*(${NAME})\s*(<<|>>|[-+*/%&|^]|)=(?!=)`, 'y');
+const VARIABLE = new RegExp(String.raw`\s*(?:(\+\+|--)\s*(${NAME})|(${NAME})(?:\s*(\+\+|--))?)`, 'y');
+const DIGITS = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ@_';
+/** Variables that name variables can double an expression with each level. */
+const INNER_EXPRESSION_STEPS = 4096;
+const SYNTAX = 'arithmetic syntax error';
 
-/** `++` and `--` are tokens only beside a name: `1--2` is 3. */
-const TOKEN = /\d+|(?:\+\+|--)?[A-Za-z_]\w*(?:\[[^[\]]*\])?(?:\+\+|--(?!\d))?|\|\||&&|<<|>>|[-+*/%=!<>]=|\S/g;
-
-/** A text is what is wrong. `assign` is told of `name = value` and its kin. */
-export function evaluateArithmetic(source: string, lookup: Lookup, assign: (name: string, value: number) =>
-  void): number | string {
-  const calculation = new Calculation(source, lookup, assign);
-  const value = calculation.whole();
-  return calculation.flaw ?? value;
+export function evaluateArithmetic(source: string, operands: Operands, nesting = new Nesting()): bigint {
+  if (/^-?[1-9]\d{0,17}$/.test(source)) return BigInt(source);
+  operands.effort.spend(source.length);
+  return source.trim() === '' ? 0n : new Calculation(source, operands, nesting).whole();
 }
 
 class Calculation {
-  flaw: string | undefined = undefined;
-  private readonly tokens: readonly string[];
   private at = 0;
-  private readonly nesting = new Nesting();
+  /** In the branch of `&&`, `||` or `?:` that is not taken, nothing is read, assigned or divided. */
+  private isSkipped = false;
 
-  constructor(source: string, private readonly lookup: Lookup,
-    private readonly assign: (name: string, value: number) => void) {
-    this.tokens = source.match(TOKEN) ?? [];
-  }
+  constructor(private readonly source: string, private readonly operands: Operands,
+    private readonly nesting: Nesting) {}
 
-  whole(): number {
-    if (this.tokens.length === 0) return 0;
-    let value = this.choice();
-    while (this.tokens[this.at] === ',') {
-      this.at++;
-      value = this.choice();
-    }
-    if (this.at < this.tokens.length) this.flaw ??= 'arithmetic syntax error';
+  whole(): bigint {
+    const value = this.sequence();
+    this.expect(/\s*$/y);
     return value;
   }
 
-  private choice(): number {
-    return this.nesting.within(() => this.choiceWithin(), () => this.tooDeep());
+  private take(token: RegExp): RegExpExecArray | undefined {
+    token.lastIndex = this.at;
+    const match = token.exec(this.source) ?? undefined;
+    if (match !== undefined) this.at = token.lastIndex;
+    return match;
   }
 
-  private tooDeep(): number {
-    this.flaw ??= TOO_DEEP;
-    this.at = this.tokens.length;
-    return 0;
+  private expect(token: RegExp): RegExpExecArray {
+    const match = this.take(token);
+    if (match === undefined) throw new ShellError(SYNTAX);
+    return match;
   }
 
-  private choiceWithin(): number {
-    const name = this.tokens[this.at] ?? '';
-    const operator = this.tokens[this.at + 1] ?? '';
-    if (/^[A-Za-z_]/.test(name) && /^[-+*/%]?=$/.test(operator)) {
-      this.at += 2;
-      const right = this.choice();
-      const value = operator === '=' ? right : this.apply(operator[0]!, this.variable(name), right);
-      this.assign(name, value);
-      return value;
-    }
-    const condition = this.level(0);
-    if (this.tokens[this.at] !== '?') return condition;
-    this.at++;
-    const yes = this.choice();
-    if (this.tokens[this.at++] !== ':') this.flaw ??= 'arithmetic syntax error';
-    const no = this.choice();
-    return condition === 0 ? no : yes;
-  }
-
-  private level(depth: number): number {
-    const operators = LEVELS[depth];
-    if (operators === undefined) return this.unary();
-    let value = this.level(depth + 1);
-    while (operators.includes(this.tokens[this.at] ?? '')) {
-      const operator = this.tokens[this.at++]!;
-      value = this.apply(operator, value, this.level(depth + 1));
-    }
+  private nested(read: () => bigint, isSkipped = false): bigint {
+    const before = this.isSkipped;
+    this.isSkipped ||= isSkipped;
+    const value = this.nesting.within(read, () => { throw new ShellError(TOO_DEEP); });
+    this.isSkipped = before;
     return value;
   }
 
-  private unary(): number {
-    const token = this.tokens[this.at++];
-    if (token === undefined) {
-      this.flaw ??= 'arithmetic syntax error';
-      return 0;
+  private sequence(): bigint {
+    let value = this.assignment();
+    while (this.take(/\s*,/y) !== undefined) value = this.assignment();
+    return value;
+  }
+
+  private assignment(): bigint {
+    const [, name, operator = ''] = this.take(ASSIGNMENT) ?? [];
+    if (name !== undefined) {
+      const right = this.nested(() => this.assignment());
+      return this.assign(name, operator === '' ? right : this.apply(operator, this.variable(name), right));
     }
-    if ('-+!~'.includes(token)) {
-      const value = this.nesting.within(() => this.unary(), () => this.tooDeep());
-      return token === '-' ? -value : token === '+' ? value : token === '!' ? (value === 0 ? 1 : 0) : -value - 1;
+    const condition = this.binary(0);
+    if (this.take(/\s*\?/y) === undefined) return condition;
+    const yes = this.nested(() => this.sequence(), condition === 0n);
+    this.expect(/\s*:/y);
+    const no = this.nested(() => this.assignment(), condition !== 0n);
+    return condition === 0n ? no : yes;
+  }
+
+  /** Operators of rank `least` and tighter. */
+  private binary(least: number): bigint {
+    for (let value = this.unary(); ;) {
+      const before = this.at;
+      const operator = this.take(BINARY)?.[1] ?? '';
+      const rank = PRECEDENCE.get(operator) ?? -1;
+      if (rank < least) {
+        this.at = before;
+        return value;
+      }
+      const isDecided = operator === (value === 0n ? '&&' : '||');
+      value = this.apply(operator, value, this.nested(() => this.binary(rank + Number(operator !== '**')), isDecided));
     }
-    if (token === '(') {
-      const value = this.choice();
-      if (this.tokens[this.at++] !== ')') this.flaw ??= 'arithmetic syntax error';
-      return value;
-    }
-    if (/^\d/.test(token)) return Number.parseInt(token, 10);
-    const step = /^(?:\+\+|--)|(?:\+\+|--)$/.exec(token);
-    if (step !== null) {
-      const name = step.index === 0 ? token.slice(2) : token.slice(0, -2);
+  }
+
+  private unary(): bigint {
+    const [, prefix, stepped, name = stepped, postfix] = this.take(VARIABLE) ?? [];
+    if (name !== undefined) {
       const before = this.variable(name);
-      const after = before + (step[0] === '++' ? 1 : -1);
-      this.assign(name, after);
-      return step.index === 0 ? after : before;
+      const step = prefix ?? postfix;
+      const after = step === undefined ? before : this.assign(name, this.apply(step[0]!, before, 1n));
+      return prefix === undefined ? before : after;
     }
-    if (/^[A-Za-z_]/.test(token)) return this.variable(token);
-    this.flaw ??= 'arithmetic syntax error';
-    return 0;
+    const token = this.expect(/\s*(\d[\w#@]*|[-+!~(])/y)[1]!;
+    if (/\d/.test(token)) return numberOf(token);
+    const value = this.nested(() => (token === '(' ? this.sequence() : this.unary()));
+    if (token === '(') this.expect(/\s*\)/y);
+    return token === '-' ? wrapped(-value) : token === '!' ? truth(value === 0n) : token === '~' ? ~value : value;
   }
 
-  private variable(name: string): number {
-    const value = Number.parseInt(this.lookup(name) ?? '0', 10);
-    return Number.isNaN(value) ? 0 : value;
+  /** The text of a variable is an expression too. */
+  private variable(name: string): bigint {
+    if (this.isSkipped) return 0n;
+    const text = this.operands.get(name) ?? '';
+    if (/[A-Za-z_]/.test(text)) this.operands.effort.spend(INNER_EXPRESSION_STEPS);
+    return this.nesting.within(() => evaluateArithmetic(text, this.operands, this.nesting),
+      () => { throw new ShellError('expression recursion loop detected'); });
   }
 
-  private apply(operator: string, a: number, b: number): number {
-    const truth = (value: boolean): number => (value ? 1 : 0);
+  private assign(name: string, value: bigint): bigint {
+    if (!this.isSkipped) this.operands.set(name, String(value));
+    return value;
+  }
+
+  private apply(operator: string, a: bigint, b: bigint): bigint {
+    if (this.isSkipped) return 0n;
     switch (operator) {
-      case '||': return truth(a !== 0 || b !== 0);
-      case '&&': return truth(a !== 0 && b !== 0);
-      case '|': return Number(wide(a) | wide(b));
-      case '^': return Number(wide(a) ^ wide(b));
-      case '&': return Number(wide(a) & wide(b));
+      case '||': return truth(a !== 0n || b !== 0n);
+      case '&&': return truth(a !== 0n && b !== 0n);
+      case '|': return a | b;
+      case '^': return a ^ b;
+      case '&': return a & b;
       case '==': return truth(a === b);
       case '!=': return truth(a !== b);
       case '<=': return truth(a <= b);
       case '>=': return truth(a >= b);
       case '<': return truth(a < b);
       case '>': return truth(a > b);
-      case '<<': return Number(BigInt.asIntN(64, wide(a) << (wide(b) & 63n)));
-      case '>>': return Number(wide(a) >> (wide(b) & 63n));
-      case '+': return a + b;
-      case '-': return a - b;
-      case '*': return a * b;
+      case '<<': return wrapped(a << (b & 63n));
+      case '>>': return a >> (b & 63n);
+      case '+': return wrapped(a + b);
+      case '-': return wrapped(a - b);
+      case '*': return wrapped(a * b);
+      case '**': return power(a, b);
       default:
-        if (b === 0) {
-          this.flaw ??= 'divide by zero';
-          return 0;
-        }
-        return operator === '/' ? Math.trunc(a / b) : a % b;
+        if (b === 0n) throw new ShellError('divide by zero');
+        return wrapped(operator === '/' ? a / b : a % b);
     }
   }
 }
 
-/** JavaScript's own bit operations have 32 bits, and sizes in bytes need more. */
-const wide = (value: number): bigint => BigInt.asIntN(64, BigInt(Number.isFinite(value) ? Math.trunc(value) : 0));
+const wrapped = (value: bigint): bigint => BigInt.asIntN(64, value);
+const truth = (value: boolean): bigint => (value ? 1n : 0n);
+
+function power(base: bigint, exponent: bigint): bigint {
+  if (exponent < 0n) throw new ShellError('exponent less than 0');
+  if (exponent === 0n) return 1n;
+  return wrapped(power(wrapped(base * base), exponent / 2n) * (exponent % 2n === 1n ? base : 1n));
+}
+
+/** `255`, `0377`, `0xff` or `16#ff`. */
+function numberOf(token: string): bigint {
+  const [, named, mark, digits = ''] = /^(?:([1-9]\d*)#|(0[xX]?))?(.*)$/.exec(token)!;
+  const base = named !== undefined ? Number(named) : mark === undefined ? 10 : mark === '0' ? 8 : 16;
+  if (base < 2 || base > DIGITS.length) throw new ShellError(SYNTAX);
+  let value = 0n;
+  for (const char of base <= 36 ? digits.toLowerCase() : digits) {
+    const digit = DIGITS.indexOf(char);
+    if (digit < 0 || digit >= base) throw new ShellError(SYNTAX);
+    value = wrapped(value * BigInt(base) + BigInt(digit));
+  }
+  return value;
+}

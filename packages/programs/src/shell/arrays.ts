@@ -1,17 +1,25 @@
 // Arrays of bash, indexed and associative.
 
-import type { Memory } from '@netreel/process';
-
 /** What an element costs beside its text. */
-const ELEMENT_BYTES = 64;
+export const ELEMENT_BYTES = 64;
 
 export class ShellArray {
   private items = new Map<string, string>();
-  private sizeBytes = 0;
+  sizeBytes = 0;
   /** The index behind the highest one. */
   end = 0;
 
   constructor(readonly isAssociative: boolean) {}
+
+  static of(values: readonly string[]): ShellArray {
+    const array = new ShellArray(false);
+    for (const value of values) array.push(value);
+    return array;
+  }
+
+  get count(): number {
+    return this.items.size;
+  }
 
   get(key: string): string | undefined {
     return this.items.get(key);
@@ -42,11 +50,6 @@ export class ShellArray {
 
   values(): readonly string[] {
     return this.keys().map((key) => this.items.get(key)!);
-  }
-
-  /** Counts the array against the memory of the process. */
-  account(name: string, memory: Memory | undefined): void {
-    memory?.hold(`@${name}`, this.sizeBytes);
   }
 
   copy(): ShellArray {

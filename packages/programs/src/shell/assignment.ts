@@ -1,10 +1,11 @@
 // Assignments: `name=value`, and bash's `name+=value`, `name[key]=value` and `name=(a b [key]=c)`.
 
 import type { Operation } from '@netreel/sim';
-import { ShellArray } from './arrays.js';
+import { ELEMENT_BYTES, ShellArray } from './arrays.js';
+import { ShellError } from './error.js';
 import type { Expander } from './expand.js';
-import type { ShellState } from './state.js';
 import type { Assignment, Word } from './syntax.js';
+import { isName } from './variables.js';
 
 /** The assignment that a word is, if it is one. */
 export function assignmentOf(word: Word, isBash: boolean): Assignment | undefined {
@@ -34,19 +35,56 @@ function elementOf(word: Word): { readonly index: Word; readonly value: Word; re
   return undefined;
 }
 
-/** Carries out an assignment to an array or to one of its elements. */
-export function* assignArray(state: ShellState, expander: Expander, assignment: Assignment): Operation<void> {
+/** Carries out an assignment, adds the attributes `flags`, and returns the value as `set -x` shows it. */
+export function* assign(expander: Expander, assignment: Assignment, flags = ''): Operation<string> {
   const { name, index, value, elements, appends } = assignment;
-  const before = state.arrayOf(name);
-  const array = elements === undefined || appends ? before : new ShellArray(before.isAssociative);
-  if (elements === undefined) {
-    const key = index === undefined ? '0' : expander.keyIn(array, yield* expander.text(index));
-    array.set(key, (appends ? array.get(key) ?? '' : '') + (yield* expander.text(value)));
+  const { variables } = expander.state;
+  if (elements !== undefined) {
+    const before = variables.arrayOf(variables.writable(name));
+    const array = appends ? before : new ShellArray(before.isAssociative);
+    for (const [key, text] of yield* entriesOf(expander, elements, array.isAssociative)) {
+      if (key === undefined) array.push(text);
+      else array.set(expander.keyIn(array, key), text);
+    }
+    variables.set(name, array);
+    return '(...)';
   }
-  for (const word of elements ?? []) {
-    const keyed = elementOf(word);
-    if (keyed === undefined) for (const field of yield* expander.fields([word])) array.push(field);
-    else array.set(expander.keyIn(array, yield* expander.text(keyed.index)), yield* expander.text(keyed.value));
+  const subscript = index === undefined ? undefined : yield* expander.text(index);
+  const text = yield* expander.assigned(value);
+  assignText(expander, subscript === undefined ? name : `${name}[${subscript}]`, text, appends, flags);
+  return text;
+}
+
+/** Assigns to `name` or `name[key]`. An integer variable takes the text as an expression. */
+export function assignText(expander: Expander, target: string, text: string, appends = false, flags = ''): void {
+  const { variables, isBash } = expander.state;
+  const [name, subscript] = isBash ? subscripted(target) : [target];
+  if (!isName(name)) throw new ShellError(`${target}: bad variable name`);
+  const array = subscript === undefined ? undefined : variables.arrayOf(variables.writable(name));
+  const key = array === undefined ? '' : expander.keyIn(array, subscript!);
+  const before = !appends ? '' : (array === undefined ? variables.get(name) : array.get(key)) ?? '';
+  const value = variables.has(name, 'i') ? String(expander.calculate(before) + expander.calculate(text))
+    : before + text;
+  array?.set(key, value);
+  variables.set(name, array ?? value, flags);
+}
+
+/** `name[key]` as its name and its subscript. */
+export function subscripted(text: string): readonly [name: string, subscript?: string] {
+  const [, name, subscript] = /^(\w+)\[([^]*)\]$/.exec(text) ?? [];
+  return name === undefined ? [text] : [name, subscript!];
+}
+
+/** The elements between the parentheses of `name=(…)`. An associative array may list keys and values in turn. */
+function* entriesOf(expander: Expander, words: readonly Word[], isAssociative: boolean):
+  Operation<(readonly [key: string | undefined, value: string])[]> {
+  const entries: (readonly [string | undefined, string])[] = [];
+  for (let at = 0; at < words.length; at++) {
+    const word = words[at]!;
+    const keyed = elementOf(word) ?? (isAssociative ? { index: word, value: words[++at] ?? [] } : undefined);
+    if (keyed === undefined) for (const field of yield* expander.fields([word])) entries.push([undefined, field]);
+    else entries.push([yield* expander.text(keyed.index), yield* expander.text(keyed.value)]);
+    expander.checkSize(entries.length * ELEMENT_BYTES);
   }
-  state.setArray(name, array);
+  return entries;
 }

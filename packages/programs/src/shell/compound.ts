@@ -1,11 +1,10 @@
 // Compound commands, POSIX section 2.9.4: if, while, until, for, case, groups, subshells and the making of functions.
 
-import { Glob } from '@netreel/patterns';
 import { MILLISECOND, type Operation } from '@netreel/sim';
+import { assignText } from './assignment.js';
 import { compare } from './comparison.js';
 import type { Shell } from './execute.js';
-import type { Streams } from './state.js';
-import type { Command, List, SimpleCommand } from './syntax.js';
+import type { CaseArm, Command, SimpleCommand } from './syntax.js';
 
 /** What a round of `while` costs at least, so that a loop that never waits does not stop time. */
 const LOOP_ROUND_NS = MILLISECOND;
@@ -16,73 +15,66 @@ export class CompoundCommands {
   constructor(private readonly shell: Shell) {}
 
   /** With `tail` the process ends with the command. */
-  *run(command: Compound, streams: Streams, tail: boolean): Operation<number> {
+  *run(command: Compound, tail: boolean): Operation<number> {
     const { shell } = this;
     const { state } = shell;
     switch (command.kind) {
-      case 'group': return yield* shell.list(command.body, streams, false);
+      case 'group': return yield* shell.list(command.body, false);
+      case 'test': return yield* shell.condition(command.body);
       case 'subshell':
         // In a process of its own that ends with it, it needs no further one.
-        if (tail && state.traps.size === 0) return yield* shell.list(command.body, streams, streams === shell.own);
-        return yield* shell.subshell((inner) => inner.list(command.body, inner.own, true), shell.passedOn(streams))
-          .wait();
+        if (tail && !shell.traps.hasCommands && state.jobs.isEmpty) return yield* shell.list(command.body, true);
+        return yield* shell.waitFor(shell.subshell((inner) => inner.list(command.body, true)));
       case 'if': {
         for (const { condition, body } of command.branches) {
-          yield* shell.condition(condition, streams);
-          if (state.flow !== undefined) return state.status;
-          if (state.status === 0) return yield* this.body(body, streams);
+          const status = yield* shell.condition(condition);
+          if (state.flow !== undefined) return status;
+          if (status === 0) return yield* shell.list(body, false);
         }
-        return yield* this.body(command.otherwise, streams);
+        return yield* shell.list(command.otherwise, false);
       }
       case 'loop': case 'for': {
         state.loopDepth++;
-        const status = yield* command.kind === 'for' ? this.forEach(command, streams)
-          : this.loop(command, streams);
-        state.loopDepth--;
-        return status;
+        try {
+          return yield* command.kind === 'for' ? this.forEach(command) : this.loop(command);
+        } finally {
+          state.loopDepth--;
+        }
       }
-      case 'case': return yield* this.caseOf(command, streams);
-      case 'comparison': {
-        const status = yield* compare(shell, command.words, streams);
-        return shell.isBroken ? shell.brokenOff(streams) : status;
-      }
-      case 'function':
-        state.functions.set(command.name, command.body);
+      case 'case': return yield* this.caseOf(command);
+      case 'comparison': return yield* compare(shell, command.words);
+      case 'function': {
+        const { name, body, text } = command;
+        state.functions.set(name, { body, text, file: state.calls.at(-1)?.file ?? 'environment',
+          isExported: state.functions.get(name)?.isExported === true });
         return 0;
+      }
     }
   }
 
-  /** A list that is 0 when it is empty. */
-  *body(list: List, streams: Streams): Operation<number> {
-    if (list.length === 0) return 0;
-    return yield* this.shell.list(list, streams, false);
-  }
-
-  private *loop(command: Extract<Command, { kind: 'loop' }>, streams: Streams): Operation<number> {
+  private *loop(command: Extract<Command, { kind: 'loop' }>): Operation<number> {
     const { shell } = this;
-    let status = 0;
-    for (;;) {
-      yield* shell.condition(command.condition, streams);
-      if (shell.state.flow !== undefined && !this.goesRound()) return shell.state.status;
-      if ((shell.state.status === 0) === command.until) return status;
-      status = yield* this.body(command.body, streams);
-      if (!this.goesRound()) return shell.state.status;
-      if (command.step !== undefined) yield* this.body(command.step, streams);
+    const { state } = shell;
+    for (let status = 0; ;) {
+      const holds = ((yield* shell.condition(command.condition)) === 0) !== command.until;
+      if (state.flow === undefined && !holds) return status;
+      if (state.flow === undefined) status = yield* shell.list(command.body, false);
+      if (!this.goesRound() || state.options.has('n')) return state.status;
+      if (command.step !== undefined) yield* shell.list(command.step, false);
       yield* shell.sys.sleep(LOOP_ROUND_NS);
       yield* shell.runDueTraps();
-      if (!this.goesRound()) return shell.state.status;
+      if (!this.goesRound()) return state.status;
     }
   }
 
-  private *forEach(command: Extract<Command, { kind: 'for' }>, streams: Streams): Operation<number> {
+  private *forEach(command: Extract<Command, { kind: 'for' }>): Operation<number> {
     const { shell } = this;
     const words = command.words === undefined ? shell.state.positional : yield* shell.expander.fields(command.words);
-    if (shell.isBroken) return shell.brokenOff(streams);
     let status = 0;
     for (const word of words) {
-      shell.state.variables.set(command.name, word);
-      status = yield* this.body(command.body, streams);
-      if (!this.goesRound()) return shell.state.status;
+      assignText(shell.expander, command.name, word);
+      status = yield* shell.list(command.body, false);
+      if (!this.goesRound()) break;
     }
     return status;
   }
@@ -97,16 +89,25 @@ export class CompoundCommands {
     return flow.kind === 'continue' && flow.levels === 1;
   }
 
-  private *caseOf(command: Extract<Command, { kind: 'case' }>, streams: Streams): Operation<number> {
+  private *caseOf(command: Extract<Command, { kind: 'case' }>): Operation<number> {
     const { shell } = this;
     const text = yield* shell.expander.text(command.word);
-    for (const { patterns, body } of command.arms) {
-      for (const pattern of patterns) {
-        const glob = new Glob(yield* shell.expander.pattern(pattern));
-        if (!glob.matches(text, shell.expander.effort)) continue;
-        return yield* this.body(body, streams);
-      }
+    let status = 0;
+    let fallsThrough = false;
+    for (const arm of command.arms) {
+      if (!fallsThrough && !(yield* this.matches(arm, text))) continue;
+      status = yield* shell.list(arm.body, false);
+      if (arm.end === ';;' || shell.state.flow !== undefined) break;
+      fallsThrough = arm.end === ';&';
     }
-    return shell.isBroken ? shell.brokenOff(streams) : 0;
+    return status;
+  }
+
+  private *matches({ patterns }: CaseArm, text: string): Operation<boolean> {
+    const { expander, state } = this.shell;
+    for (const pattern of patterns) {
+      if ((yield* expander.glob(pattern, state.options.has('nocasematch'))).matches(text, expander.effort)) return true;
+    }
+    return false;
   }
 }

@@ -6,12 +6,12 @@ import { resolve } from '../dns/resolver.js';
 import { Connection } from '../program/stream/connections.js';
 import { connectTo } from '../program/stream/stream.js';
 import { errorText } from '../usage.js';
-import type { Descriptor } from './state.js';
+import type { OpenFile } from './descriptors.js';
 
 export const TCP_PATH = /^\/dev\/tcp\/([^/]+)\/([^/]+)$/;
 
 /** The connection, or the reason why there is none. */
-export function* openTcp(sys: Sys, path: string): Operation<Descriptor | string> {
+export function* openTcp(sys: Sys, path: string): Operation<OpenFile | string> {
   const [, host = '', port = ''] = TCP_PATH.exec(path)!;
   if (!/^\d+$/.test(port) || Number(port) > 0xffff) return `${port}: Servname not supported for ai_socktype`;
   const found = yield* resolve(sys, host);
@@ -46,5 +46,5 @@ export function* openTcp(sys: Sys, path: string): Operation<Descriptor | string>
     sys.memory.hold(connection, connection.pendingBytes);
     return connection.flush();
   };
-  return { source, sink, close: () => connection.hangUp() };
+  return { source, sink, close: () => connection.hangUp(), references: 0 };
 }

@@ -16,6 +16,7 @@ export function aroundMatches(value: string, glob: Glob, operator: string, effor
     if (length === undefined) return [value];
     return operator === '/#' ? ['', value.slice(length)] : [value.slice(0, value.length - length), ''];
   }
+  if (value === '' && glob.matches('', effort) && glob.matches('any', effort)) return ['', ''];
   const pieces: string[] = [];
   let from = 0;
   for (let at = 0; at < value.length && (operator === '//' || pieces.length === 0);) {
@@ -29,9 +30,10 @@ export function aroundMatches(value: string, glob: Glob, operator: string, effor
   return [...pieces, value.slice(from)];
 }
 
-export function recased(value: string, operator: string): string {
-  const head = operator.length === 2 ? value : value.slice(0, 1);
-  return (operator.startsWith('^') ? head.toUpperCase() : head.toLowerCase()) + value.slice(head.length);
+/** Changes the case of the first character (`^`, `,`) or of all (`^^`, `,,`), as far as they are `chosen`. */
+export function recased(value: string, operator: string, chosen: (char: string) => boolean = () => true): string {
+  return value.replace(operator.length === 2 ? /[^]/gu : /^[^]/u,
+    (char) => (!chosen(char) ? char : operator.startsWith('^') ? char.toUpperCase() : char.toLowerCase()));
 }
 
 /** Negative numbers count from the end. */

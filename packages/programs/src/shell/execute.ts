@@ -1,254 +1,266 @@
 // Running commands, POSIX sections 2.8 to 2.12: lists, pipelines, subshells, traps. Every stage of a pipeline, every
 // subshell and substitution is a process of its own; whatever else is compound runs in the shell's.
 
-import { type Child, Pipe, type Program, type RunOptions, type Sys, absolutePath } from '@netreel/process';
-import type { Operation } from '@netreel/sim';
+import { type Child, type Program, type RunOptions, type Sys, signalText } from '@netreel/process';
+import { MILLISECOND, type Operation } from '@netreel/sim';
 import { CompoundCommands } from './compound.js';
+import { Descriptors, type OpenFile, type Replaced, openPipe, openText } from './descriptors.js';
+import { ShellError, errorStatus } from './error.js';
 import { Expander } from './expand.js';
-import { parseCommands } from './parse.js';
-import { type OpenedFiles, redirected, statusAfter } from './redirect.js';
+import { Parser } from './parse.js';
+import { redirect } from './redirect.js';
 import { SimpleCommands } from './simple.js';
-import { ShellState, type Streams } from './state.js';
-import type { AndOr, Command, List, Pipeline, Word } from './syntax.js';
+import type { ShellState } from './state.js';
+import { Substitutions } from './substitution.js';
+import type { AndOr, Command, List, Pipeline } from './syntax.js';
+import { Traps } from './traps.js';
 
-/** Output of substitutions below that is not counted. */
-const LONG_TEXT = 65_536;
-/** Commands within commands: functions, eval, groups and conditions together, each by the room that it takes. */
+/** Commands within commands: functions, eval, groups and conditions together, each by the stack that it takes. */
 const DEPTH_MAX = 1010;
 const SIMPLE_DEPTH = 2;
 const GROUP_DEPTH = 3;
 const COMPOUND_DEPTH = 4;
+const SCRIPT_DEPTH = 2;
+const SYNTAX_ERROR = 2;
+/** What takes one step of the processor. */
+const VARIABLES_A_STEP = 64;
+const CHARACTERS_A_STEP = 64;
+/** `set -e` looks at each command within these, and not at their status: `a && b` may fail at their end. */
+const JUDGED_WITHIN: ReadonlySet<Command['kind']> = new Set(['group', 'if', 'case', 'for', 'loop']);
+
+interface SubshellOptions extends Pick<RunOptions, 'background' | 'lasting' | 'ended'> {
+  /** Whether `trap` in it lists the traps of its parent. */
+  readonly listsTraps?: boolean;
+}
 
 export class Shell {
-  /** Where the shell's own output goes; `exec` with redirections alone changes it for good. */
-  readonly own: { -readonly [Name in keyof Streams]: Streams[Name] };
-  /** As they were at first: the process' own, which its children have without being told. */
-  private readonly inherited: Streams;
+  readonly substitutions = new Substitutions(this);
+  readonly simple = new SimpleCommands(this);
   readonly expander: Expander;
-  /** How many command substitutions have run. */
-  substitutions = 0;
-  private readonly simple = new SimpleCommands(this);
+  readonly traps: Traps;
   private readonly compound = new CompoundCommands(this);
-  /** What went wrong in an expansion: its command is given up. */
-  private flaw: string | undefined = undefined;
 
-  constructor(readonly sys: Sys, readonly state: ShellState) {
+  constructor(readonly sys: Sys, readonly state: ShellState, readonly descriptors: Descriptors = Descriptors.of(sys)) {
     state.variables.memory = sys.memory;
-    this.own = { stdin: undefined, stdout: (text) => sys.stdout(text), stderr: (text) => sys.stderr(text) };
-    this.inherited = { ...this.own };
-    this.expander = new Expander({ sys, state, capture: (list) => this.capture(list),
-      broken: (text) => { this.flaw ??= text; } });
+    this.expander = new Expander(sys, state, this.substitutions);
+    this.traps = new Traps(sys);
   }
 
-  /** Runs a script to its end. With `tail` its last command may take the shell's place. */
-  *script(source: string, tail: boolean): Operation<number> {
-    const parsed = parseCommands(source, this.state.isBash);
-    if (!parsed.ok) {
-      this.sys.stderr(`${this.state.prefix}${parsed.flaw}\n`);
-      return (this.state.status = 2);
-    }
-    return yield* this.list(parsed.list, this.own, tail);
-  }
-
-  /** Runs what the EXIT trap says. */
-  *atExit(): Operation<void> {
-    const command = this.state.traps.get('EXIT');
-    if (command === undefined) return;
-    this.state.traps.delete('EXIT');
-    const { status } = this.state;
-    this.state.flow = undefined;
-    yield* this.script(command, false);
-    if (this.state.flow === undefined) this.state.status = status;
-  }
-
-  /** A list whose status decides what runs next. */
-  *condition(list: List, streams: Streams): Operation<void> {
+  /** Reads and runs a script line by line. With `tail` its last command may take the shell's place. */
+  *script(source: string, firstLine: number, tail = false): Operation<number> {
     const { state } = this;
-    const outer = state.tested;
-    state.tested = true;
-    yield* this.list(list, streams, false);
-    state.tested = outer;
+    const parser = new Parser(source, state, firstLine);
+    let status = 0;
+    state.depth += SCRIPT_DEPTH;
+    this.sys.usesProcessor(Math.floor(source.length / CHARACTERS_A_STEP));
+    while (!parser.ended && state.flow === undefined) {
+      const { list, text } = parser.nextLine();
+      if (state.options.has('v')) this.write(2, text);
+      if (parser.flaw !== undefined) {
+        state.line = parser.flawLine;
+        this.complain(parser.flaw);
+        state.flow = { kind: 'error' };
+        status = SYNTAX_ERROR;
+      } else if (list.length > 0) {
+        status = yield* this.list(list, tail && parser.ended);
+      }
+    }
+    state.depth -= SCRIPT_DEPTH;
+    return status;
   }
 
-  *list(list: List, streams: Streams, tail: boolean): Operation<number> {
+  /** Runs the EXIT trap, and returns the shell's exit status. */
+  *exit(status: number): Operation<number> {
     const { state } = this;
-    for (const [index, item] of list.entries()) {
-      if (item.background) this.background(item, streams);
-      else yield* this.andOr(item, streams, tail && index === list.length - 1);
-      yield* this.runDueTraps();
-      if (state.flow !== undefined) break;
-      if (this.sys.usesProcessor(1)) yield* this.sys.yieldProcessor();
+    const command = this.traps.get('EXIT');
+    state.status = status;
+    if (command !== undefined) {
+      this.traps.set('EXIT', undefined);
+      state.flow = undefined;
+      yield* this.runTrap(command);
     }
+    this.descriptors.closeAll();
+    // The reader of `exec > >(tee log)` gets the last output before the container ends.
+    if (this.substitutions.hasPipes) yield* this.sys.sleep(MILLISECOND);
     return state.status;
   }
 
-  private *andOr(item: AndOr, streams: Streams, tail: boolean): Operation<void> {
+  /** A list whose status decides what runs next. */
+  *condition(list: List): Operation<number> {
+    const { state } = this;
+    const outer = state.tested;
+    state.tested = true;
+    const status = yield* this.list(list, false);
+    state.tested = outer;
+    return status;
+  }
+
+  /** The status of an empty list is 0. */
+  *list(list: List, tail: boolean): Operation<number> {
+    const { state } = this;
+    for (const [index, item] of list.entries()) {
+      if (state.options.has('n') && !state.interactive) break;
+      if (item.background) this.background(item);
+      else yield* this.andOr(item, tail && index === list.length - 1);
+      if (this.sys.usesProcessor(1)) yield* this.sys.yieldProcessor();
+      if (state.flow !== undefined) break;
+    }
+    return list.length === 0 ? 0 : state.status;
+  }
+
+  private *andOr(item: AndOr, tail: boolean): Operation<void> {
     const { state } = this;
     const { tested } = state;
-    const pipelines = [item.first, ...item.rest.map(({ pipeline }) => pipeline)];
-    for (const [index, pipeline] of pipelines.entries()) {
-      const operator = index === 0 ? undefined : item.rest[index - 1]!.operator;
+    for (let index = 0; index <= item.rest.length && state.flow === undefined; index++) {
+      const { operator, pipeline } = index === 0 ? { operator: '', pipeline: item.first } : item.rest[index - 1]!;
       if ((operator === '&&' && state.status !== 0) || (operator === '||' && state.status === 0)) continue;
-      const last = index === pipelines.length - 1;
-      state.tested = tested || !last || pipeline.negated;
-      yield* this.pipeline(pipeline, streams, tail && last);
+      const { commands, negated } = pipeline;
+      const isLast = index === item.rest.length;
+      const only = commands.length === 1 ? commands[0] : undefined;
+      state.tested = tested || !isLast || negated;
+      const status = yield* only === undefined ? this.pipeline(pipeline)
+        : this.command(only, tail && isLast && !negated);
+      state.status = negated && state.flow === undefined ? Number(status === 0) : status;
+      const isJudged = only !== undefined && JUDGED_WITHIN.has(only.kind);
+      if (only !== undefined && !isJudged) state.pipeStatus = [status];
+      if (this.traps.due.size > 0 || state.interrupted) yield* this.runDueTraps();
+      if (state.status !== 0 && !isJudged) yield* this.failed();
       state.tested = tested;
-      if (state.flow !== undefined) return;
-      if (last && !tested && !pipeline.negated && state.status !== 0 && !isJudgedWithin(pipeline)) yield* this.failed();
     }
   }
 
-  /** A command has failed whose status nothing tests. */
+  /** A command has failed: unless its status is tested, the trap for that runs, and `set -e` ends the shell. */
   private *failed(): Operation<void> {
     const { state } = this;
-    const trap = state.frames.length === 0 ? state.traps.get('ERR') : undefined;
+    if (state.tested || state.flow !== undefined) return;
+    const trap = state.currentFunction === undefined || state.options.has('E') ? this.traps.get('ERR') : undefined;
     if (trap !== undefined) {
-      state.dueTraps.push(trap);
       state.tested = true;
-      yield* this.runDueTraps();
+      yield* this.runTrap(trap);
       state.tested = false;
     }
     if (state.options.has('e')) state.flow ??= { kind: 'exit' };
   }
 
-  private *pipeline(pipeline: Pipeline, streams: Streams, tail: boolean): Operation<void> {
+  private *pipeline({ commands }: Pipeline): Operation<number> {
     const { state } = this;
-    const { commands, negated } = pipeline;
-    if (commands.length === 1) {
-      state.status = yield* this.command(commands[0]!, streams, tail && !negated);
-    } else {
-      const children = this.startStages(commands, streams);
-      const statuses: number[] = [];
-      for (const child of children) statuses.push(yield* child.wait());
-      state.status = (state.options.has('pipefail') ? statuses.filter((status) => status !== 0) : statuses).at(-1) ?? 0;
-      if (state.isBash) state.setList('PIPESTATUS', statuses.map(String));
-    }
-    if (negated && state.flow === undefined) state.status = state.status === 0 ? 1 : 0;
-  }
-
-  private startStages(commands: readonly Command[], streams: Streams): Child[] {
-    let input = streams.stdin;
-    return commands.map((command, index) => {
-      const source = input instanceof Pipe && index > 0 ? input : undefined;
-      const pipe = index === commands.length - 1 ? undefined : new Pipe();
-      const options: RunOptions = {
-        ...this.passedOn({ ...streams, stdin: input }),
-        ...(pipe === undefined ? {} : { stdout: (text: string) => pipe.write(text), outlet: pipe }),
-        ended: () => {
-          source?.abandon();
-          pipe?.end();
-        },
-      };
-      input = pipe;
-      return this.subshell((shell) => shell.command(command, shell.own, true), options);
+    let input: OpenFile | undefined;
+    const children = commands.map((command, index) => {
+      const [reading, writing] = index === commands.length - 1 ? [] : openPipe();
+      const changes: Replaced = [...input === undefined ? [] : [[0, input] as const],
+        ...writing === undefined ? [] : [[1, writing] as const]];
+      input = reading;
+      return this.subshell((shell) => shell.command(command, true), changes);
     });
+    const statuses: number[] = [];
+    for (const child of children) statuses.push(yield* child.wait());
+    state.pipeStatus = statuses;
+    return (state.options.has('pipefail') ? statuses.filter((status) => status !== 0) : statuses).at(-1) ?? 0;
   }
 
-  subshell(body: (shell: Shell) => Operation<number>, options: RunOptions): Child {
+  /** Starts a copy of this shell in which some descriptors are changed. */
+  subshell(body: (shell: Shell) => Operation<number>, changes: Replaced = [],
+    { listsTraps = false, ...options }: SubshellOptions = {}): Child {
     const state = this.state.copy();
-    const { more } = this.own;
+    const descriptors = this.descriptors.copy(changes);
+    const traps = this.traps.list();
     const program: Program = function* (sys) {
-      const shell = new Shell(sys, state);
-      shell.own.more = more;
-      state.status = yield* body(shell);
-      yield* shell.atExit();
-      return state.status;
+      const shell = new Shell(sys, state, descriptors);
+      shell.traps.inherit(traps, state.options.has('E'), listsTraps);
+      return yield* shell.exit(yield* body(shell));
     };
-    return this.sys.fork(program, [this.state.name], options);
+    this.sys.usesProcessor(Math.floor(state.variables.count / VARIABLES_A_STEP));
+    return this.sys.fork(program, [state.name], { ...options, ...this.descriptors.streams(descriptors), ended: () => {
+      descriptors.closeAll();
+      options.ended?.();
+    } });
   }
 
-  private background(item: AndOr, streams: Streams): void {
+  /** Waits for a child in the foreground, and names the signal that ended it. */
+  *waitFor(child: Child): Operation<number> {
+    const status = yield* child.wait();
+    const killer = child.endedBy === undefined ? undefined : signalText(child.endedBy);
+    if (killer !== undefined && (killer !== '' || this.state.interactive)) this.write(2, `${killer}\n`);
+    return status;
+  }
+
+  private background(item: AndOr): void {
+    const { state } = this;
     const child = this.subshell((shell) => {
       shell.state.tested = false;
-      return shell.list([{ ...item, background: false }], shell.own, true);
-    }, { ...this.passedOn(streams), stdin: Pipe.of(''), background: true, lasting: true });
-    this.state.jobs.push(child);
-    this.state.started(child, item.text ?? '');
-    this.state.lastBackground = String(child.pid);
-    this.state.status = 0;
-  }
-
-  private *capture(list: List): Operation<string> {
-    this.substitutions++;
-    const file = this.state.isBash ? readFileOf(list) : undefined;
-    let text = file === undefined ? ''
-      : this.sys.files.read(absolutePath(this.sys.cwd, yield* this.expander.text(file))) ?? '';
-    const child = this.subshell((shell) => shell.list(list, shell.own, true), {
-      stdout: (more) => {
-        text += more;
-        if (text.length > LONG_TEXT) this.sys.memory.hold(list, text.length);
-      },
-    });
-    this.state.status = yield* child.wait();
-    if (text.length > LONG_TEXT) this.sys.memory.hold(list, 0);
-    return text;
+      return shell.list([{ ...item, background: false }], true);
+    }, [[0, openText('')]], { background: true, lasting: true, ended: () => state.jobs.onEnd?.() });
+    if (!state.interactive) state.jobs.unlistEnded();
+    state.jobs.add(child, state.interactive ? item.text ?? '' : '');
+    state.lastBackground = String(child.pid);
+    state.status = 0;
   }
 
   /** Runs traps whose signal has come; a key that interrupts an interactive shell ends its list. */
   *runDueTraps(): Operation<void> {
-    const { state } = this;
-    if (state.interrupted && state.flow === undefined) state.flow = { kind: 'interrupt' };
-    for (let command = state.dueTraps.shift(); command !== undefined; command = state.dueTraps.shift()) {
-      const { status } = state;
-      yield* this.script(command, false);
-      if (state.flow === undefined) state.status = status;
+    const { state, traps } = this;
+    if (state.interrupted) state.flow ??= { kind: 'interrupt' };
+    for (const signal of traps.due) {
+      const { flow } = state;
+      traps.due.delete(signal);
+      state.flow = undefined;
+      yield* this.runTrap(traps.get(signal) ?? '');
+      state.flow ??= flow;
     }
   }
 
-  *command(command: Command, outer: Streams, tail: boolean): Operation<number> {
-    const { state } = this;
-    if (state.depth >= DEPTH_MAX) {
-      state.flow = { kind: 'error' };
-      return this.complain(outer, 'commands are nested too deeply', 2);
-    }
+  /** A trap leaves `$?` as it was, unless it exits or returns with a status. */
+  private *runTrap(command: string): Operation<void> {
+    const { state, traps } = this;
+    const [status, outer] = [state.status, traps.statusBefore];
+    traps.statusBefore = status;
+    const own = yield* this.script(command, state.line);
+    traps.statusBefore = outer;
+    const { flow } = state;
+    state.status = flow === undefined || (flow.kind === 'return' && !flow.hasStatus) ? status : own;
+  }
+
+  /** With `tail` the process ends with the command. */
+  *command(command: Command, tail: boolean): Operation<number> {
+    const { state, substitutions } = this;
     const depth = command.kind === 'simple' ? SIMPLE_DEPTH : command.kind === 'group' ? GROUP_DEPTH : COMPOUND_DEPTH;
-    state.depth += depth;
-    let status: number;
-    if (command.kind === 'simple') {
-      status = yield* this.simple.run(command, outer, tail);
-    } else {
-      const opened: OpenedFiles = { refused: false, connections: [] };
-      const streams = yield* redirected(this, outer, command.redirections, opened);
-      status = typeof streams === 'string' ? this.complain(outer, streams, 1)
-        : statusAfter(opened, yield* this.compound.run(command, streams, tail));
+    const outer = { depth: state.depth, files: substitutions.files.length };
+    const replaced: Replaced = [];
+    let status = 1;
+    try {
+      if (state.depth >= DEPTH_MAX) throw new ShellError('commands are nested too deeply');
+      state.depth += depth;
+      state.line = 'line' in command ? command.line : command.redirections[0]?.line ?? state.line;
+      if (command.kind === 'simple') status = yield* this.simple.run(command, replaced, tail);
+      else if (yield* redirect(this, command.redirections, replaced)) status = yield* this.compound.run(command, tail);
+      else if (state.isBash && JUDGED_WITHIN.has(command.kind)) {
+        state.status = status;
+        yield* this.failed();
+      }
+    } catch (error) {
+      status = this.report(error);
+      state.flow = { kind: 'error' };
     }
-    state.depth -= depth;
+    state.depth = outer.depth;
+    if (replaced.length > 0) this.descriptors.restore(replaced);
+    if (substitutions.files.length > outer.files) yield* substitutions.finish(outer.files);
     return status;
   }
 
-  /** What differs from the process' own streams: what does not is still the terminal, if that is one. */
-  passedOn({ stdin, stdout, stderr }: Streams): RunOptions {
-    return { ...(stdin === undefined ? {} : { stdin }), ...(stdout === this.inherited.stdout ? {} : { stdout }),
-      ...(stderr === this.inherited.stderr ? {} : { stderr }) };
+  /** False if the descriptor is closed or takes no more. */
+  write(descriptor: number, text: string): boolean {
+    const sink = this.descriptors.get(descriptor)?.sink;
+    return sink !== undefined && sink(text) !== false;
   }
 
-  /** An expansion went wrong: the command is given up. */
-  get isBroken(): boolean {
-    return this.flaw !== undefined;
+  complain(text: string): void {
+    this.write(2, `${this.state.prefix}${text}\n`);
   }
 
-  brokenOff(streams: Streams): number {
-    const text = this.flaw!;
-    this.flaw = undefined;
-    this.state.flow = { kind: 'error' };
-    return this.complain(streams, text, 2);
+  /** Prints a {@link ShellError} and returns its status. Any other error is thrown again. */
+  report(error: unknown): number {
+    if (!(error instanceof ShellError)) throw error;
+    this.complain(error.message);
+    return errorStatus(this.state.isBash);
   }
-
-  complain(streams: Streams, text: string, status: number): number {
-    streams.stderr(`${this.state.prefix}${text}\n`);
-    return status;
-  }
-}
-
-/** `set -e` has looked at each command of an `if`, a `case` or a loop already: `a && b` may fail at their end. */
-function isJudgedWithin({ commands }: Pipeline): boolean {
-  const { kind, redirections } = commands[0]!;
-  return commands.length === 1 && redirections.length === 0 && ['if', 'case', 'for', 'loop'].includes(kind);
-}
-
-/** The file of bash's `$(< file)`. */
-function readFileOf(list: List): Word | undefined {
-  const command = list.length === 1 ? list[0]!.first.commands[0] : undefined;
-  const [only] = command?.kind === 'simple' && command.words.length === 0 ? command.redirections : [];
-  return only?.operator === '<' ? only.target : undefined;
 }

@@ -4,8 +4,7 @@
 import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import type { Shell } from './execute.js';
-import { parseCommands } from './parse.js';
-import { jobLine } from './jobs.js';
+import { isComplete } from './parse.js';
 import { expandPrompt } from './prompt.js';
 
 /** What is more than enough for any command; a real line editor has its bound too. */
@@ -15,8 +14,8 @@ const INTERRUPTED = 130;
 export function* conversation(sys: Sys, shell: Shell, asBash: boolean): Operation<void> {
   const { state } = shell;
   state.interactive = true;
-  if (!state.variables.has('PS1')) state.variables.set('PS1', asBash ? '\\u@\\h:\\w\\$ ' : '\\w \\$ ');
-  if (!state.variables.has('PS2')) state.variables.set('PS2', '> ');
+  state.options.add('i');
+  if (state.variables.get('PS1') === undefined) state.variables.set('PS1', asBash ? '\\u@\\h:\\w\\$ ' : '\\w \\$ ');
   sys.catchSignal('SIGINT', () => { state.interrupted = true; });
   for (const signal of ['SIGTERM', 'SIGQUIT'] as const) sys.catchSignal(signal, () => undefined);
   let source = '';
@@ -35,9 +34,8 @@ export function* conversation(sys: Sys, shell: Shell, asBash: boolean): Operatio
       continue;
     }
     if (typed !== 'end') source += `${typed.line}\n`;
-    const parsed = parseCommands(source, state.isBash);
-    if (parsed.incomplete && typed !== 'end') continue;
-    state.status = yield* shell.script(source, false);
+    if (typed !== 'end' && !isComplete(source, state)) continue;
+    if (source.trim() !== '') state.status = yield* shell.script(source, 1);
     source = '';
     state.interrupted = false;
     if (state.flow?.kind === 'exit') {
@@ -68,12 +66,7 @@ function* nextLine(sys: Sys, shell: Shell): Operation<{ readonly line: string } 
   }
 }
 
-function tellOfJobs(sys: Sys, { state }: Shell): void {
-  const ended = state.told.filter(({ job }) => job.exitCode !== undefined);
-  for (const row of ended) sys.stderr(jobLine(state, row));
-  for (const row of ended) {
-    state.told.splice(state.told.indexOf(row), 1);
-    const place = state.jobs.indexOf(row.job);
-    if (place >= 0) state.jobs.splice(place, 1);
-  }
+function tellOfJobs(sys: Sys, { state: { jobs } }: Shell): void {
+  for (const job of jobs.listed) if (job.child.exitCode !== undefined) sys.stderr(jobs.lineOf(job));
+  jobs.unlistEnded();
 }

@@ -1,92 +1,95 @@
 // Where a command's input comes from and its output goes. POSIX section 2.7.
 
-import { Pipe, type Sys, absolutePath } from '@netreel/process';
+import { Pipe, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
+import { type OpenFile, type Replaced, openText } from './descriptors.js';
 import { TCP_PATH, openTcp } from './dev-tcp.js';
 import type { Shell } from './execute.js';
-import type { Descriptor, Streams } from './state.js';
 import type { Redirection } from './syntax.js';
-
-type Sink = Streams['stdout'];
-
-/** What a command's redirections have opened. */
-export interface OpenedFiles {
-  /** The disk was full, or the file too large. */
-  refused: boolean;
-  readonly connections: Descriptor[];
-}
 
 /** Writing takes a step of the processor's for so many characters: what a loop writes takes time in the end. */
 const LETTERS_A_STEP = 1024;
-const ENDED_BY_SIGPIPE = 141;
+const STANDARD_PATHS = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
+/** The usual soft limit of open files. */
+const DESCRIPTORS_MAX = 1024;
+const NO_FILE = 'No such file or directory';
 
-/** Closes the connections of a command that has ended. Its status is 1 if some of its output went nowhere. */
-export function statusAfter(opened: OpenedFiles, status: number): number {
-  for (const connection of opened.connections) connection.close?.();
-  return opened.refused && (status === 0 || status === ENDED_BY_SIGPIPE) ? 1 : status;
-}
-
-/** The streams after the redirections, from left to right; a text is what is wrong. */
-export function* redirected(shell: Shell, streams: Streams, redirections: readonly Redirection[],
-  opened: OpenedFiles): Operation<Streams | string> {
-  let current = streams;
-  for (const { descriptor, operator, target } of redirections) {
-    const name = yield* shell.expander.text(target);
-    const isBoth = operator.startsWith('&') || (operator === '>&' && descriptor === 1 && !/^(?:\d+|-)$/.test(name));
-    const found = !isBoth && operator.endsWith('&') ? duplicate(name, current)
-      : yield* open(shell, operator, name, current, opened);
-    if (typeof found === 'string') return found;
-    if (found.close !== undefined) opened.connections.push(found);
-    current = withDescriptor(isBoth ? withDescriptor(current, 2, found) : current, descriptor, found);
-  }
-  return current;
-}
-
-const CLOSED: Descriptor = {};
-
-function withDescriptor(streams: Streams, number: number, descriptor: Descriptor): Streams {
-  if (number === 0) return { ...streams, stdin: 'source' in descriptor ? descriptor.source : Pipe.of('') };
-  if (number <= 2) return { ...streams, [number === 1 ? 'stdout' : 'stderr']: descriptor.sink ?? (() => undefined) };
-  const more = new Map(streams.more).set(number, descriptor);
-  if (descriptor === CLOSED) more.delete(number);
-  return { ...streams, more };
-}
-
-function duplicate(name: string, { stdin, stdout, stderr, more }: Streams): Descriptor | string {
-  if (name === '-') return CLOSED;
-  const found = [{ source: stdin }, { sink: stdout }, { sink: stderr }][Number(name)] ?? more?.get(Number(name));
-  return found === undefined ? `${name}: bad file descriptor` : { source: found.source, sink: found.sink };
-}
-
-function* open({ sys, state }: Shell, operator: Redirection['operator'], name: string, streams: Streams,
-  opened: OpenedFiles): Operation<Descriptor | string> {
-  if (operator === '<<') return { source: Pipe.of(name) };
-  if (state.isBash && TCP_PATH.test(name)) return yield* openTcp(sys, name);
-  const sink = operator === '<' ? undefined
-    : openFile(sys, name, /[<>]>/.test(operator), streams.stdout, streams.stderr, opened);
-  if (typeof sink === 'string') return sink;
-  if (!operator.startsWith('<')) return { sink };
-  const path = absolutePath(sys.cwd, name);
-  const text = sys.files.read(path);
-  if (text === undefined) return `can't open ${name}: no such file`;
-  return { source: sys.files.endless?.(path) ?? Pipe.of(text), sink };
-}
-
-function openFile(sys: Sys, name: string, append: boolean, stdout: Sink, stderr: Sink,
-  opened: OpenedFiles): Sink | string {
-  const path = absolutePath(sys.cwd, name);
-  if (path === '/dev/stdout') return stdout;
-  if (path === '/dev/stderr') return stderr;
-  const refused = append ? sys.files.append(path, '') : sys.files.write(path, '');
-  if (refused !== undefined) {
-    return `can't create ${name}: ${refused === 'No such file or directory' ? 'nonexistent directory' : refused}`;
-  }
-  return (text) => {
-    if (text.length >= LETTERS_A_STEP) sys.usesProcessor(Math.floor(text.length / LETTERS_A_STEP));
-    const full = sys.files.append(path, text);
-    if (full === undefined) return true;
-    opened.refused = true;
-    stderr(`sh: write error: ${full}\n`);
+/** Carries out redirections from left to right, and notes in `replaced` how to undo them. False after a complaint. */
+export function* redirect(shell: Shell, redirections: readonly Redirection[], replaced: Replaced): Operation<boolean> {
+  for (const redirection of redirections) {
+    const flaw = yield* apply(shell, redirection, replaced);
+    if (flaw === undefined) continue;
+    shell.complain(flaw);
     return false;
-  };
+  }
+  return true;
+}
+
+function* apply(shell: Shell, { descriptor, operator, target }: Redirection, replaced: Replaced):
+  Operation<string | undefined> {
+  const { descriptors, state } = shell;
+  const [only] = target;
+  const piped = target.length === 1 && only?.kind === 'process' && operator !== '<<'
+    ? shell.substitutions.pipeFor(only.list, only.writes) : undefined;
+  const name = piped === undefined ? yield* shell.expander.text(target) : '';
+  const duplicates = operator.endsWith('&') && (operator === '<&' || descriptor !== 1 || /^(?:\d+|-)$/.test(name));
+  const file = piped ?? (!duplicates ? yield* open(shell, operator, name)
+    : name === '-' ? undefined : descriptors.get(/^\d+$/.test(name) ? Number(name) : -1) ?? badDescriptor(name));
+  if (typeof file === 'string') return file;
+  const number = typeof descriptor === 'number' ? descriptor
+    : file === undefined ? Number(state.variables.get(descriptor)) : descriptors.firstFree();
+  if (!(number < DESCRIPTORS_MAX)) return badDescriptor(descriptor);
+  // What `{name}>file` opens stays open.
+  descriptors.set(number, file, typeof descriptor === 'number' ? replaced : undefined);
+  if (typeof descriptor === 'string') state.variables.set(descriptor, String(number));
+  if (operator.includes('&') && !duplicates) descriptors.set(2, file, replaced);
+  return undefined;
+}
+
+const badDescriptor = (name: number | string): string => `${name}: Bad file descriptor`;
+
+function* open(shell: Shell, operator: Redirection['operator'], name: string): Operation<OpenFile | string> {
+  const { sys, state } = shell;
+  if (operator === '<<') return openText(name);
+  if (state.isBash && TCP_PATH.test(name)) return yield* openTcp(sys, name);
+  const path = absolutePath(sys.cwd, name);
+  const refusal = (reason: string): string => (operator === '<'
+    ? `can't open ${name}: ${reason === NO_FILE ? 'no such file' : reason}`
+    : `can't create ${name}: ${reason === NO_FILE ? 'nonexistent directory' : reason}`);
+  if (name === '') return refusal(NO_FILE);
+  const number = descriptorAt(shell, path, operator) ?? descriptorAt(shell, sys.files.readLink(path) ?? '', operator);
+  if (number !== undefined) return shell.descriptors.get(number) ?? refusal(NO_FILE);
+  if (operator === '>' && state.options.has('C') && !path.startsWith('/dev/') && sys.files.stat(path) !== undefined) {
+    return refusal('File exists');
+  }
+  const refused = operator === '<' ? undefined
+    : /[<>]>/.test(operator) ? sys.files.append(path, '') : sys.files.write(path, '');
+  if (refused !== undefined) return refusal(refused);
+  if (!operator.startsWith('<')) return writerOf(shell, path);
+  const text = sys.files.read(path) ?? (sys.files.stat(path)?.kind === 'folder' ? '' : undefined);
+  if (text === undefined) return refusal(sys.files.trouble(path) ?? 'Permission denied');
+  const source = sys.files.endless?.(path) ?? Pipe.of(text);
+  return operator === '<' ? { source, references: 0 } : Object.assign(writerOf(shell, path), { source });
+}
+
+/** The number of the shell's own descriptor that a path such as /dev/stderr or /dev/fd/3 names. */
+export function descriptorAt({ sys }: Shell, path: string, operator: Redirection['operator']): number | undefined {
+  if (STANDARD_PATHS.includes(path)) return STANDARD_PATHS.indexOf(path);
+  if (path === '/dev/tty') return ([0, 1, 2] as const).find((number) =>
+    (number === 0) === (operator === '<') && sys.isTerminal(number));
+  const [, owner, number] = /^\/(dev|proc\/\w+)\/fd\/(\d+)$/.exec(path) ?? [];
+  return owner === 'dev' || owner === 'proc/self' || owner === `proc/${sys.pid}` ? Number(number) : undefined;
+}
+
+function writerOf({ sys, state, descriptors }: Shell, path: string): OpenFile {
+  const errors = descriptors.get(2)?.sink;
+  const file: OpenFile = { references: 0, failures: 0, sink: (text) => {
+    if (text.length >= LETTERS_A_STEP) sys.usesProcessor(Math.floor(text.length / LETTERS_A_STEP));
+    const refused = sys.files.append(path, text);
+    if (refused === undefined) return true;
+    file.failures!++;
+    errors?.(`${state.appletPrefix}write error: ${refused}\n`);
+    return false;
+  } };
+  return file;
 }

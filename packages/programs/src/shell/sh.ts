@@ -2,72 +2,126 @@
 
 import { type Sys, absolutePath, hasScriptForBash } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
+import { ShellArray } from './arrays.js';
+import { ShellError } from './error.js';
 import { Shell } from './execute.js';
 import { conversation } from './interactive.js';
-import { parseCommands } from './parse.js';
-import { ShellState } from './state.js';
+import { setOptions } from './options.js';
+import { isComplete, parseCommands } from './parse.js';
+import { descriptorAt } from './redirect.js';
+import { EXPORTED_FUNCTION, ShellState } from './state.js';
+
+const BASH_VERSION = ['5', '2', '15', '1', 'release', 'x86_64-pc-linux-gnu'];
+const USAGE_ERROR = 2;
+/** The long options that are short ones, or that turn off what is not simulated. */
+const LONG_OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([['--login', ['-l']], ['--verbose', ['-v']],
+  ['--posix', ['-o', 'posix']], ['--norc', []], ['--noprofile', []], ['--noediting', []]]);
 
 export function* sh(sys: Sys, argv: readonly string[]): Operation<number> {
-  const called = argv[0]!.endsWith('bash') ? '/bin/sh' : argv[0]!;
-  const state = ShellState.fromEnvironment(called, sys);
+  const asBash = argv[0]!.endsWith('bash');
+  const program = asBash ? '/bin/sh' : argv[0]!;
+  const state = ShellState.fromEnvironment(program, asBash
+    || (program === '/bin/sh' && hasScriptForBash(sys.files)), sys);
   const shell = new Shell(sys, state);
-  state.isBash = argv[0]!.endsWith('bash') || (called === '/bin/sh' && hasScriptForBash(sys.files));
-  if (state.isBash) {
-    state.setList('BASH_VERSION', ['5.2.15(1)-release']);
-    for (const name of ['UID', 'EUID']) if (!sys.env.has(name)) state.setList(name, [String(sys.credentials.uid)]);
+  if (state.isBash) setUpBash(sys, state);
+  if (state.isBash && argv[1] === '--version') {
+    sys.stdout(`GNU bash, version ${state.variables.get('BASH_VERSION')!} (${BASH_VERSION[5]!})\n`);
+    return 0;
   }
-  let at = 1;
-  let command = false;
-  for (; argv[at] !== undefined && /^[-+]./.test(argv[at]!); at++) {
-    if (argv[at] === '--') {
-      at++;
-      break;
-    }
-    if (argv[at]!.startsWith('--')) continue;
-    command ||= argv[at]!.includes('c');
-    if (state.setOptions(argv[at]!.replace('c', ''), argv[at + 1])) at++;
+  const words = argv.slice(1);
+  try {
+    takeOptions(state, words);
+  } catch (error) {
+    shell.report(error);
+    return USAGE_ERROR;
   }
-  if (command) {
-    if (argv[at] === undefined) {
-      sys.stderr(`${called}: -c requires an argument\n`);
-      return 2;
-    }
-    state.name = argv[at + 1] ?? called;
-    state.named = argv[at + 1] !== undefined;
-    state.positional = argv.slice(at + 2);
-    state.status = yield* shell.script(argv[at]!, true);
-  } else if (argv[at] !== undefined && !state.options.has('s')) {
-    const file = argv[at]!;
-    const text = sys.files.read(absolutePath(sys.cwd, file));
-    if (text === undefined) {
-      sys.stderr(`${called}: can't open '${file}': No such file or directory\n`);
-      return 2;
-    }
-    state.name = file;
-    if (state.isBash) state.setList('BASH_SOURCE', [file]);
-    state.positional = argv.slice(at + 1);
-    state.status = yield* shell.script(text, false);
-  } else {
-    state.positional = argv.slice(at);
-    const typedAt = sys.isTerminal(0) && sys.isTerminal(2);
-    yield* typedAt || state.options.has('i')
-      ? conversation(sys, shell, argv[0]!.endsWith('bash')) : fromInput(sys, shell);
+  if (state.options.delete('l')) yield* readProfiles(shell);
+  return yield* shell.exit(yield* run(shell, words, asBash));
+}
+
+function setUpBash(sys: Sys, state: ShellState): void {
+  const { variables } = state;
+  const uid = String(sys.credentials.uid);
+  for (const [name, value] of Object.entries({ BASH: '/bin/bash', BASH_VERSION: '5.2.15(1)-release', UID: uid,
+    EUID: uid,
+    OSTYPE: 'linux-gnu', HOSTTYPE: 'x86_64' })) if (!sys.env.has(name)) variables.set(name, value);
+  variables.set('BASH_VERSINFO', ShellArray.of(BASH_VERSION));
+  state.options.add('B').add('h');
+  for (const [variable, text] of sys.env) {
+    const name = EXPORTED_FUNCTION.exec(variable)?.[1];
+    const parsed = name === undefined ? undefined : parseCommands(`imported ${text}`, state);
+    const command = parsed?.ok === true ? parsed.list[0]?.first.commands[0] : undefined;
+    if (command?.kind !== 'function') continue;
+    state.functions.set(name!, { body: command.body, text: command.text, file: 'environment', isExported: true });
+    variables.remove(variable);
   }
-  yield* shell.atExit();
-  return state.status;
+}
+
+/** Takes the options off the start of `words`. */
+function takeOptions(state: ShellState, words: string[]): void {
+  while (/^[-+]/.test(words[0] ?? '')) {
+    const word = words.shift()!;
+    if (word === '--' || word === '-') return;
+    const meaning = LONG_OPTIONS.get(word);
+    if (meaning !== undefined) words.unshift(...meaning);
+    else if (word.startsWith('--') && state.isBash) throw new ShellError(`${word}: invalid option`);
+    // ash skips long options.
+    else if (!word.startsWith('--')) setOptions(state, word, words, 'cils');
+  }
+}
+
+/** What a login shell reads first. */
+function* readProfiles(shell: Shell): Operation<void> {
+  const { sys: { files }, state } = shell;
+  const own = (state.isBash ? ['.bash_profile', '.bash_login', '.profile'] : ['.profile'])
+    .map((name) => `${state.variables.get('HOME') ?? ''}/${name}`).find((path) => files.stat(path) !== undefined);
+  for (const path of ['/etc/profile', ...own === undefined ? [] : [own]]) {
+    yield* shell.script(files.read(path) ?? '', 1);
+    if (state.flow?.kind !== 'exit') state.flow = undefined;
+  }
+}
+
+function* run(shell: Shell, words: readonly string[], asBash: boolean): Operation<number> {
+  const { sys, state } = shell;
+  const [first, second] = words;
+  if (state.options.has('c')) {
+    if (first === undefined) {
+      shell.complain('-c requires an argument');
+      return USAGE_ERROR;
+    }
+    state.name = second ?? state.name;
+    state.context = second;
+    state.positional = words.slice(2);
+    return yield* shell.script(first, Number(state.isBash), true);
+  }
+  if (first === undefined || state.options.has('s')) {
+    state.positional = words;
+    const isTypedAt = state.options.has('i') || (sys.isTerminal(0) && sys.isTerminal(2));
+    yield* isTypedAt ? conversation(sys, shell, asBash) : fromInput(shell);
+    return state.status;
+  }
+  const path = absolutePath(sys.cwd, first);
+  const text = descriptorAt(shell, path, '<') === 0 ? yield* sys.readAll() : sys.files.read(path);
+  if (text === undefined) {
+    shell.complain(`can't open '${first}': No such file or directory`);
+    return USAGE_ERROR;
+  }
+  state.name = state.context = first;
+  state.calls.push({ name: 'main', file: first });
+  state.positional = words.slice(1);
+  return yield* shell.script(text, 1);
 }
 
 /** A command runs as soon as its last line has been read; what it reads itself is gone for the shell. */
-function* fromInput(sys: Sys, shell: Shell): Operation<void> {
-  const { state } = shell;
-  let source = '';
-  for (;;) {
+function* fromInput(shell: Shell): Operation<void> {
+  const { sys, state } = shell;
+  for (let source = '', firstLine = 1, lines = 1; state.flow === undefined; lines++) {
     const line = yield* sys.readLine();
     if (line !== undefined) source += `${line}\n`;
-    const parsed = parseCommands(source, state.isBash);
-    if (parsed.incomplete && line !== undefined) continue;
-    state.status = yield* shell.script(source, false);
-    source = '';
-    if (line === undefined || state.flow !== undefined) return;
+    shell.expander.effort.spend(source.length);
+    if (line !== undefined && !isComplete(source, state)) continue;
+    if (/^\s*[^\s#]/m.test(source)) state.status = yield* shell.script(source, firstLine);
+    if (line === undefined) return;
+    [source, firstLine] = ['', lines + 1];
   }
 }

@@ -1,6 +1,7 @@
 // What can be told of a line before a shell runs it: whether it is a single plain command, what is wrong with it, and
 // which variables it sets and reads.
 
+import { escapedPattern } from './glob.js';
 import { parseCommands } from './parse.js';
 import { type AndOr, type Command, type List, type Part, type Word, literalText } from './syntax.js';
 
@@ -35,7 +36,7 @@ function plainWord(word: Word): PlainWord | undefined {
   for (const [place, part] of word.entries()) {
     if (part.kind !== 'text' || (place === 0 && !part.quoted && /^~(?=\/|$)/.test(part.text))) return undefined;
     text += part.text;
-    pattern += part.quoted ? part.text.replace(/[\\*?[\]]/g, '\\$&') : part.text;
+    pattern += part.quoted ? escapedPattern(part.text) : part.text;
   }
   return { text, pattern };
 }
@@ -101,7 +102,7 @@ class Survey implements LineVariables {
         for (const word of command.words.slice(1)) this.own.add(literalText(word));
         return;
       case 'comparison': return this.word(command.words.flat());
-      case 'group': case 'subshell': return this.list(command.body);
+      case 'group': case 'subshell': case 'test': return this.list(command.body);
       case 'if':
         for (const { condition, body } of command.branches) {
           this.list(condition);
@@ -131,8 +132,8 @@ class Survey implements LineVariables {
   }
 
   private part(part: Part): void {
-    if (part.kind === 'command') this.list(part.list);
-    if (part.kind === 'arithmetic') this.word(part.word);
+    if (part.kind === 'command' || part.kind === 'process') this.list(part.list);
+    if (part.kind === 'arithmetic' || part.kind === 'assignment') this.word(part.word);
     if (part.kind !== 'parameter') return;
     this.read.add(part.name);
     this.word([...part.word, ...part.second ?? []]);

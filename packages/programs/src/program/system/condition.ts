@@ -1,6 +1,6 @@
 // test and [: POSIX, with the grammar for any number of arguments (! ( ) -a -o).
 
-import { type Sys, absolutePath } from '@netreel/process';
+import { type Sys, absolutePath, followedPath, mayWriteAnywhere } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { Nesting, TOO_DEEP } from '../../nesting.js';
 
@@ -10,8 +10,9 @@ export function* test(sys: Sys, argv: readonly string[]): Operation<number> {
   return evaluateTest(sys, argv);
 }
 
-/** 0 true, 1 false, 2 no test at all. */
-export function evaluateTest(sys: Sys, argv: readonly string[], prefix = `${argv[0]!}: `): number {
+/** 0 true, 1 false, 2 no test at all. `isSet` answers bash's `-v`. */
+export function evaluateTest(sys: Sys, argv: readonly string[], prefix = `${argv[0]!}: `,
+  isSet?: (name: string) => boolean): number {
   const name = argv[0]!;
   let words = argv.slice(1);
   if (name === '[' || name === '[[' || name.endsWith('/[')) {
@@ -23,7 +24,7 @@ export function evaluateTest(sys: Sys, argv: readonly string[], prefix = `${argv
     words = words.slice(0, -1);
   }
   if (words.length === 0) return 1;
-  const expression = new Expression(sys, words);
+  const expression = new Expression(sys, words, isSet);
   const value = expression.or();
   if (expression.rest !== undefined) expression.flaw ??= `${expression.rest}: unknown operand`;
   if (expression.flaw !== undefined) {
@@ -38,7 +39,8 @@ class Expression {
   private at = 0;
   private readonly nesting = new Nesting();
 
-  constructor(private readonly sys: Sys, private readonly words: readonly string[]) {}
+  constructor(private readonly sys: Sys, private readonly words: readonly string[],
+    private readonly isSet: ((name: string) => boolean) | undefined) {}
 
   private tooDeep(): boolean {
     this.flaw ??= TOO_DEEP;
@@ -71,7 +73,8 @@ class Expression {
   }
 
   private not(): boolean {
-    if (this.rest === '!' && this.at + 1 < this.words.length) {
+    const isOperand = this.words.length - this.at === 3 && BINARY.has(this.words[this.at + 1]!);
+    if (this.rest === '!' && this.at + 1 < this.words.length && !isOperand) {
       this.at++;
       return this.nesting.within(() => !this.not(), () => this.tooDeep());
     }
@@ -90,7 +93,7 @@ class Expression {
       this.at += 3;
       return this.compare(first, operator, words[at + 2]!);
     }
-    if (first === '(' ) {
+    if (first === '(' && operator !== undefined) {
       this.at++;
       const value = this.nesting.within(() => this.or(), () => this.tooDeep());
       if (this.rest === ')') this.at++;
@@ -106,22 +109,33 @@ class Expression {
   }
 
   private unary(operator: string, word: string): boolean {
-    const path = absolutePath(this.sys.cwd, word);
-    const { files } = this.sys;
-    const isFolder = (): boolean => files.list(path) !== undefined;
+    if (operator === '-n' || operator === '-z') return (word === '') === (operator === '-z');
+    if (operator === '-t') return /^\d+$/.test(word) && this.sys.isTerminal(Number(word) as 0 | 1 | 2);
+    if (operator === '-v' && this.isSet !== undefined) return this.isSet(word);
+    const { files, cwd, credentials } = this.sys;
+    const path = absolutePath(cwd, word);
+    const found = word === '' ? undefined : files.stat(path);
+    const mode = found?.mode ?? 0;
+    const isDevice = found?.kind === 'file' && /^\/dev\/[^/]+$/.test(path);
     switch (operator) {
-      case '-n': return word !== '';
-      case '-z': return word === '';
-      case '-d': return isFolder();
-      case '-f': return files.read(path) !== undefined && !isFolder();
-      case '-e': case '-r': case '-w': return files.stat(path) !== undefined;
-      case '-S': return files.stat(path)?.kind === 'socket';
-      case '-s': return (files.read(path) ?? '') !== '';
-      case '-x': return this.sys.has(word) || isFolder();
-      case '-t': return /^[012]$/.test(word) && this.sys.isTerminal(Number(word) as 0 | 1 | 2);
+      case '-e': return found !== undefined;
+      case '-d': return found?.kind === 'folder';
+      case '-f': return found?.kind === 'file' && !isDevice;
+      case '-c': return isDevice;
+      case '-S': return found?.kind === 'socket';
+      // No tree has block devices or named pipes.
+      case '-b': case '-p': return false;
       case '-h': case '-L': return files.readLink(path) !== undefined;
+      case '-s': return found !== undefined && (found.sizeBytes > 0 || (files.read(path) ?? '') !== '');
+      case '-r': return found !== undefined && (found.kind !== 'file' || files.bytes(path, 0, 0) !== undefined);
+      case '-w': return found !== undefined && (isDevice || mayWrite(this.sys, path));
+      case '-x': return (mode & 0o111) !== 0 || (word.includes('/') && this.sys.has(word));
+      case '-u': return (mode & 0o4000) !== 0;
+      case '-g': return (mode & 0o2000) !== 0;
+      case '-k': return (mode & 0o1000) !== 0;
+      case '-O': case '-G': return found !== undefined && (credentials.uid === 0 || mayWrite(this.sys, path));
       default:
-        this.flaw ??= `${operator}: unknown operand`;
+        this.flaw ??= `${word}: unknown operand`;
         return false;
     }
   }
@@ -131,12 +145,13 @@ class Expression {
     if (operator === '!=') return left !== right;
     if (operator === '<') return left < right;
     if (operator === '>') return left > right;
+    if (/^-(?:nt|ot|ef)$/.test(operator)) return this.compareFiles(left, operator, right);
     for (const word of [left, right]) {
-      if (/^\s*[-+]?\d+\s*$/.test(word)) continue;
-      this.flaw ??= `${word}: bad number`;
+      if (/^\s*[-+]?\d{1,19}\s*$/.test(word)) continue;
+      this.flaw ??= word === '' ? 'bad number' : `${word}: bad number`;
       return false;
     }
-    const difference = Number(left) - Number(right);
+    const difference = Number(BigInt(left) - BigInt(right));
     switch (operator) {
       case '-eq': return difference === 0;
       case '-ne': return difference !== 0;
@@ -146,6 +161,25 @@ class Expression {
       default: return difference >= 0;
     }
   }
+
+  private compareFiles(left: string, operator: string, right: string): boolean {
+    const { files, cwd } = this.sys;
+    const paths = [left, right].map((word) => followedPath(files, absolutePath(cwd, word)));
+    const [first, second] = paths.map((path) => files.stat(path)?.modifiedAt);
+    if (first === undefined || second === undefined) {
+      // To bash a file is newer than one that does not exist.
+      return this.isSet !== undefined && operator !== '-ef' && (operator === '-nt' ? first : second) !== undefined;
+    }
+    return operator === '-ef' ? paths[0] === paths[1] : operator === '-nt' ? first > second : first < second;
+  }
 }
 
-const BINARY: ReadonlySet<string> = new Set(['=', '==', '!=', '<', '>', '-eq', '-ne', '-lt', '-le', '-gt', '-ge']);
+const BINARY: ReadonlySet<string> = new Set(['=', '==', '!=', '<', '>', '-eq', '-ne', '-lt', '-le', '-gt', '-ge',
+  '-nt', '-ot', '-ef']);
+
+/** Files have no owners: whoever is not root may write what lies in a folder that is open to all. */
+function mayWrite(sys: Sys, path: string): boolean {
+  const isOpen = (place: string): boolean => ((sys.files.stat(place || '/')?.mode ?? 0) & 0o002) !== 0;
+  return mayWriteAnywhere(sys) || path.split('/').some((_name, depth, names) =>
+    isOpen(names.slice(0, depth + 1).join('/')));
+}

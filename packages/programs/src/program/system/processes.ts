@@ -73,13 +73,19 @@ export function signalList(words: readonly string[]): string {
 }
 
 /** `-9`, `-KILL`, `-s KILL` in front of the words of kill and killall; a text is a bad name. */
-function readSignal(words: readonly string[]): { readonly signal: Signal; readonly rest: readonly string[] } | string {
+function readSignal(words: readonly string[]):
+  { readonly signal: Signal | 'none'; readonly rest: readonly string[] } | string {
   const [first, second] = words;
   const name = first === '-s' ? second ?? '' : /^-[A-Za-z0-9]/.test(first ?? '') && first !== '-q' ? first!.slice(1)
     : 'TERM';
   const used = first === '-s' ? 2 : name !== 'TERM' || first === '-TERM' ? 1 : 0;
-  const signal = parseSignal(name);
-  return signal === undefined ? name : { signal, rest: words.slice(used) };
+  const signal = name === '0' ? 'none' : parseSignal(name);
+  return signal === undefined ? name : { signal, rest: words.slice(used + Number(words[used] === '--')) };
+}
+
+/** False when there is no such process. Signal 0 only asks that. */
+function send(sys: Sys, pid: number, signal: Signal | 'none'): boolean {
+  return signal === 'none' ? sys.processes().some((row) => row.pid === pid) : sys.kill(pid, signal);
 }
 
 export function* kill(sys: Sys, argv: readonly string[], prefix = 'kill: '): Operation<number> {
@@ -98,7 +104,7 @@ export function* kill(sys: Sys, argv: readonly string[], prefix = 'kill: '): Ope
   }
   let exitCode = 0;
   for (const word of chosen.rest) {
-    if (/^-?\d+$/.test(word) && sys.kill(Number(word), chosen.signal)) continue;
+    if (/^-?\d+$/.test(word) && send(sys, Number(word), chosen.signal)) continue;
     sys.stderr(/^-?\d+$/.test(word) ? `${prefix}can't kill pid ${word}: No such process\n`
       : `${prefix}invalid number '${word}'\n`);
     exitCode = 1;
@@ -120,7 +126,7 @@ export function* killall(sys: Sys, argv: readonly string[]): Operation<number> {
   let exitCode = 0;
   for (const name of chosen.rest) {
     const rows = named(sys, name);
-    for (const row of rows) sys.kill(row.pid, chosen.signal);
+    for (const row of rows) send(sys, row.pid, chosen.signal);
     if (rows.length > 0) continue;
     exitCode = 1;
     if (!quiet) sys.stderr(`killall: ${name}: no process killed\n`);

@@ -3,10 +3,11 @@
 import type { Program } from '@netreel/process';
 import { awk } from './awk/awk.js';
 import { cut, tr } from './cut.js';
-import { echo, printf } from './echo.js';
+import { echo } from './echo.js';
 import { envsubst } from './envsubst.js';
 import { grep } from './grep.js';
 import { base64, fold, nl, paste, rev, tac } from './lines.js';
+import { printf } from './printf.js';
 import { sed } from './sed/sed.js';
 import { seq } from './seq.js';
 import { sort, uniq } from './sort.js';

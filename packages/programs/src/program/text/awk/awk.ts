@@ -3,7 +3,7 @@
 import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { busyboxOptions, usage } from '../../../usage.js';
-import { unescaped } from '../echo.js';
+import { unescaped } from '../escapes.js';
 import { linesOf, readFile } from '../input.js';
 import { parseAwk } from './parse.js';
 import { AwkRun } from './run.js';

@@ -1,14 +1,14 @@
 // ulimit, POSIX XCU 4, with the options and words of busybox ash 1.35.
 
 import { RESOURCES, type Resource, type ResourceLimit, limitOf } from '@netreel/process';
-import type { BuiltinCall } from './builtins.js';
+import type { BuiltinCall } from './call.js';
 
-export function ulimit({ sys, state, streams, argv }: BuiltinCall): number {
+export function ulimit({ shell, sys, state, argv, print }: BuiltinCall): number {
   const letters = argv.slice(1).filter((word) => /^-./.test(word)).flatMap((word) => [...word.slice(1)]);
   const values = argv.slice(1).filter((word) => !/^-./.test(word));
   const odd = letters.find((letter) => !'HSa'.includes(letter) && resourceOf(letter) === undefined);
   if (odd !== undefined) {
-    streams.stderr(`ulimit: invalid option -- '${odd}'\n`);
+    shell.write(2, `ulimit: invalid option -- '${odd}'\n`);
     return 1;
   }
   const isHard = letters.includes('H') && !letters.includes('S');
@@ -19,7 +19,7 @@ export function ulimit({ sys, state, streams, argv }: BuiltinCall): number {
   };
   if (letters.includes('a')) {
     for (const resource of RESOURCES) {
-      streams.stdout(`${resource.label.padEnd(31)} (-${resource.letter}) ${shown(resource)}\n`);
+      print(`${resource.label.padEnd(31)} (-${resource.letter}) ${shown(resource)}\n`);
     }
     return 0;
   }
@@ -27,11 +27,11 @@ export function ulimit({ sys, state, streams, argv }: BuiltinCall): number {
   const wanted = chosen.length === 0 ? [resourceOf('f')!] : chosen;
   const [text] = values;
   if (text === undefined) {
-    for (const resource of wanted) streams.stdout(`${shown(resource)}\n`);
+    for (const resource of wanted) print(`${shown(resource)}\n`);
     return 0;
   }
   if (text !== 'unlimited' && !/^\d+$/.test(text)) {
-    streams.stderr(`${state.prefix}invalid number '${text}'\n`);
+    shell.write(2, `${state.appletPrefix}invalid number '${text}'\n`);
     return 1;
   }
   const resource = wanted.at(-1)!;
@@ -42,7 +42,8 @@ export function ulimit({ sys, state, streams, argv }: BuiltinCall): number {
   // Who is no master of the machine can only lower the hard limit (CAP_SYS_RESOURCE).
   const raises = exceeds(after.hard, before.hard) && sys.net.control === undefined;
   if (raises || exceeds(after.soft, after.hard)) {
-    streams.stderr(`${state.prefix}error setting limit: ${raises ? 'Operation not permitted' : 'Invalid argument'}\n`);
+    const reason = raises ? 'Operation not permitted' : 'Invalid argument';
+    shell.write(2, `${state.appletPrefix}error setting limit: ${reason}\n`);
     return 1;
   }
   sys.limits = new Map([...sys.seen().limits ?? [], [resource.name, after]]);
