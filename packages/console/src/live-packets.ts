@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
-import { type LabState, type LivePacketNews, askControl } from '@netreel/lab';
+import { type LabState, type LivePacketNews, queryControl } from '@netreel/lab';
 import type { RunPlace } from './packet-thread.js';
 import { ExecutedPackets, PacketList, type PacketSource, packetThread } from './packets.js';
 
@@ -50,8 +50,7 @@ export class LivePackets implements PacketSource {
   }
 
   private async askLab(): Promise<LivePacketNews | undefined> {
-    const answer = await askControl(this.lab.control, { do: 'packets' });
-    return answer?.ok === true ? JSON.parse(answer.text) as LivePacketNews : undefined;
+    return queryControl(this.lab.control, { do: 'packets' });
   }
 
   private async askFollower(): Promise<LivePacketNews | undefined> {

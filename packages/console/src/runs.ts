@@ -1,7 +1,7 @@
 // The runs that pages have opened, each with what was read of it.
 
 import { type JournalChoice, type LabState, type LabStatus, LineSearch, type OpenedRun, type Outcome, type Paths,
-  RunIndex, askControl, labsUp, openRun } from '@netreel/lab';
+  RunIndex, labsUp, openRun, queryControl } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
 import { type LabClock, RunFeed } from './feed.js';
 import type { RunHead, RunList } from './api.js';
@@ -115,10 +115,9 @@ export class ServedRuns {
 
 /** After `reset` the same lab records another run. */
 const clockOf = (lab: LabState): LabClock => async () =>
-  ((await askControl(lab.control, { do: 'state' }))?.text === lab.run ? (await statusOf(lab))?.virtualNs : undefined);
+  (await queryControl(lab.control, { do: 'state' }) === lab.run ? (await statusOf(lab))?.virtualNs : undefined);
 
 /** Undefined once the lab is down. */
-export async function statusOf({ control }: LabState): Promise<LabStatus | undefined> {
-  const answer = await askControl(control, { do: 'status' });
-  return answer?.ok === true ? JSON.parse(answer.text) as LabStatus : undefined;
+export function statusOf({ control }: LabState): Promise<LabStatus | undefined> {
+  return queryControl(control, { do: 'status' });
 }

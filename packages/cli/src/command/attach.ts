@@ -2,7 +2,7 @@
 // and `stop` are about it as about any other.
 
 import { DockerClient, type SentCall } from '@netreel/docker-socket';
-import { addressOf, askControl, mustFindLab } from '@netreel/lab';
+import { addressOf, mustFindLab, orderControl } from '@netreel/lab';
 import { enter } from '@netreel/outside';
 import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
@@ -32,9 +32,8 @@ export async function attachCommand(context: CommandContext, network: string, wo
   const container = await StandIn.start(new DockerClient(socket, state.apiVersion), network, words, options);
   try {
     const rootless = options.rootless === true || process.getuid?.() !== 0;
-    const answer = await askControl(state.control, { do: 'attach', host, container: container.id, rootless });
-    if (answer?.ok !== true) throw new UserError(EXIT.missing, answer?.text ?? 'the lab has stopped');
-    const status = await runIn(Number(answer.text), words, rootless, options.tty === true, container);
+    const pid = await orderControl(state.control, { do: 'attach', host, container: container.id, rootless });
+    const status = await runIn(pid, words, rootless, options.tty === true, container);
     await container.end(status);
     context.exit(status);
   } finally {

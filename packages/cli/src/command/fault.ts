@@ -9,8 +9,8 @@ import { z } from 'zod';
 import { EXIT, UserError } from '@netreel/errors';
 import { problemsOf, draw, type FaultError, type KnownNodes, faultError, rulesOf, type FaultShape, faultShape, knownOf,
   isFlag } from '@netreel/scenario';
-import { type FaultRequest, type LabState, askControl, inventoryOf, mustFindLab, needsInventory,
-  withNames } from '@netreel/lab';
+import { type FaultRequest, type LabState, inventoryOf, mustFindLab, needsInventory, withNames,
+  orderControl } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 
 export function addFaultOptions(add: Command): void {
@@ -88,7 +88,5 @@ function drawn(option: string, value: unknown, hosts: readonly string[]): unknow
 
 export async function wishFaults(context: CommandContext, faults: FaultRequest): Promise<void> {
   const state = await mustFindLab(context.paths, context.notice);
-  const answer = await askControl(state.control, { do: 'fault', faults });
-  if (answer?.ok !== true) throw new UserError(EXIT.missing, answer?.text ?? 'the lab has stopped');
-  context.out(`${answer.text}\n`);
+  context.out(`${await orderControl(state.control, { do: 'fault', faults })}\n`);
 }

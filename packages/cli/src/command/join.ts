@@ -2,7 +2,7 @@
 
 import { isIPv4 } from 'node:net';
 import { DockerClient } from '@netreel/docker-socket';
-import { addressOf, askControl, mustFindLab } from '@netreel/lab';
+import { addressOf, mustFindLab, orderControl } from '@netreel/lab';
 import type { JoinedMachine } from '@netreel/outside';
 import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
@@ -31,15 +31,10 @@ export async function joinCommand(context: CommandContext, network: string, mach
     Image: IMAGE, Cmd: [machine], HostConfig: { NetworkMode: network, RestartPolicy: { Name: 'unless-stopped' } },
     NetworkingConfig: { EndpointsConfig: { [network]: { Aliases: alias, IPAMConfig: { IPv4Address: address } } } },
   }) as { Id: string };
-  const ask = async (request: Parameters<typeof askControl>[1]): Promise<string> => {
-    const answer = await askControl(state.control, request);
-    if (answer?.ok !== true) throw new UserError(EXIT.missing, answer?.text ?? 'the lab has stopped');
-    return answer.text;
-  };
   try {
-    await ask({ do: 'expect', host, container, machine, port });
+    await orderControl(state.control, { do: 'expect', host, container, machine, port });
     await askEngine(client, 'POST', `/containers/${container}/start`);
-    const joined = JSON.parse(await ask({ do: 'join', host, container })) as JoinedMachine;
+    const joined = await orderControl(state.control, { do: 'join', host, container });
     context.out(scriptFor(joined, network));
     const words = name ?? container.slice(0, 12);
     context.notice(`${machine} is ${address} in ${network}, as container ${words} of ${

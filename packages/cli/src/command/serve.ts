@@ -29,7 +29,7 @@ export async function serveCommand(context: CommandContext, reference: string | 
   if (there !== undefined) {
     const moved = await askControl(there.control, { do: 'show', run: reference, at: options.at });
     if (moved?.ok !== true) throw new UserError(EXIT.missing, moved?.text ?? 'the sockets have closed');
-    context.out(exportLines(JSON.parse(moved.text) as ServedState, options.host));
+    context.out(exportLines(moved.value, options.host));
     return;
   }
   if (options.detach === true) {

@@ -2,8 +2,8 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { type LabState, type LabStatus, type Paths, askControl, findLab, folderBytes, labWords, labsUp,
-  netreelLine, withJournal } from '@netreel/lab';
+import { type LabState, type LabStatus, type Paths, findLab, folderBytes, labWords, labsUp, netreelLine, withJournal,
+  queryControl } from '@netreel/lab';
 import { formatTime } from '@netreel/sim';
 import type { CommandContext } from './context.js';
 import { columns, sizeText } from './table.js';
@@ -33,9 +33,8 @@ export async function statusCommand(context: CommandContext, options: { readonly
 }
 
 /** Undefined when an older netreel runs the lab, which is not asked that much. */
-async function statusOf(state: LabState): Promise<LabStatus | undefined> {
-  const answer = await askControl(state.control, { do: 'status' });
-  return answer?.ok === true ? JSON.parse(answer.text) as LabStatus : undefined;
+function statusOf(state: LabState): Promise<LabStatus | undefined> {
+  return queryControl(state.control, { do: 'status' });
 }
 
 function labObject({ name, run, mode, pace, apiVersion, hosts }: LabState, status: LabStatus | undefined): object {

@@ -3,7 +3,7 @@
 import { API_VERSION } from '@netreel/docker-api';
 import { wallClock } from '@netreel/runtime';
 import { netreelLine, askControl, startDetached, findLab, findOwnLab, labWords, labsUp, mustFindLab, type LabState,
-  type LabStatus, readState, type LiveOptions, LiveService, listenAddress, testBed } from '@netreel/lab';
+  readState, type LiveOptions, LiveService, listenAddress, testBed, orderControl, queryControl } from '@netreel/lab';
 import { programsNamed } from '@netreel/outside';
 import { liveSharing, shareNamed } from '@netreel/share';
 import { EXIT, UserError } from '@netreel/errors';
@@ -129,8 +129,7 @@ export async function greeting({ name, hosts, run, pace, control, steps, debugge
 Promise<string> {
   const names = Object.keys(hosts);
   const listed = names.length <= HOSTS_LISTED ? names.join(', ') : `${names[0]} and ${names.length - 1} more`;
-  const status = await askControl(control, { do: 'status' });
-  const address = status?.ok === true ? (JSON.parse(status.text) as LabStatus).console ?? undefined : undefined;
+  const address = (await queryControl(control, { do: 'status' }))?.console ?? undefined;
   return `${names.length === 1 ? 'host' : 'hosts'} ${listed} up at pace ${pace}, recorded as ${run}\n` +
     (steps === undefined ? '' : `  ran ${steps.count} steps\n${
       steps.failures.map((failure) => `  failed: ${failure}\n`).join('')}`) +
@@ -154,8 +153,7 @@ export async function downCommand(context: CommandContext): Promise<void> {
 /** Fresh hosts behind the same sockets; what was lived so far is a run of its own. */
 export async function resetCommand(context: CommandContext): Promise<void> {
   const state = await mustFindLab(context.paths, context.notice);
-  const answer = await askControl(state.control, { do: 'reset' });
-  if (answer?.ok !== true) throw new UserError(EXIT.unreachable, answer?.text ?? 'the lab has stopped');
+  await orderControl(state.control, { do: 'reset' }, EXIT.unreachable);
 }
 
 export async function stepCommand(context: CommandContext, windows: number): Promise<void> {

@@ -2,25 +2,22 @@
 
 import { createServer, type Server } from 'node:net';
 import { createInterface } from 'node:readline';
-import type { ControlAnswer, ControlRequest } from './control.js';
+import type { ControlAnswer, ControlKind, ControlRequest, ControlValue } from './control.js';
 
-export function serveControl(path: string,
-  carryOut: (request: ControlRequest) => Promise<ControlAnswer>): Promise<Server> {
+/** The requests that a server supports. A handler refuses by throwing; the error's message is the reason. */
+export type ControlHandlers = {
+  readonly [K in ControlKind]?: (request: ControlRequest<K>) => ControlValue<K> | Promise<ControlValue<K>>;
+};
+
+/** Listens at `path`, which only the owner and the group can open. */
+export function serveControl(path: string, handlers: ControlHandlers): Promise<Server> {
   const server = createServer((connection) => {
     const lines = createInterface({ input: connection });
     // Who asked may be gone before the answer is there. The reader of lines is told of that as well, and nobody else
     // may die of it.
     for (const end of [connection, lines]) end.on('error', () => connection.destroy());
     lines.on('line', (line) => {
-      let request: ControlRequest;
-      try {
-        request = JSON.parse(line) as ControlRequest;
-      } catch {
-        connection.end(`${JSON.stringify({ ok: false, text: 'invalid request' })}\n`);
-        return;
-      }
-      carryOut(request).catch((error: Error): ControlAnswer => ({ ok: false, text: error.message }))
-        .then((answer) => connection.end(`${JSON.stringify(answer)}\n`));
+      void answerTo(line, handlers).then((answer) => connection.end(`${JSON.stringify(answer)}\n`));
     });
   });
   const mask = process.umask(0o117);
@@ -31,5 +28,16 @@ export function serveControl(path: string,
     });
   } finally {
     process.umask(mask);
+  }
+}
+
+async function answerTo<K extends ControlKind>(line: string, handlers: ControlHandlers): Promise<ControlAnswer<K>> {
+  try {
+    const request = JSON.parse(line) as ControlRequest<K>;
+    const handler: ControlHandlers[K] = Object.hasOwn(handlers, request.do) ? handlers[request.do] : undefined;
+    if (handler === undefined) return { ok: false, text: `this lab does not support the request ${request.do}` };
+    return { ok: true, value: await handler(request) };
+  } catch (error) {
+    return { ok: false, text: (error as Error).message };
   }
 }

@@ -1,8 +1,9 @@
+import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { type Server, createConnection } from 'node:net';
+import { type Server, createConnection, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { askControl } from './control.js';
+import { askControl, orderControl, queryControl } from './control.js';
 import { serveControl } from './control-server.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-control-'));
@@ -14,13 +15,14 @@ afterAll(() => {
 });
 
 beforeAll(async () => {
-  server = await serveControl(socket, () => Promise.resolve({ ok: true, text: 'here' }));
+  server = await serveControl(socket, { state: () => 'here',
+    attach: ({ host }) => (host === 'host1' ? Promise.resolve(42) : Promise.reject(new Error(`no host ${host}`))) });
 });
 
 describe('the control socket of a lab', () => {
   it('has an answer for everybody, also when more ask at once than wait in its queue', async () => {
-    const answers = await Promise.all(Array.from({ length: 600 }, () => askControl(socket, { do: 'state' })));
-    expect(new Set(answers.map((answer) => answer?.text))).toEqual(new Set(['here']));
+    const answers = await Promise.all(Array.from({ length: 600 }, () => queryControl(socket, { do: 'state' })));
+    expect(new Set(answers)).toEqual(new Set(['here']));
   });
 
   it('lives on when somebody asks and goes before the answer is there', async () => {
@@ -32,8 +34,26 @@ describe('the control socket of a lab', () => {
         connection.on('close', () => resolve());
       });
     }
-    expect(await askControl(socket, { do: 'state' })).toEqual({ ok: true, text: 'here' });
+    expect(await askControl(socket, { do: 'state' })).toEqual({ ok: true, value: 'here' });
   });
+
+  it('answers with a value, or with the reason for a refusal', async () => {
+    const attach = { do: 'attach', container: 'web', rootless: false } as const;
+    expect(await orderControl(socket, { ...attach, host: 'host1' })).toBe(42);
+    await expect(orderControl(socket, { ...attach, host: 'host9' }))
+      .rejects.toMatchObject({ exit: 3, message: 'no host host9' });
+    expect(await askControl(socket, { do: 'reset' }))
+      .toEqual({ ok: false, text: 'this lab does not support the request reset' });
+  });
+
+  it.each([['{"virtualNs":5}', { virtualNs: 5 }], ['42', 42], ['tour-1', 'tour-1']])(
+    'of release 0.1 is understood when it answers %s', async (text, value) => {
+      const path = join(folder, 'old.sock');
+      const old = createServer((connection) => connection.resume().end(JSON.stringify({ ok: true, text })));
+      await once(old.listen(path), 'listening');
+      expect(await queryControl(path, { do: 'state' })).toEqual(value);
+      await once(old.close(), 'close');
+    });
 
   it('has none where no lab is', async () => {
     expect(await askControl(join(folder, 'nobody.sock'), { do: 'state' })).toBeUndefined();

@@ -1,32 +1,47 @@
-// Requests to a live lab from other netreel commands: a line of JSON there and one back, over a socket of its own.
+// Requests to a live lab from other netreel commands: one line of JSON each way, over the lab's control socket.
 
 import { createConnection } from 'node:net';
-import type { ForwardedPort, OutsideFigures } from '@netreel/outside';
+import { EXIT, UserError } from '@netreel/errors';
+import type { ForwardedPort, JoinedMachine, OutsideFigures } from '@netreel/outside';
 import type { FaultRequest, ActiveFault } from './fault-registry.js';
+import type { LabProgress, LivePacketNews } from './live-packets.js';
+import type { ServedState } from './served.js';
 import { wait } from './wait.js';
 
-/** What a lab can be asked. */
-export type ControlRequest =
-  | { readonly do: 'state' }
-  /** Answered with a `LabStatus` as JSON. */
-  | { readonly do: 'status' }
-  /** Answered with `LivePacketNews` as JSON. */
-  | { readonly do: 'packets' }
-  /** Answered with `LabProgress` as JSON. */
-  | { readonly do: 'progress' }
-  | { readonly do: 'down' }
-  | { readonly do: 'reset' }
-  | { readonly do: 'step'; readonly windows: number }
-  | { readonly do: 'fault'; readonly faults: FaultRequest }
-  /** Makes namespaces with the interfaces of a running container; the answer is the first process there. */
-  | { readonly do: 'attach'; readonly host: string; readonly container: string; readonly rootless: boolean }
-  /** A container that is yet to start stands for another machine. */
-  | { readonly do: 'expect'; readonly host: string; readonly container: string; readonly machine: string;
-    readonly port: number }
-  /** Answered with a `JoinedMachine` as JSON, once that container has started. */
-  | { readonly do: 'join'; readonly host: string; readonly container: string }
-  /** To sockets of the past: another moment, perhaps of another run. */
-  | { readonly do: 'show'; readonly run: string; readonly at: string };
+interface ContainerPlace {
+  readonly host: string;
+  readonly container: string;
+}
+
+/** Each kind of request, with its arguments and the value of its answer. */
+interface ControlCalls {
+  /** Answers with the name of the run, as `down` and `reset` do. */
+  state: { args: object; value: string };
+  down: { args: object; value: string };
+  reset: { args: object; value: string };
+  status: { args: object; value: LabStatus };
+  packets: { args: object; value: LivePacketNews };
+  progress: { args: object; value: LabProgress };
+  step: { args: { readonly windows: number }; value: null };
+  /** Answers with the active faults, one on each line. */
+  fault: { args: { readonly faults: FaultRequest }; value: string };
+  /** Creates namespaces with the interfaces of a running container. Answers with the id of their first process. */
+  attach: { args: ContainerPlace & { readonly rootless: boolean }; value: number };
+  /** Announces that a container, which has not started yet, stands for another machine. */
+  expect: { args: ContainerPlace & { readonly machine: string; readonly port: number }; value: null };
+  /** Answers once that container has started. */
+  join: { args: ContainerPlace; value: JoinedMachine };
+  /** Moves the sockets of `netreel serve` to another moment, which may be of another run. */
+  show: { args: { readonly run: string; readonly at: string }; value: ServedState };
+}
+
+export type ControlKind = keyof ControlCalls;
+export type ControlRequest<K extends ControlKind> = { readonly do: K } & ControlCalls[K]['args'];
+export type ControlValue<K extends ControlKind> = ControlCalls[K]['value'];
+/** The value, or the reason why the lab refused. */
+export type ControlAnswer<K extends ControlKind> =
+  | { readonly ok: true; readonly value: ControlValue<K> }
+  | { readonly ok: false; readonly text: string };
 
 /** How a lab is doing. */
 export interface LabStatus {
@@ -40,32 +55,52 @@ export interface LabStatus {
   readonly console?: string | null;
 }
 
-export interface ControlAnswer {
-  readonly ok: boolean;
-  /** Why not, or what was done. */
-  readonly text: string;
-}
-
 /** A client that found the queue full tries again after so long. */
 const QUEUE_FULL_MS = 200;
 
 /** The lab's answer; undefined when there is no lab at that socket. */
-export async function askControl(path: string, request: ControlRequest): Promise<ControlAnswer | undefined> {
+export async function askControl<K extends ControlKind>(path: string, request: ControlRequest<K>):
+Promise<ControlAnswer<K> | undefined> {
   for (;;) {
-    const answer = await askOnce(path, request);
-    if (answer !== 'queue full') return answer;
+    const line = await exchange(path, JSON.stringify(request));
+    if (line !== QUEUE_FULL) return line === '' ? undefined : readAnswer(line) as ControlAnswer<K>;
     await wait(QUEUE_FULL_MS);
   }
 }
 
-function askOnce(path: string, request: ControlRequest): Promise<ControlAnswer | undefined | 'queue full'> {
+/** The value of the answer; undefined if the lab refuses or is gone. */
+export async function queryControl<K extends ControlKind>(path: string, request: ControlRequest<K>):
+Promise<ControlValue<K> | undefined> {
+  const answer = await askControl(path, request);
+  return answer?.ok === true ? answer.value : undefined;
+}
+
+/** The value of the answer. Throws a `UserError` with the status `exit` if the lab refuses or is gone. */
+export async function orderControl<K extends ControlKind>(path: string, request: ControlRequest<K>,
+  exit: number = EXIT.missing): Promise<ControlValue<K>> {
+  const answer = await askControl(path, request);
+  if (answer?.ok !== true) throw new UserError(exit, answer?.text ?? 'the lab has stopped');
+  return answer.value;
+}
+
+const QUEUE_FULL = Symbol('queue full');
+
+/** Sends one line and returns the answer, which is empty if nobody listens. */
+function exchange(path: string, line: string): Promise<string | typeof QUEUE_FULL> {
   return new Promise((resolve) => {
-    const connection = createConnection(path);
+    const connection = createConnection(path).setEncoding('utf8');
     let text = '';
-    connection.on('connect', () => connection.write(`${JSON.stringify(request)}\n`));
-    connection.on('data', (bytes) => { text += bytes.toString(); });
-    // A lab that more people ask at once than its socket holds is no lab that is gone.
-    connection.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code === 'EAGAIN' ? 'queue full' : undefined));
-    connection.on('close', () => resolve(text === '' ? undefined : JSON.parse(text) as ControlAnswer));
+    connection.on('connect', () => connection.write(`${line}\n`));
+    connection.on('data', (more: string) => { text += more; });
+    // EAGAIN means that the socket's backlog is full, not that the lab is gone.
+    connection.on('error', ({ code }: NodeJS.ErrnoException) => resolve(code === 'EAGAIN' ? QUEUE_FULL : ''));
+    connection.on('close', () => resolve(text));
   });
+}
+
+/** A lab of release 0.1 may still be up after an upgrade. It sends each value in `text`, as JSON or as plain text. */
+function readAnswer(line: string): unknown {
+  const answer = JSON.parse(line) as { readonly ok: boolean; readonly text?: string };
+  if (!answer.ok || answer.text === undefined) return answer;
+  return { ok: true, value: /^(\{|\d+$)/.test(answer.text) ? JSON.parse(answer.text) as unknown : answer.text };
 }

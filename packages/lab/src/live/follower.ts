@@ -2,8 +2,8 @@
 // re-executed in one piece, right behind its journal, and that copy is tapped.
 
 import type { Journal } from '@netreel/runtime';
-import { askControl } from './control.js';
-import { type LabProgress, type LivePacketNews, LivePackets } from './live-packets.js';
+import { queryControl } from './control.js';
+import { type LivePacketNews, LivePackets } from './live-packets.js';
 import type { LabState } from '../state-files.js';
 import { GrowingPlan, runInputs } from '../reexecute/growing-plan.js';
 import { namesOf } from '../reexecute/packet-observer.js';
@@ -27,9 +27,8 @@ export class Follower {
 
   /** Catches up with the lab, and returns the packets since the last call; undefined once the lab is down. */
   async take(): Promise<LivePacketNews | undefined> {
-    const answer = await askControl(this.control, { do: 'progress' });
-    if (answer?.ok !== true) return undefined;
-    const progress = JSON.parse(answer.text) as LabProgress;
+    const progress = await queryControl(this.control, { do: 'progress' });
+    if (progress === undefined) return undefined;
     await this.growing.read();
     await runInputs(this.copy.world, this.growing.plan.inputs, progress.storedNs, () => Promise.resolve());
     return this.packets.take(progress);

@@ -12,8 +12,7 @@ import { withFreePorts, type Outside } from '@netreel/outside';
 import { Inspector } from '@netreel/debug';
 import type { Paths } from '../paths.js';
 import type { Outcome } from '../outcome.js';
-import type { ControlAnswer, ControlRequest, LabStatus } from './control.js';
-import { serveControl } from './control-server.js';
+import { serveControl, type ControlHandlers } from './control-server.js';
 import { ConsoleDoor } from './console-door.js';
 import { EmbeddedLabs, type PreparedLab } from './embedded-lab.js';
 import { FaultRegistry } from './fault-registry.js';
@@ -220,7 +219,7 @@ export class LiveService {
       }
     }
     const control = join(folder, 'control.sock');
-    this.control = await serveControl(control, (request) => this.carryOut(request));
+    this.control = await serveControl(control, this.controlHandlers());
     const hosts = Object.fromEntries([...addresses].map(([name, [first]]) => [name, first!]));
     this.state = this.stateOf({ hosts, control, folder });
     if (this.options.console === true) {
@@ -246,58 +245,47 @@ export class LiveService {
       ...(this.inspector === undefined ? {} : { debugger: this.inspector.url }) };
   }
 
-  private async letIn(request: Entering): Promise<ControlAnswer> {
-    if (this.outside === undefined) {
-      return { ok: false, text: 'real programs need --pace 1x: at pace max the lab does not wait for them' };
-    }
-    const { processes, machines } = this.outside;
-    const { container } = request;
-    const node = this.state.nodes.indexOf(request.host);
-    if (request.do === 'attach') {
-      return { ok: true, text: String(await processes.attach(node, container, request.rootless)) };
-    }
-    if (request.do === 'join') return { ok: true, text: JSON.stringify(await machines.joined(node, container)) };
-    await machines.expect(node, container, request.machine, request.port);
-    return { ok: true, text: '' };
-  }
-
-  private async carryOut(request: ControlRequest): Promise<ControlAnswer> {
-    switch (request.do) {
-      case 'state': return { ok: true, text: this.state.run };
-      case 'status': {
-        const status: LabStatus = { virtualNs: this.lab.clock(), faults: this.faults.active(),
-          ports: this.outside?.ports() ?? [], outside: this.outside?.figures() ?? null,
-          console: this.console?.address ?? null };
-        return { ok: true, text: JSON.stringify(status) };
-      }
-      case 'packets': {
-        const news = this.packets?.take(progressOf(this.lab));
-        return news === undefined ? { ok: false, text: 'the packets of this lab are in other processes' }
-          : { ok: true, text: JSON.stringify(news) };
-      }
-      case 'progress': return { ok: true, text: JSON.stringify(progressOf(this.lab)) };
-      case 'step':
-        this.loop.step(request.windows);
-        return { ok: true, text: '' };
-      case 'fault': {
-        const trouble = this.faults.carryOut(request.faults);
-        return { ok: trouble === undefined, text: trouble ?? this.faults.lines().join('\n') };
-      }
-      case 'attach': case 'expect': case 'join': return this.letIn(request);
-      case 'reset':
+  private controlHandlers(): ControlHandlers {
+    const outside = (): Outside =>
+      this.outside ?? refuse('real programs need --pace 1x: at pace max the lab does not wait for them');
+    const node = (host: string): number => this.state.nodes.indexOf(host);
+    return {
+      state: () => this.state.run,
+      status: () => ({ virtualNs: this.lab.clock(), faults: this.faults.active(), ports: this.outside?.ports() ?? [],
+        outside: this.outside?.figures() ?? null, console: this.console?.address ?? null }),
+      packets: () =>
+        this.packets?.take(progressOf(this.lab)) ?? refuse('the packets of this lab are in other processes'),
+      progress: () => progressOf(this.lab),
+      step: ({ windows }) => {
+        this.loop.step(windows);
+        return null;
+      },
+      fault: ({ faults }) => {
+        const trouble = this.faults.carryOut(faults);
+        return trouble === undefined ? this.faults.lines().join('\n') : refuse(trouble);
+      },
+      attach: ({ host, container, rootless }) => outside().processes.attach(node(host), container, rootless),
+      expect: async ({ host, container, machine, port }) => {
+        await outside().machines.expect(node(host), container, machine, port);
+        return null;
+      },
+      join: ({ host, container }) => outside().machines.joined(node(host), container),
+      reset: async () => {
         await this.reset();
-        return { ok: true, text: this.state.run };
-      case 'down':
+        return this.state.run;
+      },
+      down: () => {
         // The answer goes out first: it is the last thing this process says.
         setImmediate(() => { void this.down(); });
-        return { ok: true, text: this.state.run };
-      default: return { ok: false, text: 'this lab does not know that request' };
-    }
+        return this.state.run;
+      },
+    };
   }
 }
 
-/** Real programs and machines. */
-type Entering = Extract<ControlRequest, { readonly do: 'attach' | 'expect' | 'join' }>;
+function refuse(reason: string): never {
+  throw new Error(reason);
+}
 
 function tcpAddress(host: string, port: number): string {
   return `tcp://${host.includes(':') ? `[${host}]` : host}:${port}`;

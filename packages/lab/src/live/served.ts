@@ -7,8 +7,8 @@ import { DockerSocket, type CallListener, type EngineDoor, type OpenedCall } fro
 import type { Journal } from '@netreel/runtime';
 import { formatTime, type SimTime } from '@netreel/sim';
 import { type PastHost, apiVersionOf } from '@netreel/views';
-import { type ControlAnswer, type ControlRequest, askControl } from './control.js';
-import { serveControl } from './control-server.js';
+import { askControl } from './control.js';
+import { serveControl, type ControlHandlers } from './control-server.js';
 import { isLive, socketFolder } from '../state-files.js';
 import { momentOf } from '../moment.js';
 import type { Paths } from '../paths.js';
@@ -67,7 +67,7 @@ export class ServedMoment {
 
   static async start(paths: Paths, journal: Journal, run: string, moment: string): Promise<ServedMoment> {
     const served = new ServedMoment(paths, journal);
-    served.control = await serveControl(join(served.folder, 'control.sock'), (request) => served.carryOut(request));
+    served.control = await serveControl(join(served.folder, 'control.sock'), served.controlHandlers());
     try {
       await served.show(run, moment);
     } catch (error) {
@@ -129,18 +129,19 @@ export class ServedMoment {
       host.converse(request, listener)), listener) };
   }
 
-  private async carryOut(request: ControlRequest): Promise<ControlAnswer> {
-    switch (request.do) {
-      case 'state': return { ok: true, text: this.state.run };
-      case 'show':
-        await this.show(await runNamed(this.journal, request.run), request.at);
-        return { ok: true, text: JSON.stringify(this.state) };
-      case 'down':
+  private controlHandlers(): ControlHandlers {
+    return {
+      state: () => this.state.run,
+      show: async ({ run, at }) => {
+        await this.show(await runNamed(this.journal, run), at);
+        return this.state;
+      },
+      down: () => {
         // The answer goes out first: it is the last thing this process says.
         setImmediate(() => { void this.close(); });
-        return { ok: true, text: this.state.run };
-      default: return { ok: false, text: 'a recorded moment does not support that' };
-    }
+        return this.state.run;
+      },
+    };
   }
 }
 

@@ -4,8 +4,8 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { executeBatch } from '@netreel/explore';
-import { type LabStatus, LiveService, type Paths, type RunObserver, askControl, conductAndRecord, runAndRecord,
-  testBed, withJournal } from '@netreel/lab';
+import { LiveService, type Paths, type RunObserver, conductAndRecord, runAndRecord, testBed, withJournal,
+  orderControl } from '@netreel/lab';
 import { isKept, keepBundle } from '@netreel/protocol';
 import { readScenario } from '@netreel/scenario';
 import { type PackedRun, packRun } from '@netreel/store';
@@ -46,8 +46,8 @@ async function executeLab({ name, lab, text, playsSteps, options }: LabTask, { p
   const service = await LiveService.start(paths, scenario, text, { ...options, ...listen, console: true }, notice);
   process.on('SIGTERM', () => { void service.down(); });
   for (const failure of service.state.steps?.failures ?? []) notice(`a step failed: ${failure}`);
-  const status = await askControl(service.state.control, { do: 'status' });
-  send({ type: 'ready', run: service.state.run, console: (JSON.parse(status!.text) as LabStatus).console! });
+  const status = await orderControl(service.state.control, { do: 'status' });
+  send({ type: 'ready', run: service.state.run, console: status.console! });
   await service.end;
   await service.consoleDrained();
   const runs = await withJournal(paths, {}, notice, (journal) => journal.runs());
