@@ -639,6 +639,9 @@ importers:
       '@netreel/wire':
         specifier: workspace:*
         version: link:../wire
+      '@noble/hashes':
+        specifier: 1.8.0
+        version: 1.8.0
       yaml:
         specifier: 2.9.1
         version: 2.9.1

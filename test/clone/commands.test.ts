@@ -86,8 +86,8 @@ if (!hasSsh) console.warn('ssh, sshd or docker is missing: ssh:// is not tested'
     .toContain('"agree":true,"hosts":["host1","host2"]');
 });
 
-/** What the recorder may need beyond a Node.js that has loaded its HTTP client; with V8's defaults it needs 10 MB. */
-const RECORDER_KB = 7_500;
+/** What the recorder may need beyond a Node.js that has loaded its HTTP client. It needs about 10 MB. */
+const RECORDER_KB = 16_000;
 const residentIn = (status: string): number => Number(/VmRSS:\s*(\d+)/.exec(status)![1]);
 const residentKb = (pid: number): number => residentIn(readFileSync(`/proc/${pid}/status`, 'utf8'));
 const idleKb = (): number => residentIn(execFileSync('node',

@@ -1,13 +1,14 @@
 // The other side of a Docker socket: makes calls, hears answers in pieces, sends input.
 
-import { connect } from 'node:net';
+import { type ClientRequest, type IncomingMessage, request } from 'node:http';
+import type { Duplex } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import type { ApiAnswer, ApiRequest, OutputChunk } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 import { FrameReader } from './frame.js';
-import { type ResponseHead, ResponseReader } from './response.js';
 
 const UPGRADED = 101;
+const HEADER_BYTES_MAX = 1024 * 1024;
 
 /** How the answer of a call comes in pieces. */
 export interface HeardStreams {
@@ -32,65 +33,56 @@ export class DockerClient {
   constructor(private readonly socketPath: string, private readonly apiVersion: string) {}
 
   send(asked: ApiRequest, streams?: HeardStreams): SentCall {
-    const socket = connect(this.socketPath);
-    let begin: (isUpgraded: boolean) => void;
-    const upgraded = new Promise<boolean>((resolve) => { begin = resolve; });
+    const sent = this.start(asked, streams?.duplex === true);
+    let connection: Duplex | undefined;
+    let begin: () => void;
+    const begun = new Promise<void>((resolve) => { begin = resolve; });
     const answer = new Promise<ApiAnswer>((resolve, reject) => {
-      const held: Buffer[] = [];
-      let head: ResponseHead | undefined;
-      let heard: Hearing | undefined;
-      const reader = new ResponseReader(asked.method, {
-        head: (read) => {
-          head = read;
-          if (streams !== undefined && head.status < 400) heard = new Hearing(streams);
-          begin(head.status === UPGRADED);
-        },
-        data: (bytes) => (heard === undefined ? held.push(bytes) : heard.take(bytes)),
-        end: () => {
-          resolve(wholeAnswer(head!, Buffer.concat(held)));
-          socket.destroy();
-        },
-      });
       // As docker says it, whatever became of the connection.
       const unreachable = (): void => resolve({ status: 0, body: { message: `Cannot connect to the Docker daemon at ` +
         `unix://${this.socketPath}. Is the docker daemon running?` } });
-      const read = (step: () => void): void => {
-        try {
-          step();
-        } catch (error) {
-          if (head === undefined) unreachable();
-          else reject(error);
-          socket.destroy();
-        }
+      const read = (head: IncomingMessage, body: IncomingMessage | Duplex): void => {
+        const held: Buffer[] = [];
+        const heard = streams !== undefined && head.statusCode! < 400 ? new Hearing(streams) : undefined;
+        body.on('data', (bytes: Buffer) => {
+          try {
+            if (heard === undefined) held.push(bytes);
+            else heard.take(bytes);
+          } catch (error) {
+            body.destroy(error as Error);
+          }
+        });
+        body.on('error', reject).on('close', () => resolve(wholeAnswer(head, Buffer.concat(held))));
+        begin();
       };
-      socket.on('data', (bytes: Buffer) => read(() => reader.take(bytes)));
-      socket.on('error', (error) => (head?.status === UPGRADED ? reject(error) : unreachable()));
-      socket.on('close', () => {
-        begin(false);
-        read(() => { if (!reader.close()) throw Object.assign(new Error('aborted'), { code: 'ECONNRESET' }); });
+      sent.on('response', (response) => read(response, response));
+      sent.on('upgrade', (response, socket, rest) => {
+        connection = socket;
+        socket.unshift(rest);
+        read(response, socket.on('end', () => socket.destroy()));
+      });
+      sent.on('error', () => {
+        unreachable();
+        begin();
       });
     });
     answer.catch(() => undefined);
-    for (const part of this.requestOf(asked, streams?.duplex === true)) socket.write(part);
-    const whenUpgraded = (use: () => void): void => { void upgraded.then((is) => { if (is) use(); }); };
-    return { begun: upgraded.then(() => undefined), answer,
-      given: (more) => whenUpgraded(() => socket.write(more)),
-      inputEnded: () => whenUpgraded(() => socket.end()),
-      hangUp: () => { socket.destroy(); } };
+    return { begun, answer,
+      given: (more) => { void begun.then(() => connection?.write(more)); },
+      inputEnded: () => { void begun.then(() => connection?.end()); },
+      hangUp: () => { (connection ?? sent).destroy(); } };
   }
 
-  private requestOf({ method, path, query, body, content }: ApiRequest, isDuplex: boolean): (string | Buffer)[] {
+  private start({ method, path, query, body, content }: ApiRequest, isDuplex: boolean): ClientRequest {
     const bytes = content !== undefined ? Buffer.from(content, 'base64')
       : body === null ? undefined : Buffer.from(JSON.stringify(body));
     const encoded = path.split('/').map(encodeURIComponent).join('/');
     const words = new URLSearchParams(query).toString();
-    const lines = [`${method} /v${this.apiVersion}${encoded}${words === '' ? '' : `?${words}`} HTTP/1.1`,
-      'Host: localhost', ...(isDuplex ? ['Connection: Upgrade', 'Upgrade: tcp'] : ['Connection: close'])];
-    if (bytes !== undefined) lines.push(`Content-Type: application/${content === undefined ? 'json' : 'x-tar'}`);
-    if (bytes !== undefined || method === 'POST' || method === 'PUT') {
-      lines.push(`Content-Length: ${bytes?.length ?? 0}`);
-    }
-    return [`${lines.join('\r\n')}\r\n\r\n`, ...(bytes === undefined ? [] : [bytes])];
+    const headers = { ...(isDuplex ? { Connection: 'Upgrade', Upgrade: 'tcp' } : {}),
+      ...(bytes === undefined ? {} : { 'Content-Length': bytes.length,
+        'Content-Type': `application/${content === undefined ? 'json' : 'x-tar'}` }) };
+    return request({ socketPath: this.socketPath, agent: false, method, headers, maxHeaderSize: HEADER_BYTES_MAX,
+      path: `/v${this.apiVersion}${encoded}${words === '' ? '' : `?${words}`}` }).end(bytes);
   }
 }
 
@@ -110,8 +102,9 @@ class Hearing {
   }
 }
 
-function wholeAnswer({ status, headers }: ResponseHead, bytes: Buffer): ApiAnswer {
+function wholeAnswer({ statusCode: status = 0, headers: fields }: IncomingMessage, bytes: Buffer): ApiAnswer {
   if (status === UPGRADED) return { status: 200, body: null, output: [] };
+  const headers = Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, String(value)]));
   const type = headers['content-type'] ?? '';
   if (/^application\/(x-)?(tar|octet-stream)/.test(type)) {
     return { status, body: null, headers, content: { type, base64: bytes.toString('base64') } };

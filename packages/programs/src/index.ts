@@ -24,8 +24,7 @@ export type { LoadRecord, Percentile } from './program/load/record.js';
 export type { LookUp } from './dns/resolver.js';
 export { Nesting, TOO_DEEP } from './nesting.js';
 export { fromBase64, toBase64 } from './program/bytes/base64.js';
-export { sha1, sha256 } from './program/bytes/hash.js';
-export { passwordKey, sha512 } from './program/bytes/sha512.js';
+export { passwordKey, sha1, sha256, sha512 } from './program/bytes/hash.js';
 export { makeFolders } from './program/files/tree.js';
 export { AnswerReader } from './program/http/answer.js';
 export { HEAD_MAX, type HttpReply, type HttpRequest, contentType, entityTag, pathOfTarget, readHead,

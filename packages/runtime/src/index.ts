@@ -48,7 +48,6 @@ export type { ServiceConfig } from './loop/service-config.js';
 export { serveConductor, serveNodes } from './loop/serve.js';
 export { SERVICE_EXIT } from './loop/service.js';
 export type { ServiceContext } from './loop/service.js';
-export { TIERING_FLAGS, optimiseLongRun } from './loop/tiering.js';
 export type { WaitCause } from './loop/waits.js';
 export { Conductor } from './loop/conductor.js';
 export { NodeSilent } from './loop/orders.js';

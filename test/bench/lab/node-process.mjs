@@ -1,7 +1,7 @@
 // One node of the windows bench in a process of its own: node-process.mjs REDIS NATS COUNT NODE LOAD-AS-JSON.
 
 import { historyCodec } from '../../../packages/protocol/dist/index.js';
-import { natsBus, optimiseLongRun, redisJournal, runNodes } from '../../../packages/runtime/dist/index.js';
+import { natsBus, redisJournal, runNodes } from '../../../packages/runtime/dist/index.js';
 import { factoryOf, littleLab } from './little-node.mjs';
 
 const [redisUrl, natsUrl, count, node, load] = process.argv.slice(2);
@@ -11,7 +11,6 @@ process.stdin.on('end', () => process.exit(1)).on('error', () => undefined).resu
 const journal = redisJournal(redisUrl);
 const bus = await natsBus(natsUrl);
 const progress = { windows: 0, grants: 0, until: 0 };
-optimiseLongRun(progress);
 await runNodes({ run: 'bench', lab: littleLab(Number(count)), nodes: [node], factory, codec: historyCodec, journal, bus,
   progress });
 await bus.close();

@@ -1,7 +1,6 @@
 // netreel record: follows real engines. The simulation is loaded only for a replay, to keep the recorder small.
 
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { ClusterRecorder, type ConnectionOptions, withEngines } from '@netreel/clone';
 import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
@@ -26,8 +25,6 @@ export async function recordCommand(context: CommandContext, urls: readonly stri
   if (option !== undefined) throw new UserError(EXIT.wrong, `--${option} ${reason}`);
   const stretch = urls.length === 0 ? {} : { from: (await follow(context, urls, folder, options)).toISOString() };
   if (ring !== undefined) return;
-  // For a recorder, the launcher has switched the compilers off.
-  for (const flag of ['--opt', '--sparkplug']) setFlagsFromString(flag);
   await (await import('./record-replay.js')).replayStretch(context, folder, { ...options, ...stretch });
 }
 

@@ -17,7 +17,6 @@ export interface RecorderOptions {
 
 /** How often each engine's loop looks whether a read is due. Events in between share one read. */
 const TICK_MS = 100;
-const COLLECT_MS = 2_000;
 const RETRY_MS = 2_000;
 /** Tasks have no events, and a manager hears of them a little later than their host. */
 const TASK_DELAY_MS = 1_000;
@@ -29,7 +28,6 @@ export class ClusterRecorder {
   private readonly names: ReadonlySet<string>;
   private missed = 0;
   private cannotWrite = false;
-  private collectedMs = 0;
 
   private constructor(private readonly remotes: readonly RemoteEngine[], private readonly reader: ClusterReader,
     private readonly writer: SegmentWriter, private readonly notice: RecorderOptions['notice']) {
@@ -90,15 +88,7 @@ export class ClusterRecorder {
         this.readWithin(engine, RETRY_MS);
       }
       this.store();
-      this.collectGarbage();
     }
-  }
-
-  /** V8 would let many megabytes of it gather first. The launcher exposes `gc`. */
-  private collectGarbage(): void {
-    if (Math.abs(Date.now() - this.collectedMs) < COLLECT_MS) return;
-    globalThis.gc?.();
-    this.collectedMs = Date.now();
   }
 
   private hear(engine: EngineReader, { Type: type, Action: action, Actor: actor }: ApiEvent): void {

@@ -5,7 +5,7 @@ import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'n
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Waker, type Woken } from '@netreel/native';
-import { FAILURE_MARK, bundle, SERVICE_EXIT, TIERING_FLAGS } from '@netreel/runtime';
+import { FAILURE_MARK, bundle, SERVICE_EXIT } from '@netreel/runtime';
 import type { Paths } from '../paths.js';
 import type { AgentTemplate } from './agent-template.js';
 import { eachWholeLine } from './whole-lines.js';
@@ -32,7 +32,7 @@ export function serviceFile(paths: Paths, service: string): string {
 
 /** A process that `forks` must not rely on V8's background threads, which a copy lacks. */
 export function serviceFlags(forks: boolean): readonly string[] {
-  return ['--enable-source-maps', ...TIERING_FLAGS, ...(forks ? ['--single-threaded'] : [])];
+  return ['--enable-source-maps', ...(forks ? ['--single-threaded'] : [])];
 }
 
 export function spawnService(file: string, settings: Readonly<Record<string, string>>, forks: boolean):

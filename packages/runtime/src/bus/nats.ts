@@ -2,13 +2,11 @@
 // error (it clears its buffer when it dials again), and a listener that is too slow loses messages unseen by the
 // sender. Both are within what a Bus promises.
 
-import type { ConnectionOptions, MsgHdrs, Status } from 'nats';
-import type { NatsConnectionImpl } from 'nats/lib/src/nats-base-client.js';
+import type { ConnectionOptions, MsgHdrs, NatsConnection, Status } from 'nats';
 import { TimeTried, wallClock, within } from '../clock.js';
 import { type ServerAddress, natsAddress, tlsOptions, tlsTrouble } from '../server-address.js';
 import { type Bus, type BusHandler, type BusRefused, BusUnreachable, type Subscription } from './bus.js';
 import { natsRefusal, permissionRefusal, versionRefusal } from './nats-refusal.js';
-import type { DirectTransport } from './nats-transport.js';
 import { Assembly, partsOf } from './parts.js';
 
 const FLUSH_MS = 3_000;
@@ -45,12 +43,11 @@ export async function natsBus(url: string, options: NatsBusOptions = {}): Promis
   const { name = 'netreel', patienceMs = 10_000 } = options;
   const address = natsAddress(url);
   // Loaded by those who speak over it: most commands have no bus.
-  const { connect, headers } = await import('./nats-transport.js');
-  const handlers = new Map<string, BusHandler>();
-  const dial = (tls: boolean): Promise<NatsConnectionImpl> => connect({ ...accessOptions(address, tls), name,
+  const { connect, headers } = await import('nats');
+  const dial = (tls: boolean): Promise<NatsConnection> => connect({ ...accessOptions(address, tls), name,
     timeout: GREETING_MS, maxReconnectAttempts: -1, reconnectTimeWait: RECONNECT_WAIT_MS, reconnectJitter: 50,
     // A server that stopped answering without closing is given up after 3 unanswered pings.
-    pingInterval: 5_000, maxPingOut: 3 }, handlers);
+    pingInterval: 5_000, maxPingOut: 3 });
   const connection = await reach(address, patienceMs, () => dial(address.tls).catch((error: unknown) => {
     // Where nobody asked for TLS, a server may: the client goes along, and does not know whose certificate it wants.
     if (address.tls || tlsTrouble(error) === undefined) throw error;
@@ -63,7 +60,7 @@ export async function natsBus(url: string, options: NatsBusOptions = {}): Promis
     throw tooOld;
   }
   void watch(connection.status(), connection.closed(), address, options);
-  return new NatsBus(connection, address, patienceMs, headers, handlers);
+  return new NatsBus(connection, address, patienceMs, headers);
 }
 
 /** Of a URL the client takes host and port only: the rest it has to be told as options. */
@@ -129,32 +126,12 @@ async function watch(statuses: AsyncIterable<Status>, closed: Promise<void | Err
 }
 
 class NatsBus implements Bus {
-  /** The client has commands to send at the end of this tick. Messages go behind them, so that the order stays. */
-  private isClientAhead = false;
-
-  constructor(private readonly connection: NatsConnectionImpl, private readonly address: ServerAddress,
-    private readonly patienceMs: number, private readonly headers: () => MsgHdrs,
-    private readonly handlers: Map<string, BusHandler>) {}
+  constructor(private readonly connection: NatsConnection, private readonly address: ServerAddress,
+    private readonly patienceMs: number, private readonly headers: () => MsgHdrs) {}
 
   publish(subject: string, bytes: Uint8Array): void {
-    const { connected, info, transport } = this.connection.protocol;
-    const sizeMax = info?.max_payload ?? DEFAULT_PAYLOAD_BYTES;
-    // The client has one kind of transport for a whole process: after another user of it, a reconnect brings its own.
-    if (connected && bytes.length <= sizeMax && !this.isClientAhead && 'publish' in transport) {
-      (transport as DirectTransport).publish(subject, bytes);
-    } else if (!this.connection.isClosed()) {
-      this.publishByClient(subject, bytes, sizeMax);
-      this.letClientLead();
-    }
-  }
-
-  private letClientLead(): void {
-    if (this.isClientAhead) return;
-    this.isClientAhead = true;
-    queueMicrotask(() => { this.isClientAhead = false; });
-  }
-
-  private publishByClient(subject: string, bytes: Uint8Array, sizeMax: number): void {
+    if (this.connection.isClosed()) return;
+    const sizeMax = this.connection.info?.max_payload ?? DEFAULT_PAYLOAD_BYTES;
     if (bytes.length <= sizeMax) {
       // The client sends later what it is given now; until then the caller may write into its buffer.
       this.connection.publish(subject, new Uint8Array(bytes));
@@ -179,13 +156,7 @@ class NatsBus implements Bus {
         if (whole !== undefined) handler(message.subject, whole);
       },
     });
-    const sid = String(subscription.getID());
-    this.handlers.set(sid, handler);
-    this.letClientLead();
-    return { unsubscribe: () => {
-      this.handlers.delete(sid);
-      subscription.unsubscribe();
-    } };
+    return { unsubscribe: () => subscription.unsubscribe() };
   }
 
   async flush(): Promise<void> {

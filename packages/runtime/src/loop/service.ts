@@ -15,7 +15,6 @@ import { WrongAddress, natsAddress } from '../server-address.js';
 import { NodeSilent } from './orders.js';
 import { type ServiceConfig, WrongSetting } from './service-config.js';
 import { type Progress, exportMetrics } from './service-metrics.js';
-import { optimiseLongRun } from './tiering.js';
 import { HistoryDiffers, Replaced } from './trouble.js';
 import { type WaitListener, Waits } from './waits.js';
 
@@ -83,7 +82,6 @@ async function connectAndWork(role: Role, config: ServiceConfig, log: Log, refus
   Promise<number> {
   const { run, patienceMs = SERVER_PATIENCE_MS } = config;
   const { waits, progress } = await observe(role, config, log);
-  optimiseLongRun(progress);
   const journal = redisJournal(config.redisUrl, { patienceMs, report: (trouble) => log.debug(trouble),
     waits: (reason) => {
       const wait = reason === undefined ? undefined : { cause: 'redis', reason } as const;
