@@ -20,7 +20,7 @@ const STARTED = {
   thread: 'packages/runtime/src/journal/thread/thread.ts',
   'inspector-thread': 'packages/debug/src/inspector-thread.ts',
   'index-thread': 'packages/lab/src/past/index/index-thread.ts',
-  keeper: 'packages/outside/src/keeper.ts',
+  'namespace-init': 'packages/outside/src/namespace-init.ts',
   'search-thread': 'packages/explore/src/pool/search-thread.ts',
   'search-process': 'packages/explore/src/pool/search-process.ts',
   'packet-thread': 'packages/console/src/packet-thread.ts',

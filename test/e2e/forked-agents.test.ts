@@ -2,7 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { systemCalls } from '@netreel/native';
+import { forkCalls } from '@netreel/native';
 import { Cluster, describeWithServers, golden, runProcesses, until } from './cluster.js';
 import { temporaryFolder } from './command.js';
 
@@ -16,7 +16,7 @@ meanwhile:
   - { at: 100ms, host2: docker ps }
 `;
 
-(systemCalls() === undefined ? describe.skip : describeWithServers)('six hosts (needs fork)', () => {
+(forkCalls.get() === undefined ? describe.skip : describeWithServers)('six hosts (needs fork)', () => {
   let cluster: Cluster;
   afterAll(() => cluster.stop());
   const folder = temporaryFolder();

@@ -3,15 +3,15 @@
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { systemCalls } from '@netreel/native';
+import { forkCalls } from '@netreel/native';
 import { ROOT } from './command.js';
 
 const SCRIPT = `
-const { systemCalls } = require(${JSON.stringify(join(ROOT, 'packages/native/dist/fork/system-calls.js'))});
+const { forkCalls } = require(${JSON.stringify(join(ROOT, 'packages/native/dist/fork/fork-calls.js'))});
 const { ProcessCopy } = require(${JSON.stringify(join(ROOT, 'packages/explore/dist/pool/process-copy.js'))});
 // Exports f(n), which counts n down. The name of the custom section at its end makes each module a new one.
 const MODULE = '0061736d0100000001050160017f0003020100070501016600000a10010e000340200041016b22000d000b0b000201';
-const copy = ProcessCopy.of(systemCalls(), () => {
+const copy = ProcessCopy.of(forkCalls.get(), () => {
   for (let name = 65; name < 85; name++) {
     const module = new WebAssembly.Module(Buffer.from(MODULE + name.toString(16), 'hex'));
     new WebAssembly.Instance(module).exports.f(3e6);
@@ -22,7 +22,7 @@ process.stdout.write(String(copy.ask('')));
 copy.end();
 `;
 
-(systemCalls() === undefined ? it.skip : it)('a copy in a search survives hot WebAssembly', () => {
+(forkCalls.get() === undefined ? it.skip : it)('a copy in a search survives hot WebAssembly', () => {
   const { stdout } = spawnSync(process.execPath, ['--single-threaded', '-e', SCRIPT],
     { encoding: 'utf8', timeout: 25_000, killSignal: 'SIGKILL' });
   expect(stdout).toBe('done');

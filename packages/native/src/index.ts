@@ -1,6 +1,8 @@
 export { type Koffi, loadKoffi } from './koffi.js';
 export { forkProcess } from './fork/duplicate.js';
-export { Sleepers } from './fork/sleepers.js';
-export { type SystemCalls, systemCalls } from './fork/system-calls.js';
-export { Waker, type Woken } from './fork/waker.js';
+export { StandbyCopies } from './fork/standby-copies.js';
+export { type ForkCalls, forkCalls } from './fork/fork-calls.js';
+export { StandbySupervisor, type ResumedCopy } from './fork/standby-supervisor.js';
 export { type TapCalls, tapCalls } from './tap.js';
+export { useProcessCopies } from './fork/switch.js';
+export { OptionalFeature } from './optional-feature.js';

@@ -13,5 +13,12 @@ export interface Koffi {
 
 /** Throws if koffi is not installed or has no binary for this platform. */
 export function loadKoffi(): Koffi {
-  return createRequire(__filename)('koffi') as Koffi;
+  try {
+    return createRequire(__filename)('koffi') as Koffi;
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    const isMissing = code === 'MODULE_NOT_FOUND' && message.includes("'koffi'");
+    throw new Error(`the optional package koffi ${isMissing ? 'is not installed' : `cannot be loaded: ${message}`}`,
+      { cause: error });
+  }
 }

@@ -1,10 +1,10 @@
-// Which programs of this machine a lab may run for its containers: those that whoever starts it names, and no others.
+// The programs of this machine that a lab may run in containers: only those named with `--real`.
 
 import { accessSync, constants, readdirSync, statSync } from 'node:fs';
 import { basename, delimiter, join, resolve } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 
-/** Files for the names of programs, paths of programs, and folders, all programs of which are meant. */
+/** Resolves program names, paths and folders to executable files. A folder stands for all programs in it. */
 export function programsNamed(words: readonly string[]): readonly string[] {
   const files = new Map<string, string>();
   for (const file of words.flatMap(filesOf)) {

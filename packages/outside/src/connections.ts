@@ -1,18 +1,18 @@
-// Real programs that are connected to the lab, and the node of the lab where each one enters.
+// The open connections between real programs and the lab, each with the node at which it enters.
 
 import type { Socket } from 'node:net';
 import type { OutsideNews } from '@netreel/host';
 import type { AnyRecord } from '@netreel/sim';
 import { RealStream } from './real-stream.js';
 
-/** Where a connection enters the lab, and where it goes. */
+/** The node at which a connection enters the lab, and its destination. */
 export interface Target {
   readonly node: number;
   readonly address: number;
   readonly port: number;
 }
 
-/** Beyond that many at once further clients are turned away. */
+/** Further clients are reset while this many connections are open. */
 export const CONNECTIONS_MAX = 4_096;
 
 interface Connected {
@@ -26,20 +26,20 @@ export class RealConnections {
   private last = 0;
 
   constructor(private readonly order: (node: number, body: AnyRecord) => void,
-    private readonly turnedAway: () => void) {}
+    private readonly onOverload: () => void) {}
 
   get count(): number {
     return this.connected.size;
   }
 
-  /** A client of TCP came to a published port. */
+  /** Accepts a TCP client of a published port. */
   accept(socket: Socket, target: Target): void {
     const connection = this.begin('tcp', target);
     if (connection === undefined) socket.resetAndDestroy();
     else this.adopt(connection, target.node, socket);
   }
 
-  /** A program of the lab has reached this machine by a connection that began there. */
+  /** Registers the socket of a connection that the lab knows already. */
   adopt(connection: number, node: number, socket: Socket): RealStream {
     const stream = new RealStream(connection, socket, (body) => this.order(node, body),
       () => this.connected.delete(connection));
@@ -48,7 +48,7 @@ export class RealConnections {
     return stream;
   }
 
-  /** A client of UDP said its first word. */
+  /** Opens a connection for a new UDP client. Returns undefined if there are too many. */
   connectUdp(target: Target, hear: (news: OutsideNews) => void): number | undefined {
     const connection = this.begin('udp', target);
     if (connection !== undefined) this.connected.set(connection, { node: target.node, hear, reset: () => undefined });
@@ -77,7 +77,7 @@ export class RealConnections {
 
   private begin(protocol: string, { node, address, port }: Target): number | undefined {
     if (this.connected.size >= CONNECTIONS_MAX) {
-      this.turnedAway();
+      this.onOverload();
       return undefined;
     }
     const connection = ++this.last;

@@ -1,4 +1,4 @@
-// Starting a program in the namespaces that a keeper has.
+// Starts a program in the namespaces of an init process, with nsenter.
 
 import { type StdioOptions, execFile, spawn } from 'node:child_process';
 import { closeSync, constants, mkdtempSync, openSync, rmSync } from 'node:fs';
@@ -6,56 +6,57 @@ import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { Entered } from './entered.js';
+import { NamespacedProcess } from './namespaced-process.js';
 
-/** Where a program comes into namespaces. */
-export interface Entrance {
-  /** The first process there. */
-  readonly keeper: number;
-  /** They hang on a user namespace. */
+/** The namespaces that a program joins. */
+export interface NamespaceHandle {
+  /** The id of their init process. */
+  readonly initPid: number;
+  /** Whether a user namespace owns them. */
   readonly rootless: boolean;
 }
 
-export interface Entry extends Entrance {
+export interface EnterOptions extends NamespaceHandle {
   readonly cwd: string;
   readonly env?: NodeJS.ProcessEnv;
-  /** As whom, where root may choose. */
+  /** The user and group of the program. Only root can set them. */
   readonly as?: { readonly uid: number; readonly gid: number };
-  /** It gets a terminal of this size. */
+  /** Gives the program a terminal of this size. */
   readonly window?: { readonly rows: number; readonly columns: number } | null;
-  /** `terminal`: all three streams are those of this process. */
+  /** With `terminal`, the program inherits all three streams of this process. */
   readonly input: 'inherit' | 'pipe' | 'terminal';
 }
 
-/** Output comes by named pipes: they can be opened as /dev/stdout, which those of Node.js cannot. */
-export async function enter(words: readonly string[], entry: Entry): Promise<Entered> {
-  if (entry.input === 'terminal') return started(words, entry, 'inherit', []);
+/** Output goes through named pipes, because a program cannot open the sockets of Node.js as /dev/stdout. */
+export async function enter(words: readonly string[], options: EnterOptions): Promise<NamespacedProcess> {
+  if (options.input === 'terminal') return started(words, options, 'inherit', []);
   const folder = mkdtempSync(join(tmpdir(), 'netreel-output-'));
   try {
     const paths = ['stdout', 'stderr'].map((name) => join(folder, name));
-    // Whom the program runs as may open them, too.
+    // The program's user must be able to open the pipes.
     await promisify(execFile)('mkfifo', ['-m', '666', ...paths]);
     const readers = paths.map((path) => openSync(path, constants.O_RDONLY | constants.O_NONBLOCK));
     const writers = paths.map((path) => openSync(path, 'w'));
     const outputs = readers.map((fd) => new Socket({ fd, readable: true, writable: false }));
-    const entered = started(words, entry, [entry.input, ...writers], outputs);
+    const child = started(words, options, [options.input, ...writers], outputs);
     for (const fd of writers) closeSync(fd);
-    return entered;
+    return child;
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-function started(words: readonly string[], { keeper, rootless, cwd, env, as, window }: Entry, stdio: StdioOptions,
-  outputs: readonly Socket[]): Entered {
-  return new Entered(spawn('nsenter', ['--target', String(keeper), '--net', '--mount', '--uts', '--pid',
+function started(words: readonly string[], { initPid, rootless, cwd, env, as, window }: EnterOptions,
+  stdio: StdioOptions, outputs: readonly Socket[]): NamespacedProcess {
+  return new NamespacedProcess(spawn('nsenter', ['--target', String(initPid), '--net', '--mount', '--uts', '--pid',
     ...(rootless ? ['--user', '--preserve-credentials'] : []),
     ...(as === undefined ? [] : ['--setgid', String(as.gid), '--setuid', String(as.uid)]), `--wd=${cwd}`, '--',
     ...(window ? onTerminal(words, window) : words)], { stdio, ...(env === undefined ? {} : { env }) }), outputs);
 }
 
-/** script(1) makes a terminal and passes on what comes and goes. */
-function onTerminal(words: readonly string[], { rows, columns }: NonNullable<Entry['window']>): readonly string[] {
+/** script(1) provides the terminal and relays its input and output. */
+function onTerminal(words: readonly string[], { rows, columns }: NonNullable<EnterOptions['window']>):
+readonly string[] {
   const line = words.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ');
   return ['script', '--quiet', '--flush', '--return', '--command', `stty rows ${rows} cols ${columns}; exec ${line}`,
     '/dev/null'];

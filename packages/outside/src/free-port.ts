@@ -1,10 +1,10 @@
-// Ports that nobody on this machine has: a published port gets one, so that it keeps its number out here.
+// Finds free ports on this machine, so that a published port can have the same number inside and outside the lab.
 
 import { bindLoopback } from './loopback.js';
 import { TcpForward } from './tcp-forward.js';
 import { UdpForward } from './udp-forward.js';
 
-/** A port of this machine's loopback that is free now: the wanted one, if it is. */
+/** Returns `wanted` if that port of the loopback is free, and another free port otherwise. */
 export async function freePort(protocol: 'tcp' | 'udp', wanted = 0): Promise<number> {
   const { port, listeners } = await bindLoopback([wanted], () => (protocol === 'tcp' ? new TcpForward(() => undefined)
     : new UdpForward({ connect: () => undefined, send: () => undefined, close: () => undefined })));

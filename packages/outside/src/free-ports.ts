@@ -1,5 +1,5 @@
-// A client that leaves the number of a published port to Docker gets one that is free on this machine, too. Each host
-// begins with the same one, and a client would reach another one's container by it.
+// Chooses published ports that a client leaves to Docker, so that they are free on this machine too. All hosts start
+// with the same ephemeral port, and a client would otherwise reach another host's container.
 
 import type { EngineDoor, OpenedCall } from '@netreel/docker-socket';
 import { freePort } from './free-port.js';
@@ -13,12 +13,12 @@ const ATTEMPTS = 10;
 const REMEMBERED = 1_000;
 const given = new Set<number>();
 
-/** Which numbers the engine would give next by itself. */
+/** Returns the ports that the engine would assign next. */
 export type NextPorts = (address: string, protocol: Protocol, count: number) => readonly number[];
 
 /**
- * The door of an engine, with the numbers filled in. `next`: as long as those are free here, too, the engine gives them
- * as ever.
+ * Wraps an engine and fills in unassigned ports. If the ports from `next` are free on this machine, the engine assigns
+ * them itself.
  */
 export function withFreePorts(door: EngineDoor, next?: NextPorts): EngineDoor {
   return { call: (request, listener) => {
@@ -37,7 +37,7 @@ export function withFreePorts(door: EngineDoor, next?: NextPorts): EngineDoor {
   } };
 }
 
-/** What is no binding goes on as it is: the engine says what is wrong with it. */
+/** Whether a binding lacks its host port. A malformed binding passes unchanged, and the engine reports it. */
 const isOpen = (binding: Binding | null): boolean => typeof binding === 'object' && binding !== null
   && [undefined, '', '0'].includes(binding.HostPort);
 
@@ -65,7 +65,7 @@ async function filled(bindings: Bindings, next: NextPorts | undefined): Promise<
   return ports;
 }
 
-/** Where numbers are given in turn. */
+/** The address and protocol within which the engine assigns ports in sequence. */
 const spaceOf = (port: string, { HostIp }: Binding): string => `${HostIp || '0.0.0.0'} ${protocolOf(port)}`;
 
 const protocolOf = (port: string): Protocol => (port.endsWith('/udp') ? 'udp' : 'tcp');
@@ -75,7 +75,7 @@ async function areFree(protocol: Protocol, ports: readonly number[]): Promise<bo
   return true;
 }
 
-/** One that no other container of this process has been given lately: it may not have started yet. */
+/** A free port that was not assigned recently: the container that got it may not have bound it yet. */
 async function newPort(protocol: Protocol): Promise<number> {
   for (let attempt = 1; ; attempt++) {
     const port = await freePort(protocol);

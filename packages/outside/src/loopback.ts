@@ -1,6 +1,6 @@
-// Binding a port of this machine's loopback, for both families, as programs that ask for `localhost` may use either.
+// Binds a loopback port for IPv4 and IPv6, since `localhost` may resolve to either.
 
-/** A listener that can be bound, of TCP or UDP. */
+/** A TCP or UDP listener. */
 export interface Bindable {
   bind(port: number, address: string): Promise<number>;
   close(): void;
@@ -9,13 +9,13 @@ export interface Bindable {
 export interface Bound<L> {
   readonly port: number;
   readonly listeners: readonly L[];
-  /** Why it is another port than the one that was wanted. */
+  /** The reason why `port` is not the first wanted port. */
   readonly why: string | undefined;
 }
 
 const ATTEMPTS = 10;
 
-/** Binds the first port of a list that it can, or else one that is free. */
+/** Binds the first available port of `wanted`, or else any free port. */
 export async function bindLoopback<L extends Bindable>(wanted: readonly number[], make: () => L): Promise<Bound<L>> {
   let why: string | undefined;
   for (let attempt = 0; ; attempt++) {
@@ -38,7 +38,7 @@ async function bindBoth<L extends Bindable>(wanted: number, make: () => L): Prom
     return { port, listeners: [first, second] };
   } catch (error) {
     second.close();
-    // A machine without IPv6.
+    // Any other error means that the machine has no IPv6.
     if (reasonOf(error as NodeJS.ErrnoException, port) === undefined) return { port, listeners: [first] };
     first.close();
     throw error;

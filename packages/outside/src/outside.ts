@@ -1,6 +1,6 @@
-// Real programs beside a live lab: published ports of its hosts on this machine's loopback, and ports of the loopback
-// that programs of the lab reach. What real programs do is ordered like a call of Docker's API; what they get goes out
-// once the window that it came of is in the journal.
+// Connects a live lab to real programs: it forwards published ports from this machine's loopback, and lets programs of
+// the lab reach allowed loopback ports. What real programs send becomes a recorded input. What they receive leaves only
+// after its window is in the journal.
 
 import type { OpenPort, OutsideNews } from '@netreel/host';
 import { type AnyRecord, type LabSpec, MILLISECOND, writeDuration } from '@netreel/sim';
@@ -13,32 +13,32 @@ import { TcpForward } from './tcp-forward.js';
 import { UdpForward } from './udp-forward.js';
 import { UserPorts } from './user-ports.js';
 
-/** A published port, and where it is on this machine. */
+/** A published port and its number on this machine. */
 export interface ForwardedPort {
   readonly host: string;
   readonly protocol: string;
   readonly port: number;
-  /** Of the loopback. */
+  /** The port on this machine's loopback. */
   readonly localPort: number;
 }
 
-/** How much real programs have to do with the lab. */
+/** Statistics of real programs, for `netreel status`. */
 export interface OutsideFigures {
-  /** Open ones, of TCP and UDP. */
+  /** The open TCP and UDP connections. */
   readonly connections: number;
   /** Attached programs. */
   readonly programs: number;
-  /** What they have sent, in bytes. */
+  /** The bytes that real programs have sent. */
   readonly sentBytes: number;
-  /** How long the lab's time stood still for them, because it could not keep up. */
+  /** How long virtual time has paused because the lab could not keep up with them. */
   readonly stoodNs: number;
 }
 
-/** What of this machine programs of the lab may use. */
+/** The resources of this machine that programs of the lab may use. */
 export interface Allowed {
-  /** Of the loopback. */
+  /** Ports of the loopback. */
   readonly ports: readonly number[];
-  /** Files. */
+  /** Paths of executables. */
   readonly programs: readonly string[];
 }
 
@@ -53,33 +53,31 @@ const LOOPBACK_NET = 127;
 
 export class Outside {
   private readonly forwards = new Map<string, Forward>();
-  /** Ports that stood for others before: whoever knows them finds them again. */
-  private readonly before = new Map<string, number>();
+  /** The substitute that each published port had last. It is tried again, so that clients find the same number. */
+  private readonly substitutes = new Map<string, number>();
   private readonly connections: RealConnections;
   private readonly userPorts: UserPorts;
   readonly processes: RealProcesses;
   private readonly programs: RealPrograms;
   readonly machines: RemoteMachines;
   private readonly router: number;
-  /** One port is bound after the other, so that who published first has the number. */
+  /** Ports are bound one at a time, so the first publisher gets a contested number. */
   private turn: Promise<void> = Promise.resolve();
-  private hasTurnedAway = false;
+  private hasReportedOverload = false;
 
   private sentBytes = 0;
   private waitedNs = 0;
   private readonly stoodBefore: number;
 
-  /**
-   * `stoodNs`: how long the lab's time has stood still in all, because it could not keep up.
-   */
+  /** `stoodNs` returns how long virtual time has paused in total because the lab could not keep up. */
   constructor(private readonly lab: LabSpec, allowed: Allowed,
     private readonly admit: (node: number, body: AnyRecord) => void, private readonly stoodNs: () => number,
     private readonly notice: (text: string) => void) {
     this.stoodBefore = stoodNs();
     const order = (node: number, body: AnyRecord): void => this.order(node, body);
-    this.connections = new RealConnections(order, () => this.turnedAway());
+    this.connections = new RealConnections(order, () => this.onOverload());
     this.userPorts = new UserPorts(new Set(allowed.ports), this.connections, order);
-    this.processes = new RealProcesses(order);
+    this.processes = new RealProcesses(order, notice);
     this.programs = new RealPrograms(allowed.programs, this.processes, order);
     this.machines = new RemoteMachines(this.processes, order);
     this.router = lab.nodes.findIndex(({ kind }) => kind === 'router');
@@ -107,7 +105,7 @@ export class Outside {
     }
   }
 
-  /** Kept once all ports are open that were published so far. */
+  /** Resolves when every port published so far is open. */
   opened(): Promise<void> {
     return this.turn;
   }
@@ -158,15 +156,16 @@ export class Outside {
   private async bind(key: string, forward: Forward): Promise<void> {
     if (forward.isClosed) return;
     const { open: { port } } = forward;
-    const before = this.before.get(key);
-    const bound = await bindLoopback(before === undefined ? [port] : [port, before], () => this.listener(forward));
+    const substitute = this.substitutes.get(key);
+    const bound = await bindLoopback(substitute === undefined ? [port] : [port, substitute],
+      () => this.listener(forward));
     if (forward.isClosed) {
       for (const listener of bound.listeners) listener.close();
       return;
     }
     forward.bound = bound;
     if (bound.port === port) return;
-    this.before.set(key, bound.port);
+    this.substitutes.set(key, bound.port);
     this.notice(`${this.describe(forward)} is at localhost:${bound.port}: ${bound.why}`);
   }
 
@@ -180,8 +179,8 @@ export class Outside {
   }
 
   /**
-   * Clients stand at the router, outside of all hosts, so that faults of the network are theirs too. What a host
-   * publishes for its own programs alone they reach as one of those.
+   * Clients enter at the router, so network faults apply to them too. A port that is published on a host's loopback is
+   * reached from that host itself.
    */
   private targetOf(node: number, { address, port }: OpenPort): Target {
     if (address >>> 24 === LOOPBACK_NET) return { node, address, port };
@@ -196,9 +195,9 @@ export class Outside {
     for (const listener of forward.bound?.listeners ?? []) listener.close();
   }
 
-  private turnedAway(): void {
-    if (this.hasTurnedAway) return;
-    this.hasTurnedAway = true;
+  private onOverload(): void {
+    if (this.hasReportedOverload) return;
+    this.hasReportedOverload = true;
     this.notice('too many real clients at once: further connections are reset');
   }
 

@@ -1,10 +1,10 @@
-// Processes of this machine that one process started, and theirs.
+// The descendants of a process on this machine.
 
 import { readFileSync } from 'node:fs';
 
-/** Who was started first stands first. */
-export function startedBy(pid: number): readonly number[] {
-  return childrenOf(pid).flatMap((child) => [child, ...startedBy(child)]);
+/** Returns the descendants depth first, older children before younger ones. */
+export function descendantsOf(pid: number): readonly number[] {
+  return childrenOf(pid).flatMap((child) => [child, ...descendantsOf(child)]);
 }
 
 export function signalAll(pids: readonly number[], signal: NodeJS.Signals | number): void {
@@ -12,7 +12,7 @@ export function signalAll(pids: readonly number[], signal: NodeJS.Signals | numb
     try {
       process.kill(pid, signal);
     } catch {
-      // It ended a moment ago.
+      // The process has just exited.
     }
   }
 }

@@ -1,5 +1,5 @@
-// Namespaces of this machine in which a real process has the interfaces of a simulated container. Whatever runs there
-// ends with them.
+// Linux namespaces in which real processes have the interfaces of a simulated container. Those processes end with the
+// namespaces.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:dgram';
@@ -7,48 +7,53 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { tapCalls } from '@netreel/native';
 import { EXIT, UserError } from '@netreel/errors';
-import type { Carrier, KeeperOrder, KeeperReady, KeptSocket } from './keeper-order.js';
+import type { Carrier, InitSettings, InitReady, InitSocket } from './init-messages.js';
 import { TapInterface } from './tap-interface.js';
 import { VxlanInterfaces } from './vxlan-interfaces.js';
 
-/** What leaves the namespaces. */
+/** Callbacks for what leaves the namespaces. */
 export interface NamespaceEvents {
-  /** `segment`: how much payload each frame has that this one stands for; 0 if it is one. */
+  /** `segment` is the payload size of the frames into which this one must be cut, or 0 for a single frame. */
   readonly frame: (place: number, frame: Uint8Array, segment: number) => void;
-  /** A question for the container's name server, from a port of the loopback there. */
+  /** A query for the container's DNS server, sent from `port` of the namespace's loopback. */
   readonly question: (port: number, question: Uint8Array) => void;
   readonly ended: () => void;
 }
 
-interface Kept {
+interface StartedInit {
   readonly pid: number;
-  readonly sockets: ReadonlyMap<KeptSocket, Socket>;
-  readonly ready: KeeperReady;
+  readonly sockets: ReadonlyMap<InitSocket, Socket>;
+  readonly ready: InitReady;
 }
 
 export class RealNamespace {
-  private constructor(private readonly keeper: ChildProcess, readonly pid: number, private readonly names: Socket,
+  private constructor(private readonly init: ChildProcess, readonly pid: number, private readonly names: Socket,
     private readonly sendFrame: (place: number, frame: Uint8Array) => void) {}
 
-  /** `rootless`: by a user namespace, which everybody may make where the machine allows that. */
-  static async make(order: KeeperOrder, rootless: boolean, events: NamespaceEvents): Promise<RealNamespace> {
-    if (tapCalls() !== undefined) {
+  /** With `rootless`, the namespaces belong to a new user namespace, which needs no privileges on most machines. */
+  static async make(settings: InitSettings, rootless: boolean, events: NamespaceEvents,
+    notice: (text: string) => void): Promise<RealNamespace> {
+    let whyNoTap = tapCalls.whyUnavailable();
+    if (whyNoTap === undefined) {
       try {
-        return await RealNamespace.with('tap', order, rootless, events);
-      } catch {
-        // Whatever keeps this machine from it: the other way says what is missing.
+        return await RealNamespace.with('tap', settings, rootless, events);
+      } catch (error) {
+        whyNoTap = (error as Error).message;
       }
     }
-    return RealNamespace.with('vxlan', order, rootless, events);
+    const namespace = await RealNamespace.with('vxlan', settings, rootless, events);
+    notice(`real programs get vxlan devices, which are slower than TAP devices: ${whyNoTap}`);
+    return namespace;
   }
 
-  private static async with(carrier: Carrier, order: KeeperOrder, rootless: boolean, events: NamespaceEvents):
+  private static async with(carrier: Carrier, settings: InitSettings, rootless: boolean, events: NamespaceEvents):
   Promise<RealNamespace> {
-    const keeper = spawn('unshare', [...(rootless ? ['--user', '--map-root-user'] : []), '--net', '--mount', '--uts',
-      '--pid', '--fork', '--kill-child', '--mount-proc', '--', process.execPath, join(__dirname, 'keeper.js')],
+    const init = spawn('unshare', [...(rootless ? ['--user', '--map-root-user'] : []), '--net', '--mount', '--uts',
+      '--pid', '--fork', '--kill-child', '--mount-proc', '--', process.execPath,
+      join(__dirname, 'namespace-init.js')],
     { stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-      env: { ...process.env, NETREEL_KEEPER: JSON.stringify(order), NETREEL_CARRIER: carrier } });
-    const { pid, sockets, ready } = await keptBy(keeper);
+      env: { ...process.env, NETREEL_INIT: JSON.stringify(settings), NETREEL_CARRIER: carrier } });
+    const { pid, sockets, ready } = await awaitInit(init);
     const names = sockets.get('names')!;
     const taps: TapInterface[] = [];
     const closing = (): void => {
@@ -68,54 +73,54 @@ export class RealNamespace {
       }
     } catch (error) {
       closing();
-      keeper.kill('SIGKILL');
+      init.kill('SIGKILL');
       throw error;
     }
     names.on('message', (bytes, { port }) => events.question(port, bytes));
-    keeper.on('exit', () => {
+    init.on('exit', () => {
       closing();
       events.ended();
     });
-    return new RealNamespace(keeper, pid, names, send);
+    return new RealNamespace(init, pid, names, send);
   }
 
-  /** A frame for the interface at a place. */
+  /** Sends a frame to the interface with the index `place`. */
   send(place: number, frame: Uint8Array): void {
     if (this.isAlive) this.sendFrame(place, frame);
   }
 
   answer(port: number, answer: Uint8Array): void {
-    // What is lost on the way is lost, as on any wire.
+    // A failed send counts as packet loss.
     if (this.isAlive) this.names.send(answer, port, '127.0.0.1', () => undefined);
   }
 
   end(): void {
-    this.keeper.kill('SIGKILL');
+    this.init.kill('SIGKILL');
   }
 
-  /** After its end there is nobody to get anything. */
+  /** Whether the init process still runs. */
   private get isAlive(): boolean {
-    return this.keeper.exitCode === null && this.keeper.signalCode === null;
+    return this.init.exitCode === null && this.init.signalCode === null;
   }
 }
 
-/** The process that a process started, and waits for. */
+/** The first child of a process. */
 export function childOf(pid: number): number {
   return Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ')[0]);
 }
 
-function keptBy(keeper: ChildProcess): Promise<Kept> {
-  const sockets = new Map<KeptSocket, Socket>();
-  let said = '';
-  keeper.stderr!.on('data', (bytes: Buffer) => { said += bytes.toString(); });
+function awaitInit(init: ChildProcess): Promise<StartedInit> {
+  const sockets = new Map<InitSocket, Socket>();
+  let stderr = '';
+  init.stderr!.on('data', (bytes: Buffer) => { stderr += bytes.toString(); });
   return new Promise((resolve, reject) => {
-    keeper.on('error', ({ code, message }: NodeJS.ErrnoException) =>
+    init.on('error', ({ code, message }: NodeJS.ErrnoException) =>
       reject(new UserError(EXIT.missing,
         code === 'ENOENT' ? 'unshare was not found: install util-linux' : message)));
-    keeper.on('close', () => reject(new UserError(EXIT.missing, whyNot(said))));
-    keeper.on('message', (message, handle) => {
-      if (typeof message === 'string') sockets.set(message as KeptSocket, handle as Socket);
-      else resolve({ pid: childOf(keeper.pid!), sockets, ready: message as KeeperReady });
+    init.on('close', () => reject(new UserError(EXIT.missing, explainFailure(stderr))));
+    init.on('message', (message, handle) => {
+      if (typeof message === 'string') sockets.set(message as InitSocket, handle as Socket);
+      else resolve({ pid: childOf(init.pid!), sockets, ready: message as InitReady });
     });
   });
 }
@@ -128,7 +133,7 @@ const CAUSES: readonly (readonly [RegExp, string])[] = [
   [/Unknown device type|not supported/, 'the kernel has no vxlan devices (module vxlan)'],
 ];
 
-function whyNot(said: string): string {
-  const cause = CAUSES.find(([pattern]) => pattern.test(said))?.[1];
-  return `cannot create a namespace for the program: ${cause ?? (said.trim() || 'it ended at once')}`;
+function explainFailure(stderr: string): string {
+  const cause = CAUSES.find(([pattern]) => pattern.test(stderr))?.[1];
+  return `cannot create a namespace for the program: ${cause ?? (stderr.trim() || 'it ended at once')}`;
 }

@@ -1,19 +1,19 @@
-// Real processes in the place of containers: each has the interfaces of one, in namespaces of this machine.
+// Lends the interfaces of simulated containers to real processes in namespaces of this machine.
 
 import type { OutsideNews } from '@netreel/host';
 import { EXIT, UserError } from '@netreel/errors';
 import type { AnyRecord } from '@netreel/sim';
-import type { Entrance } from './enter.js';
+import type { NamespaceHandle } from './enter.js';
 import { type NamespaceEvents, RealNamespace } from './real-namespace.js';
 
 type LeaseNews = Extract<OutsideNews, { readonly lease: number }>;
 type Lent = Extract<OutsideNews, { kind: 'lent' }>;
 
-/** What has the interfaces of a container: namespaces of this machine, or another machine. */
+/** The holder of a container's interfaces: namespaces of this machine, or another machine. */
 export interface Borrower {
-  /** A frame for the interface at a place. */
+  /** Sends a frame to the interface with the index `place`. */
   send(place: number, frame: Uint8Array): void;
-  /** From the container's name server, for the port that asked. */
+  /** Delivers a reply of the container's DNS server to the port that sent the query. */
   answer(port: number, answer: Uint8Array): void;
   end(): void;
 }
@@ -24,7 +24,7 @@ interface Lease<B extends Borrower = Borrower> {
   readonly node: number;
   readonly container: string;
   readonly made: Promise<B>;
-  /** Told what the container is like; undefined when it does not run. */
+  /** Receives the container's interfaces and files, or undefined if the container is not running. */
   readonly lent: (news: Lent | undefined) => void;
   borrower: Borrower | undefined;
 }
@@ -32,37 +32,39 @@ interface Lease<B extends Borrower = Borrower> {
 interface Namespaces {
   readonly lease: Lease<RealNamespace>;
   readonly rootless: boolean;
-  /** Those that somebody asked for by name stay until their container ends. */
+  /** Namespaces of `netreel attach` stay until their container ends. */
   readonly stay: boolean;
 }
 
-/** What a program needs to find others by their names. */
+/** The files that name resolution needs. */
 const FILES = ['/etc/hosts', '/etc/resolv.conf'];
 
 export class RealProcesses {
   private readonly leases = new Map<number, Lease>();
   private readonly namespaces = new WeakMap<Lease, Namespaces>();
   private last = 0;
+  private readonly notices = new Set<string>();
 
-  constructor(private readonly order: (node: number, body: AnyRecord) => void) {}
+  constructor(private readonly order: (node: number, body: AnyRecord) => void,
+    private readonly notice: (text: string) => void) {}
 
-  /** How many were asked for by name: others are there for programs that are counted themselves. */
+  /** The number of leases, without those of `RealPrograms`, which counts its programs itself. */
   get count(): number {
     return [...this.leases.values()].filter((lease) => this.namespaces.get(lease)?.stay !== false).length;
   }
 
-  /** Gives the interfaces of a running container to fresh namespaces; the first process there. */
+  /** Lends a running container's interfaces to new namespaces. Returns the id of their init process. */
   async attach(node: number, container: string, rootless: boolean): Promise<number> {
-    return (await this.furnish(node, container, rootless, true).lease.made).pid;
+    return (await this.createNamespaces(node, container, rootless, true).lease.made).pid;
   }
 
-  /** The namespaces that a container has, or that it gets for as long as programs run there. */
-  async namespaceOf(node: number, container: string, rootless: boolean): Promise<Entrance> {
-    const known = this.find(node, container) ?? this.furnish(node, container, rootless, false);
-    return { keeper: (await known.lease.made).pid, rootless: known.rootless };
+  /** Returns a container's namespaces, and creates them if needed. `release` ends those created here. */
+  async namespaceOf(node: number, container: string, rootless: boolean): Promise<NamespaceHandle> {
+    const known = this.find(node, container) ?? this.createNamespaces(node, container, rootless, false);
+    return { initPid: (await known.lease.made).pid, rootless: known.rootless };
   }
 
-  /** No program runs there any more. */
+  /** Ends the namespaces of a container in which no real program runs any more. */
   release(node: number, container: string): void {
     const known = this.find(node, container);
     if (known?.stay !== false) return;
@@ -70,7 +72,7 @@ export class RealProcesses {
     known.lease.borrower?.end();
   }
 
-  /** Gives the interfaces of a running container to what `make` makes. */
+  /** Lends a running container's interfaces to the borrower that `make` creates. */
   lend<B extends Borrower>(node: number, container: string, make: Make<B>): Lease<B> {
     const number = ++this.last;
     let lent: Lease['lent'] = () => undefined;
@@ -102,13 +104,19 @@ export class RealProcesses {
     }
   }
 
-  private furnish(node: number, container: string, rootless: boolean, stay: boolean): Namespaces {
+  private createNamespaces(node: number, container: string, rootless: boolean, stay: boolean): Namespaces {
     const lease = this.lend(node, container, ({ interfaces, gateway, hostname, files }, events) =>
       RealNamespace.make({ interfaces, gateway, hostname,
-        files: Object.fromEntries(FILES.map((path) => [path, files[path] ?? ''])) }, rootless, events));
+        files: Object.fromEntries(FILES.map((path) => [path, files[path] ?? ''])) }, rootless, events,
+      (text) => this.noticeOnce(text)));
     const namespaces = { lease, rootless, stay };
     this.namespaces.set(lease, namespaces);
     return namespaces;
+  }
+
+  private noticeOnce(text: string): void {
+    if (!this.notices.has(text)) this.notice(text);
+    this.notices.add(text);
   }
 
   private find(node: number, container: string): Namespaces | undefined {
@@ -129,7 +137,7 @@ export class RealProcesses {
     }
   }
 
-  /** The host has lost its power, and all of its containers. */
+  /** Ends the leases of a host that has lost its power. */
   restarted(node: number): void {
     for (const [lease, known] of this.leases) {
       if (known.node === node) this.hear({ kind: 'returned', lease });

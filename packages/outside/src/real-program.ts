@@ -1,36 +1,36 @@
-// A program of this machine that stands in a container: its output and its end go into the lab, what the container
-// hears comes to it.
+// A real program that runs as a container's process. Its output and exit status become inputs of the lab, and it
+// receives the container's input and signals.
 
 import type { OutsideNews } from '@netreel/host';
 import type { AnyRecord } from '@netreel/sim';
-import type { Entered } from './entered.js';
+import type { NamespacedProcess } from './namespaced-process.js';
 
 type Typed = Extract<OutsideNews, { kind: 'typed' }>;
 
-/** So many letters of its output may wait in the lab; then it is not read for a while. */
+/** Reading pauses while this many characters of output wait in the lab. */
 const WAITING_MAX = 1024 * 1024;
 
 export class RealProgram {
-  private entered: Entered | undefined = undefined;
-  /** For when it runs. */
-  private readonly early: ((entered: Entered) => void)[] = [];
+  private child: NamespacedProcess | undefined = undefined;
+  /** Actions that wait for the program to start. */
+  private readonly early: ((child: NamespacedProcess) => void)[] = [];
   private typed = 0;
   private written = 0;
   private passed = 0;
   private isOver = false;
 
-  /** `over`: told once that it has ended, or that nobody waits for it any more. */
+  /** `over` is called once, when the program has ended or the container no longer waits for it. */
   constructor(private readonly id: number, readonly node: number, readonly container: string,
     private readonly order: (node: number, body: AnyRecord) => void, private readonly over: () => void) {}
 
-  async run(entered: Entered): Promise<void> {
-    this.entered = entered;
-    entered.onOutput((stream, _, text) => this.wrote(stream, text));
-    for (const action of this.early.splice(0)) action(entered);
-    this.end(await entered.ended);
+  async run(child: NamespacedProcess): Promise<void> {
+    this.child = child;
+    child.onOutput((stream, _, text) => this.wrote(stream, text));
+    for (const action of this.early.splice(0)) action(child);
+    this.end(await child.ended);
   }
 
-  /** It cannot be started. */
+  /** Reports that the program could not be started. */
   fail(why: string, status: number): void {
     this.wrote('stderr', `netreel/real: ${why}\n`);
     this.end(status);
@@ -38,7 +38,7 @@ export class RealProgram {
 
   type({ position, text }: Typed): void {
     this.whenRunning(({ input }) => {
-      // A node that was executed again tells its last news once more.
+      // A re-executed node repeats its last messages.
       if (position < this.typed) return;
       if (text === null) input!.end();
       else input!.write(text);
@@ -47,20 +47,20 @@ export class RealProgram {
   }
 
   signal(signal: NodeJS.Signals): void {
-    this.whenRunning((entered) => entered.signal(signal));
+    this.whenRunning((child) => child.signal(signal));
   }
 
   freeze(isFrozen: boolean): void {
-    this.whenRunning((entered) => entered.freeze(isFrozen));
+    this.whenRunning((child) => child.freeze(isFrozen));
   }
 
-  /** The container has passed the first `total` letters on. */
+  /** The container has consumed the first `total` characters of output. */
   passedOn(total: number): void {
     this.passed = Math.max(this.passed, total);
-    if (this.written - this.passed < WAITING_MAX) this.entered?.resume();
+    if (this.written - this.passed < WAITING_MAX) this.child?.resume();
   }
 
-  /** The container needs it no more. */
+  /** Kills the program because its container no longer needs it. */
   leave(): void {
     if (this.isOver) return;
     this.isOver = true;
@@ -68,16 +68,16 @@ export class RealProgram {
     this.over();
   }
 
-  private whenRunning(action: (entered: Entered) => void): void {
-    if (this.entered === undefined) this.early.push(action);
-    else action(this.entered);
+  private whenRunning(action: (child: NamespacedProcess) => void): void {
+    if (this.child === undefined) this.early.push(action);
+    else action(this.child);
   }
 
   private wrote(stream: 'stdout' | 'stderr', text: string): void {
     if (this.isOver || text === '') return;
     this.written += text.length;
     this.order(this.node, { type: 'ProgramWrote', program: this.id, stream, text } as AnyRecord);
-    if (this.written - this.passed >= WAITING_MAX) this.entered?.pause();
+    if (this.written - this.passed >= WAITING_MAX) this.child?.pause();
   }
 
   private end(status: number): void {

@@ -1,4 +1,4 @@
-// Programs of this machine that containers ask for, as far as whoever started the lab allowed it.
+// Runs the real programs that containers ask for, if `--real` allows them.
 
 import { basename } from 'node:path';
 import type { OutsideNews } from '@netreel/host';
@@ -11,17 +11,17 @@ type ProgramNews = Extract<OutsideNews, { readonly program: number } | { readonl
 type Wanted = Extract<OutsideNews, { kind: 'program' }>;
 
 const NOT_ALLOWED = 126;
-/** Of this machine's own variables; the others are no business of a container. */
-const KEPT = /^(HOME|LANG|LC_\w+|LOGNAME|PATH|SHELL|TMPDIR|TZ|USER)$/;
-/** They make a program run other code than its own. */
-const OF_LOADERS = /^(LD_\w+|GCONV_PATH|BASH_ENV|ENV|BASH_FUNC_.*)$/;
+/** The environment variables of this machine that a program inherits. */
+const INHERITED = /^(HOME|LANG|LC_\w+|LOGNAME|PATH|SHELL|TMPDIR|TZ|USER)$/;
+/** Variables that make a program load other code, and are therefore refused. */
+const LOADER_VARIABLES = /^(LD_\w+|GCONV_PATH|BASH_ENV|ENV|BASH_FUNC_.*)$/;
 
 export class RealPrograms {
   private readonly running = new Map<number, RealProgram>();
-  /** By node: one that was executed again asks for its last ones once more. */
+  /** The id of each node's last request. A re-executed node repeats its last requests. */
   private readonly lastAsked = new Map<number, number>();
 
-  /** `allowed`: files. */
+  /** `allowed` holds the paths of executables. */
   constructor(private readonly allowed: readonly string[], private readonly processes: RealProcesses,
     private readonly order: (node: number, body: AnyRecord) => void) {}
 
@@ -46,7 +46,7 @@ export class RealPrograms {
     }
   }
 
-  /** A host has lost its power. */
+  /** Kills the programs of a host that has lost its power. */
   restarted(node: number): void {
     for (const program of [...this.running.values()]) if (program.node === node) program.leave();
   }
@@ -74,18 +74,18 @@ export class RealPrograms {
     const file = this.allowed.find((path) => path === name || basename(path) === name
       || `/usr/local/bin/${basename(path)}` === name);
     if (file === undefined) throw new Error(`this lab may not run ${name}: allow it with \`netreel up --real\``);
-    const bad = env.find((entry) => OF_LOADERS.test(entry.slice(0, entry.indexOf('='))));
+    const bad = env.find((entry) => LOADER_VARIABLES.test(entry.slice(0, entry.indexOf('='))));
     if (bad !== undefined) throw new Error(`${bad} would make ${name} run other code than its own`);
     const isRoot = process.getuid?.() === 0;
     if (uid !== 0 && !isRoot) throw new Error(`only a lab of root can run ${name} as user ${uid}`);
-    const entrance = await this.processes.namespaceOf(program.node, program.container, !isRoot);
-    await program.run(await enter([file, ...words], { ...entrance, window, cwd: cwd === '/' ? process.cwd() : cwd,
+    const namespaces = await this.processes.namespaceOf(program.node, program.container, !isRoot);
+    await program.run(await enter([file, ...words], { ...namespaces, window, cwd: cwd === '/' ? process.cwd() : cwd,
       env: environment(env), ...(uid === 0 ? {} : { as: { uid, gid } }), input: 'pipe' }));
   }
 }
 
 function environment(given: readonly string[]): NodeJS.ProcessEnv {
-  const own = Object.entries(process.env).filter(([name]) => KEPT.test(name));
+  const own = Object.entries(process.env).filter(([name]) => INHERITED.test(name));
   const more = given.map((entry): [string, string] => {
     const cut = entry.indexOf('=');
     return [entry.slice(0, cut), entry.slice(cut + 1)];

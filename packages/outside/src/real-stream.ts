@@ -1,23 +1,23 @@
-// The socket of a real program, and the connection in the lab that it stands for. Either side waits for the other.
+// Relays between a real program's socket and its connection in the lab, with backpressure both ways.
 
 import type { Socket } from 'node:net';
 import { type OutsideNews, UNREAD_BYTES_MAX } from '@netreel/host';
 import type { AnyRecord } from '@netreel/sim';
 
-/** So much of what the program sent may wait for room in the lab; then its socket is not read for a while. */
+/** Reading from the socket pauses while this many bytes wait in the lab. */
 const UNTAKEN_BYTES_MAX = 512 * 1024;
-/** The lab is told of what the program has read after so many bytes. */
+/** The lab gets a progress report each time the program has read this many bytes. */
 const REPORT_BYTES = UNREAD_BYTES_MAX / 4;
 
 export class RealStream {
-  private given = 0;
-  private taken = 0;
-  private heard = 0;
+  private sentBytes = 0;
+  private acceptedBytes = 0;
+  private receivedBytes = 0;
   private written = 0;
   private reported = 0;
   private isOver = false;
 
-  /** `order`: has the lab take an input. `over`: called once, when the socket has closed. */
+  /** `order` submits an input to the lab. `over` is called once, when the socket has closed. */
   constructor(private readonly connection: number, private readonly socket: Socket,
     private readonly order: (body: AnyRecord) => void, over: () => void) {
     socket.setNoDelay(true);
@@ -25,7 +25,7 @@ export class RealStream {
     socket.on('end', () => this.close(false));
     socket.on('error', () => this.close(true));
     socket.on('close', () => {
-      // After both ends have finished the lab knows already.
+      // The lab already knows of an orderly close in both directions.
       if (!socket.readableEnded || !socket.writableFinished) this.close(true);
       over();
     });
@@ -35,8 +35,8 @@ export class RealStream {
     switch (news.kind) {
       case 'data': return this.write(news.payload, news.position);
       case 'taken':
-        this.taken = Math.max(this.taken, news.total);
-        if (this.given - this.taken < UNTAKEN_BYTES_MAX) this.socket.resume();
+        this.acceptedBytes = Math.max(this.acceptedBytes, news.total);
+        if (this.sentBytes - this.acceptedBytes < UNTAKEN_BYTES_MAX) this.socket.resume();
         return;
       case 'ended':
         this.socket.end();
@@ -52,9 +52,9 @@ export class RealStream {
   }
 
   private give(payload: Buffer): void {
-    this.given += payload.length;
+    this.sentBytes += payload.length;
     this.order({ type: 'OutsideSent', connection: this.connection, payload } as unknown as AnyRecord);
-    if (this.given - this.taken >= UNTAKEN_BYTES_MAX) this.socket.pause();
+    if (this.sentBytes - this.acceptedBytes >= UNTAKEN_BYTES_MAX) this.socket.pause();
   }
 
   private close(reset: boolean): void {
@@ -64,14 +64,14 @@ export class RealStream {
   }
 
   private write(payload: Uint8Array, position: number): void {
-    // A node that was executed again tells its last news once more.
-    if (position < this.heard) return;
-    if (position > this.heard) {
-      // It died before it had told everything.
+    // A re-executed node repeats its last messages.
+    if (position < this.receivedBytes) return;
+    if (position > this.receivedBytes) {
+      // The node died before it sent some data, so the stream has a gap.
       this.close(true);
       return this.reset();
     }
-    this.heard += payload.length;
+    this.receivedBytes += payload.length;
     this.socket.write(payload, (error) => {
       if (error) return;
       this.written += payload.length;

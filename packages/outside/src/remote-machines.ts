@@ -1,4 +1,5 @@
-// Other machines in networks of the lab. Each has the place of a container: while that runs, frames go back and forth.
+// Other machines that join a network of the lab. Each replaces a container, and exchanges frames while that container
+// runs.
 
 import { type OutsideNews, type RealInterface, finishChecksum } from '@netreel/host';
 import { EXIT, UserError } from '@netreel/errors';
@@ -8,7 +9,7 @@ import { type TunnelEnds, Tunnels, addressTowards } from './tunnels.js';
 
 type ProgramNews = Extract<OutsideNews, { readonly program: number }>;
 
-/** What a machine needs to take part. */
+/** The settings that a machine needs to join. */
 export interface JoinedMachine {
   readonly ends: TunnelEnds;
   readonly interface: RealInterface;
@@ -16,12 +17,12 @@ export interface JoinedMachine {
 
 interface Machine {
   readonly ends: TunnelEnds;
-  /** Kept once its container has started. */
+  /** Resolves when the machine's container has started. */
   readonly joined: Promise<JoinedMachine>;
   readonly settle: (joined: Promise<JoinedMachine>) => void;
 }
 
-/** What its container runs. */
+/** The command of a container that stands for a machine. */
 const PROGRAM = 'machine';
 
 export class RemoteMachines {
@@ -33,7 +34,7 @@ export class RemoteMachines {
   constructor(private readonly processes: RealProcesses,
     private readonly order: (node: number, body: AnyRecord) => void) {}
 
-  /** A container that is yet to start stands for the machine at an address. */
+  /** Registers a container, which has not started yet, as standing for the machine at `there`. */
   async expect(node: number, container: string, there: string, port: number): Promise<void> {
     const ends = { here: await addressTowards(there), there, port, number: ++this.last };
     let settle: Machine['settle'] = () => undefined;
@@ -46,7 +47,7 @@ export class RemoteMachines {
       ?? Promise.reject(new UserError(EXIT.missing, `container ${container} stands for no machine`));
   }
 
-  /** Takes news of the program that stands for a machine; false for any other. */
+  /** Handles a message about a machine's program. Returns false for any other program. */
   takes(node: number, news: ProgramNews): boolean {
     if (news.kind === 'program') {
       if (news.argv[0] !== PROGRAM) return false;
@@ -87,7 +88,7 @@ export class RemoteMachines {
       [first] = interfaces;
       await tunnels.open(ends, (bytes) => frame(0, finishChecksum(bytes), 0));
       return { end: () => undefined, answer: () => undefined,
-        // The second one of an overlay leads out of the lab, where the machine has a way of its own.
+        // On an overlay, a container's second interface leads out of the lab. The machine has its own route for that.
         send: (place, bytes) => { if (place === 0) tunnels.send(ends, bytes); } };
     }).made;
     if (first === undefined) throw new UserError(EXIT.wrong, 'its container is in no network');

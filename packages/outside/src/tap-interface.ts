@@ -1,5 +1,5 @@
-// An interface of a real program that is a TAP device. The program's kernel neither sums nor cuts what it sends, and
-// takes frames that follow each other as one: a system call carries up to 64 KB.
+// A real program's interface as a TAP device. Checksums and TCP segmentation are offloaded in both directions, so one
+// system call carries up to 64 KB.
 
 import { closeSync } from 'node:fs';
 import { tapCalls } from '@netreel/native';
@@ -9,26 +9,26 @@ import { TcpTrain, internetChecksum, write16 } from '@netreel/wire';
 const HEAD = { FLAGS: 0, KIND: 1, HEADERS: 2, SEGMENT: 4, SUM_FROM: 6, SUM_AT: 8, LENGTH: 10 } as const;
 const NEEDS_SUM = 1;
 const LONG_TCP = 1;
-/** Where the TCP header begins, and its checksum in it. */
+/** The offset of the TCP header in a frame, and of the checksum in that header. */
 const TCP_FROM = 34;
 const TCP_SUM = 16;
 const FRAME_BYTES_MAX = HEAD.LENGTH + 14 + 65_535;
-/** Frames are read to one place behind the other, for as long as there is room. */
+/** Frames are read one after the other into a buffer of this size. */
 const READ_BYTES = 1024 * 1024;
-/** So much is read before others of this process get their turn. */
+/** Reading yields to the event loop after this many bytes. */
 const TURN_BYTES = 256 * 1024;
 
 export class TapInterface {
-  private readonly calls = tapCalls()!;
+  private readonly calls = tapCalls.require();
   private readonly file: number;
   private readonly watched: { stop(): void };
   private readonly train = new TcpTrain();
   private readonly out = Buffer.alloc(FRAME_BYTES_MAX);
-  private room = Buffer.alloc(0);
-  private isLeaving = false;
+  private buffer = Buffer.alloc(0);
+  private isFlushQueued = false;
   private isOpen = true;
 
-  /** `file`: the device's, in the process that made it. `frame`: what the program sent; of what length pieces are. */
+  /** `file` is the device's descriptor in the process `owner`. `frame` receives each frame and its segment size. */
   constructor(owner: number, file: number, private readonly frame: (bytes: Uint8Array, segment: number) => void) {
     this.file = this.calls.fileOf(owner, file);
     this.watched = this.calls.watch(this.file, () => this.read());
@@ -39,11 +39,11 @@ export class TapInterface {
       this.flush();
       this.train.take(frame);
     }
-    if (this.isLeaving) return;
-    this.isLeaving = true;
-    // What leaves together is told in one turn.
+    if (this.isFlushQueued) return;
+    this.isFlushQueued = true;
+    // Frames that are sent in one tick are coalesced.
     queueMicrotask(() => {
-      this.isLeaving = false;
+      this.isFlushQueued = false;
       this.flush();
     });
   }
@@ -76,11 +76,11 @@ export class TapInterface {
 
   private read(): void {
     for (let taken = 0; taken < TURN_BYTES && this.isOpen;) {
-      if (this.room.length < FRAME_BYTES_MAX) this.room = Buffer.allocUnsafeSlow(READ_BYTES);
-      const count = this.calls.read(this.file, this.room);
+      if (this.buffer.length < FRAME_BYTES_MAX) this.buffer = Buffer.allocUnsafeSlow(READ_BYTES);
+      const count = this.calls.read(this.file, this.buffer);
       if (count < HEAD.LENGTH) return;
-      const bytes = this.room.subarray(0, count);
-      this.room = this.room.subarray(count);
+      const bytes = this.buffer.subarray(0, count);
+      this.buffer = this.buffer.subarray(count);
       taken += count;
       this.take(bytes);
     }
@@ -91,7 +91,7 @@ export class TapInterface {
     const isLong = bytes[HEAD.KIND] !== 0;
     if (!isLong && (bytes[HEAD.FLAGS]! & NEEDS_SUM) !== 0) {
       const from = bytes.readUInt16LE(HEAD.SUM_FROM);
-      // RFC 768: 0 would mean that there is none.
+      // RFC 768: a checksum of 0 would mean that there is none.
       write16(frame, from + bytes.readUInt16LE(HEAD.SUM_AT), internetChecksum(frame, from, frame.length) || 0xffff);
     }
     this.frame(frame, isLong ? bytes.readUInt16LE(HEAD.SEGMENT) : 0);

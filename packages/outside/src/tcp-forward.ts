@@ -7,7 +7,7 @@ export class TcpForward implements Bindable {
   private readonly server: Server;
 
   constructor(accept: (socket: Socket) => void) {
-    // What a client sends is read once the lab has been told of it.
+    // Reading starts after the lab has been told of the connection.
     this.server = createServer({ allowHalfOpen: true, pauseOnConnect: true }, accept);
   }
 
@@ -17,7 +17,7 @@ export class TcpForward implements Bindable {
       server.once('error', reject);
       server.listen({ port, host: address, ipv6Only: true }, () => {
         server.off('error', reject);
-        // What goes wrong from here on is a connection that was not accepted; its client sees that.
+        // A later error is a failed accept, which its client notices.
         server.on('error', () => undefined);
         resolve((server.address() as { port: number }).port);
       });

@@ -1,44 +1,44 @@
-// Tunnels between this machine and others, at the far end of which the kernel has a vxlan device.
+// VXLAN tunnels from this machine to the kernel's vxlan devices on other machines.
 
 import { type Socket, createSocket } from 'node:dgram';
 import { EXIT, UserError } from '@netreel/errors';
 import { VXLAN, encodeVxlan, readVni } from '@netreel/wire';
 
 export interface TunnelEnds {
-  /** Of this machine, as the other one reaches it. */
+  /** The address of this machine that the other one can reach. */
   readonly here: string;
-  /** Of the other machine. */
+  /** The address of the other machine. */
   readonly there: string;
-  /** On both. */
+  /** The UDP port on both machines. */
   readonly port: number;
-  /** Of the network, 24 bits. */
+  /** The VXLAN network identifier, 24 bits. */
   readonly number: number;
 }
 
-type Heard = (frame: Uint8Array) => void;
+type FrameListener = (frame: Uint8Array) => void;
 
 interface Shared {
   readonly bound: Promise<Socket>;
-  /** By the far end. */
-  readonly tunnels: Map<string, Heard>;
+  /** The receiver of each tunnel, by remote address and network identifier. */
+  readonly tunnels: Map<string, FrameListener>;
 }
 
 /** One socket for all tunnels that end at the same address and port. */
 export class Tunnels {
   private readonly sockets = new Map<string, Shared>();
 
-  async open(ends: TunnelEnds, heard: Heard): Promise<void> {
+  async open(ends: TunnelEnds, listener: FrameListener): Promise<void> {
     const place = `${ends.here}:${ends.port}`;
     let shared = this.sockets.get(place);
     if (shared === undefined) {
-      const tunnels = new Map<string, Heard>();
+      const tunnels = new Map<string, FrameListener>();
       this.sockets.set(place, shared = { tunnels, bound: bound(ends, (bytes, address) => {
         if (bytes.length > VXLAN.LENGTH) {
           tunnels.get(`${address}/${readVni(bytes, 0)}`)?.(bytes.subarray(VXLAN.LENGTH));
         }
       }) });
     }
-    shared.tunnels.set(farEnd(ends), heard);
+    shared.tunnels.set(farEnd(ends), listener);
     try {
       await shared.bound;
     } catch (error) {
@@ -51,7 +51,7 @@ export class Tunnels {
     const shared = this.sockets.get(`${ends.here}:${ends.port}`);
     if (shared?.tunnels.has(farEnd(ends)) !== true) return;
     const bytes = encodeVxlan({ vni: ends.number, payload: frame });
-    // What is lost on the way is lost, as on any wire.
+    // A failed send counts as packet loss.
     void shared.bound.then((socket) => socket.send(bytes, ends.port, ends.there, () => undefined));
   }
 
@@ -76,12 +76,12 @@ function bound({ here, port }: TunnelEnds, message: (bytes: Buffer, address: str
   });
 }
 
-/** The address of this machine by which it reaches another one. */
+/** The local address that the route to `there` uses. */
 export function addressTowards(there: string): Promise<string> {
   const socket = createSocket('udp4');
   return new Promise((resolve, reject) => {
     socket.once('error', ({ message }) => reject(new UserError(EXIT.missing, `no route to ${there}: ${message}`)));
-    // Sends nothing.
+    // Connecting a UDP socket sends no packet.
     socket.connect(9, there, () => {
       resolve(socket.address().address);
       socket.close();

@@ -1,20 +1,20 @@
-// A published UDP port of the lab on this machine's loopback. Each client is a connection of its own in the lab, for as
-// long as it says something.
+// A published UDP port on this machine's loopback. Each client address is a connection in the lab until it has been
+// idle for 90 seconds.
 
 import { type Socket, createSocket } from 'node:dgram';
 import type { OutsideNews } from '@netreel/host';
 import { wallClock } from '@netreel/runtime';
 import type { Bindable } from './loopback.js';
 
-/** As Docker's proxy has it. */
-const SILENT_MS_MAX = 90_000;
+/** The idle timeout of Docker's userland proxy. */
+const IDLE_MS_MAX = 90_000;
 
 interface Client {
   readonly connection: number;
-  heardMs: number;
+  lastSeenMs: number;
 }
 
-/** What a client's datagrams become in the lab. */
+/** The lab's side of UDP connections. */
 export interface Datagrams {
   /** Connects a new client; undefined when there are too many. */
   connect(hear: (news: OutsideNews) => void): number | undefined;
@@ -28,7 +28,7 @@ export class UdpForward implements Bindable {
   private readonly timer: NodeJS.Timeout;
 
   constructor(private readonly datagrams: Datagrams) {
-    this.timer = setInterval(() => this.forget(wallClock.nowMs() - SILENT_MS_MAX), SILENT_MS_MAX / 3).unref();
+    this.timer = setInterval(() => this.forget(wallClock.nowMs() - IDLE_MS_MAX), IDLE_MS_MAX / 3).unref();
   }
 
   bind(port: number, address: string): Promise<number> {
@@ -54,25 +54,25 @@ export class UdpForward implements Bindable {
 
   private take(payload: Buffer, address: string, port: number): void {
     const key = `${address}:${port}`;
-    const client = this.clients.get(key) ?? this.meet(key, address, port);
+    const client = this.clients.get(key) ?? this.addClient(key, address, port);
     if (client === undefined) return;
-    client.heardMs = wallClock.nowMs();
+    client.lastSeenMs = wallClock.nowMs();
     this.datagrams.send(client.connection, payload);
   }
 
-  private meet(key: string, address: string, port: number): Client | undefined {
+  private addClient(key: string, address: string, port: number): Client | undefined {
     const connection = this.datagrams.connect((news) => {
       if (news.kind === 'data') this.socket?.send(news.payload, port, address);
     });
     if (connection === undefined) return undefined;
-    const client = { connection, heardMs: 0 };
+    const client = { connection, lastSeenMs: 0 };
     this.clients.set(key, client);
     return client;
   }
 
   private forget(beforeMs: number): void {
-    for (const [key, { connection, heardMs }] of this.clients) {
-      if (heardMs >= beforeMs) continue;
+    for (const [key, { connection, lastSeenMs }] of this.clients) {
+      if (lastSeenMs >= beforeMs) continue;
       this.clients.delete(key);
       this.datagrams.close(connection);
     }

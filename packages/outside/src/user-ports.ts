@@ -1,5 +1,4 @@
-// Connections that programs of the lab begin to ports of this machine's loopback. Only those are reached that the user
-// named.
+// Connections from programs of the lab to this machine's loopback. Only ports named with `--open` can be reached.
 
 import { type Socket, connect } from 'node:net';
 import type { OutsideNews } from '@netreel/host';
@@ -12,7 +11,7 @@ const LOOPBACK = ['127.0.0.1', '::1'] as const;
 type Connected = Extract<OutsideNews, { kind: 'connected' }>;
 
 export class UserPorts {
-  /** What came for servers that have not answered yet. */
+  /** Messages for connections that the real server has not accepted yet. */
   private readonly early = new Map<number, OutsideNews[]>();
 
   constructor(private readonly ports: ReadonlySet<number>, private readonly connections: RealConnections,
@@ -22,7 +21,7 @@ export class UserPorts {
     if (this.early.has(connection)) return;
     const early: OutsideNews[] = [];
     this.early.set(connection, early);
-    const socket = this.ports.has(port) ? await reach(port) : undefined;
+    const socket = this.ports.has(port) ? await connectLoopback(port) : undefined;
     this.early.delete(connection);
     if (socket === undefined) {
       this.order(node, { type: 'OutsideClosed', connection, reset: true } as AnyRecord);
@@ -32,7 +31,7 @@ export class UserPorts {
     for (const news of early) stream.hear(news);
   }
 
-  /** Keeps news of a connection whose server has not answered yet; false when it has. */
+  /** Buffers a message for a connection that is still being opened. Returns false for any other connection. */
   keeps(news: Extract<OutsideNews, { readonly connection: number }>): boolean {
     const early = this.early.get(news.connection);
     early?.push(news);
@@ -40,13 +39,13 @@ export class UserPorts {
   }
 }
 
-async function reach(port: number): Promise<Socket | undefined> {
+async function connectLoopback(port: number): Promise<Socket | undefined> {
   for (const host of LOOPBACK) {
     const socket = await new Promise<Socket | undefined>((resolve) => {
       const attempt = connect({ port, host, allowHalfOpen: true });
       attempt.once('connect', () => {
         attempt.removeAllListeners('error');
-        // Read once somebody listens.
+        // Reading starts once a `RealStream` listens.
         attempt.pause();
         resolve(attempt);
       });

@@ -1,11 +1,11 @@
-// Interfaces of a real program that are vxlan devices of the kernel, on a machine without TAP devices: frames come and
-// go as datagrams, each by a system call of its own.
+// A real program's interfaces as vxlan devices, for machines without TAP devices. Each frame is one datagram and one
+// system call.
 
 import type { Socket } from 'node:dgram';
 import { VXLAN, encodeVxlan, readVni } from '@netreel/wire';
-import { VXLAN_PORT } from './keeper-order.js';
+import { VXLAN_PORT } from './init-messages.js';
 
-/** So much may wait to be read. */
+/** The size of the socket's receive buffer. */
 const WAITING_BYTES = 4 * 1024 * 1024;
 
 export class VxlanInterfaces {
@@ -13,9 +13,9 @@ export class VxlanInterfaces {
 
   static async open(frames: Socket, back: Socket, frame: (place: number, bytes: Uint8Array) => void):
   Promise<VxlanInterfaces> {
-    // One that is connected sends in half the time.
+    // A connected socket sends twice as fast.
     await new Promise<void>((resolve) => { back.connect(VXLAN_PORT, '127.0.0.1', resolve); });
-    // The kernel gives what it allows.
+    // The kernel caps the size at its own limit.
     frames.setRecvBufferSize(WAITING_BYTES);
     frames.on('message', (bytes) => {
       if (bytes.length > VXLAN.LENGTH) frame(readVni(bytes, 0) - 1, bytes.subarray(VXLAN.LENGTH));
@@ -24,7 +24,7 @@ export class VxlanInterfaces {
   }
 
   send(place: number, frame: Uint8Array): void {
-    // What is lost on the way is lost, as on any wire.
+    // A failed send counts as packet loss.
     this.back.send(encodeVxlan({ vni: place + 1, payload: frame }), () => undefined);
   }
 }

@@ -45,7 +45,7 @@ const written = (name) => read(fileURLToPath(new URL(`../lab/${name}.yaml`, impo
 /** Runs a second, as a search makes them; what fails is not looked into. */
 async function searched({ source, lab, scenario }, warm, count, fixedBugs = []) {
   const budget = readBudget(source, [0, 0]);
-  const pool = fastPool(lab);
+  const pool = fastPool(lab, console.error);
   const search = new Search(scenario, { pool, cache: undefined, isOver: () => false, isInterrupted: () => true,
     ran: () => undefined, shrinking: () => undefined }, { fixedBugs });
   // Tells the search whether schedules can share a lab.

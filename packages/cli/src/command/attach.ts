@@ -42,9 +42,9 @@ export async function attachCommand(context: CommandContext, network: string, wo
 }
 
 /** Runs the program in the namespaces that a process keeps; its exit status. */
-async function runIn(keeper: number, words: readonly string[], rootless: boolean, tty: boolean,
+async function runIn(initPid: number, words: readonly string[], rootless: boolean, tty: boolean,
   container: StandIn): Promise<number> {
-  const program = await enter(words, { keeper, rootless, cwd: process.cwd(), input: tty ? 'terminal' : 'inherit' });
+  const program = await enter(words, { initPid, rootless, cwd: process.cwd(), input: tty ? 'terminal' : 'inherit' });
   program.onOutput((stream, bytes, text) => {
     process[stream].write(bytes);
     container.write(stream === 'stdout' ? '1' : '2', text);

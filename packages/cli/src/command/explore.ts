@@ -101,7 +101,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
 async function poolFor(context: CommandContext, lab: LabSpec, options: ExploreOptions): Promise<WorkerPool> {
   const { on, parallel } = options;
   if (on !== undefined) return (await import('./on-workers.js')).poolOnWorkers(context, lab, options);
-  return parallel === 0 ? localPool() : fastPool(lab, parallel);
+  return parallel === 0 ? localPool() : fastPool(lab, context.notice, parallel);
 }
 
 /** What the file declares; where it does not say when, faults begin in the first half of the longest wait. */

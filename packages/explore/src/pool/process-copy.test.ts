@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { systemCalls } from '@netreel/native';
+import { forkCalls } from '@netreel/native';
 
 const PROGRAM = `
 const { ProcessCopy } = require('./process-copy.js');
-const system = require('@netreel/native').systemCalls();
+const system = require('@netreel/native').forkCalls.get();
 const ask = (answer) => {
   const copy = ProcessCopy.of(system, answer);
   const given = copy.ask('');
@@ -18,7 +18,7 @@ const compute = () => {
 const sleep = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
 [ask(sleep), ask(() => ask(compute))].join();`;
 
-const whereCopied = systemCalls() === undefined ? it.skip : it;
+const whereCopied = forkCalls.get() === undefined ? it.skip : it;
 
 whereCopied('a copy that sleeps for ever is killed, and one that computes or waits for its own copy is not', () => {
   const { stdout, stderr } = spawnSync(process.execPath, ['--single-threaded', '-p', PROGRAM],

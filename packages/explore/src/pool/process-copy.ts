@@ -2,7 +2,7 @@
 // parent's memory, and its changes are invisible to the parent.
 
 import { closeSync, readFileSync } from 'node:fs';
-import { type SystemCalls, forkProcess } from '@netreel/native';
+import { type ForkCalls, forkProcess } from '@netreel/native';
 import { readFrame, writeFrame } from './frames.js';
 
 /**
@@ -19,11 +19,11 @@ const POLL_MS = 100;
 const ASLEEP_POLLS_MAX = 20;
 
 export class ProcessCopy {
-  private constructor(private readonly system: SystemCalls, private readonly process: number,
+  private constructor(private readonly system: ForkCalls, private readonly process: number,
     private readonly socket: number) {}
 
   /** Forks. The copy calls `answer` for each request. */
-  static of(system: SystemCalls, answer: (request: string) => string): ProcessCopy {
+  static of(system: ForkCalls, answer: (request: string) => string): ProcessCopy {
     const [here, there] = system.socketPair();
     const copy = forkProcess(system);
     if (copy !== 0) {
@@ -33,7 +33,7 @@ export class ProcessCopy {
     // The copy must leave by `_exit`: Node's shutdown would wait for threads that the copy lacks.
     try {
       system.endWithParent();
-      system.limitWork(CPU_SECONDS_MAX);
+      system.limitCpu(CPU_SECONDS_MAX);
       closeSync(here);
       for (let request = readFrame(there); request !== undefined; request = readFrame(there)) {
         writeFrame(there, answer(request.toString()));

@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { filesForThreads } from '@netreel/share';
-import { systemCalls } from '@netreel/native';
+import { useProcessCopies } from '@netreel/native';
 import type { LabSpec, SimTime } from '@netreel/sim';
 import type { Job, Report } from '../job.js';
 import { FrameReader, framed } from './frames.js';
@@ -31,8 +31,10 @@ interface QueuedJob {
  * Chooses the faster pool for a lab. Forking saves the start of users' programs, which takes seconds. Simulated
  * programs start faster than a process forks, and threads have background compilation and garbage collection.
  */
-export function fastPool({ sharedFolders = [] }: LabSpec, size = availableParallelism()): WorkerPool {
-  return sharedFolders.length === 0 || systemCalls() === undefined ? threadPool(size) : processPool(size);
+export function fastPool({ sharedFolders = [] }: LabSpec, notice: (text: string) => void,
+  size = availableParallelism()): WorkerPool {
+  return sharedFolders.length > 0 && useProcessCopies('every run starts its programs anew', notice)
+    ? processPool(size) : threadPool(size);
 }
 
 function processPool(size: number): WorkerPool {

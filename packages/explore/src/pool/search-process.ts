@@ -3,7 +3,7 @@
 
 import { closeSync } from 'node:fs';
 import { takeFiles } from '@netreel/share';
-import { systemCalls } from '@netreel/native';
+import { forkCalls } from '@netreel/native';
 import type { Job } from '../job.js';
 import { readFrame, writeFrame } from './frames.js';
 import { SetupSnapshot } from './setup-snapshot.js';
@@ -11,7 +11,7 @@ import { SetupSnapshot } from './setup-snapshot.js';
 const JOBS = 0;
 const REPORTS = 3;
 
-const system = systemCalls();
+const system = forkCalls.get();
 system?.endWithParent();
 // The shared files come first, each after its digest. An empty digest ends them.
 for (let digest = readFrame(JOBS)!; digest.length > 0; digest = readFrame(JOBS)!) {

@@ -7,7 +7,7 @@ import { canFork } from '@netreel/guests';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
 import type { SimTime } from '@netreel/sim';
-import type { SystemCalls } from '@netreel/native';
+import type { ForkCalls } from '@netreel/native';
 import { type Scenario, type WrittenStep, momentOf } from '@netreel/world';
 import { type Job, type Report, runJob } from '../job.js';
 import { TrialRun } from '../trial.js';
@@ -60,7 +60,7 @@ export class SetupSnapshot {
   private readonly single: Timings = { aloneMs: [], copiedMs: [], isShort: false };
   private readonly series: Timings = { aloneMs: [], copiedMs: [], isShort: false };
 
-  constructor(private readonly system: SystemCalls | undefined) {}
+  constructor(private readonly system: ForkCalls | undefined) {}
 
   run(job: Job): Report {
     const at = firstFaultAt(job);
@@ -78,7 +78,7 @@ export class SetupSnapshot {
   }
 
   /** Returns undefined if the copy died. */
-  private copied(system: SystemCalls, job: Job, at: SimTime, timings: Timings): Report | undefined {
+  private copied(system: ForkCalls, job: Job, at: SimTime, timings: Timings): Report | undefined {
     const read = readOf(job);
     if ('refused' in read) return read;
     if (this.snapshot !== undefined && at < this.snapshot.at) this.dropSnapshot();
@@ -128,7 +128,7 @@ function alone(job: Job, { aloneMs }: Timings): Report {
 const schedulesOf = (report: Report): number => ('refused' in report ? undefined : report.series?.schedules) ?? 1;
 
 /** Runs in the advancing copy: executes up to the job's first fault, and forks again for the rest. */
-function advanceAndFork(system: SystemCalls, trial: TrialRun, request: string): string {
+function advanceAndFork(system: ForkCalls, trial: TrialRun, request: string): string {
   const since = cpuMs();
   const { job, isShort } = JSON.parse(request) as { job: Job; isShort: boolean };
   const { meanwhile = [] } = readOf(job) as Scenario;

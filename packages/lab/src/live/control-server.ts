@@ -34,8 +34,9 @@ export function serveControl(path: string, handlers: ControlHandlers): Promise<S
 async function answerTo<K extends ControlKind>(line: string, handlers: ControlHandlers): Promise<ControlAnswer<K>> {
   try {
     const request = JSON.parse(line) as ControlRequest<K>;
-    const handler: ControlHandlers[K] = Object.hasOwn(handlers, request.do) ? handlers[request.do] : undefined;
-    if (handler === undefined) return { ok: false, text: `this lab does not support the request ${request.do}` };
+    const kind: K = request.do;
+    const handler = Object.hasOwn(handlers, kind) ? handlers[kind] : undefined;
+    if (handler === undefined) return { ok: false, text: `this lab does not support the request ${kind}` };
     return { ok: true, value: await handler(request) };
   } catch (error) {
     return { ok: false, text: (error as Error).message };

@@ -15,7 +15,7 @@ import { createRun, namedAsIn } from '../record/manifest.js';
 import type { Outcome } from '../outcome.js';
 import { archiveRun } from '../record/payload-budget.js';
 import { type NodeGroup, RunServers, groupsOf, journalOf } from '../record/processes.js';
-import { ServiceProcess, serviceFile } from '../record/service-process.js';
+import { ServiceProcess, serviceFile, useStandbyCopies } from '../record/service-process.js';
 import type { Closed, LabMaker, LiveLab } from './lab.js';
 import { socketFolder } from '../state-files.js';
 import { WindowLimit } from './window-limit.js';
@@ -52,8 +52,9 @@ export class ProcessLabs implements LabMaker {
     const manifest = await createRun(namedAsIn(this.paths.runs, this.journal), { name, lab }, text, 'processes',
       new Date());
     const sleepers = socketFolder(this.paths, `sleepers-${manifest.run}`);
+    const copies = useStandbyCopies(this.notice);
     const processes = groupsOf(lab).map((group, index) =>
-      this.start(manifest.run, group, join(sleepers, `${index}.sock`)));
+      this.start(manifest.run, group, copies ? join(sleepers, `${index}.sock`) : undefined));
     const bus = await natsBus(this.servers.nats.url);
     const opened = new ProcessLab(manifest, lab, bus, processes, sleepers, this.journal);
     await opened.gather();
@@ -72,7 +73,7 @@ export class ProcessLabs implements LabMaker {
     await this.servers.stop();
   }
 
-  private start(run: string, { name, service, nodes }: NodeGroup, sleepers: string): ServiceProcess {
+  private start(run: string, { name, service, nodes }: NodeGroup, sleepers?: string): ServiceProcess {
     const addresses = nodes.flatMap((node) => this.listening.addresses.get(node) ?? []);
     const environment = { NETREEL_RUN: run, NETREEL_REDIS: this.servers.redis.url,
       NETREEL_NATS: this.servers.nats.url, NETREEL_NODES: nodes.join(','), NETREEL_LISTEN: addresses.join(','),

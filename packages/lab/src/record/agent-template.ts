@@ -1,12 +1,12 @@
 // Starts host agents as forks of one process that has loaded the code, which saves each of them Node's start-up.
 
 import type { ChildProcess } from 'node:child_process';
-import { Waker, type Woken } from '@netreel/native';
+import { StandbySupervisor, type ResumedCopy } from '@netreel/native';
 import { spawnService } from './service-process.js';
 import { eachWholeLine } from './whole-lines.js';
 
 export class AgentTemplate {
-  private readonly waker: Waker;
+  private readonly supervisor: StandbySupervisor;
   private readonly child: ChildProcess;
   /** Resolves when the template and all its copies are gone. */
   private readonly gone: Promise<unknown>;
@@ -14,7 +14,7 @@ export class AgentTemplate {
   private turn: Promise<unknown> = Promise.resolve();
 
   constructor(file: string, socket: string) {
-    this.waker = new Waker(socket);
+    this.supervisor = new StandbySupervisor(socket);
     const child = spawnService(file, { NETREEL_TEMPLATE: socket }, true);
     this.child = child;
     child.stdout.resume();
@@ -27,18 +27,18 @@ export class AgentTemplate {
   }
 
   /** A new agent with these settings; undefined if none can be forked. */
-  fork(settings: Readonly<Record<string, string>>, logged: (line: string) => void): Promise<Woken | undefined> {
+  fork(settings: Readonly<Record<string, string>>, logged: (line: string) => void): Promise<ResumedCopy | undefined> {
     this.logs.set(settings['NETREEL_NODES']!, logged);
     // Each copy that wakes leaves the next one asleep.
-    const forked = this.turn.then(() => Promise.race([this.waker.nextSleeper(), this.gone]))
-      .then(() => this.waker.wake(settings));
+    const forked = this.turn.then(() => Promise.race([this.supervisor.nextStandby(), this.gone]))
+      .then(() => this.supervisor.wake(settings));
     this.turn = forked;
     return forked;
   }
 
   /** Ends all copies. */
   close(): void {
-    this.waker.close();
+    this.supervisor.close();
     // A copy that hangs would keep these open, and this process alive.
     for (const stream of this.child.stdio) stream?.destroy();
   }

@@ -12,7 +12,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { socketFolder } from '../state-files.js';
 import type { Paths } from '../paths.js';
 import { AgentTemplate } from './agent-template.js';
-import { ServiceProcess, serviceFile } from './service-process.js';
+import { ServiceProcess, serviceFile, useStandbyCopies } from './service-process.js';
 
 /** What the conductor told of the end. */
 export interface Conducted {
@@ -122,11 +122,14 @@ class ProcessRun {
       this.settle = (result) => { if (result instanceof UserError) reject(result); else resolve(result); };
       for (const signal of INTERRUPTIONS) process.once(signal, this.interrupted);
       const { scenario, paths, failAt, groups = groupsOf(scenario.lab) } = this.options;
-      if (groups.filter(({ service }) => service === 'host-agent').length >= FORKED_FROM && failAt === undefined) {
+      const copies = useStandbyCopies(this.options.onNotice);
+      const agents = groups.filter(({ service }) => service === 'host-agent').length;
+      if (copies && agents >= FORKED_FROM && failAt === undefined) {
         this.template = new AgentTemplate(serviceFile(paths, 'host-agent'), join(this.sleepers, 't.sock'));
       }
       groups.forEach(({ name, service, nodes }, index) => {
-        this.start(name, service, { NETREEL_NODES: nodes.join(',') }, join(this.sleepers, `${index}.sock`));
+        this.start(name, service, { NETREEL_NODES: nodes.join(',') },
+          copies ? join(this.sleepers, `${index}.sock`) : undefined);
       });
       this.start('conductor', 'conductor',
         { NETREEL_VERDICT: '0', NETREEL_PATIENCE: process.env['NETREEL_PATIENCE'] || HUNG_AFTER });

@@ -4,7 +4,7 @@
 import { type ChildProcess, type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { Waker, type Woken } from '@netreel/native';
+import { StandbySupervisor, type ResumedCopy, useProcessCopies } from '@netreel/native';
 import { FAILURE_MARK, bundle, SERVICE_EXIT } from '@netreel/runtime';
 import type { Paths } from '../paths.js';
 import type { AgentTemplate } from './agent-template.js';
@@ -35,6 +35,11 @@ export function serviceFlags(forks: boolean): readonly string[] {
   return ['--enable-source-maps', ...(forks ? ['--single-threaded'] : [])];
 }
 
+/** Whether node processes get standby copies. `notice` is told if they cannot. */
+export function useStandbyCopies(notice: (text: string) => void): boolean {
+  return useProcessCopies('a process that dies re-executes its whole history', notice);
+}
+
 export function spawnService(file: string, settings: Readonly<Record<string, string>>, forks: boolean):
   ChildProcessWithoutNullStreams {
   return spawn(process.execPath, [...serviceFlags(forks), file], { env: { ...process.env, ...settings } });
@@ -51,8 +56,8 @@ const LAST_WORDS_MS = 200;
 export class ServiceProcess {
   private child: ChildProcess | undefined;
   /** A copy of it that goes on since it died. */
-  private standby: Woken | undefined;
-  private readonly waker: Waker | undefined;
+  private standby: ResumedCopy | undefined;
+  private readonly supervisor: StandbySupervisor | undefined;
   private failures = 0;
   private kills = 0;
   private stopping = false;
@@ -61,7 +66,7 @@ export class ServiceProcess {
   /** `sleepers`: a socket for copies that the process leaves behind; it leaves none if not given. */
   constructor(readonly name: string, private readonly file: string, private readonly environment: () => Record<string,
     string>, private readonly events: ServiceEvents, sleepers?: string) {
-    if (sleepers !== undefined) this.waker = new Waker(sleepers);
+    if (sleepers !== undefined) this.supervisor = new StandbySupervisor(sleepers);
   }
 
   get pid(): number | undefined {
@@ -70,17 +75,17 @@ export class ServiceProcess {
 
   /** Ids of the copies that sleep. */
   get sleeping(): readonly number[] {
-    return this.waker?.pids ?? [];
+    return this.supervisor?.pids ?? [];
   }
 
   /** What it is told by its environment. */
   settings(): Readonly<Record<string, string>> {
     return { ...this.environment(), NETREEL_ENDS_WITH_INPUT: '1', NETREEL_METRICS: '', NETREEL_LOG: 'error',
-      ...(this.waker === undefined ? {} : { NETREEL_SLEEPERS: this.waker.path }) };
+      ...(this.supervisor === undefined ? {} : { NETREEL_SLEEPERS: this.supervisor.path }) };
   }
 
   start(): void {
-    const child = spawnService(this.file, this.settings(), this.waker !== undefined);
+    const child = spawnService(this.file, this.settings(), this.supervisor !== undefined);
     this.child = child;
     this.standby = undefined;
     this.lastWords = '';
@@ -105,7 +110,7 @@ export class ServiceProcess {
   /** Ends it; by force when it does not go. */
   async stop(): Promise<void> {
     this.stopping = true;
-    this.waker?.close();
+    this.supervisor?.close();
     await this.standby?.ended;
     const { child } = this;
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
@@ -159,14 +164,14 @@ export class ServiceProcess {
   }
 
   private async recover(death: string): Promise<void> {
-    const standby = await this.waker?.wake();
+    const standby = await this.supervisor?.wake();
     if (this.stopping) return;
     this.events.notice(`${death}; ${standby === undefined ? 'it restarts and recovers from the journal'
       : 'a standby copy takes over'}`);
     this.continueWith(standby);
   }
 
-  private continueWith(standby: Woken | undefined): void {
+  private continueWith(standby: ResumedCopy | undefined): void {
     if (standby === undefined) {
       this.start();
       return;

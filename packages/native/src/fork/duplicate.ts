@@ -1,57 +1,53 @@
-// A copy of this very process, as it is: memory, programs that wait in the middle of a line, all. The system shares the
-// pages until one of the two writes to them, so a copy takes milliseconds.
+// Copies this process with all its memory, including suspended programs. Pages are shared until written, so a copy
+// takes milliseconds.
 //
-// What a copy does not get: threads other than this one, and connections. Node's other threads only help; a process
-// that is to be copied runs with `--single-threaded`, and needs none of them. Each connection ends for the copy, as if
-// its other side had gone; whoever used it connects again, as after any such loss.
+// A copy has only the calling thread, so the process must run with `--single-threaded`. Its sockets look as if their
+// peers had closed them, and their users reconnect as after any lost connection.
 
 import { closeSync, readFileSync, readdirSync, readlinkSync } from 'node:fs';
-import { type SystemCalls, memorySpans } from './system-calls.js';
+import { type ForkCalls, memorySpans } from './fork-calls.js';
 
-/** True in the copy. To be called from the event loop's own turn (`setImmediate`), never while it hands out news. */
-export function duplicate(system: SystemCalls): boolean {
+/** Returns true in the copy. Must be called from `setImmediate`, never while the event loop dispatches I/O. */
+export function duplicate(system: ForkCalls): boolean {
   if (forkProcess(system) !== 0) return false;
-  system.renewLoop();
+  system.reinitLoop();
   endConnections(system);
   return true;
 }
 
 /** fork(2) with V8's heap, and without waiters that the copy lacks. Returns the copy's process id, or 0 in the copy. */
-export function forkProcess(system: SystemCalls): number {
+export function forkProcess(system: ForkCalls): number {
   const conditions = conditionsOfThreads(system);
   const spans = memorySpans();
-  // V8 keeps its heap from copies. Between here and the copy it should need no new page: one would be missing there.
-  for (let index = 0; index < spans.length; index++) system.sharePages(spans[index]![0], spans[index]![1]);
+  // V8 marks its heap MADV_DONTFORK. Nothing may allocate from here to the fork, or the copy could lack a new page.
+  for (let index = 0; index < spans.length; index++) system.inheritPages(spans[index]![0], spans[index]![1]);
   const copy = system.fork();
-  if (copy === 0) for (const address of conditions) system.renewCondition(address);
+  if (copy === 0) for (const address of conditions) system.reinitCondition(address);
   return copy;
 }
 
-/** Numbers of the call by which a thread sleeps until a word in memory changes (futex), on x64 and arm64. */
-const SLEEPS = ['202', '98'];
+/** The system call numbers of futex on x64 and arm64. */
+const FUTEX_CALLS = ['202', '98'];
 
-/** Condition variables that several other threads of this process wait for: those of pools of threads. */
-function conditionsOfThreads({ conditionOffset, processId }: SystemCalls): readonly number[] {
+/** The addresses of the condition variables on which several other threads wait, which are those of thread pools. */
+function conditionsOfThreads({ conditionOffset, processId }: ForkCalls): readonly number[] {
   if (conditionOffset === undefined) return [];
-  const sleepers = new Map<number, number>();
+  const waiters = new Map<number, number>();
   const own = String(processId());
   for (const thread of readdirSync('/proc/self/task')) {
     if (thread === own) continue;
     const [call, word] = readFileSync(`/proc/self/task/${thread}/syscall`, 'latin1').split(' ');
-    if (!SLEEPS.includes(call!)) continue;
-    // Two groups of them take turns, each with a word of its own.
+    if (!FUTEX_CALLS.includes(call!)) continue;
+    // glibc alternates between two groups of waiters, each with its own futex word.
     const address = parseInt(word!, 16);
     const condition = address - (address % 8) - conditionOffset;
-    sleepers.set(condition, (sleepers.get(condition) ?? 0) + 1);
+    waiters.set(condition, (waiters.get(condition) ?? 0) + 1);
   }
-  return [...sleepers].filter(([, count]) => count > 1).map(([condition]) => condition);
+  return [...waiters].filter(([, count]) => count > 1).map(([condition]) => condition);
 }
 
-/**
- * Every socket becomes the end of a line at whose other end is nobody. Standard output stays, and on standard input
- * nothing comes any more.
- */
-function endConnections(system: SystemCalls): void {
+/** Replaces every socket by one whose peer has closed. Standard output stays, and standard input becomes silent. */
+function endConnections(system: ForkCalls): void {
   const [here, there] = system.socketPair();
   closeSync(there);
   for (const name of readdirSync('/proc/self/fd')) {
@@ -60,7 +56,7 @@ function endConnections(system: SystemCalls): void {
     system.replaceFile(here, file);
   }
   closeSync(here);
-  // Its other end stays open, in this process itself.
+  // The other end stays open in this process, so standard input does not end.
   const [silent] = system.socketPair();
   system.replaceFile(silent, 0);
   closeSync(silent);
@@ -70,7 +66,7 @@ function isSocket(name: string): boolean {
   try {
     return readlinkSync(`/proc/self/fd/${name}`).startsWith('socket:');
   } catch {
-    // The folder's own number, gone again.
+    // The descriptor through which the folder was listed is closed by now.
     return false;
   }
 }

@@ -9,7 +9,7 @@ import type { NodeProcess } from '../process/node-process.js';
 import { adoptDeeply } from './answers.js';
 import { Border } from './border.js';
 import { DRAWS_MUCH, immediateJob, randomBytesJob } from './crypto-jobs.js';
-import { WITHOUT_KOFFI } from './openssl.js';
+import { withoutOpenSsl } from './openssl.js';
 import { secureContext } from './secure-context.js';
 import { Trust } from './trust.js';
 
@@ -30,7 +30,7 @@ export const crypto: BindingMaker = (node) => {
     createNativeKeyObjectClass: (derive: (Base: unknown) => unknown) => derive(nativeBase(node, 'KeyObject')),
     createCryptoKeyClass: (derive: (Base: unknown) => unknown) => derive(nativeBase(node, 'InternalCryptoKey')),
     createX509CertificateClass: (derive: (Base: unknown) => unknown) => derive(certificateBase(node)),
-    ...(border === undefined ? { SecureContext: refusedClass(node, WITHOUT_KOFFI) }
+    ...(border === undefined ? { SecureContext: refusedClass(node, withoutOpenSsl()) }
       : { SecureContext: secureContext(node, border, native, trust) }),
     ...trust.binding(native),
     parseX509: (bytes: Uint8Array) =>

@@ -4,7 +4,7 @@
 // hand out bytes that were put into them. Nothing else in this process is touched, not even other threads that
 // simulate, too.
 
-import { type Koffi, loadKoffi } from '@netreel/native';
+import { type Koffi, loadKoffi, OptionalFeature } from '@netreel/native';
 import { GENERATORS, type Supply } from './supply.js';
 
 export interface OpenSsl {
@@ -30,25 +30,13 @@ const OCTET_STRING = 5;
 const STRENGTH_BITS = 1024;
 const MOST_BYTES = 2 ** 30;
 
-/** What programs hear that want TLS where OpenSSL cannot be reached. */
-export const WITHOUT_KOFFI = 'TLS without the optional package koffi';
+const feature = new OptionalFeature<OpenSsl>(() => new NodesOpenSsl(loadKoffi()));
 
-let known: OpenSsl | null | undefined;
+/** Undefined if koffi is missing, or if this build of Node.js does not export OpenSSL's functions. */
+export const openSsl = (): OpenSsl | undefined => feature.get();
 
-/** Undefined where OpenSSL cannot be reached: the binding to C is missing, or Node.js was built without these
- * functions. */
-export function openSsl(): OpenSsl | undefined {
-  known ??= reach() ?? null;
-  return known ?? undefined;
-}
-
-function reach(): OpenSsl | undefined {
-  try {
-    return new NodesOpenSsl(loadKoffi());
-  } catch {
-    return undefined;
-  }
-}
+/** The feature that a program is told it lacks where {@link openSsl} is undefined. */
+export const withoutOpenSsl = (): string => `TLS without access to OpenSSL (${feature.whyUnavailable()})`;
 
 class NodesOpenSsl implements OpenSsl {
   private readonly setDefault: (context: unknown) => unknown;

@@ -10,7 +10,7 @@ import type { NodeProcess } from '../process/node-process.js';
 import { adoptDeeply, withoutThread } from './answers.js';
 import { Border } from './border.js';
 import { HelloGate, defersHelloCallbacks } from './hello-gate.js';
-import { WITHOUT_KOFFI } from './openssl.js';
+import { withoutOpenSsl } from './openssl.js';
 import { isSecureContext } from './secure-context.js';
 import { hasSignature, isReadyFor, rightArguments } from './signatures.js';
 import { heard, listen } from './tls-callbacks.js';
@@ -26,7 +26,7 @@ export const tlsWrap: BindingMaker = (node) => {
   const native = node.native('tls_wrap');
   const border = Border.of(node);
   if (border === undefined) {
-    const TLSWrap = refusedClass(node, WITHOUT_KOFFI);
+    const TLSWrap = refusedClass(node, withoutOpenSsl());
     return { ...native, TLSWrap, wrap: () => new (foreign(TLSWrap))() };
   }
   const TLSWrap = handleClass(node, border, foreign(native['TLSWrap']));

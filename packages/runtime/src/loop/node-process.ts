@@ -3,7 +3,7 @@
 
 import { type Codec, type ControlMessage, controlCodec } from '@netreel/protocol';
 import type { LabSpec } from '@netreel/sim';
-import type { Sleepers } from '@netreel/native';
+import type { StandbyCopies } from '@netreel/native';
 import type { Bus, Subscription } from '../bus/bus.js';
 import { controlSubject, envelopesFor } from '../bus/subjects.js';
 import type { Journal } from '../journal/journal.js';
@@ -26,7 +26,7 @@ export interface NodeProcessOptions {
   readonly waits?: Waits;
   readonly progress?: Progress;
   /** Copies that this process leaves behind, for the case that it dies. */
-  readonly sleepers?: Sleepers | undefined;
+  readonly sleepers?: StandbyCopies | undefined;
   /** Who serves clients of a node from this process; nobody if not given. */
   readonly clientsOf?: (node: string) => NodeClients | undefined;
 }
@@ -48,7 +48,7 @@ export async function runNodes(options: NodeProcessOptions): Promise<{ readonly 
     // A copy would repeat the append with a writer that its successor has fenced, or wait for former peers.
     if (seats.some(({ runner }) => runner.appender.isAppending || runner.isJoined)) return;
     failPoint();
-    if (sleepers!.leaveOne()) woken();
+    if (sleepers!.fork()) woken();
     else failPoint();
   };
   const host: SeatHost = { fail: (error) => failed(error),

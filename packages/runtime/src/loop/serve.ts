@@ -3,7 +3,7 @@
 import { type Codec, controlCodec } from '@netreel/protocol';
 import type { Json, LabSpec } from '@netreel/sim';
 import type { Ending, Operator } from '@netreel/world';
-import { Sleepers } from '@netreel/native';
+import { StandbyCopies } from '@netreel/native';
 import { reportSubject } from '../bus/subjects.js';
 import { bringFiles } from '../journal/bundles/bundles.js';
 import type { RunManifest } from '../journal/journal.js';
@@ -36,7 +36,7 @@ export async function serveNodes(name: string, load: () => ServiceConfig, factor
     };
     await bringFiles(journal, manifest);
     const { repairs } = await runNodes({ run, lab, nodes, factory: factoryOf(log), codec, journal, bus, waits, progress,
-      sleepers: Sleepers.at(config.sleepersAt, config.sleepersMs),
+      sleepers: StandbyCopies.at(config.sleepersAt, config.sleepersMs),
       clientsOf: (node) => (config.listen.length === 0 ? undefined : clientsOf?.(node, lab, config)) });
     log.info({ windows: progress.windows, repairs }, 'the run is over');
     return SERVICE_EXIT.ended;

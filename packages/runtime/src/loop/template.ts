@@ -1,15 +1,15 @@
 // A template is an agent that loads its code and then only forks. Each copy gets its settings when it is woken.
 
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { Sleepers } from '@netreel/native';
+import { StandbyCopies } from '@netreel/native';
 
-/** Returns at once unless NETREEL_TEMPLATE names a `Waker`'s socket; in that case it returns only in the copies. */
+/** Returns at once unless NETREEL_TEMPLATE names a supervisor's socket. Otherwise it returns only in the copies. */
 export async function forkIfTemplate(): Promise<void> {
   const { NETREEL_TEMPLATE: path = '' } = process.env;
   if (path === '') return;
   await Promise.all([import('ioredis'), import('nats')]);
   await nextTurn();
   // The original has no further use. Where it cannot fork, its parent sees no copy and starts agents the usual way.
-  if (Sleepers.at(path, 0)?.leaveOne() !== true) process.exit(0);
+  if (StandbyCopies.at(path, 0)?.fork() !== true) process.exit(0);
   process.title = `netreel host-agent ${process.env['NETREEL_NODES']}`;
 }

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { conditionOffset, systemCalls } from './system-calls.js';
+import { conditionOffset, forkCalls } from './fork-calls.js';
 
 const words = (...set: readonly [place: number, value: number][]): Int32Array => {
   const all = new Int32Array(16);
@@ -28,5 +28,5 @@ describe('a condition variable after a wait in vain', () => {
 const hasGlibc = process.platform === 'linux' && readdirSync('/lib').some((name) => name.includes('linux-gnu'));
 
 (hasGlibc ? it : it.skip)('processes can be copied on Linux with glibc, whatever its version', () => {
-  expect(systemCalls()?.processId()).toBe(process.pid);
+  expect(forkCalls.get()?.processId()).toBe(process.pid);
 });

@@ -1,4 +1,4 @@
-// A program that runs in namespaces of its own, below the nsenter that brought it there.
+// A program that runs in other namespaces, as the child of nsenter.
 
 import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
@@ -6,19 +6,19 @@ import { constants } from 'node:os';
 import type { Writable } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import { EXIT, UserError } from '@netreel/errors';
-import { signalAll, startedBy } from './process-tree.js';
+import { signalAll, descendantsOf } from './process-tree.js';
 
-/** What it left behind may keep its output open: so long without a word, and it counts as ended. Milliseconds. */
+/** A program's children may keep its output open. After its exit, this much silence counts as the end of the output. */
 const SILENCE_MS = 200;
 
-export class Entered {
-  /** Its exit status, once all that it wrote was heard. */
+export class NamespacedProcess {
+  /** Resolves with the exit status after all output has been read. */
   readonly ended: Promise<number>;
   private openOutputs = this.outputs.length;
-  private hasSpoken = false;
+  private hasNewOutput = false;
   private isPaused = false;
 
-  /** `outputs`: standard output and error; none when they are somebody else's. */
+  /** `outputs` holds standard output and standard error, and is empty if the program inherits them. */
   constructor(private readonly child: ChildProcess, private readonly outputs: readonly Socket[]) {
     child.stdin?.on('error', () => undefined);
     this.ended = new Promise((resolve, reject) => {
@@ -31,13 +31,13 @@ export class Entered {
     });
   }
 
-  /** `heard`: bytes, and the same as text that ends with a whole letter. */
-  onOutput(heard: (stream: 'stdout' | 'stderr', bytes: Buffer, text: string) => void): void {
+  /** Calls `listener` with each chunk, as bytes and as text that ends on a whole character. */
+  onOutput(listener: (stream: 'stdout' | 'stderr', bytes: Buffer, text: string) => void): void {
     this.outputs.forEach((output, place) => {
       const decoder = new StringDecoder('utf8');
       output.on('data', (bytes: Buffer) => {
-        this.hasSpoken = true;
-        heard(place === 0 ? 'stdout' : 'stderr', bytes, decoder.write(bytes));
+        this.hasNewOutput = true;
+        listener(place === 0 ? 'stdout' : 'stderr', bytes, decoder.write(bytes));
       });
       output.on('close', () => { this.openOutputs--; });
     });
@@ -57,27 +57,27 @@ export class Entered {
     for (const output of this.outputs) output.resume();
   }
 
-  /** nsenter waits for the program, and passes nothing on. */
+  /** Signals the program itself, because nsenter forwards no signals. */
   signal(signal: NodeJS.Signals | number): void {
     const pid = this.child.pid!;
-    signalAll(startedBy(pid).slice(0, 1), signal);
-    // Where the program stood still nsenter does, too, and would not notice its end.
+    signalAll(descendantsOf(pid).slice(0, 1), signal);
+    // nsenter stops when its child stops, and would then miss the child's exit.
     if (signal === 'SIGKILL' || signal === constants.signals.SIGKILL) signalAll([pid], 'SIGCONT');
   }
 
-  /** Stops all of its processes, or lets them go on. */
+  /** Stops or continues all processes of the program. */
   freeze(isFrozen: boolean): void {
     const pid = this.child.pid!;
-    // nsenter stops by itself, and goes on only when it is told.
-    if (isFrozen) signalAll(startedBy(pid), 'SIGSTOP');
-    else signalAll([pid, ...startedBy(pid)], 'SIGCONT');
+    // nsenter stops with its child, but continues only on a SIGCONT of its own.
+    if (isFrozen) signalAll(descendantsOf(pid), 'SIGSTOP');
+    else signalAll([pid, ...descendantsOf(pid)], 'SIGCONT');
   }
 
   private whenSilent(action: () => void): void {
     if (this.openOutputs === 0) return action();
-    this.hasSpoken = false;
-    const look = (): void => (this.hasSpoken || this.isPaused ? this.whenSilent(action) : action());
-    // Behind a busy moment its output is read before anybody looks.
+    this.hasNewOutput = false;
+    const look = (): void => (this.hasNewOutput || this.isPaused ? this.whenSilent(action) : action());
+    // setImmediate lets pending output be read first, in case the event loop was blocked.
     const timer = setTimeout(() => setImmediate(look), SILENCE_MS);
     for (const output of this.outputs) {
       output.once('close', () => {

@@ -1,5 +1,5 @@
-// Runs as the first process of fresh namespaces and keeps them: makes the interfaces of a container there, and hands
-// what is behind them to the lab. When this process ends, all others there end with it.
+// The init process of new namespaces. It creates a container's interfaces there and passes their other ends to the lab.
+// When it exits, the kernel ends every other process in its PID namespace.
 
 import { execFileSync } from 'node:child_process';
 import { type Socket, createSocket } from 'node:dgram';
@@ -8,33 +8,33 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { RealInterface } from '@netreel/host';
 import { tapCalls } from '@netreel/native';
-import { type Carrier, FRAMES_PORT, type KeeperOrder, type KeeperReady, VXLAN_PORT } from './keeper-order.js';
+import { type Carrier, FRAMES_PORT, type InitSettings, type InitReady, VXLAN_PORT } from './init-messages.js';
 
-/** Simulated programs of the container have the upper half: what comes for a port finds the right ones. */
+/** Simulated programs of the container use the ports above these, so a reply's port tells whose it is. */
 const LOCAL_PORTS = '10000 32767';
 
 function run(program: string, ...words: string[]): void {
   execFileSync(program, words, { stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
-/** Makes the device of an interface; the file behind it, if it has one. */
+/** Creates the device of an interface. Returns its descriptor if it is a TAP device. */
 function make(carrier: Carrier, { name, mac, mtu }: RealInterface, place: number): readonly number[] {
   if (carrier === 'tap') {
-    const file = tapCalls()!.make(name);
+    const file = tapCalls.require().make(name);
     run('ip', 'link', 'set', name, 'address', mac, 'mtu', String(mtu));
     return [file];
   }
-  // This takes no right but that over the namespace.
+  // A vxlan device needs privileges only within the namespace.
   run('ip', 'link', 'add', name, 'address', mac, 'mtu', String(mtu), 'type', 'vxlan', 'id', String(place + 1),
     'dstport', String(VXLAN_PORT), 'local', '127.0.0.1', 'nolearning');
-  // For an address of its own the kernel looks for a sibling of the device, and finds none; the broadcast address of
-  // the loopback is spared from that.
+  // For a local address the kernel looks for a second vxlan device and drops the frame if there is none. It skips that
+  // lookup for the loopback's broadcast address.
   run('bridge', 'fdb', 'append', '00:00:00:00:00:00', 'dev', name, 'dst', '127.255.255.255', 'port',
     String(FRAMES_PORT));
   return [];
 }
 
-function arrange(carrier: Carrier, { interfaces, gateway, hostname, files }: KeeperOrder): KeeperReady {
+function configure(carrier: Carrier, { interfaces, gateway, hostname, files }: InitSettings): InitReady {
   run('ip', 'link', 'set', 'lo', 'up');
   const taps = interfaces.flatMap((each, place) => {
     const { name, address } = each;
@@ -53,7 +53,7 @@ function arrange(carrier: Carrier, { interfaces, gateway, hostname, files }: Kee
     writeFileSync(own, text);
     run('mount', '--bind', own, path);
   }
-  // What is mounted stays.
+  // The bind mounts outlive the folder.
   rmSync(folder, { recursive: true });
   return { taps };
 }
@@ -68,7 +68,7 @@ function bound(port: number, address: string): Promise<Socket> {
 
 async function main(): Promise<void> {
   const carrier = process.env['NETREEL_CARRIER'] as Carrier;
-  const ready = arrange(carrier, JSON.parse(process.env['NETREEL_KEEPER'] ?? '') as KeeperOrder);
+  const ready = configure(carrier, JSON.parse(process.env['NETREEL_INIT'] ?? '') as InitSettings);
   const sockets = { names: await bound(53, '127.0.0.11'),
     ...(carrier === 'vxlan' && { frames: await bound(FRAMES_PORT, '0.0.0.0'), back: await bound(0, '127.0.0.1') }) };
   for (const [name, socket] of Object.entries(sockets)) {
@@ -78,9 +78,9 @@ async function main(): Promise<void> {
   process.send!(ready);
 }
 
-// The lab is gone.
+// The IPC channel closes when the lab ends.
 process.on('disconnect', () => process.exit());
-// Signals of a terminal are for the program that runs here.
+// Signals from a terminal are meant for the program, not for init.
 for (const signal of ['SIGINT', 'SIGQUIT', 'SIGHUP'] as const) process.on(signal, () => undefined);
 main().catch((error: Error) => {
   process.stderr.write(`${error.message}\n`);
