@@ -130,23 +130,11 @@ describeWith('redis', 'the journal while its Redis fails', () => {
     expect(writer.last.chain).toBe(lastChain(9_003));
   });
 
-  describe('appending on its own line', () => {
+  describe('appending to the end of a history', () => {
     let admin: Redis;
     let writer: NodeWriter;
     let number: number;
     const next = (): Promise<AppendResult> => writer.append([commit(++number)]);
-    /** The second connection whose last command was a script. */
-    const lineId = async (): Promise<string | undefined> => {
-      const lines = (await admin.client('LIST') as string).split('\n').filter((line) => / cmd=eval(sha)? /.test(line));
-      return lines.length === 2 ? /^id=(\d+)/.exec(lines[1]!)![1] : undefined;
-    };
-    const untilOnLine = async (): Promise<string> => {
-      for (;;) {
-        expect(await next()).toEqual({ kind: 'appended', present: 0 });
-        const id = await lineId();
-        if (id !== undefined) return id;
-      }
-    };
     beforeEach(async () => {
       admin = new Redis(test.server.url);
       writer = await journal.writer('r', 'host1');
@@ -154,18 +142,16 @@ describeWith('redis', 'the journal while its Redis fails', () => {
     });
     afterEach(() => admin.disconnect());
 
-    it('loses nothing when the server forgets the script or closes the line', async () => {
-      const first = await untilOnLine();
+    it('loses nothing when the server forgets the script', async () => {
+      await next();
       await admin.script('FLUSH');
-      expect(await untilOnLine()).toBe(first);
-      await admin.client('KILL', 'ID', first);
-      expect(await untilOnLine()).not.toBe(first);
+      expect(await next()).toEqual({ kind: 'appended', present: 0 });
       expect((await readAll(journal, 'r', 'host1')).at(-1)).toMatchObject({ number, chain: lastChain(number) });
       expect(troubles).toEqual([]);
     });
 
-    it('is fenced, and recognises what is stored, as through the client', async () => {
-      await untilOnLine();
+    it('is fenced, and recognises what is stored', async () => {
+      await next();
       expect(await writer.append([commit(number)])).toEqual({ kind: 'identical' });
       expect(await writer.append([commit(number), commit(++number)])).toEqual({ kind: 'appended', present: 1 });
       await journal.writer('r', 'host1');
@@ -177,7 +163,7 @@ describeWith('redis', 'the journal while its Redis fails', () => {
       const impatient = redisJournal(test.server.url,
         { patienceMs: 120_000, callMs: 500, report: (trouble) => troubles.push(trouble) });
       writer = await impatient.writer('r', 'host1');
-      await untilOnLine();
+      await next();
       troubles = [];
       await admin.client('PAUSE', 120_000, 'WRITE');
       const appended = next();

@@ -1,9 +1,7 @@
 // One client of a Redis server or of a Cluster, good until its first trouble.
 
 import type { Redis, RedisOptions } from 'ioredis';
-import { TimedOut } from '../../clock.js';
 import { type ServerAddress, type ServerPlace, tlsOptions } from '../../server-address.js';
-import { AppendLine, type LineOptions } from './append-line.js';
 import { type ServerFacts, factsOf } from './refusal.js';
 
 /** Also where a Cluster answers: it takes the same commands, and sends each where its key is. */
@@ -14,11 +12,8 @@ export class Connection {
   private lost: Error | undefined;
   /** Rejects the calls in flight. Racing each against one long-lived promise would retain all their replies. */
   private readonly calls = new Set<(error: Error) => void>();
-  private line: AppendLine | undefined;
 
-  /** `server` is absent for a Cluster. */
-  private constructor(readonly redis: RedisClient,
-    private readonly server?: { readonly address: ServerAddress; readonly path: string; readonly callMs: number }) {
+  private constructor(readonly redis: RedisClient) {
     redis.on('error', (error: Error) => this.lose(error));
     redis.on('close', () => this.lose(new Error('connection closed')));
   }
@@ -28,8 +23,7 @@ export class Connection {
     // The client is loaded by whoever needs it: most commands read files.
     const { Redis: Client } = await import('ioredis');
     return new Connection(new Client({ ...serverOptions(address, place, callMs), ...SINGLE_USE,
-      lazyConnect: true, enableOfflineQueue: false, retryStrategy: () => null, sentinelRetryStrategy: () => null }),
-    { address, path: place.path, callMs });
+      lazyConnect: true, enableOfflineQueue: false, retryStrategy: () => null, sentinelRetryStrategy: () => null }));
   }
 
   /** To all nodes of the Cluster that the named ones belong to. */
@@ -64,26 +58,6 @@ export class Connection {
     this.facts = factsOf(await this.guard(info));
   }
 
-  /** The line for appends, if it is ready. The first call opens it. */
-  appendLine(): AppendLine | undefined {
-    const { line } = this;
-    if (line?.state === 'ready') return line;
-    if ((line === undefined || line.state === 'closed') && this.server !== undefined && this.redis.status === 'ready'
-      && this.usable) this.line = new AppendLine(this.lineOptions());
-    return undefined;
-  }
-
-  private lineOptions(): LineOptions {
-    const { address, path, callMs } = this.server!;
-    const { user, password, database, sentinel } = address;
-    const { remoteAddress: host = '', remotePort: port = 0 } = this.redis.stream;
-    return { place: path === '' ? { host, port } : { path }, callMs,
-      tls: address.tls ? tlsOptions(address, sentinel !== undefined) : undefined,
-      greeting: [...(user !== '' ? [['AUTH', user, password]] : password !== '' ? [['AUTH', password]] : []),
-        ...(database === 0 ? [] : [['SELECT', String(database)]])],
-      onSilence: () => this.lose(new TimedOut(`an append took longer than ${callMs} ms`)) };
-  }
-
   end(): void {
     this.lose(new Error('connection closed'));
     this.redis.disconnect();
@@ -91,7 +65,6 @@ export class Connection {
 
   private lose(error: Error): void {
     this.lost ??= error;
-    this.line?.close();
     for (const reject of this.calls) reject(this.lost);
   }
 }

@@ -5,7 +5,6 @@
 import { type ServerAddress, type ServerPlace, redisAddress, tlsTrouble } from '../../server-address.js';
 import { TimedOut, TimeTried, within, type WallClock } from '../../clock.js';
 import { JournalFault } from '../journal.js';
-import type { AppendLine } from './append-line.js';
 import { Connection, type RedisClient } from './client.js';
 import { refusalOf, sentinelRefusal } from './refusal.js';
 
@@ -34,8 +33,6 @@ const DIAL_AGAIN = /^(READONLY|MASTERDOWN)\b|-READONLY /;
 
 export class RedisConnection {
   private current: Promise<Connection> | undefined;
-  /** The connection that was opened last. It may be lost. */
-  private latest: Connection | undefined;
   private closed = false;
   /** Calls that wait for better times. */
   private waiting = 0;
@@ -66,11 +63,6 @@ export class RedisConnection {
       const { places } = this.address;
       return places[(this.dialled - 1) % places.length]!;
     });
-  }
-
-  /** A quicker way to append than {@link call}, while all is well. */
-  appendLine(): AppendLine | undefined {
-    return this.closed ? undefined : this.latest?.appendLine();
   }
 
   /**
@@ -161,7 +153,6 @@ export class RedisConnection {
       }
       const { facts } = connection;
       if (facts?.unfit !== undefined) throw this.refused(facts.unfit);
-      this.latest = connection;
       return connection;
     } catch (error) {
       connection?.end();

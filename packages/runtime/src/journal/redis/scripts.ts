@@ -33,19 +33,6 @@ redis.call('HSET', head, 'epoch', epoch, 'from', ARGV[#ARGV - 4], 'number', ARGV
 return {'appended', present}
 `;
 
-/** The usual case of {@link APPEND}, with the same arguments: the history ends with the predecessor. 1, or else 0. */
-export const APPEND_NEXT = `
-local stored = redis.call('HMGET', KEYS[2], 'epoch', 'number', 'link')
-if stored[1] ~= ARGV[1] or stored[2] ~= ARGV[2] or stored[3] ~= ARGV[3] then return 0 end
-local count = #ARGV
-for place = 4, count, 5 do
-  redis.call('XADD', KEYS[1], ARGV[place] .. '-' .. ARGV[place + 1], 'link', ARGV[place + 2], 'commit', ARGV[place + 3],
-    'payloads', ARGV[place + 4])
-end
-redis.call('HSET', KEYS[2], 'from', ARGV[count - 4], 'number', ARGV[count - 3], 'link', ARGV[count - 2])
-return 1
-`;
-
 /**
  * Finds commit number ARGV[1]. Ids start with the time, so it halves the span of time: numbers grow with it.
  * KEYS: stream, head. Answers {from, link}, or nothing when there is no such commit.

@@ -2,13 +2,11 @@
 // same hash tag, so that a cluster keeps them together and spreads nodes.
 
 import { genesisHash, linkedBytes, type ChainHash } from '@netreel/protocol/chain';
-import { latin1Of } from '../../latin1.js';
 import {
   entryId, JournalFault, type AppendResult, type LastCommit, type Position, type ReadOptions, type StoredCommit,
 } from '../journal.js';
 import { ChainReader } from '../reading.js';
 import type { CommitStore } from '../writer.js';
-import { bulk, bulkOfText } from './append-line.js';
 import type { RedisClient } from './client.js';
 import type { RedisConnection } from './connection.js';
 import { APPEND, LOCATE } from './scripts.js';
@@ -16,7 +14,6 @@ import { APPEND, LOCATE } from './scripts.js';
 const PAGE_COMMITS = 1_000;
 /** A page of large commits is cut: so many bytes in one reply are enough. */
 const PAGE_BYTES = 8 * 1024 * 1024;
-const APPENDED: AppendResult = { kind: 'appended', present: 0 };
 
 export interface NodeKeys {
   readonly commits: string;
@@ -44,15 +41,10 @@ function scripted(redis: RedisClient): ScriptedRedis {
 
 export class RedisNodeStore implements CommitStore {
   private readonly keys: NodeKeys;
-  /** The number of keys and the keys, in RESP. */
-  private readonly keyArguments: string;
-  /** Appends through the client that are under way. One on the line could overtake them. */
-  private slowAppends = 0;
 
   constructor(private readonly connection: RedisConnection, private readonly run: string,
     private readonly node: string) {
     this.keys = nodeKeys(run, node);
-    this.keyArguments = ['2', this.keys.commits, this.keys.head].map(bulkOfText).join('');
   }
 
   /** Fences all writers so far and gives the number of the new one. */
@@ -75,21 +67,6 @@ export class RedisNodeStore implements CommitStore {
   }
 
   compareAndAppend(epoch: number, base: Position, commits: readonly StoredCommit[]): Promise<AppendResult> {
-    const line = base.number > 0 && this.slowAppends === 0 ? this.connection.appendLine() : undefined;
-    if (line === undefined) return this.appendByClient(epoch, base, commits);
-    let args = this.keyArguments + bulk(`${epoch}`) + bulk(`${base.number}`) + bulkOfLink(base.chain);
-    for (const { from, number, chain, bytes } of commits) {
-      const all = latin1Of(bytes);
-      const { length } = linkedBytes(bytes);
-      args += bulk(`${from}`) + bulk(`${number}`) + bulkOfLink(chain) + bulk(all.slice(0, length))
-        + bulk(all.slice(length));
-    }
-    return line.append(6 + 5 * commits.length, args)
-      .then((isAppended) => (isAppended ? APPENDED : this.appendByClient(epoch, base, commits)));
-  }
-
-  private appendByClient(epoch: number, base: Position, commits: readonly StoredCommit[]): Promise<AppendResult> {
-    this.slowAppends++;
     const args: (string | number | Buffer)[] =
       [this.keys.commits, this.keys.head, epoch, base.number, Buffer.from(base.chain, 'hex')];
     for (const { from, number, chain, bytes } of commits) {
@@ -111,7 +88,7 @@ export class RedisNodeStore implements CommitStore {
         }
         default: throw new JournalFault('damaged', `${this.name}: the append script answered ${String(kind)}`);
       }
-    }).finally(() => { this.slowAppends--; });
+    });
   }
 
   /** The commits in order, the next page under way while one is looked at. */
@@ -179,8 +156,6 @@ interface Page {
   readonly wanted: number;
   readonly sizeBytes: number;
 }
-
-const bulkOfLink = (chain: ChainHash): string => bulk(Buffer.from(chain, 'hex').toString('latin1'));
 
 function asBuffer(bytes: Uint8Array): Buffer {
   return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
