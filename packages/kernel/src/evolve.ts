@@ -7,14 +7,14 @@ import type { KernelEvent } from './events.js';
 import { type Link6Event, NO_ROWS6, evolveLink6, evolveNetns6 } from './evolve6.js';
 import { evolveFilter } from './filter/evolve.js';
 import { evolveBalancer } from './ipvs/evolve.js';
+import { LINK_KINDS, type LinkKind } from './link-kinds.js';
 import { evolveSecurity } from './xfrm/evolve.js';
 import { Link, LinkNames, type Rest } from './link.js';
 import { Namespace } from './namespace.js';
 import { permanentNeighbour } from './same-rows.js';
 import { isTunable, withTunable } from './tunables.js';
 import { TunnelNeighbours } from './tunnel-tables.js';
-import type { KernelTables, LinkBase, LinkKind, LinkRow, NeighbourRow,
-  NeighbourState, RouteRow } from './tables.js';
+import type { KernelTables, LinkBase, LinkRow, NeighbourRow, NeighbourState, RouteRow } from './tables.js';
 
 type EventOf<T extends KernelEvent['type']> = Extract<KernelEvent, { readonly type: T }>;
 
@@ -184,11 +184,6 @@ function evolveLink(row: LinkRow, event: LinkEvent): void {
   }
 }
 
-/** Kinds whose other end is there from the start; a veth waits for its peer, a bridge for a working port. */
-function hasCarrierAtBirth(kind: LinkKind): boolean {
-  return kind !== 'veth' && kind !== 'bridge' && kind !== 'macvlan' && kind !== 'vlan';
-}
-
 function addLink(tables: KernelTables, event: EventOf<'LinkAdded'>): void {
   const kind = event.kind as LinkKind;
   const base = baseOf(event);
@@ -196,7 +191,8 @@ function addLink(tables: KernelTables, event: EventOf<'LinkAdded'>): void {
     : { ...NOTHING_ELSE, base });
   row.mac = event.mac;
   row.mtu = event.mtu;
-  row.carrier = hasCarrierAtBirth(kind);
+  const { carrier } = LINK_KINDS[kind];
+  row.carrier = carrier === 'always' || carrier === 'cable';
   row.ipv6 = tables.netns.get(event.netns)?.ipv6 ?? false;
   tables.links.set(event.link, row);
   putLink(tables, row);

@@ -3,7 +3,7 @@ export type { KernelEvent } from './events.js';
 export { reviveKernelTables } from './tunnel-tables.js';
 export { emptyKernelTables, linkNamed } from './tables.js';
 export type {
-  KernelTables, LinkRow, LinkKind, NeighbourRow, NeighbourState, RouteRow, NetnsRow, SocketRow, AddressRow,
+  KernelTables, LinkRow, NeighbourRow, NeighbourState, RouteRow, NetnsRow, SocketRow, AddressRow,
     Address6Row, Route6Row,
 } from './tables.js';
 export { evolveKernel } from './evolve.js';
@@ -40,3 +40,4 @@ export type { BalancedConnectionRow, BalancerRow, RealServerRow, VirtualServiceR
 export type { RealServerSpec, ServiceKey } from './control/ipvs.js';
 export { SnmpCounters } from './network/snmp.js';
 export type { AssociationRow, SecurityRow } from './xfrm/tables.js';
+export { LINK_KINDS, type LinkKind } from './link-kinds.js';

@@ -3,25 +3,26 @@
 
 import { RowMap } from '@netreel/sim';
 import type { Mac } from '@netreel/wire';
-import type { AddressRow, LinkFields, LinkKind } from './tables.js';
+import { LINK_KINDS, type LinkKind } from './link-kinds.js';
+import type { AddressRow, LinkFields } from './tables.js';
 
 /** What most links have like others. Nobody changes the object: who becomes otherwise gets another one. */
 export type Rest = Readonly<Pick<LinkFields,
   'mtu' | 'master' | 'peer' | 'base' | 'neighbours' | 'addresses' | 'addresses6' | 'neighbours6'>>;
 
-const KINDS: readonly LinkKind[] = ['loopback', 'veth', 'bridge', 'vxlan', 'nic', 'macvlan', 'vlan', 'dummy'];
+const KINDS = Object.keys(LINK_KINDS) as readonly LinkKind[];
 
 /**
  * Parts of the number: three flags, the kind, the length of the prefix of a sole address, where the other end stands,
- * and the first two bytes of the MAC. That is thirty bits: a number of more would be an object of its own.
+ * and the first two bytes of the MAC. That is 31 bits: a number of more would be an object of its own.
  */
 const UP = 1;
 const CARRIER = 2;
 const IPV6 = 4;
-const KIND = { SHIFT: 3, MASK: 7 };
-const PREFIX = { SHIFT: 6, MASK: 63 };
-const PEER = { SHIFT: 12, MASK: 3 };
-const MAC_HIGH = { SHIFT: 14, MASK: 0xffff };
+const KIND = { SHIFT: 3, MASK: 15 };
+const PREFIX = { SHIFT: 7, MASK: 63 };
+const PEER = { SHIFT: 13, MASK: 3 };
+const MAC_HIGH = { SHIFT: 15, MASK: 0xffff };
 
 /** The other end of a veth has the index before or after its own; `far`: any other, and none at all. */
 const PEERS = { far: 0, next: 1, previous: 2 } as const;

@@ -8,8 +8,8 @@ import { type Link, LinkTable } from './link.js';
 import { type Namespace, NetnsTable } from './namespace.js';
 import type { Tunables } from './tunables.js';
 import type { SecurityRow } from './xfrm/tables.js';
+import type { LinkKind } from './link-kinds.js';
 
-export type LinkKind = 'loopback' | 'veth' | 'bridge' | 'vxlan' | 'nic' | 'macvlan' | 'vlan' | 'dummy';
 export type NeighbourState = 'INCOMPLETE' | 'REACHABLE' | 'STALE' | 'DELAY' | 'PROBE' | 'FAILED' | 'PERMANENT';
 
 export interface AddressRow { readonly address: Ipv4; readonly prefix: number }

@@ -1,6 +1,7 @@
 // What befalls parts of a machine while its power is on: containers killed or paused, links without a carrier, limits
 // that are reached.
 
+import { LINK_KINDS, type LinkRow } from '@netreel/kernel';
 import { type Machine, type Ticket, startOperation } from '@netreel/sim';
 import { HOST_NETNS } from '../drivers/bridge.js';
 import type { HostNode } from '../host.js';
@@ -105,17 +106,17 @@ export class Troubles {
       if (link === undefined) continue;
       targets.note(rule, { kind: 'link', name });
       const held = isHeld(this.silenced, link.index);
-      if (!held && (!link.up || (link.kind === 'nic' && !link.carrier))) continue;
+      if (!held && (!link.up || (hasCable(link) && !link.carrier))) continue;
       hold(this.silenced, rule, link.index);
       if (held) continue;
-      if (link.kind === 'nic') kernel.setCarrier(link, false);
+      if (hasCable(link)) kernel.setCarrier(link, false);
       else kernel.setDown(link);
     }
   }
 
   private restore(index: number): void {
     const { kernel } = this.host();
-    if (kernel.link(index)?.kind === 'nic') kernel.setCarrier(index, true);
+    if (hasCable(kernel.link(index))) kernel.setCarrier(index, true);
     else kernel.setUp(index);
   }
 }
@@ -134,3 +135,6 @@ function release<T>(byRule: Map<string, T[]>, rule: string): readonly T[] {
   byRule.delete(rule);
   return items.filter((item) => !isHeld(byRule, item));
 }
+
+const hasCable = (link: LinkRow | undefined): boolean =>
+  link !== undefined && LINK_KINDS[link.kind].carrier === 'cable';

@@ -11,9 +11,10 @@ import { VethDevice } from '../device/veth.js';
 import { VXLAN_OVERHEAD_BYTES, VxlanDevice } from '../device/vxlan.js';
 import { VxlanPort } from '../device/vxlan-port.js';
 import type { Kernel } from '../kernel.js';
+import type { LinkKind } from '../link-kinds.js';
 import { FILE_EXISTS, type Refused, netlinkRefusal, noSuchNetns } from '../refusal.js';
 import { placeOf } from '../network/neighbour.js';
-import type { LinkKind, LinkRow } from '../tables.js';
+import type { LinkRow } from '../tables.js';
 
 export interface VethEnd { readonly netns: string; readonly name: string; readonly mac?: Mac; readonly mtu?: number }
 

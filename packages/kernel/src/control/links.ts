@@ -1,11 +1,11 @@
 // `ip link set` and `ip link del`: masters, namespaces, addresses of links, and their end.
 
-import { unreachable } from '@netreel/sim';
 import type { Mac } from '@netreel/wire';
 import { BridgeDevice } from '../device/bridge.js';
 import type { Kernel, LinkReference } from '../kernel.js';
+import { LINK_KINDS } from '../link-kinds.js';
 import { INVALID_ARGUMENT, NOT_SUPPORTED, NO_SUCH_DEVICE, type Refused, netlinkRefusal } from '../refusal.js';
-import type { LinkKind, LinkRow } from '../tables.js';
+import type { LinkRow } from '../tables.js';
 import { placeOf } from '../network/neighbour.js';
 import { deleteAddress } from './address.js';
 import { ETHERNET_MTU, macRefusal, nameRefusal } from './create.js';
@@ -71,8 +71,7 @@ export function setNetns(kernel: Kernel, link: LinkReference, netns: string, new
   const refusal = nameRefusal(kernel, netns, name);
   if (refusal !== undefined) return refusal;
   if (netns !== row.netns) {
-    // These belong to the namespace in which they were made (NETIF_F_NETNS_LOCAL).
-    if (row.kind === 'loopback' || row.kind === 'bridge') return INVALID_ARGUMENT;
+    if (!LINK_KINDS[row.kind].isMovable) return INVALID_ARGUMENT;
     strip(kernel, row);
   } else if (row.up) {
     return netlinkRefusal('Device or resource busy');
@@ -126,23 +125,9 @@ function changeMtu(kernel: Kernel, row: LinkRow, mtu: number): void {
 export function deleteLink(kernel: Kernel, link: LinkReference): Refused | undefined {
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
-  if (!mayBeDeleted(row.kind)) return NOT_SUPPORTED;
+  if (!LINK_KINDS[row.kind].isVirtual) return NOT_SUPPORTED;
   removeLink(kernel, row);
   return undefined;
-}
-
-function mayBeDeleted(kind: LinkKind): boolean {
-  switch (kind) {
-    case 'loopback':
-    case 'nic': return false;
-    case 'veth':
-    case 'bridge':
-    case 'vxlan':
-    case 'macvlan':
-    case 'vlan':
-    case 'dummy': return true;
-    default: return unreachable(kind);
-  }
 }
 
 /** The end of a link of any kind, and of all that cannot be without it. */

@@ -4,6 +4,7 @@ import { assert } from '@netreel/sim';
 import { BridgeDevice } from '../device/bridge.js';
 import type { NetDevice } from '../device/device.js';
 import type { Kernel, LinkReference } from '../kernel.js';
+import { LINK_KINDS } from '../link-kinds.js';
 import { NOT_SUPPORTED, NO_SUCH_DEVICE, type Refused, netlinkRefusal } from '../refusal.js';
 import type { LinkRow } from '../tables.js';
 import { addAddress, restoreConnectedRoutes } from './address.js';
@@ -31,7 +32,7 @@ export function setUp(kernel: Kernel, link: LinkReference): Refused | undefined 
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
   if (row.up) return undefined;
-  const stands = row.kind === 'macvlan' || row.kind === 'vlan';
+  const stands = LINK_KINDS[row.kind].carrier === 'parent';
   if (stands && kernel.link(row.base.parent)?.up !== true) return netlinkRefusal('Network is down');
   if (kernel.devices.get(row.index)?.open() === false) return netlinkRefusal('Address already in use');
   kernel.port.emit({ type: 'LinkUp', link: row.index });
@@ -60,35 +61,32 @@ export function setDown(kernel: Kernel, link: LinkReference): Refused | undefine
 export function setCarrier(kernel: Kernel, link: LinkReference, carrier: boolean): Refused | undefined {
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
-  if (row.kind !== 'nic') return NOT_SUPPORTED;
+  if (LINK_KINDS[row.kind].carrier !== 'cable') return NOT_SUPPORTED;
   changeCarrier(kernel, row, carrier);
   return undefined;
 }
 
 /** Works out anew whether the other end of a link is there. */
 export function refreshCarrier(kernel: Kernel, row: LinkRow): void {
-  switch (row.kind) {
-    case 'veth': {
+  switch (LINK_KINDS[row.kind].carrier) {
+    case 'peer': {
       // Both ends must be up for either to have carrier.
       const peer = kernel.link(row.peer);
       changeCarrier(kernel, row, row.up && peer?.up === true);
       return;
     }
-    case 'bridge': {
+    case 'ports': {
       const bridge = deviceOf(kernel, row) as BridgeDevice;
       changeCarrier(kernel, row, bridge.ports.some((port) => port.up && port.carrier));
       return;
     }
-    case 'macvlan':
-    case 'vlan': {
+    case 'parent': {
       const parent = kernel.link(row.base.parent);
       changeCarrier(kernel, row, parent !== undefined && parent.up && parent.carrier);
       return;
     }
-    case 'loopback':
-    case 'vxlan':
-    case 'dummy':
-    case 'nic':
+    case 'always':
+    case 'cable':
   }
 }
 
@@ -102,7 +100,7 @@ function changeCarrier(kernel: Kernel, row: LinkRow, carrier: boolean): void {
 
 /** A link was set up or down. */
 function stateChanged(kernel: Kernel, row: LinkRow): void {
-  if (row.kind === 'veth') {
+  if (LINK_KINDS[row.kind].carrier === 'peer') {
     refreshCarrier(kernel, row);
     const peer = kernel.link(row.peer);
     if (peer !== undefined) refreshCarrier(kernel, peer);

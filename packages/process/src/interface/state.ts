@@ -1,6 +1,6 @@
 // A link's flags and state, in the words of netdevice(7) and iproute2.
 
-import type { LinkRow } from '@netreel/kernel';
+import { LINK_KINDS, type LinkRow } from '@netreel/kernel';
 import type { NetView } from '../contract.js';
 
 /** A link works when it is up and has carrier. */
@@ -11,8 +11,7 @@ export function isRunning(link: LinkRow): boolean {
 /** RFC 2863 operational state as sysfs spells it. */
 export function operState(link: LinkRow): 'up' | 'down' | 'unknown' {
   if (link.kind === 'loopback') return 'unknown';
-  // These never say.
-  if (isRunning(link) && (link.kind === 'vxlan' || link.kind === 'dummy')) return 'unknown';
+  if (isRunning(link) && !LINK_KINDS[link.kind].hasOperState) return 'unknown';
   return isRunning(link) ? 'up' : 'down';
 }
 
@@ -49,7 +48,7 @@ export function linkNumber(link: LinkRow): number {
 
 /** `txqueuelen`: devices that software ends queue nothing; lo alone kept the old default. */
 export function queueLength(link: LinkRow): number {
-  return link.kind === 'loopback' || link.kind === 'nic' ? 1000 : 0;
+  return LINK_KINDS[link.kind].isVirtual ? 0 : 1000;
 }
 
 /** `noop` until it was first up; this kernel keeps no such memory, so a link that is down has its discipline. */

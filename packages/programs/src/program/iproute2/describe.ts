@@ -1,5 +1,6 @@
 // A link in iproute2's words. Text of iproute2 6.1.
 
+import { LINK_KINDS } from '@netreel/kernel';
 import { type LinkRow, type NetView, isRunning, linkNumber, lowerLink, operState, queueLength } from '@netreel/process';
 import { formatIpv4, formatMac } from '@netreel/wire';
 
@@ -71,10 +72,9 @@ const SEGMENTS = 'gso_max_size 65536 gso_max_segs 65535 tso_max_size';
 
 /** What `-d` adds: the kind of a link, and what belongs to it. */
 export function detailLine(net: NetView, link: LinkRow): string {
-  const queues = link.kind === 'veth' ? 2 : 1;
-  const size = link.kind === 'veth' || link.kind === 'bridge' ? 524280 : 65536;
+  const { queues, tsoMaxBytes } = LINK_KINDS[link.kind];
   return `    ${kindWords(net, link)}${link.kind === 'loopback' ? '' : 'addrgenmode eui64 '}numtxqueues ${queues} `
-    + `numrxqueues ${queues} ${SEGMENTS} ${size} tso_max_segs 65535 gro_max_size 65536 `;
+    + `numrxqueues ${queues} ${SEGMENTS} ${tsoMaxBytes} tso_max_segs 65535 gro_max_size 65536 `;
 }
 
 function kindWords(net: NetView, link: LinkRow): string {

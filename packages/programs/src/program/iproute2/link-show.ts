@@ -1,5 +1,6 @@
 // `ip link show` and `ip address show`. Text of iproute2 6.1.
 
+import { LINK_KINDS } from '@netreel/kernel';
 import { type LinkRow, type NetView, addresses6Of, linkNumber, lowerLink, queueLength,
   scopeOf } from '@netreel/process';
 import { broadcastOf, formatAddress, formatIpv4, isLoopbackIpv4 } from '@netreel/wire';
@@ -160,7 +161,7 @@ function linkJson(call: Call, link: LinkRow, withMode: boolean): Record<string, 
     operstate: stateOf(link), ...(withMode ? { linkmode: 'DEFAULT' } : {}), group: 'default',
     ...(queueLength(link) === 0 ? {} : { txqlen: queueLength(link) }), link_type: type, address, broadcast,
     ...(number === undefined ? {} : { link_netnsid: number }),
-    ...(details && link.kind !== 'loopback' && link.kind !== 'nic' ? { linkinfo: { info_kind: link.kind } } : {}),
+    ...(details && LINK_KINDS[link.kind].isVirtual ? { linkinfo: { info_kind: link.kind } } : {}),
     ...(statistics ? { stats64: {
       rx: { bytes: rxBytes, packets: rxPackets, errors: 0, dropped: rxDropped, over_errors: 0, multicast: 0 },
       tx: { bytes: txBytes, packets: txPackets, errors: 0, dropped: txDropped, carrier_errors: 0, collisions: 0 },

@@ -1,11 +1,8 @@
 // ethtool: what a device is, and whether its link is there. Text of ethtool 6.1.
 
+import { LINK_KINDS } from '@netreel/kernel';
 import { type LinkRow, type Sys, isRunning } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-
-const DRIVERS: Readonly<Record<LinkRow['kind'], string>> = {
-  loopback: '', veth: 'veth', bridge: 'bridge', vxlan: 'vxlan',
-  nic: 'virtio_net', macvlan: 'macvlan', vlan: '802.1Q VLAN Support', dummy: 'dummy' };
 
 export function* ethtool(sys: Sys, argv: readonly string[]): Operation<number> {
   const option = argv[1]?.startsWith('-') === true ? argv[1] : undefined;
@@ -22,7 +19,7 @@ export function* ethtool(sys: Sys, argv: readonly string[]): Operation<number> {
   switch (option) {
     case undefined: sys.stdout(settings(link)); return 0;
     case '-i': case '--driver':
-      sys.stdout(`driver: ${DRIVERS[link.kind]}\nversion: 1.0\nfirmware-version: \nexpansion-rom-version: \n`
+      sys.stdout(`driver: ${LINK_KINDS[link.kind].driver}\nversion: 1.0\nfirmware-version: \nexpansion-rom-version: \n`
         + 'bus-info: \nsupports-statistics: yes\nsupports-test: no\nsupports-eeprom-access: no\n'
         + 'supports-register-dump: no\nsupports-priv-flags: no\n');
       return 0;
@@ -37,7 +34,7 @@ export function* ethtool(sys: Sys, argv: readonly string[]): Operation<number> {
 }
 
 function settings(link: LinkRow): string {
-  const hasSpeed = link.kind !== 'loopback' && link.kind !== 'dummy';
+  const { hasSpeed } = LINK_KINDS[link.kind];
   const lines = [
     ...(hasSpeed ? ['Supported ports: [  ]', 'Supported link modes:   Not reported', 'Supported pause frame use: No',
       'Supports auto-negotiation: No', 'Supported FEC modes: Not reported', 'Advertised link modes:  Not reported',
