@@ -8,6 +8,7 @@ import { basename, join } from 'node:path';
 import { AT_ONCE, toScript, withLateBuiltins } from './scripts.mjs';
 import { withoutIndexes } from './origins.mjs';
 import { root } from './places.mjs';
+import { Rewrite, checkRewrites } from './rewrites.mjs';
 import { bundlePage } from './page.mjs';
 import { bundlePostgres } from './postgres.mjs';
 import { listSources } from './sources.mjs';
@@ -44,14 +45,20 @@ const sources = {
     build.onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) =>
       (resolveDir.includes('node_modules') ? undefined
         : { path: join(resolveDir, path.replace(/\.js$/, '.ts')), sideEffects: false }));
-    build.onLoad({ filter: /\/(packages|services)\/[^/]+\/src\/.*\.ts$/ }, ({ path }) => ({ loader: 'ts',
-      contents: withoutIndexes(readFileSync(path, 'utf8'))
-        // As an object `z` holds all of zod, with all its languages.
-        .replace("import { z } from 'zod';", "import * as z from 'zod';")
-        .replace(/(?<![.\w])require\(('(?!node:)[^']+')\)/g, `${AT_ONCE}(import($1))`),
-    }));
+    build.onLoad({ filter: /\/(packages|services)\/[^/]+\/src\/.*\.ts$/ }, ({ path }) =>
+      ({ loader: 'ts', contents: rewriteSource(readFileSync(path, 'utf8')) }));
   },
 };
+
+const zodImports = new Rewrite('import of zod');
+const requires = new Rewrite('require() in a source');
+const commanderImport = new Rewrite('import of node:child_process in commander');
+
+function rewriteSource(text) {
+  // As an object `z` holds all of zod, with all its languages.
+  const source = zodImports.replace(withoutIndexes(text), "import { z } from 'zod';", "import * as z from 'zod';");
+  return requires.replace(source, /(?<![.\w])require\(('(?!node:)[^']+')\)/g, `${AT_ONCE}(import($1))`);
+}
 
 /** What is imported while the command runs is a file of its own; a library of the older kind tells no names there. */
 const named = {
@@ -74,7 +81,10 @@ const withoutPrograms = {
   setup(build) {
     build.onResolve({ filter: /^node:child_process$/ }, ({ importer }) =>
       (importer.includes('/commander/') ? { path: 'none', namespace: 'none' } : undefined));
-    build.onLoad({ filter: /./, namespace: 'none' }, () => ({ contents: 'module.exports = {};' }));
+    build.onLoad({ filter: /./, namespace: 'none' }, () => {
+      commanderImport.markUsed();
+      return { contents: 'module.exports = {};' };
+    });
   },
 };
 
@@ -110,6 +120,7 @@ export async function bundle() {
   const made = `${outdir}.${process.pid}`;
   mkdirSync(made);
   await writeScripts(outputFiles, made, transform);
+  checkRewrites();
   for (const name of Object.keys(STARTED)) {
     writeFileSync(join(made, `${name}.js`), `module.exports = require('./load.js').load('code-${name}.js');\n`);
   }

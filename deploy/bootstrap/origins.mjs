@@ -3,6 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './places.mjs';
+import { Rewrite } from './rewrites.mjs';
+
+const exportsFrom = new Rewrite('`export { … } from` in an index');
+const exportedConstants = new Rewrite('`export const { … }` in an index');
+const exportedImports = new Rewrite('`export import` in an index');
+const packageImports = new Rewrite('import from a package of Netreel');
 
 /** By package: the file of each name, as `package/file`. */
 const known = new Map();
@@ -20,12 +26,13 @@ function readIndex(room) {
   const files = new Map([...index.matchAll(/^import \* as (\w+) from '\.\/(.*)\.js';$/gm)]
     .map(([, alias, file]) => [alias, `${room}/${file}`]));
   return new Map([
-    ...[...index.matchAll(/^export \{([^}]*)\}\s*from '(.*)';$/gm)].flatMap(([, names, from]) => words(names)
+    ...exportsFrom.matchAll(index, /^export \{([^}]*)\}\s*from '(.*)';$/gm).flatMap(([, names, from]) => words(names)
       .map((name) => [name, from.startsWith('.') ? `${room}/${from.slice(2, -3)}`
         : originOf(from.replace('@netreel/', ''), name)])),
-    ...[...index.matchAll(/^export const \{([^}]*)\}\s*= (\w+);$/gm)].flatMap(([, names, alias]) => words(names)
-      .map((name) => [name, files.get(alias)])),
-    ...[...index.matchAll(/^export import (\w+) = (\w+)\.\1;$/gm)].map(([, name, alias]) => [name, files.get(alias)]),
+    ...exportedConstants.matchAll(index, /^export const \{([^}]*)\}\s*= (\w+);$/gm)
+      .flatMap(([, names, alias]) => words(names).map((name) => [name, files.get(alias)])),
+    ...exportedImports.matchAll(index, /^export import (\w+) = (\w+)\.\1;$/gm)
+      .map(([, name, alias]) => [name, files.get(alias)]),
   ]);
 }
 
@@ -33,7 +40,7 @@ const originOf = (room, name) => originsOf(room).get(name) ?? `${room}/index`;
 
 /** The text of a source that asks each file for its names, no index. Lines keep their numbers. */
 export function withoutIndexes(text) {
-  return text.replace(/^import \{([^}]*)\}\s*from '@netreel\/([\w-]+)';$/gm, (statement, names, room) =>
+  return packageImports.replace(text, /^import \{([^}]*)\}\s*from '@netreel\/([\w-]+)';$/gm, (statement, names, room) =>
     words(names).filter((name) => !name.startsWith('type '))
       .map((name) => `import { ${name} } from '@netreel/${originOf(room, name.split(' ')[0])}';`).join(' ')
       + statement.replace(/[^\n]/g, ''));

@@ -1,23 +1,38 @@
 // What the bundler split into modules of the standard kind, as CommonJS: V8 keeps compiled code of scripts only. Names
 // go from file to file by value; the getters that the bundler itself would write slow the simulator down by a third.
 
+import { Rewrite } from './rewrites.mjs';
+
 const NAMES = String.raw`\{([^}]*)\}`;
 const FILE = String.raw`"(\./[\w-]+\.js)"`;
 
 /** Marks an import that the source wrote as `require('…')`: it is loaded when that line is reached, at once. */
 export const AT_ONCE = '$atOnce';
 
+/** Each statement of ES modules that esbuild prints between chunks, and its CommonJS form. */
+const STATEMENTS = [
+  [new Rewrite('import of names from a chunk'), new RegExp(`^import ${NAMES} from ${FILE};$`, 'gm'),
+    (_, names, file) => `const {${names.replace(/ as /g, ': ')}} = require("${file}");`],
+  [new Rewrite('bare import of a chunk'), new RegExp(`^import ${FILE};$`, 'gm'), 'require("$1");'],
+  [new Rewrite('require() of a chunk'), new RegExp(String.raw`\$atOnce\(import\(${FILE}\)\)`, 'g'), 'require("$1")'],
+  [new Rewrite('import() of a chunk'), new RegExp(String.raw`\bimport\(${FILE}\)`, 'g'),
+    'Promise.resolve().then(() => require("$1"))'],
+  [new Rewrite('export list of a chunk'), new RegExp(`^export ${NAMES};$`, 'gm'),
+    (_, names) => `module.exports = {${names.replace(/([\w$]+) as ([\w$]+)/g, '$2: $1')}};`],
+];
+/** A reference to another chunk, or a marker, in a form that no rewrite has taken. */
+const LEFT_OVER = /(?:\bfrom |\bimport ?\(?\s*)"\.\/(?:chunk|code)-[\w-]+\.js"|\$atOnce\(/;
+
 /** The text of one output file that still has its white space: imports and exports stand on lines of their own. */
 export function toScript(text) {
-  return text
-    .replace(new RegExp(`^import ${NAMES} from ${FILE};$`, 'gm'),
-      (_, names, file) => `const {${names.replace(/ as /g, ': ')}} = require("${file}");`)
-    .replace(new RegExp(`^import ${FILE};$`, 'gm'), 'require("$1");')
-    .replace(new RegExp(String.raw`\$atOnce\(import\(${FILE}\)\)`, 'g'), 'require("$1")')
-    .replace(new RegExp(String.raw`\bimport\(${FILE}\)`, 'g'), 'Promise.resolve().then(() => require("$1"))')
-    .replace(new RegExp(`^export ${NAMES};$`, 'gm'),
-      (_, names) => `module.exports = {${names.replace(/([\w$]+) as ([\w$]+)/g, '$2: $1')}};`);
+  const script = STATEMENTS.reduce((result, [rewrite, ...how]) => rewrite.replace(result, ...how), text);
+  const left = LEFT_OVER.exec(script);
+  if (left === null) return script;
+  throw new Error(`the bundler cannot rewrite ${script.slice(left.index, left.index + 80).split('\n')[0]}`);
 }
+
+const builtinImports = new Rewrite("import of Node's own modules");
+const BUILTIN = /\bvar (import_node_\w+)=require\("node:([\w/]+)"\);/g;
 
 /** Those that Node has loaded by itself. */
 const EARLY = ['buffer', 'events', 'fs', 'path'];
@@ -29,7 +44,7 @@ const EARLY = ['buffer', 'events', 'fs', 'path'];
 export function withLateBuiltins(code) {
   let loaders = '';
   let late = code;
-  for (const [declaration, name, module] of code.matchAll(/\bvar (import_node_\w+)=require\("node:([\w/]+)"\);/g)) {
+  for (const [declaration, name, module] of builtinImports.matchAll(code, BUILTIN)) {
     if (EARLY.includes(module)) continue;
     const loader = name.replace('import_', '$');
     loaders += `let $${loader};const ${loader}=()=>$${loader}??=require("node:${module}");`;
