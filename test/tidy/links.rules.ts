@@ -1,4 +1,4 @@
-import { checkLinks, withFolders } from './links.js';
+import { checkLinks, checkPaths, withFolders } from './links.js';
 import { expectNone, files, read } from './tree.js';
 
 const pages = files.filter((path) => path.endsWith('.md'));
@@ -8,22 +8,9 @@ it('every link of every page leads somewhere', () => {
   expectNone(pages.flatMap((path) => checkLinks(path, read(path), known)));
 });
 
-/** In words, between backticks, a folder or a file; in commands to be typed, whatever ends like a file. */
-const FOLDERS = '(?:packages|services|deploy|test|docs|proto|scenarios)';
-const NAMED = [
-  new RegExp(`\`(${FOLDERS}/[\\w./-]*[\\w/])\``, 'g'),
-  new RegExp(`(?<![\\w./-])(${FOLDERS}/[\\w./-]*\\.(?:yaml|mjs|ts|md|proto))\\b`, 'g'),
-];
-
-it('every file that a page names in the house is there', () => {
+it('every file that a page names is there', () => {
   const known = withFolders(files);
-  const named = (line: string): string[] =>
-    NAMED.flatMap((form) => [...line.matchAll(form)].map((match) => match[1]!));
-  expectNone(
-    ['README.md', 'ARCHITECTURE.md', 'STYLE.md', ...pages.filter((path) => path.startsWith('docs/'))].flatMap((path) =>
-      read(path).split('\n').flatMap((line, place) => [...new Set(named(line))]
-        .filter((name) => !known.has(name.replace(/\/$/, '')))
-        .map((name) => `${path}:${place + 1}: ${name} is not there; name the file as it is called now`))));
+  expectNone(pages.flatMap((path) => checkPaths(path, read(path), known)));
 });
 
 describe('the check itself', () => {
@@ -38,6 +25,15 @@ describe('the check itself', () => {
   it.each(['[a](adr/0002-y.md)', '[a](README.md)', '![a](b.png)', '[a]: nowhere.md'])('finds the dead link in %s',
     (text) => {
     expect(check(`\n${text}`)).toEqual([expect.stringContaining('docs/a.md:2: ')]);
+  });
+
+  it.each([
+    ['packages/a/README.md', '`src/x/y.ts` `y.ts` `src/x/` `packages/b/src/z.ts`', 0],
+    ['packages/a/README.md', '`src/z.ts` `z.ts` `src/gone` `packages/b/src/y.ts`', 4],
+    ['CONTRIBUTING.md', '`y.ts` `z.ts` `gone.ts`', 1],
+    ['docs/library.md', '`my.test.ts` `packages/gone`', 1],
+  ])('checks the paths in %s: %s', (page, text, count) => {
+    expect(checkPaths(page, text, withFolders(['packages/a/src/x/y.ts', 'packages/b/src/z.ts']))).toHaveLength(count);
   });
 
   it('code is no link', () => expect(check('`[a](b.md)`\n```\n[a](b.md)\n```')).toEqual([]));

@@ -27,6 +27,34 @@ function linksOf(text: string): { readonly target: string; readonly line: number
   return found;
 }
 
+const ROOT_FOLDERS = '(?:packages|services|deploy|test|docs|proto|scenarios)';
+/** Between backticks, a folder or a file; in commands to be typed, whatever ends like a file. */
+const FROM_ROOT = [
+  new RegExp(`\`(${ROOT_FOLDERS}/[\\w./-]*[\\w/])\``, 'g'),
+  new RegExp(`(?<![\\w./-])(${ROOT_FOLDERS}/[\\w./-]*\\.(?:yaml|mjs|ts|md|proto))\\b`, 'g'),
+];
+/** Between backticks: anything below `src`, and any TypeScript file. */
+const PARTIAL = /`(src\/[\w./-]*|[\w-][\w./-]*\.tsx?)`/g;
+
+/**
+ * Complaints about the paths that a page names. A path from the root may also start at the page. A partial path, which
+ * only pages about the code are checked for, must be the end of a path: within its package, for a package's README.
+ */
+export function checkPaths(path: string, text: string, known: ReadonlySet<string>): string[] {
+  const folder = posix.dirname(path);
+  const isOfPackage = /^(packages|services)\//.test(path);
+  const isAboutCode = isOfPackage || /^(ARCHITECTURE|CONTRIBUTING|STYLE)\.md$|^docs\/adr\//.test(path);
+  const near = isAboutCode ? [...known].filter((each) => !isOfPackage || each.startsWith(`${folder}/`)) : [];
+  const exists = (name: string): boolean => known.has(name) || known.has(posix.join(folder, name))
+    || near.some((each) => each.endsWith(`/${name}`));
+  return text.split('\n').flatMap((line, place) => {
+    const names = [...FROM_ROOT, ...(isAboutCode ? [PARTIAL] : [])]
+      .flatMap((form) => [...line.matchAll(form)].map((match) => match[1]!.replace(/\/$/, '')));
+    return [...new Set(names)].filter((name) => !exists(name))
+      .map((name) => `${path}:${place + 1}: ${name} is not there; name the file as it is called now`);
+  });
+}
+
 /** All files, and all folders above them. */
 export function withFolders(files: readonly string[]): Set<string> {
   const known = new Set<string>(['.']);
