@@ -57,7 +57,8 @@ const commanderImport = new Rewrite('import of node:child_process in commander')
 function rewriteSource(text) {
   // As an object `z` holds all of zod, with all its languages.
   const source = zodImports.replace(withoutIndexes(text), "import { z } from 'zod';", "import * as z from 'zod';");
-  return requires.replace(source, /(?<![.\w])require\(('(?!node:)[^']+')\)/g, `${AT_ONCE}(import($1))`);
+  // Our own calls have a type assertion. Those in the text of a guest's module have none, and must stay.
+  return requires.replace(source, /(?<![.\w])require\(('(?!node:)[^']+')\)(?= as )/g, `${AT_ONCE}(import($1))`);
 }
 
 /** What is imported while the command runs is a file of its own; a library of the older kind tells no names there. */
