@@ -7,20 +7,20 @@ const words = (...set: readonly [place: number, value: number][]): Int32Array =>
   return all;
 };
 
-describe('a condition variable after a wait in vain', () => {
-  it('tells where its sleepers wait, in a C library whose signals wait for them', () => {
+describe('a condition variable after a wait that timed out', () => {
+  it('gives the offset of its futex word in the older layout', () => {
     // As glibc 2.36 leaves it.
     expect(conditionOffset(words([0, 2], [6, -1]))).toBe(40);
   });
 
-  it('tells that it needs no care in one whose signals do not', () => {
+  it('needs no reinitialisation in the newer layout', () => {
     // As glibc 2.43 leaves it.
     expect(conditionOffset(words([0, 2], [4, -1]))).toBeUndefined();
   });
 
-  it('of another shape is touched by nobody', () => {
+  it('is refused in any other layout', () => {
     for (const used of [words(), words([5, -1]), words([4, -1], [6, -1])]) {
-      expect(() => conditionOffset(used)).toThrow('not known');
+      expect(() => conditionOffset(used)).toThrow('unknown layout');
     }
   });
 });
