@@ -10,7 +10,7 @@ const LINKS_MAX = 40;
 /** How long after the end of a fault a member may still be suspected, or declared dead, because of it. */
 const AFTERMATH_NS: Readonly<Record<string, number>> = { suspect: 10 * SECOND, dead: 60 * SECOND };
 const SILENCING: ReadonlySet<FaultRule['effect']['kind']> = new Set(['loss', 'burst-loss', 'reset', 'delay', 'corrupt',
-  'bandwidth', 'power-loss', 'pause', 'clock', 'engine-killed', 'link-down']);
+  'bandwidth', 'power-loss', 'pause', 'clock', 'date', 'engine-killed', 'link-down']);
 const GOSSIP_PORT = 7946;
 
 /** The record itself comes first. */

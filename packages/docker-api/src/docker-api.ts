@@ -17,8 +17,9 @@ import { infoShape } from './system/shape.js';
 import { isAnswer, translate } from './versions/translate.js';
 
 /** What readers of tables are told of a live engine. */
-function contextOf({ port }: Engine): ReadContext {
-  return { hostName: port.hostName, apiVersion: port.apiVersion, now: port.now(), settings: port.settings };
+function contextOf(engine: Engine): ReadContext {
+  const { port } = engine;
+  return { hostName: port.hostName, apiVersion: port.apiVersion, now: engine.wallTime(), settings: port.settings };
 }
 
 /** Tables alone do not know the swarm. */

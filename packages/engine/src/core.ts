@@ -1,7 +1,7 @@
 // What all parts of one engine share: its port, its tables, and the state of the running machine (who waits for what,
 // who works on which container). The latter comes back by running the inputs again, not by folding.
 
-import { TextMap, suspended, type Operation, type Table } from '@netreel/sim';
+import { TextMap, suspended, type Operation, type Table, type WallTime } from '@netreel/sim';
 import type { EngineEvent } from './events.js';
 import { Disk } from './file/disk.js';
 import type { Checks } from './health/monitor.js';
@@ -57,6 +57,11 @@ export class EngineCore {
   constructor(readonly port: EnginePort, readonly tables: EngineTables) {
     this.told = tables.noticeCount;
     this.disk = new Disk(tables.trees, () => port.now());
+  }
+
+  /** What the host's wall clock shows now, or would show at a moment of the monotonic clock. */
+  wallTime(at = this.port.now()): WallTime {
+    return at + (this.port.clockStepNs?.() ?? 0);
   }
 
   emit(event: EngineEvent): void {

@@ -1,7 +1,7 @@
 // One Docker engine: all that can be asked of it, in one place. Each operation is a file of its own in the folder of
 // its noun.
 
-import { NEVER, assert, type Operation, type SimTime } from '@netreel/sim';
+import { NEVER, assert, type Operation, type WallTime } from '@netreel/sim';
 import type { Address } from '@netreel/wire';
 import { EngineCore, type EndWatcher, type Ending, type OutputListener } from './core.js';
 import { createContainer, type ContainerRequest, type CreatedContainer } from './container/create.js';
@@ -228,10 +228,15 @@ export class Engine {
     this.core.forgetWaiter('exit', container, watcher);
   }
 
-  /** Waits for the end of a container's process, at most until a moment. */
-  *endingUntil(container: string, until: SimTime): Operation<void> {
+  /** What the host's wall clock shows. */
+  wallTime(): WallTime {
+    return this.core.wallTime();
+  }
+
+  /** Waits for the end of a container's process, at most until a date. */
+  *endingUntil(container: string, until: WallTime): Operation<void> {
     if (until === NEVER) yield* this.core.ending('exit', container);
-    else if (until > this.port.now()) yield* this.core.endingWithin('exit', container, until - this.port.now());
+    else if (until > this.wallTime()) yield* this.core.endingWithin('exit', container, until - this.wallTime());
   }
 
   /** Calls `listener` with all that a container's process writes from now on, until the answered function is called. */

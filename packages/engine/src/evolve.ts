@@ -1,7 +1,7 @@
 // Applies one event to the tables: total, and the only writer. An event about something that is not there changes
 // nothing.
 
-import { NumberMap, unreachable, withEntry, withoutEntry, type Json, type SimTime } from '@netreel/sim';
+import { NumberMap, unreachable, withEntry, withoutEntry, type Json, type SimTime, type WallTime } from '@netreel/sim';
 import { IPV6_UNSPECIFIED } from '@netreel/wire';
 import { evolveFiles, forgetTrees, type FilesEvent } from './evolve-files.js';
 import type { EngineEvent } from './events.js';
@@ -36,8 +36,18 @@ type ContainerEvent = Exclude<EngineEvent,
 
 const NOTHING: readonly never[] = [];
 
-/** Applies `event`, which happened at `at`. */
-export function evolveEngine(tables: EngineTables, event: EngineEvent, at: SimTime): void {
+/** The fields of events that hold a moment of the monotonic clock. */
+const MOMENTS = ['createdAt', 'startedAt', 'diedAt'] as const;
+
+/** Applies `event`, which happened at `at`, when the wall clock was ahead by `clockStepNs`. */
+export function evolveEngine(tables: EngineTables, event: EngineEvent, at: SimTime, clockStepNs = 0): void {
+  if (clockStepNs === 0) return evolveAt(tables, event, at);
+  const dated: EngineEvent & Partial<Record<typeof MOMENTS[number], number>> = { ...event };
+  for (const field of MOMENTS) if (dated[field] !== undefined) dated[field] += clockStepNs;
+  return evolveAt(tables, dated, at + clockStepNs);
+}
+
+function evolveAt(tables: EngineTables, event: EngineEvent, at: WallTime): void {
   const notice = noticeOf(tables, event);
   if (notice !== undefined) {
     remember(tables, notice instanceof ContainerNotice ? notice.when(at) : happened(notice, at));

@@ -30,7 +30,10 @@ export interface EnginePort {
   isUsedUp?(resource: string): boolean;
   /** Whether this lab has a bug of Docker; absent: none. */
   hasQuirk?(name: QuirkName): boolean;
+  /** The monotonic clock. Events carry its moments; the tables hold them as the wall clock showed them. */
   now(): SimTime;
+  /** How far the wall clock was stepped away from `now`. Absent where it never is. */
+  clockStepNs?(): number;
   random(purpose: string): RandomStream;
   newId(kind: string, digits?: number): string;
   emit(event: EngineEvent): void;

@@ -1,6 +1,6 @@
 // Virtual time as Docker's clients expect to read it: dates counted from a fixed start, by whole numbers alone.
 
-import { SECOND, epochSeconds, type SimTime } from '@netreel/sim';
+import { SECOND, epochSeconds, type SimTime, nanosecondsOf } from '@netreel/sim';
 
 /** What stands for "never". */
 export const ZERO_TIME = '0001-01-01T00:00:00Z';
@@ -14,7 +14,7 @@ export function unixSeconds(at: SimTime): number {
 
 /** Nanoseconds since 1970, as text: no number here holds as many digits. */
 export function unixNanoseconds(at: SimTime): string {
-  return `${unixSeconds(at)}${padded(at % SECOND, 9)}`;
+  return `${unixSeconds(at)}${padded(nanosecondsOf(at), 9)}`;
 }
 
 /** RFC 3339 with as many digits of the second as matter. */
@@ -26,13 +26,13 @@ export function rfc3339(at: SimTime | undefined): string {
   const rest = seconds - days * DAY_SECONDS;
   const clock = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60].map((part) => padded(part,
     2)).join(':');
-  const fraction = padded(((at % SECOND) + SECOND) % SECOND, 9).replace(/0+$/, '');
+  const fraction = padded(nanosecondsOf(at), 9).replace(/0+$/, '');
   return `${padded(year, 4)}-${padded(month, 2)}-${padded(day, 2)}T${clock}${fraction === '' ? '' : `.${fraction}`}Z`;
 }
 
 /** RFC 3339 with all nine digits of the second, as logs print it. */
 export function rfc3339Fixed(at: SimTime): string {
-  return `${rfc3339(at - at % SECOND).slice(0, -1)}.${padded(at % SECOND, 9)}Z`;
+  return `${rfc3339(at - nanosecondsOf(at)).slice(0, -1)}.${padded(nanosecondsOf(at), 9)}Z`;
 }
 
 /** Seconds since 1970 of a date in RFC 3339; 0 when it is none. */

@@ -24,6 +24,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     nameServer: gatewayOf(lab, index),
     settings: lab.nodes[index]!.daemon,
     now: () => machine.now(),
+    clockStepNs: () => tables.wallClock.stepNs,
     schedule: (at, handler, argument) => life.schedule(at, handler, argument),
     cancel: (ticket) => life.cancel(ticket),
     random: (purpose) => machine.random(purpose),

@@ -90,9 +90,10 @@ export class HostNode implements Behaviour {
     this.uplink.isWired = () => this.reach.isWired;
     this.realPrograms = new OutsidePrograms(machine, this.tables.engine, tellOutside);
     const runnable = catalogueOf(programs, runtimes);
-    this.processes = new Processes(processPort(machine, this.kernel, new Services(() => this.dockerd,
-      (answers) => this.restartDockerd(answers)), this.unix, this.realPrograms), runnable,
-      hostPrograms(() => this.dockerd.socket, lab.apiVersion));
+    this.processes = new Processes({ ...processPort(machine, this.kernel, new Services(() => this.dockerd,
+      (answers) => this.restartDockerd(answers)), this.unix, this.realPrograms),
+    clockStepNs: () => this.tables.wallClock.stepNs }, runnable,
+    hostPrograms(() => this.dockerd.socket, lab.apiVersion));
     this.calm = new Calm(machine, () => this.tables.faults.size > 0 || !this.reach.isWhole, () => {
       this.gossip.faultsChanged();
       this.swarm.faultsChanged();

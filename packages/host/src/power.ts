@@ -102,6 +102,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
       case 'power-loss': if (!held) this.losePower(); return;
       case 'pause': this.machine.standStill(); return;
       case 'clock': this.machine.runClock(effect.ratePpm); return;
+      case 'date': this.stepWallClock(effect.stepNs); return;
       case 'dns': this.host.dockerd.nameFaults.began(rule); return;
       case 'engine-killed': if (!held && this.hasPower) this.host.dockerd.kill(); return;
       default: if (this.hasPower) this.troubles.begin(rule.id, effect);
@@ -116,6 +117,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
       case 'power-loss': if (!held) this.boots(); return;
       case 'pause': if (!held) this.machine.goOn(); return;
       case 'clock': this.machine.runClock(this.clockRate()); return;
+      case 'date': this.stepWallClock(-effect.stepNs); return;
       case 'dns': this.host.dockerd.nameFaults.ended(rule); return;
       case 'engine-killed': if (!held && this.hasPower) this.host.restartDockerd(); return;
       default: if (this.hasPower) this.troubles.end(rule.id, effect);
@@ -165,6 +167,10 @@ export class PoweredHost implements Behaviour, MachineFaults {
     const stderr = fresh ? `ssh: connect to host ${name} port 22: No route to host\n`
       : `Connection to ${name} closed by remote host.\n`;
     this.machine.emit({ type: 'HostCommandEnded', call, exitCode: 255, stdout: '', stderr } as AnyRecord);
+  }
+
+  private stepWallClock(stepNs: number): void {
+    this.machine.emit({ type: 'WallClockStepped', byNs: Math.abs(stepNs), back: stepNs < 0 } as AnyRecord);
   }
 
   /** Of the rules about the clock the last one holds. */

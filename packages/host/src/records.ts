@@ -40,6 +40,8 @@ export const hostEvents = defineRecords({
   PowerLost: { number: 1300, fields: {} },
   /** It boots. */
   PowerReturned: { number: 1301, fields: {} },
+  /** The host's wall clock was set forward or back. Its timers keep their moments. */
+  WallClockStepped: { number: 2550, fields: { byNs: 'ns', back: 'flag' } },
   /** DNS goes on to answer these names on a network although no entry of gossip says so; none: it stopped. */
   OldNamesStayed: { number: 1303, fields: { network: 'text', names: 'json' } },
   /** A piece of it. */

@@ -28,13 +28,15 @@ export interface HostTables {
   readonly plugins: PluginTables;
   /** In the order in which the rules were added: that is the order in which they are asked. */
   readonly faults: FaultRules;
+  /** How far the wall clock is ahead of the monotonic one. It outlasts a power loss, as a hardware clock does. */
+  readonly wallClock: { stepNs: number };
 }
 
 /** Tables before the host has booted. A live host brings its kernel's own. */
 export function emptyHostTables(kernel: KernelTables = emptyKernelTables()): HostTables {
   return { kernel, engine: emptyEngineTables(), gossip: emptyGossipTables(),
     swarm: { raft: emptyRaftTables(), store: emptyStoreTables(), member: emptyMemberTables() },
-    oldNames: new Map(), plugins: emptyPluginTables(), faults: new Map() };
+    oldNames: new Map(), plugins: emptyPluginTables(), faults: new Map(), wallClock: { stepNs: 0 } };
 }
 
 /** Tables that were written somewhere and read back as plain objects. */
@@ -62,7 +64,7 @@ const evolvers = new Map<string, Evolve>();
 for (const type of Object.keys(kernelEvents)) evolvers.set(type,
   (tables, event) => evolveKernel(tables.kernel, event as KernelEvent));
 for (const type of Object.keys(engineEvents)) evolvers.set(type,
-  (tables, event, at) => evolveEngine(tables.engine, event as EngineEvent, at));
+  (tables, event, at) => evolveEngine(tables.engine, event as EngineEvent, at, tables.wallClock.stepNs));
 for (const type of Object.keys(gossipEvents)) evolvers.set(type,
   (tables, event) => evolveGossip(tables.gossip, event as GossipEvent));
 for (const type of Object.keys(raftEvents)) evolvers.set(type,
@@ -76,6 +78,10 @@ for (const type of Object.keys(pluginEvents)) evolvers.set(type,
   (tables, event) => evolvePlugins(tables.plugins, event as PluginEvent));
 
 evolvers.set('PowerLost', forgetMemory);
+evolvers.set('WallClockStepped', ({ wallClock }, event) => {
+  const { byNs, back } = event as AnyRecord & { readonly byNs: number; readonly back: boolean };
+  wallClock.stepNs += back ? -byNs : byNs;
+});
 evolvers.set('OldNamesStayed', (tables, event) => evolveOldNames(tables.oldNames, event));
 
 /** Applies one event of any of the host's rooms. Events that change no table of a host (answers) pass through. */

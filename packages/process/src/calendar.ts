@@ -1,6 +1,6 @@
-// Virtual time as a date, from 2024-01-01T00:00:00Z on, a Monday.
+// The wall clock's time as a date. Days are counted from 2024-01-01, a Monday.
 
-import { SECOND, epochSeconds, type SimTime } from '@netreel/sim';
+import { SECOND, epochSeconds, type WallTime } from '@netreel/sim';
 
 const FIRST_YEAR = 2024;
 const DAY_SECONDS = 86_400;
@@ -25,7 +25,7 @@ export interface Calendar {
   readonly unixSeconds: number;
 }
 
-export function calendarAt(at: SimTime): Calendar {
+export function calendarAt(at: WallTime): Calendar {
   return calendarOf(Math.floor(at / SECOND) + epochSeconds());
 }
 
@@ -68,7 +68,7 @@ export function clockText({ hour, minute, second }: Calendar): string {
 }
 
 /** `Mon, 01 Jan 2024 00:00:01 GMT` (RFC 9110 section 5.6.7). */
-export function httpDate(at: SimTime): string {
+export function httpDate(at: WallTime): string {
   const date = calendarAt(at);
   return `${DAYS[date.weekday]!}, ${twoDigits(date.day)} ${MONTHS[date.month]!} ${date.year} ${clockText(date)} GMT`;
 }

@@ -1,19 +1,16 @@
 // What a program may do: the system calls of a small Linux, as values and waits. A program is a generator function over
 // Sys; it never sees the kernel itself, the clock of the machine or another process' memory.
 
-import type { FilterRow, Kernel, LinkRow, NeighbourRow, NetnsRow, SnmpCounters, SocketRow } from '@netreel/kernel';
-import type { CaveatKind, Operation, RandomStream, SimTime } from '@netreel/sim';
+import type { CaveatKind, Operation, RandomStream, SimTime, WallTime } from '@netreel/sim';
 import type { Errno, IcmpSocket, PacketSocket, StreamSocket, TcpListener, TcpSocket,
   UdpSocket } from '@netreel/kernel';
 import type { Ipv6 } from '@netreel/wire';
-import type { Confines } from './confines.js';
 import type { Description } from './descriptor/description.js';
 import type { DescriptorTable } from './descriptor/table.js';
-import type { FileTree, ProcessFiles } from './file-tree.js';
-import type { Limits } from './control-group.js';
+import type { ProcessFiles } from './file-tree.js';
+import type { NetView } from './net-view.js';
 import type { Ending } from './guest/runtime.js';
 import type { SeenProcess } from './proc-pid.js';
-import type { RealProgram, WantedProgram } from './real-programs.js';
 import type { ResourceLimits } from './resource-limits.js';
 import type { Outlet, TextSink, TextSource } from './text-stream.js';
 import type { UnixListener } from './unix.js';
@@ -43,7 +40,10 @@ export interface Sys {
   readonly hostname: string;
   /** Id of its container; undefined on the machine itself. */
   readonly container: string | undefined;
+  /** The monotonic clock, for timers and durations. */
   now(): SimTime;
+  /** The host's wall clock, for dates: what it shows now, or would show at a moment of the monotonic clock. */
+  wallTime(at?: SimTime): WallTime;
   /** The lab's time, for runtimes that compare with a recording. {@link now} follows the host's clock faults. */
   trueNow(): SimTime;
   /** One sequence for all processes of the machine. */
@@ -267,127 +267,5 @@ export interface ServiceControl {
 export type { FileStat, FileTree } from './file-tree.js';
 export type { Outlet, TextSink, TextSource } from './text-stream.js';
 export type { LinkRow } from '@netreel/kernel';
-
-/**
- * What root may change in its namespace. Each call answers a refusal in iproute2's words, and undefined or the new
- * row when
- * it is done.
- */
-export type NetControl = Pick<Kernel, 'addAddress' | 'deleteAddress' | 'addRoute' | 'deleteRoute' | 'addNeighbour'
-  | 'deleteNeighbour' | 'addFdb' | 'deleteFdb' | 'addVeth' | 'addBridge' | 'addVxlan' | 'addMacvlan' | 'addVlan'
-  | 'addDummy' | 'deleteLink' | 'setUp' | 'setDown' | 'setMaster' | 'noMaster' | 'setNetns' | 'setMac' | 'setMtu'
-  | 'deleteRule'>;
-
-/** What `ip`, `ifconfig`, `route`, `arp`, `bridge` and /proc/net show of the process' namespace. */
-export interface NetView {
-  readonly netns: string;
-  links(): readonly LinkRow[];
-  /** Any link of the host by index: a veth's peer, a port's master. */
-  link(index: number): LinkRow | undefined;
-  counters(link: LinkRow): { readonly rxPackets: number; readonly rxBytes: number; readonly rxDropped: number;
-    readonly txPackets: number; readonly txBytes: number; readonly txDropped: number };
-  namespace(): NetnsRow;
-  /** What the namespace's protocols have counted. */
-  snmp(): SnmpCounters;
-  /** Whether interfaces that do not speak IPv6 here show a link-local address: ports of a host's bridges have one, at
-   * which nobody can be reached. Default: no. */
-  readonly linkLocal?: boolean;
-  neighbours(link: LinkRow): readonly NeighbourRow[];
-  neighbours6(link: LinkRow): readonly NeighbourRow<Ipv6>[];
-  sockets(): readonly SocketRow[];
-  /** Rules of the namespace; undefined when it has none, or its owner is not shown them. */
-  readonly filter?: (() => FilterRow | undefined) | undefined;
-  /** Undefined for whom may change nothing. */
-  readonly control: NetControl | undefined;
-  /** Starts a program of the user's machine that has this namespace's interfaces; undefined where none may run. */
-  startReal?(wanted: WantedProgram): RealProgram | undefined;
-  /** `sysctl -w`; undefined when done, else why not in strerror(3)'s words. */
-  setSysctl(key: string, value: string): string | undefined;
-}
-
-/** By name, or as `NAME=VALUE`: as the latter they take less room in the many processes that never look at them. */
-export type Variables = ReadonlyMap<string, string> | readonly string[];
-
-/** A process to start. */
-export interface ProcessSpec {
-  /** What it runs when that is nothing that can be started by a name; `argv` is what `ps` shows then. */
-  readonly program?: Program;
-  readonly argv: readonly string[];
-  readonly env: Variables;
-  readonly netns: string;
-  readonly hostname: string;
-  readonly files: FileTree;
-  /** First process of a container: unheeded signals do not end it. */
-  readonly init: boolean;
-  /** Standard input: closed at once, open for `ProcessTable.input` (docker run -i or -t), or this text. */
-  readonly stdin: 'closed' | 'open' | { readonly text: string };
-  /** A program typed what it was started with: none of its streams is direct (see Sys). */
-  readonly piped?: boolean;
-  /** Input, output and errors are one terminal: what is typed is echoed and edited, some keys are signals, and lines
-   * end in CR LF on their way out. */
-  readonly tty: boolean;
-  /** Size of the terminal; 24 rows of 80 columns when absent. */
-  readonly window?: { readonly rows: number; readonly columns: number };
-  /** Processes of one name see and count each other from 1: a container's. Absent: the node's own. */
-  readonly pidns?: string;
-  /** Allowed to change devices (on a host; not in a container). */
-  readonly privileged: boolean;
-  /** Debian packages that its image has beside busybox: their programs take the place of busybox' own. */
-  readonly packages?: readonly string[];
-  /** Where it starts; `/` when absent. */
-  readonly workdir?: string;
-  /** root when absent. */
-  readonly credentials?: Credentials;
-  /** Of its container. */
-  readonly limits?: Limits;
-  /** What its container was given, as files show it. Asked for when somebody looks. */
-  readonly confines?: () => Confines;
-}
-
-export interface ProcessIo {
-  /** False when nobody takes any more of it: the writer is ended by SIGPIPE. */
-  write(stream: 'stdout' | 'stderr', text: string): void | boolean;
-  /** Called once; never from within `start` before it has returned. */
-  ended(exitCode: number): void;
-  /** A process of its container was ended because all of them held more memory than they may. */
-  ranOutOfMemory?(): void;
-  /** See {@link Sys.mark}. */
-  marked?(done: ProgramMark): void;
-  /** Id of the container that it is in; absent on the machine itself. */
-  readonly container?: string;
-  /** That container's present name. */
-  containerName?(): string | undefined;
-  /** Absent where what the process was started with may have changed since. */
-  readonly origin?: ProcessOrigin;
-}
-
-/** Says once more how the first process of a pid namespace was started, so that nobody has to keep it. */
-export interface ProcessOrigin {
-  spec(pidns: string): ProcessSpec;
-  io(pidns: string): ProcessIo;
-}
-
-/** All processes of one node. */
-export interface ProcessTable {
-  /** The pid; or undefined when there is no such program (the caller says so in its own words). */
-  start(spec: ProcessSpec, io: ProcessIo): number | undefined;
-  signal(pid: number, signal: Signal): void;
-  /** Something is typed at its terminal, or written into its open standard input. */
-  input(pid: number, text: string): void;
-  /** Whoever wrote into an open standard input has ended. A terminal stays open, as with Docker: Ctrl-D (\x04) is the
-   * end of file there. */
-  endInput(pid: number): void;
-  /** The window of its terminal has another size. */
-  resize(pid: number, rows: number, columns: number): void;
-  /** What runs in a pid namespace, by the numbers that count there. */
-  list(pidns: string | undefined): readonly ProcessRow[];
-  /** SIGSTOP and SIGCONT of a container: a paused process does not go on until it is resumed. */
-  pause(pid: number): void;
-  resume(pid: number): void;
-  /** No process will run again, and none is unwound: only the listeners of {@link Sys.onEnd} are called. */
-  discard(ending: Exclude<Ending, 'exit'>): void;
-  /** `docker update` of the container that the process is in. */
-  setLimits(pid: number, limits: Limits): void;
-  /** Whether `name` (a bare name or a path) can be run, by an image with these packages. */
-  has(name: string, packages?: readonly string[]): boolean;
-}
+export type { NetControl, NetView } from './net-view.js';
+export type { ProcessIo, ProcessOrigin, ProcessSpec, ProcessTable, Variables } from './process-table.js';

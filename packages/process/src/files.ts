@@ -2,7 +2,7 @@
 // sysfs: Documentation/ABI/testing/sysfs-class-net; proc(5).
 
 import type { LinkRow } from '@netreel/kernel';
-import { type RandomStream, type SimTime, hexId } from '@netreel/sim';
+import { type RandomStream, type SimTime, hexId, type WallTime } from '@netreel/sim';
 import { formatMac } from '@netreel/wire';
 import type { FileStat, FileTree, NetView, TextSource } from './contract.js';
 import { DEVICE_NAMES, deviceAt, endlessSource } from './devices.js';
@@ -24,6 +24,7 @@ interface Reader {
   readonly pid: number;
   readonly umask: number;
   now(): SimTime;
+  wallTime(at: SimTime): WallTime;
   seen(): SeenProcess;
   caveat(kind: 'no-effect', detail: string): void;
 }
@@ -102,7 +103,8 @@ export class SystemFiles implements ProcessFiles {
 
   private moment(): Moment {
     const rows = this.processes.rows();
-    return { now: this.reader.now(), processes: rows.length, lastPid: rows.at(-1)?.pid ?? 0 };
+    return { now: this.reader.now(), bootedAt: this.reader.wallTime(0), processes: rows.length,
+      lastPid: rows.at(-1)?.pid ?? 0 };
   }
 
   /** Below /proc/sys: what the network heeds, then all else. */

@@ -1,13 +1,14 @@
 // Files of /proc that tell of the machine: meminfo, cpuinfo, stat, loadavg, uptime and their like. proc(5). A container
 // sees the machine's, whatever it was given itself.
 
-import { SECOND, type SimTime } from '@netreel/sim';
+import { SECOND, type SimTime, type WallTime } from '@netreel/sim';
 import { calendarAt } from './calendar.js';
 import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS } from './machine.js';
 
 /** When and for whom a file is read. */
 export interface Moment {
   readonly now: SimTime;
+  readonly bootedAt: WallTime;
   /** Processes that the reader can see, and the newest number among them. */
   readonly processes: number;
   readonly lastPid: number;
@@ -49,12 +50,13 @@ function cpuinfo(): string {
   }).join('');
 }
 
-function stat({ now, processes }: Moment): string {
+function stat({ now, bootedAt, processes }: Moment): string {
   const ticks = Math.floor((now * TICKS_A_SECOND) / SECOND);
   const line = (name: string, idle: number): string => `${name} 0 0 0 ${idle} 0 0 0 0 0 0\n`;
   return line('cpu ', ticks * PROCESSORS)
     + Array.from({ length: PROCESSORS }, (_, index) => line(`cpu${index}`, ticks)).join('')
-    + `intr 0\nctxt 0\nbtime ${calendarAt(0).unixSeconds}\nprocesses ${KERNEL_THREADS + processes}\nprocs_running 1\n`
+    + `intr 0\nctxt 0\nbtime ${calendarAt(bootedAt).unixSeconds}\n`
+    + `processes ${KERNEL_THREADS + processes}\nprocs_running 1\n`
     + 'procs_blocked 0\nsoftirq 0 0 0 0 0 0 0 0 0 0 0\n';
 }
 

@@ -8,6 +8,8 @@ export interface ProcessPort {
   now(): SimTime;
   /** Absent where the clock is never wrong. */
   trueNow?(): SimTime;
+  /** How far the wall clock was stepped away from `now`. Absent where it never is. */
+  clockStepNs?(): number;
   schedule<A>(at: SimTime, handler: Handler<A>, argument: A): Ticket;
   cancel(ticket: Ticket): void;
   random(purpose: string): RandomStream;

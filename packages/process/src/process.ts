@@ -1,10 +1,7 @@
-// One process: a program's generator, its signals, its sockets and its children. How it waits is in waiting.ts.
+// One process: a program's generator, its signals and its children. How it waits is in waiting.ts.
 
-import { type CaveatKind, type Operation, type RandomStream, type Running, type SimTime, type Ticket, contained,
-  reportFailure, runOperation, suspended } from '@netreel/sim';
-import type { Errno, IcmpSocket, PacketSocket, SocketFactory, TcpListener, TcpSocket,
-  UdpSocket } from '@netreel/kernel';
-import type { Ipv6 } from '@netreel/wire';
+import { type CaveatKind, type Operation, type RandomStream, type Running, type SimTime, type Ticket, type WallTime,
+  contained, reportFailure, runOperation, suspended } from '@netreel/sim';
 import type { Child, Credentials, Memory, NetView, ProcessRow, Program, ProgramMark, RunOptions,
   ServiceControl, Signal, Sys, TerminalView, TextSource } from './contract.js';
 import { awaitedServices } from './awaited-services.js';
@@ -19,21 +16,19 @@ import type { Ending } from './guest/runtime.js';
 import { locate, searchPlaceOf } from './loader.js';
 import type { Numbered } from './pid-namespace.js';
 import { PresentMoment } from './present-moment.js';
+import { ProcessSockets } from './process-sockets.js';
 import { childStart, execStart, variablesOf, type ProcessStart, type ProcessWorld } from './process-start.js';
 import { seenProcess, type SeenProcess } from './proc-pid.js';
 import { type SignalActions, fromKeyboard, ignoredByDefault, inheritedActions, signalNumber,
   stops } from './signals.js';
 import { allFrom, lineFrom, lineOrSignal, roomIn, sleepBehind, someFrom } from './reading.js';
-import { UnixListener, connectedTo, type UnixEnd } from './unix.js';
 import { filesFor } from './unprivileged-files.js';
 import { type Waitable, type Waiter, Waiting } from './waiting.js';
-
-interface Closable { close(): void }
 
 /** Most processes start none: one list for all of them. */
 const NOBODY: readonly Process[] = [];
 
-export class Process implements Sys, Child, Numbered, Waiter {
+export class Process extends ProcessSockets implements Sys, Child, Numbered, Waiter {
   readonly pid: number;
   startedAt: SimTime;
   readonly hostname: string;
@@ -46,9 +41,8 @@ export class Process implements Sys, Child, Numbered, Waiter {
   endedBy: Signal | undefined = undefined;
   /** Called once, when the process has ended. */
   onExit: ((exitCode: number) => void) | undefined = undefined;
-  /** Both come with the first one: many processes only sleep. */
+  /** Made with the first one: many processes only sleep. */
   private catches: SignalActions | undefined = undefined;
-  private sockets: Set<Closable> | undefined = undefined;
   private children: readonly Process[] = NOBODY;
   private variables: Map<string, string> | undefined = undefined;
   argv: readonly string[];
@@ -63,8 +57,8 @@ export class Process implements Sys, Child, Numbered, Waiter {
   /** What it goes on as. */
   private successor: Program | undefined = undefined;
 
-  constructor(private readonly world: ProcessWorld, private start: ProcessStart,
-    private readonly group: ControlGroup) {
+  constructor(world: ProcessWorld, private start: ProcessStart, private readonly group: ControlGroup) {
+    super(world);
     this.waiting = new Waiting(world.port, group, this);
     group.processBegan();
     this.pid = start.pids.next();
@@ -153,6 +147,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
   // --- Sys ---
 
   now(): SimTime { return this.world.port.now(); }
+  wallTime(at = this.now()): WallTime { return at + (this.world.port.clockStepNs?.() ?? 0); }
   trueNow(): SimTime { return this.world.port.trueNow?.() ?? this.now(); }
 
   get draws(): RandomStream { return this.world.port.random(`process/${this.pid}/${this.start.netns}`); }
@@ -225,22 +220,6 @@ export class Process implements Sys, Child, Numbered, Waiter {
 
   waitReadable(sockets: readonly Waitable[], until: SimTime): Operation<boolean> {
     return this.waiting.forSockets(sockets, until);
-  }
-
-  udpSocket(): UdpSocket { return this.own(this.factory.udp()); }
-  icmpSocket(): IcmpSocket { return this.own(this.factory.icmp()); }
-  icmp6Socket(): IcmpSocket<Ipv6> { return this.own(this.factory.icmp6()); }
-  tcpSocket(): TcpSocket { return this.own(this.factory.tcp()); }
-  tcpListener(): TcpListener { return this.own(this.factory.tcpListener()); }
-  unixSocket(path: string): UnixEnd { return connectedTo(path, this, this.world.port.unix, this.start.netns); }
-  unixListener(path: string): UnixListener | Errno {
-    return UnixListener.at(path, this, this.world.port.unix, this.start.netns);
-  }
-
-  private get factory(): SocketFactory { return this.world.port.sockets(this.start.netns); }
-
-  packetSocket(link: number): PacketSocket {
-    return this.own(this.world.port.packetSocket(this.start.netns, link));
   }
 
   catchSignal(signal: Signal, handler: (() => void) | 'ignore' | undefined): void {
@@ -370,8 +349,7 @@ export class Process implements Sys, Child, Numbered, Waiter {
         heir.adopt(child);
       else child.endBy('SIGKILL');
     }
-    for (const socket of this.sockets ?? []) socket.close();
-    this.sockets = undefined;
+    this.closeSockets();
     this.start.descriptors?.closeAll();
     this.start.ended?.();
     this.onExit?.(exitCode);
@@ -389,11 +367,4 @@ export class Process implements Sys, Child, Numbered, Waiter {
     this.deferred = undefined;
     this.waiting.soon(() => this.deliver(deferred));
   }
-
-  own<S extends Closable>(socket: S): S {
-    (this.sockets ??= new Set()).add(socket);
-    return socket;
-  }
-
-  disown(socket: Closable): void { this.sockets?.delete(socket); }
 }

@@ -2,6 +2,8 @@
 // live in one process. So whoever does something for a lab does it in its calendar: a machine that runs, a client that
 // prints, somebody who looks at the past. Nothing that happens depends on it.
 
+import { SECOND } from './time.js';
+
 /** 2024-01-01T00:00:00Z, in seconds since 1970: where the calendar of a lab begins that says nothing else. */
 export const DEFAULT_EPOCH_SECONDS = 1_704_067_200;
 
@@ -22,4 +24,13 @@ export function inCalendarOf<T>({ epochSeconds: epoch }: { readonly epochSeconds
   } finally {
     present = before;
   }
+}
+
+/** What a host's wall clock shows, in nanoseconds since the lab's date at virtual time 0. Unlike `SimTime` it can be
+ * stepped, also to below 0. Dates come from it, and timers never do. */
+export type WallTime = number;
+
+/** The nanoseconds since the last whole second. */
+export function nanosecondsOf(time: WallTime): number {
+  return ((time % SECOND) + SECOND) % SECOND;
 }

@@ -53,6 +53,7 @@ function effectOf({ effect, chancePpm, from }: FaultRule): Written {
     case 'power-loss': case 'pause': return hosts(effect.kind);
     case 'engine-killed': return hosts('kill-engine');
     case 'clock': return { clock: percent(effect.ratePpm) };
+    case 'date': return { date: `${effect.stepNs < 0 ? '-' : '+'}${writeDuration(Math.abs(effect.stepNs))}` };
     case 'container':
       return { [effect.action === 'kill' ? 'kill' : 'freeze']: effect.container, every: duration(effect.everyNs) };
     case 'link-down': return { 'link-down': effect.link };

@@ -113,7 +113,7 @@ function* wait(engine: Engine, request: ApiRequest, reference: string, call: Api
 function* prune(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
   const filters = readFilters(request, ['label', 'label!', 'until'], 400);
   if (!(filters instanceof Filters)) return filters;
-  const until = untilOf(filters, engine.port.now());
+  const until = untilOf(filters, engine.wallTime());
   if (typeof until === 'object') return until;
   const { removed, bytes } = yield* engine.pruneContainers((row) => filters.prunes(row.spec.labels) &&
     (until === undefined || row.createdAt <= until));

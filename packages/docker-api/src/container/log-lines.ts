@@ -73,7 +73,7 @@ export interface LogWish {
 
 /** The lines of a log that are asked for. All of `lines` are taken, whatever is wanted. */
 export function* chosenLines(lines: Iterable<LogLine>, wish: LogWish): Generator<LogLine, void> {
-  const { streams, since = 0, until = NEVER, tail } = wish;
+  const { streams, since = -Infinity, until = NEVER, tail } = wish;
   let last: LogLine[] = [];
   for (const line of lines) {
     if (!streams.includes(line.stream) || line.at < since || line.at > until) continue;

@@ -26,7 +26,7 @@ const READ_NS = 5 * MILLISECOND;
 /** The log line by line; one that is followed goes on until the process ends, or to its last moment of interest. */
 export function* sendLogs(engine: Engine, request: ApiRequest, reference: string,
   call: ApiCall): Operation<ApiAnswer> {
-  const asked = askedLog(engine.tables, request, reference, engine.port.now());
+  const asked = askedLog(engine.tables, request, reference, engine.wallTime());
   if ('status' in asked) return asked;
   const { row, wish } = asked;
   call.begin(outputHead(row.spec.tty));
@@ -44,7 +44,7 @@ export function* sendLogs(engine: Engine, request: ApiRequest, reference: string
   /** What comes while the log so far is read; undefined once it was. */
   let waiting: OutputRow[] | undefined = [];
   const stop = !follow ? undefined : engine.watchOutput(row.id, (piece) => {
-    const written = { at: engine.port.now(), ...piece };
+    const written = { at: engine.wallTime(), ...piece };
     if (waiting === undefined) take(written);
     else waiting.push(written);
   });
@@ -64,7 +64,7 @@ export function* sendLogs(engine: Engine, request: ApiRequest, reference: string
   } finally {
     stop?.();
   }
-  if (row.pid === 0) for (const line of chosenLines(log.end(engine.port.now()), later)) write(line);
+  if (row.pid === 0) for (const line of chosenLines(log.end(engine.wallTime()), later)) write(line);
   return NOTHING_MORE;
 }
 

@@ -91,7 +91,7 @@ function* disconnect(engine: Engine, request: ApiRequest, reference: string): Op
 function* prune(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
   const filters = readFilters(request, ['label', 'label!', 'until']);
   if (!(filters instanceof Filters)) return filters;
-  const until = untilOf(filters, engine.port.now());
+  const until = untilOf(filters, engine.wallTime());
   if (typeof until === 'object') return until;
   const removed = yield* engine.pruneNetworks((network) => filters.prunes(network.labels) &&
     (until === undefined || network.createdAt <= until));

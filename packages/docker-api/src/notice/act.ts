@@ -24,7 +24,7 @@ interface Wish {
 
 /** Tells what is remembered, then what comes, as it comes. Without an end it goes on until the client goes away. */
 function* watch(engine: Engine, request: ApiRequest, _reference: string, call: ApiCall): Operation<ApiAnswer> {
-  const wish = readWish(request, engine.port.now());
+  const wish = readWish(request, engine.wallTime());
   if ('status' in wish) return wish;
   call.begin(DOCUMENTS_HEAD);
   yield* engine.tellNotices(wish.span, (row) => { if (wish.wanted(row)) call.write('stdout', noticeLine(row)); });

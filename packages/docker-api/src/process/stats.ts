@@ -50,7 +50,7 @@ interface Sample {
 }
 
 function sampleOf(engine: Engine, row: ContainerRow): Sample | undefined {
-  return isRunning(row) ? { at: engine.port.now(), usage: engine.port.usage(row.id) } : undefined;
+  return isRunning(row) ? { at: engine.wallTime(), usage: engine.port.usage(row.id) } : undefined;
 }
 
 function statsShape(row: ContainerRow, sample: Sample, before: Sample | undefined): JsonObject {

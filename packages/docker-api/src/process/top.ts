@@ -11,7 +11,7 @@ import { psColumns, type HostProcess } from './columns.js';
 export function* top(engine: Engine, request: ApiRequest, reference: string): Operation<ApiAnswer> {
   const row = running(engine.tables, reference);
   if ('body' in row) return row;
-  const shown = processes(request, row, engine.port.usage(row.id), engine.port.now());
+  const shown = processes(request, row, engine.port.usage(row.id), engine.wallTime());
   if (shown.status === 200) engine.postNotice(containerNotice(row, 'top'));
   return shown;
 }

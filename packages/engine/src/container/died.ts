@@ -43,7 +43,7 @@ function shouldRestart(core: EngineCore, row: ContainerRow, exitCode: number): b
 
 /** 100 ms, doubled with every short run in a row, at most a minute. */
 function scheduleRestart(core: EngineCore, row: ContainerRow, diedAt: number): void {
-  const steady = diedAt - (row.startedAt ?? 0) >= STEADY_NS;
+  const steady = core.wallTime(diedAt) - (row.startedAt ?? 0) >= STEADY_NS;
   const before = steady ? 0 : core.restartWaits.get(row.id) ?? 0;
   const delayNs = before === 0 ? FIRST_DELAY_NS : before * 2 < MINUTE ? before * 2 : MINUTE;
   core.restartWaits.set(row.id, delayNs);

@@ -72,7 +72,7 @@ function* keepChecking(core: EngineCore, row: ContainerRow, probe: readonly stri
 
 /** A container that starts up is looked at more often, where its check names how often, until it is healthy. */
 function untilNext(core: EngineCore, row: ContainerRow, spec: HealthSpec): number {
-  const young = core.port.now() - (row.startedAt ?? 0) < spec.startPeriodNs && row.health?.status === 'starting';
+  const young = core.wallTime() - (row.startedAt ?? 0) < spec.startPeriodNs && row.health?.status === 'starting';
   if (young && spec.startIntervalNs !== undefined) return spec.startIntervalNs || START_INTERVAL_NS;
   return spec.intervalNs === 0 ? INTERVAL_NS : spec.intervalNs;
 }
@@ -117,7 +117,7 @@ function tell(core: EngineCore, row: ContainerRow, told: Outcome & { readonly st
   const { startedAt, exitCode, output } = told;
   const health = row.health;
   if (health === undefined || row.status !== 'running') return;
-  const streak = streakAfter(row, health, exitCode, startedAt);
+  const streak = streakAfter(row, health, exitCode, core.wallTime(startedAt));
   core.emit({ type: 'HealthChecked', container: row.id, startedAt, exitCode: String(exitCode), output, streak,
     status: statusAfter(row, health, exitCode, streak) });
 }

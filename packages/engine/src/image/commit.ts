@@ -30,7 +30,7 @@ export interface NewImage {
 /** Stores the image; its row. */
 export function storeImage(core: EngineCore, wanted: NewImage): ImageRow {
   const digest = wanted.tree === '' ? undefined : storeLayer(core, wanted.tree, wanted.parent?.layers ?? []);
-  const created = rfc3339(core.port.now());
+  const created = rfc3339(core.wallTime());
   const line: HistoryLine = { created, createdBy: wanted.createdBy, comment: wanted.comment,
     empty: digest === undefined };
   const { parent, config, containerConfig, comment, author, container } = wanted;

@@ -18,7 +18,7 @@ export function importTree(core: EngineCore, archive: Uint8Array, { comment, cha
   if (isRefusal(config)) return config;
   const digest = digestOf(archive);
   core.emit({ type: 'LayerStored', digest, tree: '', below: [], entries: layerEntries(entries) });
-  const created = rfc3339(core.port.now());
+  const created = rfc3339(core.wallTime());
   const layers = [digest];
   const history = [{ created, createdBy: '', comment, empty: false }];
   const id = configId({ created, author: '', config, layers, history });

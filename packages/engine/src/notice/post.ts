@@ -25,12 +25,12 @@ export function pastNotices(notices: readonly NoticeRow[], { since, until }: Not
 /** Tells the notices of a span, those that are still to come included; lasts until it is over. */
 export function* tellNotices(core: EngineCore, span: NoticeSpan, tell: (row: NoticeRow) => void): Operation<void> {
   for (const row of pastNotices(core.tables.notices, span)) tell(row);
-  if (span.until <= core.port.now()) return;
+  if (span.until <= core.wallTime()) return;
   const stop = watchNotices(core, tell);
   try {
     yield* suspended<undefined>((resume) => {
       if (span.until === NEVER) return;
-      core.port.schedule(span.until, { fire: () => resume(undefined) }, undefined);
+      core.port.schedule(core.port.now() + span.until - core.wallTime(), { fire: () => resume(undefined) }, undefined);
     });
   } finally {
     stop();

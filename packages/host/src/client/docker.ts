@@ -66,7 +66,7 @@ class DockerClient {
   private context(): CliContext {
     const { sys } = this;
     return {
-      now: sys.now(), env: sys.env, terminal: sys.isDirect(0), outputTerminal: sys.isDirect(1),
+      now: sys.wallTime(), env: sys.env, terminal: sys.isDirect(0), outputTerminal: sys.isDirect(1),
       ...(this.apiVersion === undefined ? {} : { apiVersion: this.apiVersion }),
       files: new TreeFiles(sys.files, sys.cwd, this.input, (text) => sys.stdout(text)),
       write: ({ stream, text }) => {

@@ -12,7 +12,8 @@ import { SocketDoor } from './door.js';
 
 export function listenAtEngineSocket(listeners: UnixListeners, dockerd: Dockerd, machine: Machine): void {
   const door = new SocketDoor(() => dockerd.socket, machine);
-  const context = { apiVersion: machine.lab.apiVersion ?? API_VERSION, date: () => httpDate(machine.now()) };
+  const context = { apiVersion: machine.lab.apiVersion ?? API_VERSION,
+    date: () => httpDate(dockerd.engine.wallTime()) };
   listeners.listen(socketName(HOST_TREE, ENGINE_SOCKET), (socket) => {
     if (dockerd.answers) void new ClientConnection(socket, door, context);
     else return 'ECONNREFUSED';

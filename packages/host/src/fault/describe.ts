@@ -28,6 +28,7 @@ function effectText(effect: FaultEffect, chancePpm: number): string {
     case 'power-loss': return 'no power';
     case 'pause': return 'paused';
     case 'clock': return `clock at ${percent(effect.ratePpm)}`;
+    case 'date': return `date ${writeDuration(Math.abs(effect.stepNs))} ${effect.stepNs < 0 ? 'behind' : 'ahead'}`;
     case 'engine-killed': return 'engine killed';
     case 'container': return `container ${effect.container} ${effect.action === 'kill' ? 'killed' : 'paused'}${
       effect.everyNs === 0 ? '' : ` every ${writeDuration(effect.everyNs)}`}`;

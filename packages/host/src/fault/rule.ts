@@ -84,6 +84,8 @@ export type MachineEffect =
   | { readonly kind: 'pause' }
   /** Its clock shows `ratePpm` millionths of the time that passes. */
   | { readonly kind: 'clock'; readonly ratePpm: number }
+  /** Its wall clock is ahead by `stepNs`, or behind if that is negative. */
+  | { readonly kind: 'date'; readonly stepNs: number }
   /** The engine was killed, and is started again when the rule goes. Containers and their links live on meanwhile. */
   | { readonly kind: 'engine-killed' }
   /** A container is killed or stopped, again and again. */

@@ -138,10 +138,10 @@ export class LogBroker {
       say(task, row === undefined ? [] : linesSoFar(log, row), place === tasks.length - 1 && open.size === 0);
       if (!goesOn) return;
       stops.push(this.engine.watchOutput(row.id, (written) =>
-        say(task, log.take({ at: this.machine.now(), ...written }))));
+        say(task, log.take({ at: this.engine.wallTime(), ...written }))));
       stops.push(this.engine.watchNotices(({ actor, action }) => {
         if (actor !== row.id || action !== 'die' || !open.delete(task)) return;
-        say(task, log.end(this.machine.now()), open.size === 0);
+        say(task, log.end(this.engine.wallTime()), open.size === 0);
         if (open.size === 0) forget();
       }));
     });

@@ -165,7 +165,7 @@ function changes(places: Places, files: FileCalls, folders: FolderCalls): Calls 
 
 /** Of seconds since 1970, in libuv's whole microseconds. To libuv, infinity means now, and NaN no change. */
 function timeOf({ sys }: NodeProcess, seconds: number): number | undefined {
-  if (!Number.isFinite(seconds)) return Number.isNaN(seconds) ? undefined : sys.now();
+  if (!Number.isFinite(seconds)) return Number.isNaN(seconds) ? undefined : sys.wallTime();
   const whole = Math.floor(seconds);
   return fromTimespec(whole, Math.floor((seconds - whole) * 1e6) * 1000);
 }

@@ -54,11 +54,11 @@ export class Clock {
 
   /** Seconds since 1970 at a moment. */
   epochAt(at: SimTime): number {
-    return epochSeconds() + at / 1e9;
+    return epochSeconds() + this.sys.wallTime(at) / 1e9;
   }
 
   /** `Date.now()`. */
   get epochMs(): number {
-    return epochSeconds() * 1000 + Math.floor(this.now() / 1e6);
+    return epochSeconds() * 1000 + Math.floor(this.sys.wallTime(this.now()) / 1e6);
   }
 }

@@ -58,7 +58,7 @@ const setTimes: Call = (process, [folder = 0, name = 0, at = 0, flags = 0]) => {
   const { space, sys, files } = process;
   const timeAt = (offset: number): number | undefined => {
     const nanoseconds = at === 0 ? NOW : space.int(at + offset + 8);
-    if (nanoseconds === NOW) return sys.now();
+    if (nanoseconds === NOW) return sys.wallTime();
     return nanoseconds === AS_IT_IS ? undefined : fromTimespec(space.long(at + offset), nanoseconds);
   };
   const times: FileTimes = { accessedAt: timeAt(0), modifiedAt: timeAt(TIMESPEC_BYTES) };

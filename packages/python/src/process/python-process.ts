@@ -71,7 +71,7 @@ export class PythonProcess implements GuestLoop {
     const seat = Seat.take(this.number);
     const job: Job = { program: this.number, thread: number, module: this.python.module, memory: this.space.memory,
       ...what };
-    this.threads.push(new ProgramThread(number, seat, stackOf(job), () => seat.begin(job, this.sys.now())));
+    this.threads.push(new ProgramThread(number, seat, stackOf(job), () => seat.begin(job, this.sys)));
     return number;
   }
 
@@ -142,7 +142,7 @@ export class PythonProcess implements GuestLoop {
 
   private resume(thread: ProgramThread): Stop {
     const signal = thread === this.threads[0] ? this.signals.take() : undefined;
-    return thread.seat.answer(thread.answer, this.sys.now(), signal?.number, signal?.handler);
+    return thread.seat.answer(thread.answer, this.sys, signal?.number, signal?.handler);
   }
 
   private answer(thread: ProgramThread, number: number): Answer {

@@ -155,8 +155,9 @@ export class ThreadBody {
     return {
       clock_time_get: (clock: number, _precision: bigint, target: number) => {
         this.looked();
-        const epoch = clock === 0 ? BigInt(times[reals.epoch]!) * 1_000_000_000n : 0n;
-        new DataView(this.memory.buffer).setBigInt64(target >>> 0, epoch + BigInt(times[reals.now]!), true);
+        const time = clock === 0 ? BigInt(times[reals.epoch]!) * 1_000_000_000n + BigInt(times[reals.wallTime]!)
+          : BigInt(times[reals.now]!);
+        new DataView(this.memory.buffer).setBigInt64(target >>> 0, time, true);
         return 0;
       },
       emscripten_get_now: () => {
@@ -165,7 +166,7 @@ export class ThreadBody {
       },
       emscripten_date_now: () => {
         this.looked();
-        return times[reals.epoch]! * 1000 + Math.floor(times[reals.now]! / 1e6);
+        return times[reals.epoch]! * 1000 + Math.floor(times[reals.wallTime]! / 1e6);
       },
     };
   }

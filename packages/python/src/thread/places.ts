@@ -24,6 +24,7 @@ export const REAL_PLACES = {
   /** Nanoseconds since the lab began, and when that was: in seconds since 1970. */
   now: 10,
   epoch: 11,
+  wallTime: 12,
 } as const;
 
 export const BLOCK_BYTES = 128;

@@ -4,7 +4,8 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers';
 import { MessageChannel, type MessagePort, Worker, receiveMessageOnPort } from 'node:worker_threads';
-import { type SimTime, epochSeconds } from '@netreel/sim';
+import type { Sys } from '@netreel/process';
+import { epochSeconds } from '@netreel/sim';
 import { CALLS, REDIRECTED_FROM } from './calls.js';
 import { LIMITS } from './limits.js';
 import { type Job, type ThreadData, threadCode } from './body.js';
@@ -22,6 +23,10 @@ export type Stop = { readonly call: number } | { readonly ended: number } | { re
 /** After so long without a program a thread ends. Jest loads the package anew for each test file, and a thread keeps
  * its copy alive. */
 const IDLE_MS = 1000;
+
+type Clocks = Pick<Sys, 'now' | 'wallTime'>;
+/** For a thread that runs no code of a program. */
+const NO_CLOCKS: Clocks = { now: () => 0, wallTime: () => 0 };
 
 const free: Seat[] = [];
 let idle: NodeJS.Timeout | undefined;
@@ -66,7 +71,7 @@ export class Seat {
 
   /** No program will come back to what it knows. */
   static forget(program: number): void {
-    for (const seat of free) if (seat.knows === program) seat.begin({ program: -1, thread: 0 }, 0);
+    for (const seat of free) if (seat.knows === program) seat.begin({ program: -1, thread: 0 }, NO_CLOCKS);
     idle = idle?.refresh() ?? setTimeout(() => Seat.endIdle(), IDLE_MS).unref();
   }
 
@@ -78,32 +83,33 @@ export class Seat {
   }
 
   /** Begins something, up to its first call. */
-  begin(job: Job, now: SimTime): Stop {
+  begin(job: Job, clocks: Clocks): Stop {
     this.knows = job.program;
     this.numbers.fill(0, PLACES.call, PLACES.task);
     this.port.postMessage(job);
-    return this.run(now);
+    return this.run(clocks);
   }
 
   /** `signal`: what it has to heed first, and by which function. */
-  answer(value: number, now: SimTime, signal = 0, handler = 0): Stop {
+  answer(value: number, clocks: Clocks, signal = 0, handler = 0): Stop {
     const { numbers } = this;
     numbers[PLACES.answer] = value;
     numbers[PLACES.signal] = signal;
     numbers[PLACES.handler] = handler;
-    return this.run(now);
+    return this.run(clocks);
   }
 
   /** Gives up what it was doing, in the middle of a call. */
   abandon(): void {
     this.numbers[PLACES.over] = 1;
-    const stop = this.run(0);
+    const stop = this.run(NO_CLOCKS);
     if (stop !== 'computes' && 'ended' in stop) this.release();
   }
 
-  private run(now: SimTime): Stop {
+  private run(clocks: Clocks): Stop {
     const { numbers, reals } = this;
-    reals[REAL_PLACES.now] = now;
+    reals[REAL_PLACES.now] = clocks.now();
+    reals[REAL_PLACES.wallTime] = clocks.wallTime();
     reals[REAL_PLACES.epoch] = epochSeconds();
     Atomics.store(numbers, PLACES.turn, THREAD);
     Atomics.notify(numbers, PLACES.turn);

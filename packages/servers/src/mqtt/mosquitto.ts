@@ -44,7 +44,7 @@ class MosquittoProgram implements ConnectionService {
   }
 
   private log(text: string): void {
-    this.sys.stderr(`${calendarAt(this.sys.now()).unixSeconds}: ${text}\n`);
+    this.sys.stderr(`${calendarAt(this.sys.wallTime()).unixSeconds}: ${text}\n`);
   }
 
   private get databasePath(): string {

@@ -73,7 +73,7 @@ class NatsProgram implements ConnectionService {
   }
 
   private log(text: string, level = 'INF'): void {
-    this.sys.stderr(`[${this.sys.pid}] ${logMoment(this.sys.now())} [${level}] ${text}\n`);
+    this.sys.stderr(`[${this.sys.pid}] ${logMoment(this.sys.wallTime())} [${level}] ${text}\n`);
   }
 
   /** Where others reach this machine. */

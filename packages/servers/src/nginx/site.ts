@@ -27,7 +27,7 @@ export class Site {
   }
 
   log(client: string, line: string, status: number): void {
-    this.sys.stdout(`${client} - - [${logTime(this.sys.now())}] "${line}" ${status}\n`);
+    this.sys.stdout(`${client} - - [${logTime(this.sys.wallTime())}] "${line}" ${status}\n`);
   }
 
   private reply(request: HttpRequest): HttpReply {
@@ -62,7 +62,7 @@ export class Site {
   }
 
   private head(type: string): (readonly [string, string])[] {
-    return [['Server', `nginx/${this.version}`], ['Date', httpDate(this.sys.now())], ['Content-Type', type]];
+    return [['Server', `nginx/${this.version}`], ['Date', httpDate(this.sys.wallTime())], ['Content-Type', type]];
   }
 
   failure(status: number, close = true, more: readonly (readonly [string, string])[] = []): HttpReply {

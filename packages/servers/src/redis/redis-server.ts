@@ -1,7 +1,7 @@
 // redis-server: the program around the server. It has sockets, files and the clock; what is answered is in server.ts.
 
 import { MONTHS, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
-import { MICROSECOND, MILLISECOND, type Operation, SECOND, type SimTime } from '@netreel/sim';
+import { MICROSECOND, MILLISECOND, type Operation, SECOND, type SimTime, nanosecondsOf } from '@netreel/sim';
 import { parseAddress } from '@netreel/wire';
 import { type Connection, type ConnectionService, Connections, type Talk } from '@netreel/programs';
 import { packed, unpacked } from './bytes.js';
@@ -46,7 +46,7 @@ class RedisProgram implements ConnectionService {
     this.isQuiet = version === DEFAULT_VERSION;
     const epochUs = calendarAt(0).unixSeconds * 1_000_000;
     this.server = new RedisServer({
-      nowUs: () => epochUs + Math.floor(sys.now() / MICROSECOND), below: (bound) => sys.random.below(bound),
+      nowUs: () => epochUs + Math.floor(sys.wallTime() / MICROSECOND), below: (bound) => sys.random.below(bound),
       asksMemory: (sizeBytes) => sys.memory.ask(sizeBytes), log: (text, sign) => this.log(text, sign),
       save: () => this.save(), shutDown: (saves) => {
         this.savesAtEnd = saves;
@@ -61,8 +61,8 @@ class RedisProgram implements ConnectionService {
 
   private log(text: string, sign = '*'): void {
     if (this.isQuiet) return;
-    const date = calendarAt(this.sys.now());
-    const ms = String(Math.floor((this.sys.now() % SECOND) / MILLISECOND)).padStart(3, '0');
+    const date = calendarAt(this.sys.wallTime());
+    const ms = String(Math.floor(nanosecondsOf(this.sys.wallTime()) / MILLISECOND)).padStart(3, '0');
     const role = this.server.replication.master === undefined ? 'M' : 'S';
     this.sys.stdout(`${this.sys.pid}:${role} ${twoDigits(date.day)} ${MONTHS[date.month]!} ${date.year} `
       + `${clockText(date)}.${ms} `
@@ -133,7 +133,8 @@ class RedisProgram implements ConnectionService {
     server.steps = 0;
     this.saveInTime();
     const epochMs = calendarAt(0).unixSeconds * 1000;
-    return Math.min((server.wakesAt - epochMs) * MILLISECOND, this.nextSave, this.link.goOn());
+    const wakesAt = (server.wakesAt - epochMs) * MILLISECOND - sys.wallTime(0);
+    return Math.min(wakesAt, this.nextSave, this.link.goOn());
   }
 
   private waitingBytes(): number {

@@ -54,7 +54,8 @@ export class EntryPoint {
     const answer = (router?.name === 'ping@internal' ? undefined : this.redirection(visit))
       ?? (router === undefined ? notFound() : yield* this.route(sys, router, visit));
     if (this.logsAccess) {
-      sys.stdout(`${visit.client} - - [${logTime(sys.now())}] "${line}" ${answer.status} "${router?.name ?? '-'}"\n`);
+      const time = logTime(sys.wallTime());
+      sys.stdout(`${visit.client} - - [${time}] "${line}" ${answer.status} "${router?.name ?? '-'}"\n`);
     }
     return answer;
   }

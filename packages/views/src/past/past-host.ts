@@ -60,6 +60,7 @@ export class PastHost {
     private readonly service: ControlTables | undefined, readonly at: SimTime) {
     this.time = new Standstill(at);
     this.processes = new Processes({ ...this.time, random: (purpose) => this.random(purpose),
+      clockStepNs: () => this.clockStepNs(),
       sockets: (netns) => this.socketsOf(netns),
       packetSocket: () => stillPacketSocket((what) => this.leave(what)),
       netView: (netns, privileged) => new PastInterfaces(tables.kernel, netns, privileged, {
@@ -205,16 +206,21 @@ export class PastHost {
   private emit(event: EngineEvent): void {
     const { engine } = this.tables;
     const [notices, count] = [[...engine.notices], engine.noticeCount];
-    evolveEngine(engine, event, this.at);
+    evolveEngine(engine, event, this.at, this.clockStepNs());
     engine.notices.length = 0;
     for (const notice of notices) engine.notices.push(notice);
     engine.noticeCount = count;
     if (event.type === 'ExecStarted') this.driver.execStarted(event);
   }
 
+  private clockStepNs(): number {
+    return this.tables.wallClock.stepNs;
+  }
+
   private enginePort(): EnginePort {
     return {
       ...this.time,
+      clockStepNs: () => this.clockStepNs(),
       hostName: this.name,
       apiVersion: this.apiVersion,
       nameServer: gatewayOf(this.lab, this.node),

@@ -2,7 +2,7 @@
 
 import { describeFault, ruleOf } from '@netreel/host';
 import type { TableEntry } from '@netreel/networkdb';
-import { formatTime, type FrameBytes, type Json, NEVER } from '@netreel/sim';
+import { formatTime, type FrameBytes, type Json, NEVER, writeDuration } from '@netreel/sim';
 import type { Telling } from './kernel-lines.js';
 import { ip, macOf, type Names } from './names.js';
 
@@ -83,6 +83,8 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
       (left as readonly { readonly name: string }[]).map(({ name }) => name).join(', ')),
   PowerLost: () => 'has no power',
   PowerReturned: () => 'has power again',
+  WallClockStepped: ({ byNs, back }) =>
+    `sets its date ${back === true ? 'back' : 'forward'} by ${writeDuration(Number(byNs))}`,
   CalmBroken: () => 'messages may get lost from now on',
   TombstonesReaped: ({ network }, names) => `tombstones on ${names.network(network)} expired`,
   FrameCrossed: ({ frame, segments, segmentBytes }) => {

@@ -116,7 +116,7 @@ class Listing {
 
   private when({ modifiedAt }: FileStat): string {
     const date = calendarAt(modifiedAt);
-    const old = calendarAt(this.sys.now()).unixSeconds - date.unixSeconds > RECENT_SECONDS;
+    const old = calendarAt(this.sys.wallTime()).unixSeconds - date.unixSeconds > RECENT_SECONDS;
     const time = old ? ` ${date.year}` : `${twoDigits(date.hour)}:${twoDigits(date.minute)}`;
     return `${MONTHS[date.month]!} ${String(date.day).padStart(2)} ${time}`;
   }

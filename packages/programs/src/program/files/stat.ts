@@ -1,12 +1,11 @@
 // stat, du and df. Busybox 1.35. Device and inode numbers follow from the path: nothing here has real ones.
 
 import { type FileStat, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
-import type { Operation } from '@netreel/sim';
+import { type Operation, nanosecondsOf } from '@netreel/sim';
 import { busyboxOptions, usage } from '../../usage.js';
 import { NO_SUCH, joined, modeText, pathOf } from './tree.js';
 
 const BLOCK_BYTES = 4096;
-const NANOSECONDS = 1_000_000_000;
 
 export function* stat(sys: Sys, argv: readonly string[]): Operation<number> {
   const parsed = busyboxOptions(sys, argv, 'ftLl', 'c');
@@ -77,7 +76,7 @@ function blocks({ sizeBytes }: FileStat): number {
 function timeText({ modifiedAt }: FileStat): string {
   const date = calendarAt(modifiedAt);
   return `${date.year}-${twoDigits(date.month + 1)}-${twoDigits(date.day)} ${clockText(date)}.`
-    + `${String(modifiedAt % NANOSECONDS).padStart(9, '0')} +0000`;
+    + `${String(nanosecondsOf(modifiedAt)).padStart(9, '0')} +0000`;
 }
 
 /** A number of its own for each path, the same in every run. */

@@ -92,7 +92,7 @@ class Site {
   }
 
   private head(type: string): (readonly [string, string])[] {
-    return [['Date', httpDate(this.sys.now())], ['Connection', 'close'], ['Content-type', type]];
+    return [['Date', httpDate(this.sys.wallTime())], ['Connection', 'close'], ['Content-type', type]];
   }
 
   private failure(status: number): HttpReply {

@@ -41,7 +41,7 @@ export function* client(sys: Sys, options: IperfOptions): Operation<number> {
   const plan = fitted(options.plan, socket);
   if (json !== undefined) {
     json = new JsonReport(plan);
-    json.begun(options.host!, options.port, sys.now(), String.fromCharCode(...cookie.subarray(0, -1)));
+    json.begun(options.host!, options.port, sys.wallTime(), String.fromCharCode(...cookie.subarray(0, -1)));
   }
   const report = json ?? new Report((text) => sys.stdout(text), plan, true);
   let flows: readonly Flow[] = [];

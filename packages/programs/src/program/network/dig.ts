@@ -123,7 +123,7 @@ class Digging {
 
   private printStatistics(asked: Asked): void {
     const { sys, lookUp } = this;
-    const date = calendarAt(sys.now());
+    const date = calendarAt(sys.wallTime());
     const { name, address } = asked.server;
     sys.stdout(`;; Query time: ${milliseconds(asked)} msec\n` +
       `;; SERVER: ${formatAddress(address)}#${lookUp.port}(${name}) (${asked.overTcp ? 'TCP' : 'UDP'})\n` +

@@ -98,7 +98,7 @@ function tenth(tenths: number): string {
 }
 
 function stamp(sys: Sys): string {
-  const { year, month, day, hour, minute, second } = calendarAt(sys.now());
+  const { year, month, day, hour, minute, second } = calendarAt(sys.wallTime());
   const two = (value: number): string => String(value).padStart(2, '0');
   return `${year}-${two(month + 1)}-${two(day)}T${two(hour)}:${two(minute)}:${two(second)}+0000`;
 }

@@ -107,6 +107,6 @@ function isAnySet(sys: Sys, names: readonly string[]): boolean {
 
 /** `2024-01-01 00:00:01+00:00`. */
 function logTime(sys: Sys): string {
-  const date = calendarAt(sys.now());
+  const date = calendarAt(sys.wallTime());
   return `${date.year}-${twoDigits(date.month + 1)}-${twoDigits(date.day)} ${clockText(date)}+00:00`;
 }

@@ -64,7 +64,7 @@ function readyLines(sys: Sys, version: string, port: number): string {
 }
 
 function rfc3339(sys: Sys): string {
-  const date = calendarAt(sys.now());
+  const date = calendarAt(sys.wallTime());
   return `${date.year}-${twoDigits(date.month + 1)}-${twoDigits(date.day)}T${clockText(date)}.000000Z`;
 }
 

@@ -58,7 +58,7 @@ function portOf(sys: Sys, argv: readonly string[]): number {
 }
 
 function logTime(sys: Sys): string {
-  const date = calendarAt(sys.now());
+  const date = calendarAt(sys.wallTime());
   return `${date.year}-${twoDigits(date.month + 1)}-${twoDigits(date.day)} ${clockText(date)}.000 UTC`;
 }
 

@@ -2,7 +2,7 @@
 
 import { type Calendar, DAYS, MONTHS, type Sys, calendarAt, calendarOf, clockText, midnightOf,
   twoDigits } from '@netreel/process';
-import type { Operation } from '@netreel/sim';
+import { type Operation, nanosecondsOf } from '@netreel/sim';
 import { busyboxOptions } from '../../usage.js';
 
 const DAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
@@ -24,12 +24,12 @@ export function* date(sys: Sys, argv: readonly string[]): Operation<number> {
     return 1;
   }
   const given = parsed.values.get('d');
-  const at = given === undefined ? calendarAt(sys.now()) : readDate(given);
+  const at = given === undefined ? calendarAt(sys.wallTime()) : readDate(given);
   if (at === undefined) {
     sys.stderr(`date: invalid date '${given!}'\n`);
     return 1;
   }
-  const nanoseconds = given === undefined ? sys.now() % 1_000_000_000 : 0;
+  const nanoseconds = given === undefined ? nanosecondsOf(sys.wallTime()) : 0;
   sys.stdout(`${formatDate(format?.slice(1) ?? (parsed.flags.has('R') ? '%a, %d %b %Y %H:%M:%S +0000'
     : iso === undefined ? '%a %b %e %H:%M:%S %Z %Y' : isoFormat(iso)), at, nanoseconds)}\n`);
   return 0;

@@ -61,7 +61,8 @@ export function* uptime(sys: Sys): Operation<number> {
   const [hours, days] = [Math.floor(minutes / 60), Math.floor(minutes / 1440)];
   const up = hours % 24 > 0 ? `${String(hours % 24).padStart(2)}:${String(minutes % 60).padStart(2, '0')}`
     : `${minutes % 60} min`;
-  sys.stdout(` ${clockText(calendarAt(sys.now()))} up ${days > 0 ? `${days} day${days === 1 ? '' : 's'}, ` : ''}${up},`
+  const time = clockText(calendarAt(sys.wallTime()));
+  sys.stdout(` ${time} up ${days > 0 ? `${days} day${days === 1 ? '' : 's'}, ` : ''}${up},`
     + '  0 users,  load average: 0.00, 0.00, 0.00\n');
   return 0;
 }

@@ -1,7 +1,7 @@
 // Capture files as `tcpdump -w` writes them: the classic format of libpcap, with microseconds
 // (draft-ietf-opsawg-pcap). In the small tree of files a byte beyond ASCII stands as one code unit from 0xdc80 on.
 
-import { MICROSECOND, SECOND, type SimTime } from '@netreel/sim';
+import { MICROSECOND, SECOND, type SimTime, nanosecondsOf } from '@netreel/sim';
 
 const MAGIC = 0xa1b2_c3d4;
 const HEAD_BYTES = 24;
@@ -23,7 +23,7 @@ export function encodePcap(frames: readonly Captured[], epochSeconds: number): U
   let at = HEAD_BYTES;
   for (const { at: moment, bytes } of frames) {
     view.setUint32(at, epochSeconds + Math.floor(moment / SECOND), true);
-    view.setUint32(at + 4, Math.floor((moment % SECOND) / MICROSECOND), true);
+    view.setUint32(at + 4, Math.floor(nanosecondsOf(moment) / MICROSECOND), true);
     view.setUint32(at + 8, bytes.length, true);
     view.setUint32(at + 12, bytes.length, true);
     file.set(bytes, at + RECORD_BYTES);

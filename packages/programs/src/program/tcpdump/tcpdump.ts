@@ -2,7 +2,7 @@
 
 import type { PacketSocket } from '@netreel/kernel';
 import { type LinkRow, type Sys, bytesOf, calendarAt, isRunning } from '@netreel/process';
-import { MICROSECOND, NEVER, type Operation, SECOND, type SimTime, epochSeconds } from '@netreel/sim';
+import { MICROSECOND, NEVER, type Operation, SECOND, type SimTime, epochSeconds, nanosecondsOf } from '@netreel/sim';
 import { parseIpv4 } from '@netreel/wire';
 import { reverseLookUp } from '../../dns/resolver.js';
 import { type ParsedOptions, parseOptions } from '../../usage.js';
@@ -11,6 +11,7 @@ import { type FrameFilter, compileFilter } from './filter.js';
 import { type Captured, decodePcap, encodePcap, fileText } from './pcap.js';
 import { Printer } from './print.js';
 
+const DAY_SECONDS = 86_400;
 const PLAIN = 'AbdDeflnNpqStuUvxXKOI#';
 const VALUED = 'BcCFGijmMQrsTVwWyzZE';
 const VERSION = 'tcpdump version 4.99.3\nlibpcap version 1.10.3 (with TPACKET_V3)\n';
@@ -104,8 +105,9 @@ function* capture(sys: Sys, socket: PacketSocket, wanted: Wanted, withDevice: bo
     for (let seen = socket.receive(); seen !== undefined && captured < most; seen = socket.receive()) {
       if (!filter(seen.bytes) || (direction !== undefined && !direction.includes(seen.direction))) continue;
       captured++;
-      if (file !== undefined) kept.push(seen);
-      else yield* lines.write(seen, withDevice
+      const dated = { at: sys.wallTime(seen.at), bytes: seen.bytes };
+      if (file !== undefined) kept.push(dated);
+      else yield* lines.write(dated, withDevice
         ? `${seen.link.name.padEnd(5)} ${seen.direction === 'in' ? 'In ' : 'Out'} ` : '');
     }
   }
@@ -149,7 +151,7 @@ class Lines {
   }
 
   private time(at: SimTime): string {
-    if (this.firstAt < 0) this.firstAt = this.lastAt = at;
+    if (this.firstAt === -1) this.firstAt = this.lastAt = at;
     const since = this.wanted.times === 5 ? at - this.firstAt : at - this.lastAt;
     this.lastAt = at;
     switch (this.wanted.times) {
@@ -180,16 +182,16 @@ class Lines {
 }
 
 function fraction(at: SimTime): string {
-  return String(Math.floor((at % SECOND) / MICROSECOND)).padStart(6, '0');
+  return String(Math.floor(nanosecondsOf(at) / MICROSECOND)).padStart(6, '0');
 }
 
 function two(value: number): string {
   return String(value).padStart(2, '0');
 }
 
-/** Time since the start of the run, written as a time of day. */
+/** A date's time of day, or a duration written as one. */
 function clock(at: SimTime): string {
-  const seconds = Math.floor(at / SECOND);
-  const [hours, minutes] = [Math.floor(seconds / 3600) % 24, Math.floor(seconds / 60) % 60];
+  const seconds = ((Math.floor(at / SECOND) % DAY_SECONDS) + DAY_SECONDS) % DAY_SECONDS;
+  const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
   return `${two(hours)}:${two(minutes)}:${two(seconds % 60)}.${fraction(at)}`;
 }

@@ -1,7 +1,7 @@
 // Functions that awk has from the start.
 
+import { calendarAt } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import { SECOND } from '@netreel/sim';
 import type { Expression } from './parse.js';
 import type { AwkRun } from './run.js';
 import { type Value, formatText, toNumber, toText } from './value.js';
@@ -32,7 +32,7 @@ export function* callBuiltin(run: AwkRun, name: string, words: readonly Expressi
     case 'int': return Math.trunc(toNumber(values[0] ?? 0));
     case 'rand': return run.sys.random.below(1_000_000) / 1_000_000;
     case 'srand': return 0;
-    case 'systime': return 1_704_067_200 + Math.floor(run.sys.now() / SECOND);
+    case 'systime': return calendarAt(run.sys.wallTime()).unixSeconds;
     case 'system': return yield* run.sys.run(['sh', '-c', text(0)]);
     case 'close': return yield* run.close(text(0));
     case 'fflush': return 0;

@@ -1,0 +1,45 @@
+// The sockets of a process: it opens them in its network namespace, and they are closed when it ends.
+
+import type { Errno, IcmpSocket, PacketSocket, SocketFactory, TcpListener, TcpSocket,
+  UdpSocket } from '@netreel/kernel';
+import type { Ipv6 } from '@netreel/wire';
+import type { NetView, Sys } from './contract.js';
+import type { ProcessWorld } from './process-start.js';
+import { UnixListener, connectedTo, type UnixEnd } from './unix.js';
+
+interface Closable { close(): void }
+
+export abstract class ProcessSockets {
+  abstract readonly net: NetView;
+  abstract readonly files: Sys['files'];
+  /** Made with the first socket: many processes only sleep. */
+  protected sockets: Set<Closable> | undefined = undefined;
+
+  constructor(protected readonly world: ProcessWorld) {}
+
+  udpSocket(): UdpSocket { return this.own(this.factory.udp()); }
+  icmpSocket(): IcmpSocket { return this.own(this.factory.icmp()); }
+  icmp6Socket(): IcmpSocket<Ipv6> { return this.own(this.factory.icmp6()); }
+  tcpSocket(): TcpSocket { return this.own(this.factory.tcp()); }
+  tcpListener(): TcpListener { return this.own(this.factory.tcpListener()); }
+  packetSocket(link: number): PacketSocket { return this.own(this.world.port.packetSocket(this.net.netns, link)); }
+  unixSocket(path: string): UnixEnd { return connectedTo(path, this, this.world.port.unix, this.net.netns); }
+
+  unixListener(path: string): UnixListener | Errno {
+    return UnixListener.at(path, this, this.world.port.unix, this.net.netns);
+  }
+
+  own<S extends Closable>(socket: S): S {
+    (this.sockets ??= new Set()).add(socket);
+    return socket;
+  }
+
+  disown(socket: Closable): void { this.sockets?.delete(socket); }
+
+  protected closeSockets(): void {
+    for (const socket of this.sockets ?? []) socket.close();
+    this.sockets = undefined;
+  }
+
+  private get factory(): SocketFactory { return this.world.port.sockets(this.net.netns); }
+}
