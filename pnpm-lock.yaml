@@ -58,8 +58,17 @@ importers:
         specifier: 3.3.4
         version: 3.3.4
 
+  packages/builds:
+    dependencies:
+      '@netreel/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+
   packages/cli:
     dependencies:
+      '@netreel/builds':
+        specifier: workspace:*
+        version: link:../builds
       '@netreel/clone':
         specifier: workspace:*
         version: link:../clone
@@ -400,6 +409,9 @@ importers:
 
   packages/lab:
     dependencies:
+      '@netreel/builds':
+        specifier: workspace:*
+        version: link:../builds
       '@netreel/debug':
         specifier: workspace:*
         version: link:../debug
@@ -556,6 +568,9 @@ importers:
       '@netreel/wire':
         specifier: workspace:*
         version: link:../wire
+      pako:
+        specifier: 3.0.3
+        version: 3.0.3
 
   packages/outside:
     dependencies:
@@ -876,6 +891,9 @@ importers:
       '@aws-sdk/lib-storage':
         specifier: 3.1193.0
         version: 3.1193.0
+      '@netreel/builds':
+        specifier: workspace:*
+        version: link:../builds
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
@@ -3570,6 +3588,9 @@ packages:
 
   package-json-from-dist@1.0.1:
     resolution: {integrity: sha512-UEZIS3/by4OC8vL3P2dTXRETpebLI2NiI5vIrjaD/5UtrkFX/tNbwjTSRAGC/+7CAo2pIcBaRgWmcBBHcsaCIw==}
+
+  pako@3.0.3:
+    resolution: {integrity: sha512-tmrebBBYI5FOw8QICGwJNqE8fotC8R+gwcxOvoFNv+GKehOI6Lc6YBolNcQNnC4v96l1wt7rh102ifD4kVeZAQ==}
 
   parse-json@5.2.0:
     resolution: {integrity: sha512-ayCKvm/phCGxOkYRSCM82iDwct8/EonSEgCSxWxD7ve6jHggsFl4fZVQBPRNgQoKiuV/odhFrGzQXZwbifC8Rg==}
@@ -6751,6 +6772,8 @@ snapshots:
   p-try@2.2.0: {}
 
   package-json-from-dist@1.0.1: {}
+
+  pako@3.0.3: {}
 
   parse-json@5.2.0:
     dependencies:

@@ -102,6 +102,7 @@ const asCommonJs = {
 export async function bundle() {
   const load = createRequire(join(root, 'packages', 'lab', 'dist', 'index.js'));
   const { buildHash, buildSources } = load('@netreel/runtime');
+  const { archiveName, packBuild } = load('@netreel/builds');
   const { checkedOut } = load('./commit.js');
   const { layerDigests } = createRequire(join(root, 'packages', 'engine', 'dist', 'index.js'))('./image/layers.js');
   const { build, transform } = createRequire(join(root, 'package.json'))('esbuild');
@@ -131,6 +132,7 @@ export async function bundle() {
     `import library from './library.js';\nexport const { ${library.exports.join(', ')} } = library;\n`);
   await bundlePostgres(build, join(made, 'postgres'));
   await bundlePage(build, join(made, 'console'));
+  writeFileSync(join(made, archiveName(buildHash())), packBuild(join(root, 'netreel'), made));
   writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));
   listSources(metafile, buildSources(root), join(made, 'sources'));
   replaceWith(made);

@@ -1,7 +1,7 @@
 // What was recorded is lived again and compared. Proved from both sides: what is the same passes, and a build with one
 // leak, or a history with one changed event, is found out and named.
 
-import { cpSync, existsSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createRun, runEmbedded, verifyRun } from '@netreel/lab';
 import { readScenarioFile } from '@netreel/scenario';
@@ -25,26 +25,6 @@ function patched(name: string, file: string, was: string, is: string): readonly 
       ? module._compile(readFileSync(path, 'utf8').replace(${JSON.stringify(was)}, () => ${JSON.stringify(is)}), path)
       : load(module, path));\n`);
   return ['--require', hook];
-}
-
-/** The compiled packages in another place, where one file begins otherwise. */
-function otherBuild(file: string): string {
-  const root = join(folder, 'other');
-  for (const room of readdirSync(join(ROOT, 'packages'))) {
-    for (const part of ['dist', 'package.json', 'node_modules']) {
-      const from = join(ROOT, 'packages', room, part);
-      // A room that leans on no other has no node_modules.
-      if (existsSync(from)) cpSync(from, join(root, 'packages', room, part),
-        { recursive: true, verbatimSymlinks: true, filter: (path) => !/\.(d\.ts|map|tsbuildinfo)$/.test(path) });
-    }
-  }
-  symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'));
-  // The checkout's own launcher starts the bundle, in which nothing was changed.
-  writeFileSync(join(root, 'netreel'),
-    "require('./packages/cli/dist/main.js').main(process.argv.slice(2), __dirname);\n");
-  const path = join(root, 'packages', file);
-  writeFileSync(path, `// Other words.\n${readFileSync(path, 'utf8')}`);
-  return root;
 }
 
 let run = '';
@@ -106,13 +86,6 @@ describe('a build with one leak', () => {
     const leave = 'if (this.sent.length === 0)';
     expect((await netreel(['verify', run, '--anyway'], { home, environment: { NETREEL_UNBUNDLED: '1' },
       nodeFlags: patched('no-leak', 'sim/dist/machine.js', leave, `Math.random(); ${leave}`) })).status).toBe(0);
-  });
-
-  it('is named where another one recorded the run', async () => {
-    const refused = await netreel(['verify', run], { home, root: otherBuild('sim/dist/machine.js') });
-    expect(refused.status).toBe(4);
-    expect(refused.stderr).toMatch(
-      /by netreel (\S+, build \w{12}), on Node .*: this is (?!\1)\S+, build \w{12}, which .* use netreel \1,/);
   });
 });
 

@@ -59,8 +59,14 @@ describe.each(recordings)('%s: %s', (version, name) => {
   });
 });
 
-it('a history of another version is lived again by that version alone', async () => {
-  const { manifest } = await read(...recordings[0]!);
-  expect(() => mustBeSameCode({ ...manifest, codeVersion: '99.1.0' }))
-    .toThrow(/recorded by netreel 99\.1\.0, on Node .*reads it \(at, replay.*to re-execute it use netreel 99\.1\.0/);
+it.each([['0.1.0', '847c65b7a56b'], ['format-2', '35857a4e421c']])(
+  'a run of %s is re-executed only by its own build, and the message says how to get that', async (version, commit) => {
+    const { manifest } = await read(version, 'partition');
+    expect(() => mustBeSameCode(manifest)).toThrow(new RegExp(`by netreel 0\\.1\\.0 \\(commit ${commit}[^]*` +
+      `netreel verify partition-\\S+ --with \\S+-${commit}\\n[^]*netreel rerun partition`));
+  });
+
+it('a commit that is no hash does not become part of a command', async () => {
+  const { manifest } = await read('format-2', 'partition');
+  expect(() => mustBeSameCode({ ...manifest, commit: '$(id)' })).not.toThrow('$(id)');
 });

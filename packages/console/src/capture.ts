@@ -1,16 +1,32 @@
 // What crossed the underlay in a span, as a capture file for Wireshark.
 
-import { recordsInOrder, withPayloads } from '@netreel/lab';
+import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { keptBuildOf, otherBuildBehind, recordsInOrder, withPayloads } from '@netreel/lab';
+import { NEVER } from '@netreel/sim';
 import { capturedFrames, captureHead, isFrame } from '@netreel/views';
 import type { CaptureFile } from './api.js';
 import type { RunSource, ServedRun } from './runs.js';
+import { located, runCommand } from './commands.js';
+import { HttpError } from './route.js';
 
 /** Longer ones are written by `netreel export --pcapng`. */
 const BYTES_MOST = 64 * 1024 * 1024;
 
 /** Undefined when the span holds more than a page takes. */
-export async function captureOf({ opened: { manifest: { run }, lab } }: ServedRun, { journal }: RunSource, from: number,
+export async function captureOf(served: ServedRun, source: RunSource, from: number,
   upTo: number): Promise<CaptureFile | undefined> {
+  const { manifest } = served.opened;
+  const bytes = await captured(served, source, from, upTo).catch((error: unknown) => {
+    if (otherBuildBehind(error) === undefined || keptBuildOf(source.paths, manifest) === undefined) throw error;
+    return exported(manifest.run, source, from, upTo);
+  });
+  return bytes && { name: `${manifest.run}.pcapng`, base64: bytes.toString('base64') };
+}
+
+async function captured({ opened: { manifest: { run }, lab } }: ServedRun, { journal }: RunSource, from: number,
+  upTo: number): Promise<Buffer | undefined> {
   const blocks = [...captureHead(lab)];
   let sizeBytes = 0;
   const records = recordsInOrder(journal, run, lab, { from, upTo });
@@ -21,5 +37,20 @@ export async function captureOf({ opened: { manifest: { run }, lab } }: ServedRu
     }
     if (sizeBytes > BYTES_MOST) return undefined;
   }
-  return { name: `${run}.pcapng`, base64: Buffer.concat(blocks).toString('base64') };
+  return Buffer.concat(blocks);
+}
+
+/** The command hands the work to the kept build, which alone can restore the payloads. */
+async function exported(run: string, source: RunSource, from: number, upTo: number): Promise<Buffer | undefined> {
+  const folder = await mkdtemp(join(tmpdir(), 'netreel-capture-'));
+  const file = join(folder, 'span.pcapng');
+  try {
+    const words = ['export', run, '--pcapng', file, '--from', `${from}ns`,
+      ...(upTo < NEVER ? ['--to', `${upTo}ns`] : [])];
+    const { isOk, stderr } = await runCommand(source.paths, '', located(source, words), new AbortController().signal);
+    if (!isOk) throw new HttpError(409, stderr);
+    return (await stat(file)).size > BYTES_MOST ? undefined : await readFile(file);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
 }

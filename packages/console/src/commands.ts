@@ -36,10 +36,12 @@ export function isAllowed(words: unknown): words is readonly string[] {
 }
 
 /** A command that reads a run has to find it where this console found it. */
-export function located({ choice: { redis }, reference }: RunSource, words: readonly string[]): readonly string[] {
-  if (!RUN_COMMANDS.has(words[0]!)) return words;
+export function located({ choice: { redis }, reference, trust }: RunSource,
+  words: readonly string[]): readonly string[] {
+  if (!RUN_COMMANDS.has(words[0]!) && words[0] !== 'export') return words;
   return [...words.map((word, place) => (place === 1 ? reference ?? word : word)),
-    ...(redis === undefined ? [] : [redis === true ? '--redis' : `--redis=${redis}`])];
+    ...(redis === undefined ? [] : [redis === true ? '--redis' : `--redis=${redis}`]),
+    ...(trust === true && words[0] !== 'diff' ? ['--trust'] : [])];
 }
 
 /** The arguments and the environment of Node.js for `netreel WORDS`. `lab` is empty for the unnamed one. */

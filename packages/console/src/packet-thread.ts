@@ -1,8 +1,11 @@
 // Traces the packets of a run beside the server.
 
 import { once } from 'node:events';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
-import { Follower, type JournalChoice, type LabState, type Paths, readReplayPlan, withRun } from '@netreel/lab';
+import { Follower, type JournalChoice, type LabState, OtherBuildError, type Paths, keptBuildOf, readReplayPlan,
+  withRun } from '@netreel/lab';
 import { tracePackets } from './trace-packets.js';
 
 export interface RunPlace {
@@ -10,6 +13,7 @@ export interface RunPlace {
   readonly choice: JournalChoice;
   /** As `withRun` takes it. */
   readonly reference: string;
+  readonly trust?: boolean | undefined;
 }
 
 /** With `lab`, the thread answers each message with that lab's latest packets. */
@@ -28,4 +32,14 @@ void withRun(order.paths, order.choice, order.reference, () => undefined, async 
     }
   }
   for (const news of tracePackets(await readReplayPlan(journal, run), order.from, order.until)) port.postMessage(news);
+}).catch((error: unknown) => {
+  const kept = error instanceof OtherBuildError ? keptBuildOf(order.paths, error.manifest) : undefined;
+  if (kept === undefined) throw error;
+  if (kept.build.isReceived && order.trust !== true) {
+    throw new Error('packets need the build that recorded this run, which came from a store; ' +
+      'start the console with --trust if you trust the sender');
+  }
+  // The same file of that build reads this thread's order and answers in its place.
+  const { root } = kept.builds.unpack(kept.build, (error as OtherBuildError).manifest);
+  createRequire(__filename)(join(root, 'dist', 'packet-thread.js'));
 });

@@ -20,6 +20,8 @@ export interface RunSource {
   readonly choice: JournalChoice;
   /** How threads find a run that lies in a file of its own; by its name if absent. */
   readonly reference?: string;
+  /** The console was started with `--trust`. */
+  readonly trust?: boolean | undefined;
 }
 
 export class ServedRun {
@@ -57,9 +59,9 @@ export class ServedRun {
   }
 
   private packetSource(): PacketSource {
-    const { paths, choice, reference = this.opened.manifest.run } = this.from;
+    const { paths, choice, trust, reference = this.opened.manifest.run } = this.from;
     const lab = this.feed.isLive ? labsUp(paths).find(({ run }) => run === this.opened.manifest.run) : undefined;
-    const order = { paths, choice, reference };
+    const order = { paths, choice, trust, reference };
     this.isOfLive = lab !== undefined;
     return lab === undefined ? new ExecutedPackets(order) : new LivePackets(lab, order, () => this.feed.end);
   }

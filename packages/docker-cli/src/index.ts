@@ -1,6 +1,7 @@
 export { runDocker } from './run.js';
 export { runAmong } from './dispatch.js';
 export { COMMANDS } from './commands.js';
+export { exitOfRefusedRun } from './container/run.js';
 export { EVERYDAY } from './everyday.js';
 export type { Command } from './command.js';
 export type { ApiStep, CliContext, CliResult, Conversation, Streams } from './step.js';

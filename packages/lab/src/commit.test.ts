@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkedOut, verifyingLine } from './commit.js';
+import { checkedOut, checkoutOf } from './commit.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-commit-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -31,11 +31,9 @@ describe('the commit of a checkout', () => {
 
   it('is got by a command that works as it is printed', () => {
     const commit = git('rev-parse', 'HEAD');
-    const [getting, verifying] = verifyingLine(commit, 'tour-1', root)!.split(' && ');
-    execFileSync('sh', ['-c', getting!], { stdio: 'ignore' });
-    const other = join(folder, `netreel-${commit.slice(0, 12)}`);
+    const { command, folder: other } = checkoutOf(commit, root);
+    execFileSync('sh', ['-c', command], { stdio: 'ignore' });
     expect(checkedOut(other)).toBe(commit);
-    expect(verifying).toBe(`${join(other, 'netreel')} verify tour-1`);
   });
 });
 
@@ -45,8 +43,10 @@ it('an installed package is got from where it was installed from', () => {
   const lock = (resolved: string): void => writeFileSync(join(modules, '.package-lock.json'),
     JSON.stringify({ packages: { 'node_modules/netreel': { resolved } } }));
   lock('git+file:///src/netreel#1234');
-  expect(verifyingLine('abcd', 'tour-1', join(modules, 'netreel')))
-    .toBe("npx --yes --package='git+file:///src/netreel#abcd' -- netreel verify tour-1");
+  expect(checkoutOf('abcd', join(modules, 'netreel')).command)
+    .toMatch(/^git clone file:\/\/\/src\/netreel (\S+-abcd) && git -C \1 checkout --detach abcd$/);
   lock('file:netreel.tgz');
-  expect(verifyingLine('abcd', 'tour-1', join(modules, 'netreel'))).toBeUndefined();
+  expect(checkoutOf('abcd', join(modules, 'netreel')).needsClone).toBe(true);
+  writeFileSync(join(modules, 'netreel', 'package.json'), '{ "repository": { "url": "git+ssh://example.org/n.git" } }');
+  expect(checkoutOf('abcd', join(modules, 'netreel')).command).toMatch(/^git clone ssh:\/\/example.org\/n.git /);
 });

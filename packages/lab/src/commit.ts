@@ -1,17 +1,27 @@
 // Which commit of the source this code is, and the command that gets another one.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { bundle } from '@netreel/runtime';
-import { runWords, shellWord } from './invocation.js';
+import { shellWord } from './invocation.js';
+
+interface PackageJson {
+  readonly name?: string;
+  /** Of a kept build. */
+  readonly gitHead?: string;
+  readonly repository?: string | { readonly url: string };
+}
+
+function packageIn(root: string): PackageJson {
+  const file = join(root, 'package.json');
+  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) as PackageJson : {};
+}
 
 /** Folder of the checkout or of the installed package. */
 function rootOf(folder: string): string | undefined {
   for (let root = folder; dirname(root) !== root; root = dirname(root)) {
-    const file = join(root, 'package.json');
-    if (!existsSync(file)) continue;
-    const { name } = JSON.parse(readFileSync(file, 'utf8')) as { name?: string };
-    if (name === 'netreel') return root;
+    if (packageIn(root).name === 'netreel') return root;
   }
   return undefined;
 }
@@ -19,7 +29,8 @@ function rootOf(folder: string): string | undefined {
 /** The commit that is checked out; for an installed package the one that it was made of. */
 export function ownCommit(): string | undefined {
   const root = rootOf(__dirname);
-  return (root === undefined ? undefined : checkedOut(root)) ?? (bundle?.commit || undefined);
+  const named = root === undefined ? undefined : checkedOut(root) ?? packageIn(root).gitHead;
+  return named ?? (bundle?.commit || undefined);
 }
 
 /** As git keeps it: read here, for a process of git's takes longer than many a run. */
@@ -42,18 +53,22 @@ export function checkedOut(root: string): string | undefined {
   }
 }
 
-/** A line that gets that commit and verifies a run with it; undefined when nothing tells where to get it from. */
-export function verifyingLine(commit: string, run: string, root = rootOf(__dirname)): string | undefined {
-  if (root === undefined) return undefined;
-  const words = ['verify', ...runWords(run)].map(shellWord).join(' ');
-  if (checkedOut(root) !== undefined) {
-    const other = join(dirname(root), `netreel-${commit.slice(0, 12)}`);
-    return `git -C ${shellWord(root)} worktree add --detach ${shellWord(other)} ${commit} && ` +
-      `${shellWord(join(other, 'netreel'))} ${words}`;
-  }
-  const source = installedFrom(root);
-  return source === undefined ? undefined
-    : `npx --yes --package=${shellWord(`${source}#${commit}`)} -- netreel ${words}`;
+/** A command that checks a commit out into `folder`. `needsClone`: it has to be typed in a clone of the repository. */
+export function checkoutOf(commit: string, root = rootOf(__dirname)):
+{ readonly folder: string; readonly command: string; readonly needsClone: boolean } {
+  const isCheckout = root !== undefined && checkedOut(root) !== undefined;
+  const folder = join(isCheckout ? dirname(root) : homedir(), `netreel-${commit.slice(0, 12)}`);
+  const worktree = `worktree add --detach ${shellWord(folder)} ${commit}`;
+  if (isCheckout) return { folder, command: `git -C ${shellWord(root)} ${worktree}`, needsClone: false };
+  const url = root === undefined ? undefined : installedFrom(root) ?? repositoryOf(root);
+  if (url === undefined) return { folder, command: `git ${worktree}`, needsClone: true };
+  const clone = `git clone ${shellWord(url.replace(/^git\+/, ''))} ${shellWord(folder)}`;
+  return { folder, command: `${clone} && git -C ${shellWord(folder)} checkout --detach ${commit}`, needsClone: false };
+}
+
+function repositoryOf(root: string): string | undefined {
+  const { repository } = packageIn(root);
+  return typeof repository === 'object' ? repository.url : repository;
 }
 
 /** The git URL that npm installed the package from. */

@@ -19,6 +19,8 @@ export interface Paths {
   readonly lab?: string;
   /** The home folder was not named but found on the way up: it may be another user's. */
   readonly isFound?: boolean;
+  /** The home is deleted with its job, so it keeps no build. */
+  readonly isScratch?: boolean;
   /** The checkout's own folder, where it is not the home: what is there is found behind what the home has. */
   readonly beside?: Paths;
 }

@@ -3,7 +3,7 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Closed, type Outcome, type Paths, createRun, pathsOf } from '@netreel/lab';
+import { type Closed, type Outcome, type Paths, createRun, keepBuild, pathsOf } from '@netreel/lab';
 import { type Journal, type RunManifest, fileJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 
@@ -27,6 +27,7 @@ export class Recording {
     const paths = nearestPlaces();
     const journal = fileJournal(paths.runs);
     const manifest = await createRun(journal, { name: lab.name, lab }, '', 'embedded', new Date());
+    keepBuild(paths);
     return new Recording(paths, journal, manifest);
   }
 

@@ -10,6 +10,7 @@ export { chainHash, genesisHash, historyHash, linkedBytes } from './chain.js';
 export type { ChainHash } from './chain.js';
 export { describeBody, describeRecord, bodyToJson, recordToJson } from './describe.js';
 export type { NodeNames, Shapes } from './describe.js';
+export { type FieldDifference, excerpts, fieldDifferences, recordDifferences } from './difference.js';
 export { bundleFlaw, bundleHead, contentHash } from './bundle.js';
 // Bundles that this process holds, for all who live or read runs.
 export { isKept, keepBundle, keptBundle, keptBundles, listingOf, type Listed } from '@netreel/engine';

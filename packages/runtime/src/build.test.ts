@@ -18,11 +18,11 @@ function nameWith(files: Record<string, string>) {
 }
 
 it.each(['packages/sim/src/a.ts', 'packages/new/src/deep/code.ts', 'packages/sim/src/table.json',
-  'services/overlay/src/main.ts', 'deploy/bootstrap/bundle.mjs', 'pnpm-lock.yaml'])('%s is part of the name', (file) => {
+  'services/overlay/src/main.ts', 'deploy/bootstrap/bundle.mjs', 'pnpm-lock.yaml'])('%s is in the name', (file) => {
   expect(nameWith({ [file]: 'changed' })).not.toBe(nameWith({}));
 });
 
 it.each(['packages/sim/src/a.test.ts', 'packages/testkit/src/lab.ts', 'packages/sim/dist/a.js', 'docs/guide.md',
-  'packages/sim/src/.a.ts.swp', 'packages/.DS_Store'])('%s is no part of the name', (file) => {
+  'packages/sim/src/.a.ts.swp', 'packages/.DS_Store'])('%s is not in the name', (file) => {
   expect(nameWith({ [file]: 'changed' })).toBe(nameWith({}));
 });

@@ -58,6 +58,8 @@ export class ScenarioData implements ScenarioSource {
 export class ScenarioText implements ScenarioSource {
   /** Included files that were read, by name. */
   readonly included = new Map<string, string>();
+  /** The files that the text itself holds, by name, whether they are read or not. */
+  readonly carried: ReadonlyMap<string, string>;
   readonly value: unknown;
   /** Whether the text says what the scenario is called; if not, its file does. */
   readonly isNamed: boolean;
@@ -73,7 +75,9 @@ export class ScenarioText implements ScenarioSource {
     const written = completed(first, carried, added, file);
     const given = seed ?? readWhole(textOf(entryOf(written, 'seed')?.value ?? written));
     const texts = entryOf(written, INCLUDED);
-    const known = new Map(Object.entries(texts === undefined ? {} : plain(texts.value) as Record<string, string>));
+    const known = new Map(Object.entries(texts === undefined ? {} : plain(texts.value) ?? {})
+      .filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
+    this.carried = known;
     const keys = new Map<string, string>();
     this.find = (path, from) => {
       // Keys are relative to the scenario, so equal paths in two folders stay apart. Older runs have them as written.

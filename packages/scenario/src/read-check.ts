@@ -48,10 +48,13 @@ export function readAvailability(source: ScenarioSource, given: ScenarioShape['a
   });
 }
 
+/** Whether a file that a scenario names holds the user's own checks. */
+export const isCheckFile = (path: string): boolean => /.\.[mc]?[jt]s$/.test(path);
+
 function readNamed(source: ScenarioSource, path: Path, name: string): NamedCheck {
-  const own = /^(.+\.[mc]?[jt]s)(?:#\w+)?$/.exec(name);
-  if (own === null) return { name };
-  const text = source.textOf(own[1]!);
-  if (text === undefined) throw source.error(path, `no file ${JSON.stringify(own[1])} with checks`);
+  const file = name.replace(/#\w+$/, '');
+  if (!isCheckFile(file)) return { name };
+  const text = source.textOf(file);
+  if (text === undefined) throw source.error(path, `no file ${JSON.stringify(file)} with checks`);
   return { name, source: text };
 }

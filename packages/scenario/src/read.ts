@@ -57,9 +57,14 @@ export function readShared(source: ScenarioSource, share: ShareFolders, file: st
 }
 
 /** A check of the user's own that cannot be compiled is a mistake before the run, not at its end. */
-function compileChecks({ always, eventually = [], steps }: Scenario): void {
-  for (const { name, source } of [...always, ...eventually, ...steps.flatMap((step) =>
-    (step.kind === 'check' ? step.checks : []))]) if (source !== undefined) ownCheck(name, source, 0);
+function compileChecks(scenario: Scenario): void {
+  for (const { name, source } of ownChecksOf(scenario)) ownCheck(name, source, 0);
+}
+
+/** The checks that the user wrote. */
+export function ownChecksOf({ always, eventually = [], steps }: Scenario): { name: string; source: string }[] {
+  return [...always, ...eventually, ...steps.flatMap((step) => (step.kind === 'check' ? step.checks : []))]
+    .flatMap(({ name, source }) => (source === undefined ? [] : [{ name, source }]));
 }
 
 /** `seed`, where given, stands in for the file's; `added`: more steps, as they are written. */

@@ -16,6 +16,7 @@ export function folderStore(folder: string): ObjectStore {
       }));
       return entries.flat();
     },
+    has: async (name) => await stat(join(folder, name)).catch(ignoreMissing) !== undefined,
     async write(name, content) {
       await mkdir(folder, { recursive: true });
       const draft = join(folder, `.${randomUUID()}.part`);

@@ -10,6 +10,7 @@ export interface ObjectInfo {
 
 export interface ObjectStore {
   list(): Promise<readonly ObjectInfo[]>;
+  has(name: string): Promise<boolean>;
   /** Atomic: readers see the whole object or none. */
   write(name: string, content: Readable): Promise<void>;
   /** Undefined if there is no such object. */

@@ -8,6 +8,8 @@ import { type RunListing, listingOf } from './listing.js';
 export interface PackedRun {
   readonly file: string;
   readonly listing: RunListing;
+  /** The name of the build that recorded it. */
+  readonly build: string | undefined;
 }
 
 /** Writes `file`. CPU-bound, because it compresses. */
@@ -16,7 +18,8 @@ export async function packRun(runsFolder: string, run: string, file: string): Pr
   const reel = reelFile(file, { packed: true });
   try {
     await copyRun(journal, reel, run);
-    return { file, listing: listingOf((await journal.manifest(run))!, await journal.summary(run)) };
+    const manifest = (await journal.manifest(run))!;
+    return { file, listing: listingOf(manifest, await journal.summary(run)), build: manifest.build };
   } finally {
     await reel.close();
     await journal.close();

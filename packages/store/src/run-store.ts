@@ -1,5 +1,5 @@
-// Finished runs in an object store: RUN.reel, self-contained, and RUN.run.json, its listing. Other objects are
-// neither listed nor deleted.
+// Finished runs in an object store: RUN.reel, self-contained, RUN.run.json, its listing, and NAME.build, the build
+// that recorded it. Other objects are neither listed nor deleted.
 
 import { randomUUID } from 'node:crypto';
 import { createReadStream, createWriteStream } from 'node:fs';
@@ -8,13 +8,14 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { JournalFault } from '@netreel/runtime';
+import { archiveName, isBuildName, ownArchive } from '@netreel/builds';
+import { JournalFault, buildHash } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
 import { z } from 'zod';
 import { storeAddress } from './address.js';
 import { folderStore } from './folder.js';
 import type { RunListing } from './listing.js';
-import type { ObjectStore } from './object-store.js';
+import type { ObjectInfo, ObjectStore } from './object-store.js';
 import { type PackedRun, unpackRun } from './packed-run.js';
 import type { RunEntry } from './retention.js';
 
@@ -73,14 +74,53 @@ export class RunStore {
   }
 
   /** The listing goes first: an interrupted upload leaves no large object that retention would not see. */
-  upload({ file, listing }: PackedRun): Promise<void> {
+  upload({ file, listing, build }: PackedRun): Promise<void> {
     return this.explained(async () => {
-      await this.objects.write(`${listing.run}.run.json`, Readable.from([Buffer.from(JSON.stringify(listing))]));
+      const described = Buffer.from(JSON.stringify({ ...listing, build }));
+      await this.objects.write(`${listing.run}.run.json`, Readable.from([described]));
       await this.objects.write(`${listing.run}.reel`, createReadStream(file)).catch(async (error: unknown) => {
         await this.objects.remove(`${listing.run}.run.json`).catch(() => undefined);
         throw error;
       });
+      // The run is stored even if its build is refused; the next upload tries again.
+      await this.uploadBuild(build).catch(() => undefined);
     });
+  }
+
+  private async uploadBuild(build: string | undefined): Promise<void> {
+    const archive = ownArchive();
+    if (archive === undefined || build !== buildHash() || await this.objects.has(archiveName(build))) return;
+    await this.objects.write(archiveName(build), createReadStream(archive));
+  }
+
+  /** Writes a build's archive to `file`; false if the store does not have it. */
+  downloadBuild(build: string, file: string): Promise<boolean> {
+    return this.explained(async () => {
+      const content = await this.objects.read(archiveName(build));
+      if (content !== undefined) await pipeline(content, createWriteStream(file));
+      return content !== undefined;
+    });
+  }
+
+  /** The builds that no run but `deleted` needs. `spared` is not looked for, which can save reading every listing. */
+  async unneededBuilds(deleted: readonly RunEntry[] = [], spared?: string): Promise<ObjectInfo[]> {
+    const objects = await this.explained(() => this.objects.list());
+    const unneeded = new Map(objects.flatMap((object) => {
+      const [build] = object.name.split('.');
+      return isBuildName(build) && object.name === archiveName(build) && build !== spared ? [[build, object]] : [];
+    }));
+    const gone = new Set(deleted.map(({ run }) => `${run}.run.json`));
+    const listings = objects.filter(({ name }) => name.endsWith('.run.json') && !gone.has(name));
+    await this.forEach(listings, async ({ name }) => {
+      const content = unneeded.size === 0 ? undefined : await this.objects.read(name);
+      const listing = content && await json(content).catch(() => undefined);
+      unneeded.delete((listing as { build?: string } | null | undefined)?.build ?? '');
+    });
+    return [...unneeded.values()];
+  }
+
+  async removeBuilds(builds: readonly ObjectInfo[]): Promise<void> {
+    await this.forEach(builds, ({ name }) => this.objects.remove(name));
   }
 
   download(run: string, runsFolder: string): Promise<void> {
@@ -113,10 +153,10 @@ export class RunStore {
     });
   }
 
-  private async forEach<T>(runs: readonly RunEntry[], request: (entry: RunEntry) => Promise<T>): Promise<T[]> {
+  private async forEach<E, T>(all: readonly E[], request: (entry: E) => Promise<T>): Promise<T[]> {
     const results: T[] = [];
-    for (let at = 0; at < runs.length; at += PARALLEL_REQUESTS) {
-      results.push(...await this.explained(() => Promise.all(runs.slice(at, at + PARALLEL_REQUESTS).map(request))));
+    for (let at = 0; at < all.length; at += PARALLEL_REQUESTS) {
+      results.push(...await this.explained(() => Promise.all(all.slice(at, at + PARALLEL_REQUESTS).map(request))));
     }
     return results;
   }

@@ -1,7 +1,8 @@
 // Objects under one prefix of an S3-compatible bucket. Credentials come from the AWS SDK's usual sources.
 
 import type { Readable } from 'node:stream';
-import { DeleteObjectCommand, GetObjectCommand, S3Client, paginateListObjectsV2 } from '@aws-sdk/client-s3';
+import { DeleteObjectCommand, GetObjectCommand, HeadObjectCommand, S3Client,
+  paginateListObjectsV2 } from '@aws-sdk/client-s3';
 import { Upload } from '@aws-sdk/lib-storage';
 import type { S3Address } from './address.js';
 import type { ObjectInfo, ObjectStore } from './object-store.js';
@@ -24,6 +25,10 @@ export function s3Store({ bucket: Bucket, prefix, endpoint, region = 'us-east-1'
       }
       return objects;
     },
+    // An account that may not list the bucket gets 403 for an object that does not exist.
+    has: (name) => client.send(new HeadObjectCommand({ Bucket, Key: prefix + name })).then(() => true,
+      (error: { readonly $metadata?: { readonly httpStatusCode?: number } }) =>
+        ([403, 404].includes(error.$metadata?.httpStatusCode ?? 0) ? false : Promise.reject(error))),
     async write(name, Body) {
       await new Upload({ client, params: { Bucket, Key: prefix + name, Body } }).done();
     },

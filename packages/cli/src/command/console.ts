@@ -15,10 +15,11 @@ export interface ConsoleCommandOptions extends JournalChoice {
   readonly listen?: string;
   readonly tls?: string;
   readonly name?: string;
+  readonly trust?: boolean;
 }
 
 export async function consoleCommand(context: CommandContext, reference: string | undefined,
-  { port = 0, listen, tls, redis, name = context.paths.lab }: ConsoleCommandOptions): Promise<void> {
+  { port = 0, listen, tls, redis, trust, name = context.paths.lab }: ConsoleCommandOptions): Promise<void> {
   const { notice } = context;
   const address = listenAddress(listen === undefined ? '--port' : '--listen', listen ?? String(port), tls);
   const token = process.env[CONSOLE_TOKEN];
@@ -32,7 +33,7 @@ export async function consoleCommand(context: CommandContext, reference: string 
   const tell = live === undefined ? notice : (): void => undefined;
   const serve = async (journal: Journal, run?: string): Promise<void> => {
     const isFile = reference?.endsWith('.reel') === true || reference?.includes('/') === true;
-    const server = await ConsoleServer.start({ paths, journal, choice, report: notice, address, token,
+    const server = await ConsoleServer.start({ paths, journal, choice, report: notice, address, token, trust,
       socket: await handed?.server, ...(isFile ? { reference } : {}) }).catch((error: NodeJS.ErrnoException) => {
       if (error.syscall !== 'listen') throw error;
       throw new UserError(EXIT.unreachable, error.code === 'EADDRINUSE'

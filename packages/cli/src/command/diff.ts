@@ -1,22 +1,16 @@
 // netreel diff: where two recorded runs part, node by node; the earliest place of all, why, and what follows from it.
 
-import { historyHash } from '@netreel/protocol';
-import type { Journal } from '@netreel/runtime';
+import { historyCodec, historyHash, recordDifferences } from '@netreel/protocol';
 import { type HistoryRecord, formatTime } from '@netreel/sim';
 import { Consequences, type Parting, earliest } from '@netreel/views';
 import { EXIT } from '@netreel/errors';
-import { type OpenedRun, openRun, recordsInOrder, partingsOf, type JournalChoice, withRun,
-  causesOf } from '@netreel/lab';
+import { openRun, recordsInOrder, partingsOf, type JournalChoice, withRun, causesOf } from '@netreel/lab';
+import { type ComparedRun, differenceLines, fieldLine } from '../report/differences.js';
 import type { CommandContext } from './context.js';
-
-interface Side extends OpenedRun {
-  readonly journal: Journal;
-  readonly run: string;
-}
 
 export async function diffCommand(context: CommandContext, first: string, second: string,
   options: JournalChoice): Promise<void> {
-  const opened = <T>(reference: string, work: (side: Side) => Promise<T>): Promise<T> =>
+  const opened = <T>(reference: string, work: (side: ComparedRun) => Promise<T>): Promise<T> =>
     withRun(context.paths, options, reference, context.notice, async (journal, run) =>
       work({ journal, run, ...await openRun(context.paths, journal, run) }));
   await opened(first, (a) => opened(second, async (b) => {
@@ -30,9 +24,19 @@ export async function diffCommand(context: CommandContext, first: string, second
     context.out(`✗ ${a.run} and ${b.run} diverge at ${formatTime(parting.at)} on ${names[parting.node]!}\n`);
     await tell(context, a, names, parting, parting.first);
     await tell(context, b, names, parting, parting.second);
+    context.out(fieldsText(parting, names));
     context.out(`node by node:\n${partings.map((each, node) => nodeLine(names[node]!, each)).join('')}`);
+    context.out(`${(await differenceLines(a, b)).join('\n')}\n`);
     context.exit(EXIT.failed);
   }));
+}
+
+/** A line of the timeline shows only some fields of its record. */
+function fieldsText({ first, second }: Parting, names: readonly string[]): string {
+  if (first === undefined || second === undefined || first.body.type !== second.body.type) return '';
+  const fields = recordDifferences(first, second, historyCodec, names);
+  return fields.length === 0 ? 'the records are equal, and the windows around them differ\n'
+    : `the two ${first.body.type} records differ in:\n${fields.map((each) => `  ${fieldLine(each)}\n`).join('')}`;
 }
 
 function nodeLine(name: string, parting: Parting | undefined): string {
@@ -43,7 +47,7 @@ function nodeLine(name: string, parting: Parting | undefined): string {
 }
 
 /** What one run has at the parting, why, and what follows from it. */
-async function tell(context: CommandContext, side: Side, names: readonly string[], { node, at }: Parting,
+async function tell(context: CommandContext, side: ComparedRun, names: readonly string[], { node, at }: Parting,
   record: HistoryRecord | undefined): Promise<void> {
   if (record === undefined || record.at > at) {
     context.out(`${side.run}\n  has nothing there${record === undefined ? ' any more'

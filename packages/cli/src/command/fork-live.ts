@@ -2,7 +2,7 @@
 
 import type { RunFork } from '@netreel/runtime';
 import { netreelLine, findOwnLab, type LabPast, LiveService, type PreparedLab, testBed, readReplayPlan,
-  forkMoment, withRun } from '@netreel/lab';
+  forkMoment, manifestOf, mustBeSameCode, withRun } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/errors';
 import type { CommandContext } from './context.js';
 import type { ForkOptions } from './fork.js';
@@ -13,7 +13,11 @@ export async function forkLive(context: CommandContext, reference: string, optio
   if (there !== undefined) {
     throw new UserError(EXIT.wrong, `a lab is already up (${there.run}); \`${netreelLine('down')}\` ends it`);
   }
-  if (options.detach === true) return detach(context);
+  if (options.detach === true) {
+    // A detached process has no terminal to ask at, so the build is chosen here.
+    mustBeSameCode(await withRun(context.paths, options, reference, () => undefined, manifestOf));
+    return detach(context);
+  }
   if (options.seed !== undefined || options.add !== undefined) {
     throw new UserError(EXIT.wrong, '--live cannot be combined with --seed or --add');
   }

@@ -5,7 +5,8 @@ import { once } from 'node:events';
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StandbyOrder, StandbyReport } from '@netreel/console';
-import { type JournalChoice, type LiveService, Standby, logOf, pathsOfLab, withRun } from '@netreel/lab';
+import { type JournalChoice, type LiveService, Standby, logOf, manifestOf, mustBeSameCode, pathsOfLab,
+  withRun } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 import { startFork } from './fork-live.js';
 import { greeting, mustBeDown, stayUp } from './up.js';
@@ -22,6 +23,8 @@ const report = (message: StandbyReport): Promise<unknown> =>
 /** `folder` is this process's own, and holds its log. */
 export async function forkStandby(context: CommandContext, reference: string, folder: string,
   choice: JournalChoice): Promise<void> {
+  // Before anything listens to the console: its orders wait for the build that takes over.
+  mustBeSameCode(await withRun(context.paths, choice, reference, () => undefined, manifestOf));
   const clean = (): void => rmSync(folder, { recursive: true, force: true });
   const leave = (): void => {
     clean();

@@ -2,14 +2,16 @@
 
 import { formatTime } from '@netreel/sim';
 import { mustBeWritable, writeUserFile, EXIT, UserError } from '@netreel/errors';
-import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, type Outcome } from '@netreel/lab';
+import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, type Outcome,
+  untrustedChecks } from '@netreel/lab';
 import { threadPool, likelihoods, WrittenScenario } from '@netreel/explore';
 import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
 import { likelihoodLines, likelihoodSvg, steepest } from '../report/likelihood.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
+import { type TrustOptions, checksText, mustTrust } from './trust.js';
 
-export interface LikelyOptions extends JournalChoice {
+export interface LikelyOptions extends JournalChoice, TrustOptions {
   readonly moments: number;
   readonly futures: number;
   /** The first that failed, if not given. */
@@ -30,6 +32,8 @@ export async function likelyCommand(context: CommandContext, reference: string, 
     const outcome = await journal.summary(run) as unknown as Outcome | undefined;
     const check = options.check ?? outcome?.checks.find(({ held }) => !held)?.name;
     if (check === undefined) throw new UserError(EXIT.wrong, `no check of ${run} failed; say which one with --check`);
+    const untrusted = untrustedChecks(context.paths, manifest);
+    if (untrusted.size > 0) await mustTrust(checksText(run, untrusted), options);
     const source = new ScenarioText(run, manifest.scenario, { seed: manifest.seed });
     const written = new WrittenScenario(source, scenarioOf(source, manifest.seed).lab);
     // What came long after it failed tells nothing of how that came about.

@@ -1,8 +1,8 @@
 // netreel rm and prune: delete recorded runs from the home folder or from a store.
 
-import { existsSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type StoredRun, labsUp, netreelLine, pruneFiles, removeRun, runNamed, storedRuns,
+import { type StoredRun, labsUp, netreelLine, pruneFiles, removeRun, runNamed, storedRuns, unneededBuilds,
   withJournal } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/errors';
 import { type RunEntry, RunStore, expiredRuns } from '@netreel/store';
@@ -51,34 +51,51 @@ export interface PruneOptions {
 
 const DEFAULT_LIMITS: PruneOptions = { olderThan: 7 * 86_400_000, keep: 20 };
 
-export async function pruneCommand(context: CommandContext, options: PruneOptions): Promise<void> {
-  const pruned = await (options.store === undefined ? pruneHome(context, options) : pruneStore(options.store, options));
-  if (pruned.length === 0) return context.out('no runs to delete\n');
-  const size = sizeText(pruned.reduce((sum, run) => sum + run.bytes, 0));
-  const runs = pruned.length === 1 ? '1 run' : `${pruned.length} runs`;
-  context.out(columns(pruned.map((run) => [run.run, run.createdAt.slice(0, 10), sizeText(run.bytes)])));
-  context.out(options.dryRun === true ? `would delete ${runs} and free ${size}\n` : `${runs} deleted, ${size} freed\n`);
+interface Pruned {
+  readonly runs: readonly RunEntry[];
+  /** Kept builds, their packages and their unpacked copies. */
+  readonly builds: readonly { readonly bytes: number }[];
 }
 
-function pruneHome({ paths, notice }: CommandContext, options: PruneOptions): Promise<readonly RunEntry[]> {
+export async function pruneCommand(context: CommandContext, options: PruneOptions): Promise<void> {
+  const { runs, builds } =
+    await (options.store === undefined ? pruneHome(context, options) : pruneStore(options.store, options));
+  const report = (what: string, entries: Pruned['builds']): void => {
+    const size = sizeText(entries.reduce((sum, { bytes }) => sum + bytes, 0));
+    if (options.dryRun === true) context.out(`would delete ${what} and free ${size}\n`);
+    else context.out(`${what} deleted, ${size} freed\n`);
+  };
+  if (runs.length === 0) context.out('no runs to delete\n');
+  else {
+    context.out(columns(runs.map((run) => [run.run, run.createdAt.slice(0, 10), sizeText(run.bytes)])));
+    report(runs.length === 1 ? '1 run' : `${runs.length} runs`, runs);
+  }
+  if (builds.length > 0) report('builds that no run needs', builds);
+}
+
+function pruneHome({ paths, notice }: CommandContext, options: PruneOptions): Promise<Pruned> {
   return withJournal(paths, {}, notice, async (journal) => {
     const nowMs = Date.now();
-    const pruned = runsToPrune(await storedRuns(paths, journal, nowMs), options, nowMs);
-    if (options.dryRun === true) return pruned;
+    const runs = runsToPrune(await storedRuns(paths, journal, nowMs), options, nowMs);
+    const builds = await unneededBuilds(paths, journal, runs.map(({ run }) => run), nowMs);
+    if (options.dryRun === true) return { runs, builds };
+    for (const { path } of builds) rmSync(path, { recursive: true, force: true });
     // Shared files left by a search, or by a lab that never started.
     await pruneFiles(paths, journal);
-    for (const { run } of pruned) await removeRun(paths, journal, run);
-    return pruned;
+    for (const { run } of runs) await removeRun(paths, journal, run);
+    return { runs, builds };
   });
 }
 
-async function pruneStore(location: string, options: PruneOptions): Promise<readonly RunEntry[]> {
+async function pruneStore(location: string, options: PruneOptions): Promise<Pruned> {
   const store = await RunStore.open(location);
-  const pruned = runsToPrune(await store.runs(), options, Date.now());
-  if (options.dryRun === true) return pruned;
-  await store.remove(pruned);
+  const runs = runsToPrune(await store.runs(), options, Date.now());
+  const builds = await store.unneededBuilds(runs);
+  if (options.dryRun === true) return { runs, builds };
+  await store.remove(runs);
+  await store.removeBuilds(builds);
   await store.removeLeftovers(Date.now());
-  return pruned;
+  return { runs, builds };
 }
 
 /** `stored`: oldest first. A run is deleted only if it exceeds every given limit, and never while it is written. */

@@ -2,11 +2,12 @@
 
 import { fileJournal } from '@netreel/runtime';
 import { mustTakeRuns, EXIT, UserError } from '@netreel/errors';
-import { netreelLine, runNamed } from '@netreel/lab';
+import { KeptBuilds, isBuildName } from '@netreel/builds';
+import { isOfThisBuild, keepBuild, keptBuildOf, manifestOf, netreelLine, runNamed, withRun } from '@netreel/lab';
 import { RunStore } from '@netreel/store';
 import type { CommandContext } from './context.js';
 
-/** Copies a run, by default the newest, into the home folder unless it is there, and returns its full name. */
+/** Copies a run, by default the newest, and its build into the home unless they are there. Returns its full name. */
 export async function fetchRun({ paths, notice }: CommandContext, location: string,
   reference: string | undefined): Promise<string> {
   const store = await RunStore.open(location);
@@ -20,6 +21,12 @@ export async function fetchRun({ paths, notice }: CommandContext, location: stri
   mustTakeRuns(paths.home);
   const journal = fileJournal(paths.runs);
   if (await journal.manifest(run).finally(() => journal.close()) === undefined) await store.download(run, paths.runs);
+  const manifest = await withRun(paths, {}, run, () => undefined, manifestOf);
+  const { build } = manifest;
+  if (isOfThisBuild(manifest)) keepBuild(paths);
+  else if (isBuildName(build) && keptBuildOf(paths, manifest) === undefined) {
+    await new KeptBuilds(paths.home).receive(build, (file) => store.downloadBuild(build, file));
+  }
   return run;
 }
 

@@ -9,7 +9,7 @@ import { PerfettoTrace, Timeline, type Placed, captureHead, capturedFrames, isFr
   withoutPayload } from '@netreel/views';
 import { EXIT, UserError, mustBeReadable, mustBeWritable, pathError, writeUserFile } from '@netreel/errors';
 import { manifestOf, recordsInOrder, mustHaveReached, spanOf, captureDevices, readReplayPlan, type JournalChoice,
-  type Outcome, withPayloads, withRun } from '@netreel/lab';
+  type Outcome, isOfThisBuild, keepBuild, keptBuildOf, withPayloads, withRun } from '@netreel/lab';
 import type { CommandContext } from './context.js';
 
 /** Which form a run is written out in; exactly one is given. */
@@ -57,7 +57,7 @@ export async function exportCommand(context: CommandContext, reference: string,
       case 'reel': await exportReel(journal, run, file, isBare); break;
       case 'pcapng': await exportCapture(journal, run, file, span, isBare, options.device); break;
       case 'json':
-        await writeChunks(file, jsonLines(await labOf(journal, run), journal, run, span, isBare, context.notice));
+        await writeChunks(file, jsonLines(lab, journal, run, span, isBare, await payloadNotice(context, journal, run)));
         break;
       case 'scenario': await writeScenario(context, journal, run, file, span.upTo); break;
       case 'perfetto': await writeChunks(file, perfettoTrace(await labOf(journal, run), journal, run, span)); break;
@@ -65,6 +65,14 @@ export async function exportCommand(context: CommandContext, reference: string,
     if (!isBare && form !== 'perfetto' && form !== 'scenario') await tellOfPayload(context, journal, run, file);
     context.out(`${file}\n`);
   });
+}
+
+/** None if a kept build can restore missing payloads: the error then hands the export to it. */
+async function payloadNotice({ paths, notice }: CommandContext, journal: Journal, run: string):
+Promise<CommandContext['notice'] | undefined> {
+  const manifest = await manifestOf(journal, run);
+  const isRestorable = !isOfThisBuild(manifest) && keptBuildOf(paths, manifest)?.build.isReceived === false;
+  return isRestorable && manifest.withoutPayload !== true ? undefined : notice;
 }
 
 async function writeScenario(context: CommandContext, journal: Journal, run: string, file: string,
@@ -135,7 +143,7 @@ const bare = (batch: readonly Placed[]): readonly Placed[] =>
   batch.map((placed) => ({ ...placed, record: withoutPayload(placed.record) }));
 
 async function* jsonLines(lab: LabSpec, journal: Journal, run: string, span: ExportSpan,
-  isBare: boolean, notice: CommandContext['notice']): AsyncGenerator<Uint8Array> {
+  isBare: boolean, notice: CommandContext['notice'] | undefined): AsyncGenerator<Uint8Array> {
   const names = lab.nodes.map((node) => node.name);
   for await (const batch of withPayloads(journal, run, recordsInOrder(journal, run, lab, span), { notice })) {
     yield Buffer.from((isBare ? bare(batch) : batch).map(({ node, record }) =>
@@ -222,6 +230,7 @@ export async function importCommand(context: CommandContext, file: string): Prom
     // Every commit is looked at before anything of it is kept.
     for await (const window of recordedWindows(journal, run, manifest.lab as unknown as LabSpec)) void window;
     await copyRun(journal, files, run);
+    if (isOfThisBuild(manifest)) keepBuild(context.paths);
     context.out(`${run}\n`);
   } finally {
     await files.close();

@@ -2,23 +2,26 @@
 
 import { formatTime } from '@netreel/sim';
 import { EXIT } from '@netreel/errors';
-import { manifestOf, mustBeSameCode, type JournalChoice, withRun, verifyRun } from '@netreel/lab';
-import { describeProgram } from '@netreel/runtime';
+import { environmentChanges } from '@netreel/builds';
+import { type Difference, describeBuild, isOfThisBuild, manifestOf, mustBeSameCode, mustHavePayloads,
+  type JournalChoice, withRun, verifyRun, versionText } from '@netreel/lab';
+import { type RunManifest, describeProgram } from '@netreel/runtime';
 import { ProgressLine, bar, timeLeft } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 
-/** Of programs: clock, chance, files and network are the lab's, and the same each time. */
-const USUAL_CAUSES = 'usual causes: another version of Node.js, or a limit of the machine ' +
-  '(CPU time in one step, a full heap)\n';
+export interface VerifyOptions extends JournalChoice {
+  readonly json?: boolean;
+  readonly anyway?: boolean;
+}
 
 /** What is left can be told after so long. */
 const TELLING_MS = 3_000;
 
 export async function verifyCommand(context: CommandContext, reference: string,
-  options: JournalChoice & { json?: boolean; anyway?: boolean }): Promise<void> {
+  options: VerifyOptions): Promise<void> {
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const manifest = await manifestOf(journal, run);
-    if (options.anyway !== true) mustBeSameCode(manifest);
+    (options.anyway === true ? mustHavePayloads : mustBeSameCode)(manifest);
     const line = new ProgressLine(context);
     // Opening a long history takes a while, and says nothing about how fast it is lived.
     let startedMs: number | undefined;
@@ -49,13 +52,30 @@ export async function verifyCommand(context: CommandContext, reference: string,
         `the copy is truncated, or was made while the run was recorded\n  missing at ${formatTime(difference.at)}  ${
           difference.again}\n`);
     } else {
-      context.out(`✗ ${run}: the first difference is on ${difference.node} at ${formatTime(difference.at)}, ` +
-        `record ${difference.sequence}\n` +
-        `  recorded  ${difference.recorded || '(nothing)'}\n  now       ${difference.again || '(nothing)'}\n`);
-      if (difference.program !== undefined) context.out(`${describeProgram(difference.program)}\n${USUAL_CAUSES}`);
-      const { codeVersion, nodeVersion } = manifest;
-      context.err(`recorded by netreel ${codeVersion} on Node ${nodeVersion}\n`);
+      context.out(`${[...differenceLines(run, difference), ...causeLines(manifest, difference)].join('\n')}\n`);
     }
     context.exit(difference === undefined ? EXIT.held : EXIT.failed);
   });
+}
+
+function differenceLines(run: string, { node, at, sequence, recorded, again, fields }: Difference): string[] {
+  const records = recorded === again ? [`  in both   ${recorded}`]
+    : [`  recorded  ${recorded || '(nothing)'}`, `  now       ${again || '(nothing)'}`];
+  return [`✗ ${run}: the first difference is on ${node} at ${formatTime(at)}, record ${sequence}`, ...records,
+    ...fields.filter(({ field }) => field !== 'type').flatMap(({ field, first, second }) =>
+      [`  field ${field}`, `    recorded  ${first}`, `    now       ${second}`])];
+}
+
+/** Only programs depend on Node.js and on the optional packages, so these are named only if a program differs. */
+function causeLines(manifest: RunManifest, { program }: Difference): string[] {
+  const lines = program === undefined ? [] : [describeProgram(program)];
+  const { codeVersion, commit, build } = manifest;
+  if (!isOfThisBuild(manifest)) {
+    return [...lines, `recorded by netreel ${describeBuild(codeVersion, commit, build)}; this is ${versionText()}`];
+  }
+  if (program === undefined || program.limit !== '') return lines;
+  const { node, packages } = environmentChanges(manifest);
+  const changes = [...node, ...packages];
+  return [...lines, changes.length > 0 ? `programs see what the run was recorded with: ${changes.join('; ')}`
+    : 'the build and Node.js are those of the recording: the program depends on something else of this machine'];
 }

@@ -10,6 +10,7 @@ import type { ReplayOptions } from '../command/replay.js';
 import type { ServeOptions } from '../command/serve.js';
 import type { WhyLostOptions } from '../command/why-lost.js';
 import { ageMs, factor, inspectorPort, redis, seed } from './arguments.js';
+import { onRecordingBuild, trust, withBuild } from './recording-build.js';
 
 export function addReading(program: Command, context: CommandContext, behind: readonly string[]): void {
   program.command('ls')
@@ -22,7 +23,7 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .action(async (runs: string[], { store }: PruneOptions) =>
       (await import('../command/prune.js')).removeCommand(context, runs, store));
   program.command('prune')
-    .description('delete old runs; by default those older than 7d that are not among the newest 20')
+    .description('delete old runs (default: older than 7d and not among the newest 20) and builds that no run needs')
     .option('--older-than <age>', 'delete only runs older than this, such as 7d or 12h', ageMs)
     .option('--keep <number>', 'keep this many of the newest runs', seed)
     .option('--dry-run', 'list the runs without deleting them')
@@ -59,8 +60,9 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .option('--tls <folder>', 'folder with ca.pem, cert.pem and key.pem; required to listen beyond loopback')
     .option('--name <name>', 'select the lab that was started with this name')
     .addOption(redis())
-    .action(async (run: string | undefined, options: ConsoleCommandOptions) =>
-      (await import('../command/console.js')).consoleCommand(context, run, options));
+    .addOption(withBuild()).addOption(trust())
+    .action(onRecordingBuild(context, async (run: string | undefined, options: ConsoleCommandOptions) =>
+      (await import('../command/console.js')).consoleCommand(context, run, options)));
   program.command('serve').argument('[run]')
     .description('serve Docker sockets of a recorded moment: eval "$(netreel serve last --at 12.5s --detach)"')
     .option('--at <moment>', 'virtual time, such as 12.5s, or end; a later call moves the running sockets')
@@ -104,8 +106,9 @@ function addStories(program: Command, context: CommandContext): void {
     .option('--host <name...>', 'only packets that passed these nodes')
     .option('--most <number>', 'maximum number of packets to show', seed)
     .option('--json', 'print JSON')
-    .action(async (run: string, packet: string[], options: WhyLostOptions) =>
-      (await import('../command/why-lost.js')).whyLostCommand(context, run, packet, options));
+    .addOption(withBuild()).addOption(trust())
+    .action(onRecordingBuild(context, async (run: string, packet: string[], options: WhyLostOptions) =>
+      (await import('../command/why-lost.js')).whyLostCommand(context, run, packet, options)));
   program.command('debug').argument('<run>')
     .description('re-execute a recorded run with a debugger on a Node.js program')
     .addHelpText('after', '\nA breakpoint pauses the whole lab.')
@@ -115,10 +118,11 @@ function addStories(program: Command, context: CommandContext): void {
     .option('--error', 'break where the first uncaught error is thrown')
     .option('--files <folder>', 'current location of the shared folder, if it has moved')
     .option('--port <number>', 'port for the debugger (default: 9229 if it is free)', inspectorPort)
-    .action(async (run: string, options: DebugOptions) =>
-      (await import('../command/debug.js')).debugCommand(context, run, options));
+    .addOption(withBuild()).addOption(trust())
+    .action(onRecordingBuild(context, async (run: string, options: DebugOptions) =>
+      (await import('../command/debug.js')).debugCommand(context, run, options)));
   program.command('diff').argument('<run>').argument('<run>')
-    .description('show where two recorded runs diverge')
+    .description('show where two recorded runs diverge, and what came out differently')
     .addOption(redis())
     .action(async (first: string, second: string, options) =>
       (await import('../command/diff.js')).diffCommand(context, first, second, options));

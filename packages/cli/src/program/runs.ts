@@ -6,8 +6,11 @@ import type { CommandContext } from '../command/context.js';
 import type { ExploreOptions } from '../command/explore.js';
 import type { ForkOptions } from '../command/fork.js';
 import type { LikelyOptions } from '../command/likely.js';
+import type { RerunOptions } from '../command/rerun.js';
 import type { RunOptions } from '../command/run.js';
+import type { VerifyOptions } from '../command/verify.js';
 import { mode, redis, seconds, seed } from './arguments.js';
+import { onRecordingBuild, trust, withBuild } from './recording-build.js';
 
 export function addRuns(program: Command, context: CommandContext): void {
   program.command('run').argument('<file...>', 'a scenario; several files, a folder or a pattern make a batch')
@@ -34,6 +37,7 @@ export function addRuns(program: Command, context: CommandContext): void {
     .action(async (options: { mode: 'embedded' | 'processes' }) =>
       (await import('../command/tour.js')).tourCommand(context, options.mode));
   addFork(program, context);
+  addRerun(program, context);
   program.command('explore').argument('<file>', 'a scenario')
     .description('run a scenario under many fault schedules and shrink each failure to a minimal one')
     .option('--runs <number>', 'number of schedules to try', seed, 1000)
@@ -61,15 +65,17 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--parallel <number>', 'concurrent futures (default: the number of cores)', seed)
     .option('--svg <file>', 'write the result as a chart')
     .option('--json', 'print the result as one JSON object on the last line')
-    .action(async (run: string, options: LikelyOptions) =>
-      (await import('../command/likely.js')).likelyCommand(context, run, options));
+    .addOption(withBuild()).addOption(trust())
+    .action(onRecordingBuild(context, async (run: string, options: LikelyOptions) =>
+      (await import('../command/likely.js')).likelyCommand(context, run, options)));
   program.command('verify').argument('<run>')
     .description('re-execute a recorded run and compare every record')
     .addOption(redis())
     .option('--anyway', 're-execute even if another build recorded the run, and show the first difference')
     .option('--json', 'print JSON')
-    .action(async (run: string, options) =>
-      (await import('../command/verify.js')).verifyCommand(context, run, options));
+    .addOption(withBuild()).addOption(trust())
+    .action(onRecordingBuild(context, async (run: string, options: VerifyOptions) =>
+      (await import('../command/verify.js')).verifyCommand(context, run, options)));
 }
 
 function addFork(program: Command, context: CommandContext): void {
@@ -85,6 +91,17 @@ function addFork(program: Command, context: CommandContext): void {
     .addOption(new Option('--standby <folder>').hideHelp())
     .option('-d, --detach', 'with --live: run in the background; return when every host answers')
     .option('--json', 'print the result as one JSON object on the last line')
-    .action(async (run: string, options: ForkOptions) =>
-      (await import('../command/fork.js')).forkCommand(context, run, options));
+    .addOption(withBuild()).addOption(trust())
+    .action(onRecordingBuild(context, async (run: string, options: ForkOptions) =>
+      (await import('../command/fork.js')).forkCommand(context, run, options)));
+}
+
+function addRerun(program: Command, context: CommandContext): void {
+  program.command('rerun').argument('<run>')
+    .description('play the scenario or the inputs of a recorded run on this build, as a new run')
+    .addOption(redis())
+    .addOption(trust())
+    .option('--json', 'print the result as one JSON object on the last line')
+    .action(async (run: string, options: RerunOptions) =>
+      (await import('../command/rerun.js')).rerunCommand(context, run, options));
 }

@@ -7,6 +7,7 @@ import type { CommandContext } from '../command/context.js';
 import type { ExportChoice, ExportForms } from '../command/transfer.js';
 import type { JournalChoice } from '@netreel/lab';
 import { date, redis } from './arguments.js';
+import { onRecordingBuild, trust, withBuild } from './recording-build.js';
 
 export function addTransfer(program: Command, context: CommandContext): void {
   program.command('export').argument('<run>')
@@ -21,8 +22,9 @@ export function addTransfer(program: Command, context: CommandContext): void {
     .option('--device <name...>', 'with --pcapng: frames at these devices, such as host1/docker0, host1/*box or all')
     .option('--from <moment>', 'start at this virtual time')
     .option('--to <moment>', 'stop at this virtual time')
-    .action(async (run: string, options: JournalChoice & ExportForms & ExportChoice) =>
-      (await import('../command/transfer.js')).exportCommand(context, run, options));
+    .addOption(withBuild()).addOption(trust())
+    .action(onRecordingBuild(context, async (run: string, options: JournalChoice & ExportForms & ExportChoice) =>
+      (await import('../command/transfer.js')).exportCommand(context, run, options)));
   program.command('import').argument('<file>', 'a .reel file')
     .description('add an exported run to the recorded runs')
     .action(async (file: string) => (await import('../command/transfer.js')).importCommand(context, file));

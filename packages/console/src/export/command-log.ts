@@ -1,15 +1,18 @@
 // Collects the commands of one host from its records: the API calls that changed something and succeeded.
 
 import type { ApiRequest } from '@netreel/docker-api';
-import { type HistoryRecord, NEVER, type SimTime } from '@netreel/sim';
+import { type HistoryRecord, type LabSpec, NEVER, type SimTime } from '@netreel/sim';
+import { CommandResults, type RecordedCommand } from '@netreel/views';
 import { type Known, dockerWords } from './docker-words.js';
 import { type Input, curlLine, dockerLine, inputLine } from './shell-line.js';
 
 export interface LoggedCommand {
   readonly at: SimTime;
   readonly line: string;
-  /** NEVER for a command that runs a program, whose end and exit status are not waited for. */
+  /** NEVER for a command that runs a program, whose end is not waited for. */
   readonly endedAt: SimTime;
+  /** The status that it ended with; 0 if it did not end. */
+  readonly exit: number;
 }
 
 interface Call {
@@ -17,6 +20,7 @@ interface Call {
   readonly line: string;
   readonly request: ApiRequest;
   readonly input: Input[];
+  readonly result: RecordedCommand;
   isLogged?: true;
 }
 
@@ -28,6 +32,8 @@ interface Entry {
   input?: readonly Input[] | undefined;
   /** The container that it created. */
   readonly container?: string;
+  /** Of a line that was typed. */
+  readonly result?: RecordedCommand;
 }
 
 interface Answer {
@@ -62,20 +68,24 @@ export class CommandLog implements Known {
   private readonly specs = new Map<string, unknown>();
   private readonly execs = new Map<string, readonly string[] | undefined>();
   private readonly attached = new Map<string, readonly Input[]>();
-  /** By the command line of a scenario: the first request that it made. */
-  private readonly firstRequests = new Map<string, string>();
+  private readonly results: CommandResults;
+  private readonly logged = new WeakSet<RecordedCommand>();
 
-  constructor(private readonly warn: (at: SimTime, what: string) => void) {}
+  constructor(lab: LabSpec, private readonly warn: (at: SimTime, what: string) => void) {
+    this.results = new CommandResults(lab);
+  }
 
   readonly nameOf = (id: string): string => this.names.get(id) ?? id;
   readonly specOf = (id: string): unknown => this.specs.get(id);
 
-  take({ at, body: fields }: HistoryRecord): void {
+  take(record: HistoryRecord): void {
+    const { at, body: fields } = record;
+    const result = this.results.take(record)!;
     const { type, call: number, line, request, id, name, text, status, body } = fields as unknown as Body;
     const call = this.calls.get(number);
     if (type === 'ContainerCreated' || type === 'NetworkCreated') this.names.set(id, name);
-    else if (type === 'HostCommanded') this.entries.push({ at, command: line, endedAt: NEVER });
-    else if (type === 'ApiCalled') this.calls.set(number, { at, line, request, input: [] });
+    else if (type === 'HostCommanded') this.entries.push({ at, command: line, endedAt: NEVER, result });
+    else if (type === 'ApiCalled') this.calls.set(number, { at, line, request, input: [], result });
     else if (type === 'ApiInputGiven') call?.input.push({ at, text });
     else if (call !== undefined && (type === 'ApiBegun' || type === 'ApiAnswered')) {
       if (status > 0 && status < 300 && call.isLogged !== true) this.succeeded(call, at, body ?? {});
@@ -86,10 +96,12 @@ export class CommandLog implements Known {
 
   commands(): LoggedCommand[] {
     for (const [name, [first]] of this.attached) if (first !== undefined) this.warn(first.at, `input to ${name}`);
-    return this.entries.map(({ at, endedAt, command, input = [] }) => {
-      if (typeof command === 'string') return { at, endedAt, line: command };
-      if (input.length > 0) return { at, endedAt: NEVER, line: this.piped(at, command, input) };
-      return { at, endedAt, line: dockerLine(command[0] === 'run' ? ['run', '-d', ...command.slice(1)] : command) };
+    return this.entries.map(({ at, endedAt, command, input = [], result }) => {
+      const exit = result?.endedAt === undefined ? 0 : result.exit;
+      if (typeof command === 'string') return { at, endedAt, exit, line: command };
+      if (input.length > 0) return { at, endedAt: NEVER, exit, line: this.piped(at, command, input) };
+      const words = command[0] === 'run' ? ['run', '-d', ...command.slice(1)] : command;
+      return { at, endedAt, exit, line: dockerLine(words) };
     });
   }
 
@@ -137,14 +149,10 @@ export class CommandLog implements Known {
   }
 
   /** Steps of scenarios record their line with each of their calls. */
-  private typed({ at, line, request: { path, query } }: Call): void {
-    const request = JSON.stringify([path, query['name']]);
-    if ((this.firstRequests.get(line) ?? request) !== request) return;
-    const last = this.entries.at(-1);
-    // One `stack deploy` makes the same request for several objects.
-    if (last?.command === line && line.startsWith('docker stack ')) return;
-    this.firstRequests.set(line, request);
-    this.entries.push({ at, command: line, endedAt: NEVER });
+  private typed({ line, result }: Call): void {
+    if (this.logged.has(result)) return;
+    this.logged.add(result);
+    this.entries.push({ at: result.at, command: line, endedAt: NEVER, result });
   }
 
   private learn({ at, request: { path, body } }: Call, answer: Answer): void {

@@ -30,7 +30,7 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
   const warn = (at: SimTime, what: string): void => {
     if (!warnings.has(what)) warnings.set(what, `not exported: ${what}, at ${moment(at)}`);
   };
-  const logs = lab.nodes.map(() => new CommandLog(warn));
+  const logs = lab.nodes.map(() => new CommandLog(lab, warn));
   const orders: HistoryRecord[] = [];
   let end = upTo === NEVER ? (await journal.summary(run) as { virtualNs?: number } | undefined)?.virtualNs ?? 0 : upTo;
   for await (const batch of recordsInOrder(journal, run, lab, { upTo })) {
@@ -43,13 +43,17 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
       if (!EXPORTED_INPUTS.test(record.body.type)) warn(record.at, 'traffic and signals from outside the lab');
     }
   }
-  const timed = [...faultSteps(orders), ...commandSteps(lab, logs)].sort((one, other) => one.at - other.at);
+  // A scenario's moments are kept exactly: a millisecond can change an election. People's moments are chance anyway.
+  const isExact = lab.isLive !== true;
+  const written = isExact ? writeDuration : moment;
+  const timed = [...faultSteps(orders, written), ...commandSteps(lab, logs)].sort((one, other) => one.at - other.at);
   const steps = timed.map(({ at, step, endedAt = 0 }, place) =>
-    ({ at: moment(at), ...step, ...(endedAt > (timed[place + 1]?.at ?? end) ? { background: true } : {}) }));
+    ({ at: written(at), ...step, ...(endedAt > (timed[place + 1]?.at ?? end) ? { background: true } : {}) }));
   const head = await labKeys(journal, manifest);
   if (lab.sharedFolders !== undefined && !('share' in head)) warn(0, 'shared folders; list them under share');
-  const document = new Document({ ...head, name: manifest.name, seed: manifest.seed, 'think-time': '1us',
-    steps: [...steps, { at: moment(end), wait: '1s' }] }, { aliasDuplicateObjects: false });
+  const document = new Document({ ...head, name: manifest.name, seed: manifest.seed,
+    'think-time': isExact ? '1ns' : '1us', steps: [...steps, { at: written(end), wait: '1s' }] },
+  { aliasDuplicateObjects: false });
   document.commentBefore = [`Exported from the run ${run}.`, ...warnings.values()].map((line) => ` ${line}`).join('\n');
   visit(document, { Pair: (_, { key, value }) => {
     if (isScalar(key) && (key.value === 'fault' || key.value === 'lift') && isCollection(value)) value.flow = true;
@@ -82,10 +86,11 @@ function commandSteps({ nodes }: LabSpec, logs: readonly CommandLog[]): TimedSte
     for (const join of joins) join.line = join.line.replace(token, `\${${save}}`);
     reads.push({ at, step: { [nodes[node]!.name]: `docker swarm join-token -q ${role}`, save, within: '10s' } });
   }
-  return [...reads, ...commands.map(({ line, node, ...times }) => ({ ...times, step: { [nodes[node]!.name]: line } }))];
+  return [...reads, ...commands.map(({ line, node, exit, ...times }) =>
+    ({ ...times, step: { [nodes[node]!.name]: line, ...(exit === 0 ? {} : { expect: { exit } }) } }))];
 }
 
-function faultSteps(orders: readonly HistoryRecord[]): TimedStep[] {
+function faultSteps(orders: readonly HistoryRecord[], written: (ns: SimTime) => string): TimedStep[] {
   const bodies = orders.map(({ body }) => body as { rule?: FaultRule; id?: string; seed?: number });
   const nameOf = ({ id }: FaultRule): string => id.split('/')[0]!;
   const ids = new Map<string, readonly string[]>();
@@ -99,7 +104,7 @@ function faultSteps(orders: readonly HistoryRecord[]): TimedStep[] {
     // The rules of one fault follow each other.
     if (next !== undefined && nameOf(next) === name && next.until === rule.until && next.id !== rules[0]!.id) return [];
     const faults = writtenFaults(rules.splice(0)).map((fault, part) => ({ ...fault,
-      ...(rule.until === NEVER ? {} : { for: moment(rule.until - at) }), id: part === 0 ? name : `${name}.${part}` }));
+      ...(rule.until === NEVER ? {} : { for: written(rule.until - at) }), id: part === 0 ? name : `${name}.${part}` }));
     ids.set(name, faults.map((fault) => fault.id));
     return faults.map((fault) => ({ at, step: { fault } }));
   });

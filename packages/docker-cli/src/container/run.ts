@@ -34,13 +34,16 @@ function* run(invocation: Invocation): Conversation<number> {
   return 0;
 }
 
-/** What the engine refuses ends with a status that tells whose fault it was: 127 no such command, 126 not permitted. */
 function* orStatus<T>(steps: Conversation<T>): Conversation<T> {
   const result = yield* attempted(steps);
   if (!(result instanceof Refusal)) return result;
-  const { text } = result;
+  throw withHelp(result, 'run', exitOfRefusedRun(result.text));
+}
+
+/** The status of `docker run` for the engine's refusal: 127 no such command, 126 not permitted, else 125. */
+export function exitOfRefusedRun(text: string): number {
   const missing =
     /executable file not found|no such file or directory|system cannot find the file specified/.test(text);
   const forbidden = /permission denied|is a directory/.test(text);
-  throw withHelp(result, 'run', missing ? 127 : forbidden ? 126 : 125);
+  return missing ? 127 : forbidden ? 126 : 125;
 }

@@ -11,6 +11,7 @@ import { readScenario } from '@netreel/scenario';
 import { momentOf } from '../moment.js';
 import type { Outcome } from '../outcome.js';
 import type { ReplayPlan } from '../reexecute/recorded-inputs.js';
+import { divergence } from '../reexecute/reexecution.js';
 
 /** So many calls no scenario makes: those of each fork are numbered behind it. */
 export const CALLS_APART = 1_000_000;
@@ -21,6 +22,8 @@ export interface Forked {
   readonly results: StepResult[];
   /** Whose checks hold for the fork as well; undefined for a lab that people typed at. */
   readonly scenario: Scenario | undefined;
+  /** Adds the results of background steps that still run at the end. */
+  abandon(now: SimTime): void;
 }
 
 /** Who orders what in a run that has `forks`. `told` hears of each step that ends. */
@@ -29,7 +32,9 @@ export function forkedOperator(plan: ReplayPlan, forks: readonly RunFork[],
   const { manifest } = plan;
   const lab = manifest.lab as unknown as LabSpec;
   const results: StepResult[] = [];
+  const operators: ScenarioOperator[] = [];
   const listen = (operator: ScenarioOperator): ScenarioOperator => {
+    operators.push(operator);
     operator.onResult = (result) => {
       results.push(result);
       told(result);
@@ -47,7 +52,7 @@ export function forkedOperator(plan: ReplayPlan, forks: readonly RunFork[],
     const alone = fork.alone || scenario === undefined;
     operator = new ForkedOperator(operator, { at: fork.at, orders, alone }, added);
   });
-  return { operator, results, scenario };
+  return { operator, results, scenario, abandon: (now) => operators.forEach((each) => each.abandon(now)) };
 }
 
 /** Runs of scenarios know the rest of their steps; a lab that people typed at has what they typed, and no more. */
@@ -76,10 +81,7 @@ export function sharedPast(plan: ReplayPlan, fork: RunFork): (commit: Commit, no
   return (commit, node) => {
     if (commit.until > fork.at) return;
     links[node] = chainHash(links[node]!, historyCodec.encodeCommit(commit, false));
-    if (plan.links[node]![commit.number - 1] === links[node]) return;
-    const { run, codeVersion, nodeVersion } = plan.manifest;
-    throw new UserError(EXIT.failed, `the re-execution of ${run} diverges on ${commit.node} at ` +
-      `${formatTime(commit.from)}: it was recorded by netreel ${codeVersion} on Node ${nodeVersion}`);
+    if (plan.links[node]![commit.number - 1] !== links[node]) throw divergence(plan.manifest.run, commit);
   };
 }
 

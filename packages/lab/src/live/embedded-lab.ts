@@ -11,7 +11,7 @@ import { OpenDebugging } from '@netreel/debug';
 import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { CALLS_APART } from '../fork/fork.js';
-import { createRun } from '../record/manifest.js';
+import { createRun, keepBuild } from '../record/manifest.js';
 import type { Outcome } from '../outcome.js';
 import { Recorder } from '../record/record.js';
 import { namesOf } from '../reexecute/packet-observer.js';
@@ -38,6 +38,7 @@ export class EmbeddedLabs implements LabMaker {
 
   async open(planned: Parameters<LabMaker['open']>[0], text: string): Promise<LiveLab> {
     const lab = this.prepared?.lab ?? await this.create(planned, text);
+    keepBuild(this.paths);
     this.index = new BackgroundIndex({ paths: this.paths, run: lab.manifest.run });
     return lab;
   }

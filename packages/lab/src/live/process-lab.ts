@@ -11,7 +11,7 @@ import { type AnyRecord, type Json, type LabSpec, type SimTime, Underlay } from 
 import { type Operator, sideBySide, LiveOperator } from '@netreel/world';
 import type { Paths } from '../paths.js';
 import { caveatsIn } from '../record/histories.js';
-import { createRun, namedAsIn } from '../record/manifest.js';
+import { createRun, keepBuild, namedAsIn } from '../record/manifest.js';
 import type { Outcome } from '../outcome.js';
 import { archiveRun } from '../record/payload-budget.js';
 import { type NodeGroup, RunServers, groupsOf, journalOf } from '../record/processes.js';
@@ -51,6 +51,7 @@ export class ProcessLabs implements LabMaker {
   async open({ name, lab }: Parameters<LabMaker['open']>[0], text: string): Promise<LiveLab> {
     const manifest = await createRun(namedAsIn(this.paths.runs, this.journal), { name, lab }, text, 'processes',
       new Date());
+    keepBuild(this.paths);
     const sleepers = socketFolder(this.paths, `sleepers-${manifest.run}`);
     const copies = useStandbyCopies(this.notice);
     const processes = groupsOf(lab).map((group, index) =>

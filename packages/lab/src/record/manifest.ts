@@ -6,9 +6,11 @@ import { type Journal, JournalFault, type RunFork, type RunManifest, buildHash, 
 import { schemaVersion } from '@netreel/protocol';
 import type { Json } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
+import { KeptBuilds, ownEnvironment } from '@netreel/builds';
 import { ownCommit } from '../commit.js';
 import { CODE_VERSION } from '../version.js';
 import { payloadBudget } from './payload-budget.js';
+import type { Paths } from '../paths.js';
 
 /** Makes the run in the journal, named after the scenario and the moment. */
 export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, scenario: Pick<Scenario, 'name' | 'lab'>,
@@ -30,12 +32,17 @@ export async function createRun(journal: Pick<Journal, 'create' | 'bundles'>, sc
   }
 }
 
+/** Keeps this build in the home for a run that was just created. Before that, `prune` could take it for unneeded. */
+export function keepBuild({ home, isScratch }: Paths): void {
+  if (isScratch !== true) new KeptBuilds(home).keepOwn();
+}
+
 /** Describes a run that this build is about to record. */
 export function newManifest(run: string, { name, lab }: Pick<Scenario, 'name' | 'lab'>, text: string, mode: string,
   now: Date): RunManifest {
   const commit = ownCommit();
   return { run, name, createdAt: now.toISOString(), codeVersion: CODE_VERSION, build: buildHash(),
-    ...(commit === undefined ? {} : { commit }), schemaVersion: schemaVersion(), nodeVersion: process.version,
+    ...(commit === undefined ? {} : { commit }), schemaVersion: schemaVersion(), ...ownEnvironment(),
     lab: lab as unknown as Json, scenario: text, seed: lab.seed, mode };
 }
 

@@ -8,10 +8,11 @@ import { withCauses } from './causes.js';
 import { type Simulated, runEmbedded } from './embedded.js';
 import { caveatsIn, historyIn } from './histories.js';
 import { evaluate } from './evaluate.js';
-import { createRun, namedAsIn } from './manifest.js';
+import { createRun, keepBuild, namedAsIn } from './manifest.js';
 import type { Outcome } from '../outcome.js';
 import { archiveRun } from './payload-budget.js';
 import { type Conducted, type LabProcesses, RunServers, conductProcesses, journalOf } from './processes.js';
+import { trustChecks } from './trusted-checks.js';
 
 export interface RecordingContext {
   readonly paths: Paths;
@@ -35,6 +36,8 @@ export async function runAndRecord(context: RecordingContext, scenario: Scenario
   const journal = threadedJournal({ kind: 'files', directory: context.paths.runs }, { report: context.notice });
   try {
     const manifest = await createRun(journal, scenario, text, 'embedded', new Date(), undefined, context.suffix);
+    keepBuild(context.paths);
+    trustChecks(context.paths, scenario);
     const index = new BackgroundIndex({ paths: context.paths, run: manifest.run });
     const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result));
     observer.simulated?.(lived.windows);
@@ -70,6 +73,8 @@ export async function conductAndRecord(context: RecordingContext, scenario: Scen
     const files = fileJournal(context.paths.runs, { report: context.notice });
     await archiveRun(journal, files, manifest.run);
     await files.close();
+    keepBuild(context.paths);
+    trustChecks(context.paths, scenario);
     return outcome;
   } finally {
     await journal.close();

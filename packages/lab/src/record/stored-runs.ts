@@ -3,6 +3,7 @@
 import { existsSync, lstatSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { DiskBundles, type Journal, checkName } from '@netreel/runtime';
+import { KeptBuilds } from '@netreel/builds';
 import { labsUp } from '../state-files.js';
 import type { Paths } from '../paths.js';
 
@@ -48,6 +49,15 @@ export async function removeRun(paths: Paths, journal: Journal, run: string): Pr
 /** Deletes files from outside that no run needs. */
 export async function pruneFiles(paths: Paths, journal: Journal): Promise<void> {
   new DiskBundles(join(paths.runs, 'files')).prune(await journal.runs());
+}
+
+/** The kept builds that no run but `deleted` needs. None while a lab over processes is up: it has no file yet. */
+export async function unneededBuilds(paths: Paths, journal: Journal, deleted: readonly string[], nowMs: number):
+Promise<{ readonly path: string; readonly bytes: number }[]> {
+  if (labsUp(paths).some(({ mode }) => mode !== 'embedded')) return [];
+  const runs = (await journal.runs()).filter(({ run }) => !deleted.includes(run));
+  return new KeptBuilds(paths.home).unneeded(runs, nowMs)
+    .map((path) => ({ path, bytes: folderBytes(path) || (statSync(path, { throwIfNoEntry: false })?.size ?? 0) }));
 }
 
 function reelOf(paths: Paths, run: string): string {

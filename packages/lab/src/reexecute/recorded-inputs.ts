@@ -2,15 +2,13 @@
 // so that a long run needs memory for little more than what was typed.
 
 import { CutOffs } from '@netreel/guests';
-import { type Journal, type RunManifest, type StoredCommit, bringFiles, buildHash } from '@netreel/runtime';
+import { type Journal, type RunManifest, type StoredCommit, bringFiles } from '@netreel/runtime';
 import type { AnyRecord, Commit, LabSpec, SimTime } from '@netreel/sim';
 import type { Order } from '@netreel/world';
 import { EXIT, UserError } from '@netreel/errors';
-import { netreelLine, runWords } from '../invocation.js';
-import { ownCommit, verifyingLine } from '../commit.js';
 import { manifestOf } from '../past/manifest.js';
 import { checkedCommits, decodeStored } from '../past/stored-order.js';
-import { CODE_VERSION } from '../version.js';
+import { mustBeSameCode, mustHavePayloads } from './other-build.js';
 
 export interface ReplayPlan {
   readonly manifest: RunManifest;
@@ -33,11 +31,21 @@ export interface OpenPlan extends ReplayPlan {
   records: number;
 }
 
-/** Reads it; a fault when another version of the code recorded the run. `heard` is shown each commit. */
+/** Reads it; an `OtherBuildError` when another build recorded the run. `heard` is shown each commit. */
 export async function readReplayPlan(journal: Journal, run: string,
   heard?: (commit: Commit) => void): Promise<ReplayPlan> {
-  const plan = await emptyPlan(journal, run);
-  for await (const [node, stored] of checkedCommits(journal, run, plan.lab)) {
+  return filled(await emptyPlan(journal, run), journal, heard);
+}
+
+/** The same of a run of any build, whose inputs are played again without comparing. */
+export async function readInputs(journal: Journal, run: string): Promise<ReplayPlan> {
+  const manifest = await manifestOf(journal, run);
+  mustHavePayloads(manifest);
+  return filled(await planOf(journal, manifest), journal);
+}
+
+async function filled(plan: OpenPlan, journal: Journal, heard?: (commit: Commit) => void): Promise<ReplayPlan> {
+  for await (const [node, stored] of checkedCommits(journal, plan.manifest.run, plan.lab)) {
     const commit = addCommit(plan, node, stored);
     heard?.(commit);
   }
@@ -48,6 +56,10 @@ export async function readReplayPlan(journal: Journal, run: string,
 export async function emptyPlan(journal: Journal, run: string): Promise<OpenPlan> {
   const manifest = await manifestOf(journal, run);
   mustBeSameCode(manifest);
+  return planOf(journal, manifest);
+}
+
+async function planOf(journal: Journal, manifest: RunManifest): Promise<OpenPlan> {
   mustHavePrograms(manifest);
   await bringFiles(journal, manifest);
   const lab = manifest.lab as unknown as LabSpec;
@@ -73,23 +85,6 @@ function alone(body: AnyRecord): AnyRecord {
   return payload instanceof Uint8Array ? { ...body, payload: Uint8Array.from(payload) } as AnyRecord : body;
 }
 
-/** Folding old histories works for ever; re-executing them takes the code that recorded them. */
-export function mustBeSameCode({ run, codeVersion, build = '', nodeVersion, commit, withoutPayload }: RunManifest):
-void {
-  if (withoutPayload === true) {
-    throw new UserError(EXIT.damaged, `run ${run} was exported without payloads: it can be read (at, replay, why, ` +
-      'events), but not re-executed');
-  }
-  const [theirs, ours] = codeVersion !== CODE_VERSION ? [codeVersion, CODE_VERSION]
-    : [`${codeVersion}, build ${build}`, `${CODE_VERSION}, build ${buildHash()}`];
-  if (theirs === ours || (build === '' && codeVersion === CODE_VERSION)) return;
-  const anyway = codeVersion !== CODE_VERSION ? ''
-    : `, or \`${netreelLine('verify', ...runWords(run), '--anyway')}\` to see where this build differs`;
-  throw new UserError(EXIT.damaged, `run ${run} was recorded by netreel ${theirs}, on Node ${nodeVersion}: this is ` +
-    `${ours}, which reads it (at, replay, why, events, diff); to re-execute it use netreel ${theirs}${anyway}` +
-      (commit === undefined ? '' : gettingIt(commit, run)));
-}
-
 /** A program that a test defines is nowhere but in that test's process. */
 export function mustHavePrograms({ run, lab }: RunManifest): void {
   const { ownPrograms = [] } = lab as unknown as LabSpec;
@@ -97,10 +92,4 @@ export function mustHavePrograms({ run, lab }: RunManifest): void {
   throw new UserError(EXIT.missing, `run ${run} has programs that only its test defines (${ownPrograms.join(', ')}): ` +
     'only that test, with the same seed, can re-execute it; at, map, replay, why, events and diff ' +
     'read it');
-}
-
-function gettingIt(commit: string, run: string): string {
-  if (commit === ownCommit()) return `\nboth builds are of commit ${commit}, with different local changes`;
-  const line = verifyingLine(commit, run);
-  return `\nit was recorded by commit ${commit}${line === undefined ? '' : `; to use that build:\n  ${line}`}`;
 }

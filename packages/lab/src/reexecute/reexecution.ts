@@ -64,15 +64,14 @@ export class Reexecution {
     if (recorded !== undefined && recorded !== link && this.isSame) {
       this.isSame = false;
       if (this.options.onDifference !== undefined) this.options.onDifference(commit.from);
-      else this.refuse(commit);
+      else throw divergence(this.plan.manifest.run, commit);
     }
     this.options.sink?.(commit, node);
   }
+}
 
-  private refuse(commit: Commit): never {
-    const { run, codeVersion, nodeVersion } = this.plan.manifest;
-    throw new UserError(EXIT.failed, `the re-execution of ${run} diverges on ${commit.node} at ` +
-      `${formatTime(commit.from)}: it was recorded by netreel ${codeVersion} on Node ${nodeVersion}; ` +
-      `\`${netreelLine('verify', ...runWords(run))}\` shows the difference`);
-  }
+/** The error of a re-execution that did not give the recorded commit. */
+export function divergence(run: string, { node, from }: Commit): UserError {
+  return new UserError(EXIT.failed, `the re-execution of ${run} diverges on ${node} at ${formatTime(from)}; ` +
+    `\`${netreelLine('verify', ...runWords(run))}\` shows the difference and its cause`);
 }

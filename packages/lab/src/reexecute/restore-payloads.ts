@@ -11,7 +11,7 @@ export interface RestoreOptions {
   /** Records to pass on; all by default. */
   readonly wanted?: (placed: Placed) => boolean;
   /** Is told once if the run cannot be re-executed; records then keep their digests. Without it that is an error. */
-  readonly notice?: (text: string) => void;
+  readonly notice?: ((text: string) => void) | undefined;
 }
 
 /** `batches` are records of `run`, in the order of the run. */
@@ -31,7 +31,7 @@ export async function* withPayloads(journal: Journal, run: string, batches: Asyn
         if (!(error instanceof UserError)) throw error;
         const text = `payloads from ${formatTime(record.at)} on are stored as digests, and only re-execution ` +
           `restores them: ${error.message}`;
-        if (notice === undefined) throw new UserError(error.exit, text);
+        if (notice === undefined) throw new UserError(error.exit, text, { cause: error });
         notice(text);
         hasFailed = true;
       }

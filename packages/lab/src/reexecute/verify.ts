@@ -3,7 +3,8 @@
 
 import { NodeMaker } from '@netreel/host';
 import { CutOffs, guestRuntimes } from '@netreel/guests';
-import { describeRecord, genesisHash, historyCodec, historyHash, withDigests } from '@netreel/protocol';
+import { type FieldDifference, describeRecord, genesisHash, historyCodec, historyHash, recordDifferences,
+  withDigests } from '@netreel/protocol';
 import { type DifferingProgram, type Journal, ProgramComparison, type RecordedCommit, type RecordedWindow, bringFiles,
   mayStayUnstored, recordedWindows } from '@netreel/runtime';
 import { type Commit, type HistoryRecord, type LabSpec, SECOND, type SimTime, isOmitted } from '@netreel/sim';
@@ -19,6 +20,8 @@ export interface Difference {
   /** As lines; empty where one life has nothing. */
   readonly recorded: string;
   readonly again: string;
+  /** Where both have a record there; `first` is the recorded value. */
+  readonly fields: readonly FieldDifference[];
   /** Of a container, if one did not do the same. */
   readonly program?: DifferingProgram;
 }
@@ -188,8 +191,11 @@ class Verifier {
   }
 
   private differ(node: number, recorded: Commit | undefined, again: Commit | undefined): void {
-    this.differences.push(firstDifference(this.names, node, recorded && withDigests(recorded),
-      again && withDigests(again)));
+    const [was, is] = [recorded, again].map((commit) => commit && withDigests(commit));
+    const difference = firstDifference(this.names, node, was, is);
+    // Payloads can differ although their digests are equal.
+    const isHidden = difference.fields.length === 0 && difference.recorded === difference.again;
+    this.differences.push(isHidden ? firstDifference(this.names, node, recorded, again) : difference);
   }
 }
 
@@ -214,13 +220,14 @@ function firstDifference(names: readonly string[], node: number, recorded: Commi
   for (let index = 0; index < length; index++) {
     const was = recorded?.records[index];
     const is = again?.records[index];
-    if (line(was) === line(is)) continue;
+    const fields = was && is ? recordDifferences(was, is, historyCodec, names) : [];
+    if (was && is && fields.length === 0) continue;
     return { node: names[node]!, at: (was ?? is)!.at, sequence: (was ?? is)!.sequence, recorded: line(was),
-      again: line(is) };
+      again: line(is), fields };
   }
   // The same happened, but cut into other windows.
   const window = (commit: Commit | undefined): string =>
     (commit === undefined ? '' : `commit ${commit.number}, window from ${commit.from} until ${commit.until} ns`);
   return { node: names[node]!, at: (recorded ?? again)!.from, sequence: 0, recorded: window(recorded),
-    again: window(again) };
+    again: window(again), fields: [] };
 }

@@ -3,9 +3,10 @@
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TrialExecutor } from '@netreel/explore';
-import type { Paths } from '@netreel/lab';
+import { type Paths, keepBuild, trustChecks } from '@netreel/lab';
 import { bundlesOf, checkName } from '@netreel/runtime';
 import type { Scenario } from '@netreel/world';
+import { readScenario } from '@netreel/scenario';
 import type { LabTask, PlacedLab, Progress, ScenarioRunner } from '../task.js';
 import { Submission, type SubmitOptions } from './submission.js';
 
@@ -35,6 +36,9 @@ export async function remoteRunner(options: SubmitOptions, paths: Paths | undefi
         await mkdir(paths.runs, { recursive: true });
         await writeFile(`${file}.part`, history);
         await rename(`${file}.part`, file);
+        // Workers are of the submitter's build.
+        keepBuild(paths);
+        trustChecks(paths, readScenario(task.name, task.text, task.lab.seed));
       }
       return result;
     },

@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Monitoring, startMonitoring } from '@netreel/runtime';
+import { type Monitoring, buildHash, startMonitoring } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
 import { expiredRuns } from '@netreel/store';
 import { Queue } from 'bullmq';
@@ -129,8 +129,11 @@ export class QueueWorker {
   private async applyRetention(): Promise<void> {
     const { store, retention, log } = this.settings;
     if (Object.values(retention).every((limit) => limit === undefined)) return;
-    const expired = expiredRuns(await store.runs(), retention, Date.now());
+    const runs = await store.runs();
+    const expired = expiredRuns(runs, retention, Date.now());
     await store.remove(expired);
+    const spared = expired.length < runs.length ? buildHash() : undefined;
+    if (expired.length > 0) await store.removeBuilds(await store.unneededBuilds([], spared));
     await store.removeLeftovers(Date.now());
     for (const { run } of expired) log.info({ run }, 'run expired');
   }

@@ -23,7 +23,7 @@ export class Workspace {
   /** The home is deleted afterwards. */
   async withHome<T>(work: (paths: Paths) => Promise<T>): Promise<T> {
     const home = await mkdtemp(join(this.folder, 'j'));
-    return work(pathsOf(this.root, { NETREEL_HOME: home })).finally(() => remove(home));
+    return work({ ...pathsOf(this.root, { NETREEL_HOME: home }), isScratch: true }).finally(() => remove(home));
   }
 
   /** Puts the bundles into `folder`, named by digest. */

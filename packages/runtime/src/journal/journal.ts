@@ -19,6 +19,9 @@ export interface RunManifest {
   readonly commit?: string;
   readonly schemaVersion: string;
   readonly nodeVersion: string;
+  /** Versions of the libraries of that Node.js, and of the optional packages that were installed. Since 0.2.0. */
+  readonly nodeLibraries?: Readonly<Record<string, string>>;
+  readonly packages?: Readonly<Record<string, string>>;
   /** The LabSpec. */
   readonly lab: Json;
   /** The scenario's text as it was given; empty for a live lab. */

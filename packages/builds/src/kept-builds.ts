@@ -1,0 +1,157 @@
+// The builds that a home keeps, in its folder `builds`:
+//
+//   NAME.build               an archive that this home took from the installed Netreel
+//   NAME.received            an archive from a store, which runs only if the user trusts it
+//   NAME.KEY/                an archive, unpacked and linked to its packages
+//   PACKAGE@VERSION/         an optional package
+
+import { createHash, randomUUID } from 'node:crypto';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, statfsSync, symlinkSync,
+  writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { type RunManifest, buildHash } from '@netreel/runtime';
+import { archiveName, isBuildName, ownArchive, unpackBuild } from './archive.js';
+import { type InstalledPackage, OPTIONAL_PACKAGES, copyPackage, installedPackages } from './optional-packages.js';
+
+export interface KeptBuild {
+  readonly archive: string;
+  /** It came from a store, not from an installation on this machine. */
+  readonly isReceived: boolean;
+}
+
+/** An optional package that recorded a run, and that is neither kept nor installed in that version. */
+export interface MissingPackage {
+  /** `NAME@VERSION`. */
+  readonly spec: string;
+  /** Where `npm install --prefix` has to put it. */
+  readonly prefix: string;
+}
+
+/** With less free space the archive, or the packages, are not kept: the histories need it more. */
+const FREE_BYTES_MIN = { archive: 32 * 1024 * 1024, packages: 256 * 1024 * 1024 };
+/** An older draft was left by a process that was killed. */
+const DRAFT_AGE_MS_MAX = 3_600_000;
+const DRAFT = '.draft-';
+
+export class KeptBuilds {
+  readonly folder: string;
+
+  constructor(home: string) {
+    this.folder = join(home, 'builds');
+  }
+
+  /** Keeps the running build and its packages, unless they are there. A disk that refuses them fails no run. */
+  keepOwn(): void {
+    const archive = ownArchive();
+    if (archive === undefined) return;
+    try {
+      this.keep(buildHash(), archive, installedPackages());
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+    }
+  }
+
+  /** Copies what is not there yet. */
+  keep(build: string, archive: string, packages: readonly InstalledPackage[]): void {
+    mkdirSync(this.folder, { recursive: true });
+    const { bavail, bsize } = statfsSync(this.folder);
+    if (bavail * bsize < FREE_BYTES_MIN.archive) return;
+    this.create(archiveName(build), (draft) => copyFileSync(archive, draft));
+    if (bavail * bsize < FREE_BYTES_MIN.packages) return;
+    for (const each of packages) {
+      this.create(packageEntry(each.name, each.version), (draft) => copyPackage(each, draft));
+    }
+  }
+
+  /** Adds an archive from a store. `download` writes the file that it is given, or answers false. */
+  async receive(build: string, download: (file: string) => Promise<boolean>): Promise<void> {
+    mkdirSync(this.folder, { recursive: true });
+    const draft = this.draftPath();
+    try {
+      if (await download(draft)) renameSync(draft, join(this.folder, `${build}.received`));
+    } finally {
+      rmSync(draft, { force: true });
+    }
+  }
+
+  /** The build that recorded a run. */
+  find({ build }: Pick<RunManifest, 'build'>): KeptBuild | undefined {
+    if (!isBuildName(build)) return undefined;
+    return [{ archive: join(this.folder, archiveName(build)), isReceived: false },
+      { archive: join(this.folder, `${build}.received`), isReceived: true }].find(({ archive }) => existsSync(archive));
+  }
+
+  /** Returns the folder of an installation of the build, with the packages that recorded the run. */
+  unpack({ archive }: KeptBuild, manifest: RunManifest):
+  { readonly root: string; readonly missing: readonly MissingPackage[] } {
+    const { folders, missing } = this.packagesFor(manifest);
+    const key = createHash('sha256').update(JSON.stringify([archive, [...folders]])).digest('hex').slice(0, 16);
+    const root = this.create(`${manifest.build!}.${key}`, (draft) => {
+      unpackBuild(archive, draft);
+      writeFileSync(join(draft, 'package.json'), JSON.stringify({ name: 'netreel', gitHead: manifest.commit }));
+      for (const [name, folder] of folders) {
+        mkdirSync(dirname(join(draft, 'node_modules', name)), { recursive: true });
+        symlinkSync(folder, join(draft, 'node_modules', name));
+      }
+    });
+    return { root, missing };
+  }
+
+  /** The paths of all that none of these runs needs. */
+  unneeded(runs: readonly RunManifest[], nowMs: number): string[] {
+    if (!existsSync(this.folder)) return [];
+    const builds = new Set(runs.map(({ build }) => build));
+    const packages = new Set(runs.flatMap(recordedPackages).map(([name, version]) => packageEntry(name, version)));
+    return readdirSync(this.folder).filter((entry) => {
+      if (entry.startsWith(DRAFT)) return nowMs - modifiedMs(join(this.folder, entry), nowMs) > DRAFT_AGE_MS_MAX;
+      const [build] = entry.split('.');
+      return isBuildName(build) ? !builds.has(build) : entry.includes('@') && !packages.has(entry);
+    }).map((entry) => join(this.folder, entry));
+  }
+
+  /** Where the recorded version of a package is not to be had, the installed one takes its place. */
+  private packagesFor(manifest: RunManifest): { folders: Map<string, string>; missing: MissingPackage[] } {
+    const folders = new Map(installedPackages().map(({ name, folder }) => [name, folder]));
+    const missing: MissingPackage[] = [];
+    for (const [name, version] of recordedPackages(manifest)) {
+      const prefix = join(this.folder, packageEntry(name, version));
+      if (existsSync(join(prefix, 'node_modules', name))) folders.set(name, join(prefix, 'node_modules', name));
+      else if (!installedPackages().some((each) => each.name === name && each.version === version)) {
+        missing.push({ spec: `${name}@${version}`, prefix });
+      }
+    }
+    return { folders, missing };
+  }
+
+  /** Makes an entry whole or not at all, also while other processes make the same one. */
+  private create(entry: string, write: (draft: string) => void): string {
+    const path = join(this.folder, entry);
+    if (existsSync(path)) return path;
+    const draft = this.draftPath();
+    try {
+      write(draft);
+      renameSync(draft, path);
+    } catch (error) {
+      rmSync(draft, { recursive: true, force: true });
+      if (!existsSync(path)) throw error;
+    }
+    return path;
+  }
+
+  private draftPath(): string {
+    return join(this.folder, `${DRAFT}${randomUUID()}`);
+  }
+}
+
+const packageEntry = (name: string, version: string): string => `${name.replace('/', '+')}@${version}`;
+
+const modifiedMs = (path: string, otherwise: number): number =>
+  statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? otherwise;
+
+/** A manifest may come from anyone, and these texts become paths and commands. */
+function recordedPackages({ packages }: RunManifest): (readonly [name: string, version: string])[] {
+  return OPTIONAL_PACKAGES.flatMap((name) => {
+    const version = packages?.[name];
+    return typeof version === 'string' && /^\d[\w.+-]{0,40}$/.test(version) ? [[name, version] as const] : [];
+  });
+}

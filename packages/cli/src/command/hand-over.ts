@@ -1,0 +1,90 @@
+// Hands a command line to another build. Its launcher is loaded into this process, so that the terminal, signals and
+// the channel to a console need no forwarding.
+
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import { EXIT, UserError } from '@netreel/errors';
+import { type JournalChoice, OtherBuildError, describeBuild, keptBuildOf, manifestOf, shellWord, untrustedChecks,
+  withRun } from '@netreel/lab';
+import type { RunManifest } from '@netreel/runtime';
+import type { CommandContext } from './context.js';
+import { type TrustOptions, checksText, mustTrust } from './trust.js';
+
+export interface CommandLine {
+  readonly name: string;
+  /** The run, as it was typed. */
+  readonly reference: string;
+  /** The other arguments and options, as words. */
+  readonly rest: readonly string[];
+  readonly options: JournalChoice & TrustOptions;
+}
+
+/** This version has no `--trust`, and its commands of these names run a recording's checks unasked. */
+const UNGUARDED = { version: '0.1.0', commands: new Set(['fork', 'likely', 'console']) };
+
+/** `--with PATH`. Returns false if that is this very installation. */
+export async function handToPath(context: CommandContext, line: CommandLine, path: string): Promise<boolean> {
+  const { root, version } = installationAt(path);
+  if (root === realpathSync(context.paths.root)) return false;
+  const manifest = await withRun(context.paths, line.options, line.reference, () => undefined, manifestOf);
+  if (version === UNGUARDED.version && UNGUARDED.commands.has(line.name)) {
+    const checks = untrustedChecks(context.paths, manifest);
+    if (checks.size > 0) await mustTrust(checksText(manifest.run, checks), line.options);
+  }
+  launch(context, root, line, manifest.run, line.options.trust === true && version !== UNGUARDED.version);
+  return true;
+}
+
+/** `refusal` is what this build answered; it stands if the run's build is not kept. */
+export async function handToKeptBuild(context: CommandContext, line: CommandLine, manifest: RunManifest,
+  refusal: Error): Promise<void> {
+  const { run, codeVersion, commit, build: name } = manifest;
+  const kept = keptBuildOf(context.paths, manifest);
+  if (kept === undefined) {
+    throw refusal instanceof OtherBuildError ? new OtherBuildError(manifest, wordsOf(line, run)) : refusal;
+  }
+  const { builds, build } = kept;
+  if (build.isReceived) await mustTrust(`the build that recorded ${run}, which came from a store,`, line.options);
+  const { root, missing } = builds.unpack(build, manifest);
+  context.notice(`${run} is re-executed by the build that recorded it, ${describeBuild(codeVersion, commit, name)}`);
+  for (const { spec, prefix } of missing) {
+    context.notice(`it was recorded with ${spec}, which is not here; if the run differs, get that with ` +
+      `\`npm install --prefix ${shellWord(prefix)} ${spec}\``);
+  }
+  // A kept build is a bundle and has no compiled packages.
+  delete process.env['NETREEL_UNBUNDLED'];
+  launch(context, root, line, run, line.options.trust === true || build.isReceived);
+}
+
+/** `path`: a checkout, a package, its launcher, or a project that has the package installed. */
+function installationAt(path: string): { readonly root: string; readonly version: string | undefined } {
+  const isFile = statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  const folder = isFile ? dirname(realpathSync(path)) : path;
+  // The launcher in a project's node_modules/.bin may be a shell script instead of a link.
+  const besideBin = isFile ? [join(folder, '..', 'netreel')] : [];
+  for (const root of [folder, join(folder, 'node_modules', 'netreel'), ...besideBin]) {
+    const file = join(root, 'package.json');
+    if (!existsSync(file) || !existsSync(join(root, 'netreel'))) continue;
+    const { name, version } = JSON.parse(readFileSync(file, 'utf8')) as { name?: string; version?: string };
+    if (name === 'netreel') return { root: realpathSync(root), version };
+  }
+  throw new UserError(EXIT.wrong, `--with ${path}: ${existsSync(path)
+    ? 'this is neither a checkout nor an installation of netreel' : 'there is no such file or folder'}`);
+}
+
+/** The other build gets the run's full name: it may not read all runs of the home, and take another for `last`. */
+function wordsOf({ name, reference, rest }: CommandLine, run: string): string[] {
+  return [name, reference.endsWith('.reel') || reference.includes('/') ? reference : run, ...rest];
+}
+
+function launch({ paths }: CommandContext, root: string, line: CommandLine, run: string, trust: boolean): void {
+  const { beside } = paths;
+  const isBeside = beside !== undefined && !existsSync(join(paths.runs, `${run}.reel`))
+    && existsSync(join(beside.runs, `${run}.reel`));
+  process.env['NETREEL_HOME'] = isBeside ? beside.home : paths.home;
+  // `--store` overrides this variable, and is not passed on.
+  if (line.options.redis === undefined) delete process.env['NETREEL_JOURNAL'];
+  process.argv.splice(2, Infinity, ...wordsOf(line, run), ...(trust ? ['--trust'] : []));
+  createRequire(__filename)(join(root, 'netreel'));
+}

@@ -1,0 +1,42 @@
+// The consent that code from a recording of elsewhere needs before it runs natively.
+
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import { EXIT, UserError } from '@netreel/errors';
+import { visible } from '../report/visible.js';
+
+export interface TrustOptions {
+  readonly trust?: boolean;
+}
+
+interface Terminal {
+  readonly stdin: Readable & { readonly isTTY?: boolean };
+  readonly stderr: Writable & { readonly isTTY?: boolean };
+}
+
+const RISK = 'would run on this machine with your rights';
+
+/** True with `--trust`, or if the user agrees at a terminal. `code` says what came from elsewhere. */
+export async function isTrusted(code: string, { trust }: TrustOptions, streams: Terminal = process): Promise<boolean> {
+  if (trust === true) return true;
+  if (streams.stderr.isTTY !== true || streams.stdin.isTTY !== true) return false;
+  const terminal = createInterface({ input: streams.stdin, output: streams.stderr, terminal: false });
+  const answer = await new Promise<string>((resolve) => {
+    terminal.once('close', () => resolve(''));
+    terminal.question(`netreel: ${visible(code)} ${RISK}. Do you trust the sender? [y/N] `, resolve);
+  });
+  terminal.close();
+  return /^y(es)?$/i.test(answer.trim());
+}
+
+/** For a command that cannot go on without that code. */
+export async function mustTrust(code: string, options: TrustOptions): Promise<void> {
+  if (await isTrusted(code, options)) return;
+  throw new UserError(EXIT.wrong, `${code} ${RISK}; add --trust if you trust the sender`);
+}
+
+/** The sender chose the names of these files, so they are quoted. */
+export function checksText(run: string, files: ReadonlyMap<string, string>): string {
+  const names = [...files.keys()].map((file) => JSON.stringify(file)).join(', ');
+  return `the checks in ${names}, which came with ${run} and were never run here,`;
+}

@@ -1,0 +1,108 @@
+// What came out differently in two runs, in users' terms: checks, commands, and the containers and networks at the end.
+
+import { type OpenedRun, isOutcome, recordsInOrder } from '@netreel/lab';
+import { type FieldDifference, excerpts, fieldDifferences } from '@netreel/protocol';
+import type { Journal } from '@netreel/runtime';
+import { NEVER, formatTime } from '@netreel/sim';
+import { CommandResults, type HostMap, type RecordedCommand, hostMap } from '@netreel/views';
+
+export interface ComparedRun extends OpenedRun {
+  readonly journal: Journal;
+  readonly run: string;
+}
+
+const SHOWN_MAX = 10;
+const COMMANDS_MAX = 20_000;
+const LINE_LENGTH_MAX = 100;
+
+/** Lines for `diff`. Each value of the first run stands before its arrow. */
+export async function differenceLines(first: ComparedRun, second: ComparedRun): Promise<string[]> {
+  const both = async <T>(read: (run: ComparedRun) => Promise<T>): Promise<[T, T]> =>
+    [await read(first), await read(second)];
+  const commands = await both(commandsOf);
+  const lines = [
+    ...section('checks', changed(...await both(checksOf), (name, was, is) => [`${name}: ${arrow(was, is)}`])),
+    ...section('commands', changed(...commands, commandLines)),
+    ...section('at the end', changed(...await both(endOf), (name, was, is) => [`${name}: ${arrow(was, is)}`]))];
+  const limit = commands.some(({ size }) => size === COMMANDS_MAX)
+    ? [`only the first ${COMMANDS_MAX} commands were compared`] : [];
+  return [...lines.length > 0 ? [`what came out differently (${first.run} → ${second.run}):`, ...lines]
+    : ['checks, the results of commands, and the containers and networks at the end are equal'], ...limit];
+}
+
+/** The entries that differ, each as its lines. */
+function changed<T>(first: ReadonlyMap<string, T>, second: ReadonlyMap<string, T>,
+  describe: (key: string, was: T | undefined, is: T | undefined) => string[]): string[][] {
+  return [...new Set([...first.keys(), ...second.keys()])].filter((key) => first.get(key) !== second.get(key))
+    .map((key) => describe(key, first.get(key), second.get(key))).filter((lines) => lines.length > 0);
+}
+
+function section(title: string, entries: readonly (readonly string[])[]): string[] {
+  if (entries.length === 0) return [];
+  const more = entries.length > SHOWN_MAX ? [`and ${entries.length - SHOWN_MAX} more`] : [];
+  return [`  ${title}`, ...[...entries.slice(0, SHOWN_MAX).flat(), ...more].map((line) => `    ${line}`)];
+}
+
+const arrow = (was = '(none)', is = '(none)'): string => `${was} → ${is}`;
+
+async function checksOf({ journal, run }: ComparedRun): Promise<Map<string, string>> {
+  const summary = await journal.summary(run);
+  if (!isOutcome(summary)) return new Map([['verdict', 'unfinished']]);
+  return new Map([['verdict', summary.verdict],
+    ...summary.checks.map(({ name, held, detail }) => [name, held ? 'held' : `failed (${detail})`] as const)]);
+}
+
+/** By `OCCURRENCE HOST: LINE`. Ids in a line are left out of the key: the other run may have drawn others. */
+async function commandsOf({ journal, run, lab }: ComparedRun): Promise<Map<string, RecordedCommand>> {
+  const hosts = lab.nodes.map(() => new CommandResults(lab));
+  const commands = new Map<string, RecordedCommand>();
+  const seen = new Set<RecordedCommand>();
+  const counts = new Map<string, number>();
+  for await (const batch of recordsInOrder(journal, run, lab, {})) {
+    for (const { node, record } of batch) {
+      const command = hosts[node]!.take(record);
+      if (command === undefined || seen.has(command) || seen.size === COMMANDS_MAX) continue;
+      const name = `${lab.nodes[node]!.name}: ${command.line.replace(/\b[0-9a-f]{64}\b|\bSWMTKN-\S+/g, '…')}`;
+      counts.set(name, (counts.get(name) ?? 0) + 1);
+      commands.set(`${counts.get(name)!} ${name}`, command);
+      seen.add(command);
+    }
+  }
+  return commands;
+}
+
+function commandLines(key: string, was: RecordedCommand | undefined, is: RecordedCommand | undefined): string[] {
+  const [name = ''] = key.slice(key.indexOf(' ') + 1, LINE_LENGTH_MAX).split('\n');
+  const title = `${formatTime((was ?? is)!.at)} ${name}`;
+  if (was === undefined || is === undefined) return [`${title}: only in the ${was ? 'first' : 'second'} run`];
+  const ending = ({ endedAt, exit }: RecordedCommand): string => (endedAt === undefined ? 'no end' : `exit ${exit}`);
+  const details = [...ending(was) === ending(is) ? [] : [arrow(ending(was), ending(is))],
+    ...outputLine('output', was.stdout, is.stdout), ...outputLine('error output', was.stderr, is.stderr)];
+  if (details.length === 0) {
+    details.push(...fieldDifferences(was.answer, is.answer).slice(0, 2).map((each) => `answer ${fieldLine(each)}`));
+  }
+  return details.length === 0 ? [] : [title, ...details.map((line) => `  ${line}`)];
+}
+
+function outputLine(name: string, was: string, is: string): string[] {
+  if (was === is) return [];
+  const [one = [], other = []] = [was, is].map((text) => text.split('\n'));
+  let place = 0;
+  while (one[place] === other[place]) place++;
+  return [fieldLine({ field: `${name}, line ${place + 1}`, ...excerpts(one[place], other[place]) })];
+}
+
+export const fieldLine = ({ field, first, second }: FieldDifference): string => `${field}: ${arrow(first, second)}`;
+
+async function endOf({ lab, seeker }: ComparedRun): Promise<Map<string, string>> {
+  const { fold } = await seeker.tablesAt(NEVER, lab.nodes.map((_, node) => node));
+  return new Map(fold.hosts().flatMap(({ node, tables }) => factsOf(hostMap(lab, node, tables))));
+}
+
+function factsOf({ name: host, networks, apart }: HostMap): (readonly [string, string])[] {
+  return [...apart.map(({ container, where }) => [`${host}: container ${container}`, where] as const),
+    ...networks.flatMap(({ name, driver, subnet, endpoints }) => [
+      [`${host}: network ${name}`, `${driver} ${subnet}`.trim()] as const,
+      ...endpoints.map(({ container, status, address, ports }) =>
+        [`${host}: container ${container} on ${name}`, [status, address, ...ports].join(' ')] as const)])];
+}

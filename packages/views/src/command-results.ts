@@ -1,0 +1,126 @@
+// How the commands on one host ended, as far as its records tell. A history holds the API calls of a docker command,
+// not what the client made of them.
+
+import type { ApiAnswer, ApiRequest, OutputChunk } from '@netreel/docker-api';
+import { exitOfRefusedRun } from '@netreel/docker-cli';
+import { type HistoryRecord, type Json, type LabSpec, MICROSECOND, type SimTime, Underlay } from '@netreel/sim';
+
+export interface RecordedCommand {
+  /** As it was typed; `METHOD PATH` for a call of a real client. */
+  readonly line: string;
+  readonly at: SimTime;
+  /** Undefined while it waits for an answer. */
+  endedAt: SimTime | undefined;
+  exit: number;
+  /** What its program printed, and the engine's reason for a refusal. */
+  stdout: string;
+  stderr: string;
+  /** The body of the last answer. */
+  answer: Json;
+}
+
+interface Command extends RecordedCommand {
+  readonly firstRequest: string;
+  unanswered: number;
+}
+
+interface Call {
+  readonly command: Command;
+  /** Undefined for a shell line. */
+  readonly request?: ApiRequest;
+}
+
+/** The fields of the records that are read here. */
+interface Body extends Omit<ApiAnswer, 'body'>, OutputChunk {
+  readonly type: string;
+  readonly call: number;
+  readonly line: string;
+  readonly request: ApiRequest;
+  readonly body: { readonly Id?: string; readonly message?: string; readonly ExitCode?: number;
+    readonly StatusCode?: number } | null;
+  readonly exitCode: number;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+const OUTPUT_LENGTH_MAX = 65_536;
+
+export class CommandResults {
+  private readonly calls = new Map<number, Call>();
+  private readonly latest = new Map<string, Command>();
+  /** By the id of the container or exec that a command made: equal lines may run at the same time. */
+  private readonly makers = new Map<string, Command>();
+  /** A client makes its next call within this time after an answer, and the next step begins later. */
+  private readonly turnNs: number;
+
+  constructor(lab: LabSpec) {
+    this.turnNs = Underlay.of(lab).lookaheadNs + MICROSECOND;
+  }
+
+  /** Returns the command if the record is one of its calls. Later records update that object. */
+  take({ at, body: fields }: HistoryRecord): RecordedCommand | undefined {
+    const body = fields as unknown as Body;
+    if (body.type === 'HostCommanded') return this.called(body.call, { command: newCommand(body.line, at, '') });
+    if (body.type === 'ApiCalled') {
+      return this.called(body.call, { command: this.commandOf(body, at), request: body.request });
+    }
+    const call = this.calls.get(body.call);
+    if (call === undefined) return undefined;
+    const { command } = call;
+    if (body.type === 'ApiStreamed') print(command, body);
+    if (body.type === 'ApiAnswered') this.answered(call, body);
+    else if (body.type !== 'HostCommandEnded') return undefined;
+    else Object.assign(command, { exit: body.exitCode, stdout: body.stdout, stderr: body.stderr });
+    this.calls.delete(body.call);
+    if (--command.unanswered === 0) command.endedAt = at;
+    return undefined;
+  }
+
+  private called(number: number, call: Call): Command {
+    this.calls.set(number, call);
+    call.command.unanswered++;
+    call.command.endedAt = undefined;
+    return call.command;
+  }
+
+  /** A line has been typed again when its first request is made again, and not in reply to an answer. */
+  private commandOf({ line, request: { method, path, query } }: Body, at: SimTime): Command {
+    const maker = this.makers.get(path.split('/')[2] ?? '');
+    if (maker?.line === line) return maker;
+    const request = JSON.stringify([method, path, query['name']]);
+    const latest = this.latest.get(line);
+    const isTyped = latest !== undefined && line !== `${method} ${path}`;
+    if (isTyped && (latest.firstRequest !== request || at - (latest.endedAt ?? -Infinity) < this.turnNs)) return latest;
+    const command = newCommand(line, at, request);
+    this.latest.set(line, command);
+    return command;
+  }
+
+  private answered({ command, request }: Call, { status, body, output }: Body): void {
+    const { method, path } = request!;
+    for (const chunk of output ?? []) print(command, chunk);
+    command.answer = body;
+    if (status >= 400) {
+      // Clients look for objects that may be missing.
+      if (method === 'GET' || method === 'HEAD') return;
+      const message = body?.message ?? '';
+      print(command, { stream: 'stderr', text: `${message}\n` });
+      command.exit = /^docker (container )?run /.test(command.line) ? exitOfRefusedRun(message) : 1;
+    } else if (/\/(create|exec)$/.test(path) && typeof body?.Id === 'string') {
+      this.makers.set(body.Id, command);
+      // A missing image was pulled in between.
+      Object.assign(command, { exit: 0, stderr: '' });
+    } else if (/^\/exec\/.*\/json$/.test(path)) command.exit = body?.ExitCode ?? 0;
+    else if (path.endsWith('/wait') && command.exit === 0 && /^docker (container )?(run|start) /.test(command.line)) {
+      command.exit = body?.StatusCode ?? 0;
+    }
+  }
+}
+
+const newCommand = (line: string, at: SimTime, firstRequest: string): Command =>
+  ({ line, at, firstRequest, endedAt: undefined, unanswered: 0, exit: 0, stdout: '', stderr: '', answer: null });
+
+function print(command: Command, { stream, text }: OutputChunk): void {
+  const name = stream === 'stderr' ? 'stderr' : 'stdout';
+  if (command[name].length < OUTPUT_LENGTH_MAX) command[name] += text;
+}
