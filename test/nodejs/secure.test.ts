@@ -8,7 +8,7 @@ afterAll(() => side.end());
 describe('a program in a container', () => {
   const programs = ['tls.cjs', 'http2.cjs', 'http2-secure.cjs', 'crypto.cjs', 'context.cjs',
     'duplex.cjs', 'onread.cjs', 'threads.cjs', 'cluster.cjs', 'cluster.cjs shared', 'dates.cjs', 'everyday.cjs',
-    'quirks.cjs', 'modern.mjs', 'hello.cjs'];
+    'quirks.cjs', 'modern.mjs', 'hello.cjs', 'deflate.cjs'];
   it.each(programs)('prints what real Node.js prints: %s', async (program) => {
     const [real, simulated] = await Promise.all([side.real(program), side.simulated(program)]);
     expect(simulated).toBe(real);

@@ -1,8 +1,9 @@
-// Compression stays Node's own. Other threads would be done in an order of theirs: here it is done at once.
+// Node's own compression, but for deflate. It is done at once: threads would finish in an order of their own.
 
 import { type Binding, type Foreign, foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { adoptingClass, adoptingCall } from './adopting.js';
+import { portableZlib } from './deflate.js';
 import { bytes, integer, size } from './guarded.js';
 import type { BindingMaker } from './maker.js';
 
@@ -18,7 +19,8 @@ export const zlib: BindingMaker = (node) => {
 };
 
 function immediate(node: NodeProcess, native: Binding, name: string): Foreign {
-  const Adopting = adoptingClass(node.realm, foreign(native[name])) as unknown as new (...given: unknown[]) => object;
+  const Native = name === 'Zlib' ? portableZlib(foreign(native[name])) : foreign(native[name]);
+  const Adopting = adoptingClass(node.realm, Native) as unknown as new (...given: unknown[]) => object;
   const { init, writeSync, params, reset, close } = foreign(Adopting.prototype);
   const Immediate = class extends Adopting {
     #done: (() => void) | undefined = undefined;

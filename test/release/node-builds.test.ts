@@ -1,0 +1,73 @@
+// Nothing of the machine enters a history. Runs are verified in another folder, time zone and locale, by each Node.js
+// in `.netreel/nodes`, which `.ci/run` installs. One of them is another build of the version that runs this test.
+
+import { execFile, execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Outcome } from '@netreel/lab';
+import { ROOT, TOUR, lastObject, netreel, temporaryFolder } from '../e2e/command.js';
+
+const NODES = join(ROOT, '.netreel', 'nodes');
+const nodes = (existsSync(NODES) ? readdirSync(NODES) : []).map((name) => join(NODES, name, 'bin', 'node'))
+  .filter((node) => existsSync(node));
+const versionOf = (node: string) => execFileSync(node, ['--version'], { encoding: 'utf8' });
+const folder = temporaryFolder();
+const home = join(folder, 'home');
+
+const PROGRAMS = `share: { ${JSON.stringify(join(ROOT, 'test/nodejs/programs'))}: /programs }`;
+const node = (line: string) => `  - host1: docker run --rm -v /programs:/programs -w /programs node:20 node ${line}`;
+/** These have no Node.js program of the user's, so every version of Node.js has to verify them. */
+const FOR_ALL = {
+  postgres: `hosts: 1
+steps:
+  - host1: docker run -d --name db -e POSTGRES_PASSWORD=x postgres:16
+  - wait: 10s
+  - host1: docker exec db psql -U postgres -c 'create table t (a int); insert into t values (1)'
+  - host1: docker restart db
+  - host1: docker exec db psql -U postgres -c 'select a, now(), random(), gen_random_uuid() from t'
+    within: 20s`,
+  python: `hosts: 1
+steps:
+  - host1: >-
+      docker run --rm python:3 python -c 'import locale, os, random, time, zlib;
+      print(zlib.compress(b"ab" * 99), random.random(), time.ctime(), locale.getlocale(), os.uname(), os.getcwd())'`,
+};
+const FOR_SAME_VERSION = {
+  programs: `hosts: 1
+${PROGRAMS}
+steps:
+${['deflate.cjs bytes', 'dates.cjs', 'everyday.cjs', 'keys.cjs'].map(node).join('\n')}`,
+};
+
+const runs = new Map<string, string>();
+beforeAll(async () => {
+  const files = Object.entries({ ...FOR_ALL, ...FOR_SAME_VERSION }).map(([name, text]) => {
+    writeFileSync(join(folder, `${name}.yaml`), text);
+    return [name, join(folder, `${name}.yaml`)] as const;
+  });
+  for (const [name, file] of [['tour', TOUR] as const, ...files]) {
+    const outcome = lastObject<Outcome>(await netreel(['run', file, '--json'], { home }));
+    expect(outcome).toMatchObject({ verdict: 'held' });
+    runs.set(name, outcome.run);
+  }
+  mkdirSync(join(folder, 'elsewhere'));
+});
+
+function verify(by: string, name: string): Promise<string> {
+  const env = { PATH: process.env['PATH'], NETREEL_HOME: home, TZ: 'Asia/Kathmandu', LC_ALL: 'tr_TR.UTF-8', HOME: '/' };
+  return new Promise((resolve) => {
+    execFile(by, [join(ROOT, 'netreel'), 'verify', runs.get(name)!], { env, cwd: join(folder, 'elsewhere') },
+      (_, stdout, stderr) => resolve(stdout + stderr));
+  });
+}
+
+describe.each([process.execPath, ...nodes])('%s', (by) => {
+  it.each(['tour', ...Object.keys(FOR_ALL)])('verifies %s', async (name) => {
+    expect(await verify(by, name)).toMatch(/^✓/);
+  });
+
+  it.each(Object.keys(FOR_SAME_VERSION))('verifies %s, or is another version and says so', async (name) => {
+    expect(await verify(by, name))
+      .toMatch(versionOf(by) === `${process.version}\n` ? /^✓/ : /^✓|did not do the same.*\n.*Node\.js v\S+, here v/);
+  });
+});
