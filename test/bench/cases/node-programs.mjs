@@ -23,6 +23,7 @@ const WORKS = {
   'express': ({ quick }) => starts('express.cjs', quick ? 3 : 20),
   'a request': ({ quick }) => (quick ? requests(200, 1) : requests(2_000, 7)),
   'a request of 20,000': ({ quick }) => (quick ? requests(400, 1) : requests(20_000, 3)),
+  'appended lines': ({ quick }) => (quick ? appends(2_000, 1) : appends(100_000, 3)),
   'shared packages': shared,
   '100 idle servers': ({ quick }) => idle('server.cjs', quick ? 10 : 100, 3600),
   '100 idle services': ({ quick }) => idle('service.cjs', quick ? 10 : 100, 60),
@@ -37,6 +38,8 @@ export const notes = {
     + 'loopback; loadNginxUs: the built-in load asks the built-in nginx, with a connection each; loadNodeUs: '
     + 'load asks node. The four take turns, and each turn starts a new client',
   'a request of 20,000': 'the same in a longer life, in which V8 optimises the code of each program',
+  'appended lines': '100,000 lines to a log, with a write for each. nodeMs: in a container, with its start; realMs: '
+    + 'the same code in real Node.js, in the temporary folder',
   'shared packages': 'the node_modules of test/node-packages, 220 MB in 36,000 entries: read for the first time, and '
     + 'found unchanged',
   '100 idle servers': 'an hour in which nobody asks them anything; againMs: the next hour',
@@ -100,6 +103,17 @@ async function requests(count, rounds) {
   server.close();
   await lab.end();
   return Object.fromEntries(Object.entries(measured).map(([name, { cpuUs }]) => [name, cpuUs / count]));
+}
+
+async function appends(lines, rounds) {
+  const { lab, node } = await open('node:20');
+  const append = createRequire(import.meta.url)(join(PROGRAMS, 'append.cjs'));
+  const measured = await measureInTurns(rounds, {
+    nodeMs: () => node('--rm', `append.cjs /tmp/log ${lines}`),
+    realMs: () => append(join(tmpdir(), `netreel-bench-${process.pid}.log`), lines),
+  });
+  await lab.end();
+  return Object.fromEntries(Object.entries(measured).map(([name, { cpuUs }]) => [name, cpuUs / 1000]));
 }
 
 async function shared() {

@@ -7,6 +7,7 @@ import type { Disk } from './disk.js';
 import type { NodeStatus, NodeTimes } from './inode.js';
 import { rangeFlaw } from './limits.js';
 import type { NameHolder } from './name-holders.js';
+import type { FileNode } from './node.js';
 import { type MountPoint, NO_SUCH, type Place } from './seen-files.js';
 import type { FileSpace } from './space.js';
 
@@ -25,8 +26,9 @@ export class OpenInode implements NameHolder {
   orphan: Orphan | undefined = undefined;
   private readonly mount: MountPoint | undefined;
 
-  /** `space`: the tree of `place` alone. */
-  constructor(private readonly disk: Disk, private readonly space: FileSpace, place: Place) {
+  /** `space`: the tree of `place` alone. `file`: the tree's own node, if that holds the content. */
+  constructor(private readonly disk: Disk, private readonly space: FileSpace, place: Place,
+    private readonly file: FileNode | undefined) {
     this.tree = place.tree;
     this.path = place.inner;
     this.mount = place.mount;
@@ -47,6 +49,7 @@ export class OpenInode implements NameHolder {
   }
 
   sizeBytes(): number {
+    if (this.file !== undefined && this.orphan === undefined) return sizeIn(this.file.content);
     return (this.orphan?.status ?? this.space.stat(this.path))?.sizeBytes ?? 0;
   }
 

@@ -28,7 +28,9 @@ export function withBytes(content: PagedContent, at: number, bytes: Uint8Array):
   for (let from = at; from < end;) {
     const number = Math.floor(from / PAGE_BYTES);
     const inside = from % PAGE_BYTES;
-    const piece = bytes.subarray(from - at, from - at + PAGE_BYTES - inside);
+    // A view of a small array costs more than copying it.
+    const piece = from === at && inside + bytes.length <= PAGE_BYTES ? bytes
+      : bytes.subarray(from - at, from - at + PAGE_BYTES - inside);
     const before = piece.length === PAGE_BYTES ? undefined : after[number];
     const page = before === undefined ? new Uint8Array(PAGE_BYTES) : isInPlace ? before : before.slice();
     page.set(piece, inside);

@@ -227,7 +227,9 @@ export class FileSpace extends SeenFiles<SpaceSource> {
   open(path: string): OpenInode | string {
     const found = this.existing(path, true);
     if (typeof found === 'string') return found;
-    return new OpenInode(this.source.disk, this.treeAt(found.place), found.place);
+    const { place } = found;
+    const file = place.pair.upper?.kind === 'file' && !this.isKept(found) ? place.pair.upper : undefined;
+    return new OpenInode(this.source.disk, this.treeAt(place), place, file);
   }
 
   /** Reports the changes of a file, or of a folder and its entries, until the returned function is called. */

@@ -1,0 +1,81 @@
+// Files that one program has open or watches, while others change them.
+
+import { join } from 'node:path';
+import { type Lab, startLab } from '@netreel/library';
+
+let lab: Lab;
+const run = (line: string) => lab.hosts[0]!.run(line);
+const node = (options: string, command: string) =>
+  run(`docker run -v /programs:/programs ${options} node:20 ${command}`);
+
+beforeAll(async () => {
+  lab = await startLab({ hosts: 1, share: { [join(__dirname, 'programs')]: '/programs' } });
+  await run('docker pull -q node:20; docker pull -q busybox');
+});
+afterAll(() => lab.end());
+
+describe('an open file', () => {
+  it('takes writes after another container has rotated it', async () => {
+    await node('-d --name writer -v logs:/logs', `node -e 'const log = fs.openSync("/logs/app", "a");
+      fs.writeSync(log, "one "); setTimeout(() => fs.writeSync(log, "two"), 2000)'`);
+    await run('sleep 1; docker run --rm -v logs:/logs busybox mv /logs/app /logs/app.1; docker wait writer');
+    expect(await run('docker run --rm -v logs:/logs busybox sh -c "ls /logs; cat /logs/app.1"')).toBe('app.1\none two');
+  });
+
+  it('keeps its content when the shell replaces it', async () => {
+    expect(await node('--rm -w /tmp', `sh -c 'echo old > f; (sleep 1; echo new > g; mv g f) &
+      node -e "const f = fs.openSync(\\"f\\"); setTimeout(() => console.log(fs.readFileSync(f, \\"utf8\\")), 2000)"'`))
+      .toBe('old\n\n');
+  });
+
+  it('counts against the limit of open files', async () => {
+    expect(await node('--rm --ulimit nofile=64', `node -e 'try { for (;;) fs.openSync("/etc/passwd"); }
+      catch (error) { console.log(error.code); }'`)).toBe('EMFILE\n');
+  });
+});
+
+describe('a watcher', () => {
+  let watchers = 0;
+
+  /** What a watcher prints while a line runs, in which $NAME is its container and $DATA the host's folder. */
+  async function seen(kind: string, line: string): Promise<string[]> {
+    const name = `watcher${++watchers}`;
+    await run(`mkdir -p /srv/${name}/deep; echo 1 > /srv/${name}/config`);
+    await node(`-d --name ${name} -v /srv/${name}:/data`, `node /programs/watch.cjs ${kind}`);
+    await run(`NAME=${name}; DATA=/srv/${name}; sleep 1; ${line}; docker wait ${name}`);
+    return (await run(`docker logs ${name}`)).trim().split('\n');
+  }
+
+  it.each([
+    ['the host', 'echo 2 >> $DATA/config'],
+    ['another process', 'docker exec $NAME sh -c "echo 2 >> /data/config"'],
+    ['another container', 'docker run --rm -v $DATA:/other busybox sh -c "echo 2 >> /other/config"'],
+    ['docker cp', 'echo 2 > /tmp/config; docker cp /tmp/config $NAME:/data/config'],
+  ])('hears of a change by %s', async (_who, line) => {
+    expect(await seen('folder', line)).toEqual(['change config']);
+  });
+
+  it('tells new, renamed and removed names from changes', async () => {
+    expect(await seen('folder', 'cd $DATA; mkdir new; mv config old; chmod 600 old; rm old'))
+      .toEqual(['rename new', 'rename config', 'rename old', 'change old', 'rename old']);
+  });
+
+  it('looks into folders if it is recursive', async () => {
+    expect(await seen('recursive', 'echo > $DATA/deep/file')).toEqual(['rename deep/file']);
+  });
+
+  it('can be iterated', async () => {
+    expect(await seen('promises', 'echo 2 >> $DATA/config; sleep 1; mv $DATA/config $DATA/old'))
+      .toEqual(['change config', 'rename config']);
+  });
+
+  it('can poll a name, also while no file has it', async () => {
+    expect(await seen('polling', 'cd $DATA; echo 2 >> config; sleep 1; rm config; sleep 1; echo 12345 > config'))
+      .toEqual(['2 4', '4 0', '4 6']);
+  });
+});
+
+it('a program leaves only valid records, whatever numbers and names it chooses', async () => {
+  expect(await node('--name odd', 'node /programs/odd-values.cjs')).toBe('survived\n');
+  expect(await run('docker export odd | wc -c')).toMatch(/^\s*[1-9]\d+\n$/);
+});
