@@ -56,7 +56,7 @@ export class EngineCore {
 
   constructor(readonly port: EnginePort, readonly tables: EngineTables) {
     this.told = tables.noticeCount;
-    this.disk = new Disk(tables.trees, () => port.now());
+    this.disk = new Disk(tables.trees, () => port.now(), () => this.wallTime());
   }
 
   /** What the host's wall clock shows now, or would show at a moment of the monotonic clock. */

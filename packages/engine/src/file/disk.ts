@@ -1,7 +1,7 @@
 // A host's disk while the host has power: how much it holds, what is open or watched on it, and what is not synced yet.
 // File spaces tell it of each change after they have recorded it. None of this is in the tables.
 
-import type { SimTime } from '@netreel/sim';
+import type { SimTime, WallTime } from '@netreel/sim';
 import { type FileContent, lengthOf } from './content.js';
 import { pathsOf, statusOf } from './inode.js';
 import { type NodeChange, NameHolders } from './name-holders.js';
@@ -21,7 +21,9 @@ export class Disk {
   readonly orphans = new Set<OpenInode>();
   readonly unsynced: Unsynced;
 
-  constructor(private readonly trees: ReadonlyMap<string, FolderNode>, readonly now: () => SimTime) {
+  /** Write-back goes by `now`, the monotonic clock; the times of files are of the wall clock. */
+  constructor(private readonly trees: ReadonlyMap<string, FolderNode>, now: () => SimTime,
+    readonly wallTime: () => WallTime) {
     this.unsynced = new Unsynced(trees, now);
   }
 

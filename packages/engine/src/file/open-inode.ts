@@ -1,7 +1,6 @@
 // A file or folder that a process has open. While it has a name, changes are events on that name. Once its last name is
 // gone it lives on here, outside the tables, as nothing but its descriptors can show it.
 
-import type { SimTime } from '@netreel/sim';
 import { type FileContent, partOf, sizeIn, withPatch } from './content.js';
 import type { Disk } from './disk.js';
 import type { NodeStatus, NodeTimes } from './inode.js';
@@ -99,14 +98,10 @@ export class OpenInode implements NameHolder {
     const refused = this.disk.roomFor(sizeIn(orphan.content), sizeBytes);
     if (refused !== undefined) return refused;
     orphan.content = withPatch(orphan.content, at, bytes, sizeBytes);
-    return this.updateOrphan(orphan, { sizeBytes, modifiedAt: this.now });
+    return this.updateOrphan(orphan, { sizeBytes, modifiedAt: this.disk.wallTime() });
   }
 
   private updateOrphan(orphan: Orphan, changes: Partial<NodeStatus>): undefined {
-    orphan.status = { ...orphan.status, ...changes, changedAt: this.now };
-  }
-
-  private get now(): SimTime {
-    return this.disk.now();
+    orphan.status = { ...orphan.status, ...changes, changedAt: this.disk.wallTime() };
   }
 }

@@ -68,7 +68,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
       this.put(place, 'file', node?.mode ?? mode, content);
     }
     if (node === undefined) disk.created(this, place, false);
-    else if (place.pair.upper === undefined) this.markCopiedUp(place, disk.now());
+    else if (place.pair.upper === undefined) this.markCopiedUp(place, disk.wallTime());
     if (node !== undefined || lengthOf(content) > 0) disk.modified(this, place, before);
     return undefined;
   }
