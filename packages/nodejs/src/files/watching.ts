@@ -16,7 +16,7 @@ export class FileWatch extends Handle {
   readonly #places: Places;
   /** Set by the library. */
   onchange: ((status: number, event: 'rename' | 'change', name: unknown) => void) | undefined = undefined;
-  #watch: { close(): void } | undefined = undefined;
+  #watch: { readonly close: () => void } | undefined = undefined;
   #queue: FileChange[] = [];
   #ownName = '';
   #encoding: unknown = undefined;
@@ -38,6 +38,8 @@ export class FileWatch extends Handle {
     this.#encoding = encoding;
     this.held = isPersistent;
     node.loop.handles.add(this);
+    // A worker thread ends before its process.
+    node.onEnd.add(watch.close);
     return this.statusOf(undefined);
   }
 
@@ -56,7 +58,7 @@ export class FileWatch extends Handle {
   }
 
   override close(callback?: () => void): void {
-    this.#watch?.close();
+    if (this.#watch !== undefined && this.#places.node.onEnd.delete(this.#watch.close)) this.#watch.close();
     super.close(callback);
   }
 

@@ -139,7 +139,7 @@ export class FileSystem {
 
   /** inotify_add_watch(2). `report` runs inside the call that makes the change, so it must not run a program. The
    * watch ends with the process at the latest. */
-  watch(typed: string, report: (change: FileChange) => void): { close(): void } | Errno {
+  watch(typed: string, report: (change: FileChange) => void): { readonly close: () => void } | Errno {
     const { sys } = this;
     return this.at(typed, (path) => {
       const stop = sys.files.watch(path, report);
