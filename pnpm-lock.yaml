@@ -696,9 +696,6 @@ importers:
 
   packages/python:
     dependencies:
-      '@netreel/kernel':
-        specifier: workspace:*
-        version: link:../kernel
       '@netreel/process':
         specifier: workspace:*
         version: link:../process

@@ -32,7 +32,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'protocol': [...PURE_BASE, 'kernel', 'engine', ...OVERLAY, 'host', 'world'],
   // PostgreSQL as a program that containers run: it knows nothing of the simulation.
   'postgres': [],
-  'python': [...PURE_BASE, 'kernel', 'process', 'programs'],
+  'python': [...PURE_BASE, 'process', 'programs'],
   'nodejs': [...PURE_BASE, 'kernel', 'process', 'programs', 'native'],
   'guests': ['process', 'nodejs', 'python', 'postgres'],
   'docker-socket': ['sim', 'docker-api'],

@@ -10,8 +10,8 @@ const TOO_LONG = 'Filename too long';
 const NAME_BYTES_MAX = 255;
 const PATH_BYTES_MAX = 4095;
 /** The dates that ext4 can store, in seconds since 1970: from 1901 to 2446. */
-const SECONDS_MIN = -(2 ** 31);
-const SECONDS_MAX = 2 ** 34 - 2 ** 31 - 1;
+const SECONDS_MIN = -0x8000_0000;
+const SECONDS_MAX = 0x3_7fff_ffff;
 
 /** Of an offset or a size. */
 export function rangeFlaw(count: number): string | undefined {

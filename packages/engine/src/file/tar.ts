@@ -37,7 +37,7 @@ const MAGIC = 257;
 const PREFIX = [345, 155] as const;
 
 /** Eleven octal digits. */
-const MTIME_MAX = 8 ** 11 - 1;
+const MTIME_MAX = 0o77_777_777_777;
 
 const TYPES = { file: '0', hardlink: '1', link: '2', folder: '5' } as const;
 
