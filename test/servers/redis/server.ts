@@ -16,7 +16,7 @@ export function serverInMemory(version = '7.0.15'): AskedServer {
   const settings = new Settings();
   settings.set('save', '');
   const server = new RedisServer({ nowUs: () => nowUs, below: (bound) => draws++ % bound, asksMemory: () => undefined,
-    log: () => undefined, save: () => true, shutDown: () => undefined }, settings, version);
+    log: () => undefined, ignores: () => undefined, save: () => true, shutDown: () => undefined }, settings, version);
   const session = server.open('127.0.0.1:50000');
   return { server, ask: (words) => {
     server.receive(session, encodeCommand(words));

@@ -78,6 +78,11 @@ export class Blocking {
     }
   }
 
+  /** In the order in which they began to wait. */
+  all(): Session[] {
+    return [...this.sessions];
+  }
+
   /** Those who wait for something else than keys. */
   of(kind: Wait['kind']): Session[] {
     return [...this.sessions].filter(({ wait }) => wait!.kind === kind);

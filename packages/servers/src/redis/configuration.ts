@@ -49,6 +49,11 @@ export function readConfiguration(sys: Sys, argv: readonly string[], version: st
       + `${place + 2}\n`
       + `>>> '${typed}'\n${flaw}\n`;
   }
+  for (const name of new Set(lines.map(([typed = '']) => typed.toLowerCase()))) {
+    if (settings.has(name) && settings.isIgnored(name, 'start')) {
+      sys.caveat('no-effect', `redis setting ${name} has no effect`);
+    }
+  }
   return { settings, users };
 }
 
@@ -61,7 +66,7 @@ function follow(settings: Settings, name: string, values: readonly string[], sav
   if (!settings.has(name) || values.length === 0 || (values.length > 1 && !WHOLE_LINE.has(name))) {
     return 'Bad directive or wrong number of arguments';
   }
-  if (name !== 'save') return settings.set(name === 'slaveof' ? 'replicaof' : name, values.join(' '));
+  if (name !== 'save') return settings.set(name, values.join(' '));
   if (values.join('') === '') saves.length = 0;
   else saves.push(values.join(' '));
   return settings.set(name, saves.join(' '));

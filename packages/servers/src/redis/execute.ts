@@ -11,7 +11,6 @@ import type { Session } from './session.js';
 import { type Specification, specificationOf } from './specification.js';
 
 const NO_ROOM = new Refusal("OOM command not allowed when used memory > 'maxmemory'.");
-const READ_ONLY = new Refusal("READONLY You can't write against a read only replica.");
 /** What a transaction does not queue. */
 const AT_ONCE: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
 const FOR_SUBSCRIBERS: ReadonlySet<string> = new Set(['subscribe', 'unsubscribe', 'psubscribe', 'punsubscribe',
@@ -70,7 +69,8 @@ function hindrance(server: RedisServer, session: Session, command: Specification
       + `RESET `
       + 'are allowed in this context');
   }
-  if (command.writes && !server.removesExpired && !session.isReplica) return READ_ONLY;
+  const refusal = command.writes && !session.isReplica ? server.replication.writeRefusal : undefined;
+  if (refusal !== undefined) return refusal;
   if (command.needsMemory && !makesRoom(server)) return NO_ROOM;
   return undefined;
 }
@@ -95,7 +95,8 @@ export function performInScript(server: RedisServer, session: Session, words: Wo
     return new Refusal("ERR The user executing the script can't run this command or subcommand");
   }
   if (command.writes && readsOnly) return new Refusal('ERR Write commands are not allowed from read-only scripts.');
-  if (command.writes && !server.removesExpired) return READ_ONLY;
+  const refusal = command.writes ? server.replication.writeRefusal : undefined;
+  if (refusal !== undefined) return refusal;
   if (command.needsMemory && !makesRoom(server)) return NO_ROOM;
   return run(server, session, command, words);
 }

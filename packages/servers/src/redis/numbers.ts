@@ -51,3 +51,13 @@ export function shortestText(value: number): string {
   if (Object.is(value, -0)) return '-0';
   return String(value).replace(/e([+-])(\d)$/, 'e$10$2');
 }
+
+const UNIT_BYTES: ReadonlyMap<string, number> = new Map([['', 1], ['b', 1], ['k', 1e3], ['kb', 2 ** 10], ['m', 1e6],
+  ['mb', 2 ** 20], ['g', 1e9], ['gb', 2 ** 30]]);
+
+/** A size as redis.conf writes it, such as `64mb`; undefined if it is none. */
+export function memoryBytes(text: string): number | undefined {
+  const [, digits, unit = ''] = /^(\d+)([a-z]*)$/i.exec(text) ?? [];
+  const bytes = UNIT_BYTES.get(unit.toLowerCase());
+  return digits === undefined || bytes === undefined ? undefined : Number(digits) * bytes;
+}

@@ -5,6 +5,7 @@ import { MICROSECOND, MILLISECOND, type Operation, SECOND, type SimTime, nanosec
 import { parseAddress } from '@netreel/wire';
 import { type Connection, type ConnectionService, Connections, type Talk } from '@netreel/programs';
 import { packed, unpacked } from './bytes.js';
+import { idleDeadline, outputDeadline } from './client-limits.js';
 import { type Configuration, readConfiguration } from './configuration.js';
 import { MasterLink } from './master-link.js';
 import { RedisServer } from './server.js';
@@ -48,6 +49,7 @@ class RedisProgram implements ConnectionService {
     this.server = new RedisServer({
       nowUs: () => epochUs + Math.floor(sys.wallTime() / MICROSECOND), below: (bound) => sys.random.below(bound),
       asksMemory: (sizeBytes) => sys.memory.ask(sizeBytes), log: (text, sign) => this.log(text, sign),
+      ignores: (command) => sys.caveat('no-effect', `redis command ${command} has no effect`),
       save: () => this.save(), shutDown: (saves) => {
         this.savesAtEnd = saves;
         this.connections.isStopped = true;
@@ -111,6 +113,7 @@ class RedisProgram implements ConnectionService {
       connection.hangUp();
       return { receive: () => undefined, closed: () => undefined };
     }
+    setSocketOptions(connection, server.settings.number('tcp-keepalive'));
     const session = server.open(connection.peer);
     this.bySession.set(session, connection);
     return {
@@ -128,13 +131,38 @@ class RedisProgram implements ConnectionService {
     if (server.wakesAt <= server.nowMs) server.wake();
     for (const session of server.talking) this.send(session);
     server.talking.clear();
+    const limitsAt = this.enforceLimits();
     sys.memory.hold(server, server.keyspace.usedBytes + this.waitingBytes());
     this.isExhausted = sys.usesProcessor(Math.ceil(server.steps));
     server.steps = 0;
     this.saveInTime();
     const epochMs = calendarAt(0).unixSeconds * 1000;
-    const wakesAt = (server.wakesAt - epochMs) * MILLISECOND - sys.wallTime(0);
+    const wakesAt = (Math.min(server.wakesAt, limitsAt) - epochMs) * MILLISECOND - sys.wallTime(0);
     return Math.min(wakesAt, this.nextSave, this.link.goOn());
+  }
+
+  /** Disconnects clients that are idle or read too slowly. Returns when the next one will be due, in milliseconds. */
+  private enforceLimits(): number {
+    const { nowMs, settings } = this.server;
+    const hasTimeout = settings.number('timeout') > 0;
+    let earliest = Infinity;
+    for (const [session, connection] of this.bySession) {
+      if (session.isDropped) continue;
+      const outputAt = outputDeadline(session, connection.pendingBytes);
+      const dueAt = hasTimeout ? Math.min(outputAt, idleDeadline(session)) : outputAt;
+      if (dueAt <= nowMs) this.drop(session, connection, outputAt <= nowMs);
+      else earliest = Math.min(earliest, dueAt);
+    }
+    return earliest;
+  }
+
+  private drop(session: Session, connection: Connection, isTooSlow: boolean): void {
+    if (isTooSlow) {
+      this.log(`Client id=${session.id} addr=${session.address} closed for overcoming of output buffer limits.`, '#');
+    }
+    if (!session.isDropped) this.server.disconnect(session);
+    this.server.talking.delete(session);
+    connection.drop();
   }
 
   private waitingBytes(): number {
@@ -146,8 +174,14 @@ class RedisProgram implements ConnectionService {
   private send(session: Session): void {
     const connection = this.bySession.get(session);
     if (connection === undefined) return;
-    connection.send(unpacked(session.takeOutput()));
-    if (session.isClosing || this.server.isTooSlow(session, connection.pendingBytes)) connection.hangUp();
+    const { nowMs } = this.server;
+    const output = session.takeOutput();
+    // Redis applies the limit before it writes: one large reply can exceed it.
+    const isTooSlow = outputDeadline(session, connection.pendingBytes + output.length) <= nowMs;
+    if (session.isDropped || isTooSlow) return this.drop(session, connection, !session.isDropped);
+    session.usedAt = nowMs;
+    connection.send(unpacked(output));
+    if (session.isClosing) connection.hangUp();
   }
 
   // --- `save SECONDS CHANGES` ---
@@ -175,3 +209,11 @@ class RedisProgram implements ConnectionService {
   }
 }
 
+/** As Redis does for every client: three probes, a third of `tcp-keepalive` apart. */
+function setSocketOptions({ socket }: Connection, keepaliveSeconds: number): void {
+  socket.noDelay = true;
+  if (keepaliveSeconds === 0) return;
+  const intervalNs = Math.max(1, Math.floor(keepaliveSeconds / 3)) * SECOND;
+  socket.keepaliveTimes = { idleNs: keepaliveSeconds * SECOND, intervalNs, probes: 3 };
+  socket.keepalive = true;
+}

@@ -6,6 +6,7 @@ import type { Words } from './command.js';
 import { Cursors } from './cursors.js';
 import { execute, perform, performInScript } from './execute.js';
 import { type Database, type EventClass, Keyspace, type Listener } from './keyspace.js';
+import { Pause } from './pause.js';
 import { Refusal } from './refusal.js';
 import type { Reply } from './reply.js';
 import { ProtocolFlaw } from './request.js';
@@ -25,6 +26,8 @@ export interface ServerPort {
   /** Ends the program where there is not so much. */
   asksMemory(sizeBytes: number): void;
   log(text: string, sign: string): void;
+  /** Reports that a command was accepted and does nothing. */
+  ignores(command: string): void;
   /** Writes everything down; false when that fails. */
   save(): boolean;
   /** Ends the program after this step. */
@@ -36,7 +39,6 @@ export interface Effect { readonly database: number; readonly words: Words }
 
 /** Keys are taken away so often after their end. */
 const CYCLE_MS = 100;
-const OUTPUT_MAX = 33_554_432;
 
 export class RedisServer implements Listener {
   readonly keyspace: Keyspace;
@@ -49,6 +51,7 @@ export class RedisServer implements Listener {
   readonly blocking = new Blocking();
   readonly channels = new Channels();
   readonly cursors = new Cursors();
+  readonly pause = new Pause();
   readonly scripts: Scripts;
   readonly runId: string;
   /** The command that runs. */
@@ -111,6 +114,7 @@ export class RedisServer implements Listener {
   }
 
   receive(session: Session, piece: string): void {
+    session.usedAt = this.nowMs;
     session.requests.add(piece);
     this.goOn(session);
   }
@@ -120,6 +124,19 @@ export class RedisServer implements Listener {
     session.isClosing = true;
     this.talking.add(session);
     this.blocking.forget(session);
+  }
+
+  /** Ends a conversation at once. Output that is still unsent is lost. */
+  disconnect(session: Session): void {
+    this.close(session);
+    session.isDropped = true;
+    this.hangUp(session);
+  }
+
+  /** Ends CLIENT PAUSE. The commands that waited run after the present one. */
+  unpause(): void {
+    this.pause.end();
+    for (const session of this.sessions.values()) if (session.postponed !== undefined) this.resumed.push(session);
   }
 
   perform(session: Session, words: Words): Reply {
@@ -139,7 +156,7 @@ export class RedisServer implements Listener {
   /** Carries out what has come from a client, up to a command that waits. */
   private goOn(session: Session): void {
     while (session.wait === undefined && !session.isClosing) {
-      const words = session.requests.next(session.user !== undefined);
+      const words = session.postponed ?? session.requests.next(session.user !== undefined);
       if (words === undefined) return;
       if (words instanceof ProtocolFlaw) {
         session.send(new Refusal(`ERR Protocol error: ${words.text}`));
@@ -147,6 +164,8 @@ export class RedisServer implements Listener {
         return;
       }
       if (words.length === 0) continue;
+      session.postponed = this.pause.holds(session, words) ? words : undefined;
+      if (session.postponed !== undefined) return;
       execute(this, session, words);
       this.settle();
     }
@@ -217,12 +236,16 @@ export class RedisServer implements Listener {
   /** When there is something to do by itself, in milliseconds since 1970. */
   get wakesAt(): number {
     const cycle = Math.ceil(this.keyspace.expiries.earliest / CYCLE_MS) * CYCLE_MS;
-    return Math.min(cycle, this.blocking.until);
+    // Keys do not expire during a pause.
+    return Math.min(this.pause.until ?? cycle, this.blocking.until);
   }
 
   wake(): void {
-    const { nowMs, keyspace } = this;
-    for (let due = keyspace.expiries.take(nowMs); due !== undefined; due = keyspace.expiries.take(nowMs)) {
+    const { nowMs, keyspace, pause } = this;
+    if (pause.until !== undefined && pause.until <= nowMs) this.unpause();
+    while (pause.until === undefined) {
+      const due = keyspace.expiries.take(nowMs);
+      if (due === undefined) break;
       keyspace.databases[due.database]!.endIfDue(due.key);
     }
     for (const session of this.blocking.overdue(nowMs)) this.unblock(session);
@@ -285,10 +308,4 @@ export class RedisServer implements Listener {
     this.savedDirty = this.keyspace.dirty;
     return true;
   }
-
-  /** Whoever reads too slowly is cut off, as `client-output-buffer-limit` has it for subscribers. */
-  isTooSlow(session: Session, pendingBytes: number): boolean {
-    return session.isSubscriber && pendingBytes > OUTPUT_MAX;
-  }
 }
-

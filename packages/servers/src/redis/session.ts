@@ -47,11 +47,19 @@ export class Session {
   readonly patterns = new Set<string>();
   readonly shardChannels = new Set<string>();
   wait: Wait | undefined = undefined;
+  /** The command that waits for the end of a pause. */
+  postponed: Words | undefined = undefined;
   /** OFF: nothing is answered; SKIP: not the next one. */
   replies: 'ON' | 'OFF' | 'SKIP' | 'SKIPPED' = 'ON';
   /** Another server that copies this one. */
   isReplica = false;
   isClosing = false;
+  /** Closed by the server, without the output that is still unsent. */
+  isDropped = false;
+  /** The output so far that its limit applies to. */
+  replyBytes = 0;
+  /** Since when its unsent output has been above the soft limit, in milliseconds since 1970. */
+  overSoftLimitAt: number | undefined = undefined;
   /** What replicas and the log get in the place of the command; undefined: the command itself. */
   effect: Words | undefined = undefined;
   /** Neither a script nor a transaction may wait. */
@@ -78,6 +86,7 @@ export class Session {
 
   sendRaw(text: string): void {
     this.output += text;
+    this.replyBytes += text.length;
     this.server.talking.add(this);
   }
 

@@ -52,7 +52,7 @@ export class Storage {
   private replay(text: string): void {
     const { server } = this;
     const session = Object.assign(new Session(server, 0, 'storage'),
-      { replies: 'OFF', user: server.users.all.get('default') });
+      { isReplica: true, replies: 'OFF', user: server.users.all.get('default') });
     server.replay(session, text);
     server.keyspace.dirty = 0;
   }

@@ -48,6 +48,13 @@ export class Connection {
     this.turnTo();
   }
 
+  /** Ends the conversation without what the socket has not taken yet. */
+  drop(): void {
+    this.pending = [];
+    this.pendingBytes = 0;
+    this.hangUp();
+  }
+
   /** False when nobody is there any more. */
   flush(): boolean {
     const { pending, socket } = this;

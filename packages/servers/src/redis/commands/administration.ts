@@ -34,8 +34,10 @@ const config: Run = ({ server }, [, action = '', ...words]) => {
 function change(server: Session['server'], name: string, value: string, typed: string): void {
   const { settings } = server;
   if (!settings.has(name)) refuse(`ERR Unknown option or number of arguments for CONFIG SET - '${typed}'`);
+  const before = settings.get(name);
   const flaw = settings.mayChange(name) ? settings.set(name, value) : "can't set immutable config";
   if (flaw !== undefined) refuse(`ERR CONFIG SET failed (possibly related to argument '${typed}') - ${flaw}`);
+  if (settings.get(name) !== before && settings.isIgnored(name, 'later')) server.port.ignores(`CONFIG SET ${name}`);
   if (name === 'requirepass') server.users.setPassword(value);
 }
 
@@ -73,8 +75,11 @@ const flush = (isWhole: boolean): Run => ({ database, server }, words) => {
 
 const debug: Run = (session, words) => {
   const action = words[1]!.toLowerCase();
-  if (action === 'sleep') return OK;
-  if (action === 'set-active-expire' || action === 'jmap') return OK;
+  if (action === 'jmap') return OK;
+  if (action === 'sleep' || action === 'set-active-expire') {
+    session.server.port.ignores(`DEBUG ${action.toUpperCase()}`);
+    return OK;
+  }
   if (action === 'object') {
     const entry = session.database.find(words[2] ?? '');
     if (entry === undefined) return refuse('ERR no such key');

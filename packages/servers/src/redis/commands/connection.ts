@@ -56,7 +56,8 @@ function described(session: Session): string {
   const { server } = session;
   const now = server.nowMs;
   const flags = [session.isReplica ? 'S' : '', server.monitors.has(session) ? 'O' : '', session.isSubscriber ? 'P' : '',
-    session.transaction !== undefined ? 'x' : '', session.wait !== undefined ? 'b' : ''].join('') || 'N';
+    session.transaction !== undefined ? 'x' : '',
+    (session.wait ?? session.postponed) !== undefined ? 'b' : ''].join('') || 'N';
   const fields: (readonly [string, string | number])[] = [['id', session.id], ['addr', session.address],
     ['laddr', `127.0.0.1:${server.settings.get('port')}`], ['fd', session.id + 7], ['name', session.name],
     ['age', Math.floor((now - session.createdAt) / 1000)], ['idle', Math.floor((now - session.usedAt) / 1000)],
@@ -114,7 +115,10 @@ function kill(session: Session, words: Words): Reply {
     else throw SYNTAX;
   }
   const killed = chosen.filter((each) => !skipsSelf || each !== session);
-  for (const each of killed) server.hangUp(each);
+  for (const each of killed) {
+    if (each === session) server.hangUp(each);
+    else server.disconnect(each);
+  }
   if (isOld) return killed.length === 0 ? refuse('ERR No such client') : OK;
   return killed.length;
 }
@@ -141,11 +145,22 @@ const client: Run = (session, words) => {
       server.unblock(waiting, isError ? new Refusal('UNBLOCKED client unblocked via CLIENT UNBLOCK') : undefined);
       return 1;
     }
+    case 'pause': return pause(session, words);
+    case 'unpause': server.unpause(); return OK;
     case 'getredir': return -1;
     case 'no-evict': case 'no-touch': return /^(?:on|off)$/i.test(argument) ? OK : refuse(SYNTAX.text);
     default: return refuse(`ERR CLIENT ${action.toUpperCase()} is not part of the simulated redis-server`);
   }
 };
+
+function pause({ server }: Session, [, , timeout, mode = 'all', ...more]: Words): Reply {
+  if (more.length > 0) refuse("ERR unknown subcommand or wrong number of arguments for 'pause'. Try CLIENT HELP.");
+  if (!/^(?:all|write)$/i.test(mode)) refuse('ERR CLIENT PAUSE mode must be WRITE or ALL');
+  const ms = integer(timeout, new Refusal('ERR timeout is not an integer or out of range'));
+  if (ms < 0) refuse('ERR timeout is negative');
+  if (ms > 0) server.pause.begin(server.nowMs + ms, mode.toLowerCase() === 'all');
+  return OK;
+}
 
 function information(session: Session, attribute: string, value: string): Reply {
   const name = attribute.toLowerCase();

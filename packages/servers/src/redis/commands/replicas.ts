@@ -2,8 +2,11 @@
 
 import type { Commands, Run } from '../command.js';
 import { integer } from '../numbers.js';
-import { refuse } from '../refusal.js';
+import { Refusal, refuse } from '../refusal.js';
 import { OK, SILENCE, Status } from '../reply.js';
+
+const UNBLOCKED =
+  new Refusal('UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)');
 
 const follow: Run = ({ server }, [, host = '', port]) => {
   if (host.toLowerCase() === 'no' && port?.toLowerCase() === 'one') {
@@ -12,7 +15,16 @@ const follow: Run = ({ server }, [, host = '', port]) => {
   }
   const number = integer(port);
   if (number < 0 || number > 65_535) refuse('ERR Invalid master port');
+  const { master } = server.replication;
+  if (master?.host.toLowerCase() === host.toLowerCase() && master.port === number) {
+    return new Status('OK Already connected to specified master');
+  }
   server.replication.follow({ host, port: number });
+  // What they wait for may never come, or be gone after the copy.
+  for (const session of server.blocking.all()) {
+    session.send(UNBLOCKED);
+    server.hangUp(session);
+  }
   return OK;
 };
 

@@ -4,6 +4,7 @@ import type { Commands, Run } from '../command.js';
 import { Refusal, refuse } from '../refusal.js';
 import { NIL_LIST, OK } from '../reply.js';
 import type { Session } from '../session.js';
+import { specificationOf } from '../specification.js';
 
 function end(session: Session): void {
   session.transaction = undefined;
@@ -18,6 +19,10 @@ const exec: Run = (session) => {
   for (const [database, keys] of session.watched) for (const key of keys) database.endIfDue(key);
   const { isStale } = session;
   end(session);
+  // The server's role may have changed since the commands were queued.
+  const writes = !session.isReplica && transaction.some(([name = '']) => specificationOf(name.toLowerCase())?.writes);
+  const refusal = writes ? server.replication.writeRefusal : undefined;
+  if (refusal !== undefined) return refuse(`EXECABORT Transaction discarded because of: ${refusal.text}`);
   if (isTransactionFlawed) return refuse('EXECABORT Transaction discarded because of previous errors.');
   if (isStale) return NIL_LIST;
   session.mayWait = false;
