@@ -10,7 +10,7 @@ import { NatsOptions } from '../../../packages/servers/src/nats/options.js';
 
 interface Speaker { receive(piece: string): void; takeOutput(): string; readonly isClosing: boolean }
 
-const port = { now: () => 0, below: () => 0, log: () => undefined, addresses: () => [] };
+const port = { now: () => 0, below: () => 0, log: () => undefined, ignores: () => undefined, addresses: () => [] };
 
 function nats(): () => Speaker {
   const server = new NatsServer(port, new NatsOptions(), '2.9.10');

@@ -2,11 +2,13 @@
 
 import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
+import { reportIgnored } from '../ignored.js';
 import { Listeners, splitAddress } from '../proxy/listen.js';
 import { Backend } from './backend.js';
 import { startChecks } from './checks.js';
 import { type Section, readSections } from './configuration.js';
 import { Frontend } from './frontend.js';
+import { ignoredLines } from './ignored.js';
 
 export function* haproxy(sys: Sys, argv: readonly string[]): Operation<number> {
   if (argv.includes('-v') || argv.includes('-vv')) {
@@ -25,6 +27,7 @@ export function* haproxy(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stdout('Configuration file is valid\n');
     return 0;
   }
+  reportIgnored(sys, 'haproxy', ignoredLines(sections));
   const listeners = new Listeners(sys, 'haproxy');
   const refused = bind(listeners, frontends, backends);
   if (refused !== undefined) return alert(sys, refused);

@@ -95,7 +95,8 @@ class MosquittoProgram implements ConnectionService {
     for (const client of broker.talking) {
       const connection = this.byClient.get(client);
       connection?.send(unpacked(client.takeOutput()));
-      if (client.isClosing || (connection?.pendingBytes ?? 0) > PENDING_MAX) connection?.hangUp();
+      if ((connection?.pendingBytes ?? 0) > PENDING_MAX) connection?.drop();
+      else if (client.isClosing) connection?.hangUp();
     }
     broker.talking.clear();
     this.isExhausted = sys.usesProcessor(Math.ceil(broker.steps));

@@ -1,6 +1,7 @@
 // mosquitto.conf, and how the broker is called. https://mosquitto.org/man/mosquitto-conf-5.html
 
 import { type Sys, absolutePath } from '@netreel/process';
+import { anyOf, reportIgnored } from '../ignored.js';
 import { packedText, unpacked } from '../redis/bytes.js';
 import { passwordMatches } from './password.js';
 
@@ -11,6 +12,11 @@ const IDLE: ReadonlySet<string> = new Set(['user', 'pid_file', 'connection_messa
   'retain_available', 'persistent_client_expiration', 'allow_zero_length_clientid', 'queue_qos0_messages',
   'per_listener_settings', 'socket_domain', 'message_size_limit', 'memory_limit', 'upgrade_outgoing_qos']);
 const IDLE_FAMILY = /^(?:log|autosave|max)_/;
+/** Those lines among them that no client could notice, or that say what the broker does anyway. */
+const HARMLESS = anyOf('(?:user|pid_file|connection_messages|sys_interval|set_tcp_nodelay|socket_domain|log_\\w+) .*',
+  'max_connections -1', 'max_inflight_messages 20', 'max_queued_messages 1000', 'max_qos 2', 'retain_available true',
+  '(?:message_size_limit|memory_limit|max_(?:inflight|queued)_bytes) 0', 'allow_zero_length_clientid true',
+  '(?:queue_qos0_messages|per_listener_settings|upgrade_outgoing_qos) false');
 
 export class MosquittoSettings {
   readonly listeners: Listener[] = [];
@@ -67,8 +73,10 @@ function follow(sys: Sys, settings: MosquittoSettings, name: string, words: read
     case 'persistence_location': settings.folder = first; return undefined;
     case 'protocol': return first === 'mqtt' ? undefined : `protocol ${first} is not part of the simulated mosquitto`;
     case 'password_file': return readPasswords(sys, settings, first);
-    default: return IDLE.has(name) || IDLE_FAMILY.test(name) ? undefined
-      : `${name} is not part of the simulated mosquitto`;
+    default:
+      if (!IDLE.has(name) && !IDLE_FAMILY.test(name)) return `${name} is not part of the simulated mosquitto`;
+      if (!HARMLESS.test(`${name} ${first}`)) reportIgnored(sys, 'mosquitto', [name]);
+      return undefined;
   }
 }
 

@@ -191,12 +191,13 @@ export class NatsClient {
     if (subscription.most > 0 && subscription.received >= subscription.most) this.forget(subscription);
   }
 
-  /** So many bytes wait for it, as the program knows. */
-  checkPace(pendingBytes: number): void {
-    if (pendingBytes <= PENDING_MAX || this.isClosing) return;
+  /** So many bytes wait for it, as the program knows. False if it is a slow consumer, which is cut off. */
+  keepsPace(pendingBytes: number): boolean {
+    if (pendingBytes <= PENDING_MAX) return true;
     this.server.counts.slowConsumers++;
     this.server.port.log(`${this.peer} - cid:${this.id} - Slow Consumer Detected: MaxPending of ${PENDING_MAX} `
       + `Exceeded`);
     this.fail('Slow Consumer');
+    return false;
   }
 }

@@ -4,6 +4,7 @@ import type { Sys } from '@netreel/process';
 import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { formatAddress, parseAddress } from '@netreel/wire';
 import { makeFolders, type Connection, type ConnectionService, Connections, type Talk } from '@netreel/programs';
+import { reportIgnored } from '../ignored.js';
 import { packed, unpacked } from '../redis/bytes.js';
 import type { NatsClient } from './client.js';
 import { Cluster } from './cluster.js';
@@ -53,6 +54,7 @@ class NatsProgram implements ConnectionService {
 
   constructor(private readonly sys: Sys, private readonly options: NatsOptions, version: string) {
     this.server = new NatsServer({ now: () => sys.now(), below: (bound) => sys.random.below(bound),
+      ignores: (settings) => reportIgnored(sys, 'nats-server', settings),
       log: (text, level) => this.log(text, level), addresses: () => this.addresses() }, options, version);
     this.connections = new Connections(sys, this);
     if (options.cluster !== undefined) {
@@ -91,6 +93,7 @@ class NatsProgram implements ConnectionService {
     if (server.jetStream !== undefined) {
       const before = this.sys.files.read(this.streamsPath);
       if (before !== undefined) restoreStreams(server.jetStream, before);
+      this.markRunning();
       this.log(`Starting JetStream, Store Directory: "${options.storeFolder}"`);
     }
     const ports: (readonly [string, number, string])[] = [];
@@ -122,8 +125,22 @@ class NatsProgram implements ConnectionService {
     return `${this.options.storeFolder.replace(/\/$/, '')}/streams.json`;
   }
 
+  private get runningPath(): string {
+    return `${this.streamsPath}.running`;
+  }
+
+  /** A mark that is still there at a start shows that the last server was killed, and wrote no streams. */
+  private markRunning(): void {
+    const { files } = this.sys;
+    if (files.read(this.runningPath) === 'yes') {
+      this.sys.caveat('approximation', 'nats-server was killed and lost what JetStream had stored since its start');
+    }
+    makeFolders(files, this.options.storeFolder);
+    files.write(this.runningPath, 'yes');
+  }
+
   private keepStreams(jetStream: JetStream): void {
-    makeFolders(this.sys.files, this.options.storeFolder);
+    this.sys.files.write(this.runningPath, 'no');
     this.sys.files.write(this.streamsPath, storedStreams(jetStream));
   }
 
@@ -188,8 +205,8 @@ class NatsProgram implements ConnectionService {
     const connection = this.bySpeaker.get(speaker);
     if (connection === undefined) return 0;
     connection.send(unpacked(speaker.takeOutput()));
-    if ('checkPace' in speaker) speaker.checkPace(connection.pendingBytes);
-    if (speaker.isClosing) connection.hangUp();
+    if ('keepsPace' in speaker && !speaker.keepsPace(connection.pendingBytes)) connection.drop();
+    else if (speaker.isClosing) connection.hangUp();
     return connection.pendingBytes;
   }
 

@@ -13,6 +13,8 @@ export interface NatsPort {
   now(): number;
   below(bound: number): number;
   log(text: string, level?: 'INF' | 'ERR' | 'WRN' | 'DBG'): void;
+  /** Reports settings that were accepted and do nothing. */
+  ignores(settings: readonly string[]): void;
   /** Addresses at which others reach this machine. */
   addresses(): readonly string[];
 }

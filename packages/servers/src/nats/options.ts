@@ -1,6 +1,7 @@
 // How nats-server is called: its options, and a file of settings.
 
 import { type Sys, absolutePath } from '@netreel/process';
+import { anyOf, reportIgnored } from '../ignored.js';
 import { type Block, type Setting, SettingsFlaw, readSettings } from './settings-file.js';
 
 export interface Account { readonly user: string; readonly password: string }
@@ -8,6 +9,12 @@ export interface Place { readonly host: string; readonly port: number }
 
 const UNSUPPORTED: ReadonlySet<string> = new Set(['accounts', 'operator', 'resolver', 'leafnodes', 'gateway', 'tls',
   'mqtt', 'websocket', 'include']);
+
+/** The keys of a file that have their effect, then those of logs and labels. A dot leads into a block. */
+const KNOWN = anyOf('host|net|port|listen|server_name|http|http_port|monitor_port|max_payload',
+  'jetstream(?:\\.store_dir)?', 'authorization(?:\\.users)?(?:\\.(?:token|user|pass|password))?',
+  'cluster(?:\\.(?:name|listen|host|port|routes))?',
+  'debug|trace\\w*|log\\w*|syslog|remote_syslog|pid_?file|prof_port|server_tags|max_traced_msg_len');
 
 /** What a client says of itself. */
 interface Credentials { readonly user?: string; readonly pass?: string; readonly auth_token?: string }
@@ -92,7 +99,10 @@ function readFile(sys: Sys, options: NatsOptions, file: string): string | undefi
   const text = sys.files.read(path);
   if (text === undefined) return `open ${file}: no such file or directory`;
   try {
-    return follow(options, readSettings(text, sys.env));
+    const settings = readSettings(text, sys.env);
+    const flaw = follow(options, settings);
+    if (flaw === undefined) reportIgnored(sys, 'nats-server', unknownKeys(settings, ''));
+    return flaw;
   } catch (error) {
     if (error instanceof SettingsFlaw) return `${file}:${error.line}: ${error.text}`;
     throw error;
@@ -102,8 +112,18 @@ function readFile(sys: Sys, options: NatsOptions, file: string): string | undefi
 const blockOf = (value: Setting | undefined): Block => (typeof value === 'object' && !Array.isArray(value)
   ? value as Block : {});
 
+/** A key that is unknown stands for all below it. */
+function unknownKeys(block: Block, prefix: string): string[] {
+  return Object.entries(block).flatMap(([name, value]) => {
+    const key = prefix + name;
+    const children = Array.isArray(value) ? value as readonly Setting[] : [value];
+    return KNOWN.test(key) ? children.flatMap((child) => unknownKeys(blockOf(child), `${key}.`)) : [key];
+  });
+}
+
 function follow(options: NatsOptions, settings: Block): string | undefined {
-  for (const [name, value] of Object.entries(settings)) {
+  for (const [typed, value] of Object.entries(settings)) {
+    const name = typed.toLowerCase();
     if (UNSUPPORTED.has(name)) return `${name} is not part of the simulated nats-server`;
     switch (name) {
       case 'host': case 'net': options.host = String(value); break;

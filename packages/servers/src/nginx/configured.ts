@@ -5,8 +5,10 @@ import { NEVER, type Operation, type SimTime } from '@netreel/sim';
 import { formatAddress } from '@netreel/wire';
 import { HEAD_MAX, type HttpReply, type HttpRequest, readHead, written, type Connection, type ConnectionService,
   Connections, type Talk } from '@netreel/programs';
+import { reportIgnored } from '../ignored.js';
 import { readConfiguration } from './configuration.js';
 import { Handler } from './handler.js';
+import { ignoredDirectives } from './ignored.js';
 import { Relay, type RelayRequest } from './relay.js';
 import { type Listener, inherited, listenersOf } from './routing.js';
 import { type Site, statusLine } from './site.js';
@@ -21,6 +23,7 @@ interface Loaded {
 export function* loadConfiguration(sys: Sys, file: string): Operation<Loaded | string> {
   const configuration = readConfiguration(sys, file);
   if (typeof configuration === 'string') return configuration;
+  reportIgnored(sys, 'nginx', ignoredDirectives(configuration));
   const listeners = listenersOf(configuration);
   const wrong = listeners.find(({ port }) => port < 1 || port > 0xffff);
   if (wrong !== undefined) return `invalid port in "${wrong.port}" of the server in ${wrong.scope[0]!.place}`;

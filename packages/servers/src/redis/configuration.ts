@@ -1,6 +1,7 @@
 // How redis-server is called: a file, then options, which say the same in another form and come later. redis.conf.
 
 import { type Sys, absolutePath } from '@netreel/process';
+import { reportIgnored } from '../ignored.js';
 import { packedText } from './bytes.js';
 import { splitWords } from './request.js';
 import { Settings } from './settings.js';
@@ -49,11 +50,8 @@ export function readConfiguration(sys: Sys, argv: readonly string[], version: st
       + `${place + 2}\n`
       + `>>> '${typed}'\n${flaw}\n`;
   }
-  for (const name of new Set(lines.map(([typed = '']) => typed.toLowerCase()))) {
-    if (settings.has(name) && settings.isIgnored(name, 'start')) {
-      sys.caveat('no-effect', `redis setting ${name} has no effect`);
-    }
-  }
+  const names = lines.map(([name = '']) => name.toLowerCase());
+  reportIgnored(sys, 'redis', names.filter((name) => settings.has(name) && settings.isIgnored(name, 'start')));
   return { settings, users };
 }
 

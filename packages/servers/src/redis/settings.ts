@@ -1,5 +1,6 @@
 // Settings of redis-server: what CONFIG shows and changes. Names and first values are those of Redis 7.0.
 
+import { anyOf } from '../ignored.js';
 import data from './settings.json';
 import { generalText, memoryBytes } from './numbers.js';
 import { DEFAULT_OUTPUT_LIMITS, formatOutputLimits, parseOutputLimits } from './output-limits.js';
@@ -26,12 +27,11 @@ const EFFECTIVE: ReadonlySet<string> = new Set(['requirepass', 'dbfilename', 'sa
 const EFFECTIVE_AT_START: ReadonlySet<string> = new Set(['port', 'bind', 'dir', 'databases', 'appendonly',
   'appenddirname', 'appendfilename', 'replicaof']);
 /** Logs, memory layout, speed, and details of what the server refuses altogether: no client can tell. */
-const HARMLESS = new RegExp(`^(?:${['active.*', 'always-show-logo', 'aof[-_].*', 'auto-aof-.*', '.*_cpulist',
+const HARMLESS = anyOf('active.*', 'always-show-logo', 'aof[-_].*', 'auto-aof-.*', '.*_cpulist',
   'cluster-.*', 'crash-.*', 'disable-thp', 'dynamic-hz', 'hz', 'enable-.*', '.*-max-(?:listpack|ziplist|intset)-.*',
   'hll-.*', 'ignore-warnings', 'io-threads.*', 'jemalloc-.*', 'latency-.*', '.*lazy.*', 'list-compress-depth', 'log.*',
   'syslog-.*', 'slowlog-.*', 'acllog-.*', 'maxmemory-samples', 'no-appendfsync-on-rewrite', 'oom-score-.*', 'pidfile',
-  '.*proc-title.*', 'rdb.*', 'replica-priority', 'supervised', 'tls-(?!port|replication).*', 'unixsocketperm',
-].join('|')})$`);
+  '.*proc-title.*', 'rdb.*', 'replica-priority', 'supervised', 'tls-(?!port|replication).*', 'unixsocketperm');
 
 /** Redis 5 renamed `slave` to `replica`, and keeps both names. */
 function currentName(name: string): string {

@@ -2,8 +2,10 @@
 
 import type { Effort } from '@netreel/patterns';
 import type { Sys } from '@netreel/process';
+import { reportIgnored } from '../ignored.js';
 import type { Visit } from '../proxy/visit.js';
 import { Balancer } from './balancer.js';
+import { ignoredRouting } from './ignored.js';
 import { SIMULATED_MIDDLEWARES } from './middlewares.js';
 import { HTTP_MATCHERS, type Predicate, TCP_MATCHERS, parseRule } from './rule.js';
 import type { Settings } from './settings.js';
@@ -43,6 +45,7 @@ export class Routing {
   update(provider: string, settings: Settings): void {
     if (JSON.stringify(this.providers.get(provider)) === JSON.stringify(settings)) return;
     this.providers.set(provider, settings);
+    reportIgnored(this.sys, 'traefik', ignoredRouting(settings));
     const before = this.services;
     this.middlewares = new Map(this.all('http.middlewares'));
     this.services = new Map((['http', 'tcp'] as const).flatMap((protocol) => this.all(`${protocol}.services`)

@@ -2,9 +2,11 @@
 
 import { type Sys, absolutePath } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
+import { reportIgnored } from '../ignored.js';
 import { dial, plainRequest, statusOf } from '../proxy/forward.js';
 import { Listeners, splitAddress } from '../proxy/listen.js';
 import { EntryPoint } from './entry-point.js';
+import { ignoredOptions } from './ignored.js';
 import { internalSettings, pingEntryPoint } from './internal.js';
 import { startProviders } from './providers.js';
 import { Routing } from './routing.js';
@@ -23,6 +25,7 @@ export function* traefik(sys: Sys, argv: readonly string[]): Operation<number> {
   const options = staticConfiguration(sys, argv.slice(1));
   if (typeof options === 'string') return fail(sys, options);
   if (argv[1] === 'healthcheck') return yield* healthCheck(sys, options);
+  reportIgnored(sys, 'traefik', ignoredOptions(options));
   const routing = new Routing(sys, options);
   const listeners = new Listeners(sys, 'traefik');
   for (const [name, settings] of options.sections('entryPoints')) {

@@ -2,6 +2,9 @@
 
 import { type Entry, Settings } from './settings.js';
 
+/** The other labels are handed on as they are: those below `docker` have their effect, and the rest is reported. */
+const TRANSLATED = /^(?:[^.]+\.)?(?:port|backend|frontend\.(?:rule|entryPoints|priority|passHostHeader))$/i;
+
 /** Only version 1 has `docker` at the top level. */
 export function currentOptions(given: Settings): Settings {
   if (!given.isOn('docker')) return given;
@@ -19,7 +22,7 @@ export function currentOptions(given: Settings): Settings {
 /** `name`: of the container or service. A segment such as `traefik.admin.port` is one more router. */
 export function currentLabels(labels: Settings, name: string, provider: Settings): Settings {
   const segments = labels.entries.flatMap(([key]) => /^([^.]+)\.(?:port|frontend\.rule)$/.exec(key)?.[1] ?? []);
-  const entries = labels.entries.filter(([key]) => key.startsWith('docker.'));
+  const entries = labels.entries.filter(([key]) => !TRANSLATED.test(key) && !/^(?:http|tcp|udp)\./i.test(key));
   for (const segment of segments.length === 0 ? [''] : new Set(segments)) {
     const value = (key: string): string | undefined => labels.get(`${segment}.${key}`) ?? labels.get(key);
     const id = segment === '' ? name : `${name}-${segment}`;

@@ -5,7 +5,7 @@ import { momentText } from '../moment.js';
 import type { Message } from '../operation.js';
 import { covers } from '../subjects.js';
 import { unpacked } from '../../redis/bytes.js';
-import { consumerConfig, streamConfig } from './configs.js';
+import { consumerConfig, ignoredKeys, streamConfig } from './configs.js';
 import type { Consumer } from './consumer.js';
 import type { JetStream } from './jetstream.js';
 import { type StreamMessage, headersOf } from './message.js';
@@ -71,6 +71,7 @@ function createStream({ jetStream, words, given }: Question): Fields {
     throw new Refused({ code: 400, err_code: 10052,
       description: `${unsupported}: not part of the simulated nats-server` });
   }
+  jetStream.server.port.ignores(ignoredKeys('stream', given));
   const stream = jetStream.add(streamConfig(given, name));
   if (typeof stream === 'string') throw new Refused({ code: 400, err_code: 10065, description: stream });
   return { ...streamFields(stream), ...(words[1] === 'UPDATE' ? {} : { did_create: isNew }) };
@@ -86,9 +87,17 @@ function createConsumer(question: Question): Fields {
     .join('');
   const name = words[isDurable ? 4 : 3] ?? (String(config['name'] ?? '') || String(config['durable_name'] ?? '')
     || drawn());
-  const consumer = jetStream.consume(stream, consumerConfig(config, name));
+  const asked = consumerConfig(config, name);
+  const consumer = jetStream.consume(stream, asked);
+  const changed = Object.keys(asked).filter((key) => !isSameJson(asked[key], consumer.config[key]));
+  jetStream.server.port.ignores([...ignoredKeys('consumer', config),
+    ...changed.map((key) => `${key} in the update of a consumer`)]);
   jetStream.later(() => consumer.goOn(jetStream.now));
   return consumerFields(consumer);
+}
+
+function isSameJson(one: unknown, other: unknown): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
 }
 
 function wanted(stream: Stream, { seq, last_by_subj: last, next_by_subj: next }: Fields): StreamMessage | undefined {

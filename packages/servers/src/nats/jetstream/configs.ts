@@ -1,10 +1,29 @@
 // What clients leave out of the settings of streams and consumers, as nats-server fills it in.
 
 import { MINUTE, SECOND } from '@netreel/sim';
+import { anyOf } from '../../ignored.js';
 import type { ConsumerConfig } from './consumer.js';
 import type { StreamConfig } from './stream.js';
 
 type Given = Readonly<Record<string, unknown>>;
+
+/** The keys that have their effect, then labels and details of storage and transport. */
+const STREAM_KEYS = anyOf('name|subjects|retention|storage|discard|duplicate_window|allow_direct|allow_rollup_hdrs',
+  'max_(?:msgs|bytes|age|msgs_per_subject|msg_size)', 'description|metadata|compression|deny_delete');
+const CONSUMER_KEYS = anyOf('name|durable_name|deliver_(?:policy|subject|group)|opt_start_(?:seq|time)|backoff',
+  'ack_policy|ack_wait|max_(?:deliver|ack_pending|waiting)|filter_subjects?|headers_only|idle_heartbeat',
+  'inactive_threshold', 'description|metadata|mem_storage|flow_control|sample_freq');
+/** What clients send for "not set". */
+const UNSET: ReadonlySet<unknown> = new Set([undefined, null, false, 0, -1, '', 'instant', 'none']);
+
+/** The keys of a stream's or a consumer's settings that do nothing here, and that a client could notice. */
+export function ignoredKeys(kind: 'stream' | 'consumer', given: Given): string[] {
+  const known = kind === 'stream' ? STREAM_KEYS : CONSUMER_KEYS;
+  const isSet = (key: string, value: unknown): boolean =>
+    !UNSET.has(value) && JSON.stringify(value) !== '{}' && !(key === 'num_replicas' && value === 1);
+  return Object.entries(given).filter(([key, value]) => !known.test(key) && isSet(key, value))
+    .map(([key]) => `${key} of a ${kind}`);
+}
 
 export function streamConfig(given: Given, name: string): StreamConfig {
   const { subjects = [name], retention = 'limits', storage = 'file', discard = 'old', max_age: age = 0 } = given;

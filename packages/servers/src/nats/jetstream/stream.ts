@@ -106,6 +106,9 @@ export class Stream {
     if (config.max_msg_size >= 0 && message.payload.length > config.max_msg_size) {
       return { code: 400, err_code: 10054, description: 'message size exceeds maximum allowed' };
     }
+    if (config.discard === 'new' && config.max_bytes > 0 && this.bytes + message.payload.length >= config.max_bytes) {
+      return { code: 400, err_code: 10077, description: 'maximum bytes exceeded' };
+    }
     if (config.discard === 'new' && config.max_msgs > 0 && this.messages.size >= config.max_msgs) {
       return { code: 400, err_code: 10077, description: 'maximum messages exceeded' };
     }
