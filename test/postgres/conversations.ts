@@ -16,6 +16,16 @@ const refusal = async (action: Promise<unknown>): Promise<string> => {
   }
 };
 
+/** The first column of the first row. */
+const value = async (client: Client, sql: string): Promise<unknown> =>
+  Object.values((await client.query(sql)).rows[0] ?? {})[0];
+const until = async (client: Client, sql: string, wanted: string): Promise<void> => {
+  for (let tries = 0; tries < 500 && await value(client, sql) !== wanted; tries++) await asleep(20);
+};
+/** The code with which the server ends a connection. */
+const farewell = (client: Client): Promise<unknown> =>
+  new Promise((done) => { client.on('error', (error) => done((error as { code?: string }).code)); });
+
 export const conversations: Readonly<Record<string, Conversation>> = {
   async 'types come back as they were sent'(connect) {
     const client = await connect();
@@ -149,6 +159,83 @@ export const conversations: Readonly<Record<string, Conversation>> = {
     const { processID, secretKey } = client as unknown as { processID: number; secretKey: number };
     await cancel(config, processID, secretKey);
     return [late, hasSlept, await asleepNow, (await client.query('select 1 as alive')).rows];
+  },
+  async 'a read and a later write can lose an update'(connect) {
+    const [one, other] = [await connect(), await connect()];
+    await one.query('create table counter as select 0 as n');
+    const began: unknown[] = [];
+    for (const client of [one, other]) {
+      await client.query('begin');
+      began.push(await value(client, 'select now()::text from counter'));
+      await asleep(20);
+    }
+    const read = await value(other, 'select n from counter');
+    const keepsItsTime = await value(one, 'select now()::text') === began[0];
+    await one.query('update counter set n = n + 1');
+    await one.query('commit');
+    const seen = await value(other, 'select n from counter');
+    await other.query('update counter set n = $1', [Number(read) + 1]);
+    await other.query('commit');
+    return [keepsItsTime, seen, await value(one, 'select n from counter')];
+  },
+  async 'a transaction keeps what is its own while others go on'(connect) {
+    const [one, other] = [await connect(), await connect()];
+    const answers: unknown[] = [];
+    for (const [first, later] of [['begin read only', 'update counter set n = 0'], ['begin; select 1/0', 'select 1'],
+      ['begin isolation level serializable', 'show transaction_isolation'],
+      ['begin isolation level repeatable read; select n from counter', 'select n from counter'],
+      ["begin; select set_config('work_mem', '5MB', true)", 'show work_mem'],
+      ['begin; savepoint here', 'rollback to here'], ['begin; declare rows cursor for select 7', 'fetch rows'],
+      ['begin; select pg_advisory_xact_lock(9)', "select count(*) from pg_locks where locktype = 'advisory'"]]) {
+      await refusal(one.query(first!));
+      const beside = other.query('update counter set n = n + 1');
+      await asleep(20);
+      answers.push(await value(one, later!).catch(({ code }: { code: string }) => code));
+      await one.query('rollback');
+      await beside;
+    }
+    return answers;
+  },
+  async 'connections see, cancel and end each other'(connect) {
+    const [admin, sleeper, writer, idle] = [await connect(), await connect(), await connect(), await connect()];
+    const pids: unknown[] = [];
+    for (const client of [sleeper, writer, idle]) pids.push(await value(client, 'select pg_backend_pid()'));
+    await idle.query("set application_name = 'idle one'");
+    const sleeping = refusal(sleeper.query('select pg_sleep(30)'));
+    await until(admin, `select wait_event from pg_stat_activity where pid = ${pids[0]}`, 'PgSleep');
+    await writer.query('begin; update counter set n = -1');
+    await asleep(50);
+    const { rows } = await admin.query(`select datname, usename, application_name, state, wait_event, query,
+      xact_start < now() - interval '40 ms' as is_old from pg_stat_activity where pid = any($1) order by backend_start`,
+    [pids]);
+    const ended = [writer, idle].map(farewell);
+    return [rows, await value(admin, `select pg_cancel_backend(${pids[0]})`), await sleeping,
+      await value(admin, `select count(pg_terminate_backend(pid)) from pg_stat_activity
+        where state = 'idle in transaction' or application_name = 'idle one'`), await Promise.all(ended),
+      await value(sleeper, 'select n > 0 from counter'), await value(admin, 'select pg_terminate_backend(999999)'),
+      await refusal(sleeper.query('select pg_cancel_backend(pg_backend_pid())')),
+      await refusal(admin.on('error', () => undefined).query('select pg_terminate_backend(pg_backend_pid())'))];
+  },
+  async 'idle connections are ended in time'(connect, config) {
+    const inTransaction = await connect();
+    await inTransaction.query("set idle_in_transaction_session_timeout = '200ms'");
+    const silent = new Client({ ...config, options: '-c idle_session_timeout=0.2s' });
+    const ended = [inTransaction, silent].map(farewell);
+    await silent.connect();
+    await asleep(300);
+    await inTransaction.query('begin; update counter set n = -1');
+    return [await Promise.all(ended), await value(await connect(), 'select n > 0 from counter')];
+  },
+  async 'ALTER SYSTEM counts after a reload'(connect) {
+    const [admin, writer] = [await connect(), await connect()];
+    const answers: string[] = [];
+    for (const state of ['on', 'off']) {
+      await admin.query(`alter system set default_transaction_read_only = ${state}`);
+      answers.push(await refusal(writer.query('update counter set n = 1')));
+      await admin.query('select pg_reload_conf()');
+      await until(writer, 'show default_transaction_read_only', state);
+    }
+    return [...answers, await refusal(writer.query('update counter set n = 1'))];
   },
   async 'a pool serves many at once'(_connect, config) {
     const pool = new Pool({ ...config, max: 5 });

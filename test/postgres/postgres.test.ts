@@ -82,6 +82,7 @@ it('a container answers alike, by the time and chance of the lab', async () => {
   expect(waited['waitsInTransaction']!.join()).toMatch(/^0,55P03,cannot wait within a transaction .* of connection/);
   expect(waited['waitsAfterCommit']!.join()).toMatch(/^0,55P03,cannot wait after a commit in the same query/);
   expect(waited['doneOnce']).toEqual([0, { n: 1 }]);
+  expect([waited['takesTooLong']!.slice(0, 2), waited['goesOn']]).toEqual([[2, '25P04'], [0, { n: 1 }]]);
   // Statements that waited for a lock and ran again left no error.
   expect((await host!.run('docker logs db 2>&1')).match(/cannot wait within/g)).toHaveLength(1);
 

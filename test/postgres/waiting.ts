@@ -4,6 +4,8 @@ import { Client, Pool } from 'pg';
 
 const [,, host = 'localhost'] = process.argv;
 const config = { host, user: 'postgres', password: 'secret', database: 'postgres' };
+/** A transaction that has written keeps the session. */
+const WRITING = 'begin; update counter set n = 2';
 const asleep = (ms: number): Promise<void> => new Promise((done) => { setTimeout(done, ms); });
 
 /** The answer or the refusal, and after how many seconds it came. */
@@ -17,12 +19,12 @@ async function timed(action: Promise<{ rows: unknown[] }>): Promise<unknown[]> {
 async function main(): Promise<void> {
   const pool = new Pool({ ...config, max: 2 });
   const first = await pool.connect();
-  await first.query('begin');
+  await first.query(WRITING);
   const waits = timed(pool.query('select 1 as n'));
   await asleep(4000);
   await first.query('commit');
   const answers: Record<string, unknown[]> = { waits: await waits };
-  await first.query('begin');
+  await first.query(WRITING);
   answers.waitsForItself = await timed(pool.query('select 1 as n'));
   await first.query('rollback');
   await first.query('select pg_advisory_lock(1)');
@@ -40,12 +42,17 @@ async function main(): Promise<void> {
   const silent = new Client(config);
   silent.on('error', () => undefined);
   await silent.connect();
-  await silent.query('begin');
+  await silent.query(WRITING);
   const tries: unknown[] = [];
   for (let last: unknown; last !== 1; tries.push(last)) {
     [, last] = await timed(pool.query<{ n: number }>('select 1 as n').then(({ rows }) => ({ rows: [rows[0]!.n] })));
   }
   answers.frees = tries;
+
+  const slow = new Client({ ...config, options: '-c transaction_timeout=2s' }).on('error', () => undefined);
+  await slow.connect();
+  answers.takesTooLong = await timed(slow.query('select pg_sleep(9)'));
+  answers.goesOn = await timed(pool.query('select 1 as n'));
   process.stdout.write(`${JSON.stringify(answers)}\n`);
   process.exit();
 }

@@ -17,6 +17,6 @@ function programNamed(name: string, nodejs: NodejsRuntime): Program | undefined 
   return (sys, argv) => {
     for (const { path, folder } of found.folders) sys.files.mount(path, machineFolder(folder));
     return nodejs.runBuiltIn(sys, ['node', found.programs.get(name)!, ...argv.slice(1)],
-      name === 'postgres' ? found.given() : {});
+      name === 'postgres' ? found.given((kind, detail) => sys.caveat(kind, detail)) : {});
   };
 }

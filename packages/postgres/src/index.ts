@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
+import { GIVEN_CAVEAT, type ReportCaveat } from './caveat.js';
 import { engineParts, GIVEN_PARTS } from './engine/parts.js';
 import { OWN_FOLDER, PGLITE_FOLDER } from './places.js';
 
@@ -17,8 +18,8 @@ export interface PostgresFiles {
   readonly folders: readonly PlacedFolder[];
   /** By name, the file to run. */
   readonly programs: ReadonlyMap<string, string>;
-  /** Global values that a program is given, so that not each has to read them. */
-  readonly given: () => Readonly<Record<string, unknown>>;
+  /** Global values that a program is given, so that not each has to read them, and the way to its caveats. */
+  readonly given: (reportCaveat: ReportCaveat) => Readonly<Record<string, unknown>>;
 }
 
 /** The programs that this package provides. */
@@ -32,7 +33,7 @@ export function postgresFiles(): PostgresFiles | undefined {
   if (own === undefined || engine === undefined) return undefined;
   return { folders: [{ path: OWN_FOLDER, folder: own }, { path: PGLITE_FOLDER, folder: engine }],
     programs: new Map(POSTGRES_PROGRAMS.map((name) => [name, `${OWN_FOLDER}/${name}.js`])),
-    given: () => ({ [GIVEN_PARTS]: engineParts(own) }) };
+    given: (reportCaveat) => ({ [GIVEN_PARTS]: engineParts(own), [GIVEN_CAVEAT]: reportCaveat }) };
 }
 
 function engineFolder(): string | undefined {

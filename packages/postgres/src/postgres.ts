@@ -1,9 +1,10 @@
 // `postgres` as a program for Node.js: PostgreSQL on PGlite behind its own wire protocol, in a simulated container or
 // on a machine.
 
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { engineParts } from './engine/parts.js';
+import { reportFile, reportSetting } from './server/ignored.js';
 import { log } from './server/log.js';
 import { PostgresServer } from './server/server.js';
 import { type CommandLine, readCommandLine } from './setup/command-line.js';
@@ -46,6 +47,7 @@ async function serve({ settings, folder = '' }: CommandLine, wishes: Wishes): Pr
     connectionsMax: Number(settings.get('max_connections') ?? DEFAULT_CONNECTIONS) });
   const { isNew } = server;
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGQUIT'] as const) process.on(signal, () => end(server));
+  process.on('SIGHUP', () => server.reload());
   if (isNew) {
     // What an unfinished first start has left is of no use.
     for (const name of readdirSync(databases)) rmSync(join(databases, name));
@@ -59,6 +61,8 @@ async function serve({ settings, folder = '' }: CommandLine, wishes: Wishes): Pr
   } else {
     await server.begin([wishes.database, wishes.user]);
   }
+  for (const [name, value] of settings) reportSetting(name, value);
+  for (const name of ['postgresql.conf', 'pg_hba.conf']) if (existsSync(join(place, name))) reportFile(name);
   await server.listen(port);
   log(process.pid, 'LOG', `listening on IPv4 address "0.0.0.0", port ${port}`);
   log(process.pid, 'LOG', READY);

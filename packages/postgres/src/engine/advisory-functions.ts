@@ -3,8 +3,7 @@
 // originals, so that `pg_locks` shows what is held.
 
 import type { Complaint } from '../wire/write.js';
-import type { PostgresModule } from './emscripten.js';
-import type { WasmInstance, WasmTable } from './web-assembly.js';
+import type { Builtin, Builtins } from './builtins.js';
 
 export interface AdvisoryLock {
   /** One bigint, or two integers. */
@@ -22,6 +21,8 @@ export interface LockTable {
   blocked(lock: AdvisoryLock, timeouts: Timeouts): Complaint;
   /** Takes a lock that does not conflict, for the session. */
   acquire(lock: AdvisoryLock): void;
+  /** A lock was taken for the transaction. */
+  tookForTransaction(): void;
   /** False if the connection does not hold it. */
   release(lock: AdvisoryLock): boolean;
   releaseAll(): void;
@@ -29,41 +30,24 @@ export interface LockTable {
   committed(): void;
 }
 
-/** A `PGFunction`: from a pointer to its arguments to a Datum. */
-type Builtin = (call: number) => bigint;
-type Exported = (...given: number[]) => number;
-
 /** Object ids of `pg_proc.dat`, for keys of one and of two numbers. The function for shared locks follows each. */
 const OIDS = { lock: [2880, 2886], tryLock: [2882, 2888], unlock: [2884, 2890], transactionLock: [3089, 3093],
   tryTransactionLock: [3091, 3095] } as const;
 const UNLOCK_ALL = 2892;
-/** Of `FunctionCallInfoBaseData` in 32-bit WebAssembly. */
-const ARGUMENTS_AT = 24;
-const ARGUMENT_BYTES = 16;
-/** Levels of `elog.h`. */
-const WARNING = 19;
-const ERROR = 21;
 /** `XACT_EVENT_COMMIT` of `xact.h`. */
 const COMMIT_EVENT = 0;
 
 export class AdvisoryFunctions {
-  private readonly exports: Readonly<Record<string, Exported>>;
-  private readonly table: WasmTable;
   private readonly originals = new Map<number, Builtin>();
-  /** Room for the arguments of a call, or for an `FmgrInfo`. */
-  private readonly scratch: number;
 
-  constructor(private readonly module: PostgresModule, { exports }: WasmInstance) {
-    this.exports = exports as Record<string, Exported>;
-    this.table = exports['__indirect_function_table'] as WasmTable;
-    this.scratch = this.exports['malloc']!(ARGUMENTS_AT + 2 * ARGUMENT_BYTES);
-  }
+  constructor(private readonly builtins: Builtins) {}
 
   replace(locks: LockTable): void {
+    const { builtins } = this;
     const wait = (lock: AdvisoryLock): void => {
       if (!locks.conflicts(lock)) return;
-      this.report(ERROR, locks.blocked(lock,
-        { lockMs: this.setting('lock_timeout'), statementMs: this.setting('statement_timeout') }));
+      builtins.report('ERROR', locks.blocked(lock, { lockMs: Number(builtins.setting('lock_timeout')),
+        statementMs: Number(builtins.setting('statement_timeout')) }));
     };
     this.replaceEach('lock', (lock) => {
       wait(lock);
@@ -76,36 +60,37 @@ export class AdvisoryFunctions {
     });
     this.replaceEach('unlock', (lock) => {
       if (locks.release(lock)) return true;
-      this.report(WARNING,
+      builtins.report('WARNING',
         { code: '01000', text: `you don't own a lock of type ${lock.isShared ? 'Share' : 'Exclusive'}Lock` });
       return false;
     });
     // A transaction's locks end before another connection has its turn.
     this.replaceEach('transactionLock', (lock) => {
       wait(lock);
+      locks.tookForTransaction();
       this.call('transactionLock', lock);
     });
-    this.replaceEach('tryTransactionLock',
-      (lock) => !locks.conflicts(lock) && this.call('tryTransactionLock', lock));
+    this.replaceEach('tryTransactionLock', (lock) => {
+      if (locks.conflicts(lock)) return false;
+      locks.tookForTransaction();
+      return this.call('tryTransactionLock', lock);
+    });
     this.replaceOne(UNLOCK_ALL, () => locks.releaseAll());
-    this.exports['RegisterXactCallback']!(
-      this.module.addFunction((event) => { if (event === COMMIT_EVENT) locks.committed(); }, 'vip'), 0);
+    builtins.exports['RegisterXactCallback']!(
+      builtins.module.addFunction((event) => { if (event === COMMIT_EVENT) locks.committed(); }, 'vip'), 0);
   }
 
   /** Calls PostgreSQL's own function. */
   call(name: keyof typeof OIDS, { key, isShared }: AdvisoryLock): boolean {
-    const memory = new DataView(this.module.HEAPU8.buffer, this.scratch + ARGUMENTS_AT);
-    key.forEach((part, index) => memory.setBigInt64(index * ARGUMENT_BYTES, part, true));
-    return this.originals.get(OIDS[name][key.length - 1]! + Number(isShared))!(this.scratch) !== 0n;
+    return this.builtins.call(this.originals.get(OIDS[name][key.length - 1]! + Number(isShared))!, key) !== 0n;
   }
 
   private replaceEach(name: keyof typeof OIDS, replacement: (lock: AdvisoryLock) => boolean | void): void {
     OIDS[name].forEach((oid, form) => {
       for (const isShared of [false, true]) {
         this.replaceOne(oid + Number(isShared), (call) => {
-          const memory = new DataView(this.module.HEAPU8.buffer, call + ARGUMENTS_AT);
-          const key = form === 0 ? [memory.getBigInt64(0, true)]
-            : [0, ARGUMENT_BYTES].map((at) => BigInt(memory.getInt32(at, true)));
+          const key = form === 0 ? [this.builtins.argument(call, 0)]
+            : [0, 1].map((index) => BigInt(this.builtins.integer(call, index)));
           return replacement({ key, isShared });
         });
       }
@@ -113,36 +98,6 @@ export class AdvisoryFunctions {
   }
 
   private replaceOne(oid: number, replacement: (call: number) => boolean | void): void {
-    const { module, table, scratch } = this;
-    // An `FmgrInfo` begins with the function's place in the table.
-    this.exports['fmgr_info']!(oid, scratch);
-    const place = new DataView(module.HEAPU8.buffer).getUint32(scratch, true);
-    this.originals.set(oid, table.get(place) as Builtin);
-    table.set(place, table.get(module.addFunction((call) => (replacement(call) === true ? 1n : 0n), 'jp')));
-  }
-
-  private setting(name: string): number {
-    const at = this.withText(name, (text) => this.exports['GetConfigOption']!(text, 0, 0));
-    const { HEAPU8 } = this.module;
-    return Number(String.fromCharCode(...HEAPU8.subarray(at, HEAPU8.indexOf(0, at))));
-  }
-
-  /** `ereport`. With `ERROR` it does not return. */
-  private report(level: number, { code, text, detail }: Complaint): void {
-    const { errstart, errcode, errmsg, errdetail, errfinish } = this.exports;
-    if (errstart!(level, 0) === 0) return;
-    errcode!([...code].reduceRight((packed, letter) => (packed << 6) + letter.charCodeAt(0) - 0x30, 0));
-    const format = (words: string, set: Exported): number =>
-      this.withText(words.replaceAll('%', '%%'), (at) => set(at, 0));
-    format(text, errmsg!);
-    if (detail !== undefined) format(detail, errdetail!);
-    errfinish!(0, 0, 0);
-  }
-
-  private withText(text: string, use: (at: number) => number): number {
-    const stack = this.module.stackSave();
-    const result = use(this.module.stringToUTF8OnStack(text));
-    this.module.stackRestore(stack);
-    return result;
+    this.originals.set(oid, this.builtins.replace(oid, (call) => (replacement(call) === true ? 1n : 0n)));
   }
 }

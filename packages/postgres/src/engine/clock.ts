@@ -16,6 +16,8 @@ const LATE_MS = 2 ** 50;
 export class EngineClock {
   /** How far this clock is ahead of the machine's. */
   aheadMs = 0;
+  /** The date that it shows, while that stands still. */
+  private frozenAtMs: number | undefined;
   private looks = 0;
   private sleepsFromMs = 0;
   private alarmAtMs = Infinity;
@@ -44,9 +46,16 @@ export class EngineClock {
     } });
   }
 
+  /** Runs `action` with the date standing still at `ms`. */
+  frozenAt(ms: number, action: () => void): void {
+    this.frozenAtMs = ms;
+    action();
+    this.frozenAtMs = undefined;
+  }
+
   private now(): number {
     this.looks = 0;
-    return Date.now() + this.aheadMs;
+    return this.frozenAtMs ?? Date.now() + this.aheadMs;
   }
 
   private elapsed(): number {

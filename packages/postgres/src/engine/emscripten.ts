@@ -24,6 +24,7 @@ export interface EmscriptenFs {
   mount(type: { mount(): FsNode }, options: object, path: string): FsNode;
   mkdirTree(path: string, mode?: number): void;
   chmod(path: string, mode: number): void;
+  readFile(path: string): Uint8Array;
   writeFile(path: string, data: Uint8Array): void;
 }
 

@@ -5,8 +5,8 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Script } from 'node:vm';
-import { message } from '../wire/write.js';
-import { AdvisoryFunctions } from './advisory-functions.js';
+import { type Complaint, message } from '../wire/write.js';
+import { Builtins } from './builtins.js';
 import { EngineClock } from './clock.js';
 import type { DataFolder } from './data-folder.js';
 import type { Imports, ModuleFactory, ModuleOptions, PostgresModule } from './emscripten.js';
@@ -21,11 +21,15 @@ export interface EngineOptions {
   readonly database: string;
   /** Settings for this run, as `-c` takes them: `max_connections=50`. */
   readonly settings: readonly string[];
+  /** What ALTER SYSTEM has written, in whichever database. */
+  readonly systemSettings?: Uint8Array | undefined;
   readonly log: (line: string) => void;
 }
 
 const ROOT = '/pglite';
 const DATA = `${ROOT}/data`;
+const SYSTEM_SETTINGS = `${DATA}/postgresql.auto.conf`;
+const SIGHUP = 1;
 const PROGRAM = `${ROOT}/bin/postgres`;
 const WASM_PAGES = 2048;
 const WASM_PAGES_MAX = 32_768;
@@ -44,6 +48,9 @@ const ENVIRONMENT = { HOME: '/home/postgres', USER: 'postgres', LOGNAME: 'postgr
   LANG: 'en_US.UTF-8', LC_COLLATE: 'en_US.UTF-8', LC_CTYPE: 'en_US.UTF-8', TZ: 'UTC', PGTZ: 'UTC',
   PGCLIENTENCODING: 'UTF8', ICU_DATA: `${ROOT}/icu` };
 
+/** What a statement is told that has taken too long. */
+export const STATEMENT_TIMEOUT: Complaint = { code: '57014', text: 'canceling statement due to statement timeout' };
+
 export class Engine {
   private input: Uint8Array = new Uint8Array(0);
   private readAt = 0;
@@ -51,10 +58,10 @@ export class Engine {
   private isMuted = false;
 
   readonly extensions: Extensions;
-  readonly advisoryFunctions: AdvisoryFunctions;
+  readonly builtins: Builtins;
 
   private constructor(private readonly module: PostgresModule, instance: WasmInstance, readonly clock: EngineClock) {
-    this.advisoryFunctions = new AdvisoryFunctions(module, instance);
+    this.builtins = new Builtins(module, instance);
     this.extensions = new Extensions(module.FS, ROOT, packageFolder());
     const read = module.addFunction((at, lengthMax) => {
       const bytes = this.input.subarray(this.readAt, this.readAt + lengthMax);
@@ -69,16 +76,17 @@ export class Engine {
     module._pgl_set_rw_cbs(read, write);
   }
 
-  static async start({ parts, data, database, settings, log }: EngineOptions): Promise<Engine> {
+  static async start({ parts, data, database, settings, systemSettings, log }: EngineOptions): Promise<Engine> {
     const memory = new Memory({ initial: WASM_PAGES, maximum: WASM_PAGES_MAX });
     const clock = new EngineClock(() => new DataView(memory.buffer));
     let engine: Engine | undefined = undefined;
-    const { module, instance } = await load(parts, memory, clock, (line) => {
+    const { module, instance } = await load(parts, memory, { clock, alarm: () => engine?.alarm(), log: (line) => {
       if (engine?.isMuted !== true) log(line);
-    });
+    } });
     module.FS.mkdirTree(DATA, 0o700);
     module.FS.mount(mountable(module.FS, data), {}, DATA);
     engine = new Engine(module, instance, clock);
+    if (systemSettings !== undefined) engine.systemSettings = systemSettings;
     module._pgl_setPGliteActive(1);
     const words = [...FIXED_WORDS, ...settings.flatMap((setting) => ['-c', setting]), '-D', DATA, database];
     const code = module.callMain(words);
@@ -107,6 +115,35 @@ export class Engine {
     module._pgl_pq_flush();
     this.isMuted = false;
     return Buffer.concat(this.output);
+  }
+
+  /** The file that ALTER SYSTEM writes. */
+  get systemSettings(): Uint8Array {
+    return this.module.FS.readFile(SYSTEM_SETTINGS);
+  }
+
+  set systemSettings(bytes: Uint8Array) {
+    this.module.FS.writeFile(SYSTEM_SETTINGS, bytes);
+  }
+
+  /** Has the files of settings read again before the next message. */
+  reload(): void {
+    this.builtins.exports['SignalHandlerForConfigReload']!(SIGHUP);
+  }
+
+  /** Grows when a transaction first changes or locks a row. */
+  get nextTransactionId(): bigint {
+    return BigInt(this.builtins.exports['ReadNextFullTransactionId']!());
+  }
+
+  /**
+   * A timeout has ended a sleep. PostgreSQL's `transaction_timeout` would end the one session of all connections: with
+   * that setting only the statement fails here, and the server around it ends the connection.
+   */
+  private alarm(): void {
+    const { builtins } = this;
+    if (builtins.setting('transaction_timeout') === '0') builtins.exports['_emscripten_timeout']!(0, 0);
+    else builtins.report('ERROR', STATEMENT_TIMEOUT);
   }
 
   /** Nothing more is logged of the messages that run now. */
@@ -139,13 +176,18 @@ function moduleFactory(file: string): ModuleFactory {
   return module.exports.default;
 }
 
-async function load({ module: code, head, files }: EngineOptions['parts'], memory: WasmMemory, clock: EngineClock,
-  log: (line: string) => void): Promise<{ readonly module: PostgresModule; readonly instance: WasmInstance }> {
+interface ModulePorts {
+  readonly clock: EngineClock;
+  readonly alarm: () => void;
+  readonly log: (line: string) => void;
+}
+
+async function load({ module: code, head, files }: EngineOptions['parts'], memory: WasmMemory,
+  { clock, alarm, log }: ModulePorts): Promise<{ readonly module: PostgresModule; readonly instance: WasmInstance }> {
   const factory = moduleFactory(join(packageFolder(), 'pglite.cjs'));
   let instance: WasmInstance;
   const instantiateWasm: ModuleOptions['instantiateWasm'] = (imports: Imports, done) => {
-    clock.attach(imports,
-      () => (instance.exports['_emscripten_timeout'] as (which: number, now: number) => void)(0, 0));
+    clock.attach(imports, alarm);
     instance = new Instance(code, imports);
     done(instance, head);
     return {};

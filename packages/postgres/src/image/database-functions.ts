@@ -1,6 +1,8 @@
 // Functions that the image has for CREATE DATABASE and its like: each database has an engine of its own, so they change
 // no more than the list. What they complain about is said as PostgreSQL says it.
 
+import { ALL_BACKENDS } from '../engine/session-functions.js';
+
 const exists = (name: string): string => `exists (select from pg_database where datname = ${name})`;
 const fail = (code: string, words: string, ...values: readonly string[]): string =>
   `raise exception using errcode = '${code}', message = format('${words}', ${values.join()});`;
@@ -36,3 +38,10 @@ export const DATABASE_FUNCTIONS = [
     if wanted = current_database() then ${fail('0A000', 'current database cannot be renamed%s', "''")} end if;
     update pg_database set datname = new_name where datname = wanted;`),
 ].join('\n');
+
+/** PGlite's own view has one row. This one has a row for each connection of the server. */
+export const ACTIVITY_VIEW = `create or replace view pg_catalog.pg_stat_activity as select activity.*
+  from jsonb_array_elements(pg_stat_get_backend_activity(${ALL_BACKENDS})::jsonb) as given,
+    jsonb_populate_record(null::pg_catalog.pg_stat_activity, given || jsonb_build_object(
+      'datid', (select oid from pg_database where datname = given->>'datname'),
+      'usesysid', (select oid from pg_roles where rolname = given->>'usename'))) as activity`;

@@ -8,7 +8,7 @@ import { type Changes, DataFolder } from '../engine/data-folder.js';
 import { writeRecord } from '../engine/change-record.js';
 import { Engine } from '../engine/engine.js';
 import { codeAndFiles } from '../engine/parts.js';
-import { DATABASE_FUNCTIONS } from './database-functions.js';
+import { ACTIVITY_VIEW, DATABASE_FUNCTIONS } from './database-functions.js';
 import { rowsOf } from '../server/settings.js';
 import { simpleQuery } from '../wire/write.js';
 
@@ -38,6 +38,7 @@ export async function makeImage(): Promise<Buffer> {
   const engine = await Engine.start({ parts: codeAndFiles(), data, database: DATABASE,
     settings: ['shared_buffers=16MB'], log: () => undefined });
   engine.run(simpleQuery(DATABASE_FUNCTIONS));
+  engine.run(simpleQuery(ACTIVITY_VIEW));
   engine.run(simpleQuery('vacuum (freeze, analyze)'));
   engine.run(simpleQuery('checkpoint'));
   const [[segment]] = rowsOf(engine.run(simpleQuery('select pg_walfile_name(pg_current_wal_lsn())'))) as [[string]];

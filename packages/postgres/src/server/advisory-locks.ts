@@ -1,7 +1,9 @@
 // Which connection of a database holds which session-level advisory lock, and which connections wait for one. A
 // statement that has to wait is rolled back, and runs again when a lock is released.
 
+import { reportCaveat } from '../caveat.js';
 import type { AdvisoryFunctions, AdvisoryLock, LockTable, Timeouts } from '../engine/advisory-functions.js';
+import { STATEMENT_TIMEOUT } from '../engine/engine.js';
 import type { Complaint } from '../wire/write.js';
 import type { Client } from './client.js';
 import { ONE_AT_A_TIME } from './waiting.js';
@@ -18,7 +20,6 @@ interface Run {
 }
 
 const LOCK_TIMEOUT: Complaint = { code: '55P03', text: 'canceling statement due to lock timeout' };
-const STATEMENT_TIMEOUT: Complaint = { code: '57014', text: 'canceling statement due to statement timeout' };
 const DEADLOCK: Complaint = { code: '40P01', text: 'deadlock detected' };
 /** The code of a cancellation, as `WHEN OTHERS` of PL/pgSQL does not catch that. */
 const CANCELLED = '57014';
@@ -88,7 +89,11 @@ export class AdvisoryLocks implements LockTable {
     const where = run.hasCommitted ? 'after a commit in the same query' : 'within a transaction';
     const refusal =
       { text: `cannot wait ${where} for the advisory lock of ${blockers[0]!.name}`, detail: ONE_AT_A_TIME };
-    if (run.hasOpenWork || run.hasCommitted) return { ...refusal, code: '55P03' };
+    if (run.hasOpenWork || run.hasCommitted) {
+      reportCaveat('approximation', `a statement of postgres failed instead of waiting ${where} for an advisory lock`);
+      return { ...refusal, code: '55P03' };
+    }
+    run.client.activity.waitsForLock = true;
     run.blocked = { lock, timeouts };
     this.mute();
     return { ...refusal, code: CANCELLED };
@@ -99,6 +104,11 @@ export class AdvisoryLocks implements LockTable {
     const hold = { client: this.run.client, lock };
     this.add(hold);
     this.run.undo.push(() => this.remove(hold));
+  }
+
+  tookForTransaction(): void {
+    const transaction = this.run?.client.transaction;
+    if (transaction !== undefined) transaction.isPinned = true;
   }
 
   release({ key, isShared }: AdvisoryLock): boolean {

@@ -1,15 +1,21 @@
 // The one session that PGlite has, lent to the connections of a database: to one at a time, from its first message to
-// the end of its transaction. What belongs to a connection (settings, its unnamed statement) is put back when its turn
-// comes.
+// the end of its transaction, or until that is suspended (transaction.ts). What belongs to a connection (settings, its
+// unnamed statement) is put back when its turn comes.
 
+import { reportCaveat } from '../caveat.js';
+import { AdvisoryFunctions } from '../engine/advisory-functions.js';
 import type { Engine } from '../engine/engine.js';
-import { messagesIn } from '../wire/read.js';
-import { simpleQuery } from '../wire/write.js';
+import { replaceSessionFunctions } from '../engine/session-functions.js';
+import { commandTags, messagesIn } from '../wire/read.js';
+import { readyForQuery, simpleQuery } from '../wire/write.js';
+import { Administration, type Postmaster, isAboutConnections } from './administration.js';
 import { AdvisoryLocks } from './advisory-locks.js';
 import { notify } from './channels.js';
-import { cancellation, type Client } from './client.js';
+import { CANCELLED, type Client, type Order, type Reply } from './client.js';
+import { idleTimeouts } from './idle-timers.js';
 import type { Log } from './log.js';
 import { CHANGED_SETTINGS, resetting, settingsFrom } from './settings.js';
+import { FAIL, Transaction } from './transaction.js';
 import type { Waiting } from './waiting.js';
 
 export interface BackendPorts {
@@ -22,9 +28,15 @@ export interface BackendPorts {
   readonly superuser: string;
   /** Called when a transaction may have changed roles or the list of databases. */
   readonly changedShared: () => void;
+  readonly postmaster: Postmaster;
+  /** Called after ALTER SYSTEM. */
+  readonly alteredSystem: () => void;
   /** Called when a transaction is over, and before the next. */
   readonly rested: () => void;
 }
+
+/** In PostgreSQL these wait for every transaction that has read their table. */
+const LOCKS_READERS_OUT = /^(?:ALTER TABLE|DROP (?:TABLE|SCHEMA|INDEX|VIEW)|TRUNCATE|LOCK TABLE)/;
 
 export class Backend {
   /** All connections of the database. */
@@ -34,28 +46,28 @@ export class Backend {
   /** The settings that are in force. */
   private settings = '';
   private unnamedOf: Client | undefined;
-  /** Whether an answer is held back until the time has passed that it took. */
-  private isAsleep = false;
   private isTurning = false;
-  private due: string | undefined;
+  private readonly due: (() => void)[] = [];
   private readonly locks: AdvisoryLocks;
+  private readonly administration: Administration;
 
   constructor(private readonly ports: BackendPorts) {
-    this.locks = new AdvisoryLocks(ports.engine.advisoryFunctions, () => ports.engine.mute());
+    const { engine, postmaster } = ports;
+    this.locks = new AdvisoryLocks(new AdvisoryFunctions(engine.builtins), () => engine.mute());
+    this.administration = new Administration(postmaster);
+    replaceSessionFunctions(engine.builtins, this.administration);
   }
 
-  /** Has SQL carried out as soon as no transaction is open. */
-  between(sql: string): void {
-    this.due = sql;
+  /** Runs `action` in a new session of the first user, as soon as no transaction is open. */
+  between(action: () => void): void {
+    this.due.push(action);
     if (this.holder === undefined) this.doDue();
   }
 
   private doDue(): void {
-    const { due } = this;
-    this.due = undefined;
-    if (due === undefined) return;
+    if (this.due.length === 0) return;
     this.reset();
-    this.query(due);
+    for (const action of this.due.splice(0)) action();
     this.ports.save();
   }
 
@@ -67,7 +79,7 @@ export class Backend {
 
   /** A connection has something to say, or is gone. */
   wake(client: Client): void {
-    if (this.holder !== client && !this.queue.includes(client)) {
+    if (this.holder !== client && !client.isAsleep && !this.queue.includes(client)) {
       this.queue.push(client);
       if (this.holder !== undefined && !client.isGone) this.ports.waiting.begins(client, this.holder);
     }
@@ -87,37 +99,69 @@ export class Backend {
   }
 
   /** Carries out one SQL text in between, in whatever transaction there is. */
-  query(sql: string): Buffer {
+  readonly query = (sql: string): Buffer => {
     this.unnamedOf = undefined;
     return this.ports.engine.run(simpleQuery(sql));
-  }
+  };
 
   private turn(): void {
     if (this.isTurning) return;
     this.isTurning = true;
-    while (!this.isAsleep) {
-      if (this.holder === undefined) {
-        const [next] = this.queue;
-        if (next === undefined) break;
-        this.dequeue(next);
-        this.doDue();
-        this.holder = next;
-      }
-      const { holder } = this;
+    for (let holder = this.holder ?? this.takeNext(); holder !== undefined; holder = this.holder ?? this.takeNext()) {
       if (holder.isGone) this.leave(holder);
-      else if (holder.inbox.length > 0) this.carryOut(holder);
-      else if (holder.isInTransaction) break;
-      else this.release(holder);
+      else if (!holder.isAsleep && holder.inbox.length > 0) this.carryOut(holder);
+      else if (!holder.isAsleep && !holder.isInTransaction) this.release(holder);
+      else if (!this.serveOthers(holder)) break;
     }
     this.isTurning = false;
     const { holder } = this;
     if (holder?.isWaitedFor === true && this.queue.length > 0) this.ports.waiting.watch(holder);
   }
 
+  private takeNext(): Client | undefined {
+    this.doDue();
+    const [next] = this.queue;
+    if (next !== undefined) this.dequeue(next);
+    return this.holder = next;
+  }
+
   private release(client: Client): void {
     this.ports.waiting.rests();
     this.holder = undefined;
-    if (client.inbox.length > 0 || client.isGone) this.queue.push(client);
+    if (client.isGone || (client.inbox.length > 0 && !client.isAsleep)) this.queue.push(client);
+  }
+
+  /** The holder sleeps, or is idle in its transaction. False if nobody else can go on. */
+  private serveOthers(holder: Client): boolean {
+    const { engine } = this.ports;
+    const { transaction, status, isInSeries } = holder;
+    if (this.queue.length === 0) return false;
+    if (!isInSeries && transaction?.canLeave(status, engine) === true) {
+      transaction.suspend(status, engine, this.query);
+      this.release(holder);
+      return true;
+    }
+    const visitor = isInSeries || status === 'E' ? undefined : this.queue.find(mayVisit);
+    if (visitor !== undefined) {
+      this.visit(visitor, status === 'T');
+      return true;
+    }
+    if ((holder.hasOpenWork || holder.isAsleep) && this.queue.some(({ isGone }) => !isGone)) {
+      reportCaveat('approximation',
+        'a statement of postgres waited for the transaction of another connection, because PGlite has one session');
+    }
+    return false;
+  }
+
+  /** Runs a statement about connections within the holder's transaction: it may be the one that ends it. */
+  private visit(client: Client, isInTransaction: boolean): void {
+    this.dequeue(client);
+    if (isInTransaction) this.query('savepoint netreel_visit');
+    const answer = this.run(client, client.nextOrder(), true);
+    if (isInTransaction) this.query('rollback to netreel_visit; release netreel_visit');
+    this.administration.sendSignals();
+    const ready = readyForQuery('I');
+    client.reply(client.answered(Buffer.concat([answer.subarray(0, -ready.length), ready])).bytes);
   }
 
   private carryOut(client: Client): void {
@@ -125,41 +169,89 @@ export class Backend {
     waiting.rests();
     if (client.settings !== this.settings) this.query(resetting(this.ports.superuser) + client.settings);
     this.settings = client.settings;
+    const transaction = client.transaction ??= new Transaction();
+    transaction.resume(client.status, engine, this.query);
     const { hasOpenWork } = client;
     const order = client.nextOrder();
-    const { messages, needsUnnamed, setsUnnamed, extending } = order;
-    engine.extensions.prepareFor(extending);
-    if (needsUnnamed !== undefined && this.unnamedOf !== client) engine.run(needsUnnamed);
-    if (needsUnnamed !== undefined || setsUnnamed) this.unnamedOf = client;
+    const { nextTransactionId, clock } = engine;
     this.locks.begin(client, hasOpenWork);
-    const answer = engine.run(messages);
+    const answer = this.run(client, order, false);
     // What is committed is in the data directory: the answer goes out after that.
     save();
-    const { clock } = engine;
+    const sleptMs = clock.aheadMs;
+    clock.aheadMs = 0;
     if (this.locks.end()) {
       // The session is free for others while this connection waits for a lock.
       engine.run(client.putBack(order, answer));
-      clock.aheadMs = 0;
-      this.unnamedOf = this.holder = undefined;
-      return;
+      this.unnamedOf = this.holder = client.transaction = undefined;
+    } else {
+      transaction.hasWritten ||= engine.nextTransactionId !== nextTransactionId;
+      transaction.ran(order.received, answer);
+      this.finish(client, transaction, answer, sleptMs);
     }
-    if (completes(answer, 'DISCARD ALL')) this.locks.discarded(client);
-    if (clock.aheadMs === 0) {
-      this.answered(client, answer);
-      return;
-    }
-    this.isAsleep = true;
-    client.sleep(clock.aheadMs, (isCancelled) => {
-      clock.aheadMs = 0;
-      this.isAsleep = false;
-      this.answered(client, isCancelled ? this.cancelled(answer) : answer);
-      this.turn();
-    });
+    this.administration.sendSignals();
   }
 
-  private answered(client: Client, answer: Buffer): void {
-    for (const notification of client.answered(answer)) notify(notification, client.pid, this.clients);
-    if (client.isInTransaction) return;
+  private run(client: Client, { messages, needsUnnamed, setsUnnamed, extending }: Order, isVisit: boolean): Buffer {
+    const { engine } = this.ports;
+    engine.extensions.prepareFor(extending);
+    if (needsUnnamed !== undefined && this.unnamedOf !== client) engine.run(needsUnnamed);
+    if (needsUnnamed !== undefined || setsUnnamed) this.unnamedOf = client;
+    return this.administration.runFor(client, isVisit, () => engine.run(messages));
+  }
+
+  /** Messages have run. Their answer is held back for as long as they slept. */
+  private finish(client: Client, transaction: Transaction, answer: Buffer, sleptMs: number): void {
+    const { builtins } = this.ports.engine;
+    const tags = commandTags(answer);
+    for (const tag of tags) this.completed(client, tag);
+    client.timers.timeouts = idleTimeouts((name) => builtins.setting(name));
+    client.activity.applicationName = builtins.setting('application_name');
+    const reply = client.answered(answer);
+    if (!client.isInTransaction) this.endTransaction(client, answer);
+    if (sleptMs > 0) {
+      // Statements behind the sleep have run already, so nobody may change what they read.
+      transaction.isPinned ||= tags.length > 1;
+      client.timers.watchTransaction(client.activity.transactionAt ?? Date.now());
+      client.sleep(sleptMs, (isCancelled) => this.wakeUp(client, isCancelled ? undefined : reply));
+      return;
+    }
+    this.administration.sendSignals();
+    this.deliver(client, reply);
+    // Others that wait come first now, also when this one has more to say.
+    if (!client.isInTransaction && this.queue.length > 0) this.release(client);
+  }
+
+  private completed(client: Client, tag: string): void {
+    if (tag === 'DISCARD ALL') this.locks.discarded(client);
+    if (tag === 'ALTER SYSTEM') this.ports.alteredSystem();
+    if (LOCKS_READERS_OUT.test(tag)
+      && [...this.clients].some(({ transaction }) => transaction?.isSuspended === true && transaction.hasRead)) {
+      reportCaveat('approximation', `${tag} of postgres did not wait for open transactions that had only read`);
+    }
+  }
+
+  /** A sleep is over. Without a reply its statement was cancelled. */
+  private wakeUp(client: Client, reply: Reply | undefined): void {
+    if (reply === undefined && client.status === 'I' && client.transaction?.hasWritten === true) {
+      reportCaveat('approximation', 'a statement of postgres that was ended in pg_sleep has committed its changes');
+    }
+    if (client.isGone) return;
+    if (reply !== undefined) {
+      this.deliver(client, reply);
+    } else {
+      if (this.holder === client && client.status === 'T') this.query(FAIL);
+      client.replyWithFailure(CANCELLED, client.isInSeries ? 0 : 1);
+    }
+    if (this.holder === client || client.inbox.length > 0) this.wake(client);
+  }
+
+  private deliver(client: Client, { bytes, notifications }: Reply): void {
+    client.reply(bytes);
+    for (const notification of notifications) notify(notification, client.pid, this.clients);
+  }
+
+  private endTransaction(client: Client, answer: Buffer): void {
     const { notes } = client;
     if (notes.channels.settle(!endsInFailure(answer))) {
       this.query([...this.clients].map(({ notes: { channels } }) => channels.listening).join(''));
@@ -175,15 +267,6 @@ export class Backend {
     }
     notes.changesShared = false;
     this.ports.rested();
-    // Others that wait come first now, also when this one has more to say.
-    if (this.queue.length > 0) this.release(client);
-  }
-
-  /** The statement has slept through its time already: what is open of its transaction fails. */
-  private cancelled(answer: Buffer): Buffer {
-    const isOpen = [...messagesIn(answer)].some(({ type, body }) => type === 'Z' && body.toString() !== 'I');
-    if (isOpen) this.query('do $$ begin raise query_canceled; end $$');
-    return cancellation(isOpen ? 'E' : 'I');
   }
 
   private leave(client: Client): void {
@@ -197,10 +280,10 @@ export class Backend {
   }
 }
 
-/** Whether a statement with this command tag was completed. */
-function completes(answer: Buffer, tag: string): boolean {
-  return answer.includes(tag)
-    && [...messagesIn(answer)].some(({ type, body }) => type === 'C' && body.toString() === `${tag}\0`);
+/** Whether all that a connection asks is one whole statement about connections. */
+function mayVisit({ isGone, isInTransaction, inbox, activity }: Client): boolean {
+  const types = inbox.map(({ type }) => type).join('');
+  return !isGone && !isInTransaction && /^(?:Q|P?D?BD?EH?S)$/.test(types) && isAboutConnections(activity.query);
 }
 
 /** Whether the transaction that ended with this answer was undone. */

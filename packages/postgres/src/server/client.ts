@@ -3,12 +3,13 @@
 import { fieldsOf, type Message, messagesIn } from '../wire/read.js';
 import { closeStatement, type Complaint, copyIn, errorResponse, message, readyForQuery, simpleQuery,
   sync } from '../wire/write.js';
+import { Activity, type Login } from './activity.js';
 import type { Backend } from './backend.js';
+import { IdleTimers } from './idle-timers.js';
+import { log } from './log.js';
 import { Notes } from './notes.js';
 import { StatementNames } from './statement-names.js';
-
-/** `I`: in no transaction. `T`: in one. `E`: in one that failed. */
-export type Status = 'I' | 'T' | 'E';
+import type { Status, Transaction } from './transaction.js';
 
 /** Where answers go. */
 export interface Line {
@@ -28,7 +29,10 @@ export interface Order {
   readonly extending: string;
 }
 
-const CANCELLED: Complaint = { code: '57014', text: 'canceling statement due to user request' };
+/** An answer as the client gets it, and the notifications in it, which are for all. */
+export interface Reply { readonly bytes: Buffer; readonly notifications: readonly Message[] }
+
+export const CANCELLED: Complaint = { code: '57014', text: 'canceling statement due to user request' };
 
 export class Client {
   /** What it asked and PostgreSQL has not seen yet. */
@@ -37,18 +41,21 @@ export class Client {
   settings = '';
   isGone = false;
   readonly notes = new Notes();
-  private status: Status = 'I';
+  readonly activity = new Activity();
+  readonly timers = new IdleTimers((complaint) => this.terminate(complaint));
+  transaction: Transaction | undefined;
+  status: Status = 'I';
   /** Whether PostgreSQL has still to say that it is ready. */
-  private isInSeries = false;
+  isInSeries = false;
   private hasExecutedInSeries = false;
   private readonly names: StatementNames;
   private unnamed: Buffer | undefined;
   private copying: Message[] | undefined;
   private wakeUp: ((isCancelled: boolean) => void) | undefined;
 
-  /** `name` is for the log. */
+  /** `name` is for the log. The server's own connections have no `login`. */
   constructor(readonly pid: number, readonly name: string, private readonly line: Line,
-    private readonly backend: Backend) {
+    private readonly backend: Backend, readonly login?: Login) {
     this.names = new StatementNames(pid);
   }
 
@@ -61,11 +68,18 @@ export class Client {
     return this.hasExecutedInSeries || this.status !== 'I';
   }
 
+  get isAsleep(): boolean {
+    return this.wakeUp !== undefined;
+  }
+
   get isWaitedFor(): boolean {
     return this.isInTransaction && this.inbox.length === 0 && this.wakeUp === undefined;
   }
 
   received(received: Message): void {
+    if (this.isGone) return;
+    this.timers.works();
+    this.activity.received(received);
     if (this.copying !== undefined) {
       this.collect(this.copying, received);
       return;
@@ -131,8 +145,8 @@ export class Client {
     return Buffer.concat([sync, ...(isIdle ? [] : [simpleQuery('rollback')]), ...parsed.map(closeStatement), sync]);
   }
 
-  /** Hands on what PostgreSQL said. Notifications are for all: they come back. */
-  answered(answer: Buffer): Message[] {
+  /** Takes note of what PostgreSQL said. */
+  answered(answer: Buffer): Reply {
     const own: Buffer[] = [];
     const notifications: Message[] = [];
     const { tags } = this.notes;
@@ -151,8 +165,17 @@ export class Client {
         own.push(each.bytes);
       }
     }
-    this.write(Buffer.concat(own));
-    return notifications;
+    return { bytes: Buffer.concat(own), notifications };
+  }
+
+  /** Sends an answer. If nothing else is asked, the connection is idle from here on. */
+  reply(bytes: Buffer): void {
+    this.write(bytes);
+    if (this.isInSeries || this.isGone) return;
+    if (this.status === 'I') this.transaction = undefined;
+    if (this.inbox.length > 0) return;
+    this.activity.rests(this.status !== 'I');
+    this.timers.rests(this.activity.transactionAt);
   }
 
   readonly write = (bytes: Buffer): void => {
@@ -180,8 +203,21 @@ export class Client {
     const ends = this.inbox.filter(({ type }) => type === 'Q' || type === 'S').length;
     this.inbox = [];
     this.backend.forget(this);
-    this.write(Buffer.concat([errorResponse(complaint),
-      ...Array.from({ length: ends }, () => readyForQuery(this.status))]));
+    this.replyWithFailure(complaint, ends);
+  }
+
+  /** Answers so many series with one error, which fails an open transaction. */
+  replyWithFailure(complaint: Complaint, series: number): void {
+    if (this.status === 'T') this.status = 'E';
+    this.reply(Buffer.concat([errorResponse(complaint),
+      ...Array.from({ length: series }, () => readyForQuery(this.status))]));
+  }
+
+  /** Hangs up, and says why in the log. */
+  terminate(complaint: Complaint): void {
+    if (this.isGone) return;
+    log(this.pid, 'FATAL', complaint.text);
+    this.end(complaint);
   }
 
   /** Hangs up. */
@@ -196,20 +232,18 @@ export class Client {
     if (this.isGone) return;
     this.isGone = true;
     this.inbox = [];
-    if (this.wakeUp !== undefined) this.wakeUp(true);
-    else this.backend.wake(this);
+    this.timers.stop();
+    this.wakeUp?.(true);
+    this.backend.wake(this);
   }
 
   /** What PostgreSQL has to hear when the connection is no more. */
   farewell(): Buffer {
-    return Buffer.concat([...(this.isInSeries ? [sync] : []), ...(this.isInTransaction ? [simpleQuery('rollback')]
-      : []),
+    const isOpen = this.isInTransaction && this.transaction?.isSuspended !== true;
+    return Buffer.concat([...(this.isInSeries ? [sync] : []), ...(isOpen ? [simpleQuery('rollback')] : []),
       ...this.names.all().map(closeStatement), sync]);
   }
 }
-
-export const cancellation = (status: Status): Buffer =>
-  Buffer.concat([errorResponse(CANCELLED), readyForQuery(status)]);
 
 /** An error without the functions that it came from. */
 const withoutContext = ({ body }: Message): Buffer =>

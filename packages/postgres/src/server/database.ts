@@ -4,6 +4,7 @@ import { Engine } from '../engine/engine.js';
 import type { EngineParts } from '../engine/parts.js';
 import { fieldsOf, messagesIn } from '../wire/read.js';
 import { quotedText } from '../wire/sql.js';
+import type { Postmaster } from './administration.js';
 import { Backend } from './backend.js';
 import { DataFile } from './data-file.js';
 import type { Log } from './log.js';
@@ -24,6 +25,10 @@ export interface DatabaseOptions {
   /** Takes a line of PostgreSQL's own log. */
   readonly hear: (line: string) => void;
   readonly changedShared: (by: Database) => void;
+  readonly postmaster: Postmaster;
+  /** The file that ALTER SYSTEM writes, if it has ever run, and who hears of its changes. */
+  readonly systemSettings: Uint8Array | undefined;
+  readonly alteredSystem: (systemSettings: Uint8Array) => void;
 }
 
 /** PostgreSQL's log of changes may grow by this much between two checkpoints. */
@@ -37,21 +42,24 @@ const REPORTED = ['application_name', 'client_encoding', 'DateStyle', 'default_t
 export class Database {
   readonly backend: Backend;
   /** What a session is told when it begins. */
-  readonly parameters: ReadonlyMap<string, string>;
+  parameters: ReadonlyMap<string, string> = new Map();
+  /** `idle_session_timeout` of a session that sets none. */
+  idleSessionTimeout = '';
 
   private constructor(readonly name: string, private readonly engine: Engine, private readonly file: DataFile,
-    { superuser, log, changedShared }: DatabaseOptions) {
+    { superuser, log, changedShared, postmaster, alteredSystem }: DatabaseOptions) {
     this.backend = new Backend({ engine, superuser, log, save: file.save, waiting: new Waiting(WAITING, log),
-      changedShared: () => changedShared(this), rested: () => this.keepLogShort() });
+      changedShared: () => changedShared(this), rested: () => this.keepLogShort(), postmaster,
+      alteredSystem: () => alteredSystem(engine.systemSettings) });
     for (const [name] of this.rows('select extname from pg_extension')) engine.extensions.add(name!);
-    this.parameters = new Map(this.rows(`select name, setting from pg_settings where name in (${
-      REPORTED.map(quotedText).join()}) order by lower(name)`) as [string, string][]);
+    this.readDefaults();
   }
 
   static async start(options: DatabaseOptions): Promise<Database> {
-    const { path, parts, knownAs, settings, hear } = options;
+    const { path, parts, knownAs, settings, systemSettings, hear } = options;
     const file = new DataFile(path, parts.image);
-    const engine = await Engine.start({ parts, data: file.data, database: knownAs, settings, log: hear });
+    const engine = await Engine.start({ parts, data: file.data, database: knownAs, settings, systemSettings,
+      log: hear });
     const database = new Database(options.name, engine, file, options);
     file.save();
     return database;
@@ -63,7 +71,24 @@ export class Database {
 
   /** Takes over what another database has changed for all. */
   learn(shared: SharedCatalogue): void {
-    this.backend.between(teaching(shared, this.name));
+    this.backend.between(() => this.backend.query(`set transaction read write; ${teaching(shared, this.name)}`));
+  }
+
+  /** Takes over what ALTER SYSTEM has written. It counts from the next reload. */
+  keepSystemSettings(systemSettings: Uint8Array): void {
+    this.engine.systemSettings = systemSettings;
+  }
+
+  /** As after SIGHUP. */
+  reload(): void {
+    this.engine.reload();
+    this.backend.between(() => this.readDefaults());
+  }
+
+  private readDefaults(): void {
+    this.parameters = new Map(this.rows(`select name, setting from pg_settings where name in (${
+      REPORTED.map(quotedText).join()}) order by lower(name)`) as [string, string][]);
+    this.idleSessionTimeout = this.engine.builtins.setting('idle_session_timeout');
   }
 
   rows(sql: string): (string | null)[][] {

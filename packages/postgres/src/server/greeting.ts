@@ -5,10 +5,12 @@ import type { Socket } from 'node:net';
 import { authentication, keyData, parameterStatus, readyForQuery } from '../wire/write.js';
 import { Client } from './client.js';
 import type { Database } from './database.js';
+import { parseTimeout } from './idle-timers.js';
+import { reportSetting } from './ignored.js';
 import { Mailbox, Refusal } from './mailbox.js';
 import { isProved, type Method } from './proof.js';
 import type { Role } from './roles.js';
-import { setting, userSetting } from './settings.js';
+import { setting, userSetting, valueIn } from './settings.js';
 
 const SSL_REQUEST = 80_877_103;
 const GSS_REQUEST = 80_877_104;
@@ -92,23 +94,30 @@ async function logIn(socket: Socket, mailbox: Mailbox, host: Host, wanted: Wante
   return admit(socket, host, database, role, settingsIn(wanted));
 }
 
-function admit(socket: Socket, host: Host, { backend, parameters }: Database, role: Role,
+function admit(socket: Socket, host: Host, database: Database, role: Role,
   own: readonly (readonly [string, string])[]): Client {
+  const { backend, parameters } = database;
   const pid = host.nextPid();
   const secret = randomBytes(4).readInt32BE(0);
-  const from = socket.remoteAddress?.replace(/^::ffff:/, '') ?? 'local';
-  const client = new Client(pid, `connection ${pid} (${role.name}@${from})`, socket, backend);
+  const address = socket.remoteAddress?.replace(/^::ffff:/, '');
+  const client = new Client(pid, `connection ${pid} (${role.name}@${address ?? 'local'})`, socket, backend,
+    { role, database: database.name, address, port: socket.remotePort });
   client.settings = role.settings + own.map(([name, value]) => setting(name, value)).join('')
     + userSetting(role.name, host.superuser);
   const told = new Map(parameters).set('is_superuser', role.isSuperuser ? 'on' : 'off')
     .set('session_authorization', role.name);
   for (const [name, value] of own) {
+    reportSetting(name.toLowerCase(), value);
     const reported = [...told.keys()].find((each) => each.toLowerCase() === name.toLowerCase());
     if (reported !== undefined && value !== '' && !WRITTEN_OTHERWISE.test(name)) told.set(reported, value);
   }
+  client.activity.applicationName = told.get('application_name') ?? '';
+  // The session may be busy, so this one timeout is not asked of PostgreSQL.
+  const idleTimeout = valueIn(client.settings, 'idle_session_timeout') ?? database.idleSessionTimeout;
+  client.timers.timeouts = { sessionMs: parseTimeout(idleTimeout), inTransactionMs: 0, transactionMs: 0 };
   backend.clients.add(client);
   host.admit(client, secret);
-  socket.write(Buffer.concat([authentication(OK), ...[...told].map(([name, value]) => parameterStatus(name, value)),
+  client.reply(Buffer.concat([authentication(OK), ...[...told].map(([name, value]) => parameterStatus(name, value)),
     keyData(pid, secret), readyForQuery('I')]));
   return client;
 }

@@ -5,11 +5,13 @@ import { type Message, textAt } from '../wire/read.js';
 import { statementsOf } from '../wire/sql.js';
 import { Channels } from './channels.js';
 import { databaseOrder } from './database-orders.js';
+import { reportStatement } from './ignored.js';
 
 const SETTINGS = /\b(?:set|reset|discard|set_config)\b/i;
 const SHARED = /\b(?:role|user|group|password|grant|revoke|reassign|database)\b/i;
 const CHANNELS = /\b(?:un)?listen\b|\bdiscard\b/i;
 const EXTENSIONS = /\bcreate\s+extension\b/i;
+const MAY_BE_IGNORED = /(?:^|;)\s*set\b|\b(?:create|alter)\s+(?:system|role|user|database)\b/i;
 
 export class Notes {
   changesSettings = false;
@@ -28,6 +30,7 @@ export class Notes {
     const [sql] = textAt(body, type === 'Q' ? 0 : textAt(body, 0)[1]);
     this.changesSettings ||= SETTINGS.test(sql);
     this.changesShared ||= SHARED.test(sql);
+    if (MAY_BE_IGNORED.test(sql)) for (const statement of statementsOf(sql)) reportStatement(statement);
     if (EXTENSIONS.test(sql)) this.extending += sql;
     if (CHANNELS.test(sql)) for (const statement of statementsOf(sql)) this.channels.hear(statement);
     const order = isInTransaction ? undefined : databaseOrder(asked);

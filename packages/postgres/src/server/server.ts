@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { type Postmaster, TERMINATED } from './administration.js';
 import type { Client } from './client.js';
 import { Database, type DatabaseOptions } from './database.js';
 import { greet, type Host } from './greeting.js';
@@ -23,8 +24,9 @@ const FIRST_PID = 100;
 /** What the image calls its database. */
 const UNNAMED = 'postgres';
 const SHARED = 'shared.json';
+const SYSTEM_SETTINGS = 'postgresql.auto.conf';
 
-export class PostgresServer implements Host {
+export class PostgresServer implements Host, Postmaster {
   roles: ReadonlyMap<string, Role> = new Map();
   private readonly listener = createServer((socket) => void greet(socket, this));
   private readonly clients = new Map<number, { readonly client: Client; readonly secret: number }>();
@@ -70,8 +72,14 @@ export class PostgresServer implements Host {
   private async start(name: string): Promise<Database> {
     const path = this.pathOf(name);
     const isNew = !existsSync(path);
+    const settingsPath = join(this.options.folder, SYSTEM_SETTINGS);
     const database = await Database.start({ ...this.options, name, path, knownAs: isNew ? UNNAMED : name,
-      changedShared: (by) => this.tellAll(by) });
+      changedShared: (by) => this.tellAll(by), postmaster: this,
+      systemSettings: existsSync(settingsPath) ? readFileSync(settingsPath) : undefined,
+      alteredSystem: (bytes) => {
+        writeFileSync(settingsPath, bytes);
+        for (const each of this.started.values()) each.keepSystemSettings(bytes);
+      } });
     this.started.set(name, database);
     if (this.shared !== undefined) database.learn(this.shared);
     return database;
@@ -111,6 +119,14 @@ export class PostgresServer implements Host {
     this.clients.set(client.pid, { client, secret });
   }
 
+  connections(): Client[] {
+    return [...this.clients.values()].map(({ client }) => client).filter(({ isGone }) => !isGone);
+  }
+
+  reload(): void {
+    for (const database of this.started.values()) database.reload();
+  }
+
   cancel(pid: number, secret: number): void {
     const found = this.clients.get(pid);
     if (found?.secret === secret) found.client.cancel();
@@ -130,9 +146,7 @@ export class PostgresServer implements Host {
   /** Ends as after SIGINT: whoever is connected is told. */
   stop(): void {
     this.listener.close();
-    for (const { client } of this.clients.values()) {
-      if (!client.isGone) client.end({ code: '57P01', text: 'terminating connection due to administrator command' });
-    }
+    for (const client of this.connections()) client.end(TERMINATED);
     for (const database of this.started.values()) database.stop();
   }
 }

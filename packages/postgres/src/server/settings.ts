@@ -17,6 +17,10 @@ export const rowsOf = (answer: Buffer): (string | null)[][] =>
 export const setting = (name: string, value: string): string =>
   `select set_config(${quotedText(name)}, ${quotedText(value)}, false);`;
 
+/** The last value that a sequence of `setting`s gives to `name`. */
+export const valueIn = (settings: string, name: string): string | undefined =>
+  [...settings.matchAll(/set_config\(E?'(\w+)', E?'([^']*)'/g)].filter(([, each]) => each === name).at(-1)?.[2];
+
 /** `superuser` is whose session it is when nobody has set anything. */
 export const userSetting = (user: string, superuser: string): string =>
   (user === superuser ? '' : `set session authorization ${quotedName(user)};`);

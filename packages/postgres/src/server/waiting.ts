@@ -1,8 +1,9 @@
-// Connections wait while another one is in a transaction: PGlite has one session. The log tells who waits for whom, and
-// nobody waits for ever, not even when an application waits for itself.
+// Connections wait while another one is in a transaction that it cannot leave: PGlite has one session. The log
+// tells who waits for whom, and nobody waits for ever, not even when an application waits for itself.
 
 import type { Complaint } from '../wire/write.js';
 import type { Client } from './client.js';
+import { IDLE_IN_TRANSACTION } from './idle-timers.js';
 import type { Log } from './log.js';
 
 export interface WaitingTimes {
@@ -47,8 +48,7 @@ export class Waiting {
     const timer = setTimeout(() => {
       this.idle = undefined;
       this.log(holder.pid, 'FATAL', `terminating connection due to idle-in-transaction timeout. ${ONE_AT_A_TIME}`);
-      holder.end({ code: '25P03', text: 'terminating connection due to idle-in-transaction timeout',
-        detail: ONE_AT_A_TIME });
+      holder.end({ ...IDLE_IN_TRANSACTION, detail: ONE_AT_A_TIME });
     }, endsAfterMs);
     this.idle = { holder, timer };
   }

@@ -59,6 +59,13 @@ export function* messagesIn(answer: Buffer): Generator<Message> {
   }
 }
 
+/** The tags of the statements that an answer completes, such as `INSERT 0 1`. */
+export function commandTags(answer: Buffer): string[] {
+  const tags: string[] = [];
+  for (const { type, body } of messagesIn(answer)) if (type === 'C') tags.push(textAt(body, 0)[0]);
+  return tags;
+}
+
 /** Text up to the next zero, and where the rest begins. */
 export function textAt(body: Buffer, from: number): readonly [string, number] {
   const end = body.indexOf(0, from);

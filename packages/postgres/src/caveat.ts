@@ -1,0 +1,11 @@
+// What the verdict of a run does not cover. In a container the simulator gives the function that records it.
+
+/** The name of that global function. */
+export const GIVEN_CAVEAT = 'netreelCaveat';
+
+/** The kinds of the simulator's caveats that PostgreSQL has. */
+export type ReportCaveat = (kind: 'no-effect' | 'approximation', detail: string) => void;
+
+/** Does nothing outside a lab. */
+export const reportCaveat: ReportCaveat = (kind, detail) =>
+  (globalThis as { [GIVEN_CAVEAT]?: ReportCaveat })[GIVEN_CAVEAT]?.(kind, detail);
