@@ -70,7 +70,7 @@ describe('the reads of a program', () => {
       counts: rows.filter((row) => linux.includes(row.path) && row.writes === writes && row.sizeBytes === sizeBytes)
         .flatMap(({ reads }) => reads) })));
 
-  it.each(cases)('are as many as on Linux: $path, $writes × $sizeBytes bytes', ({ path, writes, sizeBytes, counts }) => {
+  it.each(cases)('are as on Linux: $path, $writes × $sizeBytes bytes', ({ path, writes, sizeBytes, counts }) => {
     const { length } = readSizes(path as keyof typeof PATHS, writes, sizeBytes);
     expect(length).toBeGreaterThanOrEqual(Math.min(...counts));
     expect(length).toBeLessThanOrEqual(Math.max(...counts));

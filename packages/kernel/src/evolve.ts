@@ -36,12 +36,7 @@ export function evolveKernel(tables: KernelTables, event: KernelEvent): void {
       if (netns !== undefined) netns.forwarding = event.enabled;
       return;
     }
-    case 'SysctlSet': {
-      const netns = tables.netns.get(event.netns);
-      if (netns === undefined || !isTunable(event.key)) return;
-      netns.tunables = withTunable(netns.tunables, event.key, event.value) ?? netns.tunables;
-      return;
-    }
+    case 'SysctlSet': setSysctl(tables, event); return;
     case 'Ipv6Set': case 'Forwarding6Set': case 'Route6Added': case 'Route6Deleted': {
       const netns = tables.netns.get(event.netns);
       if (netns !== undefined) evolveNetns6(netns, event);
@@ -182,6 +177,11 @@ function evolveLink(row: LinkRow, event: LinkEvent): void {
       return;
     default: unreachable(event);
   }
+}
+
+function setSysctl(tables: KernelTables, { netns, key, value }: EventOf<'SysctlSet'>): void {
+  const row = tables.netns.get(netns);
+  if (row !== undefined && isTunable(key)) row.tunables = withTunable(row.tunables, key, value) ?? row.tunables;
 }
 
 function addLink(tables: KernelTables, event: EventOf<'LinkAdded'>): void {

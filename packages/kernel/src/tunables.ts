@@ -8,7 +8,7 @@ export type PortRange = readonly [first: number, last: number];
 type TunableKey = keyof typeof INTEGERS;
 
 const BYTE_MAX = 255;
-const INT_MAX = 2 ** 31 - 1;
+const INT_MAX = 2_147_483_647;
 /** Linux keeps times as an int of jiffies; this is the limit at HZ=250. */
 const SECONDS_MAX = Math.floor(INT_MAX / 250);
 const PORT_MAX = 65_535;

@@ -1,5 +1,5 @@
-// Settings that a server accepts and does not act on. Each server lists the ones that have their effect or that no client
-// could notice, so a setting that nobody thought of is reported too.
+// Settings that a server accepts and does not act on. Each server lists the ones that have their effect or that no
+// client could notice, so a setting that nobody thought of is reported too.
 
 import type { Sys } from '@netreel/process';
 

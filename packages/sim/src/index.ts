@@ -27,6 +27,7 @@ import * as soleMap from './sole-map.js';
 import * as task from './task.js';
 import * as textMap from './text-map.js';
 import * as texts from './texts.js';
+import * as spinWatch from './spin-watch.js';
 import * as time from './time.js';
 
 export import assert = asserting.assert;
@@ -85,4 +86,4 @@ export import SharedRows = sharedRows.SharedRows;
 export import TextMap = textMap.TextMap;
 export type { ImageDescription, LabImages } from './lab-images.js';
 export const { STAND_IN_FILE, UNOWNED_FILE } = labImages;
-export { SPIN_GAP_NS } from './spin-watch.js';
+export const { SPIN_GAP_NS } = spinWatch;

@@ -4,7 +4,7 @@
 import type { Ticket } from './agenda.js';
 import { MICROSECOND } from './time.js';
 
-/** Steps that follow each other sooner than this let no time pass that counts. No device or timer of Linux is as fast. */
+/** Steps that follow each other sooner than this let no time pass that counts. No timer of Linux is as fast. */
 export const SPIN_GAP_NS = MICROSECOND;
 /** So many such steps in a row start a watch, and so many of one chain end that chain. */
 export const SPIN_STEPS = 1_000_000;

@@ -79,3 +79,10 @@ describe('operations', () => {
     expect(() => startOperation(broken(), () => undefined)).toThrow('broken');
   });
 });
+
+it('ends an operation whose waits are all over at once', () => {
+  const failed = jest.fn();
+  const resumeAtOnce = (resume) => resume();
+  startOperation((function* spin() { for (;;) yield resumeAtOnce; })(), () => undefined, failed);
+  expect(String(failed.mock.calls[0])).toContain('woke 5000000 times while no time passed');
+});

@@ -2,8 +2,10 @@
 // microtask: a task goes on exactly when its node's agenda or a device calls its resume function. Hundreds of thousands
 // may wait at once, so that a wait is few and small objects.
 
-import { assert } from './assert.js';
+import { BrokenAssertion, assert } from './assert.js';
+import { reportCaveat } from './caveat.js';
 import { reportFailure } from './containment.js';
+import { SPIN_STEPS } from './spin-watch.js';
 
 /** Arms whatever the task waits for; that calls `resume` once, now or later. */
 export type Suspension = (resume: (value?: unknown) => void) => void;
@@ -76,6 +78,15 @@ export function runOperation<T>(operation: Operation<T>, owner: OperationOwner<T
   return running;
 }
 
+/** An operation with so many waits in a row that are over at once would never give the agenda a turn. */
+const READY_WAITS_MAX = 5 * SPIN_STEPS;
+
+function endSpin(): never {
+  const detail = `an operation was ended: it woke ${READY_WAITS_MAX} times while no time passed`;
+  reportCaveat({ kind: 'limit', subject: '', detail });
+  throw new BrokenAssertion(detail);
+}
+
 export class Running<T> {
   private finished = false;
   /** Number of the last wait, and of the one that was not resumed yet; 0 for none. */
@@ -90,11 +101,13 @@ export class Running<T> {
   advance(first: unknown): void {
     this.value = first;
     // Resumed while still arming: go round instead of nesting a call deeper for every ready value.
+    let rounds = 0;
     do {
       const { value } = this;
       this.value = undefined;
       let step: IteratorResult<Suspension, T>;
       try {
+        if (++rounds === READY_WAITS_MAX) endSpin();
         step = this.operation.next(value);
         if (step.done !== true) this.arm(step.value);
       } catch (error) {

@@ -18,8 +18,10 @@ export const TERMINATED: Complaint = { code: '57P01', text: 'terminating connect
 
 const CONCERNS_OTHERS = /\bpg_(?:stat_activity|(?:terminate|cancel)_backend)\b/i;
 /** The words that may stand before a parenthesis, and after FROM or JOIN, in a statement that reads no table. */
-const CALLS = new RegExp(`^(?:${['pg_(?:terminate|cancel)_backend', 'pg_backend_pid', 'current_database', 'now', 'count',
-  'min', 'max', 'age', 'left', 'coalesce', 'select', 'from', 'where', 'and', 'or', 'not', 'in', 'any'].join('|')})$`, 'i');
+const CALLS = new RegExp(`^(?:${['pg_(?:terminate|cancel)_backend', 'pg_backend_pid', 'current_database', 'now',
+  'count', 'min', 'max', 'age', 'left', 'coalesce', 'select|from|where|and|or|not|in|any'].join('|')})$`, 'i');
+/** These would see the holder's time or user, or write. */
+const BOUND_TO_SESSION = /\b(?:current_|local)(?:time|date|user)|\binto\b/i;
 const SOURCES = /^(?:\(|(?:pg_catalog\.)?pg_stat_activity)$/i;
 
 /** Whether SQL concerns only connections, so that it gives the same answer within any transaction. */
@@ -29,7 +31,7 @@ export function isAboutConnections(sql: string): boolean {
   const words = statement.replace(/'[^']*'/g, "''");
   const allMatch = (found: RegExp, allowed: RegExp): boolean =>
     [...words.matchAll(found)].every(([, word]) => allowed.test(word!));
-  return more.length === 0 && /^select\b/i.test(words) && !/\b(?:current_|local)(?:time|date|user)|\binto\b/i.test(words)
+  return more.length === 0 && /^select\b/i.test(words) && !BOUND_TO_SESSION.test(words)
     && allMatch(/\b(\w+)\s*\(/g, CALLS) && allMatch(/\b(?:from|join)\s*(\(|[\w."]+)/gi, SOURCES);
 }
 
@@ -69,7 +71,8 @@ export class Administration implements SessionTable {
     const target = this.postmaster.connections().find((client) => client.pid === pid);
     if (target === undefined) return false;
     if (!this.maySignal(target)) {
-      return { code: '42501', text: `permission denied to ${kind === 'cancel' ? 'cancel query' : 'terminate process'}` };
+      const deed = kind === 'cancel' ? 'cancel query' : 'terminate process';
+      return { code: '42501', text: `permission denied to ${deed}` };
     }
     if (kind === 'terminate') this.pending.push(() => target.terminate(TERMINATED));
     else if (target !== this.caller) this.pending.push(() => target.cancel());

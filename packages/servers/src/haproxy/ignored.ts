@@ -22,8 +22,8 @@ const RESOLVER_LINES = startingWith('nameserver', 'parse-resolv-conf', 'accepted
 /** The options of `server` and `bind`, each with the number of its values. */
 const OPTIONS: ReadonlyMap<string, number> = new Map([
   ...['check', 'no-check', 'backup', 'no-backup', 'disabled', 'v4v6', 'v6only'].map((name) => [name, 0] as const),
-  ...['inter', 'rise', 'fall', 'port', 'weight', 'resolvers', 'resolve-prefer', 'init-addr', 'id', 'name', 'crt', 'alpn',
-    'verify', 'ca-file', 'sni'].map((name) => [name, 1] as const)]);
+  ...['inter', 'rise', 'fall', 'port', 'weight', 'resolvers', 'resolve-prefer', 'init-addr', 'id', 'name', 'crt',
+    'alpn', 'verify', 'ca-file', 'sni'].map((name) => [name, 1] as const)]);
 /** How many words stand before the options. */
 const OPTIONS_AT: ReadonlyMap<string, number> =
   new Map([['default-server', 1], ['bind', 2], ['server', 3], ['server-template', 4]]);

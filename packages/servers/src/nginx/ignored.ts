@@ -7,9 +7,9 @@ const EFFECTIVE = anyOf('http', 'stream', 'include', 'server', 'listen', 'server
   'index', 'try_files', 'return', 'set', 'default_type', 'upstream', '(?:proxy|fastcgi|uwsgi)_pass', 'proxy_set_header',
   'proxy_http_version', 'proxy_(?:connect_|read_)?timeout');
 /** Processes, logs, buffers and compression. What concerns TLS is reported once, with its `listen`. */
-const HARMLESS = anyOf('user', 'daemon', 'pid', 'env', 'load_module', 'worker_.*', 'events', 'types', '.*_log', 'log_.*',
-  'sendfile.*', 'tcp_no.*', 'gzip.*', 'ssl_.*', 'server_tokens', 'charset', '.*_hash_.*_size', '.*_temp_path', 'zone',
-  '(?!client_max_).*_buffers?(?:_size)?', 'open_file_cache.*', '(?:fastcgi|uwsgi)_(?:param|index|split_path_info)');
+const HARMLESS = anyOf('user', 'daemon', 'pid', 'env', 'load_module', 'worker_.*', 'events', 'types', '.*_log',
+  'log_.*', 'sendfile.*', 'tcp_no.*', 'gzip.*', 'ssl_.*', 'server_tokens', 'charset', '.*_hash_.*_size', 'zone',
+  '.*_temp_path', '.*_buffers?(?:_size)?', 'open_file_cache.*', '(?:fastcgi|uwsgi)_(?:param|index|split_path_info)');
 /** Whole directives that say what the server does anyway, or stand in every stock configuration. */
 const USUAL = anyOf('keepalive_timeout [67]5s?', 'client_max_body_size 0', 'proxy_redirect off',
   'proxy_(?:request_)?buffering off', 'proxy_next_upstream error timeout', 'error_page [\\d ]+/\\S*');

@@ -44,5 +44,6 @@ export function parseOutputLimits(limits: OutputLimits, text: string): OutputLim
 /** As CONFIG GET shows them. */
 export function formatOutputLimits(limits: OutputLimits): string {
   return Object.entries(limits)
-    .map(([name, { hardBytes, softBytes, softSeconds }]) => `${name} ${hardBytes} ${softBytes} ${softSeconds}`).join(' ');
+    .map(([name, { hardBytes, softBytes, softSeconds }]) => `${name} ${hardBytes} ${softBytes} ${softSeconds}`)
+    .join(' ');
 }

@@ -11,14 +11,16 @@ function keys(...patterns: readonly string[]): RegExp {
 
 /** Those with their effect, then logs, telemetry and the dashboard. */
 const STATIC = keys('c', 'configFile', 'defaultEntryPoints', 'ping', 'ping.entryPoint', 'entryPoints',
-  'entryPoints.@.(?:address|asDefault|forwardedHeaders…|http.redirections…|transport.respondingTimeouts.idleTimeout)',
+  'entryPoints.@.(?:address|asDefault|forwardedHeaders…|http.redirections…)',
+  'entryPoints.@.transport.respondingTimeouts.idleTimeout',
   'serversTransport.forwardingTimeouts.(?:dialTimeout|responseHeaderTimeout)', 'providers.providersThrottleDuration',
   'providers.file(?:.filename|.directory)?', '(?:providers.)?(?:docker|swarm)(?:.(?:endpoint|exposedByDefault|network'
     + '|defaultRule|constraints|allowEmptyServices|watch|swarmMode|(?:swarmMode)?refreshSeconds|domain|version1))?',
   '(?:log|logLevel|debug|accessLog|api|web|global|metrics|tracing|core|certificatesResolvers)…',
   'serversTransport.(?:insecureSkipVerify|rootCAs|maxIdleConnsPerHost)');
 const DYNAMIC = keys('enable', '(?:docker|swarm).(?:network|lbswarm)', 'tls…',
-  '(?:http|tcp).routers.@.(?:rule|ruleSyntax|service|entryPoints|priority|observability…)', 'http.routers.@.middlewares',
+  '(?:http|tcp).routers.@.(?:rule|ruleSyntax|service|entryPoints|priority|observability…)',
+  'http.routers.@.middlewares',
   '(?:http|tcp).services.@.loadBalancer(?:.passHostHeader|.server.(?:port|url)|.servers.@.(?:url|address))?',
   'http.services.@.loadBalancer.healthCheck.(?:path|port|hostname|interval|timeout)',
   'http.middlewares.@.(?:stripPrefix.prefixes|addPrefix.prefix|replacePath.path|redirectScheme…|retry.attempts'
