@@ -1,8 +1,8 @@
-// Which container a running program belongs to.
+// Finds the container of a running program.
 
 import type { LiveNode } from '@netreel/host';
 
-/** By their index. */
+/** The nodes of a lab, by index. */
 export type Hosts = ReadonlyMap<number, LiveNode>;
 
 export interface PlacedContainer {
@@ -10,7 +10,7 @@ export interface PlacedContainer {
   readonly name: string;
 }
 
-/** `names`: of the hosts. */
+/** `names` holds the name of each node, by index. */
 export function containerOf(hosts: Hosts, names: readonly string[], id: string | undefined):
 PlacedContainer | undefined {
   if (id === undefined) return undefined;

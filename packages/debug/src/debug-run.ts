@@ -1,5 +1,5 @@
-// A recorded run, executed again with a debugger on one of its programs. While that stands still, so does the whole
-// lab: nothing times out, and nothing is written.
+// Re-executes a recorded run with a debugger on one of its programs. While that program is paused, so is the whole lab,
+// and nothing times out. Nothing is recorded.
 
 import { EXIT, UserError } from '@netreel/errors';
 import { NEVER, type SimTime, formatTime } from '@netreel/sim';
@@ -11,44 +11,44 @@ import { RealFiles } from './real-files.js';
 import { type Choice, RecordedPrograms } from './recorded-programs.js';
 import type { OpenReplay, Replay } from './replay.js';
 
-export interface DebugWish {
-  /** A container; the only one with a program of Node.js if not said. */
+export interface DebugOptions {
+  /** The container to debug. The default is the only one that ran Node.js. */
   readonly program?: string | undefined;
-  /** Where the program stops first: at the first line that it runs from then on (NEVER: in its last moment), */
+  /** The program pauses at the first line that it runs from this moment on. NEVER means its last moment. */
   readonly at: SimTime;
-  /** or at the first error behind that which no code of it catches. */
+  /** Pauses at the first uncaught error from `at` on instead. */
   readonly untilError: boolean;
-  /** Where its files are, if not where they came from. */
+  /** The folder with the program's files, if they have moved since the run. */
   readonly folder?: string | undefined;
   readonly port?: number | undefined;
 }
 
 export interface DebugObserver {
-  /** Debuggers can connect. */
+  /** The inspector accepts connections at `url`. */
   listening(url: string): void;
   attached(): void;
   printed(text: string, isError: boolean): void;
-  /** `place`: a file and a line. */
+  /** `place` is a file and a line. */
   paused(at: SimTime, place: string): void;
-  /** A file has another text than the run had: breakpoints in it find nothing. */
+  /** A file differs from the recorded one, so breakpoints in it have no effect. */
   changed(file: string): void;
-  /** What was done in the debugger has led the run elsewhere. */
+  /** An action in the debugger has made the execution differ from the recording. */
   differs(at: SimTime): void;
 }
 
-export async function debugRun(open: OpenReplay, wish: DebugWish, observer: DebugObserver): Promise<void> {
+export async function debugRun(open: OpenReplay, options: DebugOptions, observer: DebugObserver): Promise<void> {
   const recorded = new RecordedPrograms();
   const replay = await open((commit) => recorded.learn(commit));
-  const choice = recorded.choose(wish.program, wish.at === NEVER ? 0 : wish.at);
-  const at = wish.at === NEVER ? lastLineAt(replay, choice) : wish.at;
-  const error = wish.untilError ? mustFail(replay, choice, at) : undefined;
-  const inspector = await Inspector.open(`${replay.run}: ${choice.name}`, wish.port);
+  const choice = recorded.choose(options.program, options.at === NEVER ? 0 : options.at);
+  const at = options.at === NEVER ? lastLineAt(replay, choice) : options.at;
+  const error = options.untilError ? mustFail(replay, choice, at) : undefined;
+  const inspector = await Inspector.open(`${replay.run}: ${choice.name}`, options.port);
   try {
     observer.listening(inspector.url);
     if (error !== undefined) inspector.awaitError(error.text);
     await inspector.ready();
     observer.attached();
-    execute(replay, choice, error ?? { at }, wish.folder, inspector, observer);
+    execute(replay, choice, error ?? { at }, options.folder, inspector, observer);
   } finally {
     await inspector.close();
   }

@@ -1,4 +1,4 @@
-// The programs that a debugger sees: those of the containers that were named. Others run as ever.
+// The programs that a debugger sees: those of the chosen containers. Other programs run unobserved.
 
 import type { Beginning, DebuggedProgram, Debugging } from '@netreel/nodejs';
 import type { SimTime } from '@netreel/sim';
@@ -9,19 +9,19 @@ import type { Choice } from './recorded-programs.js';
 /** Where a program stops first. */
 export interface Stop {
   readonly at: SimTime;
-  /** Of the error that it stops for, if not for its next line. */
+  /** The text of the error at which it pauses. Without one it pauses at its next line. */
   readonly text?: string;
 }
 
 export interface ProgramObserver {
   printed(text: string, isError: boolean): void;
-  /** `place`: a file and a line. */
+  /** `place` is a file and a line. */
   paused(at: SimTime, place: string): void;
 }
 
 export class DebuggedPrograms implements Debugging {
   hosts: Hosts = new Map();
-  /** How many there were. */
+  /** The number of programs that matched. */
   count = 0;
   private hasStopped = false;
 
@@ -46,7 +46,7 @@ export class DebuggedPrograms implements Debugging {
     };
   }
 
-  /** What it prints goes to its container, and to whoever debugs it at once: the record is written later. */
+  /** Copies the program's output to the debugger at once, since its record is written only later. */
   private listen(sys: Beginning): void {
     const { stdout, stderr } = sys;
     sys.stdout = (text) => {

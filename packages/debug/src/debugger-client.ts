@@ -1,5 +1,5 @@
-// One debugger that is connected: its words go to V8's inspector of the main thread, and what comes back is cut down to
-// the user's program. The frames, scripts and contexts of the simulator stay out of sight.
+// One connected debugger. Its requests go to V8's inspector on the main thread. Replies and notifications are filtered
+// to the user's program, which hides the simulator's frames, scripts and contexts.
 
 import { Session } from 'node:inspector';
 import { PROGRAM_ORIGIN } from '@netreel/nodejs';
@@ -12,7 +12,7 @@ interface Request {
   readonly params?: Record<string, unknown>;
 }
 
-interface Notice {
+interface Notification {
   readonly method: string;
   readonly params: Record<string, unknown>;
 }
@@ -21,21 +21,21 @@ interface CallFrame { readonly location: { readonly scriptId: string } }
 interface Context { readonly id: number; readonly name: string; readonly origin: string; readonly auxData?: object }
 
 export interface ClientOwner {
-  /** URLs of all that is not the user's, as regular expressions. */
+  /** Regular expressions for the URLs of scripts that are not the user's. */
   readonly skipped: readonly string[];
-  /** The debugger has set what it wants to set: the program may begin. */
+  /** Called when the debugger has set its breakpoints, so the program may start. */
   ready(): void;
-  /** Whether it is for this one to go on where the user must not see a stop: a second one would do so twice. */
+  /** Whether this client resumes hidden pauses. Only one may, or a pause would be resumed twice. */
   leads(client: DebuggerClient): boolean;
-  /** Of the error that is waited for: others that are thrown before it stop nothing. */
+  /** The text of the awaited error. Other errors do not pause the program. */
   readonly awaitedError: string | undefined;
 }
 
-/** Domains about other threads and processes: there are none that a program could have. */
-const ALONE = /^(?:NodeWorker|NodeRuntime|NodeTracing|Target)\./;
-const STANDS_STILL = 'the program can be inspected only while it is paused, at a breakpoint or after Pause';
+/** Protocol domains about other threads and processes, which a simulated program does not have. */
+const UNSUPPORTED_DOMAINS = /^(?:NodeWorker|NodeRuntime|NodeTracing|Target)\./;
+const NOT_PAUSED = 'the program can be inspected only while it is paused, at a breakpoint or after Pause';
 
-/** Undefined for what no debugger says. */
+/** Returns undefined for text that is not a request of the inspector protocol. */
 function requestIn(text: string): Request | undefined {
   try {
     const request = JSON.parse(text) as Partial<Request> | null;
@@ -47,24 +47,24 @@ function requestIn(text: string): Request | undefined {
 
 export class DebuggerClient {
   private readonly session = new Session();
-  /** Of the user's programs, by their number. */
+  /** The execution contexts of the user's programs, by id. */
   private readonly contexts = new Map<number, Context>();
   private readonly scripts = new ProgramScripts();
   private wantsContexts = false;
   private isPaused = false;
-  /** A stop that the user must not see goes on at once. */
-  private passesOver = false;
-  /** The program stops at its next line. */
+  /** Whether the current pause is hidden from the user and resumed at once. */
+  private isHiddenPause = false;
+  /** Whether the client is stepping towards the program's next line. */
   private seeksLine = false;
   private hasStopped = false;
-  /** What the debugger itself wants to skip. */
+  /** The debugger's own blackbox patterns. */
   private skipped: readonly string[] = [];
 
   constructor(private readonly connection: WebSocket, private readonly owner: ClientOwner) {
     this.session.connectToMainThread();
-    this.session.on('inspectorNotification', (notice) => this.heard(notice as unknown as Notice));
+    this.session.on('inspectorNotification', (notice) => this.onNotification(notice as unknown as Notification));
     this.session.post('Runtime.enable');
-    connection.on('message', (text) => this.asked(String(text)));
+    connection.on('message', (text) => this.onRequest(String(text)));
   }
 
   close(): void {
@@ -72,7 +72,7 @@ export class DebuggerClient {
     this.connection.close();
   }
 
-  /** What the program has printed. */
+  /** Shows the program's output in the debugger's console. */
   printed(text: string, isError: boolean): void {
     if (!this.wantsContexts) return;
     const [context] = [...this.contexts.keys()].slice(-1);
@@ -86,12 +86,12 @@ export class DebuggerClient {
 
   // --- from the debugger ---
 
-  private asked(text: string): void {
+  private onRequest(text: string): void {
     const request = requestIn(text);
     if (request === undefined) return this.connection.close();
     const { id, method, params = {} } = request;
     const answer = (result: object): void => this.connection.send(JSON.stringify({ id, result }));
-    if (ALONE.test(method)) return answer({});
+    if (UNSUPPORTED_DOMAINS.test(method)) return answer({});
     switch (method) {
       case 'Runtime.runIfWaitingForDebugger':
         answer({});
@@ -126,7 +126,7 @@ export class DebuggerClient {
       { patterns: [...this.owner.skipped, ...this.skipped, ...this.hasStopped ? [] : [PACKAGES]] });
   }
 
-  /** Between two steps of the program the simulator works: nothing of the program may run there. */
+  /** Evaluates only while the program is paused. At other times the simulator runs, and program code must not. */
   private evaluate({ id, method, params = {} }: Request, answer: (result: object) => void): void {
     const own = method === 'Runtime.evaluate' ? 'contextId' : 'executionContextId';
     const asked = params[own] as number | undefined;
@@ -134,9 +134,9 @@ export class DebuggerClient {
     if (this.isPaused && context !== undefined) {
       return this.forward(id, method, { ...params, uniqueContextId: undefined, [own]: context });
     }
-    // Debuggers ask for this and that as they connect, and give up if that fails.
+    // Debuggers evaluate expressions while they connect, and disconnect if that fails.
     if (this.contexts.size === 0) return answer({ result: { type: 'undefined' } });
-    this.connection.send(JSON.stringify({ id, error: { code: -32000, message: STANDS_STILL } }));
+    this.connection.send(JSON.stringify({ id, error: { code: -32000, message: NOT_PAUSED } }));
   }
 
   private forward(id: number, method: string, params: object): void {
@@ -149,7 +149,7 @@ export class DebuggerClient {
 
   // --- from V8 ---
 
-  private heard({ method, params }: Notice): void {
+  private onNotification({ method, params }: Notification): void {
     switch (method) {
       case 'Runtime.executionContextCreated':
         return this.contextCreated(params['context'] as Context);
@@ -160,7 +160,7 @@ export class DebuggerClient {
       case 'Runtime.consoleAPICalled':
       case 'Runtime.exceptionThrown':
       case 'Runtime.exceptionRevoked':
-        // The simulator's own: a program's console writes to its container.
+        // These come from the simulator itself. A program's console writes to its container.
         return;
       case 'Debugger.scriptParsed':
       case 'Debugger.scriptFailedToParse':
@@ -169,7 +169,7 @@ export class DebuggerClient {
       case 'Debugger.paused':
         return this.paused(params);
       case 'Debugger.resumed':
-        if (this.passesOver) return;
+        if (this.isHiddenPause) return;
         this.isPaused = false;
         break;
       default:
@@ -186,9 +186,9 @@ export class DebuggerClient {
 
   private paused(params: Record<string, unknown>): void {
     const [top, ...below] = params['callFrames'] as [CallFrame, ...CallFrame[]];
-    const onwards = this.onwards(top.location.scriptId, params);
-    this.passesOver = onwards !== undefined;
-    if (onwards === undefined) {
+    const continuation = this.continuation(top.location.scriptId, params);
+    this.isHiddenPause = continuation !== undefined;
+    if (continuation === undefined) {
       this.isPaused = true;
       this.seeksLine = false;
       if (!this.hasStopped) {
@@ -198,12 +198,12 @@ export class DebuggerClient {
       this.tell('Debugger.paused', { ...params,
         callFrames: [top, ...below.filter(({ location }) => this.scripts.isProgram(location.scriptId))] });
     } else if (this.owner.leads(this)) {
-      this.session.post(onwards);
+      this.session.post(continuation);
     }
   }
 
-  /** How a stop that the user must not see goes on; undefined for one that is his. */
-  private onwards(script: string, { reason, data }: { reason?: unknown; data?: unknown }): string | undefined {
+  /** The command that continues a hidden pause; undefined for a pause that the user should see. */
+  private continuation(script: string, { reason, data }: { reason?: unknown; data?: unknown }): string | undefined {
     const mark = this.scripts.markOf(script);
     if (mark !== undefined) this.seeksLine = mark === 'begins';
     if (this.seeksLine && !this.scripts.isProgram(script)) return 'Debugger.stepInto';

@@ -1,5 +1,5 @@
-// The first error of a recorded run that ended a program, found before a debugger waits for it: V8 itself takes every
-// error for one that is caught, as the simulator catches all of them in the end.
+// Finds the first uncaught error of a recorded run before a debugger attaches. V8 cannot: it considers every error
+// caught, because the simulator catches all of them in the end.
 
 import type { Debugging } from '@netreel/nodejs';
 import { SECOND, type SimTime } from '@netreel/sim';
@@ -9,11 +9,11 @@ import type { Replay } from './replay.js';
 
 export interface UncaughtError {
   readonly at: SimTime;
-  /** With its trace. */
+  /** The error's message and stack trace. */
   readonly text: string;
 }
 
-/** Of the programs that are meant, from a moment on. */
+/** The first uncaught error of the chosen programs, at `from` or later. */
 export function firstUncaught(replay: Replay, { fits }: Choice, from: SimTime): UncaughtError | undefined {
   let found: UncaughtError | undefined;
   const names = replay.lab.nodes.map(({ name }) => name);

@@ -1,10 +1,10 @@
-// What the simulator's thread and that of the debuggers tell each other.
+// The messages between the simulator's thread and the inspector's thread.
 
 export interface ThreadSettings {
   readonly title: string;
-  /** The first that is free is taken; 0 is any that is. */
+  /** The server listens on the first free one of these ports; 0 stands for any port. */
   readonly ports: readonly number[];
-  /** URLs of scripts that are not the user's, as regular expressions. */
+  /** Regular expressions for the URLs of scripts that are not the user's. */
   readonly skipped: readonly string[];
 }
 
@@ -13,12 +13,12 @@ export type FromThread =
   | { readonly type: 'refused'; readonly code: string }
   /** A debugger has set its breakpoints. */
   | { readonly type: 'ready' }
-  /** One has gone, and so many are there. */
+  /** A debugger has disconnected, and `others` remain. */
   | { readonly type: 'left'; readonly others: number }
   | { readonly type: 'closed' };
 
 export type ToThread =
   | { readonly type: 'printed'; readonly text: string; readonly isError: boolean }
-  /** Of all errors only this one shall stop the program; undefined: as the debugger says. */
+  /** Only this error pauses the program. Undefined restores the debugger's own setting. */
   | { readonly type: 'await-error'; readonly text: string | undefined }
   | { readonly type: 'close' };

@@ -1,4 +1,4 @@
-// Where debuggers connect: the addresses that Node.js itself has for them, on the loopback alone.
+// The server for debuggers. It has the routes of Node's own inspector, and listens only on the loopback.
 
 import { randomUUID } from 'node:crypto';
 import { type IncomingMessage, type Server, type ServerResponse, createServer } from 'node:http';
@@ -15,14 +15,14 @@ export class InspectorServer {
   private readonly sockets = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX });
   private port = 0;
 
-  /** `title`: what a list of programs shows. */
+  /** `title` appears in a debugger's list of targets. */
   constructor(private readonly title: string, private readonly connected: (connection: WebSocket) => void) {
     this.server = createServer((request, response) => this.answer(request, response));
     this.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) =>
       this.upgrade(request, socket, head));
   }
 
-  /** `ports`: the first of them that is free. What debuggers connect to. */
+  /** Listens on the first free one of `ports`. Returns the URL for debuggers. */
   async listen(ports: readonly number[]): Promise<string> {
     for (const [place, port] of ports.entries()) {
       try {
@@ -43,7 +43,7 @@ export class InspectorServer {
   }
 
   private answer({ method, url = '', headers }: IncomingMessage, response: ServerResponse): void {
-    const body = method === 'GET' && isAtHome(headers.host) ? this.page(url.replace(/[?/]*$/, '')) : undefined;
+    const body = method === 'GET' && isLoopbackName(headers.host) ? this.page(url.replace(/[?/]*$/, '')) : undefined;
     response.writeHead(body === undefined ? 404 : 200, { 'Content-Type': 'application/json; charset=UTF-8',
       'Cache-Control': 'no-cache' });
     response.end(body === undefined ? '' : JSON.stringify(body, undefined, 2));
@@ -60,8 +60,8 @@ export class InspectorServer {
 
   private upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     const { url, headers } = request;
-    // Only who has read the address may debug: no page of a browser can.
-    if (url !== `/${this.id}` || !isAtHome(headers.host)) {
+    // The random id keeps web pages out, since they cannot read it from `/json`.
+    if (url !== `/${this.id}` || !isLoopbackName(headers.host)) {
       socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n');
       return;
     }
@@ -69,8 +69,8 @@ export class InspectorServer {
   }
 }
 
-/** A name that somebody else's DNS server leads to this machine is none of it. */
-function isAtHome(host = ''): boolean {
+/** Accepts only loopback names in the Host header, which prevents DNS rebinding. */
+function isLoopbackName(host = ''): boolean {
   const name = host.replace(/:\d+$/, '');
   return name === 'localhost' || name === '[::1]' || /^127(?:\.\d{1,3}){3}$/.test(name);
 }

@@ -1,4 +1,4 @@
-// The thread that talks with debuggers. The main thread cannot: at a breakpoint it stands still, with the whole lab.
+// The thread that serves debuggers. The main thread cannot, because it is paused at a breakpoint.
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { type ClientOwner, DebuggerClient } from './debugger-client.js';
@@ -17,7 +17,7 @@ const owner: ClientOwner & { awaitedError: string | undefined } = {
 const server = new InspectorServer(title, (connection) => {
   const client = new DebuggerClient(connection, owner);
   clients.add(client);
-  // A client that breaks the protocol is hung up on.
+  // ws closes the connection of a client that violates the protocol.
   connection.on('error', () => undefined);
   connection.on('close', () => {
     clients.delete(client);
@@ -32,7 +32,7 @@ parentPort!.on('message', (message: ToThread) => {
   else {
     for (const client of clients) client.close();
     tell({ type: 'closed' });
-    // Whatever still asks for the address gets no answer.
+    // Exiting ends the thread, and drops HTTP requests that are still open.
     setImmediate(() => process.exit());
   }
 });

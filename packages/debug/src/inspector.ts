@@ -1,4 +1,4 @@
-// The inspector of this process, for debuggers of simulated programs: a thread of its own answers them.
+// The inspector for debuggers of simulated programs. A separate thread serves them.
 
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { SIMULATOR } from '@netreel/nodejs';
 import { EXIT, UserError } from '@netreel/errors';
 import type { FromThread, ThreadSettings, ToThread } from './inspector-messages.js';
 
-/** Where Node.js itself listens, and where debuggers look first. */
+/** The port of Node's own inspector, which debuggers try first. */
 const USUAL_PORT = 9229;
 
 /** Scripts that no debugger steps into. */
@@ -18,7 +18,7 @@ export const SKIPPED = ['^node:',
 export class Inspector {
   private constructor(private readonly thread: Worker, readonly url: string) {}
 
-  /** `port`: that one, or the usual one if it is free, or any. */
+  /** Without `port` it listens on `USUAL_PORT` if that is free, and on any port otherwise. */
   static async open(title: string, port?: number): Promise<Inspector> {
     const workerData: ThreadSettings = { title, ports: port === undefined ? [USUAL_PORT, 0] : [port],
       skipped: SKIPPED };
@@ -35,7 +35,7 @@ export class Inspector {
     return Number(new URL(this.url).port);
   }
 
-  /** Until a debugger has set its breakpoints. */
+  /** Resolves when a debugger has set its breakpoints. */
   async ready(): Promise<void> {
     for (;;) {
       const [message] = await once(this.thread, 'message') as [FromThread];
@@ -47,14 +47,14 @@ export class Inspector {
     this.tell({ type: 'printed', text, isError });
   }
 
-  /** Of all errors only this one stops the program. */
+  /** Only this error will pause the program. */
   awaitError(text: string): void {
     this.tell({ type: 'await-error', text });
   }
 
   private isClosed = false;
 
-  /** Says goodbye to all debuggers. */
+  /** Disconnects all debuggers. */
   async close(): Promise<void> {
     if (this.isClosed) return;
     this.isClosed = true;

@@ -1,5 +1,5 @@
-// The last moment of a recorded run at which a program ran a line of its own. Its very last steps are often Node's
-// alone, such as closing an idle connection, so a debugger of this thread steps into them to find out.
+// Finds the last moment of a recorded run at which a program ran its own code. Its last steps often run only Node's
+// code, such as closing an idle connection, so an inspector session steps into them to find out.
 
 import { Session } from 'node:inspector';
 import { type Beginning, type DebuggedProgram, PROGRAM_ORIGIN } from '@netreel/nodejs';
@@ -10,10 +10,10 @@ import { PACKAGES, ProgramScripts } from './program-scripts.js';
 import type { Choice } from './recorded-programs.js';
 import type { Replay } from './replay.js';
 
-/** Stepping is slow: each execution steps into so many times more of the last moments than the one before. */
+/** Stepping is slow, so each execution steps into this many times more moments than the previous one. */
 const GROWTH = 16;
 
-/** The start of the last program if no line ran after that. */
+/** Returns the start of the last program if no line ran after it. */
 export function lastLineAt(replay: Replay, choice: Choice): SimTime {
   const { moments, startedAt } = execute(replay, choice, Infinity);
   const session = steppingSession();
@@ -28,10 +28,10 @@ export function lastLineAt(replay: Replay, choice: Choice): SimTime {
 }
 
 interface Execution {
-  /** Of all steps. */
+  /** The times of all steps of the program. */
   readonly moments: SimTime[];
   startedAt: SimTime;
-  /** Of the last line from the given moment on. */
+  /** The time of the last line that ran from the given moment on. */
   lineAt?: SimTime;
 }
 

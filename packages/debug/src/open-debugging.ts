@@ -1,4 +1,4 @@
-// Programs of a lab whose process has an inspector: a debugger finds all of them, by the files that they came from.
+// Makes all programs of a live lab visible to debuggers, under the URLs of their files on this machine.
 
 import { url as inspectorUrl } from 'node:inspector';
 import type { Beginning, DebuggedProgram, Debugging } from '@netreel/nodejs';
@@ -10,7 +10,7 @@ export class OpenDebugging implements Debugging {
   private readonly files: RealFiles;
   private readonly names: readonly string[];
 
-  /** `isOpen`: whether there may be a debugger. A process that runs with `--inspect` has one of its own. */
+  /** `isOpen` tells whether a debugger may be attached, as it may to a process started with `--inspect`. */
   constructor({ sharedFolders = [], nodes }: LabSpec, private readonly hosts: () => Hosts,
     private readonly isOpen = () => inspectorUrl() !== undefined) {
     this.files = new RealFiles(sharedFolders, undefined, () => undefined);

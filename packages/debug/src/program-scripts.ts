@@ -1,9 +1,9 @@
-// Which of V8's scripts are the user's: those that run in the context of a program, and not what Node.js or the
-// simulator brought there.
+// Tells the user's scripts from others. They run in a program's context, and come from neither Node.js nor the
+// simulator.
 
 import { LIBRARY_FILE, STEP_BEGINS, STEP_ENDS } from '@netreel/nodejs';
 
-/** Nobody wants to begin there. */
+/** The first pause skips scripts below this folder. */
 export const PACKAGES = '/node_modules/';
 
 export interface ParsedScript {
@@ -17,12 +17,12 @@ export class ProgramScripts {
   private stepBegins = '';
   private stepEnds = '';
 
-  /** Whether a debugger hears of a script. `isProgram`: whether a context is that of a program. */
+  /** Returns whether debuggers see the script. `isProgram` tells whether a context belongs to a program. */
   note({ scriptId, url, executionContextId }: ParsedScript, isProgram: (context: number) => boolean): boolean {
     if (url === STEP_BEGINS) this.stepBegins = scriptId;
     else if (url === STEP_ENDS) this.stepEnds = scriptId;
     else if (!url.startsWith('node:') && isProgram(executionContextId)) this.programs.add(scriptId);
-    // What Node.js throws is an error of the program, too: a debugger may show the place.
+    // Node's library stays visible, so that a debugger can show where it threw an error.
     return this.programs.has(scriptId) || url === LIBRARY_FILE;
   }
 
@@ -30,7 +30,7 @@ export class ProgramScripts {
     return this.programs.has(scriptId);
   }
 
-  /** The simulator's own stops around a step of the program. */
+  /** Whether a script is one of the simulator's markers before and after a step of the program. */
   markOf(scriptId: string): 'begins' | 'ends' | undefined {
     return scriptId === this.stepBegins ? 'begins' : scriptId === this.stepEnds ? 'ends' : undefined;
   }

@@ -1,5 +1,5 @@
-// Files of this machine that programs of a lab run. They are found by what they hold: a breakpoint never lies in a text
-// that is another one than what runs.
+// Finds the files on this machine that a lab's programs run. They are matched by content, so a breakpoint is never set
+// in a text that differs from the running code.
 
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -8,22 +8,22 @@ import { type Listed, contentHash, keptBundle, listingOf } from '@netreel/protoc
 import type { SharedFolder } from '@netreel/sim';
 
 export class RealFiles {
-  /** Paths by the digest of what lay there when the lab began. */
+  /** The paths of the shared files, by the digest of their content when the lab started. */
   private before: ReadonlyMap<string, readonly string[]> | undefined = undefined;
   private readonly found = new Map<string, string | undefined>();
 
-  /** `folder`: where the files are if not where they came from. `changed` hears of one that is not what the lab had. */
+  /** `folder` replaces the files' original place. `changed` is told of each file that differs from the lab's. */
   constructor(private readonly folders: readonly SharedFolder[], private readonly folder: string | undefined,
     private readonly changed: (file: string) => void) {}
 
-  /** For debuggers: the URL of the file here that a program has at `path`. */
+  /** The URL of the local file that a program sees at `path`. */
   urlOf({ files }: Pick<Beginning, 'files'>, path: string): string | undefined {
     const digest = files.digest?.(path);
     const real = digest === undefined ? undefined : this.find(path, digest);
     return real === undefined ? undefined : pathToFileURL(real).href;
   }
 
-  /** Where a file of a container lies here; undefined when none has this content. */
+  /** The local path of a container's file; undefined if no file has this content. */
   private find(path: string, digest: string): string | undefined {
     const key = `${digest} ${path}`;
     if (!this.found.has(key)) this.found.set(key, this.search(path, digest));
@@ -32,7 +32,7 @@ export class RealFiles {
 
   private search(path: string, digest: string): string | undefined {
     const places = [...(this.before ??= this.list()).get(digest) ?? []]
-      .sort((a, b) => commonEnd(b, path) - commonEnd(a, path));
+      .sort((a, b) => commonSuffixLength(b, path) - commonSuffixLength(a, path));
     const same = places.find((place) => digestOf(place) === digest);
     if (same === undefined && places.length > 0) this.changed(places[0]!);
     return same;
@@ -76,8 +76,8 @@ function digestOf(path: string): string | undefined {
   }
 }
 
-/** How many letters two paths have in common at their ends. */
-function commonEnd(a: string, b: string): number {
+/** The length of the common suffix of two paths. */
+function commonSuffixLength(a: string, b: string): number {
   let length = 0;
   while (length < a.length && length < b.length && a.at(-1 - length) === b.at(-1 - length)) length++;
   return length;

@@ -1,4 +1,4 @@
-// Programs of Node.js that a recorded run had, by what they told the history of themselves.
+// The Node.js programs of a recorded run, as its records show them.
 
 import { EXIT, UserError } from '@netreel/errors';
 import { didYouMean } from '@netreel/scenario';
@@ -15,19 +15,19 @@ interface RecordedProgram {
   readonly host: string;
   readonly container: string;
   readonly program: string;
-  /** Undefined for one that lived as long as the run. */
+  /** Undefined if the program ran until the end of the run. */
   readonly endedAt: SimTime | undefined;
 }
 
 export interface Choice {
   readonly name: string;
-  /** Whether a container is meant. */
+  /** Whether a container is among the chosen ones. */
   fits(host: string, container: string): boolean;
 }
 
 export class RecordedPrograms {
   private readonly programs = new Map<string, RecordedProgram>();
-  /** By host: containers, whatever they ran. */
+  /** All containers with their hosts, whether or not they ran Node.js. */
   private readonly containers = new Set<string>();
 
   learn({ node: host, records }: Commit): void {
@@ -41,8 +41,10 @@ export class RecordedPrograms {
     }
   }
 
-  /** `name` may have its host before it, and may be that of a service. Refuses one that fits no container, and a moment
-   * at which nothing of it ran any more. */
+  /**
+   * `name` is a container or a service, with an optional host in front. Throws if it matches no container, or if none
+   * of its programs ran at `at` or later.
+   */
   choose(name: string | undefined, at: SimTime): Choice {
     const programs = [...this.programs.values()];
     const known = [...new Set(programs.map(({ host, container }) => `${host}/${container}`))];
@@ -50,7 +52,7 @@ export class RecordedPrograms {
       throw new UserError(known.length === 0 ? EXIT.missing : EXIT.wrong, known.length === 0
         ? 'no container of this run ran a Node.js program' : `choose a program with --program: ${this.listed()}`);
     }
-    const fits = (host: string, container: string): boolean => isMeant(name ?? known[0]!, host, container);
+    const fits = (host: string, container: string): boolean => matchesName(name ?? known[0]!, host, container);
     const chosen = programs.filter(({ host, container }) => fits(host, container));
     if (chosen.length === 0 && ![...this.containers].some((each) => fits(...each.split('/') as [string, string]))) {
       throw new UserError(EXIT.missing, `no container ${name} in this run${
@@ -75,11 +77,11 @@ export class RecordedPrograms {
   }
 }
 
-/** Not Netreel's own, such as PostgreSQL, and none of Python. */
+/** Excludes Netreel's own programs, such as PostgreSQL, and Python programs. */
 const isOfUser = (program: string): boolean => !/^\/usr\/lib\/netreel\/|\.py$|^-c$/.test(program);
 
-/** `api`, `host1/api`, and each task of a service `api`. */
-function isMeant(name: string, host: string, container: string): boolean {
+/** The name `api` matches that container and each task of a service `api`; `host1/api` also names the host. */
+function matchesName(name: string, host: string, container: string): boolean {
   const own = name.startsWith(`${host}/`) ? name.slice(host.length + 1) : name;
   return container === own || container.startsWith(`${own}.`);
 }

@@ -1,5 +1,5 @@
-// What went wrong because of what the user gave us or what is missing around us: one clear line and an exit status of
-// its own, never a stack trace.
+// An error caused by the user's input or environment. It is printed as one line, without a stack trace, and has its own
+// exit status.
 
 /** Exit statuses of the netreel command. */
 export const EXIT = {
@@ -8,15 +8,15 @@ export const EXIT = {
   failed: 1,
   /** The scenario file or the command line is wrong. */
   wrong: 2,
-  /** What was asked for is not there: a run, a file, a host, a moment. */
+  /** A run, file, host or moment does not exist. */
   missing: 3,
-  /** A recorded history is damaged, cut short or of another version. */
+  /** A recorded history is damaged, truncated or of an unknown version. */
   damaged: 4,
-  /** A server is away or cannot be started. */
+  /** A server cannot be reached or started. */
   unreachable: 5,
-  /** Ended by the user, as a shell counts it. */
+  /** The user pressed Ctrl-C; shells report SIGINT as 130. */
   interrupted: 130,
-  /** A bug of ours. */
+  /** Netreel has a bug. */
   bug: 70,
 } as const;
 

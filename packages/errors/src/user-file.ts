@@ -1,11 +1,12 @@
-// Files that a user names, or that lie in the home folder: written and read, or one sentence that says why not.
+// Checks and writes files that a user names or that lie in the home folder. A failure becomes one sentence with its
+// cause.
 
 import { accessSync, closeSync, constants, lstatSync, mkdtempSync, openSync, realpathSync, rmSync,
   rmdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { EXIT, UserError } from './user-error.js';
 
-/** What the system says of a path, in words. Others are told in its own. */
+/** Our wording for error codes. Other codes keep the system's message. */
 const REASONS: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
   EPERM: 'permission denied',
@@ -28,7 +29,7 @@ const REASONS: Readonly<Record<string, string>> = {
 
 const READS = new Set(['read', 'scandir', 'opendir', 'stat', 'lstat', 'readlink', 'readdir']);
 
-/** What the user can do something about: a path or a disk. Undefined for an error that is none of the system's. */
+/** Turns a system error about a path or a disk into a `UserError`. Returns undefined for any other error. */
 export function pathError(error: unknown, action?: 'read' | 'written'): UserError | undefined {
   const { code, syscall, path, dest, message } = error as NodeJS.ErrnoException & { readonly dest?: string };
   if (code === undefined || syscall === undefined) return undefined;
@@ -42,7 +43,7 @@ export function pathError(error: unknown, action?: 'read' | 'written'): UserErro
 function reasonOf(code: string, file: string | undefined, done: string): string | undefined {
   if (file === undefined || (code !== 'ENOENT' && code !== 'ENOTDIR')) return REASONS[code];
   if (isThere(file, lstatSync)) return 'it is a dangling symbolic link';
-  // The first folder on the way that is missing, or is none.
+  // Finds the first ancestor that is missing or is not a folder.
   let folder = dirname(file);
   let missing: string | undefined;
   while (!isThere(folder, statSync) && dirname(folder) !== folder) {
@@ -64,8 +65,8 @@ function isThere(path: string, look: (path: string) => unknown): boolean {
 }
 
 /**
- * Refuses a folder that was found on the way up and is another user's: what lies there could have been put there for
- * any user, as in the folder for temporary files.
+ * Refuses a home folder that was found in a parent folder and belongs to another user. Anyone could have planted it
+ * there, for example in /tmp.
  */
 export function mustBeOwn(home: string, environment: NodeJS.ProcessEnv, user = process.getuid?.()): void {
   const owner = lstatSync(home, { throwIfNoEntry: false })?.uid;
@@ -75,7 +76,7 @@ export function mustBeOwn(home: string, environment: NodeJS.ProcessEnv, user = p
     'folder for runs, which may be this one');
 }
 
-/** Refuses a home folder that is there and cannot be written. */
+/** Refuses an existing home folder that cannot be written. */
 export function mustTakeRuns(home: string): void {
   try {
     accessSync(home, constants.W_OK | constants.X_OK);
@@ -85,7 +86,7 @@ export function mustTakeRuns(home: string): void {
   }
 }
 
-/** Refuses a home folder that neither is there nor can be made. */
+/** Refuses a home folder that does not exist and cannot be created. */
 export function mustBeHome(home: string): void {
   let missing: string | undefined;
   let folder = home;
@@ -99,7 +100,7 @@ export function mustBeHome(home: string): void {
     } else {
       // Throws for a name that is too long.
       lstatSync(missing, { throwIfNoEntry: false });
-      // Not with the folder itself: another process may be making that one, or using it.
+      // The test uses a temporary name, because another process may be creating or using the home folder.
       rmdirSync(mkdtempSync(join(folder, '.netreel-')));
     }
   } catch (error) {
@@ -108,18 +109,18 @@ export function mustBeHome(home: string): void {
   }
 }
 
-/** Refuses a path to which nothing could be written, before the work whose result is to go there. */
+/** Refuses a path that cannot be written. Call it before the work whose result goes there. */
 export function mustBeWritable(path: string): void {
   try {
     const there = statSync(path, { throwIfNoEntry: false });
     if (there === undefined) {
       closeSync(openSync(path, 'a'));
-      // Not a link that leads to it.
+      // Removes the file that the test created, not a symbolic link to it.
       rmSync(realpathSync(path));
     } else if (there.isDirectory()) {
       throw new UserError(EXIT.wrong, `${path} cannot be written: it is a folder`);
     } else {
-      // A pipe is not opened: who reads from it would take its closing for the end.
+      // A pipe is not opened, because its reader would take the close for the end of the data.
       accessSync(path, constants.W_OK);
     }
   } catch (error) {
@@ -127,7 +128,7 @@ export function mustBeWritable(path: string): void {
   }
 }
 
-/** Refuses what cannot be read as a file; what is not there is `missing`. */
+/** Refuses a path that cannot be read as a file. A missing file has the exit status `missing`. */
 export function mustBeReadable(path: string): void {
   try {
     if (statSync(path).isDirectory()) throw new UserError(EXIT.wrong, `${path} cannot be read: it is a folder`);
@@ -140,7 +141,7 @@ export function mustBeReadable(path: string): void {
   }
 }
 
-/** Whole or not at all: a new file that could not be finished is taken away again. */
+/** Writes a file. If the file is new and the write fails, it is removed again. */
 export function writeUserFile(path: string, text: string): void {
   const isNew = !isThere(path, lstatSync);
   try {

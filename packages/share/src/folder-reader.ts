@@ -1,45 +1,45 @@
-// Reads a folder of this machine as it is now, into bundles: the folder's own, and one for each `node_modules` in it,
-// so that a change of one's own files leaves the packages as they were.
+// Reads a folder of this machine into bundles: one for the folder, and one for each `node_modules` in it. A change to
+// the user's own files thus leaves the packages' bundles unchanged.
 
 import { type Stats, readlinkSync } from 'node:fs';
 import { textOf } from '@netreel/docker-api';
 import { type Listed, bundleHead, contentHash } from '@netreel/protocol';
 import { BundleBuffer } from './bundle-buffer.js';
-import type { Digests } from './digests.js';
+import type { DigestCache } from './digest-cache.js';
 import { type Path, isClosed, shown } from './names.js';
-import type { FolderMemory } from './folder-memory.js';
+import type { FolderCache } from './folder-cache.js';
 import { type Signature, signatureOf } from './signature.js';
 import { isSame, readStable } from './stable-file.js';
-import type { Entry, Survey } from './survey.js';
-import { FOLDER_BYTES_MAX, type Tally } from './tally.js';
+import type { Entry, FolderListing } from './folder-listing.js';
+import { FOLDER_BYTES_MAX, type SizeLimits } from './size-limits.js';
 
 const PACKAGES = 'node_modules';
-/** More than most entries take in a bundle's listing. */
+/** A generous estimate of the size of one entry in a bundle's listing. */
 const LISTED_BYTES = 160;
 
-/** Its contents are read when somebody needs them: mostly they are kept already. */
+/** A bundle whose contents are read on demand, since most bundles are stored already. */
 export interface FoundBundle {
   readonly digest: string;
   bytes(): Uint8Array;
 }
 
-/** What cannot be shared, and why. */
+/** A path that cannot be shared, and the reason. */
 export interface Omission {
   readonly path: string;
   readonly reason: string;
 }
 
-/** A file was written to since its folder was looked through. */
+/** A file has changed since its folder was listed. */
 export class FolderChanged extends Error {}
 
-/** A bundle that is being put together. */
+/** A bundle under construction. */
 interface Draft {
   readonly buffer: BundleBuffer;
   /** Digests of the contents that have a place in the buffer. */
   readonly placed: Set<string>;
   /** Files whose digests were known. Their places are still empty. */
   readonly unread: { readonly path: Path; readonly state: Stats; readonly start: number }[];
-  readonly digests: Digests;
+  readonly digests: DigestCache;
 }
 
 export class FolderReader {
@@ -48,45 +48,43 @@ export class FolderReader {
   /** Digests of bundles, by the paths of their folders. */
   private readonly done = new Map<string, string>();
 
-  /**
-   * `memoryOf`: what is known of a folder from the last time. `isThere`: whether a bundle is kept.
-   */
-  constructor(private readonly survey: Survey, private readonly tally: Tally,
-    private readonly memoryOf: (folder: Path) => FolderMemory, private readonly isThere: (digest: string) => boolean) {}
+  /** `cacheOf` returns a folder's cache. `isThere` tells whether a bundle is stored. */
+  constructor(private readonly listing: FolderListing, private readonly limits: SizeLimits,
+    private readonly cacheOf: (folder: Path) => FolderCache, private readonly isThere: (digest: string) => boolean) {}
 
-  /** The digest of the bundle with all that is there. `state`: with links followed. */
+  /** Reads a folder and returns the digest of its bundle. `state` comes from `stat`, which follows links. */
   read(path: Path, state: Stats, name = ''): string {
     const key = shown(path);
     let digest = this.done.get(key);
     if (digest !== undefined) return digest;
-    const memory = this.memoryOf(path);
-    const before = memory.found();
-    // Taken before any file is read: what changes meanwhile is another folder the next time.
+    const cache = this.cacheOf(path);
+    const before = cache.found();
+    // The signature is taken before any file is read, so a change during the read is noticed next time.
     const signature = this.signatureOf(path, name, state);
     if (before?.signature === signature.hash && this.isThere(before.digest)) {
       digest = before.digest;
       this.bundles.push({ digest, bytes: () => { throw new FolderChanged(); } });
     } else {
-      digest = this.readAnew(path, name, state, memory, signature);
+      digest = this.readAnew(path, name, state, cache, signature);
     }
     this.done.set(key, digest);
     return digest;
   }
 
-  private readAnew(path: Path, name: string, state: Stats, memory: FolderMemory, signature: Signature): string {
+  private readAnew(path: Path, name: string, state: Stats, cache: FolderCache, signature: Signature): string {
     const buffer = new BundleBuffer(Math.min(signature.fileBytes, FOLDER_BYTES_MAX) + signature.entries * LISTED_BYTES);
-    const draft: Draft = { buffer, placed: new Set(), unread: [], digests: memory.digests };
+    const draft: Draft = { buffer, placed: new Set(), unread: [], digests: cache.digests };
     const omitted = this.omissions.length;
     const listed = this.listed(path, name, state, draft) ?? [state.mode & 0o7777, []];
     const { digest, bytes } = bundleHead(listed);
     this.bundles.push({ digest, bytes: () => filled(draft).behind(bytes) });
-    // What was left out is told of each time.
-    memory.keep(omitted === this.omissions.length ? signature : { ...signature, isSettled: false }, digest);
+    // A folder with omissions is not cached, so that they are reported each time.
+    cache.keep(omitted === this.omissions.length ? signature : { ...signature, isSettled: false }, digest);
     return digest;
   }
 
   private signatureOf(folder: Path, folderName: string, folderState: Stats): Signature {
-    return signatureOf(folder, folderName, folderState, this.survey, (entry) =>
+    return signatureOf(folder, folderName, folderState, this.listing, (entry) =>
       (isPackages(entry) ? this.read(entry.path, entry.state, entry.name) : undefined));
   }
 
@@ -105,7 +103,7 @@ export class FolderReader {
   }
 
   private file(path: Path, name: string, found: Stats, draft: Draft): Listed {
-    this.tally.file(name, found.size);
+    this.limits.file(name, found.size);
     const { buffer, placed, unread, digests } = draft;
     const start = buffer.length;
     const known = digests.of(found);
@@ -123,7 +121,7 @@ export class FolderReader {
 
   private folder(path: Path, name: string, state: Stats, draft: Draft): Listed {
     const entries: [string, Listed][] = [];
-    for (const entry of this.survey.entriesOf(path, name)) {
+    for (const entry of this.listing.entriesOf(path, name)) {
       const listed = this.child(entry, draft);
       if (listed !== undefined) entries.push([entry.base, listed]);
     }
@@ -135,7 +133,7 @@ export class FolderReader {
     try {
       return isPackages(entry) ? { bundle: this.read(path, state, name) } : this.listed(path, name, state, draft);
     } catch (error) {
-      // It went since its folder was listed.
+      // The entry was removed after its folder was listed.
       if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
       throw error;
     }
@@ -149,7 +147,7 @@ function isPackages({ base, name, state }: Entry): boolean {
 
 function filled({ buffer, unread }: Draft): BundleBuffer {
   for (const { path, state, start } of unread) {
-    // A file that has grown overwrites the next one, in a bundle that is given up.
+    // A file that has grown overwrites the next one, but the bundle is then discarded.
     if (!isSame(state, readStable(path, state, (size) => buffer.at(start, size)).state)) throw new FolderChanged();
   }
   return buffer;

@@ -1,4 +1,4 @@
-// Folders that a scenario binds as if its hosts had them: they lie beside its file, and were not shared.
+// Finds bind mounts in a scenario whose source lies beside the scenario's file but was not shared with the hosts.
 
 import { existsSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
@@ -6,7 +6,7 @@ import type { Scenario } from '@netreel/world';
 
 const BINDS = /(?:-v|--volume)[ =]["']?(?:\$PWD|\$\{PWD\})?(\/[^:"'\s]+):\/|(?:source|src)=(\/[^,"'\s]+)/g;
 
-/** A sentence for each. */
+/** Returns one hint for each such folder. */
 export function missedFolders(file: string, { lab, steps }: Pick<Scenario, 'lab' | 'steps'>): readonly string[] {
   const { sharedFolders = [] } = lab;
   const folder = resolve(dirname(file));

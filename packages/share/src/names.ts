@@ -1,10 +1,10 @@
-// Names of files as bytes where they are no UTF-8, and as the simulated trees have them: a byte that is no part of a
-// character as one lone surrogate.
+// File names that are not valid UTF-8. They are bytes for this machine, and in simulated trees each invalid byte is a
+// lone surrogate.
 
 import { readdirSync } from 'node:fs';
 import { textOf } from '@netreel/docker-api';
 
-/** Bytes only where a text would lose some. */
+/** A path is a Buffer only if it is not valid UTF-8. */
 export type Path = string | Buffer;
 
 interface Child {
@@ -15,7 +15,7 @@ interface Child {
 const SLASH = Buffer.from('/');
 const LOST = '\ufffd';
 
-/** What is in a folder, by name. */
+/** The entries of a folder, sorted by name. */
 export function childrenOf(folder: Path): readonly Child[] {
   const names = readdirSync(folder);
   const children = names.some((name) => name.includes(LOST))
@@ -32,5 +32,5 @@ export function inside(folder: Path, name: Path): Path {
 export const isClosed = (error: unknown): boolean =>
   ['EACCES', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '');
 
-/** For people. */
+/** The path as text for messages. */
 export const shown = (path: Path): string => path.toString();

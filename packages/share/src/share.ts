@@ -1,5 +1,5 @@
-// Folders of this machine that a lab has, read once before it lives. What they hold is kept beside the runs by its
-// digest, so that the same folder is read again only where it has changed.
+// Reads the shared folders of a lab once, before it starts. Their contents are stored beside the runs by digest, so the
+// next run reads only what has changed.
 
 import { type Stats, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, normalize, relative, resolve } from 'node:path';
@@ -9,13 +9,13 @@ import { DiskBundles } from '@netreel/runtime';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { type ShareFolders, type WantedFolder, shareShape } from '@netreel/scenario';
 import type { SharedFolder } from '@netreel/sim';
-import { FolderMemory } from './folder-memory.js';
+import { FolderCache } from './folder-cache.js';
 import { FolderChanged, FolderReader, type Omission } from './folder-reader.js';
 import type { Path } from './names.js';
-import { Survey } from './survey.js';
-import { IGNORE_FILE, Tally } from './tally.js';
+import { FolderListing } from './folder-listing.js';
+import { IGNORE_FILE, SizeLimits } from './size-limits.js';
 
-/** Nobody wants them in a container, and they change all the time. The last is Netreel's own code cache. */
+/** These folders change all the time and are of no use in a container. The last is Netreel's own code cache. */
 const USUALLY_LEFT_OUT: readonly string[] = ['.git', '.netreel', 'netreel/dist/compiled'];
 const ATTEMPTS = 5;
 const NAMED_MOST = 3;
@@ -23,7 +23,7 @@ const NAMED_MOST = 3;
 /** A folder or a file of this machine, and where the hosts have it. */
 interface PlacedFolder {
   readonly source: string;
-  /** On the hosts. */
+  /** Its paths on the hosts. */
   readonly places: readonly string[];
 }
 
@@ -38,59 +38,62 @@ export interface Sharer {
   readonly notice: (text: string) => void;
 }
 
-/** Reads the folders of a scenario file. A line that names one by its whole path finds it there, too. */
+/** Reads the folders of a scenario file. A folder whose absolute path the file mentions also appears at that path. */
 export function sharing(sharer: Sharer): ShareFolders {
-  return (wanted, file, text) => shareFolders(sharer, placed(wanted, file, (whole) => (text.includes(whole) ? [whole]
-    : [])));
+  return (wanted, file, text) =>
+    shareFolders(sharer, placed(wanted, file, (absolute) => (text.includes(absolute) ? [absolute] : [])));
 }
 
-/** The same for a lab with clients of this machine: they say whole paths. */
+/** Reads the folders of a live lab. They always appear at their absolute paths too, which Docker clients send. */
 export function liveSharing(sharer: Sharer): ShareFolders {
-  return (wanted, file) => shareFolders(sharer, placed(wanted, file, wholePaths));
+  return (wanted, file) => shareFolders(sharer, placed(wanted, file, absolutePaths));
 }
 
-function placed(wanted: readonly WantedFolder[], file: string, more: (whole: string) => readonly string[]):
+function placed(wanted: readonly WantedFolder[], file: string, more: (absolute: string) => readonly string[]):
   readonly PlacedFolder[] {
   const taken = new Map<string, string>();
   return wanted.map(({ source, place }) => {
-    const whole = resolve(dirname(file), source);
-    const first = place ?? placeOf(source, whole);
+    const absolute = resolve(dirname(file), source);
+    const first = place ?? placeOf(source, absolute);
     const other = taken.get(first);
-    if (other !== undefined && other !== whole) {
-      throw new UserError(EXIT.wrong, `${other} and ${whole} would both be ${first}; give their paths, such as ` +
+    if (other !== undefined && other !== absolute) {
+      throw new UserError(EXIT.wrong, `${other} and ${absolute} would both be ${first}; give their paths, such as ` +
         `{ ${source}: ${first}-2 }`);
     }
-    taken.set(first, whole);
-    return { source: whole, places: [...new Set([first, ...more(whole)])] };
+    taken.set(first, absolute);
+    return { source: absolute, places: [...new Set([first, ...more(absolute)])] };
   });
 }
 
-/** What a scenario says of its folders, for a copy of its file in another place. */
+/** Rewrites a scenario's `share` for a copy of the file in another folder. */
 export function shareElsewhere(share: unknown, file: string, copy: string): { readonly [source: string]: string } {
   return Object.fromEntries(placed(shareShape.parse(share), file, () => [])
     .map(({ source, places }) => [relative(resolve(dirname(copy)), source), places[0]!]));
 }
 
-/** Lines of a scenario begin in `/`: what lies below its file lies there. Anything else is found by its name. */
-function placeOf(source: string, whole: string): string {
+/**
+ * Steps start in `/`, so a folder below the scenario's file keeps its relative path there. Any other folder appears
+ * under its base name.
+ */
+function placeOf(source: string, absolute: string): string {
   const isBelow = !isAbsolute(source) && !/^\.\.(\/|$)/.test(normalize(source)) && normalize(source) !== '.';
-  return isBelow ? resolve('/', source) : `/${basename(whole)}`;
+  return isBelow ? resolve('/', source) : `/${basename(absolute)}`;
 }
 
-/** Only looks whether they are there. */
+/** Checks that the folders exist, and reads nothing. */
 export const presentFolders: ShareFolders = (wanted, file) => {
   for (const { source } of placed(wanted, file, () => [])) stateOf(source);
   return [];
 };
 
-/** Folders that were named on a command line. */
+/** Reads the folders that a command line names. */
 export function shareNamed(sharer: Sharer, sources: readonly string[]): readonly SharedFolder[] {
   return shareFolders(sharer, sources.map((each) => resolve(each))
-    .map((source) => ({ source, places: wholePaths(source) })));
+    .map((source) => ({ source, places: absolutePaths(source) })));
 }
 
-/** A shell's own idea of where it is may lead over links. */
-function wholePaths(path: string): readonly string[] {
+/** The path, and its spelling through the shell's PWD if that leads over symbolic links. */
+function absolutePaths(path: string): readonly string[] {
   const { PWD: shell = '' } = process.env;
   const folder = process.cwd();
   const isInside = path === folder || path.startsWith(`${folder}/`);
@@ -113,9 +116,9 @@ function readFolder(folder: string, paths: Paths, bundles: DiskBundles, notice: 
   Omit<SharedFolder, 'path'> {
   for (let attempt = 1; ; attempt++) {
     try {
-      const tally = new Tally(folder);
-      const reader = new FolderReader(new Survey(leavingOut(folder, paths.home), tally), tally,
-        (path) => new FolderMemory(join(bundles.folder, 'read'), path), (digest) => bundles.holds(digest));
+      const limits = new SizeLimits(folder);
+      const reader = new FolderReader(new FolderListing(exclusionsOf(folder, paths.home), limits), limits,
+        (path) => new FolderCache(join(bundles.folder, 'read'), path), (digest) => bundles.holds(digest));
       const digest = reader.read(folder, stateOf(folder));
       for (const bundle of reader.bundles) {
         if (isKept(bundle.digest)) continue;
@@ -141,8 +144,8 @@ function stateOf(folder: string): Stats {
   throw new UserError(EXIT.wrong, `${folder} cannot be shared: it is neither a folder nor a file`);
 }
 
-/** The rules of the folder's own file, behind those that hold everywhere. */
-function leavingOut(folder: string, home: string): (name: string, path: Path) => boolean {
+/** The exclusion rules: `USUALLY_LEFT_OUT`, followed by those of the folder's ignore file. */
+function exclusionsOf(folder: string, home: string): (name: string, path: Path) => boolean {
   const file = join(folder, IGNORE_FILE);
   let text: string;
   try {

@@ -1,19 +1,19 @@
-// Whether a folder is as it was: one hash over the places, sizes and times of all that is in it, without a look into
-// any file.
+// A folder's signature is a hash over the inodes, sizes and times of its entries. It detects changes without reading a
+// file.
 
 import { createHash } from 'node:crypto';
 import type { Stats } from 'node:fs';
 import { type Path, isClosed } from './names.js';
-import type { Entry, Survey } from './survey.js';
+import type { Entry, FolderListing } from './folder-listing.js';
 
-/** What changed so shortly before it was looked at may change again without another time on it. */
+/** A file that changed this recently may change again without getting a new timestamp. */
 const SETTLED_MS = 50;
 
 export interface Signature {
   readonly hash: string;
-  /** Nothing of it is too new to be told from what it will be. */
+  /** Whether every entry is older than `SETTLED_MS`. */
   readonly isSettled: boolean;
-  /** Of what the hash covers itself. */
+  /** The number of entries that the hash covers directly. */
   readonly entries: number;
   readonly fileBytes: number;
 }
@@ -21,8 +21,8 @@ export interface Signature {
 export const isSettled = ({ mtimeMs, ctimeMs }: Stats, nowMs = Date.now()): boolean =>
   nowMs - Math.max(mtimeMs, ctimeMs) >= SETTLED_MS;
 
-/** `visit` names a part of the folder that has a hash of its own; undefined: look into it. */
-export function signatureOf(folder: Path, name: string, state: Stats, survey: Survey,
+/** `visit` returns the hash of an entry that has its own, or undefined for one that this signature must cover. */
+export function signatureOf(folder: Path, name: string, state: Stats, listing: FolderListing,
   visit: (entry: Entry) => string | undefined): Signature {
   const hash = createHash('sha256');
   const nowMs = Date.now();
@@ -34,7 +34,7 @@ export function signatureOf(folder: Path, name: string, state: Stats, survey: Su
     settled &&= isSettled(found, nowMs);
     let text = `${dev} ${ino} ${mode} ${size} ${mtimeMs} ${ctimeMs}\n`;
     if (found.isDirectory()) {
-      for (const entry of entriesIfOpen(survey, path, prefix)) {
+      for (const entry of entriesIfOpen(listing, path, prefix)) {
         const next = entry.state;
         entries++;
         text += `${entry.base}\n`;
@@ -58,9 +58,9 @@ export function signatureOf(folder: Path, name: string, state: Stats, survey: Su
   return { hash: hash.digest('hex'), isSettled: settled, entries, fileBytes };
 }
 
-function entriesIfOpen(survey: Survey, folder: Path, name: string): readonly Entry[] {
+function entriesIfOpen(listing: FolderListing, folder: Path, name: string): readonly Entry[] {
   try {
-    return survey.entriesOf(folder, name);
+    return listing.entriesOf(folder, name);
   } catch (error) {
     if (isClosed(error)) return [];
     throw error;

@@ -1,9 +1,9 @@
-// The bytes of a file as it stood at one moment, though others write to it.
+// Reads a consistent snapshot of a file that other programs may be writing.
 
 import { type Stats, closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { EXIT, UserError } from '@netreel/errors';
 import { type Path, shown } from './names.js';
-import { IGNORE_FILE } from './tally.js';
+import { IGNORE_FILE } from './size-limits.js';
 
 const ATTEMPTS = 20;
 
@@ -12,7 +12,7 @@ export interface StableFile {
   readonly bytes: Buffer;
 }
 
-/** `expected`: its state at an earlier look. `room` gives the memory to read it into. */
+/** `expected` is the file's state when it was listed. `room` provides the buffer to read into. */
 export function readStable(path: Path, expected: Stats, room: (size: number) => Buffer): StableFile {
   const file = openSync(path, 'r');
   try {

@@ -1,4 +1,4 @@
-// Files that this thread has read, on their way to others: all threads look into the same memory.
+// Passes the shared files that this thread has read to other threads, in shared memory.
 
 import { keepBundle, keptBundles } from '@netreel/protocol';
 

@@ -1,5 +1,7 @@
+import { Processes } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
 import { decodeDns, encodeDns, parseIpv4 } from '@netreel/wire';
+import { basePrograms, catalogueOf } from '../catalogue.js';
 import { ProgramsUnderTest, twoContainers } from '../testing.js';
 import { DnsServer } from './dns-server.js';
 import { EmbeddedDns } from './embedded-dns.js';
@@ -239,7 +241,7 @@ describe('the resolver', () => {
           return socket;
         } };
       } };
-      const watched = new (lab.processes.constructor as new (port: typeof spied) => typeof lab.processes)(spied);
+      const watched = new Processes(spied, catalogueOf(basePrograms));
       watched.start({ argv: ['ping', '-c', '1', name], env: new Map(), netns: 'a', hostname: 'a', files: lab.files,
         init: false,
         stdin: 'closed', tty: false, privileged: false }, { write: () => undefined, ended: () => undefined });

@@ -1,19 +1,18 @@
-// What files held when they were last read, by their place on the disk, size and times: whoever shares a folder again
-// reads only what has changed.
+// A cache of files' digests, keyed by device, inode, size and times. Sharing a folder again reads only changed files.
 
 import { type Stats, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isSettled } from './signature.js';
 
-/** Of a digest. */
+/** The length of a digest in hexadecimal. */
 const DIGITS = 64;
 
-export class Digests {
+export class DigestCache {
   private readonly before: ReadonlyMap<string, string>;
   private readonly now = new Map<string, string>();
   private isChanged = false;
 
-  /** `file`: where they are kept for the next time. */
+  /** `file` stores the cache between runs. */
   constructor(private readonly file: string) {
     this.before = readLines(file);
   }
@@ -31,7 +30,7 @@ export class Digests {
     this.isChanged = true;
   }
 
-  /** What was not asked for is forgotten. */
+  /** Saves the cache, without the entries that this run did not use. */
   save(): void {
     if (!this.isChanged && this.now.size === this.before.size) return;
     mkdirSync(dirname(this.file), { recursive: true });

@@ -2,22 +2,22 @@
 
 import { type Stats, lstatSync } from 'node:fs';
 import { type Path, childrenOf, inside } from './names.js';
-import type { Tally } from './tally.js';
+import type { SizeLimits } from './size-limits.js';
 
 export interface Entry {
-  /** Within its folder. */
+  /** The entry's name within its folder. */
   readonly base: string;
-  /** Below the shared folder. */
+  /** Its path relative to the shared folder. */
   readonly name: string;
   readonly path: Path;
   readonly state: Stats;
 }
 
-export class Survey {
+export class FolderListing {
   private readonly folders = new Map<string, readonly Entry[]>();
 
-  /** `leavesOut`: by the path below the shared folder. */
-  constructor(private readonly leavesOut: (name: string, path: Path) => boolean, private readonly tally: Tally) {}
+  /** `leavesOut` gets the path relative to the shared folder. */
+  constructor(private readonly leavesOut: (name: string, path: Path) => boolean, private readonly limits: SizeLimits) {}
 
   /** Throws for a folder that may not be read. */
   entriesOf(folder: Path, folderName: string): readonly Entry[] {
@@ -27,10 +27,10 @@ export class Survey {
     for (const child of childrenOf(folder)) {
       const name = folderName === '' ? child.name : `${folderName}/${child.name}`;
       const path = inside(folder, child.path);
-      // It may have gone since its folder was listed.
+      // The entry may have been removed since its folder was listed.
       const state = this.leavesOut(name, path) ? undefined : lstatSync(path, { throwIfNoEntry: false });
       if (state === undefined) continue;
-      this.tally.entry(name);
+      this.limits.entry(name);
       entries.push({ base: child.name, name, path, state });
     }
     this.folders.set(folderName, entries);

@@ -1,28 +1,28 @@
-// What was found in a folder the last time it was read, beside the bundles: one that is as it was is not read again,
-// and of another one only the files that changed.
+// The cache of one shared folder, stored beside the bundles. An unchanged folder is not read again, and of a changed
+// folder only the changed files are.
 
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { contentHash } from '@netreel/protocol';
-import { Digests } from './digests.js';
+import { DigestCache } from './digest-cache.js';
 import { type Path } from './names.js';
 import type { Signature } from './signature.js';
 
 interface Found {
   readonly signature: string;
-  /** Of the folder's bundle. */
+  /** The digest of the folder's bundle. */
   readonly digest: string;
 }
 
-export class FolderMemory {
+export class FolderCache {
   private readonly file: string;
-  private lastDigests: Digests | undefined = undefined;
+  private lastDigests: DigestCache | undefined = undefined;
 
   constructor(private readonly directory: string, folder: Path) {
     this.file = join(directory, contentHash(Buffer.from(folder)).slice(0, 32));
   }
 
-  /** Undefined when it was never read, or could change unnoticed then. */
+  /** The last signature and digest; undefined if the folder was never read while it was settled. */
   found(): Found | undefined {
     try {
       return JSON.parse(readFileSync(`${this.file}.json`, 'utf8')) as Found;
@@ -31,9 +31,9 @@ export class FolderMemory {
     }
   }
 
-  /** Loaded only for a folder that has changed. */
-  get digests(): Digests {
-    return this.lastDigests ??= new Digests(`${this.file}.files`);
+  /** The digests of its files, loaded only if the folder has changed. */
+  get digests(): DigestCache {
+    return this.lastDigests ??= new DigestCache(`${this.file}.files`);
   }
 
   keep({ hash, isSettled }: Signature, digest: string): void {

@@ -1,5 +1,5 @@
-// How much a shared folder holds, counted while it is looked through: what is too much is refused at once, with the
-// place that most of it is in.
+// Counts a shared folder's entries and bytes while it is listed. A folder over a limit is refused at once, and the
+// message names its largest part.
 
 import { EXIT, UserError } from '@netreel/errors';
 
@@ -15,14 +15,14 @@ interface Part {
   bytes: number;
 }
 
-export class Tally {
+export class SizeLimits {
   private readonly all: Part = { entries: 0, bytes: 0 };
-  /** By the first name of the path below the folder. */
+  /** The counts for each top-level entry. */
   private readonly parts = new Map<string, Part>();
 
   constructor(private readonly folder: string) {}
 
-  /** `name`: the path below the folder. */
+  /** `name` is the path relative to the shared folder. */
   entry(name: string): void {
     this.partOf(name).entries++;
     if (++this.all.entries > ENTRIES_MAX) {
