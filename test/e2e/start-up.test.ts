@@ -35,12 +35,12 @@ const PROGRAM = 'packages/cli/src/program/program.ts';
 const command = (name: string): string => `packages/cli/src/command/${name}.ts`;
 
 describe.each([
-  ['every command', [BEGIN], 22, ['cli', 'lab', 'scenario']],
-  ['--help', [BEGIN, PROGRAM], 195, ['cli', 'commander', 'engine', 'lab', 'scenario', 'sim']],
+  ['every command', [BEGIN], 22, ['cli', 'errors', 'lab']],
+  ['--help', [BEGIN, PROGRAM], 195, ['cli', 'commander', 'engine', 'errors', 'lab', 'runtime', 'scenario', 'sim']],
   ['docker HOST ps', [BEGIN, command('docker')], 360, ['cli', 'docker-api', 'docker-cli', 'docker-socket', 'engine',
-    'lab', 'patterns', 'scenario', 'sim']],
-  ['ls', [BEGIN, PROGRAM, command('ls')], 320, ['cli', 'commander', 'engine', 'lab', 'protocol', 'runtime', 'scenario',
-    'sim', 'store']],
+    'errors', 'lab', 'patterns', 'sim']],
+  ['ls', [BEGIN, PROGRAM, command('ls')], 320, ['cli', 'commander', 'engine', 'errors', 'lab', 'protocol', 'runtime',
+    'scenario', 'sim', 'store']],
 ])('%s', (_, sources, kilobytes, packages) => {
   const loaded = loadedBy(sources);
 

@@ -1,5 +1,5 @@
 import { DOORS, MAY_IMPORT, checkImports, checkManifest, specifiersOf } from './layers.js';
-import { type Member, expectNone, files, isCode, members, sourceOf } from './tree.js';
+import { type Member, expectNone, files, isCode, members, sourceOf, read } from './tree.js';
 
 const codeOf = (member: Member): string[] =>
   files.filter((path) => path.startsWith(`${member.folder}/`) && isCode(path));
@@ -14,6 +14,15 @@ describe('layers', () => {
 
   it('every package has its row, and every row its package', () => {
     expect(members.map(({ name }) => name.slice('@netreel/'.length)).sort()).toEqual(Object.keys(MAY_IMPORT).sort());
+  });
+
+  it('ARCHITECTURE.md lists every package after all that it may import', () => {
+    const listed = [...read('ARCHITECTURE.md').matchAll(/^\|[^|]*\| `packages\/([\w-]+)` \|/gm)]
+      .map(([, name]) => name!);
+    expect([...listed].sort()).toEqual(members.filter(({ folder }) => folder.startsWith('packages/'))
+      .map(({ folder }) => folder.slice('packages/'.length)).sort());
+    expectNone(listed.flatMap((name, place) => MAY_IMPORT[name]!.filter((other) => listed.indexOf(other) > place)
+      .map((other) => `ARCHITECTURE.md: ${name} may import ${other}, which stands after it`)));
   });
 
   it('package.json names only what the layer may know', () => expectNone(members.flatMap(checkManifest)));

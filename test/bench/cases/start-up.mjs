@@ -2,7 +2,7 @@
 // take turns. A lab of one host is up meanwhile; a first round, in which compiled code is kept, does not count.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -22,22 +22,47 @@ const COMMANDS = {
   runTourMs: [NETREEL, 'run', join(ROOT, 'tour.yaml')],
 };
 
-export const variants = ['from the shell'];
+const HEAP = 'heap flags of the launcher';
+export const variants = ['from the shell', HEAP];
+export const notes = {
+  [HEAP]: '`netreel run` with its flags, and as `node netreel run` without: the tour, and 1,000 short containers' };
 
 /** The shell counts what its children took, in steps of 10 ms: so several at once. */
 const STARTS = 5;
 
-function cpuMs(words, env) {
+function cpuMs(words, env, starts = STARTS) {
   const { status, stdout } = spawnSync('sh', ['-c',
-    `for i in ${'. '.repeat(STARTS)}; do "$@" > /dev/null || exit; done; times`, 'sh', ...words],
+    `for i in ${'. '.repeat(starts)}; do "$@" > /dev/null || exit; done; times`, 'sh', ...words],
   { env, encoding: 'utf8' });
   if (status !== 0) throw new Error(`${words.join(' ')} ended with ${status}`);
   const [user, system] = stdout.trim().split('\n').at(-1).split(' ')
     .map((time) => { const [minutes, seconds] = time.split(/[ms]/); return 60 * minutes + Number(seconds); });
-  return 1_000 * (user + system) / STARTS;
+  return 1_000 * (user + system) / starts;
 }
 
-export async function run(_variant, { quick }) {
+function heapFlags(quick) {
+  const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
+  const env = { ...process.env, NETREEL_HOME: home };
+  const long = join(home, 'long.yaml');
+  writeFileSync(long, ['name: long', 'hosts: 3', 'steps:',
+    '  - host1: docker network create -d overlay --attachable ov',
+    '  - host1: docker run -d --name web --network ov nginx', ...Array.from({ length: quick ? 50 : 1_000 },
+      (_, index) => `  - host${1 + index % 3}: docker run --rm --network ov busybox ping -c 1 web`)].join('\n'));
+  try {
+    const runs = [['tour', join(ROOT, 'tour.yaml'), 3], ['long', long, 1]];
+    return Object.fromEntries(runs.flatMap(([name, file, starts]) =>
+      [['WithMs', []], ['WithoutMs', [process.execPath]]].map(([suffix, launcher]) => {
+        // V8 keeps compiled code for one set of flags, so a first start with these does not count.
+        cpuMs([...launcher, NETREEL, 'run', join(ROOT, 'tour.yaml')], env, 1);
+        return [name + suffix, cpuMs([...launcher, NETREEL, 'run', file], env, starts)];
+      })));
+  } finally {
+    rmSync(home, { recursive: true, force: true });
+  }
+}
+
+export async function run(variant, { quick }) {
+  if (variant === HEAP) return heapFlags(quick);
   const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
   const env = { ...process.env, NETREEL_HOME: home };
   const taken = Object.fromEntries(Object.keys(COMMANDS).map((name) => [name, []]));
