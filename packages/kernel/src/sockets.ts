@@ -40,6 +40,8 @@ export interface UdpSocket extends Readable {
   bind(address: Address, port: number): Errno | undefined;
   /** Only datagrams from there are received from now on, and errors from there are reported. */
   connect(address: Address, port: number): Errno | undefined;
+  /** Undoes `connect`. The socket keeps its port. */
+  disconnect(): void;
   /**
    * Takes what comes to `port` of its address too, and sends from there, as behind a REDIRECT rule; the port stays free
    * for others on other addresses.
@@ -67,6 +69,12 @@ export interface UdpSocket extends Readable {
   /** Joins or leaves an IPv4 multicast group, on all links. */
   setMembership(group: Ipv4, isMember: boolean): Errno | undefined;
   ttl: number;
+  /** IP_MULTICAST_TTL. Default 1. */
+  multicastTtl: number;
+  /** SO_BROADCAST: without it a broadcast fails with EACCES. Default true. */
+  broadcast: boolean;
+  /** SO_RCVBUF as getsockopt(2) reports it: what may wait to be received. */
+  receiveBufferBytes: number;
   readonly localPort: number;
 }
 

@@ -6,9 +6,11 @@ import type { SocketFlows } from '../flow-cache/socket-flows.js';
 import { DEFAULT_TTL } from '../network/packet.js';
 import type { Udp } from './udp.js';
 
-const QUEUE_DATAGRAMS_MAX = 256;
+const NOTICES_MAX = 256;
+/** What Linux charges to the receive buffer for the smallest datagram. */
+const DATAGRAM_BYTES_LEAST = 832;
 /** net.core.rmem_default. */
-const QUEUE_BYTES_MAX = 212_992;
+const RECEIVE_BUFFER_BYTES = 212_992;
 const PORT_MAX = 65535;
 
 /** A socket of {@link Udp}. */
@@ -19,6 +21,10 @@ export class BoundUdpSocket implements UdpSocket {
   reuseAddress = false;
   multicastLoop = true;
   ttl = DEFAULT_TTL;
+  /** RFC 1112 section 6.1: what is sent to a group stays on the link unless told otherwise. */
+  multicastTtl = 1;
+  broadcast = true;
+  receiveBufferBytes = RECEIVE_BUFFER_BYTES;
   localAddress: Address = 0;
   localPort = 0;
   /** Where its datagrams seem to come from: the local port, or the one that is redirected here. */
@@ -70,6 +76,11 @@ export class BoundUdpSocket implements UdpSocket {
     this.remotePort = port;
     this.udp.bindings++;
     return undefined;
+  }
+
+  disconnect(): void {
+    this.remoteAddress = this.remotePort = 0;
+    this.udp.bindings++;
   }
 
   sendTo(address: Address, port: number, payload: Uint8Array): Errno | undefined {
@@ -126,7 +137,8 @@ export class BoundUdpSocket implements UdpSocket {
   /** Queues a copy of a payload; false when there is no room. The caller calls `onReadable`. */
   deliver(buffer: Uint8Array, start: number, end: number, source: Address, sourcePort: number, target: Address,
     ttl: number): boolean {
-    if (this.queue.length + 1 >= QUEUE_DATAGRAMS_MAX || this.queuedBytes + end - start > QUEUE_BYTES_MAX) return false;
+    const neededBytes = Math.max(this.queuedBytes + end - start, (this.queue.length + 2) * DATAGRAM_BYTES_LEAST);
+    if (this.first !== undefined && neededBytes > this.receiveBufferBytes) return false;
     this.queuedBytes += end - start;
     const datagram = { source, sourcePort, target, payload: this.udp.payloads.copy(buffer, start, end), ttl };
     if (this.first === undefined) this.first = datagram;
@@ -135,7 +147,7 @@ export class BoundUdpSocket implements UdpSocket {
   }
 
   notice(notice: UdpNotice): void {
-    if (this.notices.length < QUEUE_DATAGRAMS_MAX) this.notices.push(notice);
+    if (this.notices.length < NOTICES_MAX) this.notices.push(notice);
     this.onReadable?.();
   }
 

@@ -228,6 +228,14 @@ describe('a UDP socket', () => {
     expect(dropsOf(host.kernel)).toEqual(['b socket-queue-full 47']);
   });
 
+  it('keeps as many datagrams as its receive buffer holds, and one in any case', () => {
+    const server = Object.assign(open('b', 0, 9000), { receiveBufferBytes: 2304 });
+    const client = open('a');
+    for (const sizeBytes of [3000, 1]) client.sendTo(B, 9000, new Uint8Array(sizeBytes));
+    settle();
+    expect([server.receive()?.payload.length, server.receive()]).toEqual([3000, undefined]);
+  });
+
   it('counts the copy of a multicast that meets a full queue as a loss', () => {
     const group = ip('239.0.0.1');
     const [reader] = [0, 1].map(() => {

@@ -141,6 +141,7 @@ export class Udp implements NetworkErrorReceiver {
     const target = address === layer.unspecified ? layer.localhost : address;
     const path = layer.find(target);
     if (path.device === undefined) return layer.refusalOf(path);
+    if (path.kind === 'broadcast' && !socket.broadcast) return 'EACCES';
     let source = socket.localAddress;
     if (typeof source !== typeof target && !speaksBoth(socket)) return 'ENETUNREACH';
     if (takesEvery(socket)) source = path.source;
@@ -156,8 +157,7 @@ export class Udp implements NetworkErrorReceiver {
     // RFC 768: a computed zero is sent as all ones.
     write16(buffer, at + UDP.CHECKSUM, transportChecksum(frame, at, PROTOCOL.udp, source, target) || 0xffff);
     frame.summed = true;
-    // RFC 1112 section 6.1: what is sent to a group stays on the link unless told otherwise.
-    const ttl = path.kind === 'multicast' ? 1 : socket.ttl;
+    const ttl = path.kind === 'multicast' ? socket.multicastTtl : socket.ttl;
     // Most sockets ask one question and close.
     if (path.kind === 'unicast' && typeof address === 'number'
       && (socket.flows !== undefined || this.core.flowCache.isWorthTracing(++socket.sent))) {

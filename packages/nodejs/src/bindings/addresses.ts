@@ -9,6 +9,9 @@ export function describeAddress(target: object, address: Address, port: number, 
   return 0;
 }
 
+/** C++ takes any value for a port: the library passes `undefined`, and the callback of `socket.bind(callback)`. */
+export const portOf = (value: unknown): number => Number(value) & 0xffff;
+
 /** An IPv4 address that was written as one of IPv6 is meant as what it is; undefined when the text is none. */
 export function readAddress(text: string): Address | undefined {
   const address = parseAddress(text);

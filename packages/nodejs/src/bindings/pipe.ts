@@ -101,7 +101,14 @@ export class PipeStream extends StreamHandle {
     return 0;
   }
 
-  fchmod(): number { return 0; }
+  /** `access`: 1 lets everybody read the socket file, 2 lets them write it. */
+  fchmod(access: number): number {
+    const { files } = this.#node.sys;
+    const mode = files.stat(this.#path)?.mode;
+    if (mode === undefined) return this.codeOf('EBADF');
+    files.setMode(this.#path, mode | (access & 1 ? 0o444 : 0) | (access & 2 ? 0o222 : 0));
+    return this.statusOf(undefined);
+  }
 
   connect(request: StreamRequest, path: string): number {
     const socket = this.#node.sys.unixSocket(this.#node.absolute(path));

@@ -1,9 +1,11 @@
 // What the operating system tells of itself and of who runs the program.
 
-import { formatIpv4, formatMac } from '@netreel/wire';
+import { formatIpv4, formatMac, isLinkLocalIpv6, maskOf, networkOf6, withoutZone } from '@netreel/wire';
 import type { Foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
 import type { BindingMaker } from './maker.js';
+
+const ALL_ONES = 'ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff';
 
 export const os: BindingMaker = (node) => {
   const { clock, realm, sys } = node;
@@ -22,10 +24,15 @@ export const os: BindingMaker = (node) => {
   };
 };
 
+/** Seven values for each address of a link that works. */
 function interfaces({ realm, sys }: NodeProcess): Foreign {
-  return realm.array(sys.net.links().flatMap((link) => (link.addresses ?? []).flatMap(({ address, prefix }) =>
-    [link.name, formatIpv4(address), formatIpv4(prefix === 0 ? 0 : (0xffff_ffff << (32 - prefix)) >>> 0), 'IPv4',
-      formatMac(link.mac), link.name === 'lo', -1])));
+  const links = sys.net.links().filter(({ up, carrier }) => up && carrier);
+  const ipv4 = links.flatMap(({ name, mac, addresses }) => addresses.flatMap(({ address, prefix }) =>
+    [name, formatIpv4(address), formatIpv4(maskOf(prefix)), 'IPv4', formatMac(mac), name === 'lo', -1]));
+  const ipv6 = links.flatMap(({ name, mac, index, addresses6 }) => addresses6.flatMap(({ address, prefix }) =>
+    [name, withoutZone(address), networkOf6(ALL_ONES, prefix), 'IPv6', formatMac(mac), name === 'lo',
+      isLinkLocalIpv6(address) ? index : 0]));
+  return realm.array([...ipv4, ...ipv6]);
 }
 
 function userInfo({ realm, sys }: NodeProcess): Foreign {

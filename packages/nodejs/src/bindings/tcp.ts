@@ -1,14 +1,16 @@
 // TCP servers and connections, over the simulated kernel.
 
 import type { TcpListener, TcpSocket } from '@netreel/kernel';
-import { parseAddress } from '@netreel/wire';
 import type { NodeProcess } from '../process/node-process.js';
-import { describeAddress, readAddress } from './addresses.js';
+import { describeAddress, portOf, readAddress } from './addresses.js';
 import type { BindingMaker } from './maker.js';
 import { type Pending, StreamHandle, type StreamRequest } from './stream.js';
 
 const SERVER = 1;
 const IPV6_ONLY = 1;
+const REUSE_PORT = 2;
+/** MAX_TCP_KEEPIDLE. */
+const IDLE_SECONDS_MAX = 32_767;
 const SECOND_NS = 1e9;
 const KEEPALIVE = { intervalNs: SECOND_NS, probes: 10 };
 
@@ -22,6 +24,8 @@ class Tcp extends StreamHandle {
   #socket: TcpSocket | undefined = undefined;
   #connecting: Pending | undefined = undefined;
   #isIpv6 = false;
+  /** libuv reports a port that is in use at the next call, not when it binds. */
+  #isPortTaken = false;
 
   /** `another`: one as the library makes them, for a connection that is accepted. */
   constructor(node: NodeProcess, kind: number, another: () => Tcp) {
@@ -32,7 +36,7 @@ class Tcp extends StreamHandle {
   }
 
   override get isActive(): boolean {
-    return super.isActive || this.#listener !== undefined || this.#connecting !== undefined;
+    return super.isActive || this.#listener !== undefined;
   }
 
   get fd(): number { return this.#socket?.id ?? this.#listener?.id ?? -1; }
@@ -41,22 +45,27 @@ class Tcp extends StreamHandle {
   get #server(): TcpListener { return this.#listener ??= StreamHandle.hold(this, this.#node.sys.tcpListener()); }
   get #client(): TcpSocket { return this.#socket ??= StreamHandle.hold(this, this.#node.sys.tcpSocket()); }
 
-  bind(address: string, port: number): number {
-    const parsed = parseAddress(address);
+  bind(address: string, port: number, flags = 0): number {
+    const parsed = readAddress(address);
     if (parsed === undefined) return this.codeOf('EINVAL');
-    return this.statusOf((this.#kind === SERVER ? this.#server : this.#client).bind(parsed, port));
+    if ((flags & REUSE_PORT) !== 0) this.#node.ignores('reusePort of a TCP server');
+    const error = (this.#kind === SERVER ? this.#server : this.#client).bind(parsed, portOf(port));
+    this.#isPortTaken = error === 'EADDRINUSE';
+    return this.statusOf(this.#isPortTaken ? undefined : error);
   }
 
   bind6(address: string, port: number, flags: number): number {
     this.#isIpv6 = true;
     if (this.#kind === SERVER) this.#server.v6only = (flags & IPV6_ONLY) !== 0;
-    return this.bind(address, port);
+    return this.bind(address, port, flags);
   }
 
   open(): number { return this.codeOf('EINVAL'); }
 
   listen(backlog: number): number {
-    const error = this.#server.listen(backlog);
+    if (this.#isPortTaken) return this.codeOf('EADDRINUSE');
+    // listen(2) takes a negative backlog for the largest.
+    const error = this.#server.listen(backlog >>> 0);
     this.#node.digest.number(this.#server.localPort);
     if (error === undefined) this.watch();
     if (this.#server.readable()) this.#node.loop.mark(this);
@@ -64,11 +73,14 @@ class Tcp extends StreamHandle {
   }
 
   connect(request: StreamRequest, address: string, port: number): number {
+    if (this.#isPortTaken) return this.codeOf('EADDRINUSE');
+    if (this.#connecting !== undefined) return this.codeOf('EALREADY');
     const target = readAddress(address);
     const error = target === undefined ? 'EINVAL' : this.#client.connect(target, port);
     this.#node.digest.number(port);
     if (error !== undefined) return this.codeOf(error);
     this.#connecting = { request, context: this.#node.contexts.capture('TCPCONNECTWRAP') };
+    this.#node.loop.begin();
     this.watch();
     if (this.#client.writable()) this.#node.loop.mark(this);
     return 0;
@@ -80,8 +92,9 @@ class Tcp extends StreamHandle {
   }
 
   getsockname(target: object): number {
-    const { localAddress, localPort } = this.#socket ?? this.#server;
-    return describeAddress(target, localAddress, localPort, this.#isIpv6);
+    const socket = this.#socket ?? this.#listener;
+    if (socket === undefined || this.#isPortTaken) return this.codeOf(this.#isPortTaken ? 'EADDRINUSE' : 'EBADF');
+    return describeAddress(target, socket.localAddress, socket.localPort, this.#isIpv6);
   }
 
   getpeername(target: object): number {
@@ -95,10 +108,13 @@ class Tcp extends StreamHandle {
     return 0;
   }
 
-  /** Without a time the system's own count, as with libuv. */
+  /** Linux refuses an idle time out of range, and then probes by the system's own times. */
   setKeepAlive(isOn: boolean, seconds: number): number {
     this.#client.keepalive = isOn;
-    if (isOn && seconds > 0) this.#client.keepaliveTimes = { ...KEEPALIVE, idleNs: seconds * SECOND_NS };
+    if (!isOn) return 0;
+    const idleSeconds = seconds >>> 0;
+    if (idleSeconds === 0 || idleSeconds > IDLE_SECONDS_MAX) return this.codeOf('EINVAL');
+    this.#client.keepaliveTimes = { ...KEEPALIVE, idleNs: idleSeconds * SECOND_NS };
     return 0;
   }
 
@@ -134,10 +150,20 @@ class Tcp extends StreamHandle {
   #finishConnecting(socket: TcpSocket): boolean {
     const { request, context } = this.#connecting!;
     if (!socket.writable()) return false;
-    this.#connecting = undefined;
+    this.#stopConnecting();
     const error = socket.takeError();
     this.#node.loop.call(() => request.oncomplete(this.statusOf(error), this, request, true, true), context);
     return true;
+  }
+
+  #stopConnecting(): void {
+    if (this.#connecting !== undefined) this.#node.loop.end();
+    this.#connecting = undefined;
+  }
+
+  override close(callback?: () => void): void {
+    this.#stopConnecting();
+    super.close(callback);
   }
 
   #accept(listener: TcpListener): void {
@@ -159,7 +185,7 @@ export const tcpWrap: BindingMaker = (node) => ({
     constructor(kind: number) { super(node, kind, () => new TCP(0)); }
   },
   TCPConnectWrap: class TCPConnectWrap {},
-  constants: { SOCKET: 0, SERVER, UV_TCP_IPV6ONLY: IPV6_ONLY, UV_TCP_REUSEPORT: 2 },
+  constants: { SOCKET: 0, SERVER, UV_TCP_IPV6ONLY: IPV6_ONLY, UV_TCP_REUSEPORT: REUSE_PORT },
 });
 
 export const streamWrap: BindingMaker = (node) => ({

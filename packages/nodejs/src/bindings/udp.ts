@@ -1,14 +1,23 @@
 // UDP sockets, over the simulated kernel.
 
 import type { UdpSocket } from '@netreel/kernel';
-import { parseAddress } from '@netreel/wire';
+import { isMulticastIpv4, parseAddress } from '@netreel/wire';
 import type { NodeProcess } from '../process/node-process.js';
-import { describeAddress, readAddress } from './addresses.js';
+import { describeAddress, portOf, readAddress } from './addresses.js';
 import { Handle } from './handle.js';
 import type { BindingMaker } from './maker.js';
 
 const IPV6_ONLY = 1;
 const REUSE_ADDRESS = 4;
+const REUSE_PORT = 8;
+const TTL_MAX = 255;
+/** net.core.rmem_max and wmem_max. Linux doubles what a program asks for. */
+const BUFFER_BYTES = { most: 212_992, leastReceived: 2304, leastSent: 4608 };
+const INT_MAX = 0x7fff_ffff;
+
+/** A connected socket is given no port and no address. */
+type SendArguments = [request: object, pieces: readonly Uint8Array[], count: number, port: number | boolean,
+  address?: string];
 
 class Udp extends Handle {
   readonly #node: NodeProcess;
@@ -18,6 +27,7 @@ class Udp extends Handle {
   #remote: readonly [address: string, port: number] | undefined = undefined;
   #local = '0.0.0.0';
   #isIpv6 = false;
+  #sendBufferBytes = BUFFER_BYTES.most;
 
   constructor(node: NodeProcess) {
     super(node);
@@ -25,51 +35,58 @@ class Udp extends Handle {
   }
 
   get fd(): number { return this.#socket?.id ?? -1; }
-  get #own(): UdpSocket { return this.#socket ??= Handle.hold(this, this.#node.sys.udpSocket()); }
 
-  bind(address: string, port: number, flags = 0): number {
+  get #own(): UdpSocket {
+    return this.#socket ??= Object.assign(Handle.hold(this, this.#node.sys.udpSocket()), { broadcast: false });
+  }
+
+  // On a socket of IPv6 the library replaces `bind`, `connect` and `send` by their twins.
+  bind(address: string, port: number, flags = 0): number { return this.#bind(address, port, flags); }
+  connect(address: string, port: number): number { return this.#connect(address, port); }
+  connect6(address: string, port: number): number { return this.#connect(address, port); }
+  send(...given: SendArguments): number { return this.#send(...given); }
+  send6(...given: SendArguments): number { return this.#send(...given); }
+
+  #bind(address: string, port: number, flags: number): number {
     this.#own.reuseAddress = (flags & REUSE_ADDRESS) !== 0;
-    const parsed = parseAddress(address);
+    if ((flags & REUSE_PORT) !== 0) this.#ignores('reusePort');
+    const parsed = readAddress(address);
     if (parsed !== undefined) this.#local = address;
-    return this.statusOf(parsed === undefined ? 'EINVAL' : this.#own.bind(parsed, port));
+    return this.statusOf(parsed === undefined ? 'EINVAL' : this.#own.bind(parsed, portOf(port)));
   }
 
   bind6(address: string, port: number, flags: number): number {
     this.#isIpv6 = true;
     this.#own.v6only = (flags & IPV6_ONLY) !== 0;
-    return this.bind(address, port, flags);
+    return this.#bind(address, port, flags);
   }
 
   open(): number { return this.statusOf('EINVAL'); }
 
-  connect(address: string, port: number): number {
+  #connect(address: string, port: number): number {
     const target = readAddress(address);
-    this.#remote = [address, port];
-    return this.statusOf(target === undefined ? 'EINVAL' : this.#own.connect(target, port));
+    const error = target === undefined ? 'EINVAL' : this.#own.connect(target, port);
+    if (error === undefined) this.#remote = [address, port];
+    return this.statusOf(error);
   }
 
-  connect6(address: string, port: number): number {
-    this.#isIpv6 = true;
-    return this.connect(address, port);
+  disconnect(): number {
+    if (this.#remote === undefined) return this.statusOf('ENOTCONN');
+    this.#remote = undefined;
+    this.#own.disconnect();
+    return this.statusOf(undefined);
   }
-
-  disconnect(): number { return this.statusOf('EINVAL'); }
 
   /** More than 0: so many bytes and one went out at once, and there will be no callback. */
-  send(_request: object, pieces: readonly Uint8Array[], count: number, port: number | boolean,
-    address?: string): number {
+  #send(...[, pieces, count, port, address]: SendArguments): number {
     const bytes = Buffer.concat(pieces.slice(0, count)
       .map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.byteLength)));
     const [toAddress, toPort] = typeof address === 'string' ? [address, port as number] : this.#remote ?? ['', 0];
     const target = readAddress(toAddress);
+    this.#node.budget.called();
     const error = target === undefined ? 'EINVAL' : this.#own.sendTo(target, toPort, bytes);
     this.#node.digest.bytes(bytes);
     return error === undefined ? bytes.length + 1 : this.statusOf(error);
-  }
-
-  send6(request: object, pieces: readonly Uint8Array[], count: number, port: number | boolean,
-    address?: string): number {
-    return this.send(request, pieces, count, port, address);
   }
 
   recvStart(): number {
@@ -84,6 +101,7 @@ class Udp extends Handle {
   }
 
   getsockname(target: object): number {
+    if (this.#socket === undefined) return this.codeOf('EBADF');
     return describeAddress(target, parseAddress(this.#local)!, this.#own.localPort, this.#isIpv6);
   }
 
@@ -92,31 +110,75 @@ class Udp extends Handle {
     return describeAddress(target, readAddress(this.#remote[0])!, this.#remote[1], this.#isIpv6);
   }
 
-  setBroadcast(): number { return 0; }
-  setMulticastInterface(): number { return 0; }
-  setMulticastTTL(): number { return 0; }
-  addMembership(group: string): number { return this.#setMembership(group, true); }
-  dropMembership(group: string): number { return this.#setMembership(group, false); }
-  addSourceSpecificMembership(): number { return this.statusOf('ENOTSUP'); }
-  dropSourceSpecificMembership(): number { return this.statusOf('ENOTSUP'); }
-  bufferSize(): number { return 212_992; }
   getSendQueueSize(): number { return 0; }
   getSendQueueCount(): number { return 0; }
 
-  setMulticastLoopback(isOn: number): number {
-    this.#own.multicastLoop = isOn !== 0;
+  setBroadcast(isOn: number): number { return this.#set({ broadcast: isOn !== 0 }); }
+  setMulticastLoopback(isOn: number): number { return this.#set({ multicastLoop: isOn !== 0 }); }
+
+  setTTL(given: number): number {
+    const ttl = given | 0;
+    return ttl < 1 || ttl > TTL_MAX ? this.codeOf('EINVAL') : this.#set({ ttl });
+  }
+
+  setMulticastTTL(given: number): number {
+    const ttl = given | 0;
+    return ttl < 0 || ttl > TTL_MAX ? this.codeOf('EINVAL') : this.#set({ multicastTtl: ttl });
+  }
+
+  /** libuv makes its socket when it binds. */
+  #set(options: Partial<UdpSocket>): number {
+    if (this.#socket === undefined) return this.codeOf('EBADF');
+    Object.assign(this.#socket, options);
     return this.statusOf(undefined);
   }
 
-  #setMembership(group: string, isMember: boolean): number {
-    const address = readAddress(group);
-    if (typeof address === 'string') return this.statusOf('ENOTSUP');
-    return this.statusOf(address === undefined ? 'EINVAL' : this.#own.setMembership(address, isMember));
+  /** Sets a buffer's size, or returns it if `sizeBytes` is 0. An error goes into `failure`. */
+  bufferSize(sizeBytes: number, isReceived: boolean, failure: object): number | undefined {
+    const socket = this.#socket;
+    if (socket === undefined || !(sizeBytes <= INT_MAX)) {
+      const [code, message] = socket === undefined ? ['EBADF', 'bad file descriptor'] : ['EINVAL', 'invalid argument'];
+      Object.assign(failure, { errno: this.codeOf(code), code, message,
+        syscall: `uv_${isReceived ? 'recv' : 'send'}_buffer_size` });
+      return undefined;
+    }
+    if (sizeBytes === 0) return isReceived ? socket.receiveBufferBytes : this.#sendBufferBytes;
+    const granted = 2 * Math.min(sizeBytes | 0, BUFFER_BYTES.most);
+    if (isReceived) {
+      this.#set({ receiveBufferBytes: Math.max(granted, BUFFER_BYTES.leastReceived) });
+    } else {
+      this.#sendBufferBytes = Math.max(granted, BUFFER_BYTES.leastSent);
+      this.#ignores('sendBufferSize');
+    }
+    return sizeBytes;
   }
 
-  setTTL(ttl: number): number {
-    this.#own.ttl = ttl;
-    return 0;
+  setMulticastInterface(text: string): number {
+    const address = parseAddress(text.replace(/%.*/, ''));
+    if (address === undefined) return this.codeOf('EINVAL');
+    if (typeof address === 'number' && isMulticastIpv4(address)) return this.codeOf('EADDRNOTAVAIL');
+    if (text !== '0.0.0.0' && text !== '::') this.#ignores('setMulticastInterface');
+    return this.#set({});
+  }
+
+  addMembership(group: string, link?: string): number { return this.#setMembership(group, link, true); }
+  dropMembership(group: string, link?: string): number { return this.#setMembership(group, link, false); }
+  addSourceSpecificMembership(source: string, group: string): number { return this.#refuse(source, group); }
+  dropSourceSpecificMembership(source: string, group: string): number { return this.#refuse(source, group); }
+
+  #setMembership(group: string, link: string | undefined, isMember: boolean): number {
+    const address = readAddress(group);
+    if (typeof address !== 'number') return this.#refuse(group);
+    if (typeof link === 'string' && link !== '0.0.0.0') this.#ignores('multicastInterface');
+    return this.statusOf(this.#own.setMembership(address, isMember));
+  }
+
+  #refuse(...addresses: readonly string[]): number {
+    return this.codeOf(addresses.every((text) => readAddress(text) !== undefined) ? 'ENOTSUP' : 'EINVAL');
+  }
+
+  #ignores(option: string): void {
+    this.#node.ignores(`${option} of a UDP socket`);
   }
 
   protected override copyFor({ realm }: NodeProcess): Udp {
@@ -150,5 +212,5 @@ export const udpWrap: BindingMaker = (node: NodeProcess) => ({
     constructor() { super(node); }
   },
   SendWrap: class SendWrap {},
-  constants: { UV_UDP_IPV6ONLY: IPV6_ONLY, UV_UDP_REUSEADDR: REUSE_ADDRESS, UV_UDP_REUSEPORT: 8 },
+  constants: { UV_UDP_IPV6ONLY: IPV6_ONLY, UV_UDP_REUSEADDR: REUSE_ADDRESS, UV_UDP_REUSEPORT: REUSE_PORT },
 });

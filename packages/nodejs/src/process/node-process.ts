@@ -75,6 +75,8 @@ export class NodeProcess implements LoopOwner {
   /** While a debugger is about. */
   readonly sources: SourceUrls | undefined;
   isOutOfMemory = false;
+  /** Whether new contexts get `gc()`. */
+  exposesGc: boolean;
   /** Called when it has ended, however that came. */
   readonly onEnd = new Set<() => void>();
   private status: number | undefined = undefined;
@@ -85,6 +87,7 @@ export class NodeProcess implements LoopOwner {
     private readonly settings: ProcessSettings, main?: NodeProcess, readonly thread?: ThreadOrigin,
     readonly debugged: DebuggedProgram | undefined = main?.debugged) {
     this.main = main ?? this;
+    this.exposesGc = line.values['--expose-gc'] === true;
     this.sources = debugged && new SourceUrls(debugged);
     this.threads = main?.threads ?? new Threads(this);
     this.budget = main?.budget ?? new Budget(this);
@@ -239,6 +242,12 @@ export class NodeProcess implements LoopOwner {
     this.budget.wrote(text.length);
     SYSTEM.charge(() => (descriptor === 1 ? this.sys.stdout(text) : this.sys.stderr(text)));
     this.digest.text(text);
+  }
+
+  /** The program has asked for something that has no effect here. */
+  ignores(what: string): void {
+    this.sys.caveat('no-effect', `${what} has no effect`);
+    this.digest.effect();
   }
 
   /** A path as it counts everywhere in the container. */

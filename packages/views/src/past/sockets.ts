@@ -95,6 +95,9 @@ class StillUdp implements UdpSocket {
   v6only = false;
   reuseAddress = false;
   multicastLoop = true;
+  multicastTtl = 1;
+  broadcast = true;
+  receiveBufferBytes = 0;
   ttl = DEFAULT_TTL;
   localPort = 0;
   private address: Address = 0;
@@ -120,6 +123,9 @@ class StillUdp implements UdpSocket {
   connect(): Errno | undefined {
     return this.localPort === 0 ? this.bind(0, 0) : undefined;
   }
+
+  /** `connect` keeps no peer. */
+  disconnect(): void {}
 
   sendTo(address: Address, port: number, payload: Uint8Array): Errno | undefined {
     if (this.localPort === 0) this.bind(0, 0);
