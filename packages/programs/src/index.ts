@@ -1,5 +1,6 @@
-export { queryRecords, resolve, reverseLookUp, reverseName } from './dns/resolver.js';
-export { readResolvConf } from './dns/resolv-conf.js';
+export { askServers } from './dns/asking.js';
+export { resolve, reverseLookUp, reverseName } from './dns/resolver.js';
+export { nameInHosts, readResolvConf } from './dns/resolv-conf.js';
 export { plainCommand, syntaxFlaw, variablesOf } from './shell/survey.js';
 export type { LineVariables, PlainWord, SyntaxFlaw } from './shell/survey.js';
 export { matchingFiles } from './shell/glob.js';

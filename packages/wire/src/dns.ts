@@ -103,6 +103,15 @@ export function decodeDns(buffer: Uint8Array, start = 0, end = buffer.length): D
   });
 }
 
+/** A record of any type, with all its fields. */
+export type DnsAnswer = Exclude<Answer, { type: 'OPT' }>;
+
+/** The answers of a message that {@link decodeDns} has accepted, also those that a {@link DnsMessage} leaves out. */
+export function readDnsAnswers(bytes: Uint8Array): readonly DnsAnswer[] {
+  const { answers = [] } = decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+  return answers.filter((answer) => answer.type !== 'OPT');
+}
+
 /** Whether the bytes can hold what the header announces: the library reserves room for it before it looks. */
 function countsFit(buffer: Uint8Array, start: number, end: number): boolean {
   if (end - start < HEADER_BYTES) return false;

@@ -93,15 +93,6 @@ export function addressOfReverseName(name: string): Address | undefined {
   return match === null ? undefined : parseIpv4(match[1]!.split('.').reverse().join('.'));
 }
 
-/** What the name servers answer to one question, as it is; undefined when none of them does. `servers`: others than
- * those of resolv.conf. */
-export function* queryRecords(sys: Sys, name: string, type: string, servers: readonly Address[] = []):
-  Operation<DnsMessage | undefined> {
-  const options = readResolvConf(sys.files);
-  const replies = yield* ask(sys, servers.length === 0 ? options : { ...options, servers }, name, [type]);
-  return replies?.[0];
-}
-
 function candidates(name: string, options: ResolverOptions): readonly string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
   const searched = options.search.map((domain) => (domain === '.' ? name : `${name}.${domain}`));
