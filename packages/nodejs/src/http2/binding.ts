@@ -6,8 +6,9 @@ import { type Binding, foreign } from '../internals/foreign.js';
 import type { AsyncContext } from '../process/async-context.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { Fields } from './fields.js';
+import { ErrorCode } from './frames.js';
 import { SessionHandle } from './session-handle.js';
-import { writeSettings } from './settings.js';
+import { applySetting, defaultSettings, writeSettings } from './settings.js';
 import { StreamHandle } from './stream-handle.js';
 
 type Callback = (this: unknown, ...given: unknown[]) => unknown;
@@ -54,7 +55,11 @@ export const http2: BindingMaker = (node) => {
   return { ...native, ...fields.buffers,
     setCallbackFunctions: (...callbacks: Callback[]) => own.listen(callbacks),
     refreshDefaultSettings: () => fields.refreshDefaults(),
-    packSettings: () => node.realm.adopt(writeSettings(fields.readSettings())),
+    packSettings: () => {
+      const entries = fields.readSettings();
+      const isValid = entries.every((entry) => applySetting(defaultSettings(), entry) === ErrorCode.NO_ERROR);
+      return isValid ? node.realm.adopt(writeSettings(entries)) : undefined;
+    },
     nameForErrorCode: node.realm.adopt(native['nameForErrorCode']),
     nghttp2ErrorString: (code: number) => String(foreign(native['nghttp2ErrorString'])(code)),
     Http2Session: class Http2Session extends SessionHandle {

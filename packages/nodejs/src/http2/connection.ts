@@ -1,6 +1,6 @@
 // One end of an HTTP/2 connection: RFC 9113. Bytes and wishes in, bytes and news out; no socket, no clock, no waiting.
 
-import type { ConnectionFlaw } from './flaw.js';
+import { ConnectionFlaw, Failure } from './flaw.js';
 import { ErrorCode, Flag, FrameType } from './frames.js';
 import type { SentField } from './hpack/encoder.js';
 import { defaultLimits, type Limits } from './limits.js';
@@ -30,6 +30,7 @@ export class Connection {
   private readonly receiver: Receiver;
   private terminated = false;
   private settingsSeen = false;
+  private invalidFrames = 0;
   /** Requests that the peer has no room for yet. */
   private readonly queue: QueuedRequest[] = [];
 
@@ -97,6 +98,8 @@ export class Connection {
     const flags = end ? Flag.END_STREAM : 0;
     if (!this.sender.headers(FrameType.HEADERS, flags, stream.id, fields, this.limits.sentHeaderBytes)) {
       this.sender.then(() => this.listener.refused(stream.id, FrameType.HEADERS, ErrorCode.FRAME_SIZE_ERROR));
+      // The peer has not heard of this request.
+      if (this.role === 'client' && !stream.opened) this.sender.then(() => this.close(stream, ErrorCode.REFUSED_STREAM));
       return;
     }
     if (final) stream.opened = true;
@@ -188,11 +191,13 @@ export class Connection {
     this.sender.goaway(lastId > 0 ? lastId : this.lastPeerId, code, data);
   }
 
-  /** The last word, unless it has been said. */
+  /** The last word, unless it has been said. As with nghttp2 it overtakes resets that wait, so the peer's streams fail
+   * with the connection's error. */
   terminate(code: number): void {
     if (this.terminated) return;
     this.terminated = true;
     this.receiver.stop();
+    this.sender.dropResets();
     this.goaway(code, 0);
   }
 
@@ -205,6 +210,12 @@ export class Connection {
     this.listener.failed(flaw);
   }
 
+  /** Throws once there were too many. */
+  countInvalidFrame(): void {
+    if (this.invalidFrames++ <= this.limits.invalidFrames) return;
+    throw new ConnectionFlaw(ErrorCode.INTERNAL_ERROR, '', Failure.PROTOCOL, 'ERR_HTTP2_TOO_MANY_INVALID_FRAMES');
+  }
+
   /** Until now a guess held for how many streams the peer takes. */
   firstSettings(): void {
     if (this.settingsSeen) return;
@@ -214,9 +225,7 @@ export class Connection {
 
   /** The size of the window that all streams share. */
   resizeWindow(sizeBytes: number): void {
-    const more = sizeBytes - this.received.sizeBytes;
-    this.received.resize(sizeBytes);
-    this.sender.windowUpdate(0, more);
+    this.sender.windowUpdate(0, this.received.renegotiate(sizeBytes));
   }
 
   add(id: number): Stream {

@@ -80,6 +80,9 @@ export class ControlReader {
     if (id === SETTING_IDS.enablePush && value === 1 && connection.role === 'client') {
       throw protocolFlaw('SETTINGS: server attempted to enable push');
     }
+    if (id === SETTING_IDS.enableConnectProtocol && value === 0 && sender.settings.enableConnectProtocol === 1) {
+      throw protocolFlaw('SETTINGS: server attempted to disable SETTINGS_ENABLE_CONNECT_PROTOCOL');
+    }
     const before = sender.settings.initialWindowSize;
     const code = applySetting(sender.settings, entry);
     if (code !== ErrorCode.NO_ERROR) {
@@ -141,6 +144,7 @@ export class ControlReader {
     const alternative = this.connection.role === 'client' ? readAlternative(payload) : undefined;
     // An origin belongs to the connection; a stream has its own.
     if (alternative === undefined || (id === 0) !== (alternative.origin !== '')) return;
+    if (id !== 0 && !this.connection.streams.has(id)) return;
     this.connection.listener.alternative(id, alternative);
   }
 

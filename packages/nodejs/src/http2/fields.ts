@@ -12,9 +12,11 @@ const FLAGS = ORDER.length;
 const OTHERS = FLAGS + 1;
 
 /** Options in the order of the array, whose last field says which ones are set. */
-const OPTIONS: readonly (keyof Limits | undefined)[] = ['encoderTableBytes', undefined, 'sentHeaderBytes',
+const OPTIONS: readonly (keyof Limits | undefined)[] = ['encoderTableBytes', 'promisedStreams', 'sentHeaderBytes',
   'streamsBeforeSettings', undefined, 'headerFields', 'waitingPings', 'waitingSettings', 'waitingBytes', 'settings',
   'resetsASecond', 'resets'];
+/** The place of `paddingStrategy` among them. */
+const PADDING = 4;
 const MEGABYTE = 1_000_000;
 
 export class Fields {
@@ -38,7 +40,7 @@ export class Fields {
     const { settingsBuffer } = this.buffers;
     const known = ORDER.flatMap((name, place): Entry[] =>
       ((settingsBuffer[FLAGS]! & (1 << place)) === 0 ? [] : [[SETTING_IDS[name], settingsBuffer[place]!]]));
-    return [...known, ...this.readOthers()];
+    return [...known.sort(([one], [other]) => one - other), ...this.readOthers()];
   }
 
   /** Settings that only the program knows. */
@@ -52,6 +54,11 @@ export class Fields {
     const { settingsBuffer } = this.buffers;
     ORDER.forEach((name, place) => { settingsBuffer[place] = settings[name]; });
     settingsBuffer.set([others.size, ...[...others].flat()], OTHERS);
+  }
+
+  get wantsPadding(): boolean {
+    const { optionsBuffer } = this.buffers;
+    return (optionsBuffer[optionsBuffer.length - 1]! & (1 << PADDING)) !== 0 && optionsBuffer[PADDING] !== 0;
   }
 
   readOptions(): Partial<Limits> {

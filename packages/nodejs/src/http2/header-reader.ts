@@ -121,6 +121,10 @@ export class HeaderReader {
     const stream = connection.leaving ? undefined : connection.add(id);
     // This end has nothing to say on it.
     if (stream !== undefined) stream.localEnded = true;
+    const promised = [...connection.streams.values()].filter((each) => !connection.isOwn(each.id) && !each.answered);
+    if (stream !== undefined && promised.length > connection.limits.promisedStreams) {
+      connection.refuse(stream, ErrorCode.CANCEL);
+    }
     return { id: frame.id, flags: frame.flags & ~Flag.END_STREAM, stream, pieces: [payload.subarray(4)],
       category: Category.REQUEST };
   }
@@ -137,6 +141,7 @@ export class HeaderReader {
     const message = readMessage(fields, kind);
     const interim = message?.status !== undefined && message.status < 200;
     if (message === undefined || (trailers && !ends) || (interim && ends)) {
+      this.connection.countInvalidFrame();
       return this.connection.refuse(stream, ErrorCode.PROTOCOL_ERROR);
     }
     if (!trailers && !interim) {

@@ -19,6 +19,10 @@ export interface Limits {
   /** Streams that may be reset at once, and how many more each second. */
   resets: number;
   resetsASecond: number;
+  /** Streams that the peer has promised and not begun to answer. */
+  promisedStreams: number;
+  /** Malformed messages, and DATA frames without data or end. */
+  invalidFrames: number;
   /** Streams that a client opens before it knows the server's SETTINGS. */
   streamsBeforeSettings: number;
   /** The largest table of headers that this end keeps for what it sends. */
@@ -27,8 +31,8 @@ export interface Limits {
 
 export const defaultLimits = (): Limits => ({
   headerFields: 128, sentHeaderBytes: 65_536, waitingBytes: 10_000_000, settings: 32, continuations: 8,
-  waitingPings: 10, waitingSettings: 10, waitingAnswers: 1000, resets: 1000, resetsASecond: 33, 
-  streamsBeforeSettings: 100, encoderTableBytes: 4096,
+  waitingPings: 10, waitingSettings: 10, waitingAnswers: 1000, resets: 1000, resetsASecond: 33,
+  promisedStreams: 200, invalidFrames: 1000, streamsBeforeSettings: 100, encoderTableBytes: 4096,
 });
 
 /** A bucket that fills again by the clock it is shown. */

@@ -6,9 +6,6 @@ import { ConnectionFlaw, Failure, protocolFlaw } from './flaw.js';
 import { ErrorCode, Flag, FrameReader, FrameType, PREFACE, type ReceivedFrame, withoutPadding } from './frames.js';
 import { HeaderReader } from './header-reader.js';
 
-/** DATA frames without data or end that a stream may send before it counts as a flood. */
-const EMPTY_FRAMES = 1000;
-
 export class Receiver {
   readonly headers: HeaderReader;
   private readonly control: ControlReader;
@@ -16,7 +13,6 @@ export class Receiver {
   private awaitsPreface: boolean;
   private greeted = false;
   private over = false;
-  private emptyFrames = 0;
 
   constructor(private readonly connection: Connection, seconds: () => number) {
     this.awaitsPreface = connection.role === 'server';
@@ -90,9 +86,7 @@ export class Receiver {
     if (!stream.received.take(payload.length)) return connection.refuse(stream, ErrorCode.FLOW_CONTROL_ERROR);
     connection.consumed(stream, payload.length - data.length);
     const end = (flags & Flag.END_STREAM) !== 0;
-    if (payload.length === 0 && !end && ++this.emptyFrames > EMPTY_FRAMES) {
-      throw new ConnectionFlaw(ErrorCode.INTERNAL_ERROR, '', Failure.PROTOCOL, 'ERR_HTTP2_TOO_MANY_INVALID_FRAMES');
-    }
+    if (payload.length === 0 && !end) connection.countInvalidFrame();
     if (stream.expectedBytes !== undefined) {
       stream.expectedBytes -= data.length;
       if (stream.expectedBytes < 0) return connection.refuse(stream, ErrorCode.PROTOCOL_ERROR);

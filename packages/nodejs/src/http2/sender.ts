@@ -26,6 +26,8 @@ export class Sender {
   /** Data that no window has let through yet. */
   waitingBytes = 0;
   private frames: Buffer[] = [];
+  /** The RST_STREAM frames among them. */
+  private resets: Buffer[] = [];
   private written: (() => void)[] = [];
   /** Follows from frames that have left. */
   private afterwards: (() => void)[] = [];
@@ -66,7 +68,18 @@ export class Sender {
     if (increment > 0) this.frame(FrameType.WINDOW_UPDATE, 0, id, uint32(increment));
   }
 
-  reset(id: number, code: number): void { this.frame(FrameType.RST_STREAM, 0, id, uint32(code)); }
+  reset(id: number, code: number): void {
+    const frame = Buffer.concat([frameHead(FrameType.RST_STREAM, 0, id, 4), uint32(code)]);
+    this.frames.push(frame);
+    this.resets.push(frame);
+  }
+
+  get hasResets(): boolean { return this.resets.length > 0; }
+
+  dropResets(): void {
+    const resets = new Set(this.resets.splice(0));
+    this.frames = this.frames.filter((frame) => !resets.has(frame));
+  }
 
   goaway(lastId: number, code: number, data: Uint8Array = EMPTY): void {
     this.frame(FrameType.GOAWAY, 0, 0, Buffer.concat([uint32(lastId), uint32(code), data]));
@@ -91,6 +104,7 @@ export class Sender {
     const bytes = Buffer.concat(this.frames);
     const { written, afterwards } = this;
     this.frames = [];
+    this.resets = [];
     this.written = [];
     this.afterwards = [];
     this.answers = 0;

@@ -7,7 +7,7 @@ import type { Http2 } from './binding.js';
 import { Connection } from './connection.js';
 import { type HeaderList, readHeaders } from './header-list.js';
 import { newsOf } from './session-news.js';
-import { StreamHandle } from './stream-handle.js';
+import { StreamHandle, USUAL_WEIGHT } from './stream-handle.js';
 
 const SERVER = 0;
 const STREAM_ID_NOT_AVAILABLE = -509;
@@ -35,6 +35,8 @@ export class SessionHandle {
   readonly others: Map<number, number>;
   readonly context: AsyncContext | undefined;
   private readonly asyncId: number;
+  /** The part of {@link fields} into which the library writes `maxSessionInvalidFrames`. */
+  private readonly invalidFramesMax: Uint32Array;
   private below: StreamBase | undefined = undefined;
   private before: StreamBase['onread'] = undefined;
   private writes = 0;
@@ -47,6 +49,9 @@ export class SessionHandle {
     this.connection = new Connection(type === SERVER ? 'server' : 'client', newsOf(this),
       () => node.clock.loopMs / 1000, fields.readOptions());
     this.fields = new node.realm.global['Uint8Array']!(native['kSessionUint8FieldCount']);
+    this.invalidFramesMax = new Uint32Array(this.fields['buffer'] as unknown as ArrayBuffer,
+      native['kSessionMaxInvalidFrames'] as number, 1).fill(this.connection.limits.invalidFrames);
+    if (fields.wantsPadding) node.ignores('paddingStrategy of an HTTP/2 session');
     this.others = new Map(fields.readOthers().map(([id]) => [id, 0]));
     this.asyncId = node.newAsyncId();
     this.context = node.contexts.capture('HTTP2SESSION');
@@ -81,6 +86,7 @@ export class SessionHandle {
   /** Also what the library had read before. */
   receive(bytes: Uint8Array): void {
     if (this.isDestroyed) return;
+    this.connection.limits.invalidFrames = this.invalidFramesMax[0]!;
     this.connection.receive(bytes);
     this.schedule();
   }
@@ -91,10 +97,15 @@ export class SessionHandle {
   schedule(): void {
     if (this.isScheduled || this.isDestroyed) return;
     this.isScheduled = true;
-    this.http2.node.loop.soon(() => {
+    this.http2.node.loop.beforeImmediates(() => {
       this.isScheduled = false;
       this.send();
     });
+  }
+
+  /** Node.js sends an earlier reset before it takes the next one, so the end of a session overtakes only the last. */
+  flushResets(): void {
+    if (this.connection.sender.hasResets) this.send();
   }
 
   private send(): void {
@@ -127,15 +138,21 @@ export class SessionHandle {
 
   // --- what the program asks for ---
 
-  request(list: HeaderList, options: number): StreamHandle | number {
+  request(list: HeaderList, options: number, parent = 0, weight = USUAL_WEIGHT): StreamHandle | number {
+    if (parent !== 0 || (weight !== USUAL_WEIGHT && weight !== 0)) this.ignorePriority();
     const stream = this.connection.request(readHeaders(list), StreamHandle.endsAtOnce(options));
     if (stream === undefined) return STREAM_ID_NOT_AVAILABLE;
     this.schedule();
     return new StreamHandle(this, stream, options);
   }
 
+  /** RFC 9113 has no priorities any more. */
+  ignorePriority(): void {
+    this.http2.node.ignores('the priority of an HTTP/2 stream');
+  }
+
   settings(callback: Asked['callback']): boolean {
-    if (this.settingsSent.length >= this.connection.limits.waitingSettings) return false;
+    if (this.settingsSent.length >= this.connection.limits.waitingSettings) return refuse(callback);
     this.settingsSent.push(this.asked(callback, 'HTTP2SETTINGS'));
     this.connection.set(this.http2.fields.readSettings());
     this.schedule();
@@ -143,7 +160,7 @@ export class SessionHandle {
   }
 
   ping(payload: Uint8Array | undefined, callback: Asked['callback']): boolean {
-    if (this.pings.length >= this.connection.limits.waitingPings) return false;
+    if (this.pings.length >= this.connection.limits.waitingPings) return refuse(callback);
     this.pings.push(this.asked(callback, 'HTTP2PING'));
     this.connection.ping(payload === undefined ? new Uint8Array(PING_BYTES) : Uint8Array.from(payload));
     this.schedule();
@@ -179,13 +196,18 @@ export class SessionHandle {
     return 0;
   }
 
-  localSettings(): void { this.http2.fields.showSettings(this.connection.settings.current, new Map()); }
+  localSettings(): void {
+    const { current, others } = this.connection.settings;
+    this.http2.fields.showSettings(current, others);
+  }
+
   remoteSettings(): void { this.http2.fields.showSettings(this.connection.sender.settings, this.others); }
 
   refreshState(): void {
     const { received, sender, nextId, lastPeerId, tableBytes } = this.connection;
-    this.http2.fields.buffers.sessionState.set([received.sizeBytes, received.readBytes, nextId, received.openBytes,
-      lastPeerId, sender.window, sender.waitingFrames, sender.encoder.table.sizeBytes, tableBytes]);
+    this.http2.fields.buffers.sessionState.set([received.sizeBytes, Math.max(0, received.readBytes), nextId,
+      received.openBytes, lastPeerId, sender.window, sender.waitingFrames, sender.encoder.table.sizeBytes,
+      tableBytes]);
   }
 
   destroy(code: number, isSocketClosed: boolean): void {
@@ -196,12 +218,16 @@ export class SessionHandle {
       this.send();
     }
     this.isDestroyed = true;
-    for (const { callback, context } of [...this.pings.splice(0), ...this.settingsSent.splice(0)]) {
-      loop.soon(() => callback(false, 0), context);
-    }
+    for (const { callback, context } of this.pings.splice(0)) loop.soon(() => callback(false, 0), context);
     if (this.below !== undefined) Object.assign(this.below, { onread: this.before, isConsumed: false });
     this.ondone?.();
     // The end of the other side has still to be seen.
     if (!isSocketClosed) this.below?.readStart();
   }
+}
+
+/** Too many questions wait for their answers. */
+function refuse(callback: Asked['callback']): false {
+  callback(false, 0);
+  return false;
 }

@@ -14,7 +14,9 @@ const GET_TRAILERS = 2;
 /** States of nghttp2. */
 const OPEN = 2;
 const CLOSED = 7;
-const USUAL_WEIGHT = 16;
+
+/** RFC 7540, section 5.3.5. */
+export const USUAL_WEIGHT = 16;
 
 const PUSH_DISABLED = -528;
 
@@ -134,12 +136,12 @@ export class StreamHandle extends WriteCalls {
     return new StreamHandle(this.session, stream, options);
   }
 
-  /** RFC 9113 has no priorities any more. */
-  priority(): void {}
+  priority(): void { this.session.ignorePriority(); }
 
   // --- its end ---
 
   rstStream(code: number): void {
+    this.session.flushResets();
     this.session.connection.reset(this.stream, code);
     this.session.schedule();
   }

@@ -5,7 +5,7 @@ import { type Foreign, foreign } from '../internals/foreign.js';
 import type { StreamHandle } from './stream-handle.js';
 
 /** `FileHandle` of the binding `fs`; -1 for no offset, or no length. */
-interface FileSource { readonly fd: number; readonly offset: number; readonly length: number }
+interface FileSource { readonly fd: number; readonly offset: number; readonly length: number; onread(): void }
 
 const PIECE_BYTES = 65_536;
 
@@ -28,10 +28,20 @@ export const streamPipe: BindingMaker = (node) => ({
 
     /** The next piece is read when this one has left. */
     private send(position: number, leftBytes: number): void {
-      const piece = this.isDone ? undefined : read(node.realm.require('fs'), this.source.fd, position,
-        Math.min(PIECE_BYTES, leftBytes));
-      if (piece === undefined || piece.length === 0) return this.finish();
+      if (this.isDone) return this.finish();
+      const piece = read(node.realm.require('fs'), this.source.fd, position, Math.min(PIECE_BYTES, leftBytes));
+      if (typeof piece === 'number') return this.fail(piece);
+      if (piece.length === 0) return this.finish();
       this.sink.writeBuffer({ oncomplete: () => this.send(position + piece.length, leftBytes - piece.length) }, piece);
+    }
+
+    /** The library resets the stream. */
+    private fail(errno: number): void {
+      node.loop.complete(() => {
+        node.streams.read(errno);
+        this.source.onread();
+        this.finish();
+      });
     }
 
     private finish(): void {
@@ -42,7 +52,14 @@ export const streamPipe: BindingMaker = (node) => ({
   },
 });
 
-function read(fs: Foreign, fd: number, position: number, sizeBytes: number): Uint8Array | undefined {
+/** A number is an error of libuv. */
+function read(fs: Foreign, fd: number, position: number, sizeBytes: number): Uint8Array | number {
   const piece = Buffer.alloc(sizeBytes);
-  return piece.subarray(0, Number(fs['readSync']!(foreign(fd), piece, 0, sizeBytes, position)));
+  try {
+    return piece.subarray(0, Number(fs['readSync']!(foreign(fd), piece, 0, sizeBytes, position)));
+  } catch (error) {
+    const { errno } = error as NodeJS.ErrnoException;
+    if (errno === undefined) throw error;
+    return errno;
+  }
 }

@@ -2,7 +2,7 @@
 
 /** How much the peer may still send. It gets back what has been read, half a window at a time. */
 export class ReceiveWindow {
-  /** Read, and not given back yet. */
+  /** Read, and not given back yet. Below 0 while the peer may still fill a window that has shrunk. */
   readBytes = 0;
   openBytes: number;
 
@@ -19,10 +19,21 @@ export class ReceiveWindow {
   /** By how much the window opens again now. */
   giveBack(count: number): number {
     this.readBytes += count;
-    if (this.readBytes === 0 || this.readBytes < Math.floor(this.sizeBytes / 2)) return 0;
+    if (this.readBytes <= 0 || this.readBytes < Math.floor(this.sizeBytes / 2)) return 0;
     const opened = this.readBytes;
     this.openBytes += opened;
     this.readBytes = 0;
+    return opened;
+  }
+
+  /** A new size that the peer learns by updates alone, which cannot take back what it was granted. Returns by how much
+   * the window opens now. */
+  renegotiate(sizeBytes: number): number {
+    const growth = sizeBytes - this.sizeBytes;
+    const opened = Math.max(0, growth + Math.min(0, this.readBytes));
+    this.sizeBytes = sizeBytes;
+    this.readBytes += growth - opened;
+    this.openBytes += opened;
     return opened;
   }
 

@@ -48,6 +48,7 @@ export class Loop {
   /** Milliseconds of {@link Clock.loopMs}. */
   private timerMs = Infinity;
   private completions: (() => void)[] = [];
+  private readonly nativeImmediates: (() => void)[] = [];
   /** Handles of which the kernel said something. */
   private ready = new Set<Handle>();
   private readonly alarms = new Set<Alarm>();
@@ -72,6 +73,12 @@ export class Loop {
   /** A callback from below, at this moment. */
   soon(callback: () => void, context?: AsyncContext): void {
     this.completions.push(context === undefined ? callback : () => context(callback));
+    this.onReadable?.();
+  }
+
+  /** What C++ puts off until the immediates of this round, and does before those of the program. */
+  beforeImmediates(callback: () => void): void {
+    this.nativeImmediates.push(callback);
     this.onReadable?.();
   }
 
@@ -113,7 +120,7 @@ export class Loop {
   // --- seen from the program ---
 
   readable(): boolean {
-    return this.ready.size > 0 || this.completions.length > 0 || this.closings.length > 0;
+    return this.ready.size > 0 || this.completions.length + this.nativeImmediates.length + this.closings.length > 0;
   }
 
   /** When there is something to do again, if the kernel has nothing to say before. */
@@ -134,23 +141,21 @@ export class Loop {
     return this.closings.length > 0;
   }
 
-  /** One callback from below, and what it leaves behind: ticks and promises. `context`: of the call that it answers. */
+  /** One callback from below, and what it leaves behind: ticks and promises. After an exception these wait for the
+   * next callback, as in Node.js. `context`: of the call that it answers. */
   call(action: () => void, context?: AsyncContext): void {
-    const { owner, ticks } = this;
-    let next: (() => void) | undefined = context === undefined ? action : () => context(action);
-    while (next !== undefined && !owner.hasEnded) {
-      const step: () => void = next;
-      next = undefined;
-      this.isCalling = true;
-      try {
-        step();
-        if (ticks[0] === 0) owner.runMicrotasks();
-        if (ticks[0] !== 0 || ticks[1] !== 0) this.processTicks();
-      } catch (error) {
-        next = () => owner.uncaught(error);
-      }
+    const { owner, ticks, isCalling } = this;
+    if (owner.hasEnded) return;
+    this.isCalling = true;
+    try {
+      if (context === undefined) action();
+      else context(action);
+      if (ticks[0] === 0) owner.runMicrotasks();
+      if (ticks[0] !== 0 || ticks[1] !== 0) this.processTicks();
+    } catch (error) {
+      owner.uncaught(error);
     }
-    this.isCalling = false;
+    this.isCalling = isCalling;
   }
 
   /** What native code calls, whether the program has called that or the kernel. No error of the program may go through
@@ -177,7 +182,11 @@ export class Loop {
     this.ring();
     for (let turns = 0; !owner.hasEnded && turns < ROUNDS_AT_ONE_MOMENT_MAX; turns++) {
       let isBusy = this.completeAll();
-      if (immediates[0]! > 0) {
+      if (this.nativeImmediates.length > 0) {
+        isBusy = true;
+        for (const callback of this.nativeImmediates.splice(0)) this.call(callback);
+      }
+      if (immediates[0]! > 0 && (isBusy || this.hasImmediates || this.wakesUp)) {
         isBusy ||= this.hasImmediates;
         do this.call(() => this.processImmediate()); while (immediates[2] !== 0 && !owner.hasEnded);
       }
@@ -191,6 +200,11 @@ export class Loop {
       }
       if (!isBusy) return;
     }
+  }
+
+  /** Whether libuv would go through its loop now, although no callback and no held immediate waits. */
+  private get wakesUp(): boolean {
+    return this.closings.length > 0 || (this.timerMs <= this.owner.clock.loopMs && this.isAlive);
   }
 
   private ring(): void {

@@ -11,6 +11,10 @@ export type SentField = readonly [name: string, value: string, sensitive?: boole
 const CHANGING = new Set([':path', 'age', 'content-length', 'content-range', 'date', 'etag', 'if-modified-since',
   'if-none-match', 'last-modified', 'location', 'set-cookie']);
 
+/** Secrets that the size of a compressed block could give away, section 7.1.3. nghttp2 chooses the same. */
+const isGuessable = (name: string, value: string): boolean =>
+  name === 'authorization' || (name === 'cookie' && value.length < 20);
+
 const INDEXED = 0x80;
 const REMEMBERED = 0x40;
 const NEW_SIZE = 0x20;
@@ -47,7 +51,7 @@ export class HpackEncoder {
       if (smallest < last) this.integer(NEW_SIZE, 5, smallest);
       this.integer(NEW_SIZE, 5, last);
     }
-    for (const [name, value, sensitive] of fields) this.field(name, value, sensitive === true);
+    for (const [name, value, sensitive] of fields) this.field(name, value, sensitive === true || isGuessable(name, value));
     return Buffer.from(this.bytes.subarray(0, this.place));
   }
 
