@@ -13,7 +13,7 @@ function tryAll(inner) {
   }
   // What state these want is the library's business; here it is about what they are given.
   const methods = [...names].filter((name) => typeof inner[name] === 'function'
-    && !/^(constructor|certCbDone|verifyError|on|_)/.test(name));
+    && !/^(constructor|certCbDone|on|_)/.test(name));
   const ending = methods.filter((name) => /^(close|destroySSL)$/.test(name));
   const others = methods.filter((name) => !ending.includes(name));
   let count = 0;

@@ -1,6 +1,7 @@
 // Node's native TLS above a stream of the simulation. It takes any native stream below; `JSStream` is the one that
 // JavaScript can play, and it needs no event loop: all happens within the call.
 
+import { nothing } from '../bindings/maker.js';
 import { StreamHandle, type StreamRequest } from '../bindings/stream.js';
 import type { Foreign } from '../internals/foreign.js';
 import type { NodeProcess } from '../process/node-process.js';
@@ -31,6 +32,8 @@ export function nativeStream(node: NodeProcess, border: Border, below: StreamBas
   const finished = (method: 'finishWrite' | 'finishShutdown', request: unknown): StreamRequest =>
     ({ oncomplete: (status) => { border.native(() => stream[method]!(request, status)); } });
   Object.assign(stream, {
+    // C++ calls it with what is left to read when TLS is destroyed within a callback.
+    onread: nothing,
     isClosing: () => below.isClosed === true,
     onreadstart: () => ask(() => below.readStart()),
     onreadstop: () => ask(() => below.readStop()),

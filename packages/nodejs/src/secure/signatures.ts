@@ -35,7 +35,7 @@ const SIGNATURES: Readonly<Record<string, readonly Test[]>> = {
   exportKeyingMaterial: [integer, text, (value) => value === undefined || bytes(value)], setMaxSendFragment: [integer],
   setPskIdentityHint: [text], useUserBuffer: [bytes], writeBuffer: [any, bytes],
   writev: [any, Array.isArray], writeAsciiString: [any, text], writeUtf8String: [any, text],
-  writeUcs2String: [any, text], writeLatin1String: [any, text], readStart: [], readStop: [],
+  writeUcs2String: [any, text], writeLatin1String: [any, text], readStart: [], readStop: [], verifyError: [],
 };
 
 /** These take more, which need not be there. */
@@ -65,6 +65,7 @@ const BEGINS = 'start';
 /** Whether `inner` can be asked for `name` by now: else C++ would end the process. */
 export function isReadyFor(inner: object, name: string): boolean {
   if (ended.has(inner) || (name === BEGINS && begun.has(inner))) return false;
+  if (name === 'verifyError') return Boolean((inner as { getCipher(): unknown }).getCipher());
   if (ENDS.test(name)) ended.add(inner);
   if (name === BEGINS) begun.add(inner);
   return true;

@@ -19,11 +19,13 @@ export function heard(node: NodeProcess, border: Border, handle: Foreign, name: 
 export function listen(node: NodeProcess, border: Border, handle: Foreign, inner: Foreign,
   context: AsyncContext | undefined): void {
   const { realm } = node;
-  const { onpskexchange } = node.native('symbols') as { readonly onpskexchange: symbol };
+  const { onpskexchange, owner_symbol: owner } = node.native('symbols') as
+    { readonly onpskexchange: symbol; readonly owner_symbol: symbol };
   const adopted = (...given: unknown[]): unknown[] => given.map((each) => adoptDeeply(realm, each));
   const callbacks: readonly (readonly [name: string | symbol, seen: (...given: unknown[]) => unknown[]])[] = [
-    ['onread', (buffer) => [ownBytes(node, buffer)]],
-    ['onhandshakedone', () => []], ['onhandshakestart', () => [node.clock.loopMs]],
+    ['onread', (buffer) => [ownBytes(node, buffer)]], ['onhandshakedone', () => []],
+    // The library takes the time 0 for the first handshake of a connection.
+    ['onhandshakestart', () => [node.clock.loopMs + 1]],
     ['ALPNCallback', adopted], ['onclienthello', adopted], ['oncertcb', adopted], ['onocspresponse', adopted],
     [onpskexchange, adopted], ['onerror', (error) => [withoutThread(realm.adopt(error))]],
     // The session itself holds the machine's time, and nobody may come back with it.
@@ -32,6 +34,10 @@ export function listen(node: NodeProcess, border: Border, handle: Foreign, inner
   for (const [name, seen] of callbacks) {
     inner[name] = foreign((...given: unknown[]) => heard(node, border, handle, name, () => seen(...given), context));
   }
+  // C++ tells the socket of a server which name the client asked for.
+  Object.defineProperty(inner, 'servername', { set: (name: unknown) => {
+    border.system(() => Object.assign(handle[owner] ?? {}, { servername: name }));
+  } });
   const log = keyLogOf(node);
   inner['onkeylog'] = foreign((line: Buffer) => {
     if (log !== undefined) border.system(() => log(line));

@@ -142,7 +142,7 @@ const differing = (node: NodeProcess): object => ({
   getSession: () => node.realm.adopt(Buffer.alloc(32)),
   getTLSTicket() {},
   /** It would write to where the simulator does. */
-  enableTrace() {},
+  enableTrace() { node.ignores('enableTrace of a TLS socket'); },
   /** The program's contexts are kept elsewhere. */
   asyncReset() {},
   /** The HTTP parser is given what JavaScript has read. */
