@@ -1,13 +1,13 @@
 // Programs that break, each in its own way, in one lab: they end with the status and the words of real Docker and
 // Node.js, and nothing else does.
 
-import { SECOND } from '@netreel/sim';
+import { SECOND, isCaveatEvent } from '@netreel/sim';
 import { TestLab, labOf } from '@netreel/testkit';
 import { CutOffs } from '../../packages/process/src/guest/cut-offs.js';
+import { Udp } from '../../packages/kernel/src/transport/udp.js';
 import { type Machine, theMachine } from '../../packages/nodejs/src/internals/machine.js';
 import { Limits } from '../../packages/nodejs/src/process/limits.js';
 import { Loop } from '../../packages/nodejs/src/process/loop.js';
-import { NodeProcess } from '../../packages/nodejs/src/process/node-process.js';
 
 const lab = new TestLab(labOf(1, 1, false));
 const docker = (line: string) => lab.command('host1', `docker ${line}`, 60 * SECOND)!;
@@ -54,14 +54,14 @@ it('a bug of the simulator within a step ends that program only, and restores V8
 
 it('a value that no history can hold ends its program, though that catches the error', () => {
   lab.expectsFailures = true;
-  const mark = jest.spyOn(NodeProcess.prototype, 'absolute').mockImplementationOnce(function (this: NodeProcess, path) {
-    this.mark(true, { limit: 'time', place: NaN as never });
-    return path;
+  const { bind } = Udp.prototype;
+  const unchecked = jest.spyOn(Udp.prototype, 'bind').mockImplementation(function (this: Udp, socket, address, port) {
+    return bind.call(this, socket, address, port === 999 ? -1 : port);
   });
-  const { exit, stderr } = docker('run node:20 node -e "try { net.connect(\'/none\') } catch {}"');
-  mark.mockRestore();
-  expect({ exit, stderr })
-    .toEqual({ exit: 139, stderr: 'node: internal error: ProgramMarked.place cannot be NaN\n' });
+  const { exit, stderr } = docker('run node:20 node -e '
+    + `"process.on('uncaughtException', () => {}); dgram.createSocket('udp4').bind(999)"`);
+  unchecked.mockRestore();
+  expect({ exit, stderr }).toEqual({ exit: 139, stderr: 'node: internal error: SocketBound.port cannot be -1\n' });
   expect(docker('run node:20 node -p 1').stdout).toBe('1\n');
 });
 
@@ -153,6 +153,17 @@ it.each([[1, 0], [201, 152]])('in a recorded past, a program that is overdue %i 
   const ended = docker(`run node:20 node -e "child_process.execSync('true')"`);
   for (const spy of [past, overdue]) spy.mockRestore();
   expect(ended.exit).toBe(exit);
+});
+
+it('reports the options that have no effect, and no others', () => {
+  const code = `const socket = dgram.createSocket('udp4').bind(0, () => {
+    socket.setRecvBufferSize(9000); socket.setSendBufferSize(9000); socket.close(); })`;
+  expect(docker('run --name options -e NODE_OPTIONS=--inspect node:20 node --stack-size=900 --no-warnings --expose-gc '
+    + `--enable-source-maps --max-old-space-size=512 --unhandled-rejections=strict -e "${code}"`).exit).toBe(0);
+  const caveats = lab.commits.flat().flatMap(({ records }) => records.map(({ body }) => body)).filter(isCaveatEvent)
+    .filter(({ subject }) => subject === 'container options');
+  expect(caveats.map(({ detail }) => detail)).toEqual(['node --inspect has no effect',
+    'node --stack-size has no effect', 'sendBufferSize of a UDP socket has no effect']);
 });
 
 it('takes the limits of traces and headers from its own options', () => {

@@ -8,7 +8,8 @@ afterAll(() => side.end());
 describe('a program in a container', () => {
   const programs = ['tls.cjs', 'http2.cjs', 'http2-secure.cjs', 'crypto.cjs', 'context.cjs',
     'duplex.cjs', 'onread.cjs', 'threads.cjs', 'cluster.cjs', 'cluster.cjs shared', 'dates.cjs', 'everyday.cjs',
-    'quirks.cjs', 'modern.mjs', 'hello.cjs', 'deflate.cjs'];
+    'quirks.cjs', 'modern.mjs', 'hello.cjs', 'deflate.cjs', 'sockets.cjs', 'resolver.cjs', 'http2-endings.cjs',
+    'lifetime.cjs'];
   it.each(programs)('prints what real Node.js prints: %s', async (program) => {
     const [real, simulated] = await Promise.all([side.real(program), side.simulated(program)]);
     expect(simulated).toBe(real);
@@ -29,6 +30,17 @@ describe('a program in a container', () => {
 
   it('cannot end the lab by calls that native TLS does not expect', async () => {
     expect(await side.simulated('misuse.cjs')).toBe('true true\n');
+  });
+
+  it('gets errors, and breaks no assertion, with numbers and addresses that make no sense', async () => {
+    expect(await side.simulated('extremes.cjs')).toBe('done\n');
+  });
+
+  it('needs the permission to broadcast', async () => {
+    const code = `const socket = dgram.createSocket('udp4');
+      const send = (next) => socket.send('a', 9, '255.255.255.255', (error) => { console.log(error?.code); next(); });
+      send(() => { socket.setBroadcast(true); send(() => socket.close()); })`;
+    expect(await side.run(`node -e "${code}"`)).toBe('EACCES\nundefined\n');
   });
 
   it('writes the keys of its connections where SSLKEYLOGFILE says', async () => {

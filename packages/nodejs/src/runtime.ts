@@ -7,6 +7,7 @@ import type { DebuggedProgram } from './debugging.js';
 import { type Machine, theMachine } from './internals/machine.js';
 import { theStops } from './internals/stops.js';
 import { readEnvFiles } from './process/env-files.js';
+import { reportIgnoredOptions } from './process/ignored-options.js';
 import { mainOf } from './process/main.js';
 import { NodeProcess, type ProcessSettings } from './process/node-process.js';
 import { readCommandLine } from './process/options.js';
@@ -37,6 +38,7 @@ export function* run(sys: Sys, argv: readonly string[], given: Readonly<Record<s
   if (queuedNs > 0) yield* sys.sleep(queuedNs);
   const node = new NodeProcess(sys, machine, line, bindingOf, settings, undefined, undefined, debugged);
   Object.assign(node.realm.global, given);
+  reportIgnoredOptions(node);
   node.holdNative(() => node.limits.account.close());
   try {
     const status = yield* live(machine, sys, node, main);

@@ -8,8 +8,8 @@ const { once } = require('node:events');
 const net = require('node:net');
 const os = require('node:os');
 
-const VALUES = [-1, 0, 0.5, 65_536, 2 ** 31, 2 ** 53, 1e300, NaN, -Infinity, undefined, '', '\ud800', 'a'.repeat(70_000),
-  '224.0.0.1', '255.255.255.255', '::', 'fe80::1%0', 'fe80::1%4294967296', '::ffff:0.0.0.0'];
+const VALUES = [-1, 0, 0.5, 65_536, 2 ** 31, 2 ** 53, 1e300, NaN, -Infinity, undefined, '', '\ud800',
+  'a'.repeat(70_000), '224.0.0.1', '255.255.255.255', '::', 'fe80::1%0', 'fe80::1%4294967296', '::ffff:0.0.0.0'];
 
 const ignore = () => undefined;
 const opened = [];
@@ -23,7 +23,8 @@ const udp = async (type, use) => {
   use(socket);
   socket.send('a', 9, '127.0.0.1', ignore);
 };
-const ofUdp = (use) => (value) => Promise.allSettled(['udp4', 'udp6'].map((type) => udp(type, (socket) => use(socket, value))));
+const ofUdp = (use) => (value) =>
+  Promise.allSettled(['udp4', 'udp6'].map((type) => udp(type, (socket) => use(socket, value))));
 const words = () => new Int32Array(new SharedArrayBuffer(4));
 
 const CALLS = [

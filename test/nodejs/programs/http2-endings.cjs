@@ -25,7 +25,7 @@ const destroy = ({ session }) => session.destroy(http2.constants.NGHTTP2_ENHANCE
 
 report({
   'a session that the peer destroys': () => endings(1, destroy),
-  'the same with three streams': () => endings(3, destroy),
+  'the same with three streams': () => endings(3, (stream) => setImmediate(destroy, stream)),
   'a file that cannot be read': () => endings(1, (stream) => stream.respondWithFD(999)),
   'headers that are too long to send': () => endings(1, ignore, { maxSendHeaderBlockLength: 10 }),
   'a window that shrinks while data comes': async () => {

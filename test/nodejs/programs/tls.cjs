@@ -31,9 +31,10 @@ async function seen(server, options, look) {
   const port = await listen(server);
   return new Promise((done, fail) => {
     const socket = tls.connect({ port, host: 'localhost', ca, ...options }, () => {
-      done(look(socket));
+      const found = look(socket);
       socket.destroy();
-      server.close();
+      // What the server says of this connection must not race with the next one.
+      server.close(() => setTimeout(done, 1, found));
     });
     socket.on('error', fail);
   });

@@ -35,7 +35,8 @@ export const processMethods: BindingMaker = (node) => {
     threadCpuUsage: (fields: Float64Array) => { fields.fill(0); },
     resourceUsage: (fields: Float64Array) => { fields.fill(0); },
     patchProcessObject: (process: Foreign) => {
-      Object.assign(process, { title: 'node', argv: realm.array([node.line.name, ...node.line.rest]),
+      Object.assign(process, { title: node.line.values['--title'] || 'node',
+        argv: realm.array([node.line.name, ...node.line.rest]),
         execArgv: realm.array(node.line.options), pid: sys.pid,
         ppid: sys.processes().find(({ pid }) => pid === sys.pid)?.parentPid ?? 0, execPath: EXEC_PATH,
         debugPort: 9229, versions: process['versions'] });

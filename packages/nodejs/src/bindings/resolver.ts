@@ -9,6 +9,7 @@ import type { Foreign } from '../internals/foreign.js';
 import { beside } from '../process/beside.js';
 import type { NodeProcess } from '../process/node-process.js';
 import { RECORD_TYPES, resultOf } from './dns-records.js';
+import { nothing } from './maker.js';
 
 export interface LookUpRequest { oncomplete(error: number | string | null, ...answers: unknown[]): void }
 
@@ -45,7 +46,8 @@ class Resolver {
   }
 
   get #currentServers(): readonly Server[] {
-    return this.#servers ?? readResolvConf(this.#node.sys.files).servers.map((address) => ({ address, port: DNS_PORT }));
+    return this.#servers
+      ?? readResolvConf(this.#node.sys.files).servers.map((address) => ({ address, port: DNS_PORT }));
   }
 
   getServers(): Foreign {
@@ -143,8 +145,8 @@ class Resolver {
       tcpSocket: { value: () => opened(sys.tcpSocket()) } }) as Sys;
     const deadline = sys.now() + timeoutNs;
     try {
-      const reply = yield* askServers(own, [{ name: '', address }],
-        { name, type, port, timeoutNs, tries: 1, recursive: true, overTcp: false, takesTruncated: false }, () => undefined);
+      const asking = { name, type, port, timeoutNs, tries: 1, recursive: true, overTcp: false, takesTruncated: false };
+      const reply = yield* askServers(own, [{ name: '', address }], asking, nothing);
       if ('failure' in reply) return sys.now() >= deadline ? 'ETIMEOUT' : 'ECONNREFUSED';
       const { rcode } = reply.message;
       return rcode === 'NOERROR' ? readDnsAnswers(reply.payload) : ERRORS[rcode];

@@ -17,7 +17,11 @@ export const v8: BindingMaker = (node) => {
   const buffers = Object.fromEntries(statistics) as Record<string, Float64Array>;
   buffers['heapStatisticsBuffer']![native['kHeapSizeLimitIndex'] as number] = HEAP_LIMIT_BYTES;
   return { ...native, ...buffers, ...Object.fromEntries(updates) as Binding,
-    setFlagsFromString: nothing, setHeapSnapshotNearHeapLimit: nothing, cachedDataVersionTag: () => 0,
+    setFlagsFromString: (flags: string) => {
+      if (/^--(no-?)?expose[-_]gc$/.test(flags)) node.main.exposesGc = !flags.startsWith('--no');
+      else node.ignores(`v8.setFlagsFromString('${flags}')`);
+    },
+    setHeapSnapshotNearHeapLimit: nothing, cachedDataVersionTag: () => 0,
     getHashSeed: () => 0n,
     getCppHeapStatistics: () => node.realm.object({ committed_size_bytes: 0, resident_size_bytes: 0,
       used_size_bytes: 0, space_statistics: node.realm.array([]), type_names: node.realm.array([]) }),

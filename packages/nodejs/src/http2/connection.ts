@@ -98,8 +98,9 @@ export class Connection {
     const flags = end ? Flag.END_STREAM : 0;
     if (!this.sender.headers(FrameType.HEADERS, flags, stream.id, fields, this.limits.sentHeaderBytes)) {
       this.sender.then(() => this.listener.refused(stream.id, FrameType.HEADERS, ErrorCode.FRAME_SIZE_ERROR));
-      // The peer has not heard of this request.
-      if (this.role === 'client' && !stream.opened) this.sender.then(() => this.close(stream, ErrorCode.REFUSED_STREAM));
+      const isRequest = this.role === 'client' && !stream.opened;
+      // The peer has not heard of it, and needs no reset.
+      if (isRequest) this.sender.then(() => this.close(stream, ErrorCode.REFUSED_STREAM));
       return;
     }
     if (final) stream.opened = true;

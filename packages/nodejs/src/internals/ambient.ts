@@ -93,6 +93,9 @@ export function bringAmbient(context: object, node: NodeProcess): Foreign {
     },
     (words: Words, index: number, most: number) => threads.notify(words, index, most),
     node.line.values['--stack-trace-limit']);
+  if (node.main.exposesGc) {
+    global['gc'] = foreign(function gc() { node.ignores('gc() of a Node.js program'); });
+  }
   const zone = zoneOf(node.main);
   virtualizeDates(global as unknown as typeof globalThis, now, zone);
   virtualizeIntl(global, localeOf(sys.env), zone);

@@ -4,6 +4,7 @@ import { constants } from 'node:crypto';
 import type { NodeInternals } from '../internals/node.js';
 
 /** Kinds of options, `node_options.h`. */
+const NO_OPERATION = 0;
 const BOOLEAN = 2;
 const STRING = 5;
 const STRING_LIST = 7;
@@ -14,7 +15,13 @@ const DEFAULTS = { '--max-http-header-size': 16_384, '--network-family-autoselec
   '--stack-trace-limit': 10, '--test-concurrency': 0, '--test-timeout': 0,
   '--tls-cipher-list': constants.defaultCoreCipherList };
 
+/** Node.js hands options that it does not know to V8. These are the ones that people use. */
+const OF_V8 = new RegExp('^--(no-?)?(expose-|harmony|trace-|experimental-wasm-|(initial|min|max)-[a-z-]+-size$'
+  + '|(stack-size|optimize-for-size|gc-interval|gc-global|opt|lazy|sparkplug|maglev|turbofan|predictable|use-strict'
+  + '|single-threaded(-gc)?|async-stack-traces|allow-natives-syntax|use-idle-notification|memory-reducer)$)');
+
 interface OptionInfo { readonly type: number; readonly defaultIsTrue: boolean }
+const V8_OPTION: OptionInfo = { type: 1, defaultIsTrue: false };
 interface OptionTable {
   readonly options: ReadonlyMap<string, OptionInfo>;
   readonly aliases: ReadonlyMap<string, readonly string[]>;
@@ -29,6 +36,8 @@ export interface CommandLine {
   readonly options: readonly string[];
   /** The file, if there is one, and its arguments. */
   readonly rest: readonly string[];
+  /** The options that were given, also in `NODE_OPTIONS`, by their names in {@link values}. */
+  readonly names: readonly string[];
   /** What Node.js says of an option that it does not know or that lacks its value. */
   readonly flaw: string | undefined;
 }
@@ -49,11 +58,21 @@ export function readCommandLine(node: NodeInternals, [name = 'node', ...words]: 
   // A program can write into the lists that its library has.
   for (const [name, value] of Object.entries(given)) values[name] = Array.isArray(value) ? value.slice() : value;
   const reader = new OptionReader(table, values);
-  if (variable !== undefined) reader.read(variable.split(/\s+/).filter((word) => word !== ''));
+  if (variable !== undefined) reader.read(wordsOf(variable));
   const rest = reader.read(words);
   // With them a program could call C++ itself.
   values['--expose-internals'] = false;
-  return { name, values, options: words.slice(0, words.length - rest.length), rest, flaw: reader.flaw };
+  const conflict = values['--tls-min-v1.3'] === true && values['--tls-max-v1.2'] === true
+    ? 'either --tls-min-v1.3 or --tls-max-v1.2 can be used, not both' : undefined;
+  return { name, values, options: words.slice(0, words.length - rest.length), rest, names: reader.names,
+    flaw: reader.flaw ?? conflict };
+}
+
+/** Double quotes keep spaces in a word, and within them a backslash keeps the next character. */
+function wordsOf(variable: string): readonly string[] {
+  const unquoted = (quoted: string): string => quoted.slice(1, -1).replace(/\\(.)/g, '$1');
+  return (variable.match(/(?:"(?:\\.|[^"\\])*"|\S)+/g) ?? [])
+    .map((word) => word.replace(/"(?:\\.|[^"\\])*"/g, unquoted));
 }
 
 /** Those of the simulator's own `node` are no concern of its programs. */
@@ -74,6 +93,7 @@ function defaults(machine: Readonly<Record<string, unknown>>, { options }: Optio
 
 class OptionReader {
   flaw: string | undefined = undefined;
+  readonly names: string[] = [];
 
   constructor(private readonly table: OptionTable, private readonly values: Record<string, unknown>) {}
 
@@ -101,7 +121,8 @@ class OptionReader {
     }
     const isNegated = name.startsWith('--no-') && !options.has(name);
     const known = isNegated ? name.replace('--no-', '--') : name;
-    const info = options.get(known);
+    const info = options.get(known) ?? (OF_V8.test(name) ? V8_OPTION : undefined);
+    if (info !== undefined && info.type !== NO_OPERATION) this.names.push(known);
     if (info === undefined) {
       this.flaw = `bad option: ${word}`;
     } else if (TAKES_VALUE.has(info.type)) {

@@ -51,7 +51,9 @@ export class HpackEncoder {
       if (smallest < last) this.integer(NEW_SIZE, 5, smallest);
       this.integer(NEW_SIZE, 5, last);
     }
-    for (const [name, value, sensitive] of fields) this.field(name, value, sensitive === true || isGuessable(name, value));
+    for (const [name, value, sensitive] of fields) {
+      this.field(name, value, sensitive === true || isGuessable(name, value));
+    }
     return Buffer.from(this.bytes.subarray(0, this.place));
   }
 
