@@ -1,4 +1,4 @@
-// The wall clock's time as a date. Days are counted from 2024-01-01, a Monday.
+// Converts the wall clock's time to a date. Days are counted from 2024-01-01, a Monday.
 
 import { SECOND, epochSeconds, type WallTime } from '@netreel/sim';
 
@@ -12,11 +12,11 @@ const MONTH_DAYS = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
 export interface Calendar {
   readonly year: number;
-  /** From 0. */
+  /** January is 0. */
   readonly month: number;
-  /** From 1. */
+  /** The first day of a month is 1. */
   readonly day: number;
-  /** From 0, Monday. */
+  /** Monday is 0. */
   readonly weekday: number;
   readonly dayOfYear: number;
   readonly hour: number;
@@ -29,7 +29,7 @@ export function calendarAt(at: WallTime): Calendar {
   return calendarOf(Math.floor(at / SECOND) + epochSeconds());
 }
 
-/** Of a number of seconds since 1970. */
+/** The date for a number of seconds since 1970. */
 export function calendarOf(unixSeconds: number): Calendar {
   const days = Math.floor((unixSeconds - FIRST_SECONDS) / DAY_SECONDS);
   const seconds = unixSeconds - FIRST_SECONDS - days * DAY_SECONDS;

@@ -1,30 +1,30 @@
-// A process as the one that started it sees it, and how that one waits for its end. wait(2).
+// A child process as its parent sees it, and waiting for its exit. wait(2).
 
 import type { Operation } from '@netreel/sim';
 import type { Child, Signal } from './contract.js';
 import type { Waiting } from './waiting.js';
 
-/** What is known of a process that somebody started. */
+/** What a parent knows of its child. */
 export interface Started {
   readonly pid: number;
   readonly exitCode: number | undefined;
   readonly endedBy: Signal | undefined;
-  /** Called once, when it has ended. */
+  /** Called once, when the child has ended. */
   onExit: ((exitCode: number) => void) | undefined;
 }
 
-/** `waiting`: how its parent waits. `forget`: the parent has seen its end. */
+/** `waiting` belongs to the parent. `forget` is called once the parent has seen the child's exit. */
 export function childOf(child: Started, waiting: Waiting, forget: () => void): Child {
   function* ending(interruptible: boolean): Operation<number | undefined> {
     if (child.exitCode === undefined && !(interruptible && waiting.signalled)) {
       yield* waiting.park<void>((wake) => {
-        const waker = waiting.once(() => wake());
+        const wakeup = waiting.once(() => wake());
         child.onExit = () => {
           forget();
-          waker.call();
+          wakeup.call();
         };
-        if (interruptible) waiting.interrupt = waker.call;
-        return () => waker.cancel();
+        if (interruptible) waiting.interrupt = wakeup.call;
+        return () => wakeup.cancel();
       });
     }
     if (interruptible) waiting.signalled = false;

@@ -1,29 +1,29 @@
-// What a container was given when it was made, as its files in /proc and /sys show it.
+// A container's configuration, as its files in /proc and /sys show it.
 
 import type { ResourceLimits } from './resource-limits.js';
 
 export interface Confines {
-  /** Its id, which names its control group. */
+  /** The container's id, which names its control group. */
   readonly id: string;
-  /** Bytes; 0 for no limit, as for all numbers here. */
+  /** Here and in the other limits, 0 means unlimited. */
   readonly memoryBytes: number;
   readonly memoryAndSwapBytes: number;
   /** Microseconds of processor time in each period. */
   readonly cpuQuotaUs: number;
   readonly cpuPeriodUs: number;
   readonly cpuShares: number;
-  /** `0-1`; empty for all. */
+  /** The allowed CPUs, such as `0-1`; empty for all. */
   readonly cpuSet: string;
   readonly processes: number;
   readonly sharedMemoryBytes: number;
   readonly limits: ResourceLimits;
-  /** The numbers of the capabilities that root has in it, capabilities(7). */
+  /** The numbers of root's capabilities in the container, capabilities(7). */
   readonly capabilities: readonly number[];
-  /** Programs cannot get more rights than the one that starts them has. */
+  /** Whether a program is barred from gaining privileges that its parent lacks. */
   readonly noNewPrivileges: boolean;
-  /** `net.core.somaxconn` to its value. */
+  /** The values of sysctls, by keys such as `net.core.somaxconn`. */
   readonly settings: ReadonlyMap<string, string>;
-  /** Paths that have something mounted on them. */
+  /** The container's mount points. */
   readonly mounts: readonly { readonly target: string; readonly readOnly: boolean }[];
   readonly standIn?: () => StandInContext;
 }
@@ -33,7 +33,7 @@ export interface StandInContext {
   readonly image: string;
   /** Whether it exits at once instead of serving. */
   readonly isJob: boolean;
-  /** Such as `80/tcp`. */
+  /** The ports on which it listens, such as `80/tcp`. */
   readonly ports: readonly string[];
   /** Further ports, which it skips silently if they are taken. */
   readonly guessedPorts: readonly string[];

@@ -1,5 +1,5 @@
-// What a program may do: the system calls of a small Linux, as values and waits. A program is a generator function over
-// Sys; it never sees the kernel itself, the clock of the machine or another process' memory.
+// The system calls of a small Linux. A program is a generator function over Sys. It never sees the kernel itself, the
+// machine's clock or another process's memory.
 
 import type { CaveatKind, Operation, RandomStream, SimTime, WallTime } from '@netreel/sim';
 import type { Errno, IcmpSocket, PacketSocket, StreamSocket, TcpListener, TcpSocket,
@@ -15,7 +15,7 @@ import type { ResourceLimits } from './resource-limits.js';
 import type { Outlet, TextSink, TextSource } from './text-stream.js';
 import type { UnixListener } from './unix.js';
 
-/** `argv[0]` is the name it was called by. Ends with the exit status. */
+/** `argv[0]` is the name by which the program was called. The program returns its exit status. */
 export type Program = (sys: Sys, argv: readonly string[]) => Operation<number>;
 
 export type Signal = 'SIGHUP' | 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGTERM' | 'SIGUSR1' | 'SIGUSR2' | 'SIGWINCH'
@@ -23,12 +23,12 @@ export type Signal = 'SIGHUP' | 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGTERM' | '
   | 'SIGCONT' | 'SIGSTOP' | 'SIGTSTP' | 'SIGTTIN' | 'SIGTTOU' | 'SIGURG' | 'SIGXCPU' | 'SIGXFSZ' | 'SIGVTALRM'
   | 'SIGPROF' | 'SIGPOLL' | 'SIGPWR' | 'SIGSYS';
 
-/** Who a process is, credentials(7). Real and effective ids are the same here. */
+/** The identity of a process, credentials(7). Real and effective ids are the same here. */
 export interface Credentials {
   readonly uid: number;
   readonly gid: number;
   readonly groups: readonly number[];
-  /** CAP_NET_RAW, capabilities(7): packets of one's own making, which busybox' ping needs. */
+  /** CAP_NET_RAW, capabilities(7), which busybox' ping needs. */
   readonly rawSockets: boolean;
 }
 
@@ -38,7 +38,7 @@ export interface Sys {
   /** Changed by `sh` assignments and by `export`; a child gets a copy. */
   readonly env: Map<string, string>;
   readonly hostname: string;
-  /** Id of its container; undefined on the machine itself. */
+  /** The id of the process's container; undefined on the host itself. */
   readonly container: string | undefined;
   /** The monotonic clock, for timers and durations. */
   now(): SimTime;
@@ -46,48 +46,52 @@ export interface Sys {
   wallTime(at?: SimTime): WallTime;
   /** The lab's time, for runtimes that compare with a recording. {@link now} follows the host's clock faults. */
   trueNow(): SimTime;
-  /** One sequence for all processes of the machine. */
+  /** A random stream that all processes of the host share. */
   readonly random: RandomStream;
-  /** Draws of this process alone: one more of them changes no other process. */
+  /** This process's own random stream. Drawing from it affects no other process. */
   readonly draws: RandomStream;
   readonly net: NetView;
-  /** Of the machine, for root on it; undefined in a container. */
+  /** The host's services, for root on the host; undefined in a container. */
   readonly services: ServiceControl | undefined;
   readonly files: ProcessFiles;
-  /** umask(2). Children get it. */
+  /** umask(2). Children inherit it. */
   umask: number;
   /** For guests that work with bytes. 0, 1 and 2 begin as the streams of the text calls below. */
   readonly descriptors: DescriptorTable;
 
-  /** What `readLine` and the like read from when they are told nothing else. */
+  /** The default source of `readLine` and its relatives. */
   readonly stdin: TextSource;
   stdout(text: string): void;
   stderr(text: string): void;
-  /** Where both go, for a shell to hand on. A write to these raises no SIGPIPE. */
+  /** The sinks of standard output and error, for a shell to pass on. A write to them raises no SIGPIPE. */
   readonly sinks: { readonly stdout: TextSink; readonly stderr: TextSink };
   /** The next line of standard input without its newline; undefined at its end. Waits while a terminal is open and
    * silent. */
   readLine(from?: TextSource): Operation<string | undefined>;
-  /** The same, but a caught signal ends the waiting. */
+  /** Like `readLine`, but a caught signal ends the wait. */
   readLineOrSignal(from?: TextSource): Operation<{ readonly line: string } | 'end' | 'signal'>;
-  /** Whole standard input that was piped in. */
+  /** Reads standard input up to its end. */
   readAll(from?: TextSource): Operation<string>;
-  /** What there is to read, as soon as there is any; undefined at the end. */
+  /** Returns the available text as soon as there is any; undefined at the end. */
   readSome(from?: TextSource): Operation<string | undefined>;
 
   readonly memory: Memory;
   readonly memoryGroup: MemoryGroup;
-  /** Counts work that is done without waiting: a command, a round of a loop, a line looked at. True when the present
-   * time slice is used up: `if (sys.usesProcessor(1)) yield* sys.yieldProcessor();` */
+  /**
+   * Charges work that is done without waiting: a command, a loop iteration, a line examined. Returns true when the time
+   * slice is used up: `if (sys.usesProcessor(1)) yield* sys.yieldProcessor();`
+   */
   usesProcessor(steps: number): boolean;
-  /** sched_yield(2): time passes, as it does for whoever works. */
+  /** sched_yield(2). Lets the virtual time pass that the work has cost. */
   yieldProcessor(): Operation<void>;
-  /** Before Node.js or Python starts: nanoseconds that it has to wait, as many were started just before. Without them,
-   * a program that crashes and is started again at once would stop the clock. */
+  /**
+   * Returns the nanoseconds that a starting Node.js or Python must wait because many others have just started. Without
+   * this delay, a program that crashes and is restarted at once would stop the clock.
+   */
   queueInterpreter(): number;
 
   sleep(ns: number): Operation<void>;
-  /** The last thing that a program does which was called with `argv`: it sleeps, and its exit code is 0. */
+  /** Sleeps and then returns exit status 0. It must be the last act of the program that was called with `argv`. */
   rest(argv: readonly string[], ns: number): Operation<number>;
   /** Waits until one of the sockets can be read, `untilNs` (absolute) has come, or a caught signal arrived; true
    * when a socket is ready. */
@@ -99,57 +103,65 @@ export interface Sys {
   icmp6Socket(): IcmpSocket<Ipv6>;
   tcpSocket(): TcpSocket;
   tcpListener(): TcpListener;
-  /** Connects to whoever listens at a socket file, unix(7). */
+  /** Connects to a Unix socket, unix(7). */
   unixSocket(path: string): StreamSocket | Errno;
-  /** Waits at a socket file, which it makes, for others of its container. */
+  /** Creates a socket file and listens on it for processes of the same container. */
   unixListener(path: string): UnixListener | Errno;
-  /** Makes this process the owner of a connection that it accepted: it is closed with it. */
+  /** Makes this process the owner of an accepted connection, which is then closed when the process ends. */
   own<S extends { close(): void }>(socket: S): S;
-  /** It is closed, or somebody else's now. */
+  /** Gives up a socket that is closed or has another owner. */
   disown(socket: { close(): void }): void;
   /** Sees the frames of one link of the namespace (by index), or of all of them (0). */
   packetSocket(link: number): PacketSocket;
 
   /** Absolute path of the working directory. */
   cwd: string;
-  /** What it and its children may use, once anybody changed it; {@link seen} has what counts. */
+  /** The resource limits of the process and its children, if they were changed. {@link seen} has the effective ones. */
   limits: ResourceLimits | undefined;
-  /** What its files in /proc tell of it. */
+  /** The process as its files in /proc show it. */
   seen(): SeenProcess;
 
-  /** Signals that arrived and that this process catches. Without a catch SIGKILL, SIGTERM, SIGINT … end it with 128 +
-   * number (pid 1 of a container, like Linux's, only heeds those it catches, and SIGKILL). No handler restores that.
-   * An ignored signal stays ignored in children and after `exec`. */
+  /**
+   * Sets a signal's handler; undefined restores the default. By default SIGKILL, SIGTERM, SIGINT and others end the
+   * process with status 128 + number. As on Linux, PID 1 of a container gets only SIGKILL and the signals that it
+   * catches. An ignored signal stays ignored in children and after `exec`.
+   */
   catchSignal(signal: Signal, handler: (() => void) | 'ignore' | undefined): void;
 
   /** Calls `listener` once when this process ends, also by a power loss or with its lab. It frees what the process
    * holds of the real machine, and must not touch the simulation. Returns a function that removes it. */
   onEnd(listener: (ending: Ending) => void): () => void;
 
-  /** Tells the history what the program did since it told last. */
+  /** Records what the program has done since its last mark. */
   mark(done: ProgramMark): void;
   /** Records that the run's verdict does not cover something that this program was asked to do. */
   caveat(kind: CaveatKind, detail: string): void;
 
-  /** Runs another program and waits for its exit status, 127 when there is none of that name. `input` is its standard
-   * input; output goes where this process' goes, or to `stdout` and `stderr`. */
+  /**
+   * Runs another program and waits for its exit status, which is 127 if it does not exist. `input` is its standard
+   * input. Its output goes to `stdout` and `stderr`, or else to those of this process.
+   */
   run(argv: readonly string[], options?: RunOptions): Operation<number>;
-  /** Starts another program beside this one; undefined when there is none of that name. It ends with this process
-   * at the latest. */
+  /** Starts another program; undefined if it does not exist. The child ends with this process at the latest. */
   spawn(argv: readonly string[], options?: RunOptions): Child | undefined;
-  /** Runs a program to its end within this very call, for those that cannot wait. One that takes time is killed;
-   * undefined when there is none of that name. */
+  /**
+   * Runs a program to its end within this call, for callers that cannot wait. A program that needs virtual time is
+   * killed. Returns undefined if the program does not exist.
+   */
   runAtOnce(argv: readonly string[], options?: RunOptions): Child | undefined;
   /** Starts `program` as a process of its own, as fork does: a subshell, a stage of a pipeline. */
   fork(program: Program, argv: readonly string[], options?: RunOptions): Child;
-  /** Starts `program` as a daemon: without input and output, and it goes on when this process ends. Its pid. */
+  /** Starts `program` as a daemon, which has no input or output and outlives this process. Returns its pid. */
   detach(program: Program, argv: readonly string[]): number;
-  /** Becomes another program: same pid, same files, no signal caught any more. 127 when there is none of that name. */
+  /**
+   * Replaces this program, as execve(2) does: pid and files stay, and handlers are reset. Returns 127 if the program
+   * does not exist.
+   */
   exec(argv: readonly string[], streams?: Pick<RunOptions, 'stdin' | 'stdout' | 'stderr' | 'outlet'>):
     Operation<number>;
   /** Sends a signal to a process of the same namespace; false when there is no such process. */
   kill(pid: number, signal: Signal): boolean;
-  /** All that run in its namespace, as `ps` shows them. */
+  /** All processes of the PID namespace, as `ps` shows them. */
   processes(): readonly ProcessRow[];
   /** The terminal it was started on, if any. */
   readonly terminal: TerminalView | undefined;
@@ -169,25 +181,29 @@ export interface ProgramMark {
   readonly pid: number;
   /** Its file, or what stands for it. */
   readonly program: string;
-  /** When it told last, or began. */
+  /** The time of the program's previous mark, or of its start. */
   readonly since: SimTime;
-  /** Its system calls since it began, their number and a digest of them with their answers and moments. */
+  /** The number of its system calls since it began. The digest covers them with their answers and times. */
   readonly calls: number;
   readonly digest: number;
   readonly ended: boolean;
-  /** The limit of the real machine that ended it, if one did: no input says when that strikes. */
+  /** The limit of the real machine that ended the program, if any. The inputs do not determine when it is reached. */
   readonly limit: '' | 'time' | 'memory' | 'heap';
-  /** For `time` where it was then, if that is known. For `memory` which limit it passed. */
+  /** For `time`, the program's position if it is known. For `memory`, the limit that was exceeded. */
   readonly place: string;
 }
 
-/** What a program says of its memory. Both calls end the program with "out of memory" where there is not so much: they
- * do not return. */
+/**
+ * A program declares its memory use here. If there is not enough, both calls end the program with "out of memory" and
+ * do not return.
+ */
 export interface Memory {
-  /** Before something is built whose size a user chose, and that is gone after this step. */
+  /** Checks for room before a temporary value is built whose size a user chose. */
   ask(sizeBytes: number): void;
-  /** `owner`, any value, holds so many bytes from now on, instead of what it held before; 0 when it is gone. What a
-   * process holds is let go when it ends. */
+  /**
+   * Sets the bytes that `owner`, which may be any value, holds from now on. A process's memory is released when it
+   * ends.
+   */
   hold(owner: unknown, sizeBytes: number): void;
 }
 
@@ -201,21 +217,21 @@ export interface MemoryGroup {
 
 export interface RunOptions {
   readonly input?: string;
-  /** Standard input as a stream; this process' own when neither it nor `input` is given. */
+  /** Standard input as a stream. Without it and without `input`, the child inherits the parent's. */
   readonly stdin?: TextSource;
-  /** Answers false when nobody reads any more: the writer is ended by SIGPIPE. */
+  /** Returns false if there is no reader any more, which ends the writer by SIGPIPE. */
   readonly stdout?: (text: string) => void | boolean;
   readonly stderr?: (text: string) => void | boolean;
-  /** Says when whoever reads `stdout` lags behind: the writer reads no more until then. */
+  /** Backpressure for `stdout`: while it is full, the child reads no further input. */
   readonly outlet?: Outlet | undefined;
-  /** By number, descriptors that it gets in the place of, or beside, those that it inherits. */
+  /** Descriptors by number, which replace or add to those that the child inherits. */
   readonly descriptors?: readonly (Description | undefined)[];
   readonly env?: ReadonlyMap<string, string>;
-  /** Called when it has ended: closes the pipes that it held. */
+  /** Called when the child has ended, to close the pipes that it held. */
   readonly ended?: (() => void) | undefined;
-  /** Neither it nor what it starts gets the signals of the terminal's keys. */
+  /** Keeps the terminal's keyboard signals from the child and its descendants. */
   readonly background?: boolean;
-  /** It goes on when this process ends, as long as its container does. */
+  /** Lets the child outlive this process, as long as its container runs. */
   readonly lasting?: boolean;
 }
 
@@ -223,11 +239,11 @@ export interface RunOptions {
 export interface TerminalView {
   readonly rows: number;
   readonly columns: number;
-  /** Whether what is typed is shown. */
+  /** Whether typed characters are echoed. */
   echo: boolean;
-  /** Whether it is handed on line by line, after editing. */
+  /** Whether input is delivered line by line, after editing (canonical mode). */
   lineEditing: boolean;
-  /** Whether keys such as Ctrl-C are signals, or typed like others. */
+  /** Whether keys such as Ctrl-C send signals. */
   keySignals: boolean;
 }
 
@@ -239,7 +255,7 @@ export interface ProcessRow {
   readonly parentPid: number;
   readonly command: readonly string[];
   readonly startedAt: SimTime;
-  /** S: sleeps, as everything here does between two moments; T: paused. */
+  /** S is sleeping, as every process is between two moments; T is stopped. */
   readonly state: 'S' | 'T';
 }
 
@@ -251,11 +267,14 @@ export interface Child {
   /** The signal that ended it, if one did. */
   readonly endedBy: Signal | undefined;
   wait(): Operation<number>;
-  /** The same, but a caught signal ends the waiting: undefined. */
+  /** Like `wait`, but a caught signal ends the wait with undefined. */
   waitOrSignal(): Operation<number | undefined>;
 }
 
-/** The services of a machine. Starting and stopping ends when it is done; only what has a state can be. */
+/**
+ * The services of a host. Starting and stopping return when they are done, and apply only to a service that has a
+ * state.
+ */
 export interface ServiceControl {
   state(name: string): 'active' | 'inactive' | undefined;
   start(name: string): Operation<void>;

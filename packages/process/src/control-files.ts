@@ -6,7 +6,7 @@ import { PROCESSORS } from './machine.js';
 
 const ROOT = '/sys/fs/cgroup';
 export const CONTROLLERS = ['blkio', 'cpu', 'cpuacct', 'cpuset', 'devices', 'freezer', 'memory', 'pids', 'systemd'];
-/** What stands for no limit of memory: the largest number of whole pages. */
+/** The value that means no memory limit: the largest multiple of the page size. */
 const NO_LIMIT = '9223372036854771712';
 
 const bytes = (value: number): string => (value > 0 ? String(value) : NO_LIMIT);
@@ -84,7 +84,7 @@ export function mountInfoFile(confines: Confines | undefined): string {
   }).join('');
 }
 
-/** What /sys tells of processors and pages. */
+/** The files of /sys about processors and pages. */
 const SYSTEM_FILES: ReadonlyMap<string, string> = new Map([
   ...['online', 'possible', 'present'].map((name): [string, string] =>
     [`/sys/devices/system/cpu/${name}`, `0-${PROCESSORS - 1}`]),

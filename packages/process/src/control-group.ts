@@ -1,5 +1,5 @@
-// What a container's processes have in common before the kernel, cgroups(7): they are frozen together, and together
-// they have so much memory, so many processes and so much of the processor.
+// The control group of a container's processes, cgroups(7). They are frozen together, and share limits on memory,
+// processes and CPU time.
 
 import { type CaveatKind, type SimTime, reportCaveat } from '@netreel/sim';
 import type { MemoryGroup, ProcessIo } from './contract.js';
@@ -7,12 +7,12 @@ import { Processor } from './cpu.js';
 import { ProgramFailure } from './failure.js';
 import { CONTAINER_MEMORY_BYTES, MACHINE_MEMORY_BYTES, MemoryPool, ProcessMemory } from './memory.js';
 
-/** Processes of a container that was started without `--pids-limit`. */
+/** The limit on processes of a container without `--pids-limit`. */
 const CONTAINER_PROCESSES_MAX = 4096;
-/** Processes of a machine: Linux' kernel.pid_max. */
+/** The limit on processes of a host: Linux's kernel.pid_max. */
 const MACHINE_PROCESSES_MAX = 32_768;
 
-/** What a container was given; the machine's own limits count where it was given none. */
+/** A container's own limits. Where it has none, the host's apply. */
 export interface Limits {
   readonly memoryBytes?: number;
   readonly processes?: number;
@@ -25,22 +25,22 @@ export class MachineLimits {
   processes = 0;
 }
 
-/** Thousands of containers do nothing but sleep: what only a busy one needs comes when it is asked for. */
+/** Thousands of containers only sleep, so the parts that a busy one needs are created on first use. */
 export class ControlGroup implements MemoryGroup {
   frozen = false;
   readonly held: (() => void)[] = [];
   limits: Limits | undefined = undefined;
-  /** Hears that a process was ended because of the group's limit of memory, and what programs did. */
+  /** Is told of OOM kills in the group and of programs' marks. */
   owner: Pick<ProcessIo, 'ranOutOfMemory' | 'marked' | 'container' | 'containerName'> | undefined = undefined;
   private processes = 0;
   private processor: Processor | undefined = undefined;
   private memoryPool: MemoryPool | undefined = undefined;
-  /** By process: of those that have asked for any. */
+  /** The memory of each process that has declared any. */
   private memories: Map<object, ProcessMemory> | undefined = undefined;
 
   constructor(private readonly machine: MachineLimits) {}
 
-  /** What one of its processes holds. */
+  /** The memory account of one of the group's processes. */
   memoryOf(process: object): ProcessMemory {
     const memories = this.memories ??= new Map<object, ProcessMemory>();
     let memory = memories.get(process);
@@ -53,7 +53,7 @@ export class ControlGroup implements MemoryGroup {
       this.machine.memory, () => this.killsForMemory());
   }
 
-  /** Counts work at this moment; true when time has to pass before there is more. */
+  /** Charges work at this moment. Returns true if time must pass before more work is done. */
   usesProcessor(now: SimTime, steps: number): boolean {
     return this.usedProcessor.use(now, steps);
   }
@@ -66,7 +66,7 @@ export class ControlGroup implements MemoryGroup {
     return this.processor ??= Processor.ofContainer(this.machine.processor);
   }
 
-  /** For a child that is killed if it waits: what others have used up at this moment does not count. */
+  /** Runs `action` with a fresh CPU budget, for a child that is killed if it waits. */
   withOwnProcessor(action: () => void): void {
     const { processor } = this;
     this.processor = Processor.ofOneMoment();
@@ -77,12 +77,12 @@ export class ControlGroup implements MemoryGroup {
     }
   }
 
-  /** Ends a program that goes on working though there is no time left: it cannot wait in the midst of what it does. */
+  /** Ends a program that keeps working far beyond its budget, because it cannot yield in the middle of that work. */
   endOverdrawn(): void {
     if (this.processor?.isOverdrawn() === true) throw new ProgramFailure(undefined, 'SIGXCPU');
   }
 
-  /** Whether there is room for one process more. */
+  /** Whether the limit allows one more process. */
   get hasRoom(): boolean {
     return this.processes < (this.limits?.processes ?? CONTAINER_PROCESSES_MAX)
       && this.machine.processes < MACHINE_PROCESSES_MAX;
@@ -93,7 +93,7 @@ export class ControlGroup implements MemoryGroup {
     this.machine.processes++;
   }
 
-  /** The only one there is sleeps, and is put together anew when somebody turns to it. */
+  /** Called when the group's only process is parked. It is rebuilt when something needs it. */
   processRests(): void {
     this.processes--;
     this.machine.processes--;
@@ -120,7 +120,7 @@ export class ControlGroup implements MemoryGroup {
     throw new ProgramFailure(undefined, 'SIGKILL');
   }
 
-  /** A limit of its own is kept by the kernel's OOM killer; elsewhere memory is refused. */
+  /** Whether exceeding the limit causes an OOM kill, as with `--memory`. Otherwise the allocation fails. */
   private killsForMemory(): boolean {
     if (this.limits?.memoryBytes === undefined) return false;
     this.owner?.ranOutOfMemory?.();

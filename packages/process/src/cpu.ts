@@ -1,38 +1,38 @@
-// The processor's time. Programs take none as long as they work little at one moment. Beyond that, work takes virtual
-// time, as it does on a real machine: a loop without end keeps a processor busy, and stops no clock.
+// CPU time. A little work at one moment takes no virtual time. More work does, as on a real machine, so an endless loop
+// keeps a processor busy and does not stop the clock.
 
 import { MICROSECOND, MILLISECOND, type SimTime } from '@netreel/sim';
 
-/** Steps that the processes of a container make at one moment before time has to pass. */
+/** The steps that a container's processes may take at one moment before time must pass. */
 const CONTAINER_STEPS_MAX = 100_000;
-/** The same for all processes of a machine. */
+/** The same limit for all processes of a host. */
 const MACHINE_STEPS_MAX = 1_000_000;
-/** How long who has used that up is kept waiting; then a small part of it is there again. */
+/** How long a process waits after using up that budget. A small part of the budget is then restored. */
 export const TIME_SLICE_NS = 100 * MILLISECOND;
 const SLICES = 20;
-/** So many times the steps of a moment, and the program never lets go of the processor by itself. */
+/** A program that takes this many budgets without yielding is considered unable to yield. */
 const OVERDRAWN = 50;
 
 /** Linux lets a sleep end this much late (prctl(2), PR_SET_TIMERSLACK), so none is shorter. */
 export const TIMER_SLACK_NS = 50 * MICROSECOND;
 
-/** What a process takes that goes on after a wait, and one that begins. */
+/** The steps charged for waking a process, and for starting one. */
 export const WAKE_STEPS = 5;
 export const FORK_STEPS = 20;
 
-/** What the start of Node.js or Python takes, once so many were started without a pause. */
+/** The virtual time that starting Node.js or Python takes, once this many have started in a row. */
 const INTERPRETER_NS = 40 * MILLISECOND;
 const INTERPRETERS_AT_ONCE = 50;
-/** The same for processes that are killed if they wait. */
+/** The limit on such starts for processes that are killed if they wait. */
 const INTERPRETERS_OF_ONE_MOMENT = 100;
 
-/** Counts what several processes work at one moment. */
+/** Counts the work that several processes do at one moment. */
 export class Processor {
   private at: SimTime = -1;
   private steps = 0;
   private most: number;
   private exhaustedAt: SimTime = -Infinity;
-  /** When all interpreters so far would have started, one after the other. */
+  /** The time at which all interpreters so far would have started, one after the other. */
   private queuedUntil: SimTime = 0;
 
   private constructor(private readonly fullSteps: number, private readonly parent: Processor | undefined,
@@ -53,7 +53,7 @@ export class Processor {
     return new Processor(CONTAINER_STEPS_MAX, undefined, INTERPRETERS_OF_ONE_MOMENT);
   }
 
-  /** Counts work. True when time has to pass before there is more. */
+  /** Charges work. Returns true if time must pass before more work is done. */
   use(now: SimTime, steps: number): boolean {
     if (now !== this.at) {
       this.most = now - this.exhaustedAt <= TIME_SLICE_NS ? this.fullSteps / SLICES : this.fullSteps;
@@ -72,8 +72,10 @@ export class Processor {
     return Math.max(0, this.queuedUntil - this.interpretersAtOnce * INTERPRETER_NS - now);
   }
 
-  /** Whether a program works on though it was told long ago to let time pass. It is told so once: whoever works after
-   * it has done nothing wrong. */
+  /**
+   * Whether a program has kept working long after it was told to yield. It returns true only once, so that the next
+   * program is not blamed.
+   */
   isOverdrawn(): boolean {
     if (this.steps <= OVERDRAWN * this.fullSteps) return false;
     this.steps = this.fullSteps;

@@ -4,11 +4,11 @@ import { MICROSECOND, type RandomStream } from '@netreel/sim';
 import type { TextSource } from './contract.js';
 
 const PIECE = 65_536;
-/** Some gigabytes a second. */
+/** The time that one piece takes, which gives a few gigabytes a second. */
 const PIECE_NS = 16 * MICROSECOND;
 const NO_SPACE = 'No space left on device';
 
-/** A device, as far as it is a file: what reads and writes of it answer. */
+/** The behaviour of a device file under reads and writes. */
 interface DeviceFile { readonly endless?: 'zero' | 'random'; readonly refuses?: string }
 
 const DEVICES: ReadonlyMap<string, DeviceFile> = new Map<string, DeviceFile>([
@@ -18,7 +18,7 @@ const DEVICES: ReadonlyMap<string, DeviceFile> = new Map<string, DeviceFile>([
   ['/dev/zero', { endless: 'zero' }],
 ]);
 
-/** What `ls /dev` shows of them, with the folders and links that a container has there. */
+/** The entries of a container's /dev, including folders and links. */
 export const DEVICE_NAMES: readonly string[] = ['core', 'fd', 'full', 'mqueue', 'null', 'ptmx', 'pts', 'random', 'shm',
   'stderr', 'stdin', 'stdout', 'tty', 'urandom', 'zero'];
 
@@ -26,17 +26,17 @@ export function deviceAt(path: string): DeviceFile | undefined {
   return DEVICES.get(path);
 }
 
-/** Whoever reads on and on gets longer pieces, each as slow as the short ones together. */
+/** A reader that keeps reading gets longer pieces, which take proportionally more time. */
 const GROWTHS: readonly number[] = [1, 16, 256];
 const PIECES_OF_A_SIZE = 1024;
 const zeros: string[] = [];
 
-/** One text for all readers. */
+/** All readers share one string of zeros. */
 function zerosOf(size: number): string {
   return zeros[size] ??= '\0'.repeat(PIECE * GROWTHS[size]!);
 }
 
-/** A source that never ends. Bytes beyond ASCII stand as code units from 0xdc80 on. */
+/** An endless source. Bytes beyond ASCII are represented by the code units from 0xdc80 on. */
 export function endlessSource(kind: 'zero' | 'random', random: () => RandomStream): TextSource {
   const draw = (): string => {
     const stream = random();
@@ -61,7 +61,7 @@ export function endlessSource(kind: 'zero' | 'random', random: () => RandomStrea
       const text = kind === 'zero' ? zerosOf(size) : draw();
       return text.slice(0, length?.(text));
     },
-    // Of zeros there is no line, and there is never all of it.
+    // Zeros never contain a line, and an endless source can never be read whole.
     takeLine: () => (kind === 'zero' ? 'wait' : { line: draw().split('\n')[0]! }),
     takeAll: () => 'wait',
     abandon: () => undefined,

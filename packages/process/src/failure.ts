@@ -1,10 +1,10 @@
-// Why a program cannot go on, thrown from a system call or by a bug: the process that runs it ends, and nobody else
-// notices. What is thrown on purpose carries the words and the end that a real program has then.
+// A fatal error of a program, thrown by a system call or by a bug. It ends only that program's process. A deliberate
+// one carries the message and status that the real program would have.
 
 import { failureText } from '@netreel/sim';
 import type { Signal } from './contract.js';
 
-/** The program says `NAME: text` and ends with this status, or is ended by a signal. */
+/** The program prints `NAME: text` and ends with this status or signal. */
 export class ProgramFailure extends Error {
   override readonly name = 'ProgramFailure';
 
@@ -13,17 +13,17 @@ export class ProgramFailure extends Error {
   }
 }
 
-/** malloc(3) answers NULL: busybox' xmalloc. */
+/** The failure of busybox' xmalloc when malloc(3) returns NULL. */
 export function outOfMemory(): ProgramFailure {
   return new ProgramFailure('out of memory', 1);
 }
 
-/** fork(2) answers EAGAIN: busybox' ash. */
+/** The failure of busybox' ash when fork(2) returns EAGAIN. */
 export function cannotFork(): ProgramFailure {
   return new ProgramFailure("can't fork: Resource temporarily unavailable", 2);
 }
 
-/** What a program says at last, and how it ends: by a bug as if it had crashed. */
+/** The last message and the ending for a thrown error. A bug ends the program like a crash. */
 export function endingOf(error: unknown): Pick<ProgramFailure, 'text' | 'end'> {
   return error instanceof ProgramFailure ? error : { text: failureText(error), end: 'SIGSEGV' };
 }

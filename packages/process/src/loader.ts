@@ -1,5 +1,5 @@
-// What a name runs. In a container programs are files of its tree, so that removing, copying or installing a file
-// changes what can be run; a host that has no such files runs everything that there is.
+// Finds the program for a name. In a container, programs are files of its tree, so removing, copying or installing a
+// file changes what can run. A host without such files can run every program.
 
 import { type Operation, STAND_IN_FILE } from '@netreel/sim';
 import type { FileTree, Program, Sys } from './contract.js';
@@ -24,23 +24,23 @@ export interface Catalogue {
   readonly wrapScript?: (run: Program, file: string, text: string) => Program;
 }
 
-/** Directories of PATH: what they hold can be called by its bare name too. */
+/** The folders of PATH, whose programs can also be called by their bare names. */
 const FOLDERS: ReadonlySet<string> = new Set(['/bin', '/sbin', '/usr/bin', '/usr/sbin', '/usr/local/bin',
   '/usr/local/sbin']);
 
-/** What a file must hold to run `program`. */
+/** The contents of a file that runs `program`. */
 export function executableText(program: string): string {
   return `${EXECUTABLE}${program}\n`;
 }
 
-/** Where somebody looks for programs. */
+/** The context in which a program is looked up. */
 export interface SearchPlace {
   readonly files: FileTree;
   /** The value of PATH. */
   readonly path: string;
   readonly cwd: string;
   readonly packages: readonly string[];
-  /** How many scripts have led here, each as the interpreter of the one before. */
+  /** The number of scripts on the way here, each the interpreter of the previous one. */
   readonly scripts?: number;
 }
 
@@ -49,7 +49,7 @@ const SCRIPTS_MAX = 4;
 
 export const DEFAULT_SEARCH_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Where a process looks. */
+/** The search context of a process. */
 export function searchPlaceOf({ files, env, cwd }: Sys, packages: readonly string[]): SearchPlace {
   return { files, path: env.get('PATH') ?? DEFAULT_SEARCH_PATH, cwd, packages };
 }
@@ -79,7 +79,7 @@ export function programNamed({ programs, packages }: Catalogue, name: string,
   return programs.get(name) ?? (plain === undefined ? undefined : programs.get(plain));
 }
 
-/** What was looked for, and found. */
+/** A lookup and its result. */
 interface Search {
   readonly programs: ReadonlyMap<string, Program>;
   readonly name: string;
@@ -90,8 +90,10 @@ interface Search {
 
 const NO_RUNTIMES: readonly GuestRuntime[] = [];
 
-/** The last search in each image: whoever starts many containers of one mostly runs the same in all. Labs share images
- * but not runtimes, so each list of runtimes has its own searches. */
+/**
+ * The last lookup in each image, because containers of one image usually run the same program. Labs share images but
+ * not runtimes, so each list of runtimes has its own cache.
+ */
 const searchesByRuntimes = new WeakMap<object, WeakMap<object, Search>>();
 
 function searchesOf(runtimes: readonly GuestRuntime[]): WeakMap<object, Search> {
@@ -119,7 +121,7 @@ export function programAt(catalogue: Catalogue, name: string, place: SearchPlace
   return program;
 }
 
-/** Where programs are no files, scripts still are. */
+/** Scripts are files even on a host whose programs are not. */
 function scriptAt(catalogue: Catalogue, name: string, place: SearchPlace): Program | undefined {
   const file = locate(name, place);
   const text = file === undefined ? undefined : place.files.read(file);
@@ -141,7 +143,7 @@ function programOf(catalogue: Catalogue, file: string, place: SearchPlace): Prog
     ?? programs.get(name.slice(slash + 1));
 }
 
-/** One for all that run it. */
+/** One busybox program for each catalogue. */
 const busyboxes = new WeakMap<ReadonlyMap<string, Program>, Program>();
 
 function busyboxOf(programs: ReadonlyMap<string, Program>): Program {
@@ -150,7 +152,7 @@ function busyboxOf(programs: ReadonlyMap<string, Program>): Program {
   return busybox;
 }
 
-/** One binary with many names: which program it is depends on the one it was called by. */
+/** busybox is one binary with many names, and runs the applet by whose name it was called. */
 function applet(programs: ReadonlyMap<string, Program>, sys: Sys, argv: readonly string[]): Operation<number> {
   const called = argv[0]!.slice(argv[0]!.lastIndexOf('/') + 1);
   const words = called === 'busybox' ? argv.slice(1) : [called, ...argv.slice(1)];
@@ -168,7 +170,7 @@ function* missingApplet(sys: Sys, name: string | undefined): Operation<number> {
   return 127;
 }
 
-/** `#!INTERPRETER [ARGUMENT]`: what execve(2) makes of a script. */
+/** Runs a script with `#!INTERPRETER [ARGUMENT]`, as execve(2) does. */
 function script(catalogue: Catalogue, file: string, text: string, place: SearchPlace): Program | undefined {
   const [, interpreter, argument] = /^#!\s*(\S+)(?:[ \t]+([^\n]*\S))?/.exec(text) ?? [];
   const { scripts = 0 } = place;

@@ -1,21 +1,21 @@
-// Where a container's output goes when no program of the lab reads it: into a log, to a client, to a terminal. Those
-// take a lot at once, and then so much a second: whoever writes faster for long has to wait, as for a disk.
+// Backpressure for output that goes to a log, a client or a terminal. It accepts a large burst and then a fixed rate,
+// so a writer that stays faster must wait, as for a disk.
 
 import { SECOND, type SimTime } from '@netreel/sim';
 import type { Outlet } from './contract.js';
 import { CALL, type ProcessPort } from './process-port.js';
 
 const MEBIBYTE = 1_048_576;
-/** Taken at once. */
+/** The size of the burst. */
 export const OUTPUT_BURST_BYTES = 16 * MEBIBYTE;
-/** Taken in a second, for as long as it lasts. */
+/** The sustained rate. */
 export const OUTPUT_BYTES_A_SECOND = MEBIBYTE;
-/** How much has to be taken before a writer that waits goes on. */
+/** The room that must be free before a blocked writer continues. */
 const ROOM_BYTES = 65_536;
 
 export class LogOutlet implements Outlet {
   onRoom: (() => void) | undefined = undefined;
-  /** Written and not taken yet, as of `at`. */
+  /** The bytes written and not yet drained, as of `at`. */
   private backlogBytes = 0;
   private at: SimTime = 0;
   private isDue = false;
@@ -43,7 +43,7 @@ export class LogOutlet implements Outlet {
     this.at = now;
   }
 
-  /** Whoever finds it full waits for room: that comes by itself. */
+  /** Schedules the wake-up of a blocked writer for the time when there is room. */
   private wakeLater(): void {
     if (this.isDue) return;
     this.isDue = true;

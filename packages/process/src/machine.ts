@@ -1,4 +1,4 @@
-// The machine below all programs: what `uname`, `free` and `docker info` say of it.
+// The simulated hardware, as `uname`, `free` and `docker info` report it.
 
 export const KERNEL_RELEASE = '5.15.0-netreel';
 export const KERNEL_VERSION = '#1 SMP PREEMPT_DYNAMIC';

@@ -1,24 +1,24 @@
-// How much the programs of a container hold. It is counted by what they say, not measured: so the same program meets
-// the same limit in every run.
+// The memory of a container's programs. It is declared and not measured, so a program meets the same limit in every
+// run.
 
 import type { Memory } from './contract.js';
 import { ProgramFailure, outOfMemory } from './failure.js';
 
 const MEBIBYTE = 1_048_576;
-/** What the programs of a container may hold together that was started without `--memory`. */
+/** The total memory of a container's programs without `--memory`. */
 export const CONTAINER_MEMORY_BYTES = 128 * MEBIBYTE;
-/** What all programs of a machine may hold together. */
+/** The total memory of a host's programs. */
 export const MACHINE_MEMORY_BYTES = 512 * MEBIBYTE;
 
-/** What several processes hold together, and the most that they may. */
+/** The memory that several processes hold together, and its limit. */
 export class MemoryPool {
   private heldBytes = 0;
 
-  /** `kills`: whether the process that passes the limit is ended, rather than refused. */
+  /** With `kills`, a process that exceeds the limit is killed; otherwise its allocation fails. */
   constructor(private readonly limitBytes: () => number, private readonly parent?: MemoryPool,
     private readonly kills: () => boolean = () => false) {}
 
-  /** Throws unless so much more fits. */
+  /** Throws unless `sizeBytes` more fit. */
   ask(sizeBytes: number): void {
     if (this.heldBytes + sizeBytes > this.limitBytes()) {
       throw this.kills() ? new ProgramFailure(undefined, 'SIGKILL') : outOfMemory();
@@ -32,7 +32,7 @@ export class MemoryPool {
   }
 }
 
-/** The part of one process. */
+/** The memory account of one process. */
 export class ProcessMemory implements Memory {
   private readonly held = new Map<unknown, number>();
 
@@ -51,7 +51,7 @@ export class ProcessMemory implements Memory {
     else this.held.set(owner, sizeBytes);
   }
 
-  /** The process has ended. */
+  /** Releases the memory of a process that has ended. */
   release(): void {
     for (const sizeBytes of this.held.values()) this.pool.change(-sizeBytes);
     this.held.clear();

@@ -5,9 +5,8 @@ import type { Ipv6 } from '@netreel/wire';
 import type { RealProgram, WantedProgram } from './real-programs.js';
 
 /**
- * What root may change in its namespace. Each call answers a refusal in iproute2's words, and undefined or the new
- * row when
- * it is done.
+ * The changes that root can make in its namespace. Each call returns a refusal with iproute2's message, or else
+ * undefined or the new row.
  */
 export type NetControl = Pick<Kernel, 'addAddress' | 'deleteAddress' | 'addRoute' | 'deleteRoute' | 'addNeighbour'
   | 'deleteNeighbour' | 'addFdb' | 'deleteFdb' | 'addVeth' | 'addBridge' | 'addVxlan' | 'addMacvlan' | 'addVlan'
@@ -23,20 +22,22 @@ export interface NetView {
   counters(link: LinkRow): { readonly rxPackets: number; readonly rxBytes: number; readonly rxDropped: number;
     readonly txPackets: number; readonly txBytes: number; readonly txDropped: number };
   namespace(): NetnsRow;
-  /** What the namespace's protocols have counted. */
+  /** The protocol counters of the namespace. */
   snmp(): SnmpCounters;
-  /** Whether interfaces that do not speak IPv6 here show a link-local address: ports of a host's bridges have one, at
-   * which nobody can be reached. Default: no. */
+  /**
+   * Whether interfaces without IPv6 show a link-local address, as the ports of a host's bridges do. That address is
+   * unreachable. The default is false.
+   */
   readonly linkLocal?: boolean;
   neighbours(link: LinkRow): readonly NeighbourRow[];
   neighbours6(link: LinkRow): readonly NeighbourRow<Ipv6>[];
   sockets(): readonly SocketRow[];
-  /** Rules of the namespace; undefined when it has none, or its owner is not shown them. */
+  /** The namespace's netfilter rules; undefined if it has none or the process may not see them. */
   readonly filter?: (() => FilterRow | undefined) | undefined;
-  /** Undefined for whom may change nothing. */
+  /** Undefined for a process that may change nothing. */
   readonly control: NetControl | undefined;
   /** Starts a program of the user's machine that has this namespace's interfaces; undefined where none may run. */
   startReal?(wanted: WantedProgram): RealProgram | undefined;
-  /** `sysctl -w`; undefined when done, else why not in strerror(3)'s words. */
+  /** `sysctl -w`. Returns undefined on success, and the text of strerror(3) otherwise. */
   setSysctl(key: string, value: string): string | undefined;
 }

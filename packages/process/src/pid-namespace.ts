@@ -1,4 +1,4 @@
-// Who runs where, by the numbers that the processes see of each other. pid_namespaces(7).
+// The processes of a PID namespace, by the ids that they see of each other. pid_namespaces(7).
 
 import type { SimTime } from '@netreel/sim';
 import type { Credentials, ProcessRow, Signal } from './contract.js';
@@ -14,19 +14,19 @@ export interface Numbered {
   readonly stopped: boolean;
   readonly credentials: Credentials;
   deliver(signal: Signal): void;
-  /** What its files in /proc tell. */
+  /** The process as its files in /proc show it. */
   seen(): SeenProcess;
 }
 
-/** More than that are found by their number. */
+/** A namespace with more processes than this uses a map. */
 const FEW = 16;
 
 export class PidNamespace {
-  /** In most one process sleeps. */
+  /** A short list suffices for most namespaces, which hold one sleeping process. */
   private members: readonly Numbered[] = [];
-  /** Instead of them, since there were many. */
+  /** Replaces `members` once there are more than `FEW`. */
   private crowd: Map<number, Numbered> | undefined = undefined;
-  /** What was written below /proc/sys. */
+  /** The values written below /proc/sys. */
   settings: Map<string, string> | undefined = undefined;
 
   constructor(private last: number, readonly group: ControlGroup) {}
@@ -49,7 +49,7 @@ export class PidNamespace {
     else this.crowd.delete(process.pid);
   }
 
-  /** Whether nobody but its first process was ever here. */
+  /** Whether the namespace has only ever held its first process. */
   get isNew(): boolean {
     return this.last === 1 && this.members.length === 1;
   }
@@ -62,7 +62,7 @@ export class PidNamespace {
     return this.crowd === undefined ? this.members.find((member) => member.pid === pid) : this.crowd.get(pid);
   }
 
-  /** In the order of their numbers. */
+  /** The processes in the order of their ids. */
   rows(): readonly ProcessRow[] {
     return [...this.crowd?.values() ?? this.members].sort((a, b) => a.pid - b.pid).map((member) => ({ pid: member.pid,
       uid: member.credentials.uid, gid: member.credentials.gid,

@@ -1,20 +1,20 @@
-// Text on its way from one process to another, or from a file or terminal into one.
+// A pipe of text between two processes, or from a file or terminal to a process.
 
 import type { Outlet, TextSource } from './contract.js';
 
-/** pipe(7): what a pipe holds. */
+/** The capacity of a pipe, pipe(7). */
 const CAPACITY = 65_536;
 
 export class Pipe implements TextSource, Outlet {
   onRoom: (() => void) | undefined = undefined;
   onReadable: (() => void) | undefined = undefined;
   private text = '';
-  /** In front of it: the beginning of a line, looked through already. */
+  /** The start of an incomplete line, which has been searched for a newline already. */
   private begun = '';
   private ended = false;
   private abandoned = false;
   private unlimited = false;
-  /** More than usual while a line longer than that is on its way. */
+  /** The capacity grows while a longer line is in transit. */
   private capacity = CAPACITY;
 
   /** A source that holds `text` and then ends. */
@@ -25,7 +25,7 @@ export class Pipe implements TextSource, Outlet {
     return pipe;
   }
 
-  /** False when nobody reads any more. */
+  /** Returns false if there is no reader any more. */
   write(text: string): boolean {
     if (this.abandoned) return false;
     if (text === '') return true;
@@ -86,7 +86,7 @@ export class Pipe implements TextSource, Outlet {
     const all = this.whole();
     if (all === '') return this.ended ? undefined : 'wait';
     const wanted = all.slice(0, length?.(all));
-    // The word itself would be taken for the answer that there is nothing yet.
+    // The text "wait" would be mistaken for the result 'wait', so it is returned in two parts.
     const text = wanted === 'wait' ? wanted.slice(0, -1) : wanted;
     this.text = all.slice(text.length);
     this.capacity = CAPACITY;
@@ -94,7 +94,7 @@ export class Pipe implements TextSource, Outlet {
     return text;
   }
 
-  /** Whoever wants all of it at once takes more than a pipe holds. */
+  /** A reader that wants everything at once lifts the pipe's capacity. */
   takeAll(): string | 'wait' {
     this.unlimited = true;
     this.taken();

@@ -1,5 +1,5 @@
-// A process whose parent cannot wait, as it is in the midst of a step: all that it does at this moment is done at
-// once. What it would do later never comes.
+// Runs a child synchronously, for a parent that cannot wait in the middle of its step. Everything that the child does
+// at this moment happens at once, and later work never happens.
 
 import type { Handler, SimTime, Ticket } from '@netreel/sim';
 import type { ProcessPort } from './process-port.js';
@@ -8,10 +8,10 @@ import type { ProcessWorld } from './process-start.js';
 interface Due { readonly ticket: Ticket; readonly fire: () => void }
 
 export class PresentMoment {
-  /** For the process and all that it starts. */
+  /** The world of the child and its descendants. */
   readonly world: ProcessWorld;
   private due: Due[] = [];
-  /** Below 0, as the agenda's are above. */
+  /** These tickets are negative, to differ from the agenda's. */
   private lastTicket = 0;
 
   constructor(outer: ProcessWorld) {

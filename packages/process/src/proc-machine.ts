@@ -1,21 +1,21 @@
-// Files of /proc that tell of the machine: meminfo, cpuinfo, stat, loadavg, uptime and their like. proc(5). A container
-// sees the machine's, whatever it was given itself.
+// The files of /proc about the host: meminfo, cpuinfo, stat, loadavg, uptime and others. proc(5). A container sees the
+// host's figures, whatever its own limits are.
 
 import { SECOND, type SimTime, type WallTime } from '@netreel/sim';
 import { calendarAt } from './calendar.js';
 import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS } from './machine.js';
 
-/** When and for whom a file is read. */
+/** The time and the reader's view when a file is read. */
 export interface Moment {
   readonly now: SimTime;
   readonly bootedAt: WallTime;
-  /** Processes that the reader can see, and the newest number among them. */
+  /** The number of processes that the reader can see, and the newest id among them. */
   readonly processes: number;
   readonly lastPid: number;
 }
 
 const TICKS_A_SECOND = 100;
-/** Processes beside the ones that somebody started, on a machine that idles. */
+/** The kernel threads of an idle machine. */
 const KERNEL_THREADS = 90;
 
 function meminfo(): string {

@@ -1,4 +1,4 @@
-// Files of /proc/net, made up from the tables of the namespace. proc(5); the columns are Linux 5.15's.
+// The files of /proc/net, generated from the namespace's tables. proc(5); the columns are Linux 5.15's.
 
 import type { LinkRow, SocketRow } from '@netreel/kernel';
 import { formatIpv4, formatMac, ipv6Groups, maskOf, type Address, type Ipv4 } from '@netreel/wire';
@@ -56,12 +56,12 @@ const TCP_STATES = ['ESTABLISHED', 'SYN-SENT', 'SYN-RECEIVED', 'FIN-WAIT-1', 'FI
 const TIME_WAIT = 6;
 const TCP_COLUMNS = 149;
 const UDP_COLUMNS = 127;
-/** Made up: what stands behind a socket has no number here. */
+/** Sockets have no inodes here, so their numbers are invented. */
 const FIRST_INODE = 100_000;
 
 type Family = 'inet' | 'inet6';
 
-/** Four numbers of 32 bits, each as it lies in memory. */
+/** An IPv6 address as four 32-bit words in little-endian order. */
 function hexOf6(address: Address): string {
   const groups = typeof address === 'string' ? Array.from(ipv6Groups(address)) : new Array<number>(8).fill(0);
   return groups.map((_, place) => groups[place ^ 1]!).map((group) => upper(group & 0xff, 2) + upper(group >>> 8, 2))
@@ -92,7 +92,7 @@ function tcpRows(net: NetView, family: Family): readonly string[] {
     const number = TCP_STATES.indexOf(state ?? 'CLOSED') + 1;
     const ends = `${String(place).padStart(4)}: ${endOf(family, address, port)} ${
       endOf(family, remoteAddress, remotePort)}`;
-    // Timer 3 is that of TIME-WAIT; how much of it is left no table knows.
+    // Timer 3 is that of TIME-WAIT. No table holds its remaining time.
     return number === TIME_WAIT
       ? `${ends} 06 00000000:00000000 03:00000000 00000000     0        0 0 3 0000000000000000`
       : `${ends} ${upper(number, 2)} 00000000:00000000 00:00000000 00000000     0        0 ${FIRST_INODE + socket} 1 `

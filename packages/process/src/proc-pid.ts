@@ -1,4 +1,4 @@
-// /proc/PID and /proc/self: what runs in a container, as files. proc(5).
+// /proc/PID and /proc/self: a container's processes as files. proc(5).
 
 import { SECOND } from '@netreel/sim';
 import { type Confines, processorsIn } from './confines.js';
@@ -9,15 +9,15 @@ import { groupsFile, mountInfoFile, mountsFile } from './control-files.js';
 import { PROCESSORS } from './machine.js';
 import { type ResourceLimits, limitsFile } from './resource-limits.js';
 
-/** Who knows what runs in a container. */
+/** The source of a container's processes. */
 export interface ProcessRows {
   rows(): readonly ProcessRow[];
   find(pid: number): { seen(): SeenProcess } | undefined;
-  /** What was written below /proc/sys. */
+  /** The values written below /proc/sys. */
   settings: Map<string, string> | undefined;
 }
 
-/** A process, as far as its files tell of it. */
+/** A process as its files in /proc show it. */
 export interface SeenProcess {
   readonly pid: number;
   readonly hostname: string;
@@ -94,7 +94,7 @@ const LINKS: ReadonlyMap<string, (process: SeenProcess) => string> = new Map<str
   ['cwd', ({ cwd }) => cwd], ['exe', ({ executable }) => executable], ['root', () => '/'],
 ]);
 
-/** `/proc/self/x` as the process' own; every other path as it is. */
+/** Resolves `/proc/self` in a path to the process's own folder. */
 export function ownPath(path: string, self: number): string {
   if (path === '/proc/mounts') return `/proc/${self}/mounts`;
   return path.replace(/^\/proc\/(?:self|thread-self)(?=\/|$)/, `/proc/${self}`);
@@ -108,19 +108,19 @@ function processAt(path: string, processes: ProcessRows): { readonly row: Proces
   return row === undefined || process === undefined ? undefined : { row, process, name };
 }
 
-/** The text of such a file; undefined for every other path. */
+/** The text of a file below /proc/PID; undefined for any other path. */
 export function procPidFile(path: string, processes: ProcessRows): string | undefined {
   const found = processAt(path, processes);
   return found === undefined ? undefined : FILES.get(found.name)?.(found.row, found.process);
 }
 
-/** Where such a link leads. */
+/** The target of a symbolic link below /proc/PID. */
 export function procPidLink(path: string, processes: ProcessRows): string | undefined {
   const found = processAt(path, processes);
   return found === undefined ? undefined : LINKS.get(found.name)?.(found.process);
 }
 
-/** Names in /proc/PID; undefined where nobody runs. */
+/** The names in /proc/PID; undefined if there is no such process. */
 export function listProcPid(path: string, processes: ProcessRows): readonly string[] | undefined {
   const found = processAt(path, processes);
   if (found === undefined) return undefined;

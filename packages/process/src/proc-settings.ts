@@ -1,12 +1,12 @@
-// /proc/sys: settings of the kernel, with the values that a Linux has after its start. What `--sysctl` asked for stands
-// in their place. Those that mean something here are the kernel's own, interface/sysctl.ts.
+// /proc/sys, with the values that Linux has after boot and those set by `--sysctl`. Settings that have an effect here
+// belong to the kernel; see interface/sysctl.ts.
 
 import { isEffectiveSysctl } from '@netreel/kernel';
 import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY } from './machine.js';
 
 const ROOT = '/proc/sys/';
 
-/** `KEY VALUE` a line; numbers in one value stand apart by tabs. */
+/** One `KEY VALUE` on each line. Tabs separate the numbers within a value. */
 const USUAL = `
 fs.aio-max-nr 65536
 fs.file-max 9223372036854775807
@@ -93,22 +93,22 @@ const VALUES: ReadonlyMap<string, string> = new Map([
   ['vm.user_reserve_kbytes', String(Math.floor(MEMORY.totalKb / 32))],
 ]);
 
-/** Who asks, and what was set for him. */
+/** The settings as one reader sees them. */
 export interface SettingsView {
   readonly hostname: string;
-  /** By whoever may, since the start, and before it by `--sysctl`. */
+  /** The values set by `--sysctl` or written since the start. */
   readonly written: ReadonlyMap<string, string> | undefined;
   readonly asked: ReadonlyMap<string, string> | undefined;
-  /** 32 digits that are the same for as long as the machine runs, or new each time. */
+  /** 32 random digits, which are fixed for one boot or new at each call. */
   digits(kind: 'boot' | 'new'): string;
 }
 
-/** `net.core.somaxconn` of its path. Names with a dot in them are none of ours. */
+/** Converts a path to a key such as `net.core.somaxconn`. A path with a dot in a name has no key here. */
 export function settingKey(path: string): string | undefined {
   return path.startsWith(ROOT) ? path.slice(ROOT.length).replaceAll('/', '.') : undefined;
 }
 
-/** Without a newline; undefined when there is none of that name. */
+/** The value of a setting, without a newline; undefined if it does not exist. */
 export function readSetting(key: string, view: SettingsView): string | undefined {
   switch (key) {
     case 'kernel.hostname': return view.hostname;

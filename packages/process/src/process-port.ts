@@ -1,4 +1,4 @@
-// What the process table asks of the node it runs on: a clock, an agenda, draws, sockets, and a look at the interfaces.
+// What the process table needs from its node: a clock, an agenda, random streams, sockets and a view of the interfaces.
 
 import type { PacketSocket, SocketFactory, UnixListeners } from '@netreel/kernel';
 import type { Handler, RandomStream, SimTime, Ticket } from '@netreel/sim';
@@ -14,13 +14,13 @@ export interface ProcessPort {
   cancel(ticket: Ticket): void;
   random(purpose: string): RandomStream;
   sockets(netns: string): SocketFactory;
-  /** `link` 0: every link of the namespace. */
+  /** A `link` of 0 stands for every link of the namespace. */
   packetSocket(netns: string, link: number): PacketSocket;
   netView(netns: string, privileged: boolean): NetView;
   readonly services?: ServiceControl;
-  /** Who listens at which socket file; absent where nobody does. */
+  /** The listeners on Unix sockets; absent where there are none. */
   readonly unix?: UnixListeners;
 }
 
-/** Calls what it is given: for schedules that need no argument. */
+/** A handler that calls its argument, for scheduling a plain function. */
 export const CALL: Handler<() => void> = { fire: (action) => action() };

@@ -12,7 +12,7 @@ interface Closable { close(): void }
 export abstract class ProcessSockets {
   abstract readonly net: NetView;
   abstract readonly files: Sys['files'];
-  /** Made with the first socket: many processes only sleep. */
+  /** Created with the first socket, since many processes only sleep. */
   protected sockets: Set<Closable> | undefined = undefined;
 
   constructor(protected readonly world: ProcessWorld) {}

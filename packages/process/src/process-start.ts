@@ -21,7 +21,7 @@ export function variablesOf(given: Variables): ReadonlyMap<string, string> {
   }));
 }
 
-/** One of them, without a table of all. */
+/** Looks up one variable without building a map of all. */
 export function variableOf(given: Variables, name: string): string | undefined {
   if (!Array.isArray(given)) return (given as ReadonlyMap<string, string>).get(name);
   let value: string | undefined;
@@ -31,7 +31,7 @@ export function variableOf(given: Variables, name: string): string | undefined {
   return value;
 }
 
-/** What a process got from whoever started it. */
+/** What a process inherits from its starter. */
 export interface ProcessStart {
   readonly program: Program;
   readonly argv: readonly string[];
@@ -39,9 +39,9 @@ export interface ProcessStart {
   readonly cwd: string;
   readonly credentials: Credentials;
   readonly netns: string;
-  /** Of a container. */
+  /** The configuration of its container, if it has one. */
   readonly confines?: (() => Confines) | undefined;
-  /** Those of whoever started it, once anybody changed them. */
+  /** The starter's resource limits, if they were changed. */
   readonly limits?: ResourceLimits | undefined;
   readonly umask?: number;
   /** Absent until it, or a process before it, uses descriptors. */
@@ -56,31 +56,31 @@ export interface ProcessStart {
   /** Which of them are those of the process that was started from outside. */
   readonly direct: readonly boolean[];
   readonly pids: PidNamespace;
-  /** It goes on when the one that started it ends: the first process of its namespace takes it over. */
+  /** Whether the process outlives its parent and is adopted by the first process of its namespace. */
   readonly lasting: boolean;
   readonly packages: readonly string[];
-  /** What the keyboard sends is not for this one and those it starts. */
+  /** Whether the process and its descendants are spared the keyboard's signals. */
   readonly background: boolean;
   readonly stdin: TextSource;
   readonly stdout: (text: string) => void | boolean;
   readonly stderr: (text: string) => void | boolean;
   readonly outlet: Outlet | undefined;
-  /** Called first when it has ended. */
+  /** Called first when the process has ended. */
   readonly ended: (() => void) | undefined;
-  /** All that is left to do is to sleep: whether somebody else sees to that. */
+  /** Offers to park a process that will only sleep from now on. Returns whether the table took it. */
   readonly rests: ((ns: number) => boolean) | undefined;
 }
 
 /** What a process has in common with all others of its node. */
 export interface ProcessWorld {
   readonly port: ProcessPort;
-  /** What their random devices draw from. */
+  /** The random stream of /dev/random and /dev/urandom. */
   readonly deviceDraws: () => RandomStream;
   readonly endListeners: EndListeners;
   programOf(name: string, place: SearchPlace): Program | undefined;
 }
 
-/** What a child takes over from its parent, which began with `start`. */
+/** What a child inherits from a parent that began with `start`. */
 export function childStart(start: ProcessStart, parent: Sys, options: RunOptions, port: ProcessPort): ProcessStart {
   return {
     ...start, env: options.env ?? parent.env, cwd: parent.cwd, files: parent.files, limits: parent.limits,
@@ -106,7 +106,7 @@ function inherited(start: ProcessStart, options: RunOptions, port: ProcessPort):
   return descriptors === undefined ? streams : { ...streamsIn(descriptors), descriptors };
 }
 
-/** Those of a child: its parent's, where it was given no others. */
+/** A child's streams: its parent's, unless the options give others. */
 function streamsOf(parent: ProcessStart, { stdin, input, stdout, stderr, outlet }: RunOptions): Streams {
   const inherited = [stdin === undefined && input === undefined, stdout === undefined, stderr === undefined];
   return {

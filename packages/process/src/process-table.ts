@@ -5,55 +5,55 @@ import type { Credentials, FileTree, ProcessRow, Program, ProgramMark, Signal } 
 import type { Limits } from './control-group.js';
 import type { Ending } from './guest/runtime.js';
 
-/** By name, or as `NAME=VALUE`: as the latter they take less room in the many processes that never look at them. */
+/** A map, or a list of `NAME=VALUE`. The list takes less memory in the many processes that never read it. */
 export type Variables = ReadonlyMap<string, string> | readonly string[];
 
 /** A process to start. */
 export interface ProcessSpec {
-  /** What it runs when that is nothing that can be started by a name; `argv` is what `ps` shows then. */
+  /** The program, if it cannot be found by name. `argv` is then only what `ps` shows. */
   readonly program?: Program;
   readonly argv: readonly string[];
   readonly env: Variables;
   readonly netns: string;
   readonly hostname: string;
   readonly files: FileTree;
-  /** First process of a container: unheeded signals do not end it. */
+  /** Whether this is a container's first process, which ignores signals that it does not catch. */
   readonly init: boolean;
   /** Standard input: closed at once, open for `ProcessTable.input` (docker run -i or -t), or this text. */
   readonly stdin: 'closed' | 'open' | { readonly text: string };
-  /** A program typed what it was started with: none of its streams is direct (see Sys). */
+  /** Set if another program typed the command, so none of its streams is direct (see Sys). */
   readonly piped?: boolean;
   /** Input, output and errors are one terminal: what is typed is echoed and edited, some keys are signals, and lines
    * end in CR LF on their way out. */
   readonly tty: boolean;
   /** Size of the terminal; 24 rows of 80 columns when absent. */
   readonly window?: { readonly rows: number; readonly columns: number };
-  /** Processes of one name see and count each other from 1: a container's. Absent: the node's own. */
+  /** The PID namespace, in which ids count from 1. Without one the process is in the node's own. */
   readonly pidns?: string;
-  /** Allowed to change devices (on a host; not in a container). */
+  /** Whether the process may change devices, as on a host but not in a container. */
   readonly privileged: boolean;
   /** Debian packages that its image has beside busybox: their programs take the place of busybox' own. */
   readonly packages?: readonly string[];
-  /** Where it starts; `/` when absent. */
+  /** The working directory; `/` when absent. */
   readonly workdir?: string;
-  /** root when absent. */
+  /** The default is root. */
   readonly credentials?: Credentials;
-  /** Of its container. */
+  /** The limits of its container. */
   readonly limits?: Limits;
-  /** What its container was given, as files show it. Asked for when somebody looks. */
+  /** Returns its container's configuration when a file of /proc or /sys needs it. */
   readonly confines?: () => Confines;
 }
 
 export interface ProcessIo {
-  /** False when nobody takes any more of it: the writer is ended by SIGPIPE. */
+  /** Returns false if there is no reader any more, which ends the writer by SIGPIPE. */
   write(stream: 'stdout' | 'stderr', text: string): void | boolean;
   /** Called once; never from within `start` before it has returned. */
   ended(exitCode: number): void;
-  /** A process of its container was ended because all of them held more memory than they may. */
+  /** A process of the container was killed because the container exceeded its memory limit. */
   ranOutOfMemory?(): void;
   /** See `Sys.mark`. */
   marked?(done: ProgramMark): void;
-  /** Id of the container that it is in; absent on the machine itself. */
+  /** The id of the process's container; absent on the host itself. */
   readonly container?: string;
   /** That container's present name. */
   containerName?(): string | undefined;
@@ -61,7 +61,7 @@ export interface ProcessIo {
   readonly origin?: ProcessOrigin;
 }
 
-/** Says once more how the first process of a pid namespace was started, so that nobody has to keep it. */
+/** Recreates the spec of a PID namespace's first process, so that a parked process need not keep it. */
 export interface ProcessOrigin {
   spec(pidns: string): ProcessSpec;
   io(pidns: string): ProcessIo;
@@ -69,17 +69,16 @@ export interface ProcessOrigin {
 
 /** All processes of one node. */
 export interface ProcessTable {
-  /** The pid; or undefined when there is no such program (the caller says so in its own words). */
+  /** Returns the pid, or undefined if there is no such program. The caller reports that in its own words. */
   start(spec: ProcessSpec, io: ProcessIo): number | undefined;
   signal(pid: number, signal: Signal): void;
-  /** Something is typed at its terminal, or written into its open standard input. */
+  /** Passes text to the process's terminal or open standard input. */
   input(pid: number, text: string): void;
-  /** Whoever wrote into an open standard input has ended. A terminal stays open, as with Docker: Ctrl-D (\x04) is the
-   * end of file there. */
+  /** Closes an open standard input. A terminal stays open, as with Docker: Ctrl-D (\x04) is the end of file there. */
   endInput(pid: number): void;
-  /** The window of its terminal has another size. */
+  /** Resizes the process's terminal. */
   resize(pid: number, rows: number, columns: number): void;
-  /** What runs in a pid namespace, by the numbers that count there. */
+  /** The processes of a PID namespace, with their ids in it. */
   list(pidns: string | undefined): readonly ProcessRow[];
   /** SIGSTOP and SIGCONT of a container: a paused process does not go on until it is resumed. */
   pause(pid: number): void;

@@ -25,7 +25,7 @@ import { allFrom, lineFrom, lineOrSignal, roomIn, sleepBehind, someFrom } from '
 import { filesFor } from './unprivileged-files.js';
 import { type Waitable, type Waiter, Waiting } from './waiting.js';
 
-/** Most processes start none: one list for all of them. */
+/** Most processes have no children, and share this empty list. */
 const NOBODY: readonly Process[] = [];
 
 export class Process extends ProcessSockets implements Sys, Child, Numbered, Waiter {
@@ -41,20 +41,20 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
   endedBy: Signal | undefined = undefined;
   /** Called once, when the process has ended. */
   onExit: ((exitCode: number) => void) | undefined = undefined;
-  /** Made with the first one: many processes only sleep. */
+  /** Created with the first handler, since many processes only sleep. */
   private catches: SignalActions | undefined = undefined;
   private children: readonly Process[] = NOBODY;
   private variables: Map<string, string> | undefined = undefined;
   argv: readonly string[];
   readonly waiting: Waiting;
-  /** Arrived from the keyboard while children run; acts when they have ended. */
+  /** A keyboard signal that arrived while children ran. It takes effect when they have ended. */
   private deferred: Signal | undefined = undefined;
   private life: Running<number> | undefined = undefined;
   parentPid = 0;
   limits = this.start.limits;
   umask = this.start.umask ?? 0o022;
   private doom: number | undefined = undefined;
-  /** What it goes on as. */
+  /** The program that `exec` has chosen to run next. */
   private successor: Program | undefined = undefined;
 
   constructor(world: ProcessWorld, private start: ProcessStart, private readonly group: ControlGroup) {
@@ -88,12 +88,12 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
     this.doom ??= exitCode & 255;
   }
 
-  /** A key of the terminal sent it: to everything in the foreground. */
+  /** Delivers a keyboard signal to every process in the foreground. */
   fromTerminal(signal: Signal): void {
     const children = this.children.filter((child) => !child.start.background);
     for (const child of children) child.fromTerminal(signal);
     if (children.length === 0 || !fromKeyboard(signal) || this.catches?.has(signal) === true) this.deliver(signal);
-    // As a shell does: it waits for the command that was interrupted, and only then ends itself.
+    // Like a shell, the process waits for the interrupted command before it ends itself.
     else this.deferred = signal;
   }
 
@@ -126,7 +126,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
     if (this.doom !== undefined) this.end(this.doom);
   }
 
-  /** The program that called exec has stopped; nothing of it stays, however often that happens. */
+  /** Replaces the program after `exec`. Nothing of the old one remains, so repeated calls use no memory. */
   private become(program: Program): void {
     this.successor = undefined;
     this.abandonLife();
@@ -135,7 +135,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
     this.waiting.running = false;
   }
 
-  /** What the program threw ends it, with the words and the status that the failure has, or like a crash. */
+  /** Ends the process after its program threw: with a ProgramFailure's message and status, or else like a crash. */
   failed(error: unknown): void {
     const { text, end } = endingOf(error);
     if (text !== undefined) this.start.stderr(`${(this.argv[0] ?? '').replace(/^.*\//, '')}: ${text}\n`);
@@ -212,7 +212,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
     return this.waiting.rest(ns, isAsStarted ? this.start.rests : undefined);
   }
 
-  /** It began to rest at `startedAt`, and nobody turned to it until now. */
+  /** Resumes the sleep of a process that was parked at `startedAt`. */
   goOn(startedAt: SimTime, alarm: Ticket | undefined): void {
     this.startedAt = startedAt;
     this.waiting.step(() => { this.life = runOperation(this.waiting.asleep(alarm), this); });
@@ -288,9 +288,9 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
   kill(pid: number, signal: Signal): boolean {
     const target = this.start.pids.find(pid);
     if (target === undefined) return false;
-    // From inside its namespace nothing kills the first process (pid_namespaces(7)).
+    // A namespace's first process cannot be killed from inside it (pid_namespaces(7)).
     if (target.pid === 1 && signal === 'SIGKILL') return true;
-    // Later in this moment: the sender may be the one that is ended.
+    // Delivery comes later in this moment, because the signal may end the sender.
     this.waiting.soon(() => target.deliver(signal));
     return true;
   }
@@ -355,7 +355,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
     this.onExit?.(exitCode);
   }
 
-  /** The program's own endings run; one that fails in them has ended all the same. */
+  /** Runs the program's `finally` blocks. The process ends even if one of them throws. */
   private abandonLife(): void {
     contained(`the end of program ${this.argv.join(' ')}`, () => this.life?.abandon());
   }

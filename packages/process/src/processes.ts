@@ -16,17 +16,17 @@ import { variableOf, type ProcessStart, type ProcessWorld } from './process-star
 import { Resting } from './resting.js';
 import { Terminal } from './terminal.js';
 
-/** Below are the numbers of what a real machine starts before anybody logs in. */
+/** Lower ids belong to what a real machine starts before anybody logs in. */
 const FIRST_PID = 1001;
 
 const ROOT: Credentials = { uid: 0, gid: 0, groups: [0], rawSockets: true };
 
-/** A process that was started from outside, and who hears of it. */
+/** A process that was started from outside, with its callbacks. */
 class Entry implements Outlet {
   root: Process | undefined = undefined;
   stdin: Pipe | Terminal = new Pipe();
   over = false;
-  /** Comes with the first output: many write nothing. */
+  /** Created with the first output, since many processes write nothing. */
   private log: LogOutlet | undefined = undefined;
 
   constructor(readonly pid: number, readonly group: ControlGroup, private readonly io: ProcessIo,
@@ -50,7 +50,7 @@ class Entry implements Outlet {
 
 const NO_PACKAGES: readonly string[] = [];
 const NO_PROGRAMS: ReadonlyMap<string, Program> = new Map();
-/** What is left to run of a program that sleeps and then ends. */
+/** The remainder of a program that only sleeps and then ends. */
 const ASLEEP: Program = (sys, argv) => sys.rest(argv, 0);
 const ON_TERMINAL: readonly boolean[] = [true, true, true];
 const ELSEWHERE: readonly boolean[] = [false, false, false];
@@ -65,14 +65,14 @@ class Entries extends RowMap<number, Entry | Resting> {
 export class Processes implements ProcessTable {
   private readonly entries = new Entries();
   private readonly world: ProcessWorld;
-  /** Those of containers, by name; they are gone with their last process. */
+  /** The containers' PID namespaces, by name. Each ends with its last process. */
   private readonly namespaces = new TextMap<PidNamespace | Resting>();
   private readonly machine = new MachineLimits();
   private readonly ownPids = new PidNamespace(FIRST_PID - 1, new ControlGroup(this.machine));
   private lastPid = FIRST_PID - 1;
   private readonly alarm: Handler<Resting> = { fire: (resting) => this.wake(resting).waiting.woken() };
 
-  /** `own`: what only the node itself can run, and no container. */
+  /** `own` has the programs that only the node itself can run. */
   constructor(private readonly port: ProcessPort, private readonly catalogue: Catalogue,
     own: ReadonlyMap<string, Program> = NO_PROGRAMS) {
     const ownCatalogue: Catalogue = { programs: own, packages: catalogue.packages };
@@ -91,10 +91,10 @@ export class Processes implements ProcessTable {
     return pid;
   }
 
-  /** Its program makes no step yet. */
+  /** Adds a process to the table without running its program yet. */
   private put(pid: number, spec: ProcessSpec, io: ProcessIo, program: Program): Process {
     const pids = this.namespaceOf(spec.pidns);
-    // A container is paused as a whole, with what outlived the one that started it.
+    // A container is paused as a whole, including processes that outlived their parents.
     const group = spec.pidns === undefined ? new ControlGroup(this.machine) : pids.group;
     if (spec.limits !== undefined) group.limits = spec.limits;
     group.owner = io;
@@ -119,7 +119,7 @@ export class Processes implements ProcessTable {
     return root;
   }
 
-  /** It only sleeps from now on. False when there is more to it than what it was started with. */
+  /** Parks a process that will only sleep. Returns false if it has state beyond what it was started with. */
   private rest(pid: number, spec: ProcessSpec, io: ProcessIo, ns: number): boolean {
     const { port } = this;
     const { pidns } = spec;
@@ -134,7 +134,7 @@ export class Processes implements ProcessTable {
     return true;
   }
 
-  /** Somebody turns to it: it is put together as it would be by now. */
+  /** Rebuilds a parked process as it would be by now. */
   private wake(resting: Resting): Process {
     const { pid, pidns, origin, startedAt, alarm } = resting;
     if (resting.process !== undefined) return resting.process;
@@ -157,7 +157,8 @@ export class Processes implements ProcessTable {
       entry.over = true;
       this.entries.delete(pid);
       if (pidns !== undefined && pids.empty) this.namespaces.delete(pidns);
-      // What the node does about it may take the namespace away, so nobody may be on the way through it.
+      // The callback may remove the namespace, so it runs from the agenda and not within a call that uses the
+      // namespace.
       this.port.schedule(this.port.now(), CALL, () => entry.ended(exitCode));
     };
   }
@@ -228,7 +229,7 @@ export class Processes implements ProcessTable {
   }
 }
 
-/** Where a process writes to. A terminal has one way out only. */
+/** The output sinks of a process. A terminal has one for both streams. */
 function outletsOf(entry: Entry, terminal: Terminal | undefined): Pick<ProcessStart, 'stdout' | 'stderr'> {
   if (terminal !== undefined) return { stdout: (text) => terminal.write(text), stderr: (text) => terminal.write(text) };
   return { stdout: (text) => entry.write('stdout', text), stderr: (text) => entry.write('stderr', text) };

@@ -1,13 +1,13 @@
-// Reading from a pipe, a file or a terminal, waiting while there may come more.
+// Blocking reads from a pipe, a file or a terminal.
 
 import type { Operation } from '@netreel/sim';
 import type { Memory, Outlet, TextSource } from './contract.js';
 import type { Waiting } from './waiting.js';
 
-/** Whoever waits for the end of something longer holds it in memory. */
+/** Input longer than this counts as the reader's memory while it waits for the end. */
 const COUNTED_BYTES = 1_048_576;
 
-/** The reader holds what is there already. */
+/** Charges the text that has arrived so far to the reader's memory. */
 function hold(reader: { readonly memory: Memory }, from: TextSource, sizeBytes = from.heldBytes ?? 0): void {
   if (sizeBytes >= COUNTED_BYTES) reader.memory.hold(from, sizeBytes);
 }
@@ -54,25 +54,25 @@ export function* someFrom(waiting: Waiting, from: TextSource): Operation<string 
   }
 }
 
-/** Whoever copies from one stream to another is not faster than its reader. */
+/** Waits for room in the outlet, so that a program that copies is not faster than its reader. */
 export function* roomIn(waiting: Waiting, outlet: Outlet): Operation<void> {
   yield* waiting.park<void>((wake) => {
-    const waker = waiting.once(() => wake());
+    const wakeup = waiting.once(() => wake());
     let waits = true;
-    // Several may write to it.
+    // Several processes may wait for the same outlet.
     const others = outlet.onRoom;
     outlet.onRoom = () => {
       others?.();
-      if (waits) waker.call();
+      if (waits) wakeup.call();
     };
     return () => {
       waits = false;
-      waker.cancel();
+      wakeup.cancel();
     };
   });
 }
 
-/** A sleep of who wrote more than there is room for: that has to be taken first. */
+/** Sleeps, but first waits until the outlet has drained what the process wrote beyond its capacity. */
 export function* sleepBehind(waiting: Waiting, outlet: Outlet, ns: number): Operation<void> {
   yield* roomIn(waiting, outlet);
   yield* waiting.sleep(ns);

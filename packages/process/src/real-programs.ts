@@ -1,4 +1,5 @@
-// Programs of the user's machine, as a simulated process starts one in its own place: what they do comes from outside.
+// A program of the user's machine that a simulated process starts in its own place. Its output and exit are inputs of
+// the lab.
 
 import type { Signal, TerminalView } from './contract.js';
 
@@ -13,18 +14,18 @@ export interface WantedProgram {
   readonly terminal: TerminalView | undefined;
 }
 
-/** What it did, in the order in which it did it. */
+/** One thing that the program did. These arrive in their original order. */
 export type RealNews = { readonly stream: 'stdout' | 'stderr'; readonly text: string } | { readonly status: number };
 
 export interface RealProgram {
   onReadable: (() => void) | undefined;
   readable(): boolean;
   take(): RealNews | undefined;
-  /** What it wrote so far has been passed on: more may follow. */
+  /** Reports that its output so far has been consumed, so more may follow. */
   passedOn(): void;
   write(text: string): void;
   endInput(): void;
   signal(signal: Signal): void;
-  /** Whoever started it has ended: so does it. */
+  /** Ends the program because its simulated process has ended. */
   close(): void;
 }

@@ -1,21 +1,21 @@
-// What a process may use, getrlimit(2): the limits that `ulimit` sets and /proc/self/limits shows. Children get them,
-// too. Only the limit of open files is enforced, on descriptor tables.
+// Resource limits, getrlimit(2), which `ulimit` sets and /proc/self/limits shows. Children inherit them. Only the limit
+// of open files is enforced, by descriptor tables.
 
-/** One limit; undefined: none. */
+/** One limit; undefined means unlimited. */
 export interface ResourceLimit {
   readonly soft: number | undefined;
   readonly hard: number | undefined;
 }
 
-/** By Docker's names, `nofile`. */
+/** The limits by Docker's names, such as `nofile`. */
 export type ResourceLimits = ReadonlyMap<string, ResourceLimit>;
 
 export interface Resource {
   readonly name: string;
-  /** Option of `ulimit`, and what `ulimit -a` says of it. */
+  /** The option of `ulimit`, and the label in `ulimit -a`. */
   readonly letter: string;
   readonly label: string;
-  /** What `ulimit` counts in. */
+  /** The unit in which `ulimit` counts. */
   readonly unitBytes: number;
   /** Name and unit in /proc/self/limits. */
   readonly long: string;

@@ -1,14 +1,14 @@
-// Processes that only sleep and then end, as those of thousands of containers do. What one is made of goes until
-// somebody turns to it: all of that follows from what it was started with.
+// Parked processes. A process that only sleeps and then ends, as in thousands of containers, is reduced to its timer.
+// It is rebuilt from its spec when something needs it.
 
 import type { SimTime, Ticket } from '@netreel/sim';
 import type { ProcessOrigin } from './contract.js';
 import type { Process } from './process.js';
 
 export class Resting {
-  /** Once somebody turned to it. */
+  /** Set once the process has been rebuilt. */
   process: Process | undefined = undefined;
-  /** None: it sleeps for ever. */
+  /** Undefined if the process sleeps for ever. */
   alarm: Ticket | undefined = undefined;
 
   constructor(readonly pid: number, readonly pidns: string, readonly origin: ProcessOrigin,

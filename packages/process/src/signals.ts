@@ -2,7 +2,7 @@
 
 import type { Signal } from './contract.js';
 
-/** By number. */
+/** The names by signal number. */
 export const SIGNAL_NAMES: readonly string[] = ['', 'HUP', 'INT', 'QUIT', 'ILL', 'TRAP', 'ABRT', 'BUS', 'FPE', 'KILL',
   'USR1', 'SEGV', 'USR2', 'PIPE', 'ALRM', 'TERM', 'STKFLT', 'CHLD', 'CONT', 'STOP', 'TSTP', 'TTIN', 'TTOU', 'URG',
   'XCPU', 'XFSZ', 'VTALRM', 'PROF', 'WINCH', 'POLL', 'PWR', 'SYS'];
@@ -10,7 +10,7 @@ export const SIGNAL_NAMES: readonly string[] = ['', 'HUP', 'INT', 'QUIT', 'ILL',
 /** What a process does on the signals for which it has changed the default. */
 export type SignalActions = Map<Signal, (() => void) | 'ignore'>;
 
-/** What a child or the next program keeps of them: the ignored ones, if there are any. */
+/** The actions that survive in a child or after `exec`: the ignored signals, if there are any. */
 export function inheritedActions(actions: SignalActions | undefined): SignalActions | undefined {
   const ignored = [...actions ?? []].filter(([, action]) => action === 'ignore');
   return ignored.length === 0 ? undefined : new Map(ignored);
@@ -18,7 +18,7 @@ export function inheritedActions(actions: SignalActions | undefined): SignalActi
 
 /** Its number on Linux. */
 export function signalNumber(signal: Signal): number {
-  // A name that nothing here knows ends a process like SIGTERM.
+  // An unknown name ends a process like SIGTERM.
   const number = SIGNAL_NAMES.indexOf(signal.slice(3));
   return number < 0 ? 15 : number;
 }
@@ -31,7 +31,7 @@ export function parseSignal(text: string): Signal | undefined {
   return known === undefined ? undefined : `SIG${known}` as Signal;
 }
 
-/** Whether a process that does not catch it goes on as if nothing had happened. */
+/** Whether the signal's default action is to ignore it. */
 export function ignoredByDefault(signal: Signal): boolean {
   return signal === 'SIGWINCH' || signal === 'SIGCHLD' || signal === 'SIGURG' || signal === 'SIGCONT';
 }
@@ -41,12 +41,12 @@ export function stops(signal: Signal): boolean {
   return signal === 'SIGSTOP' || signal === 'SIGTSTP' || signal === 'SIGTTIN' || signal === 'SIGTTOU';
 }
 
-/** Those that the keyboard of a terminal sends to everything that runs in its foreground. */
+/** Whether a terminal's keyboard sends this signal to the foreground processes. */
 export function fromKeyboard(signal: Signal): boolean {
   return signal === 'SIGINT' || signal === 'SIGQUIT';
 }
 
-/** What a shell says of a command that it ended; undefined when it keeps quiet. */
+/** A shell's message for a command that the signal ended; undefined if it prints none. */
 export function signalText(signal: Signal): string | undefined {
   switch (signal) {
     case 'SIGPIPE': return undefined;

@@ -1,5 +1,5 @@
-// A terminal's line discipline: what is typed is shown, edited and cut into lines before anybody reads it, and some
-// keys are signals. termios(3), with the settings a new pseudo-terminal has.
+// A terminal's line discipline: typed input is echoed, edited and split into lines, and some keys send signals.
+// termios(3), with the settings of a new pseudo-terminal.
 
 import type { Signal, TerminalView, TextSource } from './contract.js';
 
@@ -9,14 +9,14 @@ const ERASE_WORD = '\x17';
 const END_OF_FILE = '\x04';
 const SUSPEND = '\x1a';
 const KEYS: ReadonlyMap<string, Signal> = new Map([['\x03', 'SIGINT'], ['\x1c', 'SIGQUIT']]);
-/** N_TTY_BUF_SIZE: what is typed beyond, before the line ends, is lost. */
+/** N_TTY_BUF_SIZE. Characters typed beyond it in one line are lost. */
 const LINE_MAX = 4095;
 
-/** Between what was typed: Ctrl-D. */
+/** Marks a Ctrl-D in the typed input. */
 const END = Symbol('end of file');
 
 export interface TerminalPort {
-  /** What whoever looks at the terminal sees. */
+  /** Writes to the terminal's screen. */
   readonly show: (text: string) => void;
   readonly signal: (signal: Signal) => void;
 }
@@ -28,7 +28,7 @@ export class Terminal implements TextSource, TerminalView {
   keySignals = true;
   /** The line that is being typed. */
   private line: string[] = [];
-  /** What can be read. */
+  /** The input that is ready to be read. */
   private readonly typed: (string | typeof END)[] = [];
 
   constructor(private readonly port: TerminalPort, public rows = 24, public columns = 80) {}
@@ -52,7 +52,7 @@ export class Terminal implements TextSource, TerminalView {
   private key(key: string): void {
     const signal = this.keySignals ? KEYS.get(key) : undefined;
     if (signal !== undefined || (this.keySignals && key === SUSPEND)) {
-      // Nobody here can be stopped from the keyboard: without job control Ctrl-Z is only shown.
+      // Without job control, Ctrl-Z stops nothing and is only echoed.
       if (this.echo) this.port.show(caret(key));
       if (signal === undefined) return;
       this.line = [];
@@ -110,7 +110,7 @@ export class Terminal implements TextSource, TerminalView {
     this.onReadable?.();
   }
 
-  // --- TextSource. An end of file is read once; who asks again waits for more. ---
+  // --- TextSource. An end of file is read once; the next read waits for more input. ---
 
   takeLine(): { readonly line: string } | 'wait' | undefined {
     let text = '';
@@ -145,7 +145,7 @@ export class Terminal implements TextSource, TerminalView {
     return this.typed.splice(0, end + 1).slice(0, -1).join('');
   }
 
-  /** Another process may read on. */
+  /** Does nothing, because another process may go on reading. */
   abandon(): void {}
 }
 

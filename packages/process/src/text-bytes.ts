@@ -1,8 +1,9 @@
-// Text to bytes and back: UTF-8 (RFC 3629). A code unit from 0xdc80 to 0xdcff stands for a byte that is no part of it.
+// Converts between text and UTF-8 (RFC 3629). A code unit from 0xdc80 to 0xdcff stands for a byte that is not valid
+// UTF-8.
 
 /** UTF-8. */
 export function bytesOf(text: string): Uint8Array {
-  // Nearly every text takes a byte for each letter, and is gone through once.
+  // Nearly all text is ASCII, and needs only this one pass.
   const plain = new Uint8Array(text.length);
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
@@ -25,14 +26,14 @@ function encoded(text: string): Uint8Array {
       const more = code < 0x800 ? 1 : code < 0x1_0000 ? 2 : 3;
       bytes[at++] = LEADS[more]! | (code >> (6 * more));
       for (let left = more - 1; left >= 0; left--) bytes[at++] = 0x80 | ((code >> (6 * left)) & 63);
-      // It took two code units.
+      // The character was a surrogate pair.
       if (more === 3) place++;
     }
   }
   return bytes;
 }
 
-/** What the first byte of a character begins with, by the number of bytes behind it. */
+/** The high bits of a character's first byte, by the number of continuation bytes. */
 const LEADS: readonly number[] = [0, 0xc0, 0xe0, 0xf0];
 
 function sizeOf(text: string): number {
@@ -51,7 +52,7 @@ function sizeOf(text: string): number {
   return size;
 }
 
-/** Turns pieces of UTF-8 into text; a character that is cut in two waits for its rest. */
+/** Decodes UTF-8 in pieces. An incomplete character is held until its remaining bytes arrive. */
 export class TextReader {
   private rest: number[] = [];
 
@@ -75,7 +76,7 @@ export class TextReader {
   }
 }
 
-/** All of some bytes as a text, from which `bytesOf` makes them again. */
+/** Decodes bytes to a text from which `bytesOf` restores them exactly. */
 export function textOf(bytes: Uint8Array): string {
   const text = DECODER.decode(bytes);
   return text.includes('\ufffd') ? escapedText(bytes) : text;
@@ -106,10 +107,10 @@ function escapedText(bytes: Uint8Array): string {
   return parts.join('');
 }
 
-/** The least code that may be written in so many bytes. */
+/** The smallest code point that may be encoded in each number of bytes. */
 const LEAST: readonly number[] = [0, 0, 0x80, 0x800, 0x1_0000];
 
-/** Undefined where no whole character begins. */
+/** Returns undefined if no valid character begins at `at`. */
 function characterAt(bytes: Uint8Array, at: number): number | undefined {
   const first = bytes[at]!;
   if (first < 0x80) return first;

@@ -1,28 +1,28 @@
 // The standard streams of simulated programs, which carry text.
 
-/** Takes output. It answers false when nobody reads any more. */
+/** Takes output. Returns false if there is no reader any more. */
 export type TextSink = (text: string) => void | boolean;
 
 /** The other end of a pipe, as its writer sees it. */
 export interface Outlet {
   readonly full: boolean;
-  /** Called once when it is full no more. */
+  /** Called once, when the outlet has room again. */
   onRoom: (() => void) | undefined;
 }
 
 /** Text that arrives piece by piece. */
 export interface TextSource {
-  /** Of a source without end: how long reading a piece of it takes, or no time would ever pass. */
+  /** For an endless source, the virtual time that reading one piece takes. Without it no time would pass. */
   readonly paceNs?: number;
-  /** Of one that grows: how much is there now. */
+  /** For a growing source, the number of bytes buffered now. */
   readonly heldBytes?: number;
-  /** What is there: a whole line (without its newline), 'wait' while there may come more, undefined at the end. */
+  /** Returns a whole line without its newline, 'wait' if more may come, or undefined at the end. */
   takeLine(): { readonly line: string } | 'wait' | undefined;
-  /** All that is there, once the other side has ended; 'wait' before. */
+  /** Returns all text once the writer has ended, and 'wait' before that. */
   takeAll(): string | 'wait';
-  /** What is there; with `length` only so much of it, and the rest stays. */
+  /** Returns the available text. With `length` it returns only that much, and keeps the rest. */
   takeSome(length?: (text: string) => number): string | 'wait' | undefined;
   onReadable: (() => void) | undefined;
-  /** Nobody will read here any more. */
+  /** Closes the reading end. */
   abandon(): void;
 }

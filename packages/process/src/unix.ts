@@ -1,14 +1,16 @@
-// Sockets that have a file's name, unix(7): connecting to one, and waiting at one within a container.
+// Unix sockets with a path, unix(7): connecting to one, and listening on one within a container.
 
 import type { Errno, StreamSocket, UnixListeners } from '@netreel/kernel';
 import type { Sys } from './contract.js';
 
-/** A connection, or why there is none. */
+/** A connection, or the error that prevented it. */
 export type UnixEnd = StreamSocket | Errno;
 
 type Files = Pick<Sys, 'files' | 'own'>;
 
-/** `scope`: whose paths they are; a name that means something everywhere is known by the tree itself. */
+/**
+ * `scope` names the file system in which the path lies. The tree itself resolves sockets that are the same everywhere.
+ */
 export function connectedTo(path: string, sys: Files, listeners: UnixListeners | undefined, scope: string): UnixEnd {
   const stat = sys.files.stat(path);
   if (stat === undefined) return 'ENOENT';
@@ -25,7 +27,7 @@ export class UnixListener {
 
   private constructor(private readonly listeners: UnixListeners, private readonly name: string) {}
 
-  /** Makes the file, which stays when the listener is closed. */
+  /** Creates the socket file, which remains after the listener is closed. */
   static at(path: string, sys: Files, listeners: UnixListeners | undefined, scope: string): UnixListener | Errno {
     if (listeners === undefined) return 'EACCES';
     if (sys.files.stat(path) !== undefined) return 'EADDRINUSE';

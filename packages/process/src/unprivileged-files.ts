@@ -1,5 +1,5 @@
-// What somebody who is not root may change: files have no owners here, so whatever lies in or below a folder that is
-// open to all (/tmp, a volume made so) counts as one's own, and everything else as root's.
+// The write permissions of users other than root. Files have no owners here, so everything in or below a world-writable
+// folder (/tmp, or such a volume) counts as the user's, and all else as root's.
 
 import { STAND_IN_FILE, UNOWNED_FILE } from '@netreel/sim';
 import type { Credentials, FileTree } from './contract.js';
@@ -10,7 +10,7 @@ const DENIED = 'Permission denied';
 const OTHERS_WRITE = 0o002;
 const OTHERS_READ = 0o004;
 
-/** A tree as whoever has these credentials finds it. */
+/** The tree with the permissions of these credentials. */
 export function filesFor({ files, credentials }: { files: FileTree; credentials: Credentials }): FileTree {
   return mayWriteAnywhere({ files, credentials }) ? files : new UnprivilegedFiles(files);
 }
@@ -61,7 +61,7 @@ class UnprivilegedFiles extends FilteredFiles {
     return super.trouble(path) ?? (this.mayRead(path) ? undefined : DENIED);
   }
 
-  /** Whoever may write to it may connect. */
+  /** Connecting needs write permission on the socket file. */
   override socketAt(path: string): string | undefined {
     return ((this.stat(path)?.mode ?? 0) & OTHERS_WRITE) === 0 ? undefined : super.socketAt(path);
   }

@@ -1,5 +1,5 @@
-// How one process waits. Every wake-up goes through the agenda, never straight from a packet into a program, so that no
-// program runs inside the kernel's receive path; and none reaches a program that is frozen.
+// The waits of one process. Every wake-up goes through the agenda, so no program runs inside the kernel's receive path.
+// A frozen program is not woken.
 
 import { type Handler, NEVER, type Operation, SPIN_GAP_NS, type SimTime, type Ticket, suspended } from '@netreel/sim';
 import type { Sys } from './contract.js';
@@ -10,15 +10,15 @@ import { CALL, type ProcessPort } from './process-port.js';
 
 export type Waitable = Parameters<Sys['waitReadable']>[0][number];
 
-export interface Waker { readonly call: () => void; readonly cancel: () => void }
+export interface Wakeup { readonly call: () => void; readonly cancel: () => void }
 
-/** Whose waits they are. */
+/** The process that waits. */
 export interface Waiter {
   readonly exitCode: number | undefined;
   /** The program has made a step. */
   stepped(): void;
   readonly argv: readonly string[];
-  /** It threw. */
+  /** The program has thrown. */
   failed(error: unknown): void;
 }
 
@@ -28,19 +28,19 @@ export interface Waiter {
  */
 const SPIN_WAITS = 500_000;
 
-/** Thousands of containers do nothing but sleep: their alarms need no closures of their own. */
+/** One handler serves all alarms, so thousands of sleeping containers need no closure each. */
 const ALARM: Handler<Waiting> = { fire: (waiting) => waiting.woken() };
 
 export class Waiting {
   /** Ends the present wait because a caught signal arrived. */
   interrupt: (() => void) | undefined = undefined;
-  /** A caught signal arrived, and no wait has been told yet. */
+  /** Whether a caught signal has arrived that no wait has reported yet. */
   signalled = false;
-  /** The program is in the midst of a step. */
+  /** Whether the program is in the middle of a step. */
   running = false;
-  /** Ends the present wait's expectations. */
+  /** Removes the callbacks of the present wait. */
   private disarm: (() => void) | undefined = undefined;
-  /** While it only sleeps: when that is over, and what goes on then. */
+  /** The timer of a plain sleep, and its continuation. */
   private alarmed: Ticket | undefined = undefined;
   private resume: (() => void) | undefined = undefined;
 
@@ -48,7 +48,7 @@ export class Waiting {
   private spinWaits = 0;
   private waitedAt: SimTime = 0;
 
-  /** Stopped by a signal, with what has to wait until SIGCONT. */
+  /** The actions held until SIGCONT, while the process is stopped by a signal. */
   private halted: (() => void)[] | undefined = undefined;
 
   constructor(private readonly port: ProcessPort, private readonly group: ControlGroup,
@@ -68,8 +68,10 @@ export class Waiting {
     for (const action of held) this.soon(action);
   }
 
-  /** Waits until `arm`'s wake is called, which must not happen while arming. What `arm` returns undoes its
-   * expectations. */
+  /**
+   * Waits until `wake` is called, which must not happen within `arm`. `arm` returns a function that removes its
+   * callbacks.
+   */
   park<T>(arm: (wake: (value: T) => void) => () => void): Operation<T> {
     return suspended<T>((resume) => {
       this.disarm = arm((value) => {
@@ -89,14 +91,14 @@ export class Waiting {
     });
   }
 
-  /** Sleeps, and ends with 0. Whoever `takes` that over needs nothing of this process meanwhile. */
+  /** Sleeps, and returns 0. If `takes` returns true, the table has parked the process and this generator is dropped. */
   *rest(ns: number, takes: ((ns: number) => boolean) | undefined): Operation<number> {
     if (takes?.(ns) === true) yield () => undefined;
     yield* this.sleep(ns);
     return 0;
   }
 
-  /** The rest of a rest, of which `alarm` is the end. */
+  /** Continues the sleep of a parked process, which ends with `alarm`. */
   *asleep(alarm: Ticket | undefined): Operation<number> {
     yield* suspended<void>((resume) => {
       this.resume = resume as () => void;
@@ -105,27 +107,29 @@ export class Waiting {
     return 0;
   }
 
-  /** The sleep is over. */
+  /** Ends a sleep. */
   woken(): void {
     const resume = this.resume!;
     this.stop();
     this.step(resume);
   }
 
-  /** Until the source has something to say; with `interruptible` a caught signal ends it too. */
+  /** Waits until the source is readable. With `interruptible`, a caught signal ends the wait too. */
   *forText(source: { onReadable: (() => void) | undefined }, interruptible: boolean): Operation<void> {
     yield* this.park<void>((wake) => {
-      const waker = this.once(() => wake());
-      source.onReadable = waker.call;
-      if (interruptible) this.interrupt = waker.call;
+      const wakeup = this.once(() => wake());
+      source.onReadable = wakeup.call;
+      if (interruptible) this.interrupt = wakeup.call;
       return () => {
-        waker.cancel();
+        wakeup.cancel();
         source.onReadable = undefined;
       };
     });
   }
 
-  /** Until one of them has something to read, it is `until`, or a caught signal arrives. Whether one has. */
+  /**
+   * Waits until a socket is readable, `until` is reached, or a caught signal arrives. Returns whether one is readable.
+   */
   *forSockets(sockets: readonly Waitable[], until: SimTime): Operation<boolean> {
     this.countWait();
     const ready = (): boolean => sockets.some((socket) => socket.readable());
@@ -133,12 +137,12 @@ export class Waiting {
     if (!this.signalled && until > this.port.now()) {
       yield* this.park<void>((wake) => {
         const stopAlarm = this.alarm(until, () => wake());
-        const waker = this.once(() => wake());
-        for (const socket of sockets) socket.onReadable = waker.call;
-        this.interrupt = waker.call;
+        const wakeup = this.once(() => wake());
+        for (const socket of sockets) socket.onReadable = wakeup.call;
+        this.interrupt = wakeup.call;
         return () => {
           stopAlarm();
-          waker.cancel();
+          wakeup.cancel();
           for (const socket of sockets) socket.onReadable = undefined;
         };
       });
@@ -175,7 +179,7 @@ export class Waiting {
     }
   }
 
-  /** Runs code of the program: whatever it throws ends the program, and nothing else. */
+  /** Runs code of the program. An error that it throws ends only that program. */
   contained(action: () => void): void {
     const isWithin = this.running;
     this.running = true;
@@ -188,7 +192,7 @@ export class Waiting {
     if (!isWithin) this.waiter.stepped();
   }
 
-  /** For the time after the freezer. */
+  /** Holds an action until the process is thawed or continued. */
   hold(action: () => void): void {
     (this.group.frozen || this.halted === undefined ? this.group.held : this.halted).push(action);
   }
@@ -212,7 +216,7 @@ export class Waiting {
   }
 
   /** A callback that leads to one `action` through the agenda, however often it is called. */
-  once(action: () => void): Waker {
+  once(action: () => void): Wakeup {
     let ticket: Ticket | undefined;
     return {
       call: () => { ticket ??= this.soon(action); },

@@ -1,12 +1,14 @@
-// Routes as programs look at them: in the table's order, and which one a packet would take.
+// Routes as programs see them: the listing, and the lookup for a destination.
 
 import type { LinkRow, RouteRow } from '@netreel/kernel';
 import { type Address, type Ipv4, inSubnet } from '@netreel/wire';
 import type { NetView } from '../contract.js';
 import { routeTowards6 } from './routes6.js';
 
-/** Of the main table as `ip route` lists it: by destination, the longest prefix of one first. Routes of links that
- * are down are gone. */
+/**
+ * The main table in the order of `ip route`: by destination, then longest prefix first. Links that are down have no
+ * routes.
+ */
 export function listedRoutes(net: NetView): RouteRow[] {
   return net.namespace().routes
     .filter((route) => isListed(net.link(route.link)))
@@ -23,12 +25,12 @@ export function routeTowards(net: NetView, target: Ipv4): RouteRow | undefined {
     && net.link(route.link)?.up === true);
 }
 
-/** What leads to lo stands in the table of local addresses, which nobody lists. */
+/** Routes over lo belong to the local table, which is not listed. */
 function isListed(link: LinkRow | undefined): boolean {
   return link !== undefined && link.up && link.kind !== 'loopback';
 }
 
-/** 0 when no way leads there. */
+/** Returns 0 if there is no route. */
 export function linkMtuTowards(net: NetView, target: Address): number {
   if (typeof target === 'string') return routeTowards6(net, target)?.link.mtu ?? 0;
   const route = routeTowards(net, target);

@@ -1,5 +1,5 @@
-// Routes of IPv6 as programs list them. The tables hold what leads somewhere; what every link that speaks IPv6 has in
-// common (its link-local network, groups) is put beside it here.
+// IPv6 routes as programs list them. The kernel's tables omit the link-local and multicast routes that every IPv6 link
+// has, so they are added here.
 
 import { type Ipv6, IPV6_UNSPECIFIED, compareIpv6, inSubnet6, isLinkLocalIpv6, lastOf6, networkOf6,
   withoutZone } from '@netreel/wire';
@@ -11,7 +11,7 @@ export interface ListedRoute6 {
   readonly kind: 'unicast' | 'anycast' | 'multicast';
   readonly destination: Ipv6;
   readonly prefix: number;
-  /** `::`: on link. */
+  /** `::` for a destination on the link. */
   readonly gateway: Ipv6;
   readonly link: LinkRow;
   readonly metric: number;
@@ -19,7 +19,10 @@ export interface ListedRoute6 {
 
 const CONNECTED_METRIC = 256;
 
-/** As the kernel walks through its trees: the narrower before what holds it, the default route last, then groups. */
+/**
+ * In the order of the kernel's tree walk: longer prefixes before those that contain them, then the default route, then
+ * multicast.
+ */
 export function listedRoutes6(net: NetView): ListedRoute6[] {
   const links = net.links().filter((link) => link.up && link.carrier && link.kind !== 'loopback');
   const plain = { gateway: IPV6_UNSPECIFIED, metric: CONNECTED_METRIC };
@@ -38,7 +41,7 @@ export function listedRoutes6(net: NetView): ListedRoute6[] {
   ...speaking.map((link): ListedRoute6 => ({ ...plain, kind: 'multicast', destination: 'ff00::', prefix: 8, link }))];
 }
 
-/** RFC 4291 section 2.6.1: whoever forwards answers to the address of each subnet. */
+/** RFC 4291 section 2.6.1: a router has the anycast address of each of its subnets. */
 function anycast(net: NetView, links: readonly LinkRow[]): ListedRoute6[] {
   const rows = links.flatMap((link) => [...new Set(addresses6Of(net, link).filter(({ prefix }) => prefix < 127)
     .map(({ address, prefix }) => networkOf6(address, prefix)))].map((destination): ListedRoute6 =>
@@ -53,7 +56,7 @@ export function routeTowards6(net: NetView, target: Ipv6): ListedRoute6 | undefi
     && inSubnet6(withoutZone(target), destination, prefix));
 }
 
-/** Whether there is a way to `target`, and an address to come from. */
+/** Whether there is a route to `target` and a source address for it. */
 export function leadsTo6(net: NetView, target: Ipv6): boolean {
   const links = net.links();
   if (links.some((link) => link.ipv6 && link.addresses6.some(({ address }) => address === target))) return true;

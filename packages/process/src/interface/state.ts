@@ -46,12 +46,14 @@ export function linkNumber(link: LinkRow): number {
   return link.kind === 'loopback' ? 1 : link.index;
 }
 
-/** `txqueuelen`: devices that software ends queue nothing; lo alone kept the old default. */
+/** `txqueuelen`. Virtual devices have no queue; lo keeps the old default. */
 export function queueLength(link: LinkRow): number {
   return LINK_KINDS[link.kind].isVirtual ? 0 : 1000;
 }
 
-/** `noop` until it was first up; this kernel keeps no such memory, so a link that is down has its discipline. */
+/**
+ * Linux shows `noop` until a link has first been up. This kernel does not record that, and always shows the discipline.
+ */
 export function queueDiscipline(): string {
   return 'noqueue';
 }

@@ -1,4 +1,4 @@
-// /proc/sys/net, as far as its settings mean something here. proc(5), Documentation/networking/ip-sysctl.rst.
+// The settings of /proc/sys/net that have an effect here. proc(5), Documentation/networking/ip-sysctl.rst.
 
 import { DEFAULT_TUNABLES, formatTunable, isTunable } from '@netreel/kernel';
 import { ipv6Groups } from '@netreel/wire';
@@ -10,7 +10,7 @@ const ROOT = '/proc/sys/net/';
 const IP_FORWARD = 'ipv4/ip_forward';
 const CONF = 'ipv6/conf/';
 
-/** What a setting is, without a newline; undefined when there is none of that name. */
+/** The value of a setting, without a newline; undefined if it does not exist. */
 export function readSysctl(net: NetView, path: string): string | undefined {
   if (!path.startsWith(ROOT)) return undefined;
   const key = path.slice(ROOT.length);
@@ -24,7 +24,7 @@ export function readSysctl(net: NetView, path: string): string | undefined {
   if (link === undefined && name !== 'all' && name !== 'default') return undefined;
   if (what === 'forwarding') return namespace.forwarding6 ? '1' : '0';
   if (what !== 'disable_ipv6') return undefined;
-  // A host speaks IPv6, though the ports of its bridges need not be told.
+  // A host counts as having IPv6 even if the ports of its bridges do not.
   const speaks = link?.ipv6 ?? (namespace.ipv6 || net.linkLocal === true);
   return speaks ? '0' : '1';
 }

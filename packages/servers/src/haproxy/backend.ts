@@ -21,7 +21,7 @@ export class Server {
   credit = 0;
   private connections: TcpSocket[] = [];
 
-  /** `port`: undefined for the one that the client has connected to. */
+  /** `port` is undefined if the server uses the port to which the client connected. */
   constructor(readonly name: string, readonly host: string, readonly port: number | undefined,
     private readonly options: Line) {}
 
@@ -73,7 +73,10 @@ export class Backend {
       })];
   }
 
-  /** Servers of one name that have `resolvers` share its addresses out, and keep theirs while it is listed. */
+  /**
+   * Servers with the same name and `resolvers` divide its addresses among them. Each keeps its address while DNS lists
+   * it.
+   */
   *resolveNames(sys: Sys, servers: readonly Server[]): Operation<void> {
     for (const host of new Set(servers.map((server) => server.host))) {
       const named = servers.filter((server) => server.host === host);
@@ -88,7 +91,7 @@ export class Backend {
     }
   }
 
-  /** With `retries`, which `option redispatch` gives to other servers. */
+  /** Connects to a server with up to `retries` retries, which go to other servers under `option redispatch`. */
   *connect(sys: Sys, client: string, clientPort: number): Operation<TcpSocket | undefined> {
     const { section } = this;
     const retries = Math.min(RETRIES_MAX, Number(section.last('retries')?.[0] ?? 3) || 0);

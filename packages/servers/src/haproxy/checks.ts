@@ -1,4 +1,4 @@
-// What HAProxy does beside serving: health checks, and resolving the names of servers again.
+// HAProxy's background work: health checks, and resolving the names of servers again.
 
 import type { Sys } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
@@ -40,7 +40,7 @@ function* keepChecking(sys: Sys, section: Section, server: Server): Operation<vo
   }
 }
 
-/** The reason of a failure. Checks of other protocols than HTTP only connect. */
+/** Returns the reason for a failure. A check of any protocol but HTTP only connects. */
 function* check(sys: Sys, section: Section, server: Server, intervalNs: number): Operation<string | undefined> {
   const socket = yield* dial(sys, server.address!, Number(server.value('port')) || (server.port ?? 80), intervalNs);
   if (typeof socket === 'string') return socket === 'timeout' ? 'Layer4 timeout' : 'Layer4 connection problem';

@@ -11,7 +11,7 @@ export interface Subject {
   readonly port: number;
   readonly isTls: boolean;
   readonly effort: Effort;
-  /** How many servers of a backend are up. */
+  /** The number of a backend's servers that are up. */
   serversUp(backend: string): number;
 }
 
@@ -97,7 +97,7 @@ function sampleOf(fetch: string, argument: string, subject: Subject): string | n
   }
 }
 
-/** A format with samples, such as `%[src]`. */
+/** Expands a format with samples, such as `%[src]`. */
 export function formatted(format: string, subject: Subject): string {
   return format.replaceAll('%ci', subject.visit.client).replace(/%\[([\w.]*)(?:\(([^)]*)\))?[^\]]*\]/g,
     (_, fetch: string, argument = '') => String(sampleOf(fetch, argument as string, subject) || ''));

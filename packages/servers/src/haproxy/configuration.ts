@@ -19,7 +19,7 @@ export class Section {
 
   constructor(readonly kind: string, readonly name: string, private readonly defaults: Section | undefined) {}
 
-  /** The lines that begin with these words, without them; those of the defaults first. */
+  /** The lines that begin with `keywords`, without those words. Lines of the defaults come first. */
   all(...keywords: readonly string[]): readonly Line[] {
     return [...this.defaults?.all(...keywords) ?? [],
       ...this.lines.filter(({ words }) => keywords.every((keyword, at) => words[at] === keyword))
@@ -48,7 +48,7 @@ export function durationOf(text = ''): number | undefined {
   return parseDuration(text.replace(/^(\d+)d$/, (_, days: string) => `${Number(days) * 24}h`)) || undefined;
 }
 
-/** Of files by their path; a text says what is wrong. */
+/** Parses the files, which are given by path. Returns an error message if one is invalid. */
 export function readSections(files: ReadonlyMap<string, string>, environment: ReadonlyMap<string, string>):
   readonly Section[] | string {
   const sections: Section[] = [];

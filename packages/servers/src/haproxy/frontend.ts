@@ -120,7 +120,7 @@ function act(words: readonly string[], subject: Subject): OwnAnswer | undefined 
   }
 }
 
-/** Also `%[path,regsub(^/prefix,text)]`, the usual way to strip a prefix. */
+/** Also supports `%[path,regsub(^/prefix,text)]`, the usual way to strip a prefix. */
 function pathFrom(format: string, subject: Subject): string {
   const [, prefix, isSlashOptional, text = ''] = /^%\[path,regsub\(\^([\w/-]+?)(\/\?)?,([^,)]*)[^)]*\)\]$/
     .exec(format) ?? [];

@@ -66,7 +66,7 @@ function missingBackend(frontends: readonly Section[], backends: ReadonlyMap<str
   return undefined;
 }
 
-/** A lab knows no names of the internet: a server with a dotted name is down instead. */
+/** A lab cannot resolve internet names, so a server with an unknown dotted name is down and does not fail the start. */
 function* resolveServers(sys: Sys, backends: ReadonlyMap<string, Backend>, isLenient: boolean):
   Operation<string | undefined> {
   for (const [name, backend] of backends) {

@@ -1,4 +1,4 @@
-// Expressions as functions of a frame: a program is looked at once and run often.
+// Compiles expressions to closures over a frame, so that a program is analysed once and run many times.
 
 import { Cell, type Evaluate, type EvaluateAll, type Frame } from './frame.js';
 import { type Machine, calculated } from './machine.js';
@@ -6,11 +6,11 @@ import type { Expression, FunctionBody } from './tree.js';
 import { LuaError, NOTHING, Table, type Value, isTrue } from './value.js';
 
 export class ExpressionCompiler {
-  /** `chunk`: how the program is called in messages. */
+  /** `chunk` is the program's name in error messages. */
   constructor(protected readonly machine: Machine, protected readonly chunk: string,
     private readonly compileFunction: (body: FunctionBody) => (frame: Frame) => Value) {}
 
-  /** Runs what may fail, and says where it did. */
+  /** Calls `run`, and adds the line to an error that it throws. */
   private located<T>(line: number, run: () => T): T {
     try {
       return run();
@@ -137,7 +137,7 @@ export class ExpressionCompiler {
     };
   }
 
-  /** All values of an expression: of calls and `...` there may be any number. */
+  /** Compiles an expression for all its values. A call or `...` can have any number of them. */
   all(expression: Expression): EvaluateAll {
     if (expression.kind === 'rest') return ({ rest }) => rest;
     const { machine } = this;
@@ -180,7 +180,7 @@ export class ExpressionCompiler {
   }
 }
 
-/** `global 'x' (`, for messages: what was wrong with it follows. */
+/** The start of an error message about an expression, such as `global 'x' (`. */
 export function nameOf(expression: Expression): string {
   switch (expression.kind) {
     case 'global': return `global '${expression.name}' (`;

@@ -1,4 +1,4 @@
-// Statements and functions as functions of a frame.
+// Compiles statements and functions to closures over a frame.
 
 import { ExpressionCompiler, nameOf } from './compile-expression.js';
 import { BREAK, Cell, type Evaluate, type Execute, Frame, GO_ON } from './frame.js';
@@ -6,8 +6,8 @@ import { type Machine, toNumber } from './machine.js';
 import type { Expression, FunctionBody, Local, Statement } from './tree.js';
 import { LuaError, type LuaFunction, NOTHING, Table, type Value, isTrue } from './value.js';
 
-/** What a call takes of the room for calls, beside the depth of the function. */
-const CALL_ROOM = 4;
+/** The stack budget that a call uses in addition to its function's depth. */
+const CALL_STACK_COST = 4;
 
 class Compiler {
   private readonly expressions: ExpressionCompiler;
@@ -16,11 +16,11 @@ class Compiler {
     this.expressions = new ExpressionCompiler(machine, chunk, (body) => this.closure(body));
   }
 
-  /** Makes a function, with the variables around it as they are then. */
+  /** Compiles a function expression, which captures its upvalues when it is evaluated. */
   closure(body: FunctionBody): (frame: Frame) => LuaFunction {
     const { machine } = this;
     const { parameters, slots, outer, takesRest } = body;
-    const room = CALL_ROOM + body.depth;
+    const room = CALL_STACK_COST + body.depth;
     const run = this.block(body.statements);
     const shared = parameters.some(({ isShared }) => isShared);
     return (frame) => {
@@ -123,7 +123,7 @@ class Compiler {
     };
   }
 
-  /** Looks for the place that is assigned to; what it answers puts a value there. */
+  /** Compiles the target of an assignment. Evaluating it locates the target and returns its setter. */
   private target(target: Expression): (frame: Frame) => (value: Value) => void {
     const { machine } = this;
     switch (target.kind) {
@@ -234,7 +234,7 @@ class Compiler {
   }
 }
 
-/** A whole program as a function. */
+/** Compiles a whole program to a function. */
 export function compileProgram(machine: Machine, body: FunctionBody, chunk: string): LuaFunction {
   return new Compiler(machine, chunk).closure(body)(new Frame([], [], NOTHING));
 }

@@ -1,10 +1,10 @@
-// Expressions of Lua, by the precedence of their operators.
+// Parses Lua's expressions by operator precedence.
 
-import { Lexer, SyntaxFlaw, type Token } from './lexer.js';
+import { Lexer, LuaSyntaxError, type Token } from './lexer.js';
 import { Scope } from './scope.js';
 import type { Expression, Local, Statement } from './tree.js';
 
-/** How strongly operators bind to their left and to their right. */
+/** The left and right binding power of each operator. */
 const PRIORITIES: Readonly<Record<string, readonly [number, number]>> = {
   'or': [1, 1], 'and': [2, 2], '<': [3, 3], '>': [3, 3], '<=': [3, 3], '>=': [3, 3], '~=': [3, 3], '==': [3, 3],
   '..': [5, 4], '+': [6, 6], '-': [6, 6], '*': [7, 7], '/': [7, 7], '%': [7, 7], '^': [10, 9],
@@ -18,7 +18,7 @@ export abstract class ExpressionParser {
   private ahead: Token | undefined = undefined;
   private readonly lexer: Lexer;
   private depth = 0;
-  /** The greatest depth within the present function. */
+  /** The greatest nesting depth in the current function. */
   private deepest = 0;
 
   constructor(source: string) {
@@ -47,7 +47,7 @@ export abstract class ExpressionParser {
     if (!this.accept(kind)) this.flaw(`'${kind}' expected`);
   }
 
-  /** The end of what began at `line`. */
+  /** Expects the token that closes `opening`, which began at `line`. */
   protected match(kind: string, opening: string, line: number): void {
     if (this.accept(kind)) return;
     this.flaw(line === this.token.line ? `'${kind}' expected`
@@ -55,11 +55,11 @@ export abstract class ExpressionParser {
   }
 
   protected flaw(text: string): never {
-    throw new SyntaxFlaw(this.token.line, `${text} near '${this.token.text}'`);
+    throw new LuaSyntaxError(this.token.line, `${text} near '${this.token.text}'`);
   }
 
   protected nested<T>(read: () => T): T {
-    if (++this.depth > NESTING_MAX) throw new SyntaxFlaw(this.token.line, 'chunk has too many syntax levels');
+    if (++this.depth > NESTING_MAX) throw new LuaSyntaxError(this.token.line, 'chunk has too many syntax levels');
     this.deepest = Math.max(this.deepest, this.depth);
     const result = read();
     this.depth--;
@@ -127,7 +127,7 @@ export abstract class ExpressionParser {
     }
   }
 
-  /** A name or parentheses, with what is asked of it: fields, calls. */
+  /** Parses a name or parenthesised expression with its suffixes: fields, indexes and calls. */
   protected suffixed(): Expression {
     const { line } = this.token;
     let found: Expression;

@@ -1,10 +1,9 @@
-// What a running function has: its locals, those of functions around it, and the values that it was given beyond its
-// parameters.
+// The frame of a running function: its locals, upvalues and variable arguments.
 
 import type { Local } from './tree.js';
 import type { Value } from './value.js';
 
-/** A local that outlives its block, or is changed from another function. */
+/** A boxed local, which can outlive its block or be assigned by another function. */
 export class Cell {
   constructor(public value: Value) {}
 }
@@ -20,7 +19,7 @@ export class Frame {
 /** A compiled expression. */
 export type Evaluate = (frame: Frame) => Value;
 export type EvaluateAll = (frame: Frame) => readonly Value[];
-/** A compiled statement: goes on, leaves the loop, or returns values. */
+/** A compiled statement. It returns `GO_ON`, `BREAK` or the function's return values. */
 export type Execute = (frame: Frame) => typeof GO_ON | typeof BREAK | readonly Value[];
 export const GO_ON = undefined;
 export const BREAK = Symbol('break');

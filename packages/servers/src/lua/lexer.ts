@@ -1,17 +1,17 @@
-// Lua's words. https://www.lua.org/manual/5.1/manual.html#2.1
+// Lua's tokens. https://www.lua.org/manual/5.1/manual.html#2.1
 
 import { readNumber } from './number-text.js';
 
 export interface Token {
-  /** A reserved word or a sign is its own kind. */
+  /** The kind of a keyword or operator is its text. */
   readonly kind: string;
   readonly text: string;
   readonly value: number;
   readonly line: number;
 }
 
-/** Says what is wrong, and where. */
-export class SyntaxFlaw {
+/** A syntax error with its position. */
+export class LuaSyntaxError {
   constructor(readonly line: number, readonly text: string) {}
 }
 
@@ -40,14 +40,14 @@ export class Lexer {
     if (/\d/.test(char) || (char === '.' && /\d/.test(source[this.at + 1] ?? ''))) {
       const text = this.take(NUMBER)!;
       const value = readNumber(text);
-      if (value === undefined) throw new SyntaxFlaw(line, `malformed number near '${text}'`);
+      if (value === undefined) throw new LuaSyntaxError(line, `malformed number near '${text}'`);
       return { kind: '<number>', text, value, line };
     }
     if (char === '"' || char === "'") return { kind: '<string>', text: this.quoted(char), value: 0, line };
     const long = this.long();
     if (long !== undefined) return { kind: '<string>', text: long, value: 0, line };
     const sign = this.take(SIGN);
-    if (sign === undefined) throw new SyntaxFlaw(line, `unexpected symbol near '${char}'`);
+    if (sign === undefined) throw new LuaSyntaxError(line, `unexpected symbol near '${char}'`);
     return { kind: sign, text: sign, value: 0, line };
   }
 
@@ -78,14 +78,14 @@ export class Lexer {
     }
   }
 
-  /** `[[…]]`, `[==[…]==]`; undefined where none begins. */
+  /** Reads a long string such as `[[…]]` or `[==[…]==]`; undefined if none starts here. */
   private long(): string | undefined {
     LONG.lastIndex = this.at;
     const opening = LONG.exec(this.source);
     if (opening === null) return undefined;
     const from = this.at + opening[0].length;
     const end = this.source.indexOf(`]${opening[1]!}]`, from);
-    if (end < 0) throw new SyntaxFlaw(this.line, "unfinished long string near '<eof>'");
+    if (end < 0) throw new LuaSyntaxError(this.line, "unfinished long string near '<eof>'");
     const text = this.source.slice(from, end);
     this.at = end + opening[0].length;
     this.line += text.split('\n').length - 1;
@@ -99,7 +99,7 @@ export class Lexer {
     for (;;) {
       const char = source[this.at];
       if (char === undefined || char === '\n') {
-        throw new SyntaxFlaw(line,
+        throw new LuaSyntaxError(line,
           `unfinished string near '${char === undefined ? '<eof>' : source.slice(from - 1, this.at)}'`);
       }
       if (char === quote) {
@@ -121,7 +121,7 @@ export class Lexer {
     if (!/\d/.test(char)) return ESCAPES[char] ?? char;
     const digits = /^\d{1,3}/.exec(this.source.slice(this.at - 1, this.at + 2))![0];
     this.at += digits.length - 1;
-    if (Number(digits) > 255) throw new SyntaxFlaw(this.line, `escape sequence too large near '\\${digits}'`);
+    if (Number(digits) > 255) throw new LuaSyntaxError(this.line, `escape sequence too large near '\\${digits}'`);
     return String.fromCharCode(Number(digits));
   }
 }

@@ -1,8 +1,8 @@
-// Lua 5.1 in steps that are counted: the same program does the same everywhere, and ends. There are no files, clocks
-// and coroutines in it.
+// Lua 5.1 with counted steps, so a program behaves the same everywhere and always ends. It has no files, clocks or
+// coroutines.
 
 import { compileProgram } from './compile.js';
-import { SyntaxFlaw } from './lexer.js';
+import { LuaSyntaxError } from './lexer.js';
 import { baseFunctions } from './library/base.js';
 import { mathLibrary } from './library/math.js';
 import { stringLibrary } from './library/string.js';
@@ -15,8 +15,8 @@ const FACTOR = 0x5deece66dn;
 const STATE_BITS = 48;
 const LARGEST = 2_147_483_647;
 
-/** drand48(3): the same numbers after the same seed. */
-class Draws {
+/** The generator of drand48(3). */
+class Drand48 {
   private state = 0x1234abcd330en;
 
   seed(value: number): void {
@@ -31,7 +31,7 @@ class Draws {
 
 export class Lua {
   readonly machine = new Machine();
-  readonly draws = new Draws();
+  readonly draws = new Drand48();
 
   constructor() {
     const { machine } = this;
@@ -53,12 +53,12 @@ export class Lua {
     globals.set('_VERSION', 'Lua 5.1');
   }
 
-  /** Throws a LuaError where the text is no program. */
+  /** Throws a LuaError for a syntax error. */
   compile(source: string, chunk: string): LuaFunction {
     try {
       return compileProgram(this.machine, new Parser(source).program(), chunk);
     } catch (error) {
-      if (error instanceof SyntaxFlaw) throw new LuaError(`${chunk}:${error.line}: ${error.text}`, true,
+      if (error instanceof LuaSyntaxError) throw new LuaError(`${chunk}:${error.line}: ${error.text}`, true,
         `${chunk}:${error.line}`);
       throw error;
     }

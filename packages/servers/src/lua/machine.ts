@@ -1,24 +1,24 @@
-// What a program of Lua runs on: its globals, the steps that it may still take, and the rules of its operators.
+// The Lua interpreter's state: globals, the remaining steps and stack, and the semantics of operators.
 
 import { luaNumber, readNumber } from './number-text.js';
 import { LuaError, type LuaFunction, Table, type Value, isTrue, typeName } from './value.js';
 
-/** Ends a program that takes too long; pcall does not catch it. */
+/** Thrown when a program has used up its steps. pcall does not catch it. */
 export class Exhausted {}
 
-/** About 200 calls of plain functions within each other. */
-const ROOM_MAX = 2000;
-/** Longer strings are refused, as by a small machine. */
+/** The stack budget, which allows about 200 nested calls of simple functions. */
+const STACK_MAX = 2000;
+/** A longer string fails as out of memory. */
 const STRING_MAX = 67_108_864;
 
 export class Machine {
   readonly globals = new Table();
-  /** Functions that strings have as methods. */
+  /** The methods of strings. */
   strings: Table | undefined = undefined;
   private stepsLeft = 0;
   private calls = 0;
 
-  /** How often functions may call each other from here on, and how many steps they may take. */
+  /** Starts a run with a fresh stack budget and `steps` steps. */
   begin(steps: number): void {
     this.stepsLeft = steps;
     this.calls = 0;
@@ -33,11 +33,13 @@ export class Machine {
     if (this.stepsLeft < 0) throw new Exhausted();
   }
 
-  /** Begins a call that takes so much of the room for calls: JavaScript's own is the machine's, and never reached. */
+  /**
+   * Charges a call to the stack budget. The budget runs out before JavaScript's stack, whose size varies by machine.
+   */
   enter(room: number): void {
     this.work(1);
     this.calls += room;
-    if (this.calls > ROOM_MAX) {
+    if (this.calls > STACK_MAX) {
       this.calls = 0;
       throw new LuaError('stack overflow');
     }
@@ -47,7 +49,7 @@ export class Machine {
     this.calls -= room;
   }
 
-  /** How deep calls are, to go back there after an error. */
+  /** The current call depth, which is restored after an error. */
   get depth(): number {
     return this.calls;
   }
@@ -56,7 +58,7 @@ export class Machine {
     this.calls = calls;
   }
 
-  /** What `pcall` answers of an error: Redis has texts where commands failed. */
+  /** Converts an error to the value that `pcall` returns. Redis returns text for a failed command. */
   caught: (value: Value) => Value = (value) => value;
 
   // --- operators ---
@@ -125,7 +127,7 @@ export class Machine {
     throw new LuaError(`attempt to concatenate ${named}a ${typeName(wrong)} value${named === '' ? '' : ')'}`);
   }
 
-  /** Room for a string that a function of the library makes. */
+  /** Checks the limits for a string of this length that a library function creates. */
   makes(length: number): void {
     if (length > STRING_MAX) throw new LuaError('resulting string too large');
     this.work(length >>> 6);
@@ -167,7 +169,7 @@ export class Machine {
 
   private readonly addresses = new Map<Table | LuaFunction, number>();
 
-  /** Tables and functions are numbered as they are shown. */
+  /** Tables and functions get their addresses in the order in which they are first printed. */
   private addressOf(value: Table | LuaFunction): string {
     let number = this.addresses.get(value);
     if (number === undefined) this.addresses.set(value, number = this.addresses.size + 1);
@@ -193,7 +195,7 @@ export function calculated(operator: string, a: number, b: number): number {
   }
 }
 
-/** Whole powers by multiplication; other ones by the library's logarithm. */
+/** Computes integer powers by multiplication, and other powers through our own logarithm. */
 export function power(base: number, exponent: number): number {
   if (exponent === 0.5) return root(base);
   if (!Number.isInteger(exponent) || Math.abs(exponent) > 4096) return exponential(exponent * logarithm(base));
@@ -205,7 +207,7 @@ export function power(base: number, exponent: number): number {
   return exponent < 0 ? 1 / result : result;
 }
 
-/** Newton's method; the same digits on every machine. */
+/** A square root by Newton's method, which gives the same digits on every machine. */
 export function root(value: number): number {
   if (value < 0) return NaN;
   if (value === 0 || value === Infinity || value !== value) return value;

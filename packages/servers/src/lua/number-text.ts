@@ -1,6 +1,6 @@
-// Numbers as C's library writes and reads them.
+// Formats and parses numbers as the C library does.
 
-/** What `%.{digits}g` makes of a number. */
+/** Formats a number as `%.{digits}g` does. */
 export function generalText(value: number, digits: number): string {
   if (!Number.isFinite(value)) return value !== value ? 'nan' : value > 0 ? 'inf' : '-inf';
   if (Number.isInteger(value) && Math.abs(value) < (digits > 15 ? 1e15 : digits === 14 ? 1e14 : 1)) {
@@ -19,7 +19,7 @@ export function generalText(value: number, digits: number): string {
   return part === '' ? `${sign}${whole}` : `${sign}${whole}.${part}`;
 }
 
-/** At least two digits. */
+/** Formats an exponent with at least two digits. */
 export function exponentText(exponent: number): string {
   return `${exponent < 0 ? '-' : '+'}${String(Math.abs(exponent)).padStart(2, '0')}`;
 }
@@ -27,7 +27,7 @@ export function exponentText(exponent: number): string {
 const DECIMAL = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
 const HEXADECIMAL = /^([+-]?)(0x[0-9a-f]+)$/i;
 
-/** A number in a text with spaces around it; undefined when it is none. */
+/** Parses a number with optional white space around it; undefined if the text is not a number. */
 export function readNumber(text: string): number | undefined {
   const word = text.replace(/^[ \t-\r]+|[ \t-\r]+$/g, '');
   if (DECIMAL.test(word)) return Number(word);
@@ -35,7 +35,7 @@ export function readNumber(text: string): number | undefined {
   return digits === undefined ? undefined : Number(digits) * (sign === '-' ? -1 : 1);
 }
 
-/** As Lua writes its numbers. */
+/** Formats a number as Lua's `tostring` does. */
 export function luaNumber(value: number): string {
   return value !== value ? '-nan' : generalText(value, 14);
 }

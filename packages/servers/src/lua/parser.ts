@@ -7,7 +7,7 @@ import { Scope } from './scope.js';
 const ENDINGS: ReadonlySet<string> = new Set(['<eof>', 'end', 'else', 'elseif', 'until']);
 
 export class Parser extends ExpressionParser {
-  /** A whole program: a function that takes any values. */
+  /** Parses a whole program, as a function with variable arguments. */
   program(): FunctionBody {
     this.scope = new Scope(undefined, true);
     const statements = this.block();

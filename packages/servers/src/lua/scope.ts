@@ -1,4 +1,4 @@
-// Which variable a name means.
+// Resolves names to variables.
 
 import type { Expression, Local } from './tree.js';
 
@@ -22,7 +22,7 @@ export class Scope {
     this.used -= this.blocks.pop()!.size;
   }
 
-  /** Undefined when there are too many. Every local has a place of its own: inner functions may outlive a block. */
+  /** Returns undefined if there are too many locals. Slots are never reused, since a closure may outlive a block. */
   declare(name: string): Local | undefined {
     if (this.used >= SLOTS_MAX) return undefined;
     this.used++;

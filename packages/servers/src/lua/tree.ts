@@ -1,7 +1,6 @@
-// What the parser makes of a program. Names are resolved: to a place of their function, to one of a function around it,
-// or to a global.
+// The syntax tree of a program. Each name is resolved to a local slot, an upvalue or a global.
 
-/** A local variable. One that an inner function uses, too, is kept in a cell of its own. */
+/** A local variable. If an inner function uses it, it is shared through a cell. */
 export interface Local { readonly name: string; readonly slot: number; isShared: boolean }
 
 export type Expression =
@@ -21,12 +20,12 @@ export type Expression =
   | { readonly kind: 'one'; readonly operator: string; readonly operand: Expression; readonly line: number }
   | { readonly kind: 'table'; readonly items: readonly Expression[]; readonly fields: readonly (readonly [Expression,
       Expression])[]; readonly line: number }
-  /** Parentheses: one value of many. */
+  /** Parentheses, which keep only the first value. */
   | { readonly kind: 'single'; readonly inner: Expression };
 
 export type Statement =
   | { readonly kind: 'local'; readonly locals: readonly Local[]; readonly values: readonly Expression[] }
-  /** It may call itself. */
+  /** The function can refer to itself. */
   | { readonly kind: 'local function'; readonly local: Local; readonly value: Expression }
   | { readonly kind: 'assign'; readonly targets: readonly Expression[]; readonly values: readonly Expression[] }
   | { readonly kind: 'call'; readonly call: Expression }
@@ -47,11 +46,11 @@ export interface FunctionBody {
   readonly parameters: readonly Local[];
   readonly takesRest: boolean;
   readonly statements: readonly Statement[];
-  /** How far its statements and expressions lie within each other. */
+  /** The nesting depth of its statements and expressions. */
   readonly depth: number;
-  /** Places for locals. */
+  /** The number of slots for locals. */
   readonly slots: number;
-  /** Variables of functions around it: a local of the next one, or one that it has from further out. */
+  /** Its upvalues: each is a local or an upvalue of the enclosing function. */
   readonly outer: readonly ({ readonly local: Local } | { readonly index: number })[];
   readonly line: number;
 }

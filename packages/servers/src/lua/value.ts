@@ -7,12 +7,12 @@ export type LuaFunction = (values: readonly Value[]) => readonly Value[];
 
 export const NOTHING: readonly Value[] = [];
 
-/** What `error` throws: any value. */
+/** The exception of `error`, which can carry any value. */
 export class LuaError {
-  /** `isBare`: a text that does not get its position in front. `position`: the line where it happened. */
+  /** With `isBare`, the message gets no position in front. `position` is where the error occurred. */
   constructor(readonly value: Value, readonly isBare = false, readonly position = '') {}
 
-  /** The same error, once it is known where it happened. */
+  /** Returns this error with its position. */
   at(chunk: string, line: number): LuaError {
     const position = `${chunk}:${line}`;
     const value = typeof this.value === 'string' && !this.isBare ? `${position}: ${this.value}` : this.value;
@@ -21,12 +21,12 @@ export class LuaError {
 }
 
 export class Table {
-  /** Values of 1, 2, 3 …; its last one is never nil. */
+  /** The array part, for the keys 1, 2, 3 and so on. Its last value is never nil. */
   readonly list: Value[] = [];
   private rest: Map<Value, Value> | undefined = undefined;
   metatable: Table | undefined = undefined;
   isReadOnly = false;
-  /** Where a traversal is, so that the next key is found at once. */
+  /** The position of a traversal, which makes `next` take constant time. */
   private walk: { readonly iterator: Iterator<[Value, Value]>; key: Value } | undefined = undefined;
 
   static of(values: readonly Value[]): Table {
@@ -81,7 +81,7 @@ export class Table {
     else (this.rest ??= new Map<Value, Value>()).set(key, value);
   }
 
-  /** The key and value after `key`; nothing at the end; undefined when there is no such key. */
+  /** The entry after `key`. Returns an empty list at the end, and undefined if the table lacks `key`. */
   next(key: Value): readonly [Value, Value] | readonly [] | undefined {
     let place = 0;
     if (typeof key === 'number' && key >= 1 && key <= this.list.length && Number.isInteger(key)) place = key;

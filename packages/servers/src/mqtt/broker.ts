@@ -1,4 +1,4 @@
-// The broker without its sockets: sessions, what they listen to, what is kept for those who come later.
+// The MQTT broker without its sockets: sessions, subscriptions and retained messages.
 
 import { SECOND } from '@netreel/sim';
 import { MqttClient } from './client.js';
@@ -12,7 +12,7 @@ export interface BrokerPort {
   log(text: string): void;
 }
 
-/** A last word, said when a client is gone. */
+/** A client's will message, which is published when its connection is lost. */
 export interface Will { readonly message: MqttMessage; readonly delayNs: number }
 
 const FOREVER_S = 0xffff_ffff;
@@ -20,7 +20,7 @@ const FOREVER_S = 0xffff_ffff;
 export class Broker {
   readonly sessions = new Map<string, MqttSession>();
   readonly retained = new Map<string, MqttMessage>();
-  readonly talking = new Set<MqttClient>();
+  readonly withOutput = new Set<MqttClient>();
   readonly clients = new Set<MqttClient>();
   private readonly filters = new Filters<MqttSubscription>();
   private readonly wills = new Map<string, { readonly will: Will; readonly at: number }>();
@@ -41,7 +41,7 @@ export class Broker {
     return `auto-${digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')}`;
   }
 
-  /** The session of a client that comes; whether there was one. */
+  /** Attaches a client to its session. Returns whether the session existed. */
   enter(client: MqttClient, id: string, isClean: boolean, expirySeconds: number): boolean {
     const before = this.sessions.get(id);
     if (before?.client !== undefined) {
@@ -60,10 +60,10 @@ export class Broker {
     return session !== undefined;
   }
 
-  /** A connection is over; `will`: unless the client said goodbye. */
+  /** Detaches a client. `will` is undefined after a regular DISCONNECT. */
   leave(client: MqttClient, will: Will | undefined): void {
     this.clients.delete(client);
-    this.talking.delete(client);
+    this.withOutput.delete(client);
     const { session } = client;
     if (session?.client !== client) {
       if (will !== undefined) this.publish(will.message);
@@ -85,7 +85,7 @@ export class Broker {
     if (this.sessions.get(session.id) === session) this.sessions.delete(session.id);
   }
 
-  /** Whether it is a new subscription. */
+  /** Returns whether the subscription is new. */
   subscribe(subscription: MqttSubscription): boolean {
     const { session, filter, group } = subscription;
     const isNew = !session.subscriptions.has(filter);
@@ -102,8 +102,8 @@ export class Broker {
     return true;
   }
 
-  /** What is kept for topics of a filter. */
-  tellRetained(subscription: MqttSubscription): void {
+  /** Sends the retained messages that match a subscription. */
+  sendRetained(subscription: MqttSubscription): void {
     const now = this.port.now();
     this.steps += this.retained.size / 100;
     for (const message of this.retained.values()) {
@@ -113,7 +113,7 @@ export class Broker {
     }
   }
 
-  /** How many sessions are told. */
+  /** Returns the number of sessions that get the message. */
   publish(message: MqttMessage): number {
     this.steps++;
     if (message.isRetained) {
@@ -181,7 +181,7 @@ export class Broker {
   }
 }
 
-/** Without `$share/GROUP/`. */
+/** The filter without its prefix `$share/GROUP/`. */
 export function plainFilter(filter: string): string {
   return filter.startsWith('$share/') ? filter.split('/').slice(2).join('/') : filter;
 }

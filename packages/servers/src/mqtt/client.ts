@@ -2,10 +2,10 @@
 
 import { MILLISECOND, SECOND } from '@netreel/sim';
 import type { Broker, Will } from './broker.js';
-import { type Connecting, readConnecting } from './connecting.js';
-import { CONNACK, CONNECT, DISCONNECT, MALFORMED, MqttFlaw, PINGREQ, PINGRESP, PROTOCOL_ERROR, PUBACK, PUBCOMP, PUBLISH,
-  PUBREC, PUBREL, type Packet, type PacketReader, Packets, SUBACK, SUBSCRIBE, UNSUBACK, UNSUBSCRIBE, packet, short,
-  sized } from './packet.js';
+import { type ConnectPacket, readConnect } from './connecting.js';
+import { CONNACK, CONNECT, DISCONNECT, MALFORMED, MqttProtocolError, PINGREQ, PINGRESP, PROTOCOL_ERROR, PUBACK, PUBCOMP,
+  PUBLISH, PUBREC, PUBREL, type Packet, type PacketReader, Packets, SUBACK, SUBSCRIBE, UNSUBACK, UNSUBSCRIBE, packet,
+  short, sized } from './packet.js';
 import { ALIAS, ALIAS_MAXIMUM, ASSIGNED_ID, EXPIRY, type Property, RECEIVE_MAXIMUM, SESSION_EXPIRY, SUBSCRIPTION_ID,
   numberOf, readProperties, writeProperties } from './properties.js';
 import type { MqttMessage, MqttSession, Outgoing } from './session.js';
@@ -17,8 +17,8 @@ const INFLIGHT_MAX = 20;
 const REPLACED = 0x8e;
 const TOO_SILENT = 0x8d;
 const NOBODY = 0x10;
-/** Whoever says nothing after connecting is let go. */
-const FIRST_WORD_NS = 60 * SECOND;
+/** A connection that sends no CONNECT within this time is closed. */
+const CONNECT_TIMEOUT_NS = 60 * SECOND;
 
 export class MqttClient {
   session: MqttSession | undefined = undefined;
@@ -27,12 +27,12 @@ export class MqttClient {
   wakesAt: number;
   private readonly packets = new Packets();
   private output = '';
-  private connecting: Connecting | undefined = undefined;
+  private connecting: ConnectPacket | undefined = undefined;
   private will: Will | undefined = undefined;
   private readonly aliases = new Map<number, string>();
 
   constructor(private readonly broker: Broker, readonly peer: string) {
-    this.wakesAt = broker.port.now() + FIRST_WORD_NS;
+    this.wakesAt = broker.port.now() + CONNECT_TIMEOUT_NS;
   }
 
   private get isFive(): boolean {
@@ -41,7 +41,7 @@ export class MqttClient {
 
   private send(text: string): void {
     this.output += text;
-    this.broker.talking.add(this);
+    this.broker.withOutput.add(this);
   }
 
   takeOutput(): string {
@@ -54,10 +54,10 @@ export class MqttClient {
     if (this.isFive && reason !== undefined && !this.isClosing) this.send(packet(DISCONNECT,
       String.fromCharCode(reason)));
     this.isClosing = true;
-    this.broker.talking.add(this);
+    this.broker.withOutput.add(this);
   }
 
-  /** Another connection has come in its place. */
+  /** Closes this connection because another one has taken over its session. */
   replaced(): void {
     this.end(REPLACED);
   }
@@ -82,7 +82,7 @@ export class MqttClient {
         this.follow(next);
       }
     } catch (error) {
-      if (!(error instanceof MqttFlaw)) throw error;
+      if (!(error instanceof MqttProtocolError)) throw error;
       this.end(error.reason);
     }
     const { keepalive = 0 } = this.connecting ?? {};
@@ -115,7 +115,7 @@ export class MqttClient {
   private connect(body: PacketReader): void {
     if (this.connecting !== undefined) throw PROTOCOL_ERROR;
     const { broker } = this;
-    const connecting = readConnecting(body, broker.port.now());
+    const connecting = readConnect(body, broker.port.now());
     if (typeof connecting === 'number') {
       if (connecting > 0) this.send(packet(CONNACK, `\0${String.fromCharCode(connecting)}`));
       return this.end();
@@ -126,7 +126,7 @@ export class MqttClient {
         : `\0${String.fromCharCode(old)}`));
       this.end();
     };
-    if (!broker.settings.knows(user, password)) return refuse(5, 0x87);
+    if (!broker.settings.authenticates(user, password)) return refuse(5, 0x87);
     const isNamed = connecting.id !== '';
     if (!isNamed && !isClean && version !== 5) return refuse(2, 0x85);
     this.connecting = connecting;
@@ -148,7 +148,7 @@ export class MqttClient {
     const reason = body.left > 0 ? body.byte() : 0;
     const expiry = this.isFive && body.left > 0 ? numberOf(readProperties(body), SESSION_EXPIRY) : undefined;
     if (expiry !== undefined) session.expiryNs = expiry >= 0xffff_ffff ? Infinity : expiry * SECOND;
-    // 4: the last word is to be said all the same.
+    // Reason code 4 asks for the will to be published anyway.
     if (reason !== 4) this.will = undefined;
     this.end();
   }
@@ -178,7 +178,7 @@ export class MqttClient {
   private topicOf(named: string, alias: number | undefined): string {
     if (alias === undefined) return named;
     if (alias === 0) throw MALFORMED;
-    if (alias > ALIASES_MAX) throw new MqttFlaw(0x94);
+    if (alias > ALIASES_MAX) throw new MqttProtocolError(0x94);
     if (named !== '') this.aliases.set(alias, named);
     return this.aliases.get(alias) ?? '';
   }
@@ -217,9 +217,9 @@ export class MqttClient {
         !== 0,
         id: numberOf(properties, SUBSCRIPTION_ID) };
       const isNew = this.broker.subscribe(subscription);
-      // 1: only for a new subscription; 2: never.
+      // Retain handling 1 sends retained messages only for a new subscription, and 2 never does.
       if (group === '' && (handling === 0 || (handling === 1 && isNew))) {
-        begun.push(() => this.broker.tellRetained(subscription));
+        begun.push(() => this.broker.sendRetained(subscription));
       }
       answers.push(qos);
     }
@@ -236,7 +236,7 @@ export class MqttClient {
     this.send(packet(UNSUBACK, short(id) + (this.isFive ? `\0${answers}` : '')));
   }
 
-  /** `id`: of the packet, for those that are confirmed. */
+  /** `id` is the packet identifier, for QoS 1 and 2. */
   publish({ message, qos, subscriptionId }: Outgoing, id: number, isRepeated: boolean): void {
     const left = message.expiresAt - this.broker.port.now();
     if (left <= 0) return;

@@ -1,4 +1,4 @@
-// How a client introduces itself: CONNECT. Section 3.1.
+// Parses the CONNECT packet. Section 3.1.
 
 import { SECOND } from '@netreel/sim';
 import type { Will } from './broker.js';
@@ -6,8 +6,8 @@ import { MALFORMED, type PacketReader } from './packet.js';
 import { EXPIRY, type Property, WILL_DELAY, numberOf, readProperties } from './properties.js';
 import { isTopic } from './topics.js';
 
-export interface Connecting {
-  /** 3: MQTT 3.1, 4: 3.1.1, 5: 5. */
+export interface ConnectPacket {
+  /** The protocol level: 3 for MQTT 3.1, 4 for 3.1.1, 5 for 5.0. */
   readonly version: number;
   readonly id: string;
   readonly isClean: boolean;
@@ -21,8 +21,8 @@ export interface Connecting {
 const NAMES: Readonly<Record<number, string>> = { 3: 'MQIsdp', 4: 'MQTT', 5: 'MQTT' };
 const UNKNOWN_VERSION = 1;
 
-/** A number is the code of a refusal; 0: it is none that can be answered. */
-export function readConnecting(body: PacketReader, now: number): Connecting | number {
+/** Returns a number as the reason code of a refusal. With 0 the connection is closed without an answer. */
+export function readConnect(body: PacketReader, now: number): ConnectPacket | number {
   const name = body.sized();
   if (name !== 'MQTT' && name !== 'MQIsdp') return 0;
   const version = body.byte();

@@ -11,7 +11,7 @@ import { readProperties } from './properties.js';
 import { hashedPassword } from './password.js';
 import { isFilter, isTopic } from './topics.js';
 
-/** Letters with a value, and those without. */
+/** The options that take a value, and those that do not. */
 const VALUED = /^-(?:[hptmqikuPfCWVLxMIABDUFT]|-(?:will-(?:topic|payload|qos)|repeat(?:-delay)?|id|url))$/;
 const PLAIN = /^-(?:[rnlsvcNdR1E2]|-(?:will-retain|quiet|retained-only|remove-retained|nodelay))$/;
 
@@ -37,7 +37,7 @@ function readOptions(argv: readonly string[]): Options | string {
 const REFUSALS: Readonly<Record<number, string>> = { 1: 'unacceptable protocol version', 2: 'identifier rejected',
   3: 'broker unavailable', 4: 'bad user name or password', 5: 'not authorised' };
 
-class Conversation {
+class BrokerConnection {
   private readonly packets = new Packets();
   private nextId = 1;
   readonly version: number;
@@ -48,8 +48,8 @@ class Conversation {
     this.version = /5$/.test(name) ? 5 : /31$/.test(name) ? 3 : 4;
   }
 
-  /** A number is the exit status, after complaining. */
-  static *begin(sys: Sys, options: Options): Operation<Conversation | number> {
+  /** Connects. After a failure it prints the error and returns the exit status. */
+  static *begin(sys: Sys, options: Options): Operation<BrokerConnection | number> {
     const { values, flags } = options;
     const found = yield* resolve(sys, values.get('-h')?.[0] ?? 'localhost');
     const socket = found.ok ? yield* connectTo(sys, found.addresses[0]!, Number(values.get('-p')?.[0] ?? 1883))
@@ -59,7 +59,7 @@ class Conversation {
         : `Error: ${socket === 'timeout' ? 'Connection timed out' : errorText(socket)}\n`);
       return 1;
     }
-    const conversation = new Conversation(sys, socket, options);
+    const conversation = new BrokerConnection(sys, socket, options);
     const value = (name: string): string | undefined => values.get(name)?.[0];
     const [user, password, will] = [value('-u'), value('-P'), value('--will-topic')];
     const bits = (user === undefined ? 0 : 128) | (password === undefined ? 0 : 64) | (flags.has('-c') ? 0 : 2)
@@ -89,7 +89,7 @@ class Conversation {
     yield* sendAll(this.sys, this.socket, unpacked(text));
   }
 
-  /** The next packet; undefined at the end, or when it is `until`. */
+  /** The next packet; undefined when the connection ends or `until` is reached. */
   *next(until: SimTime): Operation<Packet | undefined> {
     const pingNs = Number(this.options.values.get('-k')?.[0] ?? 60) * SECOND;
     for (;;) {
@@ -152,7 +152,7 @@ export function* mosquittoPub(sys: Sys, argv: readonly string[]): Operation<numb
     sys.stderr(`Error: Invalid publish topic '${topic}', does it contain '+' or '#'?\n`);
     return 1;
   }
-  const conversation = yield* Conversation.begin(sys, options);
+  const conversation = yield* BrokerConnection.begin(sys, options);
   if (typeof conversation === 'number') return conversation;
   const qos = Number(values.get('-q')?.[0] ?? 0);
   const isRetained = flags.has('-r');
@@ -185,7 +185,7 @@ export function* mosquittoSub(sys: Sys, argv: readonly string[]): Operation<numb
     return 1;
   }
   const { values, flags } = options;
-  const conversation = yield* Conversation.begin(sys, options);
+  const conversation = yield* BrokerConnection.begin(sys, options);
   if (typeof conversation === 'number') return conversation;
   yield* conversation.subscribe(filters, Number(values.get('-q')?.[0] ?? 0));
   const limit = Number(values.get('-W')?.[0] ?? 0);
@@ -213,7 +213,7 @@ export function* mosquittoSub(sys: Sys, argv: readonly string[]): Operation<numb
   return 0;
 }
 
-/** Writes a file of passwords: `-b FILE USER PASSWORD`, `-c` makes a new one, `-D` takes a user out. */
+/** Edits a password file: `-b FILE USER PASSWORD`; `-c` creates the file, and `-D` removes a user. */
 export function* mosquittoPasswd(sys: Sys, argv: readonly string[]): Operation<number> {
   const words = argv.slice(1).filter((word) => !word.startsWith('-'));
   const flags = argv.slice(1).filter((word) => word.startsWith('-')).join('');

@@ -1,4 +1,4 @@
-// mosquitto: the program around the broker.
+// mosquitto: the process that connects the broker to sockets, files and the clock.
 
 import { type Sys, calendarAt } from '@netreel/process';
 import { type Operation, type SimTime } from '@netreel/sim';
@@ -12,7 +12,7 @@ import { restore, stored } from './storage.js';
 
 const DEFAULT_VERSION = '2.0.18';
 const DEFAULT_PORT = 1883;
-/** Whoever reads too slowly is let go. */
+/** A client with this many unsent bytes is disconnected. */
 const PENDING_MAX = 67_108_864;
 
 export function* mosquitto(sys: Sys, argv: readonly string[]): Operation<number> {
@@ -92,13 +92,13 @@ class MosquittoProgram implements ConnectionService {
   goOn(): SimTime {
     const { broker, sys } = this;
     if (broker.wakesAt <= sys.now()) broker.wake();
-    for (const client of broker.talking) {
+    for (const client of broker.withOutput) {
       const connection = this.byClient.get(client);
       connection?.send(unpacked(client.takeOutput()));
       if ((connection?.pendingBytes ?? 0) > PENDING_MAX) connection?.drop();
       else if (client.isClosing) connection?.hangUp();
     }
-    broker.talking.clear();
+    broker.withOutput.clear();
     this.isExhausted = sys.usesProcessor(Math.ceil(broker.steps));
     broker.steps = 0;
     let waiting = broker.heldBytes;

@@ -16,12 +16,12 @@ export const PINGREQ = 12;
 export const PINGRESP = 13;
 export const DISCONNECT = 14;
 
-/** The packet cannot be understood; with version 5 the other side is told why. */
-export class MqttFlaw {
+/** A protocol error. Under version 5 the peer gets its reason code. */
+export class MqttProtocolError {
   constructor(readonly reason: number) {}
 }
-export const MALFORMED = new MqttFlaw(0x81);
-export const PROTOCOL_ERROR = new MqttFlaw(0x82);
+export const MALFORMED = new MqttProtocolError(0x81);
+export const PROTOCOL_ERROR = new MqttProtocolError(0x82);
 
 export interface Packet { readonly type: number; readonly flags: number; readonly body: PacketReader }
 
@@ -33,12 +33,12 @@ export function long(value: number): string {
   return short(value >>> 16) + short(value & 0xffff);
 }
 
-/** With its length in front. */
+/** Prefixes the text with its length. */
 export function sized(text: string): string {
   return short(text.length) + text;
 }
 
-/** Seven bits a byte, the lowest first. */
+/** Encodes a variable byte integer: seven bits a byte, the lowest first. */
 export function variable(value: number): string {
   let [text, rest] = ['', value];
   do {
@@ -53,7 +53,7 @@ export function packet(type: number, body: string, flags = 0): string {
   return String.fromCharCode((type << 4) | flags) + variable(body.length) + body;
 }
 
-/** Reads the fields of a packet; throws MALFORMED where there is none. */
+/** Reads the fields of a packet, and throws MALFORMED if one is missing. */
 export class PacketReader {
   private at = 0;
 
@@ -99,7 +99,7 @@ export class PacketReader {
   }
 }
 
-/** Packets out of a stream. */
+/** Splits a stream into packets. */
 export class Packets {
   private pieces: string[] = [];
   private length = 0;
@@ -114,7 +114,7 @@ export class Packets {
     return this.length;
   }
 
-  /** The next one; undefined while it is not all there. */
+  /** The next packet; undefined while it is incomplete. */
   next(): Packet | undefined {
     if (this.length < this.wanted) return undefined;
     const text = this.pieces.length === 1 ? this.pieces[0]! : this.pieces.join('');

@@ -4,7 +4,7 @@ import { fromBase64, toBase64, passwordKey, sha512 } from '@netreel/programs';
 
 const ITERATIONS_MAX = 1000;
 
-/** Each takes as much work as a thousand messages: what was right once is remembered. */
+/** Caches successful checks, because each costs as much as a thousand messages. */
 const known = new Map<string, string>();
 const KNOWN_MAX = 1000;
 
@@ -28,7 +28,7 @@ export function passwordMatches(hash: string, password: Uint8Array): boolean {
   return answer !== '';
 }
 
-/** A line's second half for a new password. */
+/** The hash of a new password, as it follows the user's name in the file. */
 export function hashedPassword(password: Uint8Array, salt: Uint8Array): string {
   return `$7$101$${toBase64(salt)}$${toBase64(passwordKey(password, salt, 101))}`;
 }

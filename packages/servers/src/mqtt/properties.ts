@@ -1,4 +1,4 @@
-// What packets of version 5 may say beside their fields. Section 2.2.2.2.
+// The properties of MQTT 5 packets. Section 2.2.2.2.
 
 import { MALFORMED, PROTOCOL_ERROR, PacketReader, long, short, sized, variable } from './packet.js';
 
@@ -18,10 +18,10 @@ const KINDS: Readonly<Record<number, Kind>> = { 0x01: 'byte', 0x02: 'long', 0x03
   0x0b: 'variable', 0x11: 'long', 0x12: 'text', 0x13: 'short', 0x15: 'text', 0x16: 'text', 0x17: 'byte', 0x18: 'long',
   0x19: 'byte', 0x1a: 'text', 0x1c: 'text', 0x1f: 'text', 0x21: 'short', 0x22: 'short', 0x23: 'short', 0x24: 'byte',
   0x25: 'byte', 0x26: 'pair', 0x27: 'long', 0x28: 'byte', 0x29: 'byte', 0x2a: 'byte' };
-/** Those that may stand more than once. */
+/** The properties that may occur more than once. */
 const REPEATED: ReadonlySet<number> = new Set([SUBSCRIPTION_ID, USER_PROPERTY]);
 
-/** A number, or a text with the length in front already; a pair is two of these. */
+/** A value is a number or an already length-prefixed text. A pair is two such texts. */
 export type Property = readonly [id: number, value: number | string];
 
 export function readProperties(body: PacketReader): readonly Property[] {

@@ -1,4 +1,4 @@
-// What a broker knows of a client, connected or not: what it wants to hear, and messages that it has not confirmed.
+// A client's session, which can outlive its connection: subscriptions and unacknowledged messages.
 
 import type { MqttClient } from './client.js';
 import { type Property } from './properties.js';
@@ -9,9 +9,9 @@ export interface MqttMessage {
   readonly qos: number;
   readonly isRetained: boolean;
   readonly properties: readonly Property[];
-  /** Virtual time; Infinity: never. */
+  /** In virtual time; Infinity if the message never expires. */
   readonly expiresAt: number;
-  /** Who has published it. */
+  /** The publishing client. */
   readonly from: string;
 }
 
@@ -22,7 +22,7 @@ export interface MqttSubscription {
   readonly noLocal: boolean;
   readonly keepsRetained: boolean;
   readonly id: number | undefined;
-  /** Of several with one name a single one is told. */
+  /** The name of a shared subscription, of whose members only one gets each message. */
   readonly group: string;
 }
 
@@ -31,7 +31,7 @@ export interface Outgoing {
   readonly message: MqttMessage;
   readonly qos: number;
   readonly subscriptionId: number | undefined;
-  /** QoS 2: the client has it, and was told so. */
+  /** For QoS 2: PUBREL has been sent. */
   isReleased: boolean;
 }
 
@@ -40,15 +40,15 @@ const QUEUE_MAX = 1000;
 
 export class MqttSession {
   readonly subscriptions = new Map<string, MqttSubscription>();
-  /** By packet. */
+  /** Unacknowledged outgoing messages, by packet identifier. */
   readonly inflight = new Map<number, Outgoing>();
   queue: Outgoing[] = [];
-  /** QoS 2: told, and not released yet. */
+  /** Incoming QoS 2 messages that wait for PUBREL. */
   readonly incoming = new Map<number, MqttMessage>();
   client: MqttClient | undefined = undefined;
-  /** How long it stays after the connection. */
+  /** How long the session outlives its connection. */
   expiryNs = 0;
-  /** When it is over; while there is no connection. */
+  /** When the session expires, while it has no connection. */
   endsAt = Infinity;
   private nextPacket = 0;
 
@@ -59,7 +59,7 @@ export class MqttSession {
     return this.nextPacket;
   }
 
-  /** False when the message is lost. */
+  /** Returns false if the message is dropped. */
   deliver(outgoing: Outgoing): boolean {
     const { client } = this;
     if (outgoing.qos === 0) {
@@ -81,7 +81,7 @@ export class MqttSession {
     this.client!.publish(outgoing, packet, false);
   }
 
-  /** The client has confirmed something: there is room for more. */
+  /** Sends queued messages after an acknowledgement has made room. */
   goOn(now: number): void {
     while (this.client !== undefined && this.queue.length > 0 && this.inflight.size < this.client.receiveMaximum) {
       const next = this.queue.shift()!;
@@ -89,7 +89,7 @@ export class MqttSession {
     }
   }
 
-  /** What it had not confirmed goes again. */
+  /** Sends the unacknowledged messages again. */
   resume(now: number): void {
     for (const [packet, outgoing] of this.inflight) {
       if (outgoing.isReleased) this.client!.release(packet);

@@ -1,4 +1,4 @@
-// mosquitto.conf, and how the broker is called. https://mosquitto.org/man/mosquitto-conf-5.html
+// Reads mosquitto.conf and the broker's command line. https://mosquitto.org/man/mosquitto-conf-5.html
 
 import { type Sys, absolutePath } from '@netreel/process';
 import { anyOf, reportIgnored } from '../ignored.js';
@@ -7,7 +7,7 @@ import { passwordMatches } from './password.js';
 
 export interface Listener { readonly port: number; readonly address: string }
 
-/** Taken, and without an effect here. */
+/** Settings that are accepted and have no effect. */
 const IDLE: ReadonlySet<string> = new Set(['user', 'pid_file', 'connection_messages', 'sys_interval', 'set_tcp_nodelay',
   'retain_available', 'persistent_client_expiration', 'allow_zero_length_clientid', 'queue_qos0_messages',
   'per_listener_settings', 'socket_domain', 'message_size_limit', 'memory_limit', 'upgrade_outgoing_qos']);
@@ -23,13 +23,13 @@ export class MosquittoSettings {
   allowsAnonymous: boolean | undefined = undefined;
   persists = false;
   folder = '/mosquitto/data/';
-  /** By user: hashed. */
+  /** Password hashes, by user. */
   readonly passwords = new Map<string, string>();
   hasPasswords = false;
   isLogged = true;
 
-  /** Whether a client may come in. */
-  knows(user: string | undefined, password: string | undefined): boolean {
+  /** Whether the credentials allow a client to connect. */
+  authenticates(user: string | undefined, password: string | undefined): boolean {
     if (user === undefined || !this.hasPasswords) {
       return this.allowsAnonymous ?? (this.listeners.length === 0 && !this.hasPasswords);
     }
@@ -38,7 +38,7 @@ export class MosquittoSettings {
   }
 }
 
-/** A text is a complaint. */
+/** Returns an error message if the settings are invalid. */
 export function readMosquittoSettings(sys: Sys, argv: readonly string[]): MosquittoSettings | string {
   const settings = new MosquittoSettings();
   const value = (letter: string): string | undefined => (argv.includes(letter) ? argv[argv.indexOf(letter) + 1]

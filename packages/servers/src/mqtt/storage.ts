@@ -1,4 +1,4 @@
-// What outlives the broker with `persistence true`: kept messages, and sessions of clients that want to come back.
+// Stores retained messages and persistent sessions under `persistence true`.
 
 import type { Broker } from './broker.js';
 import { type MqttMessage, MqttSession } from './session.js';

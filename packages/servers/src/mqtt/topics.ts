@@ -1,4 +1,4 @@
-// Topics and filters, and who wants to hear of which. Section 4.7.
+// Topics, topic filters, and their matching. Section 4.7.
 
 export function isTopic(topic: string): boolean {
   return topic !== '' && !/[+#]/.test(topic) && !topic.includes('\0');
@@ -25,7 +25,7 @@ class Level<T> {
   readonly rows = new Map<string, T>();
 }
 
-/** Rows by filter and name, found level by level. */
+/** A tree of rows by filter and name, with one level for each topic level. */
 export class Filters<T> {
   private readonly root = new Level<T>();
 
@@ -55,7 +55,7 @@ export class Filters<T> {
     }
   }
 
-  /** What is said by name comes first, then `+`, then `#`. */
+  /** Returns literal matches first, then those of `+`, then those of `#`. */
   matching(topic: string): T[] {
     const found: T[] = [];
     const parts = topic.split('/');

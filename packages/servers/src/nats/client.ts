@@ -1,4 +1,4 @@
-// One client's conversation with nats-server.
+// One client's connection to nats-server.
 
 import { MINUTE, SECOND } from '@netreel/sim';
 import type { NatsServer, Subscription } from './nats.js';
@@ -8,7 +8,7 @@ import { isLiteral, isSubject } from './subjects.js';
 const PING_NS = 2 * MINUTE;
 const PINGS_MAX = 2;
 const AUTHORIZATION_NS = 2 * SECOND;
-/** Whoever lags behind so far is cut off. */
+/** A client with this many unsent bytes is a slow consumer and is disconnected. */
 const PENDING_MAX = 67_108_864;
 
 interface Introduction { readonly verbose?: boolean; readonly pedantic?: boolean; readonly echo?: boolean;
@@ -42,7 +42,7 @@ export class NatsClient {
 
   send(text: string): void {
     this.output.push(text);
-    this.server.talking.add(this);
+    this.server.withOutput.add(this);
   }
 
   takeOutput(): string {
@@ -58,7 +58,7 @@ export class NatsClient {
 
   end(): void {
     this.isClosing = true;
-    this.server.talking.add(this);
+    this.server.withOutput.add(this);
   }
 
   private done(): void {
@@ -90,7 +90,7 @@ export class NatsClient {
     }
   }
 
-  /** False when more has to come first. */
+  /** Executes one operation. Returns false if its payload has not arrived yet. */
   private follow(name: string, rest: string): boolean {
     switch (name) {
       case 'PING': this.send('PONG\r\n'); return true;
@@ -110,7 +110,7 @@ export class NatsClient {
       return this.end();
     }
     const { introduction, server } = this;
-    if (!server.options.knows(introduction)) {
+    if (!server.options.authenticates(introduction)) {
       server.port.log(`${this.peer} - cid:${this.id} - authentication error`, 'ERR');
       return this.fail('Authorization Violation');
     }
@@ -169,17 +169,17 @@ export class NatsClient {
     const [subject = '', reply = ''] = names;
     server.counts.inMessages++;
     server.counts.inBytes += payload.length;
-    // Who is not pedantic may say whatever is one word.
+    // Without `pedantic`, any single word is a valid subject.
     const isRight = introduction.pedantic === false || isLiteral(subject);
     if (!isRight) this.send("-ERR 'Invalid Publish Subject'\r\n");
     this.done();
     const told = isRight ? server.publish({ subject, reply, payload, headerLength: sizes.header }, this) : 1;
-    if (told === 0 && reply !== '' && introduction.no_responders === true) this.tellNobody(reply);
+    if (told === 0 && reply !== '' && introduction.no_responders === true) this.sendNoResponders(reply);
     return true;
   }
 
-  /** Nobody was there to answer. */
-  private tellNobody(reply: string): void {
+  /** Sends the status 503, "no responders". */
+  private sendNoResponders(reply: string): void {
     const payload = 'NATS/1.0 503\r\n\r\n';
     this.server.deliverTo(this, { subject: reply, reply: '', payload, headerLength: payload.length });
   }
@@ -191,7 +191,7 @@ export class NatsClient {
     if (subscription.most > 0 && subscription.received >= subscription.most) this.forget(subscription);
   }
 
-  /** So many bytes wait for it, as the program knows. False if it is a slow consumer, which is cut off. */
+  /** Disconnects a slow consumer whose `pendingBytes` exceed the limit, and then returns false. */
   keepsPace(pendingBytes: number): boolean {
     if (pendingBytes <= PENDING_MAX) return true;
     this.server.counts.slowConsumers++;

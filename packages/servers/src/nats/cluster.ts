@@ -1,5 +1,5 @@
-// Servers that form a cluster: each is connected to every other, tells it what its clients want to hear, and hands on
-// what they publish, over one step at the most. https://docs.nats.io/reference/reference-protocols/nats-server-protocol
+// A cluster is a full mesh. Each server tells the others its clients' subscriptions, and forwards their messages over
+// at most one hop. https://docs.nats.io/reference/reference-protocols/nats-server-protocol
 
 import type { NatsServer } from './nats.js';
 import { type Message } from './operation.js';
@@ -7,7 +7,7 @@ import type { Place } from './options.js';
 import { Route } from './route.js';
 import { Interests } from './subjects.js';
 
-/** What clients of another server want to hear. */
+/** A subscription of another server's clients. */
 export interface RemoteInterest { readonly route: Route; readonly subject: string; readonly queue: string;
   weight: number }
 
@@ -15,10 +15,10 @@ export class Cluster {
   /** By the other server's id. */
   readonly routes = new Map<string, Route>();
   readonly remote = new Interests<RemoteInterest>();
-  /** How many clients here want a subject, by queue. */
+  /** The number of local subscriptions, by subject and queue. */
   private readonly local = new Map<string, number>();
   name: string;
-  /** Called with servers that this one has heard of and does not know. */
+  /** Called for each server that is announced and not yet connected. */
   onPlace: ((place: Place) => void) | undefined = undefined;
 
   constructor(readonly server: NatsServer) {
@@ -30,14 +30,14 @@ export class Cluster {
     return new Route(this, peer, isDialled);
   }
 
-  /** Where clients reach the servers of the cluster. */
+  /** The client URLs of the cluster's servers. */
   clientUrls(): string[] {
     const { port, options } = this.server;
     const own = port.addresses().map((address) => `${address}:${options.port}`);
     return [...new Set([...own, ...[...this.routes.values()].flatMap((route) => route.clientUrls)])];
   }
 
-  /** Another server has said who it is. False when there is a better connection with it already. */
+  /** Registers a route after its INFO. Returns false if a preferred route to that server exists. */
   enter(route: Route): boolean {
     const before = this.routes.get(route.remoteId);
     if (before !== undefined && before !== route) {
@@ -65,19 +65,21 @@ export class Cluster {
     this.server.tellClients();
   }
 
-  /** A client here wants to hear of a subject, or does not any more. */
+  /** Counts a local subscription that was added or removed, and tells the other servers. */
   changed(subject: string, queue: string, by: 1 | -1): void {
     const key = queue === '' ? subject : `${subject} ${queue}`;
     const weight = (this.local.get(key) ?? 0) + by;
     if (weight === 0) this.local.delete(key);
     else this.local.set(key, weight);
-    // How many there are matters for queues alone.
+    // Other servers need the exact count only for queues.
     if (queue === '' && weight !== (by === 1 ? 1 : 0)) return;
     for (const route of this.routes.values()) route.send(interestLine(subject, queue, weight));
   }
 
-  /** Hands a message on to servers whose clients want it; `served`: queues that a client here was chosen of. How many
-   * servers and queues got it. */
+  /**
+   * Forwards a message to the servers with matching subscriptions. `served` has the queues that a local client has
+   * served. Returns the number of servers and queues reached.
+   */
   forward(message: Message, to: string, served: ReadonlySet<string>): number {
     const byRoute = new Map<Route, { forAll: boolean; readonly queues: string[] }>();
     const queues = new Map<string, RemoteInterest[]>();
@@ -95,7 +97,7 @@ export class Cluster {
     return byRoute.size;
   }
 
-  /** By how many members there are behind each server. */
+  /** Chooses a server at random, weighted by its number of queue members. */
   private drawn(interests: readonly RemoteInterest[]): RemoteInterest {
     let left = this.server.port.below(interests.reduce((sum, { weight }) => sum + weight, 0));
     return interests.find(({ weight }) => (left -= weight) < 0)!;

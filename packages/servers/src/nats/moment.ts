@@ -1,4 +1,4 @@
-// Moments as programs of Go write them.
+// Timestamps in the formats of Go programs.
 
 import { calendarAt, clockText, twoDigits } from '@netreel/process';
 import { type SimTime, nanosecondsOf } from '@netreel/sim';

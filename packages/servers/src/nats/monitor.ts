@@ -1,4 +1,4 @@
-// What nats-server tells over HTTP. https://docs.nats.io/running-a-nats-service/nats_admin/monitoring
+// The HTTP monitoring endpoints of nats-server. https://docs.nats.io/running-a-nats-service/nats_admin/monitoring
 
 import { httpDate } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
@@ -44,7 +44,7 @@ const PAGES: Readonly<Record<string, (server: NatsServer) => unknown>> = {
   '/healthz': () => ({ status: 'ok' }),
 };
 
-/** The answer to a request; undefined while it is not all there. */
+/** The answer to a request; undefined while the request is incomplete. */
 export function monitorAnswer(server: NatsServer, request: string): string | undefined {
   if (!request.includes('\r\n\r\n')) return undefined;
   const path = /^\S+ ([^\s?]*)/.exec(request)?.[1] ?? '';

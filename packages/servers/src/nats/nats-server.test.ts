@@ -14,7 +14,7 @@ function cluster(): { readonly lab: ProgramsUnderTest; readonly servers: readonl
 
 const HELLO = 'CONNECT {"verbose":false}\\r\\n';
 
-/** Says something at a server of the same container, and listens for so many seconds. */
+/** Sends `text` to the server in the same container, and reads for `seconds`. */
 function talk(lab: ProgramsUnderTest, place: string, text: string, seconds = 2): Ran {
   return lab.start(place, ['sh', '-c', `(printf '${HELLO}${text}'; sleep ${seconds}) | nc 127.0.0.1 4222`]);
 }
@@ -69,7 +69,7 @@ describe('a cluster of nats-server', () => {
     lab.kernel.setDown(port);
     lab.pass(SECOND);
     say('meanwhile');
-    // Long enough for both to give each other up.
+    // This is long enough for both servers to drop the route.
     lab.pass(360 * SECOND);
     lab.kernel.setUp(port);
     lab.pass(10 * SECOND);

@@ -1,4 +1,4 @@
-// nats-server: the program around the server, with its sockets, its clock and its connections to other servers.
+// nats-server: the process that connects the server to sockets, the clock and other servers.
 
 import type { Sys } from '@netreel/process';
 import { type Operation, SECOND, type SimTime } from '@netreel/sim';
@@ -40,7 +40,7 @@ interface Neighbour {
   route: Route | undefined;
   isDialling: boolean;
   retryAt: SimTime;
-  /** Who answered there last. */
+  /** The id of the server that last answered at this address. */
   remoteId: string;
 }
 
@@ -49,7 +49,7 @@ class NatsProgram implements ConnectionService {
   private readonly server: NatsServer;
   private readonly connections: Connections;
   private readonly bySpeaker = new Map<object, Connection>();
-  /** Servers that this one calls. */
+  /** The servers that this one dials. */
   private readonly neighbours: Neighbour[] = [];
 
   constructor(private readonly sys: Sys, private readonly options: NatsOptions, version: string) {
@@ -62,7 +62,7 @@ class NatsProgram implements ConnectionService {
       for (const place of options.routes) this.meet(place, true);
       cluster.onPlace = (place) => this.meet(place, false);
     }
-    // The cluster hears of what it listens to.
+    // JetStream's subscriptions are announced to the cluster.
     if (options.jetStream) this.server.jetStream = new JetStream(this.server);
   }
 
@@ -78,7 +78,7 @@ class NatsProgram implements ConnectionService {
     this.sys.stderr(`[${this.sys.pid}] ${logMoment(this.sys.wallTime())} [${level}] ${text}\n`);
   }
 
-  /** Where others reach this machine. */
+  /** The addresses at which others reach this container. */
   private addresses(): string[] {
     return this.sys.net.links().filter(({ name }) => name !== 'lo').flatMap(({ addresses }) =>
       addresses.map(({ address }) => formatAddress(address)));
@@ -169,7 +169,7 @@ class NatsProgram implements ConnectionService {
       neighbour.route = undefined;
       neighbour.remoteId = route.remoteId;
       neighbour.retryAt = this.sys.now() + RETRY_NS;
-      // What was only heard of is forgotten with its connection.
+      // A server that was only discovered, not configured, is forgotten with its connection.
       if (!neighbour.isConfigured) this.neighbours.splice(this.neighbours.indexOf(neighbour), 1);
     } };
   }
@@ -192,10 +192,10 @@ class NatsProgram implements ConnectionService {
     for (const route of server.cluster?.routes.values() ?? []) if (route.wakesAt <= now) route.wake();
     this.isExhausted = sys.usesProcessor(Math.ceil(server.steps));
     server.steps = 0;
-    const retryAt = this.callNeighbours(now);
+    const retryAt = this.dialNeighbours(now);
     let waiting = 0;
-    for (const speaker of server.talking) waiting += this.tell(speaker as NatsClient | Route);
-    server.talking.clear();
+    for (const speaker of server.withOutput) waiting += this.tell(speaker as NatsClient | Route);
+    server.withOutput.clear();
     sys.memory.hold(server, waiting + server.interests.size * 200 + (server.jetStream?.heldBytes ?? 0));
     const routesWake = [...server.cluster?.routes.values() ?? []].map(({ wakesAt }) => wakesAt);
     return Math.min(server.wakesAt, retryAt, ...routesWake);
@@ -210,8 +210,8 @@ class NatsProgram implements ConnectionService {
     return connection.pendingBytes;
   }
 
-  /** Calls servers that there is no connection with; when to try again. */
-  private callNeighbours(now: SimTime): SimTime {
+  /** Dials the servers that have no connection. Returns the time of the next attempt. */
+  private dialNeighbours(now: SimTime): SimTime {
     let next = Infinity;
     for (const neighbour of this.neighbours) {
       if (neighbour.route !== undefined || neighbour.isDialling || this.isReached(neighbour)) continue;
@@ -233,7 +233,7 @@ class NatsProgram implements ConnectionService {
     return next;
   }
 
-  /** Whether it is this server itself, or one that has called on its own. */
+  /** Whether the address is this server's own, or that of a server that has dialled in. */
   private isReached({ remoteId }: Neighbour): boolean {
     return remoteId === this.server.id || this.server.cluster!.routes.has(remoteId);
   }

@@ -1,4 +1,4 @@
-// nats-server without its sockets: who listens, who is told.
+// nats-server without its sockets: subscriptions and delivery.
 // https://docs.nats.io/reference/reference-protocols/nats-protocol
 
 import type { Cluster } from './cluster.js';
@@ -19,14 +19,14 @@ export interface NatsPort {
   addresses(): readonly string[];
 }
 
-/** Somebody who wants to hear of a subject: a client, or a part of the server itself. */
+/** A subscription of a client, or of a part of the server itself. */
 export interface Subscription {
   readonly client: { deliver(subscription: Subscription, message: Message): void; readonly id: number };
   readonly id: string;
   readonly subject: string;
-  /** Of several with one name a single one is told. */
+  /** The queue group, of whose members only one gets each message. */
   readonly queue: string;
-  /** After so many messages it ends; 0: never. */
+  /** The subscription ends after this many messages; 0 means never. */
   most: number;
   received: number;
 }
@@ -36,8 +36,8 @@ export class NatsServer {
   readonly name: string;
   readonly interests = new Interests<Subscription>();
   readonly clients = new Map<number, NatsClient>();
-  /** With something to be sent. */
-  readonly talking = new Set<{ takeOutput(): string }>();
+  /** The connections that have output to send. */
+  readonly withOutput = new Set<{ takeOutput(): string }>();
   cluster: Cluster | undefined = undefined;
   jetStream: JetStream | undefined = undefined;
   readonly startedAt: number;
@@ -67,7 +67,7 @@ export class NatsServer {
   close(client: NatsClient): void {
     for (const subscription of [...client.subscriptions.values()]) this.unsubscribe(subscription);
     this.clients.delete(client.id);
-    this.talking.delete(client);
+    this.withOutput.delete(client);
   }
 
   subscribe(subscription: Subscription): void {
@@ -80,8 +80,10 @@ export class NatsServer {
     this.cluster?.changed(subscription.subject, subscription.queue, -1);
   }
 
-  /** Tells all who want to hear it, those behind other servers too; how many. `from` hears nothing of itself if it does
-   * not want to. `to`: whom it is for, when that is another subject than its own. */
+  /**
+   * Delivers a message to all subscribers, on other servers too, and returns their number. `from` is skipped unless it
+   * wants echoes. `to` is the subject for matching, if it differs from the message's own.
+   */
   publish(message: Message, from?: { readonly id: number; readonly echoes: boolean }, to = message.subject): number {
     this.steps++;
     const found = this.interests.matching(to)
@@ -102,7 +104,10 @@ export class NatsServer {
     return count + queues.size + (this.cluster?.forward(message, to, new Set(queues.keys())) ?? 0);
   }
 
-  /** A message that came from another server is for clients of this one: for all, and for one of each queue named. */
+  /**
+   * Delivers a message from another server to one member of each named queue and, with `forAll`, to all plain
+   * subscribers.
+   */
   deliver(message: Message, to: string, queues: readonly string[], forAll: boolean): void {
     const found = this.interests.matching(to);
     if (forAll) for (const subscription of found) if (subscription.queue === '') this.tell(subscription, message);
@@ -112,7 +117,7 @@ export class NatsServer {
     }
   }
 
-  /** Something that concerns one client alone. */
+  /** Delivers a message to one client only. */
   deliverTo(client: NatsClient, message: Message): void {
     for (const subscription of this.interests.matching(message.subject)) {
       if (subscription.client === client) this.tell(subscription, message);
@@ -127,7 +132,7 @@ export class NatsServer {
     subscription.client.deliver(subscription, message);
   }
 
-  /** What clients are told of the server; `client`: of one, at its beginning. */
+  /** The server's INFO. The first one on a connection also describes `client`. */
   information(client?: NatsClient): string {
     const { options, cluster } = this;
     return JSON.stringify({ server_id: this.id, server_name: this.name, version: this.version, proto: 1, go: 'go1.21.5',
@@ -138,7 +143,7 @@ export class NatsServer {
       ...(cluster === undefined ? {} : { cluster: cluster.name, connect_urls: cluster.clientUrls() }) });
   }
 
-  /** Other servers came or went. */
+  /** Sends INFO to the clients after the cluster has changed. */
   tellClients(): void {
     for (const client of this.clients.values()) if (client.isConnected) client.send(`INFO `
       + `${this.information(client)}\r\n`);

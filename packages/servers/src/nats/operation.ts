@@ -1,4 +1,4 @@
-// What clients and other servers say: a line, for messages with so many bytes behind it.
+// Parses the operations of clients and servers: a control line, followed by a payload for messages.
 // https://docs.nats.io/reference/reference-protocols/nats-protocol
 
 const LINE_MAX = 4096;
@@ -6,16 +6,16 @@ const LINE_MAX = 4096;
 export interface Message {
   readonly subject: string;
   readonly reply: string;
-  /** With its headers in front. */
+  /** The payload, preceded by the headers. */
   readonly payload: string;
-  /** 0: it has none. */
+  /** 0 if the message has no headers. */
   readonly headerLength: number;
 }
 
 export interface Line { readonly name: string; readonly rest: string }
 
-/** What was said, or why it cannot be understood. */
-export type Heard = Line | { readonly flaw: string };
+/** A control line, or a protocol error. */
+export type ParsedLine = Line | { readonly flaw: string };
 
 export class Operations {
   private text = '';
@@ -36,8 +36,8 @@ export class Operations {
     this.pieces = [];
   }
 
-  /** The next line; undefined while it is not all there. */
-  line(): Heard | undefined {
+  /** The next control line; undefined while it is incomplete. */
+  line(): ParsedLine | undefined {
     if (this.pieces.length > 0) return undefined;
     const end = this.text.indexOf('\n', this.at);
     if (end < 0) return this.text.length - this.at > LINE_MAX ? { flaw: 'Maximum Control Line Exceeded' } : undefined;
@@ -52,9 +52,10 @@ export class Operations {
 
   private start = 0;
 
-  /** So many bytes and a line end after the line that was read last; undefined while they are not all there: the line
-   * is
-   * read again then. 'flaw': there is no line end. */
+  /**
+   * Reads the payload after the last control line. Returns undefined while it is incomplete, and that line is then read
+   * again. Returns 'flaw' if no line end follows the payload.
+   */
   payload(length: number): string | undefined | 'flaw' {
     const end = this.at + length + 2;
     if (end > this.text.length) {
@@ -69,7 +70,7 @@ export class Operations {
   }
 }
 
-/** Sizes of `PUB` and `HPUB` and what stands before them; undefined when they are none. */
+/** Parses the sizes of `PUB` or `HPUB` and the words before them; undefined if they are invalid. */
 export function sizesOf(words: readonly string[],
   hasHeaders: boolean): { readonly total: number; readonly header: number }
   | undefined {
@@ -79,7 +80,7 @@ export function sizesOf(words: readonly string[],
   return header > total ? undefined : { total, header };
 }
 
-/** A message for a subscriber. */
+/** Encodes a message for a subscriber. */
 export function delivered(id: string, { subject, reply, payload, headerLength }: Message): string {
   const to = `${subject} ${id} ${reply === '' ? '' : `${reply} `}`;
   return headerLength > 0 ? `HMSG ${to}${headerLength} ${payload.length}\r\n${payload}\r\n`

@@ -1,8 +1,8 @@
-// How nats-server is called: its options, and a file of settings.
+// Reads the command line and the configuration file of nats-server.
 
 import { type Sys, absolutePath } from '@netreel/process';
 import { anyOf, reportIgnored } from '../ignored.js';
-import { type Block, type Setting, SettingsFlaw, readSettings } from './settings-file.js';
+import { type Block, type Setting, ConfigSyntaxError, readSettings } from './settings-file.js';
 
 export interface Account { readonly user: string; readonly password: string }
 export interface Place { readonly host: string; readonly port: number }
@@ -16,7 +16,7 @@ const KNOWN = anyOf('host|net|port|listen|server_name|http|http_port|monitor_por
   'cluster(?:\\.(?:name|listen|host|port|routes))?',
   'debug|trace\\w*|log\\w*|syslog|remote_syslog|pid_?file|prof_port|server_tags|max_traced_msg_len');
 
-/** What a client says of itself. */
+/** The credentials in a client's CONNECT. */
 interface Credentials { readonly user?: string; readonly pass?: string; readonly auth_token?: string }
 
 export class NatsOptions {
@@ -36,8 +36,8 @@ export class NatsOptions {
     return this.token !== '' || this.accounts.length > 0;
   }
 
-  /** Whether a client may come in. */
-  knows({ user, pass, auth_token: token }: Credentials): boolean {
+  /** Whether the credentials allow a client to connect. */
+  authenticates({ user, pass, auth_token: token }: Credentials): boolean {
     if (!this.needsAuthorization) return true;
     if (this.token !== '' && token === this.token) return true;
     return this.accounts.some((account) => account.user === user && account.password === pass);
@@ -68,7 +68,7 @@ function placeOf(text: string, port: number): Place {
   return { host, port: digits === undefined ? port : Number(digits) };
 }
 
-/** A text is a complaint. */
+/** Returns an error message if the options are invalid. */
 export function readNatsOptions(sys: Sys, argv: readonly string[]): NatsOptions | string {
   const options = new NatsOptions();
   const given: [string, string][] = [];
@@ -89,7 +89,7 @@ export function readNatsOptions(sys: Sys, argv: readonly string[]): NatsOptions 
   }
   const flaw = file === undefined ? undefined : readFile(sys, options, file);
   if (flaw !== undefined) return `nats-server: ${flaw}\n`;
-  // What is typed counts more than what a file says.
+  // The command line overrides the file.
   for (const [name, value] of given) VALUED[name]!(options, value);
   return options;
 }
@@ -104,7 +104,7 @@ function readFile(sys: Sys, options: NatsOptions, file: string): string | undefi
     if (flaw === undefined) reportIgnored(sys, 'nats-server', unknownKeys(settings, ''));
     return flaw;
   } catch (error) {
-    if (error instanceof SettingsFlaw) return `${file}:${error.line}: ${error.text}`;
+    if (error instanceof ConfigSyntaxError) return `${file}:${error.line}: ${error.text}`;
     throw error;
   }
 }

@@ -7,7 +7,7 @@ import type { Place } from './options.js';
 
 const PING_NS = 2 * MINUTE;
 const PINGS_MAX = 2;
-/** Between the subject that somebody listens at and the one that a message names. */
+/** Separates the subject used for matching from the subject that the message carries. */
 const BEHIND = '\x01';
 
 interface RouteInformation { readonly server_id: string; readonly cluster?: string;
@@ -26,7 +26,7 @@ export class Route {
   private pings = 0;
   wakesAt: number;
 
-  /** `isDialled`: this server has called the other one. */
+  /** `isDialled` is true if this server opened the connection. */
   constructor(private readonly cluster: Cluster, readonly peer: string, readonly isDialled: boolean) {
     const { server } = cluster;
     this.id = server.newClientId();
@@ -39,14 +39,14 @@ export class Route {
     this.send(`INFO ${JSON.stringify(information)}\r\n`);
   }
 
-  /** Of two connections between the same servers both keep the one that the lesser id has called for. */
+  /** Of two connections between the same servers, both keep the one that the server with the lower id dialled. */
   get isPreferred(): boolean {
     return this.isDialled === (this.cluster.server.id < this.remoteId);
   }
 
   send(text: string): void {
     this.output.push(text);
-    this.cluster.server.talking.add(this);
+    this.cluster.server.withOutput.add(this);
   }
 
   takeOutput(): string {
@@ -57,7 +57,7 @@ export class Route {
 
   end(): void {
     this.isClosing = true;
-    this.cluster.server.talking.add(this);
+    this.cluster.server.withOutput.add(this);
   }
 
   wake(): void {
@@ -66,14 +66,14 @@ export class Route {
     else this.send('PING\r\n');
   }
 
-  /** Tells the other server of one that it may not know. */
+  /** Announces a third server to the other side. */
   introduce(place: Place): void {
     this.send(`INFO ${JSON.stringify({ server_id: '', implicit: place })}\r\n`);
   }
 
   forward({ subject, reply, payload, headerLength }: Message, target: string, forAll: boolean,
     queues: readonly string[]): void {
-    // `+`: a reply and queues; `|`: queues alone.
+    // `+` precedes a reply subject and queues; `|` precedes queues only.
     const to = queues.length === 0 ? reply : [...(reply === '' ? ['|'] : ['+', reply]), ...queues].join(' ');
     const sizes = headerLength > 0 ? `${headerLength} ${payload.length}` : String(payload.length);
     const name = `${headerLength > 0 ? 'HMSG' : 'RMSG'} ${forAll ? '$G' : '$Q'}`;
@@ -122,7 +122,7 @@ export class Route {
     const isDynamic = server.options.cluster!.name === '';
     if (id === server.id) return this.end();
     if (cluster !== undefined && cluster !== this.cluster.name) {
-      // Without a name of its own a server takes that of the others, the lesser one of two.
+      // A server without a configured cluster name adopts the other's. Of two generated names the lower one wins.
       if (isDynamic && (cluster < this.cluster.name || !/^[A-Z2-7]{22}$/.test(cluster))) this.cluster.name = cluster;
       else if (!/^[A-Z2-7]{22}$/.test(cluster)) {
         server.port.log(`${this.peer} - rid:${this.id} - Rejecting connection, cluster name "${cluster}" does not `

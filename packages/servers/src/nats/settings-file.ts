@@ -6,7 +6,7 @@ import { Nesting, TOO_DEEP } from '@netreel/programs';
 export type Setting = string | number | boolean | readonly Setting[] | Block;
 export interface Block { readonly [name: string]: Setting }
 
-export class SettingsFlaw {
+export class ConfigSyntaxError {
   constructor(readonly line: number, readonly text: string) {}
 }
 
@@ -18,7 +18,7 @@ const SIZES: Readonly<Record<string, number>> = { k: 1000, kb: 1024, m: 1_000_00
 
 interface Token { readonly text: string; readonly isQuoted: boolean; readonly line: number }
 
-/** Throws a SettingsFlaw. `variables`: what `$NAME` stands for. */
+/** Throws a ConfigSyntaxError. `variables` has the values for `$NAME`. */
 export function readSettings(source: string, variables: ReadonlyMap<string, string>): Block {
   const tokens: Token[] = [];
   let line = 1;
@@ -44,7 +44,7 @@ class Reader {
   }
 
   private flaw(text: string): never {
-    throw new SettingsFlaw(this.tokens[Math.min(this.at, this.tokens.length - 1)]?.line ?? 1, text);
+    throw new ConfigSyntaxError(this.tokens[Math.min(this.at, this.tokens.length - 1)]?.line ?? 1, text);
   }
 
   block(isInner: boolean): Block {

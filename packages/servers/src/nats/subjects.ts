@@ -1,4 +1,4 @@
-// Subjects, their wildcards, and who wants to hear of which. https://docs.nats.io/nats-concepts/subjects
+// Subjects, their wildcards, and their matching. https://docs.nats.io/nats-concepts/subjects
 
 export function isSubject(subject: string): boolean {
   const tokens = subject.split('.');
@@ -10,7 +10,7 @@ export function isLiteral(subject: string): boolean {
   return isSubject(subject) && !subject.split('.').some((token) => token === '*' || token === '>');
 }
 
-/** Whether a subject is one of those that a pattern stands for. */
+/** Whether a pattern matches a subject. */
 export function covers(pattern: string, subject: string): boolean {
   const [wanted, given] = [pattern.split('.'), subject.split('.')];
   for (let place = 0; place < wanted.length; place++) {
@@ -25,7 +25,7 @@ class Branch<T> {
   readonly interests = new Set<T>();
 }
 
-/** Interests by subject, found token by token. */
+/** A tree of subscriptions, with one level for each token of a subject. */
 export class Interests<T> {
   private readonly root = new Branch<T>();
   size = 0;
@@ -57,7 +57,7 @@ export class Interests<T> {
     }
   }
 
-  /** All that want a literal subject. */
+  /** The subscriptions that match a literal subject. */
   matching(subject: string): T[] {
     const found: T[] = [];
     const tokens = subject.split('.');

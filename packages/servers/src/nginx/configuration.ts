@@ -23,7 +23,7 @@ export function named(block: readonly Directive[], name: string): readonly Direc
   return block.filter((directive) => directive.name === name);
 }
 
-/** The directives of a file, with those that it includes; a text says what is wrong. */
+/** The directives of a file and of those that it includes, or an error message. */
 export function readConfiguration(sys: Sys, file: string): readonly Directive[] | string {
   const text = sys.files.read(file) ?? (file === MAIN_FILE ? DEFAULT_MAIN : undefined);
   if (text === undefined) return `open() "${file}" failed (2: No such file or directory)`;
@@ -82,7 +82,9 @@ function unquoted(token: string): string {
   return token.slice(1, -1).replace(/\\([nrt"'\\])/g, (_all, char: string) => '\n\r\t'['nrt'.indexOf(char)] ?? char);
 }
 
-/** What the official image's entrypoint does: `templates/X.template` becomes `conf.d/X`, with variables filled in. */
+/**
+ * Does what the official image's entrypoint does: `templates/X.template` becomes `conf.d/X`, with variables filled in.
+ */
 export function renderTemplates({ files, env }: Sys): void {
   const output = env.get('NGINX_ENVSUBST_OUTPUT_DIR') ?? `${FOLDER}/conf.d`;
   for (const name of files.list(`${FOLDER}/templates`) ?? []) {

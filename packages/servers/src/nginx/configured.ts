@@ -19,7 +19,7 @@ interface Loaded {
   readonly upstreams: ReadonlyMap<string, Upstream>;
 }
 
-/** A text says what is wrong. */
+/** Returns an error message if the configuration is invalid. */
 export function* loadConfiguration(sys: Sys, file: string): Operation<Loaded | string> {
   const configuration = readConfiguration(sys, file);
   if (typeof configuration === 'string') return configuration;
@@ -43,7 +43,7 @@ export class ConfiguredServer implements ConnectionService {
     this.connections = new Connections(sys, this);
   }
 
-  /** Serves until it is stopped; a text says why it cannot start. */
+  /** Serves until it is stopped. Returns an error message if it cannot start. */
   *run(file: string): Operation<string | undefined> {
     const refused = this.adopt(this.loaded);
     if (refused !== undefined) return refused;
@@ -145,7 +145,7 @@ export class ConfiguredServer implements ConnectionService {
 const LF = 10;
 const CR = 13;
 
-/** Up to and with the empty line; 0 while there is none. */
+/** The length of the head including its empty line; 0 while it is incomplete. */
 function headLength(bytes: Uint8Array): number {
   return bytes.findIndex((byte, at) => byte === LF && bytes[at - (bytes[at - 1] === CR ? 2 : 1)] === LF) + 1;
 }

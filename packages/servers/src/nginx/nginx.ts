@@ -1,4 +1,4 @@
-// nginx: its command line and its start. Words of nginx 1.23.
+// nginx: its command line and its start, with the messages of nginx 1.23.
 
 import { type Sys, absolutePath } from '@netreel/process';
 import { type Operation } from '@netreel/sim';
@@ -61,7 +61,7 @@ function emergency(sys: Sys, text: string): number {
   return 1;
 }
 
-/** `nginx -s stop` asks the one that runs. */
+/** `nginx -s stop` signals the running server. */
 function signal(sys: Sys, name: string | undefined): number {
   if (name === undefined) return emergency(sys, 'option "-s" requires parameter');
   const wanted = (SIGNALS as Readonly<Record<string, (typeof SIGNALS)[keyof typeof SIGNALS]>>)[name];

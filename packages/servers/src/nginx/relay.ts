@@ -12,22 +12,22 @@ export interface RelayRequest {
   readonly scope: Scope;
   /** Whether what was sent may be sent again to another server. */
   readonly isIdempotent: boolean;
-  /** The first bytes of the answer have come. */
+  /** Called with the first bytes of the answer. */
   answered(bytes: Uint8Array): void;
   failed(status: 502 | 504): void;
 }
 
-/** What may wait in either direction; a connection with more is closed. */
+/** The buffer limit in each direction. A connection that exceeds it is closed. */
 const BUFFER_BYTES_MAX = 64 * 1024 * 1024;
 
 export class Relay implements Talk {
-  /** When the server has been silent for too long. */
+  /** The time at which the upstream server times out. */
   deadline: SimTime = NEVER;
   isOver = false;
   private server: Connection | undefined;
   private peer: Peer | undefined;
   private readonly tried = new Set<Peer>();
-  /** What the client has sent, until the answer begins. */
+  /** The bytes that the client has sent, kept for a retry until the answer begins. */
   private sent: Uint8Array[] | undefined = [];
   private sentBytes = 0;
 

@@ -28,7 +28,7 @@ export function inherited(scope: Scope, name: string): readonly Directive[] {
   return scope.map(({ block }) => named(block, name)).find(({ length }) => length > 0) ?? [];
 }
 
-/** Of the listeners on one port: by exact name, by wildcard, or the default. */
+/** Chooses among the listeners of one port: by exact name, then by wildcard, then the default. */
 export function serverFor(listeners: readonly Listener[], host: string, effort: Effort): Scope {
   const called = (matches: (name: string) => boolean): Listener | undefined => listeners.find(({ scope }) =>
     inherited(scope, 'server_name').some(({ words }) => words.some(matches)));

@@ -57,7 +57,7 @@ export function splitTarget(target: string): readonly [authority: string, path: 
   return [authority!, path!];
 }
 
-/** By the name that a `proxy_pass` has; a text names a host that does not resolve. */
+/** The upstreams by their name in `proxy_pass`, or an error message if a host does not resolve. */
 export function* resolveUpstreams(sys: Sys, configuration: readonly Directive[]):
   Operation<ReadonlyMap<string, Upstream> | string> {
   const all = flattened(configuration);
@@ -73,7 +73,7 @@ export function* resolveUpstreams(sys: Sys, configuration: readonly Directive[])
     for (const { words, place } of servers.filter((server) => !server.words.includes('down'))) {
       const peer = peerOf(words);
       const found = words.includes('resolve') ? undefined : yield* resolveAtStart(sys, peer.host);
-      // A lab knows no names of the internet: those fail with each request instead.
+      // A lab cannot resolve internet names, so those fail each request and not the start.
       if (found?.ok === false && !/[.:]/.test(peer.host)) {
         return `host not found in upstream "${peer.host}" in ${place}`;
       }

@@ -38,7 +38,7 @@ export function* dial(sys: Sys, host: string, port: number, timeoutNs: number): 
   return connected === 'timeout' ? 'timeout' : 'broken';
 }
 
-/** The connection is closed if that fails. `silenceNs`: how long the server may send nothing. */
+/** Sends a request and closes the connection on failure. `silenceNs` is how long the server may send nothing. */
 export function* forward(sys: Sys, socket: StreamSocket, request: ProxyRequest, silenceNs = NEVER):
   Operation<ServerAnswer | ForwardFailure> {
   const { method, target, headers, body } = request;

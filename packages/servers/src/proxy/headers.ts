@@ -6,7 +6,7 @@ const HOP_BY_HOP = ['connection', 'keep-alive', 'proxy-connection', 'te', 'trail
 export class Headers {
   private fields: (readonly [name: string, value: string])[];
 
-  /** Of the lines of a head, without the hop-by-hop fields. */
+  /** Takes the lines of a head, and drops the hop-by-hop fields. */
   constructor(lines: readonly string[] = []) {
     this.fields = lines.map((line) => [line.split(':')[0]!, line.slice(line.indexOf(':') + 1).trim()] as const)
       .filter(([name]) => !HOP_BY_HOP.includes(name.toLowerCase()));

@@ -1,4 +1,4 @@
-// The listeners of a proxy. Each connection is served by a process of its own, which may wait as it likes.
+// The listeners of a proxy. Each connection is served by its own process, which may block.
 
 import type { TcpListener, TcpSocket } from '@netreel/kernel';
 import type { Signal, Sys } from '@netreel/process';
@@ -16,7 +16,7 @@ export class Listeners {
 
   constructor(private readonly sys: Sys, private readonly name: string) {}
 
-  /** A text says why the port cannot be had. */
+  /** Returns an error message if the port cannot be bound. */
   listen(port: number, handler: ConnectionHandler): string | undefined {
     const listener = this.sys.tcpListener();
     const refused = listener.bind(IPV6_UNSPECIFIED, port) ?? listener.listen(BACKLOG);
@@ -49,7 +49,7 @@ export class Listeners {
   }
 }
 
-/** Runs `work` as a thread of the real program would: beside all else, and no longer than the program. */
+/** Runs `work` concurrently, like a thread of the real program, until the program ends. */
 export function beside(sys: Sys, name: string, work: (own: Sys) => Operation<void>): void {
   sys.fork(function* (own) {
     yield* work(own);

@@ -28,7 +28,7 @@ export function redirect(status: number, location: string): OwnAnswer {
   return { status, headers: new Headers().set('Location', location), body: '' };
 }
 
-/** `idleNs`: how long the client may send nothing. */
+/** `idleNs` is how long the client may send nothing. */
 export function* serveHttp(sys: Sys, client: TcpSocket, idleNs: number,
   route: (request: ProxyRequest) => Operation<ProxyAnswer>): Operation<void> {
   const reader = new AnswerReader(sys, client, () => Math.min(NEVER, sys.now() + idleNs));
@@ -54,7 +54,7 @@ export function* serveHttp(sys: Sys, client: TcpSocket, idleNs: number,
   }
 }
 
-/** Undefined if it is too large, or cut off. */
+/** Returns undefined if the body is too large or truncated. */
 function* readBody(reader: AnswerReader): Operation<readonly Uint8Array[] | undefined> {
   const pieces: Uint8Array[] = [];
   for (;;) {
@@ -72,7 +72,7 @@ function* sendOwn(sys: Sys, client: TcpSocket, { status, headers, body }: OwnAns
   yield* sendAll(sys, client, bytesOf(method === 'HEAD' ? head : head + body));
 }
 
-/** Whether the connection can carry another request. */
+/** Returns whether the connection can carry another request. */
 function* relay(sys: Sys, client: TcpSocket, request: HttpRequest, answer: ServerAnswer): Operation<boolean> {
   const { status, reason, headers, reader } = answer;
   const isDelimited = reader.length !== undefined || request.method === 'HEAD' || status === 204 || status === 304;

@@ -8,8 +8,8 @@ const GRACE_NS = 3 * SECOND;
 const AGAIN_NS = 200 * MILLISECOND;
 
 /**
- * Compose starts services at once unless they depend on each other. A real proxy takes long enough to load to find
- * its neighbours, and a simulated one takes no time, so a container's own process asks again for a short while.
+ * Compose starts services at once unless they depend on each other. A real proxy loads slowly enough to find its
+ * neighbours, but a simulated one starts instantly. A container's main process therefore retries for a short while.
  */
 export function* resolveAtStart(sys: Sys, host: string): Operation<LookUp> {
   for (;;) {

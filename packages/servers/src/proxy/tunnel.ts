@@ -5,7 +5,7 @@ import type { Sys } from '@netreel/process';
 import { NEVER, type Operation } from '@netreel/sim';
 import { receiveSome, sendAll } from '@netreel/programs';
 
-/** Until both sides have ended, one fails, or neither has sent anything for `idleNs`. */
+/** Relays until both sides have ended, one fails, or neither has sent anything for `idleNs`. */
 export function* tunnel(sys: Sys, client: StreamSocket, server: StreamSocket, idleNs = NEVER): Operation<void> {
   const open = new Map([[client, server], [server, client]]);
   while (open.size > 0) {

@@ -1,9 +1,9 @@
-// How redis-cli writes answers: plain, with types as at a terminal, as CSV, as JSON.
+// The output formats of redis-cli: raw, with types as on a terminal, CSV and JSON.
 
 import { shownText } from './bytes.js';
 import { shortestText } from './numbers.js';
 import { Refusal } from './refusal.js';
-import { Couples, Members, Pairs, Push, Real, type Reply, Status, Verbatim } from './reply.js';
+import { PairList, Members, Pairs, Push, Real, type Reply, Status, Verbatim } from './reply.js';
 
 export type Style = 'raw' | 'typed' | 'csv' | 'json';
 
@@ -20,7 +20,7 @@ export function answerText(reply: Reply, style: Style): string {
   }
 }
 
-/** What INFO says is for people, in the old protocol too. */
+/** Whether a reply is INFO's text, which is printed raw under RESP2 too. */
 function isInformation(reply: Reply): boolean {
   return typeof reply === 'string' && /^(?:# [A-Z]\w+\r\n|id=\d+ addr=)/.test(reply);
 }
@@ -31,7 +31,7 @@ function textOf(reply: Reply): string {
 
 function itemsOf(reply: Reply): readonly Reply[] | undefined {
   if (Array.isArray(reply)) return reply as readonly Reply[];
-  return reply instanceof Pairs || reply instanceof Members || reply instanceof Push || reply instanceof Couples
+  return reply instanceof Pairs || reply instanceof Members || reply instanceof Push || reply instanceof PairList
     ? reply.items
     : undefined;
 }

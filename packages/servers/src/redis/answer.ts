@@ -1,11 +1,11 @@
-// Answers as clients read them, of both versions of the protocol.
+// Parses replies as a client does, in RESP2 and RESP3.
 
 import { Refusal } from './refusal.js';
 import { Members, Pairs, Push, Real, type Reply, Status, Verbatim } from './reply.js';
 
 export interface Answer { readonly value: Reply; readonly end: number }
 
-/** The answer that begins at a place; undefined while it is not all there. */
+/** The reply that begins at `at`; undefined while it is incomplete. */
 export function readAnswer(text: string, at: number): Answer | undefined {
   const cut = text.indexOf('\r\n', at);
   if (cut < 0) return undefined;

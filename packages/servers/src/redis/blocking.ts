@@ -1,4 +1,4 @@
-// Clients that wait for keys: who came first is served first.
+// Clients that are blocked on keys. They are served in the order in which they blocked.
 
 import type { Database } from './keyspace.js';
 import { Refusal } from './refusal.js';
@@ -6,7 +6,7 @@ import type { Reply } from './reply.js';
 import type { Session, Wait } from './session.js';
 
 export class Blocking {
-  /** In the order in which they began to wait. */
+  /** The blocked sessions, in the order in which they blocked. */
   private readonly sessions = new Set<Session>();
   private readonly byKey = new Map<Database, Map<string, Set<Session>>>();
   /** Keys that changed since clients were served last. */
@@ -27,7 +27,7 @@ export class Blocking {
     }
   }
 
-  /** It waits no more. */
+  /** Removes a session that is no longer blocked. */
   forget(session: Session): void {
     const { wait } = session;
     if (wait === undefined) return;
@@ -41,24 +41,24 @@ export class Blocking {
     }
   }
 
-  /** A key has changed: whoever waits for it may look. */
+  /** Marks a changed key, so that the sessions blocked on it are tried. */
   changed(database: Database, key: string): void {
     if (this.byKey.get(database)?.has(key) === true) this.ready.push({ database, key });
   }
 
-  /** The earliest moment at which somebody has waited long enough. */
+  /** The earliest timeout of a blocked session. */
   get until(): number {
     let earliest = Infinity;
     for (const { wait } of this.sessions) earliest = Math.min(earliest, wait!.until);
     return earliest;
   }
 
-  /** Those whose time is over. */
+  /** The sessions whose timeout has passed. */
   overdue(now: number): Session[] {
     return [...this.sessions].filter(({ wait }) => wait!.until <= now);
   }
 
-  /** Serves all who can be; `run` calls a command's attempt, `answer` says what came of it. */
+  /** Serves every session that can continue. `run` calls its command's attempt, and `answer` sends the result. */
   serve(run: (session: Session, wait: Wait) => Reply | undefined,
     answer: (session: Session, reply: Reply) => void): void {
     while (this.ready.length > 0) {
@@ -69,7 +69,7 @@ export class Blocking {
           const { wait } = session;
           if (wait === undefined || wait.keys.length === 0) continue;
           const reply = run(session, wait);
-          // A value of another kind is nothing that it waits for.
+          // A value of the wrong type leaves the session blocked.
           if (reply === undefined || (reply instanceof Refusal && wait.kind !== 'group')) continue;
           this.forget(session);
           answer(session, reply);
@@ -83,7 +83,7 @@ export class Blocking {
     return [...this.sessions];
   }
 
-  /** Those who wait for something else than keys. */
+  /** The sessions that are blocked on something other than keys. */
   of(kind: Wait['kind']): Session[] {
     return [...this.sessions].filter(({ wait }) => wait!.kind === kind);
   }

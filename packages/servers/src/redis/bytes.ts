@@ -1,9 +1,9 @@
-// Keys and values are bytes. Here they are texts of one code unit a byte, from 0 to 255: cheap to keep, to compare and
-// to look up. Files and terminals have texts of characters, as everywhere among programs.
+// Keys and values are bytes. They are held as strings with one code unit from 0 to 255 for each byte, which are cheap
+// to store, compare and look up. Files and terminals use ordinary text, as in all programs.
 
 import { bytesOf, textOf } from '@netreel/process';
 
-/** Arguments that a call takes at once. */
+/** The number of arguments that are passed in one call. */
 const PORTION = 4096;
 
 export function packed(bytes: Uint8Array): string {
@@ -23,12 +23,12 @@ export function unpacked(text: string): Uint8Array {
 
 const BEYOND_ASCII = /[^\0-\x7f]/;
 
-/** Characters to the bytes of their UTF-8. */
+/** Encodes text as UTF-8, one code unit for each byte. */
 export function packedText(text: string): string {
   return BEYOND_ASCII.test(text) ? packed(bytesOf(text)) : text;
 }
 
-/** Bytes to the characters that they are in UTF-8. */
+/** Decodes bytes as UTF-8. */
 export function shownText(text: string): string {
   return BEYOND_ASCII.test(text) ? textOf(unpacked(text)) : text;
 }

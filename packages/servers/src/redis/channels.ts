@@ -1,4 +1,4 @@
-// Who hears what is published. https://redis.io/docs/latest/develop/interact/pubsub/
+// Subscriptions to channels, and publishing. https://redis.io/docs/latest/develop/interact/pubsub/
 
 import { matches } from './glob.js';
 import { Push } from './reply.js';
@@ -30,7 +30,7 @@ export class Channels {
     }
   }
 
-  /** How many got it. */
+  /** Returns the number of receivers. */
   publish(channel: string, message: string): number {
     let count = 0;
     for (const session of this.channels.get(channel) ?? []) {

@@ -1,4 +1,4 @@
-// How redis-cli is called. https://redis.io/docs/latest/develop/tools/cli/
+// The command line of redis-cli. https://redis.io/docs/latest/develop/tools/cli/
 
 import type { Sys } from '@netreel/process';
 import type { Style } from './answer-text.js';
@@ -9,12 +9,12 @@ export interface CliOptions {
   database: number;
   user: string;
   password: string;
-  /** Undefined: as the output is, a terminal or not. */
+  /** If undefined, the style depends on whether the output is a terminal. */
   style: Style | undefined;
   protocol: 2 | 3;
   repeat: number;
   intervalSeconds: number;
-  /** The last word comes from standard input. */
+  /** Whether the last argument comes from standard input. */
   takesInput: boolean;
   failsOnErrors: boolean;
   warns: boolean;
@@ -61,7 +61,7 @@ function readUri(options: CliOptions, value: string): void {
   if (user !== undefined) options.user = user;
 }
 
-/** An option as a text is none that there is. */
+/** Returns an unknown option as a string. */
 export function readCliOptions(sys: Sys, argv: readonly string[]): CliOptions | string {
   const options: CliOptions = { host: '127.0.0.1', port: 6379, database: 0, user: '', style: undefined, protocol: 2,
     password: sys.env.get('REDISCLI_AUTH') ?? '', repeat: 1, intervalSeconds: 0, takesInput: false,

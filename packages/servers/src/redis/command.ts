@@ -1,4 +1,4 @@
-// How commands are written down: a name, and what it does for a session with its words, the name included.
+// The form of a command's implementation: a function of the session and the arguments, which include the name.
 
 import { type Refusal, SYNTAX, refuse } from './refusal.js';
 import { integer } from './numbers.js';
@@ -17,12 +17,12 @@ export class Options {
     return this.words.length - this.at;
   }
 
-  /** The next one in capitals; undefined at the end. */
+  /** The next option in upper case; undefined at the end. */
   next(): string | undefined {
     return this.words[this.at++]?.toUpperCase();
   }
 
-  /** What belongs to the one before. */
+  /** The value of the current option. */
   value(otherwise: Refusal = SYNTAX): string {
     const word = this.words[this.at++];
     if (word === undefined) throw otherwise;
@@ -33,7 +33,7 @@ export class Options {
     return integer(this.value(), otherwise);
   }
 
-  /** The next so many words. */
+  /** The next `count` arguments. */
   take(count: number): Words {
     if (count > this.left) throw SYNTAX;
     this.at += count;
@@ -47,7 +47,7 @@ export class Options {
 
 const SECONDS_MAX = 9_223_372_036_854_000;
 
-/** When a key ends that is given so much time, or that ends at a moment; in milliseconds since 1970. */
+/** Converts a relative or absolute expiry option to milliseconds since 1970. */
 export function expiryOf(option: string, text: string, now: number, command: string, isPositive = true): number {
   const amount = integer(text);
   const inSeconds = option === 'EX' || option === 'EXAT';
@@ -59,8 +59,7 @@ export function expiryOf(option: string, text: string, now: number, command: str
   return from + amount * (inSeconds ? 1000 : 1);
 }
 
-/** Places `from` to `to` of so many, both included and counted from the end when negative; empty when nothing is
- * left. */
+/** Converts inclusive indexes, which count from the end if negative, to a half-open range that may be empty. */
 export function spanOf(from: number, to: number, length: number): readonly [from: number, end: number] {
   const start = Math.max(from < 0 ? length + from : from, 0);
   const last = Math.min(to < 0 ? length + to : to, length - 1);

@@ -1,4 +1,4 @@
-// How redis-server is called: a file, then options, which say the same in another form and come later. redis.conf.
+// Reads redis.conf and the command line of redis-server, whose options override the file.
 
 import { type Sys, absolutePath } from '@netreel/process';
 import { reportIgnored } from '../ignored.js';
@@ -6,7 +6,7 @@ import { packedText } from './bytes.js';
 import { splitWords } from './request.js';
 import { Settings } from './settings.js';
 
-/** Directives that may stand more than once, or have several words. */
+/** Directives that may be repeated or have several arguments. */
 const WHOLE_LINE: ReadonlySet<string> = new Set(['save', 'bind', 'client-output-buffer-limit', 'oom-score-adj-values',
   'replicaof', 'slaveof', 'latency-tracking-info-percentiles']);
 /** Directives that CONFIG does not show. */
@@ -17,11 +17,11 @@ const OBSOLETE: ReadonlySet<string> = new Set(['list-max-ziplist-entries', 'list
 
 export interface Configuration {
   readonly settings: Settings;
-  /** Lines of users, as in `user NAME RULE…`. */
+  /** The `user NAME RULE…` lines. */
   readonly users: readonly (readonly string[])[];
 }
 
-/** A text is a complaint. */
+/** Returns an error message if the configuration is invalid. */
 export function readConfiguration(sys: Sys, argv: readonly string[], version: string): Configuration | string {
   const lines: string[][] = [];
   const words = argv.slice(1).map(packedText);
@@ -55,7 +55,7 @@ export function readConfiguration(sys: Sys, argv: readonly string[], version: st
   return { settings, users };
 }
 
-/** Undefined when a line was understood. */
+/** Applies one directive. Returns an error message, or undefined on success. */
 function follow(settings: Settings, name: string, values: readonly string[], saves: string[]): string | undefined {
   if (OBSOLETE.has(name)) return undefined;
   if (OTHERS.has(name)) return `${name} is not part of the simulated redis-server`;

@@ -1,5 +1,5 @@
-// Places where SCAN and its kind stopped. A place is a living iterator of the collection, so that whatever is there
-// from the first call to the last is seen, however much comes and goes meanwhile.
+// The cursors of SCAN and its relatives. Each is a live iterator of the collection, so an element that is present from
+// the first call to the last is returned, whatever else changes meanwhile.
 
 interface Place { readonly cursor: number; readonly of: object; readonly iterator: Iterator<unknown> }
 
@@ -9,7 +9,7 @@ export class Cursors {
   private readonly places: (Place | undefined)[] = [];
   private next = 0;
 
-  /** Goes on at `cursor`; a place that is forgotten is found again by counting. */
+  /** Continues at `cursor`. If its iterator was evicted, the position is found again by counting. */
   open<T>(of: object, cursor: number, begin: () =>
     Iterator<T>): { readonly iterator: Iterator<T>; readonly seen: number } {
     const place = this.places[cursor % PLACES_MAX];
@@ -23,7 +23,7 @@ export class Cursors {
     return { iterator, seen };
   }
 
-  /** The cursor of a place after so many members. */
+  /** Stores an iterator that has passed `seen` members, and returns its cursor. */
   keep(of: object, iterator: Iterator<unknown>, seen: number): number {
     const slot = this.next;
     this.next = (this.next + 1) % PLACES_MAX;

@@ -4,15 +4,15 @@ import { encodeCommand } from './reply.js';
 import type { Effect } from './server.js';
 
 export class EffectWriter {
-  /** The database that the reader uses now. */
+  /** The database that the reader has selected. */
   private database = -1;
 
-  /** The reader's database is not known any more. */
+  /** Makes the next write begin with SELECT. */
   forget(): void {
     this.database = -1;
   }
 
-  /** What one command did; several changes come about together. */
+  /** Encodes the effects of one command. Several effects are applied atomically. */
   write(effects: readonly Effect[]): string {
     const text = effects.map(({ database, words }) => {
       const select = database === this.database ? '' : encodeCommand(['SELECT', String(database)]);

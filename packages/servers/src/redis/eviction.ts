@@ -1,14 +1,14 @@
-// What goes when `maxmemory` is reached. https://redis.io/docs/latest/develop/reference/eviction/
+// Eviction of keys when `maxmemory` is reached. https://redis.io/docs/latest/develop/reference/eviction/
 
 import type { Database, Entry } from './keyspace.js';
 import type { RedisServer } from './server.js';
 
-/** Keys that are compared before the best one goes, and how many are looked at to find them. */
+/** The number of candidates that are compared for one eviction, and of keys that are examined to find them. */
 const SAMPLES = 5;
 const LOOKS_MAX = 1000;
 
-/** Whether there is room for more, after taking away what the policy lets go. */
-export function makesRoom(server: RedisServer): boolean {
+/** Evicts keys as the policy allows. Returns whether memory is then below the limit. */
+export function evictIfNeeded(server: RedisServer): boolean {
   const most = server.settings.number('maxmemory');
   if (most === 0) return true;
   const policy = server.settings.get('maxmemory-policy');

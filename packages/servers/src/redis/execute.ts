@@ -1,8 +1,8 @@
-// From a client's words to a command that runs: everything that may stand in its way, in Redis' order.
+// Dispatches a client's command, after all of Redis' checks in their order.
 
 import type { Words } from './command.js';
 import { commands } from './commands/catalogue.js';
-import { makesRoom } from './eviction.js';
+import { evictIfNeeded } from './eviction.js';
 import { denial, described } from './permission.js';
 import { Refusal } from './refusal.js';
 import { OK, QUEUED, type Reply, SILENCE, Status } from './reply.js';
@@ -11,7 +11,7 @@ import type { Session } from './session.js';
 import { type Specification, specificationOf } from './specification.js';
 
 const NO_ROOM = new Refusal("OOM command not allowed when used memory > 'maxmemory'.");
-/** What a transaction does not queue. */
+/** The commands that run at once within MULTI. */
 const AT_ONCE: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
 const FOR_SUBSCRIBERS: ReadonlySet<string> = new Set(['subscribe', 'unsubscribe', 'psubscribe', 'punsubscribe',
   'ssubscribe', 'sunsubscribe', 'ping', 'quit', 'reset']);
@@ -28,7 +28,7 @@ export function execute(server: RedisServer, session: Session, words: Words): vo
 
 function answer(server: RedisServer, session: Session, words: Words): Reply {
   const name = words[0]!.toLowerCase();
-  // Not a command of the table: it ends the conversation whatever else is so.
+  // QUIT is not in the table of commands, and closes the connection in any state.
   if (name === 'quit') {
     session.isClosing = true;
     return OK;
@@ -71,18 +71,18 @@ function hindrance(server: RedisServer, session: Session, command: Specification
   }
   const refusal = command.writes && !session.isReplica ? server.replication.writeRefusal : undefined;
   if (refusal !== undefined) return refusal;
-  if (command.needsMemory && !makesRoom(server)) return NO_ROOM;
+  if (command.needsMemory && !evictIfNeeded(server)) return NO_ROOM;
   return undefined;
 }
 
-/** One of a transaction's commands. */
+/** Runs one command of a transaction. */
 export function perform(server: RedisServer, session: Session, words: Words): Reply {
   const command = described(server, words);
   if (command instanceof Refusal) return command;
   return denial(session, command, words) ?? run(server, session, command, words);
 }
 
-/** One that a script calls. */
+/** Runs one command that a script calls. */
 export function performInScript(server: RedisServer, session: Session, words: Words, readsOnly: boolean): Reply {
   const command = described(server, words);
   if (command instanceof Refusal) {
@@ -97,11 +97,11 @@ export function performInScript(server: RedisServer, session: Session, words: Wo
   if (command.writes && readsOnly) return new Refusal('ERR Write commands are not allowed from read-only scripts.');
   const refusal = command.writes ? server.replication.writeRefusal : undefined;
   if (refusal !== undefined) return refusal;
-  if (command.needsMemory && !makesRoom(server)) return NO_ROOM;
+  if (command.needsMemory && !evictIfNeeded(server)) return NO_ROOM;
   return run(server, session, command, words);
 }
 
-/** Runs a command that nothing stands in the way of. */
+/** Runs a command that has passed all checks. */
 function run(server: RedisServer, session: Session, specification: Specification, words: Words): Reply {
   const name = specification.name.split('|', 1)[0]!;
   if (specification.name.endsWith('|help')) return explained(name);
@@ -124,7 +124,7 @@ function run(server: RedisServer, session: Session, specification: Specification
   return reply;
 }
 
-/** What `COMMAND HELP` answers: the parts that there are. */
+/** The reply to a command's HELP: the list of its subcommands. */
 function explained(name: string): Reply {
   return [`${name.toUpperCase()} <subcommand> [<arg> [value] [opt] ...]. Subcommands are:`,
     ...[...specificationOf(name)!.parts!.keys()].map((part) => part.toUpperCase())].map((line) => new Status(line));

@@ -1,4 +1,4 @@
-// Which keys end when, the earliest first. Keys whose end was changed leave their old rows behind until those are due.
+// The expiry times of keys, earliest first. A changed expiry leaves its old row behind until that is due.
 
 export interface Expiry { readonly at: number; readonly database: number; readonly key: string }
 
@@ -22,7 +22,7 @@ export class Expiries {
     heap[place] = expiry;
   }
 
-  /** The next one that is due. */
+  /** Removes and returns the next expiry that is due. */
   take(now: number): Expiry | undefined {
     const { heap } = this;
     const first = heap[0];

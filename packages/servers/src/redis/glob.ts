@@ -1,5 +1,5 @@
-// Patterns of keys and channels: `*`, `?`, `[a-z]`, `[^a]` and `\`, over bytes. Classes have no names here, other than
-// in the shell's patterns.
+// Patterns of keys and channels over bytes: `*`, `?`, `[a-z]`, `[^a]` and `\`. Unlike the shell's, they have no named
+// classes.
 
 import type { Effort } from '@netreel/patterns';
 
@@ -11,7 +11,7 @@ const CLOSING = 93;
 const CARET = 94;
 const DASH = 45;
 
-/** Whether all of `text` is what the pattern says; no when `effort` is spent. */
+/** Whether the pattern matches all of `text`. Returns false once `effort` is used up. */
 export function matches(pattern: string, text: string, effort: Effort): boolean {
   let [at, place, starAt, starPlace, steps] = [0, 0, -1, 0, 0];
   while (place < text.length) {
@@ -39,7 +39,7 @@ export function matches(pattern: string, text: string, effort: Effort): boolean 
   return effort.spend(steps) && at >= pattern.length;
 }
 
-/** Where the pattern goes on when its piece at `at` takes the byte; -1 when it does not. */
+/** Returns the position after the pattern's item at `at` if it matches the byte, and -1 otherwise. */
 function taken(pattern: string, at: number, byte: number): number {
   const code = pattern.charCodeAt(at);
   if (code === QUESTION) return at + 1;

@@ -12,7 +12,7 @@ function shortBytes(bytes: number): string {
   return unit === 0 ? `${bytes}B` : `${value.toFixed(2)}${UNITS[unit]!}`;
 }
 
-/** What an empty server holds. */
+/** The memory that an empty server reports. */
 const BASE_BYTES = 876_224;
 
 const SECTIONS: Readonly<Record<string, (server: RedisServer) => Fields>> = {

@@ -1,5 +1,5 @@
-// The databases: keys, their values and when they end. Whoever changes a value says so by `changed`: clients that watch
-// the key, wait for it or want to be told of events hear of it there.
+// The databases: keys, values and expiry times. Code that modifies a value must call `changed`, which notifies
+// watching, blocked and subscribed clients.
 
 import { Expiries } from './expiries.js';
 import { WRONG_TYPE } from './refusal.js';
@@ -17,20 +17,20 @@ export type EventClass = 'g' | '$' | 'l' | 's' | 'h' | 'z' | 't' | 'x' | 'e' | '
 
 const CLASSES = { list: 'l', hash: 'h', set: 's', zset: 'z', stream: 't' } as const;
 
-/** What the server does when keys change. */
+/** The server's callbacks for changes of keys. */
 export interface Listener {
   touched(database: Database, key: string): void;
   notify(eventClass: EventClass, event: string, key: string, database: number): void;
-  /** It ended by itself. */
+  /** A key has expired. */
   expired(database: Database, key: string): void;
-  /** Whether a key that is over is taken away, which a replica leaves to its master. */
+  /** Whether expired keys are deleted. A replica leaves that to its master. */
   readonly removesExpired: boolean;
 }
 
 export class Keyspace {
   readonly databases: readonly Database[];
   readonly expiries = new Expiries();
-  /** Changes so far. */
+  /** The number of changes so far. */
   dirty = 0;
   usedBytes = 0;
 
@@ -53,16 +53,16 @@ export class Database {
     return this.entries.size;
   }
 
-  /** The entry of a key that has not ended. */
+  /** The entry of a key that has not expired. */
   find(key: string): Entry | undefined {
     const entry = this.entries.get(key);
     if (entry?.expiresAt === undefined || entry.expiresAt > this.now) return entry;
-    this.endIfDue(key);
+    this.expireIfDue(key);
     return undefined;
   }
 
-  /** Takes a key away whose time has come. */
-  endIfDue(key: string): boolean {
+  /** Deletes a key if it has expired. */
+  expireIfDue(key: string): boolean {
     const { listener } = this.keyspace;
     const entry = this.entries.get(key);
     if (entry?.expiresAt === undefined || entry.expiresAt > this.now || !listener.removesExpired) return false;
@@ -109,7 +109,7 @@ export class Database {
     return value;
   }
 
-  /** Puts a value in the place of whatever there was. */
+  /** Stores a value, replacing any previous one. */
   store(key: string, value: Value, expiresAt: number | undefined): void {
     const before = this.entries.get(key);
     const sizeBytes = sizeOf(key, value);
@@ -124,7 +124,7 @@ export class Database {
     if (expiresAt !== undefined) this.keyspace.expiries.add({ at: expiresAt, database: this.index, key });
   }
 
-  /** The value of a key was changed by the command `event`; a collection without members is gone. */
+  /** Reports that the command `event` has changed a key's value. An empty collection is deleted. */
   changed(key: string, event: string): void {
     const entry = this.entries.get(key);
     if (entry === undefined) return;
@@ -139,7 +139,7 @@ export class Database {
     this.notify('g', 'del', key);
   }
 
-  /** Something of the key is another now. */
+  /** Marks a key as modified. */
   touch(key: string): void {
     this.keyspace.dirty++;
     this.keyspace.listener.touched(this, key);
@@ -163,7 +163,7 @@ export class Database {
     this.keyspace.usedBytes -= entry.sizeBytes;
   }
 
-  /** Goes round and round through the keys. */
+  /** Returns the next key of an endless round-robin traversal. */
   nextInTurn(): readonly [string, Entry] | undefined {
     const next = this.round.next();
     if (next.done !== true) return next.value;
@@ -171,13 +171,13 @@ export class Database {
     return this.round.next().value as [string, Entry] | undefined;
   }
 
-  /** Undefined: never. */
+  /** Sets a key's expiry time; undefined removes it. */
   expireAt(key: string, entry: Entry, at: number | undefined): void {
     entry.expiresAt = at;
     if (at !== undefined) this.keyspace.expiries.add({ at, database: this.index, key });
   }
 
-  /** Each has what the other one had. */
+  /** Exchanges the contents of two databases. */
   swap(other: Database): void {
     [this.entries, other.entries] = [other.entries, this.entries];
     for (const database of [this, other]) {

@@ -1,15 +1,15 @@
-// Sums as Redis makes them in INCRBYFLOAT: with the 64 binary digits of x86's long double, written to 17 places.
+// The addition of INCRBYFLOAT: with the 64-bit mantissa of x86's long double, printed to 17 decimal places.
 
 const DIGITS = 64;
 const PLACES = 17n;
 const DECIMAL = /^([+-]?)(\d*)\.?(\d*)(?:[eE]([+-]?\d+))?$/;
-/** Beyond that a sum is no longer worth the work. */
+/** Larger exponents are refused, to bound the work. */
 const EXPONENT_MAX = 400;
 
 /** `digits` times 2 to the power of `exponent`. */
 interface Binary { readonly digits: bigint; readonly exponent: number }
 
-/** Undefined when one of the texts is no finite decimal. */
+/** Returns undefined if either text is not a finite decimal number. */
 export function decimalSum(left: string, right: string): string | undefined {
   const [a, b] = [read(left), read(right)];
   if (a === undefined || b === undefined) return undefined;
@@ -30,7 +30,7 @@ function tenTo(count: number): bigint {
   return BigInt(`1${'0'.repeat(count)}`);
 }
 
-/** A fraction with no more digits than there is room for; halves go to the even neighbour. */
+/** Rounds a fraction to the mantissa's precision, with ties to even. */
 function rounded(above: bigint, below: bigint, exponent: number): Binary {
   if (above === 0n) return { digits: 0n, exponent: 0 };
   const size = above < 0n ? -above : above;

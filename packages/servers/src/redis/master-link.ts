@@ -1,4 +1,4 @@
-// A replica's conversation with its master: who it is, everything there is, then every change.
+// A replica's connection to its master: the handshake, a full copy, and then the stream of changes.
 
 import { SECOND, type SimTime } from '@netreel/sim';
 import type { Connection, Connections, Talk } from '@netreel/programs';
@@ -9,7 +9,7 @@ import type { RedisServer } from './server.js';
 import { Session } from './session.js';
 
 const RETRY_NS = SECOND;
-/** How often master and replica say that they are there, and after how long silence is the end: repl-timeout. */
+/** The interval of heartbeats between master and replica, and the silence that ends their link (repl-timeout). */
 const PING_NS = 10 * SECOND;
 const ACK_NS = SECOND;
 const SILENCE_NS = 60 * SECOND;
@@ -26,7 +26,7 @@ export class MasterLink {
   constructor(private readonly server: RedisServer, private readonly connections: Connections,
     private readonly now: () => SimTime) {}
 
-  /** Does what is due, and says when the next thing is. */
+  /** Does the work that is due, and returns the time of the next. */
   goOn(): SimTime {
     const { replication } = this.server;
     const now = this.now();
@@ -97,7 +97,7 @@ export class MasterLink {
     this.retryAt = this.now() + RETRY_NS;
   }
 
-  /** One question after the other; then the copy, then the changes. */
+  /** Sends the handshake's commands one at a time, then reads the copy and the changes. */
   private handshake(connection: Connection): Talk {
     const { server } = this;
     const password = server.settings.get('masterauth');

@@ -8,10 +8,10 @@ export { generalText };
 const INTEGER = /^(?:0|-?[1-9]\d{0,18})$/;
 const LEAST = -(1n << 63n);
 const GREATEST = (1n << 63n) - 1n;
-/** Texts up to here are safe integers. */
+/** Integers with up to this many digits are exact as JavaScript numbers. */
 const SAFE_DIGITS = 15;
 
-/** A whole number of 64 bits; undefined when the text is none. */
+/** Parses a 64-bit integer; undefined if the text is not one. */
 export function exactInteger(text: string): bigint | undefined {
   if (!INTEGER.test(text)) return undefined;
   const value = BigInt(text);
@@ -22,13 +22,13 @@ export function isInteger(text: string): boolean {
   return INTEGER.test(text) && (text.length <= SAFE_DIGITS || exactInteger(text) !== undefined);
 }
 
-/** The same where what lies beyond 2^53 need not be exact. */
+/** Parses a 64-bit integer to a number, which is inexact beyond 2^53. */
 export function integer(text: string | undefined, otherwise: Refusal = NOT_INTEGER): number {
   if (text === undefined || !isInteger(text)) throw otherwise;
   return Number(text);
 }
 
-/** A sum of two such numbers; undefined when it has more than 64 bits. */
+/** The sum of two 64-bit integers; undefined on overflow. */
 export function sumOf(left: bigint, right: bigint): bigint | undefined {
   const sum = left + right;
   return sum < LEAST || sum > GREATEST ? undefined : sum;
@@ -45,7 +45,7 @@ export function float(text: string | undefined, otherwise: Refusal = NOT_FLOAT):
   return sign === '-' ? -Infinity : Infinity;
 }
 
-/** The fewest digits that are read back as the same number. */
+/** The shortest text that parses back to the same number. */
 export function shortestText(value: number): string {
   if (!Number.isFinite(value)) return generalText(value, 17);
   if (Object.is(value, -0)) return '-0';

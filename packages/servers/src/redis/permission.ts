@@ -7,10 +7,10 @@ import type { Session } from './session.js';
 import { type Specification, fits, keysOf, specificationOf } from './specification.js';
 
 const ARGUMENTS_SHOWN = 128;
-/** Parts of commands that Redis 7.0 does not have. */
+/** Subcommands that Redis 7.0 does not have. */
 const SINCE_7_2: ReadonlySet<string> = new Set(['client|no-touch', 'client|setinfo']);
 
-/** What the table says of a command, or why there is no such command. */
+/** Looks up a command's specification, or returns the error for an unknown command. */
 export function described(server: RedisServer, words: Words): Specification | Refusal {
   const name = words[0]!.toLowerCase();
   const command = specificationOf(name);
@@ -32,7 +32,7 @@ export function described(server: RedisServer, words: Words): Specification | Re
   return fits(part, words) ? part : wrongArity(part.name);
 }
 
-/** What the user may not do. */
+/** The ACL error for a command; undefined if the user may run it. */
 export function denial({ user }: Session, command: Specification, words: Words): Refusal | undefined {
   if (user === undefined || command.flags.has('no_auth')) return undefined;
   if (!user.mayRun(command)) {

@@ -54,7 +54,7 @@ function* connected(sys: Sys, { host, port }: CliOptions): Operation<TcpSocket |
   return typeof socket === 'string' ? socket === 'timeout' ? 'Connection timed out' : errorText(socket) : socket;
 }
 
-/** The command of the arguments; `--eval FILE key… , value…` makes one, too. */
+/** The command from the arguments, or the one that `--eval FILE key… , value…` stands for. */
 function* commandOf(sys: Sys, { words, script, takesInput }: CliOptions): Operation<readonly string[] | undefined> {
   if (script !== undefined) {
     const text = sys.files.read(absolutePath(sys.cwd, script));
@@ -69,7 +69,7 @@ function* commandOf(sys: Sys, { words, script, takesInput }: CliOptions): Operat
   return [...words, ...(takesInput ? [yield* sys.readAll()] : [])].map(packedText);
 }
 
-/** Commands line by line, with a prompt at a terminal. */
+/** Reads commands line by line, with a prompt on a terminal. */
 function* converse(sys: Sys, client: Client, { host, port }: CliOptions): Operation<number> {
   const hasPrompt = sys.isTerminal(0);
   for (;;) {
@@ -105,7 +105,7 @@ class Client {
     this.sys.stdout(answerText(reply, this.style));
   }
 
-  /** Says who is there; only a refusal is shown. */
+  /** Authenticates, and selects the database and protocol. Only errors are printed. */
   *introduce({ user, password, database, protocol }: CliOptions): Operation<void> {
     if (password !== '') {
       const reply = yield* this.ask(['AUTH', ...(user === '' ? [] : [user]), password].map(packedText));
@@ -118,7 +118,7 @@ class Client {
     else this.database = database;
   }
 
-  /** Whether the server did it; undefined when there is no server any more. */
+  /** Returns whether the command succeeded; undefined if the connection is closed. */
   *tell(words: readonly string[]): Operation<boolean | undefined> {
     let reply = yield* this.ask(words);
     const isFollowing = FOLLOWING.test(words[0]!) && !(reply instanceof Refusal);
@@ -136,7 +136,7 @@ class Client {
     return !(reply instanceof Refusal);
   }
 
-  /** Undefined when there is nobody any more. */
+  /** Returns the reply; undefined if the connection is closed. */
   *ask(words: readonly string[]): Operation<Reply | undefined> {
     const refused = yield* sendAll(this.sys, this.socket, unpacked(encodeCommand(words)));
     return refused === undefined ? yield* this.read(FOLLOWING.test(words[0]!)) : undefined;

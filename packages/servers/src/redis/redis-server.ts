@@ -1,4 +1,4 @@
-// redis-server: the program around the server. It has sockets, files and the clock; what is answered is in server.ts.
+// redis-server: the process that connects the server in server.ts to sockets, files and the clock.
 
 import { MONTHS, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
 import { MICROSECOND, MILLISECOND, type Operation, SECOND, type SimTime, nanosecondsOf } from '@netreel/sim';
@@ -12,7 +12,7 @@ import { RedisServer } from './server.js';
 import type { Session } from './session.js';
 import { Storage } from './storage.js';
 
-/** Of the image that every engine begins with: it starts without a word. */
+/** The version of the image that every engine has from the start. That one prints no banner. */
 const DEFAULT_VERSION = '7.0.10';
 /** The version of Redis that Valkey is compatible with. */
 const VALKEY_SPEAKS = '7.2.4';
@@ -40,7 +40,7 @@ class RedisProgram implements ConnectionService {
   private readonly bySession = new Map<Session, Connection>();
   private readonly link: MasterLink;
   private readonly isQuiet: boolean;
-  /** Whether it saves when it is told to end. */
+  /** Whether the server saves on shutdown. */
   private savesAtEnd: boolean | undefined = undefined;
 
   constructor(private readonly sys: Sys, { settings, users }: Configuration, version: string) {
@@ -125,12 +125,12 @@ class RedisProgram implements ConnectionService {
     };
   }
 
-  /** After every round: what time has brought, what is to be sent, how long nothing will happen. */
+  /** Runs after each round: handles timers and sends output. Returns the time of the next timer. */
   goOn(): SimTime {
     const { server, sys } = this;
     if (server.wakesAt <= server.nowMs) server.wake();
-    for (const session of server.talking) this.send(session);
-    server.talking.clear();
+    for (const session of server.withOutput) this.send(session);
+    server.withOutput.clear();
     const limitsAt = this.enforceLimits();
     sys.memory.hold(server, server.keyspace.usedBytes + this.waitingBytes());
     this.isExhausted = sys.usesProcessor(Math.ceil(server.steps));
@@ -161,7 +161,7 @@ class RedisProgram implements ConnectionService {
       this.log(`Client id=${session.id} addr=${session.address} closed for overcoming of output buffer limits.`, '#');
     }
     if (!session.isDropped) this.server.disconnect(session);
-    this.server.talking.delete(session);
+    this.server.withOutput.delete(session);
     connection.drop();
   }
 

@@ -1,6 +1,6 @@
-// What a command refuses, thrown where it is found and sent to the client as an error.
+// A command's error. It is thrown where it is detected, and sent to the client as an error reply.
 
-/** Begins with its code in capitals, `ERR` for most. */
+/** The message begins with an upper-case code, usually `ERR`. */
 export class Refusal {
   constructor(readonly text: string) {}
 }

@@ -1,4 +1,4 @@
-// A master and those that copy it. A replica gets everything once, then every change as the command that repeats it.
+// Replication. A replica gets a full copy once, and then each change as a command.
 // https://redis.io/docs/latest/operate/oss_and_stack/management/replication/
 
 import type { RedisServer } from './server.js';
@@ -14,12 +14,12 @@ const READ_ONLY = new Refusal("READONLY You can't write against a read only repl
 const NO_REPLICAS = new Refusal('NOREPLICAS Not enough good replicas to write.');
 
 export class Replication {
-  /** Undefined: this server is one itself. */
+  /** Undefined if this server is a master. */
   master: Master | undefined = undefined;
-  /** Whether the copy follows its master just now. */
+  /** Whether the link to the master is up. */
   isFollowing = false;
   readonly replicas = new Map<Session, Replica>();
-  /** Bytes of changes so far, the master's own count on a replica. */
+  /** The replication offset in bytes. A replica has its master's count. */
   offset = 0;
   id: string;
 
@@ -31,7 +31,7 @@ export class Replication {
     return this.master === undefined ? 'master' : 'replica';
   }
 
-  /** Follows another server from now on, or none. */
+  /** Starts replicating from `master`, or stops if it is undefined. */
   follow(master: Master | undefined): void {
     this.master = master;
     this.isFollowing = false;
@@ -39,7 +39,7 @@ export class Replication {
     if (master === undefined) this.id = this.server.newId();
   }
 
-  /** Gives all there is to a session that asked for it. */
+  /** Sends a full copy to a new replica. */
   begin(session: Session): void {
     session.isReplica = true;
     const snapshot = snapshotOf(this.server.keyspace);
@@ -48,7 +48,7 @@ export class Replication {
     session.sendRaw(`+FULLRESYNC ${this.id} ${this.offset}\r\n$${snapshot.length}\r\n${snapshot}`);
     // Redis sends the snapshot from a file, so the limit of output does not count it.
     session.replyBytes = 0;
-    // What follows does not rely on the database that the changes before used.
+    // The new replica has not seen an earlier SELECT.
     this.spread(encodeCommand(['SELECT', '0']));
     this.server.forgetDatabase();
   }
@@ -58,7 +58,7 @@ export class Replication {
     for (const session of this.replicas.keys()) if (session.isReplica) session.sendRaw(text);
   }
 
-  /** How many replicas have everything up to an offset. */
+  /** The number of replicas that have acknowledged an offset. */
   count(offset: number): number {
     return [...this.replicas.values()].filter((replica) => replica.offset >= offset).length;
   }
@@ -80,7 +80,7 @@ export class Replication {
     return lagSeconds > 0 && good.length < wanted;
   }
 
-  /** Asks replicas how far they are. */
+  /** Asks the replicas to acknowledge their offsets. */
   ask(): void {
     for (const session of this.replicas.keys()) session.sendRaw(encodeCommand(['REPLCONF', 'GETACK', '*']));
   }

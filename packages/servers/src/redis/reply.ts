@@ -1,10 +1,9 @@
-// Answers, and how both versions of the protocol write them.
-// https://redis.io/docs/latest/develop/reference/protocol-spec/
+// Replies, and their encoding in RESP2 and RESP3. https://redis.io/docs/latest/develop/reference/protocol-spec/
 
 import { Refusal } from './refusal.js';
 
 /** A text is a bulk string, `null` is nil, a list an array; the rest are the classes below. */
-export type Reply = string | number | bigint | null | boolean | Status | Refusal | Real | Pairs | Members | Couples
+export type Reply = string | number | bigint | null | boolean | Status | Refusal | Real | Pairs | Members | PairList
   | Verbatim | Push | typeof NIL_LIST | typeof SILENCE | readonly Reply[];
 
 /** A short text without line ends, such as OK. */
@@ -14,36 +13,36 @@ export class Status {
 export class Real {
   constructor(readonly value: number) {}
 }
-/** A map: keys and values in turns. */
+/** A map, as alternating keys and values. */
 export class Pairs {
   constructor(readonly items: readonly Reply[]) {}
 }
 export class Members {
   constructor(readonly items: readonly Reply[]) {}
 }
-/** Two by two: version 3 puts each couple into a list of its own. */
-export class Couples {
+/** A list of pairs. RESP3 puts each pair into its own array. */
+export class PairList {
   constructor(readonly items: readonly Reply[]) {}
 }
-/** Text for people. */
+/** A verbatim string, meant for people. */
 export class Verbatim {
   constructor(readonly text: string) {}
 }
-/** What nobody has asked for just now: messages of channels. */
+/** A push message, such as one from a subscribed channel. */
 export class Push {
   constructor(readonly items: readonly Reply[]) {}
 }
 
 export const OK = new Status('OK');
 export const QUEUED = new Status('QUEUED');
-/** A list that is not there. */
+/** The null array. */
 export const NIL_LIST = Symbol('nil list');
-/** The answer comes later, or never. */
+/** No reply now: the command blocks, or never replies. */
 export const SILENCE = Symbol('silence');
 
 export type Protocol = 2 | 3;
 
-/** `realText` writes numbers that are no integers. */
+/** `realText` formats floating-point numbers. */
 export function encode(reply: Reply, protocol: Protocol, realText: (value: number) => string): string {
   const bulk = (text: string): string => `$${text.length}\r\n${text}\r\n`;
   const all = (sign: string, count: number, items: readonly Reply[]): string => {
@@ -63,7 +62,7 @@ export function encode(reply: Reply, protocol: Protocol, realText: (value: numbe
     if (value instanceof Real) return protocol === 3 ? `,${realText(value.value)}\r\n` : bulk(realText(value.value));
     if (value instanceof Verbatim) return protocol === 3 ? `=${value.text.length + 4}\r\ntxt:${value.text}\r\n`
       : bulk(value.text);
-    if (value instanceof Couples) return couples(value.items);
+    if (value instanceof PairList) return couples(value.items);
     if (value instanceof Pairs) return protocol === 3 ? all('%', value.items.length / 2, value.items)
       : all('*', value.items.length, value.items);
     if (value instanceof Members) return all(protocol === 3 ? '~' : '*', value.items.length, value.items);

@@ -1,30 +1,30 @@
-// Commands out of what a client sends: lists of bulk strings, or lines that somebody typed.
+// Parses a client's commands: arrays of bulk strings, or inline commands.
 
 const INLINE_MAX = 65_536;
 const BULK_MAX = 536_870_912;
 const WORDS_MAX = 1_048_576;
-/** Of who has not said the password yet. */
-const STRANGER = { wordsMax: 10, bulkMax: 16_384 };
+/** The limits for a client that has not authenticated. */
+const UNAUTHENTICATED = { wordsMax: 10, bulkMax: 16_384 };
 
-/** After it nothing that the client says can be understood. */
-export class ProtocolFlaw {
+/** A protocol error, after which the connection cannot continue. */
+export class ProtocolError {
   constructor(readonly text: string) {}
 }
 
 export class Requests {
   private text = '';
   private at = 0;
-  /** Came since; joined when there is enough to go on. */
+  /** Chunks that have arrived. They are joined to `text` once there are enough. */
   private pieces: string[] = [];
   private piecesLength = 0;
-  /** How long `text` must be before it is worth a look. */
+  /** The length that `text` must reach before parsing can continue. */
   private wanted = 0;
   private words: string[] = [];
   private missing = 0;
   /** Length of the bulk string that comes next; -1 before it was read. */
   private bulk = -1;
 
-  /** Bytes that wait to be understood. */
+  /** The number of unparsed bytes. */
   get length(): number {
     return this.text.length - this.at + this.piecesLength;
   }
@@ -40,16 +40,16 @@ export class Requests {
     this.wanted = 0;
   }
 
-  /** The next command; undefined while it is not all there. */
-  next(isKnown: boolean): readonly string[] | undefined | ProtocolFlaw {
+  /** The next command; undefined while it is incomplete. */
+  next(isKnown: boolean): readonly string[] | undefined | ProtocolError {
     while (this.missing === 0) {
       if (this.at >= this.text.length) return undefined;
       if (this.text[this.at] !== '*') return this.inline();
       const line = this.line();
       if (line === undefined) return this.waitsForLine('too big mbulk count string');
       const count = /^-?\d+$/.test(line.slice(1)) ? Number(line.slice(1)) : Infinity;
-      if (count > WORDS_MAX) return new ProtocolFlaw('invalid multibulk length');
-      if (count > STRANGER.wordsMax && !isKnown) return new ProtocolFlaw('unauthenticated multibulk length');
+      if (count > WORDS_MAX) return new ProtocolError('invalid multibulk length');
+      if (count > UNAUTHENTICATED.wordsMax && !isKnown) return new ProtocolError('unauthenticated multibulk length');
       this.missing = Math.max(count, 0);
       this.words = [];
     }
@@ -70,22 +70,22 @@ export class Requests {
     return this.words;
   }
 
-  private readLength(isKnown: boolean): ProtocolFlaw | undefined {
+  private readLength(isKnown: boolean): ProtocolError | undefined {
     const line = this.line();
     if (line === undefined) return undefined;
-    if (line[0] !== '$') return new ProtocolFlaw(`expected '$', got '${line[0] ?? ' '}'`);
+    if (line[0] !== '$') return new ProtocolError(`expected '$', got '${line[0] ?? ' '}'`);
     const length = /^\d+$/.test(line.slice(1)) ? Number(line.slice(1)) : Infinity;
-    if (length > BULK_MAX) return new ProtocolFlaw('invalid bulk length');
-    if (length > STRANGER.bulkMax && !isKnown) return new ProtocolFlaw('unauthenticated bulk length');
+    if (length > BULK_MAX) return new ProtocolError('invalid bulk length');
+    if (length > UNAUTHENTICATED.bulkMax && !isKnown) return new ProtocolError('unauthenticated bulk length');
     this.bulk = length;
     return undefined;
   }
 
-  private waitsForLine(flaw: string): ProtocolFlaw | undefined {
-    return this.text.length - this.at > INLINE_MAX ? new ProtocolFlaw(flaw) : undefined;
+  private waitsForLine(flaw: string): ProtocolError | undefined {
+    return this.text.length - this.at > INLINE_MAX ? new ProtocolError(flaw) : undefined;
   }
 
-  /** Up to the next line end; undefined when there is none yet. */
+  /** The text up to the next line end; undefined if there is none yet. */
   private line(): string | undefined {
     const end = this.text.indexOf('\r\n', this.at);
     if (end < 0) return undefined;
@@ -94,18 +94,18 @@ export class Requests {
     return line;
   }
 
-  private inline(): readonly string[] | undefined | ProtocolFlaw {
+  private inline(): readonly string[] | undefined | ProtocolError {
     const end = this.text.indexOf('\n', this.at);
     if (end < 0) return this.waitsForLine('too big inline request');
     const line = this.text.slice(this.at, end).replace(/\r$/, '');
     this.at = end + 1;
-    return splitWords(line) ?? new ProtocolFlaw('unbalanced quotes in request');
+    return splitWords(line) ?? new ProtocolError('unbalanced quotes in request');
   }
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', b: '\b', a: '\x07' };
 
-/** Words of a line, with both kinds of quotes; undefined when one is not closed. */
+/** Splits a line into words, with single and double quotes; undefined if a quote is not closed. */
 export function splitWords(line: string): string[] | undefined {
   const words: string[] = [];
   const rest = /[\s\0]*(?:"((?:[^"\\]|\\.)*)"(?=[\s\0]|$)|'((?:[^'\\]|\\.)*)'(?=[\s\0]|$)|([^\s\0"'][^\s\0"']*))/gy;

@@ -1,4 +1,4 @@
-// redis-server without its sockets: bytes of clients go in, answers come out, time passes when it is told so.
+// redis-server without its sockets. It takes clients' bytes and the time, and produces replies.
 
 import { Blocking } from './blocking.js';
 import { Channels } from './channels.js';
@@ -9,7 +9,7 @@ import { type Database, type EventClass, Keyspace, type Listener } from './keysp
 import { Pause } from './pause.js';
 import { Refusal } from './refusal.js';
 import type { Reply } from './reply.js';
-import { ProtocolFlaw } from './request.js';
+import { ProtocolError } from './request.js';
 import { EffectWriter } from './effect-writer.js';
 import { Replication } from './replication.js';
 import { Scripts } from './script/scripts.js';
@@ -17,36 +17,36 @@ import { Session, type Wait } from './session.js';
 import type { Settings } from './settings.js';
 import { Users } from './users.js';
 
-/** What the server needs from around it. */
+/** The services that the server needs from its process. */
 export interface ServerPort {
   /** Microseconds since 1970. */
   nowUs(): number;
-  /** A whole number from 0 to `bound` - 1. */
+  /** A random integer from 0 to `bound` - 1. */
   below(bound: number): number;
-  /** Ends the program where there is not so much. */
+  /** Ends the program if this much memory is not available. */
   asksMemory(sizeBytes: number): void;
   log(text: string, sign: string): void;
   /** Reports that a command was accepted and does nothing. */
   ignores(command: string): void;
-  /** Writes everything down; false when that fails. */
+  /** Writes a snapshot. Returns false on failure. */
   save(): boolean;
   /** Ends the program after this step. */
   shutDown(saves: boolean): void;
 }
 
-/** One change, for the log and for replicas. */
+/** One change, for the append-only file and for replicas. */
 export interface Effect { readonly database: number; readonly words: Words }
 
-/** Keys are taken away so often after their end. */
+/** The interval at which expired keys are deleted. */
 const CYCLE_MS = 100;
 
 export class RedisServer implements Listener {
   readonly keyspace: Keyspace;
   readonly users: Users;
   readonly sessions = new Map<number, Session>();
-  /** With something to be sent. */
-  readonly talking = new Set<Session>();
-  /** Those that are shown every command. */
+  /** The sessions that have output to send. */
+  readonly withOutput = new Set<Session>();
+  /** The sessions that have called MONITOR. */
   readonly monitors = new Set<Session>();
   readonly blocking = new Blocking();
   readonly channels = new Channels();
@@ -54,9 +54,9 @@ export class RedisServer implements Listener {
   readonly pause = new Pause();
   readonly scripts: Scripts;
   readonly runId: string;
-  /** The command that runs. */
+  /** The command that is running. */
   current: Words = [];
-  /** Work since it was asked for last. */
+  /** The work done since this counter was last read. */
   steps = 0;
   effects: Effect[] = [];
   readonly startedAt: number;
@@ -64,7 +64,7 @@ export class RedisServer implements Listener {
   savedDirty = 0;
   readonly counts = { connections: 0, commands: 0, expired: 0, evicted: 0, hits: 0, misses: 0, errors: 0 };
   readonly errorCounts = new Map<string, number>();
-  /** Hears of every change as the commands that repeat it. */
+  /** Receives every change, encoded as commands. */
   onEffects: ((text: string) => void) | undefined = undefined;
   private readonly writer = new EffectWriter();
   readonly replication: Replication;
@@ -105,7 +105,7 @@ export class RedisServer implements Listener {
 
   close(session: Session): void {
     this.sessions.delete(session.id);
-    this.talking.delete(session);
+    this.withOutput.delete(session);
     this.monitors.delete(session);
     this.replication.replicas.delete(session);
     this.blocking.forget(session);
@@ -119,10 +119,10 @@ export class RedisServer implements Listener {
     this.goOn(session);
   }
 
-  /** Ends a conversation from this side. */
+  /** Closes a client's connection. */
   hangUp(session: Session): void {
     session.isClosing = true;
-    this.talking.add(session);
+    this.withOutput.add(session);
     this.blocking.forget(session);
   }
 
@@ -147,18 +147,18 @@ export class RedisServer implements Listener {
     return performInScript(this, session, words, readsOnly);
   }
 
-  /** Carries out what was written down before, or comes from a master. */
+  /** Executes commands from the append-only file or from a master. */
   replay(session: Session, text: string): void {
     session.requests.add(text);
     this.goOn(session);
   }
 
-  /** Carries out what has come from a client, up to a command that waits. */
+  /** Executes a client's pending commands, until one blocks. */
   private goOn(session: Session): void {
     while (session.wait === undefined && !session.isClosing) {
       const words = session.postponed ?? session.requests.next(session.user !== undefined);
       if (words === undefined) return;
-      if (words instanceof ProtocolFlaw) {
+      if (words instanceof ProtocolError) {
         session.send(new Refusal(`ERR Protocol error: ${words.text}`));
         session.isClosing = true;
         return;
@@ -171,7 +171,7 @@ export class RedisServer implements Listener {
     }
   }
 
-  /** After a command: changes are handed on, and who waited for them is served. */
+  /** Runs after a command: propagates its changes, and serves the clients that were blocked on them. */
   private settle(): void {
     this.handOn();
     this.blocking.serve((session, wait) => this.attempt(session, wait), (session, reply) => {
@@ -209,12 +209,12 @@ export class RedisServer implements Listener {
     this.replication.spread(text);
   }
 
-  /** The next change names its database again. */
+  /** Makes the next propagated change begin with SELECT. */
   forgetDatabase(): void {
     this.writer.forget();
   }
 
-  /** Replicas have told how far they are. */
+  /** Serves clients blocked in WAIT, after replicas have acknowledged. */
   serveWaiting(): void {
     for (const session of this.blocking.of('replicas')) {
       const reply = session.wait!.attempt();
@@ -222,7 +222,7 @@ export class RedisServer implements Listener {
     }
   }
 
-  /** Ends a wait from outside: its time is over, or somebody said so. */
+  /** Unblocks a client, after its timeout or by CLIENT UNBLOCK. */
   unblock(session: Session, reply?: Reply): void {
     const { wait } = session;
     if (wait === undefined) return;
@@ -233,7 +233,7 @@ export class RedisServer implements Listener {
 
   // --- time ---
 
-  /** When there is something to do by itself, in milliseconds since 1970. */
+  /** The time of the next timer, in milliseconds since 1970. */
   get wakesAt(): number {
     const cycle = Math.ceil(this.keyspace.expiries.earliest / CYCLE_MS) * CYCLE_MS;
     // Keys do not expire during a pause.
@@ -246,7 +246,7 @@ export class RedisServer implements Listener {
     while (pause.until === undefined) {
       const due = keyspace.expiries.take(nowMs);
       if (due === undefined) break;
-      keyspace.databases[due.database]!.endIfDue(due.key);
+      keyspace.databases[due.database]!.expireIfDue(due.key);
     }
     for (const session of this.blocking.overdue(nowMs)) this.unblock(session);
     this.settle();

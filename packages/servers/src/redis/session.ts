@@ -1,4 +1,4 @@
-// One client's conversation, or a script's: which database it uses, what it queues, watches and waits for.
+// The state of one client or script: its database, and the commands and keys that it queues, watches or is blocked on.
 
 import type { Words } from './command.js';
 import type { Database } from './keyspace.js';
@@ -9,16 +9,16 @@ import { Requests } from './request.js';
 import type { RedisServer } from './server.js';
 import type { User } from './users.js';
 
-/** What a client waits for that called a blocking command. */
+/** The state of a blocked command. */
 export interface Wait {
   readonly database: Database;
   readonly keys: Words;
-  /** Of the value that has to come; 'group' for a stream's group. */
+  /** The type of the awaited value; 'group' for a stream's consumer group. */
   readonly kind: 'list' | 'zset' | 'stream' | 'group' | 'replicas';
   /** In milliseconds since 1970. */
   readonly until: number;
   readonly otherwise: Reply | (() => Reply);
-  /** The answer, once there is one. */
+  /** Tries the command again. Returns undefined while it still blocks. */
   readonly attempt: () => Reply | undefined;
   readonly words: Words;
 }
@@ -34,12 +34,12 @@ export class Session {
   database: Database;
   protocol: Protocol = 2;
   name = '';
-  /** What its library calls itself. */
+  /** The client library's name and version, from CLIENT SETINFO. */
   library = { name: '', version: '' };
   user: User | undefined;
   transaction: Queued[] | undefined = undefined;
   isTransactionFlawed = false;
-  /** Keys by database, with whether each was there. */
+  /** The watched keys, by database. */
   readonly watched = new Map<Database, Set<string>>();
   /** A watched key has changed. */
   isStale = false;
@@ -49,9 +49,9 @@ export class Session {
   wait: Wait | undefined = undefined;
   /** The command that waits for the end of a pause. */
   postponed: Words | undefined = undefined;
-  /** OFF: nothing is answered; SKIP: not the next one. */
+  /** The mode of CLIENT REPLY: OFF suppresses all replies, and SKIP the next one. */
   replies: 'ON' | 'OFF' | 'SKIP' | 'SKIPPED' = 'ON';
-  /** Another server that copies this one. */
+  /** Whether the client is a replica. */
   isReplica = false;
   isClosing = false;
   /** Closed by the server, without the output that is still unsent. */
@@ -60,9 +60,9 @@ export class Session {
   replyBytes = 0;
   /** Since when its unsent output has been above the soft limit, in milliseconds since 1970. */
   overSoftLimitAt: number | undefined = undefined;
-  /** What replicas and the log get in the place of the command; undefined: the command itself. */
+  /** The command that is propagated in place of the current one, if they differ. */
   effect: Words | undefined = undefined;
-  /** Neither a script nor a transaction may wait. */
+  /** False within a script or a transaction, which must not block. */
   mayWait = true;
   lastCommand = '';
   usedAt: number;
@@ -87,10 +87,10 @@ export class Session {
   sendRaw(text: string): void {
     this.output += text;
     this.replyBytes += text.length;
-    this.server.talking.add(this);
+    this.server.withOutput.add(this);
   }
 
-  /** Bytes that wait to be sent. */
+  /** Removes and returns the unsent output. */
   takeOutput(): string {
     const { output } = this;
     this.output = '';
@@ -118,12 +118,12 @@ export class Session {
     this.server.steps += steps;
   }
 
-  /** One of them, in a list. */
+  /** A list with one random row. */
   draw<T>(rows: readonly T[]): readonly T[] {
     return rows.length === 0 ? [] : [rows[this.server.port.below(rows.length)]!];
   }
 
-  /** So many different ones; with repetitions when `count` is negative. */
+  /** Draws `count` distinct rows at random. With a negative `count`, rows may repeat. */
   drawSome<T>(rows: readonly T[], count: number): readonly T[] {
     if (Math.abs(count) > DRAWN_MAX && count < 0) throw BAD_INDEX;
     if (rows.length === 0 || count === 0) return [];
@@ -140,7 +140,10 @@ export class Session {
     return left.slice(0, count);
   }
 
-  /** The answer of `attempt`, now or as soon as one of the keys has something; `otherwise` when the time is over. */
+  /**
+   * Returns the reply of `attempt`, or blocks until a change of one of the keys lets it succeed. After the timeout the
+   * reply is `otherwise`.
+   */
   waits(keys: Words, kind: Wait['kind'], until: number, otherwise: Wait['otherwise'], attempt: Wait['attempt']): Reply {
     const reply = attempt();
     if (reply !== undefined) return reply;

@@ -1,4 +1,4 @@
-// Settings of redis-server: what CONFIG shows and changes. Names and first values are those of Redis 7.0.
+// The settings that CONFIG shows and changes. Names and defaults are those of Redis 7.0.
 
 import { anyOf } from '../ignored.js';
 import data from './settings.json';
@@ -79,7 +79,7 @@ export class Settings {
     return !EFFECTIVE.has(name) && !HARMLESS.test(name) && value !== usual && String(memoryBytes(value)) !== usual;
   }
 
-  /** A text says why not. */
+  /** Returns an error message if the value is refused. */
   set(typed: string, value: string): string | undefined {
     const name = currentName(typed);
     const first = DEFAULTS[name];
@@ -122,7 +122,7 @@ export class Settings {
 
 const ALL_EVENTS = 'g$lshzxetd';
 
-/** As Redis writes them back; undefined when there is an unknown one. */
+/** Normalises the flags of `notify-keyspace-events`; undefined if one is unknown. */
 function eventFlags(text: string): string | undefined {
   if (!/^[Ag$lshzxeKEtmdn]*$/.test(text)) return undefined;
   const has = (flag: string): boolean => text.includes(flag) || (text.includes('A') && ALL_EVENTS.includes(flag));

@@ -1,4 +1,4 @@
-// All keys as the commands that make them again.
+// A snapshot of all keys, as the commands that recreate them.
 
 import type { Keyspace } from './keyspace.js';
 import { generalText } from './numbers.js';
@@ -7,7 +7,7 @@ import { idText } from './value/stream-id.js';
 import type { Stream } from './value/stream.js';
 import type { Value } from './value/value.js';
 
-/** Members that one command brings back. */
+/** The number of members in one command. */
 const PORTION = 500;
 
 export function snapshotOf(keyspace: Keyspace): string {
@@ -40,7 +40,7 @@ function* portions(command: readonly string[], items: readonly string[]): Iterab
 }
 
 function* makingStream(key: string, stream: Stream): Iterable<readonly string[]> {
-  // A stream that has no entries is made by a group, which needs none.
+  // An empty stream is created by adding an entry and trimming it at once.
   if (stream.length === 0) yield ['XADD', key, 'MAXLEN', '0', '0-1', 'x', 'y'];
   for (const { id, fields } of stream.entries) yield ['XADD', key, idText(id), ...fields];
   yield ['XSETID', key, idText(stream.lastId), 'ENTRIESADDED', String(stream.entriesAdded), 'MAXDELETEDID',

@@ -1,5 +1,4 @@
-// What there is to know of every command before it runs: how many words it takes, where its keys are, what kind it is.
-// The table is that of Redis 7.0's COMMAND.
+// The specification of each command: its arity, key positions and flags. The table is that of Redis 7.0's COMMAND.
 
 import data from './commands.json';
 import type { Words } from './command.js';
@@ -8,14 +7,14 @@ type Row = readonly [arity: number, flags: string, first: number, last: number, 
   parts?: Readonly<Record<string, unknown>>];
 
 export interface Specification {
-  /** `config|get` for a part of a command. */
+  /** A subcommand has a name such as `config|get`. */
   readonly name: string;
-  /** With the command itself; negative: at least so many. */
+  /** The number of arguments including the command's name; a negative number is a minimum. */
   readonly arity: number;
   readonly flags: ReadonlySet<string>;
   readonly keys: readonly [first: number, last: number, step: number];
   readonly categories: ReadonlySet<string>;
-  /** By the second word. */
+  /** The subcommands, by name. */
   readonly parts: ReadonlyMap<string, Specification> | undefined;
   readonly writes: boolean;
   readonly needsMemory: boolean;

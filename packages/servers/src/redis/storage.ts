@@ -1,5 +1,5 @@
-// What outlives the server: a snapshot, and with `appendonly yes` every change since. Both hold commands; a real server
-// reads the second one. https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/
+// Persistence: a snapshot and, with `appendonly yes`, every change since. Both files hold commands, and a real server
+// can read the second. https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/
 
 import { type Sys, absolutePath } from '@netreel/process';
 import { packedText, shownText } from './bytes.js';
@@ -32,7 +32,7 @@ export class Storage {
     return `${this.logFolder}/${this.server.settings.get('appendfilename')}.1.incr.aof`;
   }
 
-  /** Brings back what was there; a text says why the server cannot start. */
+  /** Loads the stored data. Returns an error message if the server cannot start. */
   load(): string | undefined {
     const { files } = this.sys;
     const keepsLog = this.server.settings.isOn('appendonly');

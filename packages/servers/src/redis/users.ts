@@ -1,5 +1,4 @@
-// Who may say what: users, their passwords and rules.
-// https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/
+// ACL users with their passwords and rules. https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/
 
 import { Steps } from '@netreel/patterns';
 import { sha256 } from '@netreel/programs';
@@ -16,14 +15,14 @@ export class User {
   readonly passwords = new Set<string>();
   keyPatterns: string[] = [];
   channelPatterns: string[] = [];
-  /** Names of commands and of their parts. */
+  /** The names of the allowed commands and subcommands. */
   private readonly allowed = new Set<string>();
   private mayAll = false;
   private rules: string[] = ['-@all'];
 
   constructor(readonly name: string) {}
 
-  /** Follows one rule, such as `+get` or `~cache:*`. */
+  /** Applies one rule, such as `+get` or `~cache:*`. */
   follow(rule: string): void {
     const wrong = (why: string): never => refuse(`ERR Error in ACL SETUSER modifier '${rule}': ${why}`);
     const rest = rule.slice(1);
@@ -156,7 +155,7 @@ export class Users {
     return user;
   }
 
-  /** Who a client is that has said nothing yet. */
+  /** The user of a client that has not authenticated. */
   first(): User | undefined {
     const user = this.all.get('default')!;
     return user.isOn && user.needsNoPassword ? user : undefined;

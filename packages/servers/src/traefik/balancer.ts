@@ -34,7 +34,7 @@ export class Balancer {
     return JSON.stringify(settings) === JSON.stringify(this.settings);
   }
 
-  /** A new configuration has replaced it. */
+  /** Called when a new configuration has replaced this service. */
   retire(): void {
     this.isRetired = true;
   }

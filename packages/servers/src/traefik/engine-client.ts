@@ -44,7 +44,7 @@ const TIMEOUT_NS = 30 * SECOND;
 const filters = (value: object): string => `?filters=${encodeURIComponent(JSON.stringify(value))}`;
 const EVENTS = `/events${filters({ type: ['container'], event: ['start', 'die', 'health_status'] })}`;
 
-/** A text in the place of a result says why the engine cannot be read. */
+/** Its methods return an error message in place of a result if the engine cannot be read. */
 export class EngineClient {
   constructor(private readonly sys: Sys, private readonly endpoint: string) {}
 

@@ -22,7 +22,7 @@ export class EntryPoint {
   private readonly answerNs: number;
   private readonly logsAccess: boolean;
 
-  /** `options`: the static configuration. */
+  /** `options` is the static configuration. */
   constructor(private readonly name: string, private readonly port: number, private readonly options: Settings,
     private readonly routing: Routing) {
     this.settings = options.under(`entryPoints.${name}`);

@@ -10,7 +10,7 @@ const DEFAULT_RULE = 'Host(`{{ normalize .Name }}`)';
 
 export const normalized = (name: string): string => name.split(/[^A-Za-z0-9]+/).filter(Boolean).join('-');
 
-/** In the form of the file provider. `provider`: the section of the static configuration. */
+/** Returns settings in the form of the file provider. `provider` is its section of the static configuration. */
 export function labelSettings(instances: readonly Instance[], provider: Settings, effort: Effort,
   complain: (text: string) => void): Settings {
   const constraints = provider.get('constraints') ?? '';
@@ -31,7 +31,7 @@ export function labelSettings(instances: readonly Instance[], provider: Settings
   return new Settings([...entries.values()]);
 }
 
-/** A text says why the instance is left out. */
+/** Returns a message if the instance is left out. */
 function entriesOf(instance: Instance, labels: Settings, provider: Settings): readonly Entry[] | string {
   const name = normalized(instance.name).toLowerCase();
   const address = addressOf(instance, labels, provider);
@@ -63,7 +63,7 @@ function entriesOf(instance: Instance, labels: Settings, provider: Settings): re
   return entries;
 }
 
-/** Without a network that is named and joined, Traefik takes any. Here it is the first by name. */
+/** Unless a joined network is named, Traefik picks an arbitrary one. This code picks the first by name. */
 function addressOf(instance: Instance, labels: Settings, provider: Settings): string {
   const wantsVirtual = labels.isOn('swarm.lbswarm') || labels.isOn('docker.lbswarm');
   const addresses = (wantsVirtual ? instance.virtualAddresses : undefined) ?? instance.addresses;
@@ -72,7 +72,7 @@ function addressOf(instance: Instance, labels: Settings, provider: Settings): st
     ?? addresses.get([...addresses.keys()].sort()[0] ?? '') ?? '';
 }
 
-/** Of Go's templates: `.Name`, `normalize .Name` and `index .Labels "KEY"`. */
+/** Expands the default rule. Of Go's templates it supports `.Name`, `normalize .Name` and `index .Labels "KEY"`. */
 function defaultRule({ name, labels }: Instance, provider: Settings): string {
   return (provider.get('defaultRule') ?? DEFAULT_RULE).replace(/\{\{([^{}]*)\}\}/g, (_, action: string) => {
     const label = /\.Labels\s+"([^"]*)"/.exec(action)?.[1];

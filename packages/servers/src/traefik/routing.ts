@@ -39,7 +39,7 @@ export class Routing {
   private readonly providers = new Map<string, Settings>();
   private readonly complaints = new Set<string>();
 
-  /** `options`: the static configuration. */
+  /** `options` is the static configuration. */
   constructor(private readonly sys: Sys, private readonly options: Settings) {}
 
   update(provider: string, settings: Settings): void {

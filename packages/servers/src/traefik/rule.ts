@@ -5,13 +5,13 @@ import { type ProxyRequest, pathOf } from '../proxy/forward.js';
 import { type Visit, isWithin } from '../proxy/visit.js';
 
 export type Predicate<T> = (subject: T, effort: Effort) => boolean;
-/** By name in lower case. Undefined for arguments that make no sense. */
+/** The matchers by lower-case name. Each returns undefined for invalid arguments. */
 type Matchers<T> = ReadonlyMap<string, (given: readonly string[]) => Predicate<T> | undefined>;
 
 const TOKEN = /`[^`]*`|"(?:[^"\\]|\\.)*"|&&|\|\||\w+|\S/g;
 const TOKENS_MAX = 2000;
 
-/** A text says what is wrong. */
+/** Returns an error message if the rule is invalid. */
 export function parseRule<T>(text: string, matchers: Matchers<T>): Predicate<T> | string {
   const tokens: string[] = text.match(TOKEN) ?? [];
   let flaw = tokens.length > TOKENS_MAX ? 'it is too long' : undefined;

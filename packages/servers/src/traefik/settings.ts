@@ -18,7 +18,7 @@ export class Settings {
     return this.valuesOf(key).at(-1);
   }
 
-  /** Of a repeated option, a list, or a value with commas. */
+  /** The values of a repeated option, a list, or a comma-separated value. */
   list(key: string): readonly string[] {
     return this.valuesOf(key).flatMap((value) => value.split(',')).map((item) => item.trim())
       .filter((item) => item !== '');
@@ -43,7 +43,7 @@ export class Settings {
       .map(([each, value]) => [each.slice(prefix.length), value]));
   }
 
-  /** What lies one level below a key, by its name in lower case. */
+  /** The sections one level below a key, by lower-case name. */
   sections(key: string): ReadonlyMap<string, Settings> {
     const sections = new Map<string, Entry[]>();
     for (const [each, value] of this.under(key).entries) {
@@ -74,7 +74,7 @@ export function variableSettings(environment: ReadonlyMap<string, string>): Sett
   return new Settings([...environment].map(([name, value]) => [name.replaceAll('_', '.'), value])).under('traefik');
 }
 
-/** Of a TOML or YAML file; undefined if it is neither, or too large. */
+/** Parses a TOML or YAML file; undefined if it is neither, or is too large. */
 export function fileSettings(path: string, text: string): Settings | undefined {
   if (text.length > FILE_CHARACTERS_MAX) return undefined;
   const plain = text.replace(/^\uFEFF/, '');

@@ -19,7 +19,7 @@ export function currentOptions(given: Settings): Settings {
     ['providers.docker.version1', 'true'], ['api.insecure', String(given.isOn('api') || given.isOn('web'))]]);
 }
 
-/** `name`: of the container or service. A segment such as `traefik.admin.port` is one more router. */
+/** `name` is that of the container or service. A segment such as `traefik.admin.port` adds a router. */
 export function currentLabels(labels: Settings, name: string, provider: Settings): Settings {
   const segments = labels.entries.flatMap(([key]) => /^([^.]+)\.(?:port|frontend\.rule)$/.exec(key)?.[1] ?? []);
   const entries = labels.entries.filter(([key]) => !TRANSLATED.test(key) && !/^(?:http|tcp|udp)\./i.test(key));

@@ -1,4 +1,4 @@
-// What functions of the library ask of their arguments, in Lua's words.
+// Argument checks of the library's functions, with Lua's error messages.
 
 import { toNumber, toText } from '../machine.js';
 import { LuaError, Table, type Value, typeName } from '../value.js';
@@ -19,7 +19,7 @@ export class Arguments {
     return this.wrong(place, `${type} expected, got ${found}`);
   }
 
-  /** Counted from 1. */
+  /** `place` counts from 1. */
   any(place: number): Value {
     if (place > this.values.length) this.wrong(place, 'value expected');
     return this.values[place - 1];
@@ -48,7 +48,7 @@ export class Arguments {
   }
 }
 
-/** A function of the library by its name. */
+/** Defines a function of the library under `name`. */
 export function named(name: string, run: (given: Arguments) => readonly Value[]): readonly [string, Value] {
   return [name, (values: readonly Value[]) => run(new Arguments(name, values))];
 }

@@ -1,17 +1,17 @@
-// Functions that every program has. https://www.lua.org/manual/5.1/manual.html#5.1
+// Lua's basic functions. https://www.lua.org/manual/5.1/manual.html#5.1
 
 import { Exhausted, type Machine, toNumber } from '../machine.js';
 import { LuaError, NOTHING, Table, type Value, isTrue, typeName } from '../value.js';
 import { named } from './arguments.js';
 
-/** `load` makes a function of a program's text, or says what is wrong with it. */
+/** `load` compiles a program's text, or reports its syntax error. */
 export function baseFunctions(machine: Machine, load: Load): readonly (readonly [string, Value])[] {
   return [...valueFunctions(machine), ...tableFunctions(machine), ...callFunctions(machine, load)];
 }
 
 type Load = (source: string, chunk: string) => readonly Value[];
 
-/** Tables, and how they are walked through. */
+/** The basic functions on tables and their traversal. */
 function tableFunctions(machine: Machine): readonly (readonly [string, Value])[] {
   const next = named('next', (given) => {
     const found = given.table(1).next(given.values[1]);
@@ -58,7 +58,7 @@ function tableFunctions(machine: Machine): readonly (readonly [string, Value])[]
   ];
 }
 
-/** Single values: their types, texts and numbers, and errors. */
+/** The basic functions on single values: types, conversions and errors. */
 function valueFunctions(machine: Machine): readonly (readonly [string, Value])[] {
   return [
     named('type', (given) => [typeName(given.any(1))]),
@@ -81,7 +81,7 @@ function valueFunctions(machine: Machine): readonly (readonly [string, Value])[]
   ];
 }
 
-/** Functions that run other ones. */
+/** The basic functions that call other functions. */
 function callFunctions(machine: Machine, load: Load): readonly (readonly [string, Value])[] {
   return [
     named('collectgarbage', (given) => [given.text(1, 'collect') === 'count' ? 32 : 0]),

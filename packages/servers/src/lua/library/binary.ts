@@ -1,6 +1,6 @@
-// Numbers as bytes, in both orders.
+// Converts between numbers and bytes, in both byte orders.
 
-/** The lowest `size` bytes of a whole number, the greatest first. */
+/** The lowest `size` bytes of an integer, big-endian. */
 export function bigBytes(value: number, size: number): string {
   let rest = BigInt.asUintN(size * 8, BigInt(value));
   let text = '';
@@ -25,7 +25,7 @@ export function realBytes(value: number, size: 4 | 8, littleEndian: boolean): st
 export class ByteReader {
   at = 0;
 
-  /** `missing`: what is thrown when there are too few bytes. */
+  /** `missing` creates the error that is thrown when the bytes run out. */
   constructor(private readonly source: string, private readonly missing: () => unknown) {}
 
   get isAtEnd(): boolean {

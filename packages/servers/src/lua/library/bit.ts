@@ -3,7 +3,7 @@
 import type { Table, Value } from '../value.js';
 import { type Arguments, library, named } from './arguments.js';
 
-/** The lowest 32 bits of a number, as a signed one. */
+/** The lowest 32 bits of an argument, as a signed integer. */
 function word(given: Arguments, place: number): number {
   const value = given.number(place);
   return Number.isFinite(value) ? Number(BigInt.asIntN(32, BigInt(Math.round(value)))) : 0;

@@ -63,7 +63,7 @@ function real(value: number, kind: string, digits: number): string {
   const lower = kind.toLowerCase();
   let text: string;
   if (lower === 'f') {
-    // Beyond 10^21 JavaScript writes no plain digits.
+    // From 10^21 on, `toFixed` switches to exponential notation.
     text = Math.abs(value) < 1e21 ? value.toFixed(digits)
       : BigInt(value).toString() + (digits > 0 ? `.${'0'.repeat(digits)}` : '');
   } else if (lower === 'e') {

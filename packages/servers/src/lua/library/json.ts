@@ -7,13 +7,13 @@ import { library, named } from './arguments.js';
 
 const DEPTH_MAX = 1000;
 const DEFAULT_DEPTH = 150;
-/** All but letters that stand for themselves. */
+/** The characters that must be escaped. */
 const SPECIAL = /[^ !#-.0-[\]-~\x80-\xff]/g;
 const SPARSE = { ratio: 2, safe: 10 };
 const ESCAPES: Readonly<Record<string, string>> = { '"': '\\"', '\\': '\\\\', '/': '\\/', '\b': '\\b', '\f': '\\f',
   '\n': '\\n', '\r': '\\r', '\t': '\\t', '\x7f': '\\u007f' };
 
-/** Stands for null, as nil cannot be in a table. */
+/** Represents JSON's null, because a table cannot hold nil. */
 const NULL: Value = Object.assign(() => [], { isNull: true }) as unknown as Value;
 
 export class Json {
@@ -47,7 +47,7 @@ export class Json {
     }).join(',')}}`;
   }
 
-  /** Its greatest key when all are whole numbers from 1 on; -1 for an object. */
+  /** The table's greatest key if all keys are positive integers, and -1 if it is an object. */
   private listLength(table: Table): number {
     let [most, count] = [0, 0];
     for (const [key] of table.entries()) {
@@ -175,7 +175,7 @@ class JsonReader {
     }
   }
 
-  /** `\uXXXX`, and the second half of a pair. */
+  /** Reads `\uXXXX`, and the second half of a surrogate pair. */
   private codeUnits(): number {
     const read = (): number => {
       const digits = this.text.slice(this.at, this.at + 4);

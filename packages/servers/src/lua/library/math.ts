@@ -1,4 +1,4 @@
-// math.*, without angles. https://www.lua.org/manual/5.1/manual.html#5.6
+// math.*, without the trigonometric functions. https://www.lua.org/manual/5.1/manual.html#5.6
 
 import { calculated, exponential, logarithm, power, root } from '../machine.js';
 import type { Table } from '../value.js';
@@ -7,7 +7,7 @@ import { library, named } from './arguments.js';
 const LN10 = 2.302585092994046;
 const PI = 3.141592653589793;
 
-/** `random`: a number from 0 up to 1. */
+/** `random.next` returns a number in [0, 1). */
 export function mathLibrary(random: { next(): number; seed(value: number): void }): Table {
   return library([
     ['pi', PI], ['huge', Infinity],

@@ -26,7 +26,7 @@ export function pack(machine: Machine, value: Value, depth = 0): string {
     pack(machine, key, depth + 1) + pack(machine, item, depth + 1)).join('');
 }
 
-/** A length in the fewest bytes. */
+/** Encodes a length in the shortest form. */
 function head(length: number, [fixed, most]: readonly [number, number], one: number | undefined, two: number,
   four: number):
   string {

@@ -36,7 +36,7 @@ export class PatternMatch {
 
   constructor(private readonly machine: Machine, readonly text: string, private readonly pattern: string) {}
 
-  /** Where the match that begins at `at` ends; -1 when there is none. */
+  /** Returns the end of the match that begins at `at`, or -1 if there is none. */
   end(at: number, from = 0): number {
     this.captures = [];
     this.depth = 0;
@@ -157,7 +157,7 @@ export class PatternMatch {
     return this.text.startsWith(text, at) ? at + text.length : -1;
   }
 
-  /** Where a single piece of the pattern ends. */
+  /** Returns the end of one single-character item of the pattern. */
   private pieceEnd(piece: number): number {
     const { pattern } = this;
     if (pattern[piece] === '%') {
@@ -184,7 +184,7 @@ export class PatternMatch {
     }
   }
 
-  /** `[a-z%d]`, from `piece` up to `end`. */
+  /** Whether a character is in the set, such as `[a-z%d]`, between `piece` and `end`. */
   private inSet(code: number, piece: number, end: number): boolean {
     const { pattern } = this;
     if (pattern[piece] !== '[') throw new LuaError("missing '[' after '%f' in pattern");
@@ -202,7 +202,7 @@ export class PatternMatch {
     return isNegated;
   }
 
-  /** What was captured, or all of the match where nothing was. */
+  /** The captures, or the whole match if the pattern has none. */
   values(from: number, end: number): Value[] {
     return this.captures.length === 0 ? [this.text.slice(from, end)]
       : this.captures.map((capture) => this.value(capture));

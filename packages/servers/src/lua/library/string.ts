@@ -8,7 +8,7 @@ import { PatternMatch } from './pattern.js';
 
 const SPECIAL = /[\^$*+?.([%-]/;
 
-/** Places from 1, or from the end when negative. */
+/** Converts Lua's positions, which count from 1 or, if negative, from the end. */
 function span(length: number, from: number, to: number): readonly [number, number] {
   const start = from < 0 ? Math.max(length + from + 1, 1) : Math.max(from, 1);
   const end = to < 0 ? length + to + 1 : Math.min(to, length);

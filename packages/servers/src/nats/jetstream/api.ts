@@ -1,4 +1,4 @@
-// Questions to JetStream, on subjects below `$JS.API`.
+// JetStream's API, on the subjects below `$JS.API`.
 
 import { toBase64 } from '@netreel/programs';
 import { momentText } from '../moment.js';
@@ -13,7 +13,7 @@ import type { ApiError, Stream } from './stream.js';
 
 type Answer = Pick<Message, 'payload' | 'headerLength'>;
 type Fields = Readonly<Record<string, unknown>>;
-interface Question { readonly jetStream: JetStream; readonly words: readonly string[]; readonly given: Fields;
+interface ApiRequest { readonly jetStream: JetStream; readonly words: readonly string[]; readonly given: Fields;
   readonly reply: string }
 
 const NO_TIME = '0001-01-01T00:00:00Z';
@@ -25,13 +25,13 @@ class Refused {
   constructor(readonly error: ApiError) {}
 }
 
-const streamOf = ({ jetStream, words }: Question, place = 2): Stream => {
+const streamOf = ({ jetStream, words }: ApiRequest, place = 2): Stream => {
   const stream = jetStream.streams.get(words[place] ?? '');
   if (stream === undefined) throw new Refused(NO_STREAM);
   return stream;
 };
-const consumerOf = (question: Question, place = 3): Consumer => {
-  const consumer = streamOf(question, place - 1).consumers.get(question.words[place] ?? '');
+const consumerOf = (request: ApiRequest, place = 3): Consumer => {
+  const consumer = streamOf(request, place - 1).consumers.get(request.words[place] ?? '');
   if (consumer === undefined) throw new Refused(NO_CONSUMER);
   return consumer;
 };
@@ -62,7 +62,7 @@ function consumerFields(consumer: Consumer): Fields {
     ...(config.deliver_subject === undefined ? {} : { push_bound: true }) };
 }
 
-function createStream({ jetStream, words, given }: Question): Fields {
+function createStream({ jetStream, words, given }: ApiRequest): Fields {
   const name = words[2] ?? '';
   const isNew = !jetStream.streams.has(name);
   if (words[1] === 'UPDATE' && isNew) throw new Refused(NO_STREAM);
@@ -77,10 +77,10 @@ function createStream({ jetStream, words, given }: Question): Fields {
   return { ...streamFields(stream), ...(words[1] === 'UPDATE' ? {} : { did_create: isNew }) };
 }
 
-function createConsumer(question: Question): Fields {
-  const { jetStream, words, given } = question;
+function createConsumer(request: ApiRequest): Fields {
+  const { jetStream, words, given } = request;
   const isDurable = words[1] === 'DURABLE';
-  const stream = streamOf(question, isDurable ? 3 : 2);
+  const stream = streamOf(request, isDurable ? 3 : 2);
   const config = (given['config'] ?? {}) as Fields;
   const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
   const drawn = (): string => Array.from({ length: 8 }, () => letters[jetStream.server.port.below(letters.length)]!)
@@ -108,8 +108,8 @@ function wanted(stream: Stream, { seq, last_by_subj: last, next_by_subj: next }:
     && covers(next, subject));
 }
 
-function getMessage(question: Question): Fields {
-  const message = wanted(streamOf(question, 3), question.given);
+function getMessage(request: ApiRequest): Fields {
+  const message = wanted(streamOf(request, 3), request.given);
   if (message === undefined) throw new Refused(NO_MESSAGE);
   const { subject, sequence, payload, headerLength, at } = message;
   const text = (part: string): string => toBase64(unpacked(part));
@@ -118,11 +118,11 @@ function getMessage(question: Question): Fields {
     ...(payload.length > headerLength ? { data: text(payload.slice(headerLength)) } : {}), time: momentText(at) } };
 }
 
-/** A message as it was published, with what there is to know of it in its headers. */
-function direct(question: Question): Answer {
-  const stream = streamOf(question);
-  const subject = question.words.slice(3).join('.');
-  const message = subject === '' ? wanted(stream, question.given) : stream.lastOf(subject);
+/** Direct get: the message as it was published, with its metadata in headers. */
+function direct(request: ApiRequest): Answer {
+  const stream = streamOf(request);
+  const subject = request.words.slice(3).join('.');
+  const message = subject === '' ? wanted(stream, request.given) : stream.lastOf(subject);
   if (message === undefined) {
     const payload = headersOf(' 404 Message Not Found');
     return { payload, headerLength: payload.length };
@@ -134,9 +134,9 @@ function direct(question: Question): Answer {
   return { payload: `${head}\r\n${payload.slice(headerLength)}`, headerLength: head.length + 2 };
 }
 
-function purge(question: Question): Fields {
-  const { given } = question;
-  const stream = streamOf(question);
+function purge(request: ApiRequest): Fields {
+  const { given } = request;
+  const stream = streamOf(request);
   const [filter, before, keep] = [given['filter'], Number(given['seq'] ?? Infinity), Number(given['keep'] ?? 0)];
   const rows = [...stream.messages.values()].filter(({ subject, sequence }) => sequence < before
     && (typeof filter !== 'string' || covers(filter, subject)));
@@ -144,12 +144,12 @@ function purge(question: Question): Fields {
   return { success: true, purged: stream.removeWhere((message) => gone.has(message)) };
 }
 
-const listed = (name: string, rows: readonly unknown[], { given }: Question): Fields => {
+const listed = (name: string, rows: readonly unknown[], { given }: ApiRequest): Fields => {
   const offset = Number(given['offset'] ?? 0);
   return { total: rows.length, offset, limit: 256, [name]: rows.slice(offset, offset + 256) };
 };
 
-type Act = readonly [type: string, act: (question: Question) => Fields];
+type Act = readonly [type: string, act: (request: ApiRequest) => Fields];
 
 const ACTS: Readonly<Record<string, Act>> = {
   'INFO': ['account_info', ({ jetStream: { streams, counts } }) => {
@@ -162,39 +162,39 @@ const ACTS: Readonly<Record<string, Act>> = {
         storage_max_stream_bytes: -1, max_bytes_required: false }, api: counts };
   }],
   'STREAM.CREATE': ['stream_create', createStream], 'STREAM.UPDATE': ['stream_update', createStream],
-  'STREAM.INFO': ['stream_info', (question) => ({ total: 0, offset: 0, limit: 0,
-    ...streamFields(streamOf(question), question.given) })],
-  'STREAM.DELETE': ['stream_delete', (question) => {
-    question.jetStream.remove(streamOf(question));
+  'STREAM.INFO': ['stream_info', (request) => ({ total: 0, offset: 0, limit: 0,
+    ...streamFields(streamOf(request), request.given) })],
+  'STREAM.DELETE': ['stream_delete', (request) => {
+    request.jetStream.remove(streamOf(request));
     return { success: true };
   }],
   'STREAM.PURGE': ['stream_purge', purge],
-  'STREAM.NAMES': ['stream_names', (question) => listed('streams',
-    [...question.jetStream.streams.values()].filter((stream) =>
-    stream.config.subjects.some((subject) => covers(String(question.given['subject'] ?? '>'), subject)
-      || covers(subject, String(question.given['subject'] ?? '>')))).map(({ config }) => config.name), question)],
-  'STREAM.LIST': ['stream_list', (question) => listed('streams',
-    [...question.jetStream.streams.values()].map((stream) =>
-    streamFields(stream)), question)],
+  'STREAM.NAMES': ['stream_names', (request) => listed('streams',
+    [...request.jetStream.streams.values()].filter((stream) =>
+    stream.config.subjects.some((subject) => covers(String(request.given['subject'] ?? '>'), subject)
+      || covers(subject, String(request.given['subject'] ?? '>')))).map(({ config }) => config.name), request)],
+  'STREAM.LIST': ['stream_list', (request) => listed('streams',
+    [...request.jetStream.streams.values()].map((stream) =>
+    streamFields(stream)), request)],
   'STREAM.MSG.GET': ['stream_msg_get', getMessage],
-  'STREAM.MSG.DELETE': ['stream_msg_delete', (question) => {
-    if (!streamOf(question, 3).remove(Number(question.given['seq']))) throw new Refused(NO_MESSAGE);
+  'STREAM.MSG.DELETE': ['stream_msg_delete', (request) => {
+    if (!streamOf(request, 3).remove(Number(request.given['seq']))) throw new Refused(NO_MESSAGE);
     return { success: true };
   }],
   'CONSUMER.CREATE': ['consumer_create', createConsumer], 'CONSUMER.DURABLE.CREATE': ['consumer_create',
     createConsumer],
-  'CONSUMER.INFO': ['consumer_info', (question) => consumerFields(consumerOf(question))],
-  'CONSUMER.DELETE': ['consumer_delete', (question) => {
-    const consumer = consumerOf(question);
+  'CONSUMER.INFO': ['consumer_info', (request) => consumerFields(consumerOf(request))],
+  'CONSUMER.DELETE': ['consumer_delete', (request) => {
+    const consumer = consumerOf(request);
     return { success: consumer.stream.consumers.delete(consumer.config.name) };
   }],
-  'CONSUMER.NAMES': ['consumer_names', (question) => listed('consumers', [...streamOf(question).consumers.keys()],
-    question)],
-  'CONSUMER.LIST': ['consumer_list', (question) => listed('consumers', [...streamOf(question).consumers.values()]
-    .map(consumerFields), question)],
+  'CONSUMER.NAMES': ['consumer_names', (request) => listed('consumers', [...streamOf(request).consumers.keys()],
+    request)],
+  'CONSUMER.LIST': ['consumer_list', (request) => listed('consumers', [...streamOf(request).consumers.values()]
+    .map(consumerFields), request)],
 };
 
-/** The answer to a question; undefined when messages are the answer. */
+/** The answer to an API request; undefined if messages are the answer. */
 export function answerTo(jetStream: JetStream, message: Message): Answer | undefined {
   const words = message.subject.split('.').slice(2);
   const text = message.payload.slice(message.headerLength);
@@ -204,7 +204,7 @@ export function answerTo(jetStream: JetStream, message: Message): Answer | undef
   } catch {
     return plain({ error: { code: 400, err_code: 10025, description: 'invalid JSON' } });
   }
-  const question = { jetStream, words, given, reply: message.reply };
+  const request = { jetStream, words, given, reply: message.reply };
   if (words[0] === 'CONSUMER' && words[1] === 'MSG' && words[2] === 'NEXT') {
     const asked = Object.keys(given).length > 0 ? given : { batch: Number(text) || 1, no_wait: text.trim() === '' };
     jetStream.streams.get(words[3] ?? '')?.consumers.get(words[4] ?? '')?.pull(message.reply, asked, jetStream.now);
@@ -213,12 +213,12 @@ export function answerTo(jetStream: JetStream, message: Message): Answer | undef
   const name = [3, 2, 1].map((length) => words.slice(0, length).join('.')).find((each) => each === 'DIRECT.GET'
     || Object.hasOwn(ACTS, each));
   if (name === undefined) return undefined;
-  if (name === 'DIRECT.GET') return jetStream.streams.has(words[2] ?? '') ? direct(question) : undefined;
+  if (name === 'DIRECT.GET') return jetStream.streams.has(words[2] ?? '') ? direct(request) : undefined;
   const [type, act] = ACTS[name]!;
   const head = { type: `io.nats.jetstream.api.v1.${type}_response` };
-  // The subject's words are shifted where a name has more of them than `KIND.ACT.NAME`.
+  // The subject's tokens are shifted for operations that have more of them than `KIND.ACT.NAME`.
   try {
-    return plain({ ...head, ...act(question) });
+    return plain({ ...head, ...act(request) });
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
     jetStream.counts.errors++;

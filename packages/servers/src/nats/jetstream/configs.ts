@@ -1,11 +1,11 @@
-// What clients leave out of the settings of streams and consumers, as nats-server fills it in.
+// The defaults that nats-server fills into the settings of streams and consumers.
 
 import { MINUTE, SECOND } from '@netreel/sim';
 import { anyOf } from '../../ignored.js';
 import type { ConsumerConfig } from './consumer.js';
 import type { StreamConfig } from './stream.js';
 
-type Given = Readonly<Record<string, unknown>>;
+type Delivery = Readonly<Record<string, unknown>>;
 
 /** The keys that have their effect, then labels and details of storage and transport. */
 const STREAM_KEYS = anyOf('name|subjects|retention|storage|discard|duplicate_window|allow_direct|allow_rollup_hdrs',
@@ -17,7 +17,7 @@ const CONSUMER_KEYS = anyOf('name|durable_name|deliver_(?:policy|subject|group)|
 const UNSET: ReadonlySet<unknown> = new Set([undefined, null, false, 0, -1, '', 'instant', 'none']);
 
 /** The keys of a stream's or a consumer's settings that do nothing here, and that a client could notice. */
-export function ignoredKeys(kind: 'stream' | 'consumer', given: Given): string[] {
+export function ignoredKeys(kind: 'stream' | 'consumer', given: Delivery): string[] {
   const known = kind === 'stream' ? STREAM_KEYS : CONSUMER_KEYS;
   const isSet = (key: string, value: unknown): boolean =>
     !UNSET.has(value) && JSON.stringify(value) !== '{}' && !(key === 'num_replicas' && value === 1);
@@ -25,7 +25,7 @@ export function ignoredKeys(kind: 'stream' | 'consumer', given: Given): string[]
     .map(([key]) => `${key} of a ${kind}`);
 }
 
-export function streamConfig(given: Given, name: string): StreamConfig {
+export function streamConfig(given: Delivery, name: string): StreamConfig {
   const { subjects = [name], retention = 'limits', storage = 'file', discard = 'old', max_age: age = 0 } = given;
   const limit = (key: string): number => Number(given[key] ?? 0) || -1;
   const window = Number(given['duplicate_window'] ?? 0) || 2 * MINUTE;
@@ -40,7 +40,7 @@ export function streamConfig(given: Given, name: string): StreamConfig {
     allow_rollup_hdrs: given['allow_rollup_hdrs'] === true };
 }
 
-export function consumerConfig(given: Given, name: string): ConsumerConfig {
+export function consumerConfig(given: Delivery, name: string): ConsumerConfig {
   const policy = (given['ack_policy'] ?? 'none') as ConsumerConfig['ack_policy'];
   const isPushed = given['deliver_subject'] !== undefined;
   return { ...given, name, deliver_policy: (given['deliver_policy'] ?? 'all') as ConsumerConfig['deliver_policy'],

@@ -1,4 +1,4 @@
-// A consumer of JetStream: where it is in its stream, what it gave out, and who confirmed it.
+// A JetStream consumer: its position in the stream, and its delivered and acknowledged messages.
 // https://docs.nats.io/nats-concepts/jetstream/consumers
 
 import { type SimTime, SECOND } from '@netreel/sim';
@@ -30,12 +30,12 @@ export interface ConsumerConfig {
   readonly [name: string]: unknown;
 }
 
-interface Given { readonly sequence: number; readonly consumerSequence: number; count: number; until: SimTime }
-/** Somebody who has asked for messages. */
+interface Delivery { readonly sequence: number; readonly consumerSequence: number; count: number; until: SimTime }
+/** A pending pull request. */
 interface Pull { readonly reply: string; left: number; readonly until: SimTime; readonly heartbeatNs: number;
   heartbeatAt: SimTime; bytes: number }
 
-/** Sends something to whoever listens at a subject, which the message need not name; how many heard it. */
+/** Delivers a message to the subscribers of `to`, which may differ from its subject. Returns their number. */
 export type Send = (to: string, message: Message) => number;
 
 export class Consumer {
@@ -43,8 +43,8 @@ export class Consumer {
   consumerSequence = 0;
   streamSequence = 0;
   readonly floor = { consumer: 0, stream: 0 };
-  /** Given out and not confirmed, by sequence in the stream. */
-  readonly given = new Map<number, Given>();
+  /** Delivered and unacknowledged messages, by stream sequence. */
+  readonly given = new Map<number, Delivery>();
   private readonly again: number[] = [];
   private readonly lasts: Set<number> | undefined;
   pulls: Pull[] = [];
@@ -68,7 +68,7 @@ export class Consumer {
     }
   }
 
-  /** Goes on after the server was away: what was not confirmed is given out again. */
+  /** Restores the consumer after a restart. Unacknowledged messages are delivered again. */
   resume(next: number, [consumerSequence, streamSequence]: readonly [number, number], open: readonly number[]): void {
     this.next = next;
     this.consumerSequence = consumerSequence;
@@ -116,8 +116,8 @@ export class Consumer {
     return sequence < this.next && !this.given.has(sequence);
   }
 
-  /** Somebody asks for `batch` messages. */
-  pull(reply: string, { batch = 1, expires = 0, no_wait: isHasty = false, idle_heartbeat: heartbeat = 0,
+  /** Handles a pull request for `batch` messages. */
+  pull(reply: string, { batch = 1, expires = 0, no_wait: noWait = false, idle_heartbeat: heartbeat = 0,
     max_bytes: bytes = 0 }:
     { readonly batch?: number; readonly expires?: number; readonly no_wait?: boolean; readonly idle_heartbeat?: number;
       readonly max_bytes?: number }, now: SimTime): void {
@@ -126,25 +126,25 @@ export class Consumer {
       this.tell(reply, ' 409 Exceeded MaxWaiting');
       return;
     }
-    const until = expires > 0 ? now + expires : isHasty ? now : Infinity;
+    const until = expires > 0 ? now + expires : noWait ? now : Infinity;
     const pull = { reply, left: batch, until, heartbeatNs: heartbeat, heartbeatAt: heartbeat > 0 ? now + heartbeat
       : Infinity,
       bytes: bytes > 0 ? bytes : Infinity };
     this.pulls.push(pull);
     this.goOn(now);
-    if (!isHasty || !this.pulls.includes(pull)) return;
+    if (!noWait || !this.pulls.includes(pull)) return;
     this.pulls = this.pulls.filter((each) => each !== pull);
     this.tell(reply, pull.left === batch ? ' 404 No Messages' : ' 408 Request Timeout',
       pull.left === batch ? {} : { 'Nats-Pending-Messages': pull.left, 'Nats-Pending-Bytes': 0 });
   }
 
-  /** A status without a message. */
+  /** Sends a status message without a payload. */
   private tell(to: string, status: string, fields: Readonly<Record<string, string | number>> = {}): number {
     const payload = headersOf(status, fields);
     return this.send(to, { subject: to, reply: '', payload, headerLength: payload.length });
   }
 
-  /** Gives out what there is to whom asked for it. */
+  /** Delivers available messages to the waiting requests. */
   goOn(now: SimTime): void {
     const { config } = this;
     const isPushed = config.deliver_subject !== undefined;
@@ -195,7 +195,7 @@ export class Consumer {
       : message.headerLength });
   }
 
-  /** `+ACK`, `-NAK`, `+WPI`, `+TERM`, `+NXT`. */
+  /** Handles `+ACK`, `-NAK`, `+WPI`, `+TERM` and `+NXT`. */
   acknowledge(sequence: number, word: string, now: SimTime): void {
     this.activeAt = now;
     const given = this.given.get(sequence);
@@ -235,7 +235,7 @@ export class Consumer {
     return earliest;
   }
 
-  /** When nobody has used it for too long. */
+  /** When the consumer is removed for inactivity. */
   get endsAt(): SimTime {
     const { inactive_threshold: threshold, durable_name: durable } = this.config;
     const idle = threshold ?? (durable === undefined ? 5 * SECOND : Infinity);
@@ -245,7 +245,7 @@ export class Consumer {
   wake(now: SimTime): void {
     for (const given of this.given.values()) {
       if (given.until > now) continue;
-      // It waits for a puller now, not for a time.
+      // The redelivery now waits for a pull request, not for a timer.
       given.until = Infinity;
       if (this.again.includes(given.sequence)) continue;
       if (this.config.max_deliver > 0 && given.count >= this.config.max_deliver) this.given.delete(given.sequence);

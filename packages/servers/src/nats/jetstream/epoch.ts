@@ -1,4 +1,4 @@
-// Moments of virtual time as clients of JetStream read and write them.
+// Converts between virtual time and JetStream's timestamps.
 
 import { type SimTime, SECOND, epochSeconds } from '@netreel/sim';
 
@@ -7,7 +7,7 @@ export function unixNs(at: SimTime): bigint {
   return BigInt(Math.floor(at / SECOND) + epochSeconds()) * BigInt(SECOND) + BigInt(at % SECOND);
 }
 
-/** RFC 3339, in UTC; 0 when the text is none. */
+/** Parses RFC 3339 in UTC. Returns 0 for invalid text. */
 export function momentOf(text: string): SimTime {
   const [, year, month, day, hour, minute, second, part = ''] =
     /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?Z$/.exec(text) ?? [];

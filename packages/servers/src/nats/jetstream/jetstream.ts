@@ -1,4 +1,4 @@
-// JetStream: what is published is kept, and given out again.
+// JetStream stores published messages and delivers them to consumers.
 // https://docs.nats.io/reference/reference-protocols/nats_api_reference
 
 import type { SimTime } from '@netreel/sim';
@@ -9,7 +9,7 @@ import { answerTo } from './api.js';
 import { Consumer, type ConsumerConfig } from './consumer.js';
 import { Stream, type StreamConfig } from './stream.js';
 
-/** Not a client's: no client has it. */
+/** The subscriber id of JetStream itself, which no client has. */
 const OWN_ID = -1;
 /** Memory that streams may take. */
 const BYTES_MAX = 67_108_864;
@@ -18,7 +18,7 @@ export class JetStream {
   readonly streams = new Map<string, Stream>();
   readonly counts = { total: 0, errors: 0 };
   private readonly afterwards: (() => void)[] = [];
-  /** Of streams, by name. */
+  /** The subscriptions of each stream, by its name. */
   private readonly listening = new Map<string, readonly Subscription[]>();
 
   constructor(readonly server: NatsServer) {
@@ -47,7 +47,7 @@ export class JetStream {
     for (const action of this.afterwards.splice(0)) action();
   }
 
-  /** Once the present question is answered. */
+  /** Runs `action` after the current API request has been answered. */
   later(action: () => void): void {
     this.afterwards.push(action);
   }
@@ -65,7 +65,7 @@ export class JetStream {
     }
   }
 
-  /** A text says why not. */
+  /** Adds a stream, or returns an error message. */
   add(config: StreamConfig): Stream | string {
     const others = [...this.streams.values()].filter((stream) => stream.config.name !== config.name);
     const isTaken = others.some((stream) => stream.config.subjects.some((subject) => config.subjects.some((own) =>

@@ -5,7 +5,7 @@ import type { SimTime } from '@netreel/sim';
 export interface StreamMessage {
   readonly sequence: number;
   readonly subject: string;
-  /** With its headers in front. */
+  /** The payload, preceded by the headers. */
   readonly payload: string;
   readonly headerLength: number;
   readonly at: SimTime;
@@ -21,7 +21,7 @@ export function headerOf({ payload, headerLength }: { readonly payload: string; 
   return line?.slice(name.length + 1).trim();
 }
 
-/** Headers, and nothing after them. */
+/** A header block without a payload. */
 export function headersOf(status: string, fields: Readonly<Record<string, string | number>> = {}): string {
   return `NATS/1.0${status}\r\n${Object.entries(fields).map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`;
 }

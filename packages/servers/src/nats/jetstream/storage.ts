@@ -1,4 +1,4 @@
-// Streams that are kept in files outlive the server; consumers with a name of their own go on where they were.
+// Saves streams with file storage across restarts, and the positions of their durable consumers.
 
 import type { JetStream } from './jetstream.js';
 import type { StreamMessage } from './message.js';
@@ -10,7 +10,7 @@ interface StoredConsumer {
   readonly next: number;
   readonly delivered: readonly [consumer: number, stream: number];
   readonly floor: { readonly consumer: number; readonly stream: number };
-  /** Given out and not confirmed. */
+  /** The sequences that were delivered and not acknowledged. */
   readonly open: readonly number[];
 }
 

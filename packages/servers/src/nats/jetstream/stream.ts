@@ -1,4 +1,4 @@
-// A stream of JetStream: it keeps what is published on its subjects, as long as its limits let it.
+// A JetStream stream, which stores the messages of its subjects within its limits.
 // https://docs.nats.io/nats-concepts/jetstream/streams
 
 import type { SimTime } from '@netreel/sim';
@@ -57,7 +57,7 @@ export class Stream {
     return sequences === undefined ? undefined : this.messages.get([...sequences].at(-1)!);
   }
 
-  /** Keeps a message; what is answered is its sequence, whether it is a repetition, or why it is refused. */
+  /** Stores a message. Returns its sequence and whether it is a duplicate, or an error. */
   store(message: Message, now: SimTime): { readonly sequence: number; readonly isRepeated: boolean } | ApiError {
     const { config } = this;
     const id = headerOf(message, 'Nats-Msg-Id');
@@ -137,7 +137,7 @@ export class Stream {
     this.dropOld(now);
   }
 
-  /** When the oldest message is too old. */
+  /** When the oldest message expires. */
   get endsAt(): SimTime {
     const first = this.config.max_age > 0 ? this.messages.get(this.firstSequence) : undefined;
     return first === undefined ? Infinity : first.at + this.config.max_age;
@@ -158,12 +158,12 @@ export class Stream {
     return true;
   }
 
-  /** How many are gone. */
+  /** Returns the number of messages removed. */
   removeWhere(is: (message: StreamMessage) => boolean): number {
     return [...this.messages.values()].filter(is).filter(({ sequence }) => this.remove(sequence)).length;
   }
 
-  /** Everybody has confirmed a message: a work queue lets it go. */
+  /** Called when all consumers have acknowledged a message. A work queue then removes it. */
   settled(sequence: number): void {
     const { retention } = this.config;
     if (retention === 'limits') return;

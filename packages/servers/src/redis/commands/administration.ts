@@ -1,4 +1,4 @@
-// The server itself. https://redis.io/docs/latest/commands/?group=server
+// Commands that manage the server. https://redis.io/docs/latest/commands/?group=server
 
 import { type Commands, type Run, type Words } from '../command.js';
 import { matches } from '../glob.js';

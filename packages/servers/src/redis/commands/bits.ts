@@ -1,4 +1,4 @@
-// Strings as rows of bits. https://redis.io/docs/latest/commands/?group=bitmap
+// Bitmap commands. https://redis.io/docs/latest/commands/?group=bitmap
 
 import { type Commands, Options, type Run, type Words, spanOf } from '../command.js';
 import { integer } from '../numbers.js';
@@ -47,7 +47,7 @@ const getbit: Run = ({ database }, [, key = '', place]) => {
   return bitAt(database.string(key) ?? '', offset);
 };
 
-/** The bits that the words from `at` on speak of: a start, an end, and what is counted. */
+/** Parses a range of bits from the arguments at `at`: start, end, and BYTE or BIT. */
 function bitSpan(text: string, words: Words, at: number): readonly [from: number, end: number] {
   const unit = words[at + 2]?.toUpperCase() ?? 'BYTE';
   const [from, to] = [integer(words[at] ?? '0'), integer(words[at + 1] ?? '-1')];
@@ -91,7 +91,7 @@ const bitpos: Run = (session, words) => {
     else if (bitAt(text, offset) === bit) return offset;
     else offset++;
   }
-  // Behind a string whose end nobody named there are zeros.
+  // Without an explicit end, the string counts as padded with zeros.
   return bit === 0 && words.length < 5 ? end : -1;
 };
 
@@ -140,7 +140,7 @@ function read(text: string, { signed, width, offset }: Field): bigint {
   return signed ? BigInt.asIntN(width, value) : value;
 }
 
-/** What a value becomes in a field that is too small for it; undefined: nothing is written. */
+/** Applies the overflow rule to a value that does not fit its field. Undefined means that nothing is written. */
 function fitted(value: bigint, { signed, width }: Field, overflow: string): bigint | undefined {
   const most = signed ? (1n << BigInt(width - 1)) - 1n : (1n << BigInt(width)) - 1n;
   const least = signed ? -most - 1n : 0n;

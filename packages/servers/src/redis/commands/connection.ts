@@ -1,4 +1,4 @@
-// What concerns the connection itself. https://redis.io/docs/latest/commands/?group=connection
+// Commands that manage the connection. https://redis.io/docs/latest/commands/?group=connection
 
 import { type Commands, Options, type Run, type Words } from '../command.js';
 import { integer } from '../numbers.js';

@@ -4,7 +4,7 @@ import { type Commands, type Run } from '../command.js';
 import { decimalSum } from '../long-double.js';
 import { exactInteger, float, integer, sumOf } from '../numbers.js';
 import { NOT_INTEGER, Refusal, SYNTAX, refuse, wrongArity } from '../refusal.js';
-import { Couples, OK, Pairs, type Reply } from '../reply.js';
+import { PairList, OK, Pairs, type Reply } from '../reply.js';
 import { cursorOf, scanned } from './scan.js';
 
 const hset = (answersCount: boolean): Run => ({ database }, words) => {
@@ -48,7 +48,7 @@ const hrandfield: Run = (session, words) => {
   const rows = [...session.database.hash(key)?.fields ?? []];
   if (amount === undefined) return rows.length === 0 ? null : session.draw(rows)[0]![0];
   const drawn = session.drawSome(rows, amount);
-  return withValues ? new Couples(drawn.flat()) : drawn.map(([field]) => field);
+  return withValues ? new PairList(drawn.flat()) : drawn.map(([field]) => field);
 };
 
 const hscan: Run = (session, words) => {

@@ -1,4 +1,4 @@
-// How many different ones there were, about: 16,384 registers of six bits in a string.
+// HyperLogLog estimates the number of distinct elements, with 16,384 registers of six bits in a string.
 // https://redis.io/docs/latest/develop/data-types/probabilistic/hyperloglogs/
 
 import { root } from '../../lua/machine.js';
@@ -39,7 +39,7 @@ function hashOf(text: string): bigint {
   return hash ^ (hash >> SHIFT);
 }
 
-/** The string behind a key; undefined where there is none. */
+/** The sketch stored at a key; undefined if the key does not exist. */
 function sketchAt({ database }: Session, key: string): string | undefined {
   const value = database.get(key);
   if (value === undefined) return undefined;
@@ -74,7 +74,7 @@ function store({ database }: Session, key: string, sketch: string): void {
   database.changed(key, 'pfadd');
 }
 
-/** Where the six bits of a register are: they may lie in two bytes. */
+/** The position of a register's six bits, which may span two bytes. */
 function bitsAt(sketch: string, index: number): { readonly at: number; readonly by: number; readonly bits: number } {
   const at = HEAD.length + Math.floor(index * 6 / 8);
   return { at, by: index * 6 % 8, bits: sketch.charCodeAt(at) | ((sketch.charCodeAt(at + 1) || 0) << 8) };

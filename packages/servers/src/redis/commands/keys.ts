@@ -1,4 +1,4 @@
-// Keys of any kind: finding, naming, ending. https://redis.io/docs/latest/commands/?group=generic
+// Commands on keys of any type: finding, renaming and expiring. https://redis.io/docs/latest/commands/?group=generic
 
 import { type Commands, Options, type Run, expiryOf } from '../command.js';
 import { matches } from '../glob.js';

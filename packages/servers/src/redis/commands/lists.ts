@@ -30,7 +30,7 @@ const pop = (isLeft: boolean): Run => ({ database }, words) => {
   return count === undefined ? items[0]! : items;
 };
 
-/** The first key of them that has a list. */
+/** The first of `keys` that holds a list. */
 function filled(session: Session, keys: Words): string | undefined {
   return keys.find((key) => session.database.list(key) !== undefined);
 }

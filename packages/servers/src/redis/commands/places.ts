@@ -1,4 +1,5 @@
-// Places on the earth, as scores of a sorted set. https://redis.io/docs/latest/commands/?group=geo
+// Geospatial commands, which store positions as scores of a sorted set.
+// https://redis.io/docs/latest/commands/?group=geo
 
 import { arcSine, cosine, radians, sine } from '../angles.js';
 import { type Commands, Options, type Run, type Words } from '../command.js';
@@ -17,8 +18,8 @@ const EARTH_METRES = 6_372_797.560856;
 const UNITS: Readonly<Record<string, number>> = { m: 1, km: 1000, ft: 0.3048, mi: 1609.34 };
 const LETTERS = '0123456789bcdefghjkmnpqrstuvwxyz';
 
-/** Two numbers of 26 bits, bit by bit in turns. */
-function woven(low: number, high: number): number {
+/** Interleaves the bits of two 26-bit numbers. */
+function interleave(low: number, high: number): number {
   let [value, worth] = [0, 1];
   for (let bit = 0; bit < 26; bit++, worth *= 4) value += ((low >>> bit) & 1) * worth + ((high >>> bit) & 1) * worth
     * 2;
@@ -26,7 +27,7 @@ function woven(low: number, high: number): number {
 }
 
 function scoreOf({ longitude, latitude }: Place, latitudeMax = LATITUDE_MAX): number {
-  return woven(Math.floor((latitude + latitudeMax) / (2 * latitudeMax) * CELLS),
+  return interleave(Math.floor((latitude + latitudeMax) / (2 * latitudeMax) * CELLS),
     Math.floor((longitude + 180) / 360 * CELLS));
 }
 
@@ -81,7 +82,7 @@ const geoadd: Run = (session, words) => {
 
 interface Search {
   centre: Place | undefined;
-  /** In metres; a circle has a radius alone. */
+  /** In metres. A circle has only a radius. */
   width: number;
   height: number | undefined;
   unit: number;
@@ -180,7 +181,7 @@ const geosearch = (stores: boolean): Run => (session, words) => {
   return answer(session, key, search);
 };
 
-/** The older forms: a place or a member, a radius, its unit. */
+/** GEORADIUS and GEORADIUSBYMEMBER: a position or a member, a radius and its unit. */
 const georadius = (byMember: boolean): Run => (session, words) => {
   const at = byMember ? 3 : 4;
   const search = fresh();

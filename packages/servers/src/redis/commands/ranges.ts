@@ -1,4 +1,4 @@
-// Parts of sorted sets: by place, by score, by the bytes of members. https://redis.io/docs/latest/commands/zrange/
+// Ranges of sorted sets: by rank, by score or lexicographic. https://redis.io/docs/latest/commands/zrange/
 
 import { Options, type Words, spanOf } from '../command.js';
 import { float, integer } from '../numbers.js';
@@ -7,13 +7,13 @@ import type { Row, SortedSet } from '../value/sorted-set.js';
 
 export type By = 'rank' | 'score' | 'lex';
 
-/** What a `ZRANGE` and its older forms ask for. */
+/** The parsed arguments of `ZRANGE` and its older forms. */
 export interface RangeQuery {
   readonly by: By;
   readonly isReversed: boolean;
   readonly span: ReturnType<typeof between>;
   readonly offset: number;
-  /** Negative: all. */
+  /** A negative count means all. */
   readonly count: number;
   readonly withScores: boolean;
 }
@@ -21,7 +21,7 @@ export interface RangeQuery {
 const BAD_SCORE = new Refusal('ERR min or max is not a float');
 const BAD_LEX = new Refusal('ERR min or max not valid string range item');
 
-/** A score, or `(` and a score that is itself left out. */
+/** Parses a score; a leading `(` makes the bound exclusive. */
 function scoreEnd(text: string): readonly [score: number, isOpen: boolean] {
   if (text === '') return [0, false];
   return text.startsWith('(') ? [float(text.slice(1), BAD_SCORE), true] : [float(text, BAD_SCORE), false];
@@ -36,7 +36,7 @@ function lexEnd(text: string): LexEnd {
   return { end: 0, text: text.slice(1), isOpen: text[0] === '(' };
 }
 
-/** Reads two ends, `from` the lower one; what it answers finds the places of all between them. */
+/** Parses the lower bound `from` and the upper bound `to`. Returns a function that finds the ranks between them. */
 export function between(by: By, from: string, to: string): (set: SortedSet | undefined) => readonly [number, number] {
   if (by === 'rank') {
     const [start, end] = [integer(from), integer(to)];
@@ -57,7 +57,7 @@ function ordered(from = 0, end = 0): readonly [number, number] {
   return from < end ? [from, end] : [0, 0];
 }
 
-/** The rows asked for, in the order asked for. */
+/** The rows that match the query, in its order. */
 export function select(set: SortedSet | undefined, query: RangeQuery): readonly Row[] {
   const { by, isReversed, span, offset, count } = query;
   const [start, end] = span(set);
@@ -71,7 +71,7 @@ export function select(set: SortedSet | undefined, query: RangeQuery): readonly 
   return set.rows.slice(start + offset, Math.min(start + offset + most, end));
 }
 
-/** Options after both ends. Older commands have `by` and their direction in their name. */
+/** Parses the options after both bounds. Older commands have `by` and the direction in their name. */
 export function readQuery(words: Words, at: number, fixed?: { by: By; isReversed: boolean },
   stores = false): RangeQuery {
   const options = new Options(words, at + 2);
@@ -95,7 +95,7 @@ export function readQuery(words: Words, at: number, fixed?: { by: By; isReversed
   }
   if (withScores && by === 'lex') refuse('ERR syntax error, WITHSCORES not supported in combination with BYLEX');
   const [first = '', second = ''] = [words[at], words[at + 1]];
-  // Whoever asks for the reverse order names the upper end first, but for places.
+  // In reverse order the upper bound comes first, except for ranks.
   const span = isReversed && by !== 'rank' ? between(by, second, first) : between(by, first, second);
   return { by, isReversed, span, offset, count, withScores };
 }

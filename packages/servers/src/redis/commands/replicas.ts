@@ -1,4 +1,4 @@
-// What masters, replicas and those who wait for them say. https://redis.io/docs/latest/commands/wait/
+// The commands of replication, and WAIT. https://redis.io/docs/latest/commands/wait/
 
 import type { Commands, Run } from '../command.js';
 import { integer } from '../numbers.js';

@@ -8,7 +8,7 @@ import type { Reply } from '../reply.js';
 import type { Session } from '../session.js';
 
 const COUNT = 10;
-/** Collections up to here are answered whole, as those that Redis keeps in one piece. */
+/** Collections up to this size are returned whole, as Redis does for its compact encodings. */
 const WHOLE_MAX = 128;
 const BAD_CURSOR = new Refusal('ERR invalid cursor');
 const SEARCH_STEPS_MAX = 10_000_000;
@@ -17,13 +17,13 @@ export function searchEffort(): Effort {
   return new Steps(SEARCH_STEPS_MAX);
 }
 
-/** Looked at before the key is. */
+/** Parses a cursor. Redis checks it before the key. */
 export function cursorOf(text: string | undefined): number {
   if (text === undefined || !/^-?\d{0,20}$/.test(text)) throw BAD_CURSOR;
   return Math.max(Number(text), 0);
 }
 
-/** Options of SCAN alone are read by `more`. `written`: undefined leaves a row out. */
+/** `more` parses the options that only SCAN has. A row is left out if `written` returns undefined for it. */
 export function scanned<T>(session: Session, words: Words, at: number, of: { readonly length: number } | undefined,
   rows: Iterator<T> | undefined, nameOf: (row: T) => string, written: (row: T) => readonly Reply[] | undefined,
   more?: (option: string, options: Options) => boolean): Reply {

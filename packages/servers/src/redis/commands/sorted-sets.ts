@@ -2,7 +2,7 @@
 
 import { type Commands, Options, type Run, type Words } from '../command.js';
 import { float, integer } from '../numbers.js';
-import { NIL_LIST, type Reply, Couples, Real } from '../reply.js';
+import { NIL_LIST, type Reply, PairList, Real } from '../reply.js';
 import { Refusal, SYNTAX, refuse } from '../refusal.js';
 import type { Session } from '../session.js';
 import { type Row, SortedSet } from '../value/sorted-set.js';
@@ -12,7 +12,7 @@ import { timeoutOf } from './timeout.js';
 
 const NAN = new Refusal('ERR resulting score is not a number (NaN)');
 
-const couples = (rows: readonly Row[]): Reply => new Couples(rows.flatMap(({ member, score }) =>
+const couples = (rows: readonly Row[]): Reply => new PairList(rows.flatMap(({ member, score }) =>
   [member, new Real(score)]));
 export const answered = (rows: readonly Row[], withScores: boolean): Reply =>
   (withScores ? couples(rows) : rows.map(({ member }) => member));

@@ -1,4 +1,4 @@
-// Groups of consumers that share a stream. https://redis.io/docs/latest/develop/data-types/streams/#consumer-groups
+// Consumer groups of streams. https://redis.io/docs/latest/develop/data-types/streams/#consumer-groups
 
 import { type Commands, Options, type Run, type Words } from '../command.js';
 import { integer } from '../numbers.js';
@@ -75,7 +75,7 @@ const xgroup: Run = (session, words) => {
   return size;
 };
 
-/** What was not given to any consumer yet. */
+/** Delivers the entries that no consumer of the group has received yet. */
 function fresh(session: Session, key: string, stream: Stream, group: Group, consumer: Consumer, count: number,
   noAck: boolean): Reply | undefined {
   if (compareIds(stream.lastId, group.lastId) <= 0) return undefined;
@@ -129,7 +129,7 @@ const xreadgroup: Run = (session, words) => {
     : session.waits(keys, 'group', until, NIL_LIST, read);
 };
 
-/** What a consumer was given and has not acknowledged. */
+/** A consumer's pending entries after an id. */
 function history(session: Session, stream: Stream, consumer: Consumer, after: StreamId, count: number): Reply {
   return inOrder(consumer.pending).filter(({ id }) => compareIds(id, after) > 0)
     .slice(0, count === Infinity ? undefined : count).map((row) => {

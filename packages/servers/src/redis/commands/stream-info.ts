@@ -1,4 +1,4 @@
-// XINFO: what there is to know about a stream.
+// XINFO: information about a stream, its groups and consumers.
 
 import { type Commands, Options, type Run } from '../command.js';
 import { NO_SUCH_KEY, SYNTAX, refuse } from '../refusal.js';
@@ -13,7 +13,7 @@ const BLOCK_ENTRIES = 100;
 const byName = <T extends { readonly name: string }>(rows: ReadonlyMap<string, T>): T[] =>
   [...rows.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 
-/** How many entries the group has not seen; null when nobody can know. */
+/** The number of entries that the group has not read; null if it cannot be determined. */
 function lagOf(stream: Stream, group: Group): number | null {
   if (stream.entriesAdded === 0) return 0;
   if (group.entriesRead !== undefined && compareIds(stream.maxDeletedId, group.lastId) <= 0) {

@@ -11,40 +11,42 @@ import type { Stream, StreamEntry } from '../value/stream.js';
 export const entryReply = ({ id, fields }: StreamEntry): Reply => [idText(id), fields];
 
 /** MAXLEN and MINID, of XADD and XTRIM. */
-interface Trimming { readonly kind: 'MAXLEN' | 'MINID'; readonly isRough: boolean; readonly length: number;
+interface Trimming { readonly kind: 'MAXLEN' | 'MINID'; readonly isApproximate: boolean; readonly length: number;
   readonly id: StreamId; readonly limit: number }
 
 const ROUGH_LIMIT = 10_000;
 
 function readTrimming(kind: 'MAXLEN' | 'MINID', options: Options): Trimming {
   let threshold = options.value();
-  const isRough = threshold === '~';
-  if (isRough || threshold === '=') threshold = options.value();
+  const isApproximate = threshold === '~';
+  if (isApproximate || threshold === '=') threshold = options.value();
   const length = kind === 'MAXLEN' ? integer(threshold) : 0;
   if (length < 0) refuse('ERR The MAXLEN argument must be >= 0.');
-  return { kind, isRough, length, id: kind === 'MINID' ? readId(threshold, 0) : FIRST_ID,
-    limit: isRough ? ROUGH_LIMIT : 0 };
+  return { kind, isApproximate, length, id: kind === 'MINID' ? readId(threshold, 0) : FIRST_ID,
+    limit: isApproximate ? ROUGH_LIMIT : 0 };
 }
 
-/** With LIMIT; a refusal is thrown once the rest was read. */
+/** Adds LIMIT to a trimming. An error is thrown only after all options have been read. */
 function limited(trimming: Trimming | Refusal | undefined, options: Options): Trimming | Refusal {
   if (trimming instanceof Refusal) return trimming;
   const limit = options.integer();
   if (limit < 0) refuse('ERR The LIMIT argument must be >= 0.');
   if (trimming === undefined) return new Refusal('ERR syntax error, LIMIT cannot be used without specifying a trimming '
     + 'strategy');
-  if (!trimming.isRough) return new Refusal('ERR syntax error, LIMIT cannot be used without the special ~ option');
+  if (!trimming.isApproximate) {
+    return new Refusal('ERR syntax error, LIMIT cannot be used without the special ~ option');
+  }
   return { ...trimming, limit };
 }
 
-function trim(stream: Stream, { kind, isRough, length, id, limit }: Trimming): number {
+function trim(stream: Stream, { kind, isApproximate, length, id, limit }: Trimming): number {
   const end = kind === 'MAXLEN' ? stream.length - length : stream.placeOf(id);
-  return end <= 0 ? 0 : stream.trim(end, isRough, limit);
+  return end <= 0 ? 0 : stream.trim(end, isApproximate, limit);
 }
 
 const SMALLER = 'ERR The ID specified in XADD is equal or smaller than the target stream top item';
 
-/** The id of a new entry: as given, or with what `*` leaves to the server. */
+/** The id of a new entry. The server generates the parts that are given as `*`. */
 function newId(text: string, stream: Stream | undefined, now: number): StreamId {
   const last = stream?.lastId ?? FIRST_ID;
   if (text === '*') return now > last.ms ? { ms: now, seq: 0 } : nextId(last);
@@ -117,7 +119,7 @@ const xtrim: Run = (session, words) => {
   return trimmed;
 };
 
-/** One end of a range; `(` leaves the id itself out. */
+/** Parses one bound of a range; a leading `(` makes it exclusive. */
 export function rangeEnd(text: string, isStart: boolean): StreamId {
   const isOpen = text.startsWith('(');
   const id = readId(isOpen ? text.slice(1) : text, isStart ? 0 : Infinity, !isOpen);
@@ -178,7 +180,7 @@ export function readingOf(session: Session, words: Words, at: number): Reading {
   return { count, until, noAck, keys: rest.slice(0, rest.length / 2), ids: rest.slice(rest.length / 2) };
 }
 
-/** Streams by name: a map in version 3, couples in version 2. */
+/** The reply of XREAD: a map in RESP3, and a list of pairs in RESP2. */
 export function streamsReply(session: Session, rows: readonly (readonly [key: string, entries: Reply])[]): Reply {
   return session.protocol === 3 ? new Pairs(rows.flat()) : rows;
 }

@@ -1,4 +1,4 @@
-// Strings, numbers among them. https://redis.io/docs/latest/commands/?group=string
+// Commands on strings, including counters. https://redis.io/docs/latest/commands/?group=string
 
 import { type Commands, Options, type Run, type Words, expiryOf, spanOf } from '../command.js';
 import { decimalSum } from '../long-double.js';

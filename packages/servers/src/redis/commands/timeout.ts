@@ -1,4 +1,4 @@
-// How long a command may wait.
+// The timeout of a blocking command.
 
 import { float } from '../numbers.js';
 import { Refusal, refuse } from '../refusal.js';
@@ -7,7 +7,7 @@ import type { Session } from '../session.js';
 const BAD_TIMEOUT = new Refusal('ERR timeout is not a float or out of range');
 const SECONDS_MAX = 9_000_000_000_000;
 
-/** Seconds of a command's last word as a moment in milliseconds; 0 is never. */
+/** Converts a timeout in seconds to a deadline in milliseconds. A timeout of 0 never expires. */
 export function timeoutOf(session: Session, text: string): number {
   const seconds = float(text, BAD_TIMEOUT);
   if (Math.abs(seconds) > SECONDS_MAX) refuse('ERR timeout is out of range');

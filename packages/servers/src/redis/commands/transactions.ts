@@ -1,4 +1,4 @@
-// MULTI, EXEC and what makes them fail. https://redis.io/docs/latest/develop/interact/transactions/
+// MULTI, EXEC and WATCH. https://redis.io/docs/latest/develop/interact/transactions/
 
 import type { Commands, Run } from '../command.js';
 import { Refusal, refuse } from '../refusal.js';
@@ -15,8 +15,8 @@ function end(session: Session): void {
 const exec: Run = (session) => {
   const { server, transaction, isTransactionFlawed } = session;
   if (transaction === undefined) return refuse('ERR EXEC without MULTI');
-  // A key that ended since it was watched has changed, too.
-  for (const [database, keys] of session.watched) for (const key of keys) database.endIfDue(key);
+  // A key that has expired since WATCH counts as changed.
+  for (const [database, keys] of session.watched) for (const key of keys) database.expireIfDue(key);
   const { isStale } = session;
   end(session);
   // The server's role may have changed since the commands were queued.

@@ -14,7 +14,7 @@ interface FunctionRow { readonly library: string; readonly name: string; readonl
 export class Functions {
   readonly libraries = new Map<string, string>();
   readonly rows = new Map<string, FunctionRow>();
-  /** While a library is read. */
+  /** The functions registered so far, while a library is being loaded. */
   private registered: FunctionRow[] | undefined = undefined;
 
   constructor(private readonly scripts: Scripts) {}

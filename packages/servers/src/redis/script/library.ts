@@ -16,7 +16,7 @@ const LEVELS = ['LOG_DEBUG', 'LOG_VERBOSE', 'LOG_NOTICE', 'LOG_WARNING'];
 const SIGNS = '.-*#';
 
 export interface ScriptCalls {
-  /** The answer, and for whom it is. */
+  /** Runs a command, and returns its reply and the session that ran it. */
   call(words: Words): { readonly reply: Reply; readonly session: Session };
   protocol(version: 2 | 3): void;
   register(values: readonly Value[]): void;

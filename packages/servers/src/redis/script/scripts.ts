@@ -1,4 +1,4 @@
-// Scripts and functions: one machine of Lua for all, programs by the hash of their text.
+// Scripts and functions. They share one Lua interpreter, and scripts are cached by their SHA-1.
 
 import { sha1 } from '@netreel/programs';
 import { bitLibrary } from '../../lua/library/bit.js';
@@ -18,9 +18,9 @@ import { Functions } from './functions.js';
 import { redisLibrary } from './library.js';
 import { fromLua } from './values.js';
 
-/** A script that needs more never ends here, and is ended: other clients would wait for it. */
+/** A script that takes more steps counts as endless and is ended, since it blocks all other clients. */
 const STEPS_MAX = 50_000_000;
-/** So many steps of Lua cost as much as one of other programs. */
+/** This many Lua steps are charged as one step of the program. */
 const STEPS_FOR_ONE = 100;
 
 export interface Script { readonly source: string; readonly run: LuaFunction; readonly isReadOnly: boolean }
@@ -29,14 +29,14 @@ export class Scripts {
   readonly cached = new Map<string, Script>();
   readonly functions = new Functions(this);
   private lua: Lua | undefined = undefined;
-  /** In whose name commands run. */
+  /** The session in which the script's commands run. */
   private session: Session | undefined = undefined;
   private caller: Session | undefined = undefined;
   private isReadOnly = false;
 
   constructor(private readonly server: RedisServer) {}
 
-  /** Comes with the first script: many servers run none. */
+  /** The interpreter is created for the first script, since many servers run none. */
   get machine(): Lua {
     return this.lua ??= this.made();
   }
@@ -55,7 +55,7 @@ export class Scripts {
     }));
     machine.caught = (value) => (value instanceof Table ? value.get('err') : undefined) ?? value;
     for (const [, value] of globals.entries()) if (value instanceof Table && value !== globals) value.isReadOnly = true;
-    // What a script assigns to is its own: globals are everybody's.
+    // All scripts share the globals, so a script may not use them as its variables.
     globals.metatable = Table.from({ __index: ([, name]: readonly Value[]) => {
       throw new LuaError(`Script attempted to access nonexistent global variable '${machine.text(name)}'`);
     } });
@@ -98,7 +98,7 @@ export class Scripts {
     return this.within(caller, readsOnly || script.isReadOnly, `script: ${hash}`, () => script.run([])[0]);
   }
 
-  /** Runs a part of Lua for a client. `name` says in errors what it was. */
+  /** Runs Lua code for a client. `name` identifies it in error messages. */
   within(caller: Session, isReadOnly: boolean, name: string, run: () => Value): Reply {
     if (this.caller !== undefined) return refuse('ERR This Redis command is not allowed from script');
     const { machine } = this.machine;
@@ -120,7 +120,7 @@ export class Scripts {
 
   flush(): void {
     this.cached.clear();
-    // Functions live in the same machine.
+    // Loaded functions need the interpreter too.
     if (this.functions.libraries.size === 0) this.lua = undefined;
   }
 }

@@ -1,8 +1,8 @@
-// Answers of Redis as values of Lua, and back. https://redis.io/docs/latest/develop/interact/programmability/lua-api/
+// Converts between Redis replies and Lua values. https://redis.io/docs/latest/develop/interact/programmability/lua-api/
 
 import { Table, type Value, isTrue } from '../../lua/value.js';
 import { Refusal } from '../refusal.js';
-import { Couples, Members, NIL_LIST, Pairs, Push, Real, type Reply, SILENCE, Status, Verbatim } from '../reply.js';
+import { PairList, Members, NIL_LIST, Pairs, Push, Real, type Reply, SILENCE, Status, Verbatim } from '../reply.js';
 import type { Session } from '../session.js';
 
 export function toLua(session: Session, reply: Reply): Value {
@@ -31,12 +31,12 @@ export function toLua(session: Session, reply: Reply): Value {
   if (reply instanceof Members && protocol === 3) {
     return Table.from({ set: Table.from(Object.fromEntries(reply.items.map((item) => [String(item), true]))) });
   }
-  if (reply instanceof Couples && protocol === 3) {
+  if (reply instanceof PairList && protocol === 3) {
     const rows: Reply[] = [];
     for (let at = 0; at < reply.items.length; at += 2) rows.push(reply.items.slice(at, at + 2));
     return list(rows);
   }
-  const isWrapped = reply instanceof Pairs || reply instanceof Members || reply instanceof Couples
+  const isWrapped = reply instanceof Pairs || reply instanceof Members || reply instanceof PairList
     || reply instanceof Push;
   return list(isWrapped ? reply.items : reply as readonly Reply[]);
 }

@@ -1,4 +1,4 @@
-// A value once more, so that changes of one leave the other alone.
+// Deep copies of values.
 
 import { Hash } from './hash.js';
 import { List } from './list.js';

@@ -1,4 +1,4 @@
-// Fields and their values, in the order in which they came.
+// A hash, with its fields in insertion order.
 
 const FIELD_BYTES = 22;
 

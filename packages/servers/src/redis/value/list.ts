@@ -1,6 +1,6 @@
-// A list with two cheap ends.
+// A list with cheap insertion and removal at both ends.
 
-/** What an element costs beside its bytes. */
+/** The memory of an element in addition to its bytes. */
 const ELEMENT_BYTES = 11;
 
 export class List {
@@ -54,7 +54,7 @@ export class List {
     return this.items.slice(this.head + from, this.head + to);
   }
 
-  /** Takes `count` away and puts `added` in their place. */
+  /** Replaces `count` elements at `place` by `added`. */
   splice(place: number, count: number, ...added: readonly string[]): void {
     const removed = this.items.splice(this.head + place, count, ...added);
     for (const item of removed) this.sizeBytes -= item.length + ELEMENT_BYTES;

@@ -1,4 +1,4 @@
-// A set. As long as it is small and has nothing but integers its members stand in their order, as in Redis' intsets.
+// A set. A small set of integers is sorted, as Redis' intsets are.
 
 import { isInteger } from '../numbers.js';
 
@@ -41,7 +41,7 @@ export class MemberSet {
     return true;
   }
 
-  /** As they came. */
+  /** Iterates in insertion order. */
   [Symbol.iterator](): IterableIterator<string> {
     return this.members.values();
   }

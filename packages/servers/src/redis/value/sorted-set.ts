@@ -1,4 +1,4 @@
-// Members by score, and by their bytes where scores are alike.
+// A sorted set: members ordered by score, and by their bytes for equal scores.
 
 export interface Row { score: number; readonly member: string }
 
@@ -7,7 +7,7 @@ const ROW_BYTES = 40;
 export class SortedSet {
   readonly type = 'zset';
   readonly scores = new Map<string, number>();
-  /** In order. */
+  /** The rows in ascending order. */
   readonly rows: Row[] = [];
   sizeBytes = 0;
 
@@ -36,7 +36,7 @@ export class SortedSet {
     return true;
   }
 
-  /** Takes away those from one place up to another. */
+  /** Removes and returns the rows from rank `from` up to rank `to`. */
   cut(from: number, to: number): readonly Row[] {
     const gone = this.rows.splice(from, to - from);
     for (const { member } of gone) this.forget(member);
@@ -48,7 +48,7 @@ export class SortedSet {
     this.sizeBytes -= member.length + ROW_BYTES;
   }
 
-  /** The place of a member, or undefined. */
+  /** The rank of a member, or undefined. */
   rankOf(member: string): number | undefined {
     const score = this.scores.get(member);
     return score === undefined ? undefined : this.placeOf(score, member);
@@ -58,7 +58,7 @@ export class SortedSet {
     return this.firstWhere((row) => row.score > score || (row.score === score && row.member >= member));
   }
 
-  /** The place of the first row that `is` true of; it is true of all after it. */
+  /** The rank of the first row for which `is` holds. It must hold for all later rows too. */
   firstWhere(is: (row: Row) => boolean): number {
     let [low, high] = [0, this.rows.length];
     while (low < high) {

@@ -1,11 +1,11 @@
-// Ids of stream entries: milliseconds and a number within them.
+// The ids of stream entries: milliseconds and a sequence number.
 
 import { Refusal } from '../refusal.js';
 
 export interface StreamId { readonly ms: number; readonly seq: number }
 
 export const FIRST_ID: StreamId = { ms: 0, seq: 0 };
-/** Beyond 2^53 numbers are not exact here; no clock gets there. */
+/** Numbers beyond 2^53 are inexact here, but no clock reaches them. */
 export const LAST_ID: StreamId = { ms: Infinity, seq: Infinity };
 const LARGEST = 18_446_744_073_709_551_615n;
 const INVALID = new Refusal('ERR Invalid stream ID specified as stream command argument');
@@ -22,7 +22,7 @@ function part(value: number): string {
   return value > Number.MAX_SAFE_INTEGER ? String(LARGEST) : String(value);
 }
 
-/** `MS` or `MS-SEQ`; `-` and `+` where `openEnds`. */
+/** Parses `MS` or `MS-SEQ`, and with `openEnds` also `-` and `+`. */
 export function readId(text: string, missingSeq: number, openEnds = false): StreamId {
   if (openEnds && text === '-') return FIRST_ID;
   if (openEnds && text === '+') return LAST_ID;

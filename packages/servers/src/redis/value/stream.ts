@@ -1,12 +1,12 @@
-// A log of entries, and groups of consumers that share them. https://redis.io/docs/latest/develop/data-types/streams/
+// A stream: a log of entries, with its consumer groups. https://redis.io/docs/latest/develop/data-types/streams/
 
 import { FIRST_ID, type StreamId, compareIds, idText } from './stream-id.js';
 
 export interface StreamEntry {
   readonly id: StreamId;
-  /** Names and values in turns. */
+  /** Alternating names and values. */
   readonly fields: readonly string[];
-  /** Which block of entries it was written into: rough trimming takes away whole blocks. */
+  /** The block that holds the entry. Approximate trimming removes only whole blocks. */
   readonly block: number;
 }
 
@@ -23,9 +23,9 @@ export interface Consumer { readonly name: string; seenAt: number; readonly pend
 export interface Group {
   readonly name: string;
   lastId: StreamId;
-  /** Undefined when it cannot be known any more. */
+  /** Undefined if the number can no longer be determined. */
   entriesRead: number | undefined;
-  /** By id. */
+  /** The group's pending entries, by id. */
   readonly pending: Map<string, Pending>;
   readonly consumers: Map<string, Consumer>;
 }
@@ -61,7 +61,7 @@ export class Stream {
     this.entriesAdded++;
   }
 
-  /** The place of the first entry that is not before `id`. */
+  /** The index of the first entry that is not before `id`. */
   placeOf(id: StreamId): number {
     let [low, high] = [0, this.entries.length];
     while (low < high) {
@@ -94,10 +94,10 @@ export class Stream {
     return true;
   }
 
-  /** Takes the first entries away: all before `end`, or whole blocks of them when `isRough`. How many. */
-  trim(end: number, isRough: boolean, limit: number): number {
+  /** Removes the entries before `end`, or only whole blocks of them with `isApproximate`. Returns their number. */
+  trim(end: number, isApproximate: boolean, limit: number): number {
     let count = Math.min(end, this.entries.length);
-    if (isRough) {
+    if (isApproximate) {
       const next = this.entries[count];
       while (count > 0 && next !== undefined && this.entries[count - 1]!.block === next.block) count--;
       if (limit > 0) {
@@ -124,7 +124,7 @@ export function consumerOf(group: Group, name: string, now: number): Consumer {
   return consumer;
 }
 
-/** Gives an entry to a consumer, whoever had it before. */
+/** Assigns an entry to a consumer, even if another one had it. */
 export function deliver(group: Group, consumer: Consumer, id: StreamId, now: number): Pending {
   const key = idText(id);
   const before = group.pending.get(key);
@@ -138,7 +138,7 @@ export function deliver(group: Group, consumer: Consumer, id: StreamId, now: num
   return pending;
 }
 
-/** By id. Entries come in their order, but for those that are claimed. */
+/** Sorts pending entries by id. Only claimed entries can be out of order. */
 export function inOrder(pending: ReadonlyMap<string, Pending>): Pending[] {
   return [...pending.values()].sort((a, b) => compareIds(a.id, b.id));
 }

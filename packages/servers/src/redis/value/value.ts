@@ -14,7 +14,7 @@ export function typeOf(value: Value): string {
   return typeof value === 'string' ? 'string' : value.type;
 }
 
-/** What an entry costs beside its key and its value. */
+/** The memory of an entry in addition to its key and value. */
 const ENTRY_BYTES = 72;
 
 export function sizeOf(key: string, value: Value): number {
@@ -30,7 +30,7 @@ const areSmall = (texts: Iterable<string>): boolean => {
   return true;
 };
 
-/** How Redis would keep it: `OBJECT ENCODING`. `listpacks`: since 7.2 short lists and sets are such, too. */
+/** The value's `OBJECT ENCODING`. With `listpacks`, as since Redis 7.2, short lists and sets are listpacks too. */
 export function encodingOf(value: Value, listpacks: boolean): string {
   if (typeof value === 'string') {
     return isInteger(value) ? 'int' : value.length <= EMBEDDED_BYTES ? 'embstr' : 'raw';
