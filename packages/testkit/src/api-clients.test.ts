@@ -5,11 +5,13 @@ import { TestLab, labOf } from './lab.js';
 
 const TASK = { ContainerSpec: { Image: 'alpine', Command: ['sleep', '600'] } };
 
+type Member = 'Architecture' | 'Config' | 'DataPathPort' | 'HostConfig' | 'NetworkSettings' | 'Spec' | 'Version';
+
 let lab: TestLab;
 beforeEach(() => { lab = new TestLab(labOf(1, 1, false)); });
 
 const post = (path: string, body: Json = null, query = {}) => lab.api('host1', 'POST', path, body, query);
-const get = (path: string) => lab.api('host1', 'GET', path).body as Record<string, Record<string, Json>>;
+const get = (path: string) => lab.api('host1', 'GET', path).body as Record<Member, Record<string, Json>>;
 const shell = (line: string) => lab.shell('host1', line);
 
 describe('keys in another letter case', () => {
