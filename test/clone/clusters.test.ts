@@ -66,7 +66,8 @@ steps:
       async get(path, query) {
         const text = JSON.stringify(await engine.get(path, query)).replace('"Name":"back"', '$&,"EnableIPv4":false');
         return JSON.parse(!text.includes('"Name":"/web"') ? text
-          : text.replace('"back":{', '$&"GwPriority":100,').replace('"Healthcheck":{', '$&"Jitter":5,'));
+          : text.replace('"back":{', '$&"GwPriority":100,').replace('"Healthcheck":{', '$&"Jitter":5,')
+            .replace('"ExposedPorts":{', '$&"80":{},'));
       } }));
     const { scenario, report } = await faithfulClone(newer);
     expect(scenario).toMatch(/--stop-timeout 0 .*--health-start-interval 1s/);

@@ -152,6 +152,12 @@ describe('images', () => {
       .map((platform) => post('/containers/create', { Image: 'other' }, { platform }).status)).toEqual([201, 404, 400]);
   });
 
+  it("keep the start interval of a health check, where BuildKit's syntax is accepted", () => {
+    lab = new TestLab({ ...labOf(1, 1, false), images: { any: true, described: {} } });
+    build('FROM alpine\\nHEALTHCHECK --start-period=1m --start-interval=2s CMD true', '-t checked');
+    expect(get('/images/checked/json').Config.Healthcheck).toMatchObject({ StartInterval: 2 * SECOND });
+  });
+
   it('that cannot be loaded fail in the stream', () => {
     const { status, output } = post('/images/load', null, { quiet: '0' });
     expect([status, JSON.parse(output![0]!.text)]).toEqual([200, expect.objectContaining({ errorDetail: {

@@ -2,7 +2,7 @@
 
 import { type Container, type Endpoint, type Image, type Option } from '../cluster.js';
 import { type ApiConfig, type ApiContainer, type ApiEndpoint, type ApiNetwork, type ApiPorts, type List,
-  timeMs } from './api.js';
+  type Table, timeMs } from './api.js';
 import { type Flags, healthOptions, imageName, isAnonymousVolume, isSet, mountOption, option, optionsOf,
   those } from './options.js';
 import { HEALTHCHECK, type Knowledge, MOUNT, known, unknownFields, usually } from './unknown-fields.js';
@@ -74,9 +74,13 @@ export function containerOf(raw: ApiContainer, image: ApiConfig, around: Surroun
 export function imageOf(reference: string, config: ApiConfig): Image {
   const name = imageName(reference);
   return { id: name, name, host: '', entrypoint: config.Entrypoint ?? [], command: config.Cmd ?? [], omitted: [],
-    options: [...option('expose', Object.keys(config.ExposedPorts ?? {}).sort()),
+    options: [...option('expose', portsOf(config.ExposedPorts)),
       ...healthOptions(config.Healthcheck)] };
 }
+
+/** Compose writes `6379` for `6379/tcp`. */
+const portsOf = (ports: Table<unknown>): string[] =>
+  [...new Set(Object.keys(ports ?? {}).map((port) => port.toLowerCase().replace(/^[^/]+$/, '$&/tcp')))].sort();
 
 const unlessSame = (own: List<string>, inherited: List<string>): readonly string[] =>
   (JSON.stringify(own) === JSON.stringify(inherited) ? [] : own ?? []);
@@ -84,13 +88,13 @@ const unlessSame = (own: List<string>, inherited: List<string>): readonly string
 function settingOptions({ Id: id, Config: config, HostConfig: settings }: ApiContainer, image: ApiConfig): Option[] {
   const inherited = new Set(optionsOf(image, CONFIG_FLAGS).map(String));
   const { Name: policy = '', MaximumRetryCount: retries = 0 } = settings.RestartPolicy ?? {};
+  const implied = [...portsOf(image.ExposedPorts), ...portsOf(settings.PortBindings)];
   const hasOwnNamespace = !/^(host$|container:)/.test(settings.NetworkMode);
   return [
     ...option('hostname', hasOwnNamespace && config.Hostname !== id.slice(0, 12) && config.Hostname),
     ...option('restart', policy !== 'no' && (retries > 0 ? `${policy}:${retries}` : policy)),
     ...option('publish', publishValues(settings.PortBindings)),
-    ...option('expose', Object.keys(config.ExposedPorts ?? {}).sort()
-      .filter((port) => image.ExposedPorts?.[port] === undefined && settings.PortBindings?.[port] === undefined)),
+    ...option('expose', portsOf(config.ExposedPorts).filter((port) => !implied.includes(port))),
     // The engine stores a link as /db:/app/alias.
     ...option('link', settings.Links?.map((link) => link.replace(/^\/([^:]+):.*\//, '$1:')).sort()),
     ...optionsOf(settings, HOST_FLAGS),

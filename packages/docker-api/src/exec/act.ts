@@ -33,10 +33,13 @@ function* start(engine: Engine, request: ApiRequest, reference: string, call: Ap
   }
   const refusal = engine.execRefusal(exec.id);
   if (refusal !== undefined && exec.status === 'created') return refused(refusal);
-  const { tty, attachStdin, detachKeys = '' } = exec.spec;
-  call.begin(streamsHead(tty, attachStdin));
+  const { attachStdin, detachKeys = '' } = exec.spec;
+  // This request decides on frames, whether or not the exec has a terminal. Without frames there is only stdout.
+  const isBare = flagOf(asObject(request.body), 'Tty');
+  call.begin(streamsHead(isBare, attachStdin));
   const failed = yield* engine.startExec(exec.id, {
-    write: ({ stream, text }) => call.write(stream, text), detachKeys: parseDetachKeys(detachKeys)!,
+    write: ({ stream, text }) => { if (!isBare || stream === 'stdout') call.write(stream, text); },
+    detachKeys: parseDetachKeys(detachKeys)!,
     ...(attachStdin ? { listen: (input) => call.listen(input) } : {}),
   });
   if (failed !== undefined) call.write('stdout', `${failed.message}\r\n`);

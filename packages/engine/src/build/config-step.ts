@@ -104,7 +104,7 @@ function exposed(words: readonly string[], config: ImageConfig): ConfigStep | Fl
     ExposedPorts: Object.fromEntries(keysOf(ports).map((port) => [port, {}])) } };
 }
 
-function healthcheck({ rest, json, flags }: Instruction, config: ImageConfig): ConfigStep | Flaw {
+function healthcheck({ rest, json, flags, text }: Instruction, config: ImageConfig): ConfigStep | Flaw {
   if (/^NONE\s*$/i.test(rest)) {
     return { told: `HEALTHCHECK &{["NONE"] "0s" "0s" "0s" '\\x00'}`, config: { ...config,
       Healthcheck: { Test: ['NONE'] } } };
@@ -117,13 +117,17 @@ function healthcheck({ rest, json, flags }: Instruction, config: ImageConfig): C
     if (span === undefined) return { flaw: `invalid duration "${flags.get(flag)}" of --${flag}` };
     spans.push(span);
   }
+  // A flag of BuildKit's, which is only in the instruction's text.
+  const startInterval = /^\w+\s+(?:--\S+\s+)*?--start-interval=(\S+)/.exec(text)?.[1] ?? '0s';
+  const StartInterval = durationOf(startInterval);
+  if (StartInterval === undefined) return { flaw: `invalid duration "${startInterval}" of --start-interval` };
   const retries = Number(flags.get('retries') ?? '0');
   const [Interval, Timeout, StartPeriod] = spans as [number, number, number];
   const told = `HEALTHCHECK &{[${test.map((word) => JSON.stringify(word)).join(' ')}] ${spans.map((span) =>
     `"${durationText(span)}"`).join(' ')} '\\x${retries.toString(16).padStart(2, '0')}'}`;
   return { told, config: { ...config, Healthcheck: { Test: test, ...(Interval === 0 ? {} : { Interval }),
     ...(Timeout === 0 ? {} : { Timeout }), ...(StartPeriod === 0 ? {} : { StartPeriod }),
-    ...(retries === 0 ? {} : { Retries: retries }) } } };
+    ...(StartInterval === 0 ? {} : { StartInterval }), ...(retries === 0 ? {} : { Retries: retries }) } } };
 }
 
 /** `1m30s` in nanoseconds. */
