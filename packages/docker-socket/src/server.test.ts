@@ -123,6 +123,12 @@ describe('a Docker socket', () => {
     expect(script.requests).toHaveLength(1);
   });
 
+  it("hands on a document with Docker's spelling of its keys", async () => {
+    const script = new Script((_, listener) => listener.answered({ status: 201, body: {} }));
+    await send(await listen(script), 'POST', '/containers/create', '{"image":"a","hostconfig":{"binds":["/b:/b"]}}');
+    expect(script.requests[0]!.body).toEqual({ Image: 'a', HostConfig: { Binds: ['/b:/b'] } });
+  });
+
   it('unpacks a compressed archive, and says when it is damaged', async () => {
     const script = new Script((_, listener) => listener.answered({ status: 200, body: null }));
     const path = await listen(script);

@@ -57,7 +57,7 @@ function decode(value: Json, given: string, field: Field | undefined, earlier?: 
 
 function decodeStruct(value: Json, struct: Shape, outer: Field | undefined, earlier: Json | undefined): Json {
   const document = asObject(value);
-  const members = new Map(Object.entries(asObject(earlier)));
+  const members: Record<string, Json | undefined> = { ...asObject(earlier) };
   for (const key of Object.keys(document)) {
     const member = memberOf(struct, key);
     const given = document[key] ?? null;
@@ -65,12 +65,12 @@ function decodeStruct(value: Json, struct: Shape, outer: Field | undefined, earl
     const { name, type } = member;
     if (given === null) {
       // Routes tell a body that names a member from one that names none.
-      if (outer === undefined && type === 'string' && !members.has(name)) members.set(name, '');
+      if (outer === undefined && type === 'string') members[name] ??= '';
       continue;
     }
-    members.set(name, decode(given, type, { struct, name, outer }, members.get(name)));
+    members[name] = decode(given, type, { struct, name, outer }, members[name]);
   }
-  return Object.fromEntries(members);
+  return members;
 }
 
 /** What null becomes in a list or a map. */

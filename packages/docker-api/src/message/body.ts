@@ -3,6 +3,7 @@
 import type { Json } from '@netreel/sim';
 import { bodyRule } from '../go/bodies.js';
 import { decodeJson } from '../go/syntax.js';
+import { unmarshal } from '../go/unmarshal.js';
 import type { ApiAnswer, OutputChunk } from '../http.js';
 
 const JSON_TYPE = 'application/json';
@@ -37,7 +38,11 @@ export function documentOf(text: string, type: string, method: string,
   }
   const decoded = decodeJson(text, false);
   // For Go `null` leaves a document as it is when nothing was said.
-  if ('value' in decoded) return { body: decoded.value ?? {} };
+  if ('value' in decoded) {
+    // Whoever reads the request on its way, or in the history, gets Docker's spelling. The engine refuses a misfit.
+    const typed = unmarshal(decoded.value ?? {}, rule.type);
+    return { body: 'value' in typed ? typed.value : decoded.value };
+  }
   return { status: rule.status,
     message: decoded.flaw === 'unexpected end of JSON input' ? 'unexpected EOF' : decoded.flaw };
 }

@@ -29,9 +29,10 @@ function ignoredIn(value: Json | undefined, type: string, engine: Engine): reado
   if (members === undefined) return [];
   const struct = asObject(value);
   const names: string[] = [];
-  for (const [key, given] of Object.entries(struct)) {
-    const member = members.get(key);
-    if (member === undefined || given === undefined || isEmpty(given, key)) continue;
+  for (const key of Object.keys(struct)) {
+    const given = struct[key] ?? null;
+    const member = isEmpty(given, key) ? undefined : members.get(key);
+    if (member === undefined) continue;
     const setting = BY_MEMBER.get(`${member.owner}.${key}`);
     const ignored = setting !== undefined && (setting.ignored?.(given, { struct, engine }) ?? true);
     if (ignored !== false) names.push(...(ignored === true ? [setting!.name] : ignored));

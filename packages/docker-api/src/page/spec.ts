@@ -23,7 +23,7 @@ POST /grpc                            refused  BuildKit's sessions
 GET /containers/json                  done     all filters
 POST /containers/create               done     limits and security options are checked, kept and shown
 GET /containers/{id}/json             done
-GET /containers/{id}/top              done     columns of ps: -ef, aux, -o
+GET /containers/{id}/top              done     the formats of ps (-f, -l, -j, aux, -o); no selection or sorting
 GET /containers/{id}/logs             done     follow, since, until, timestamps, tail, details
 GET /containers/{id}/stats            done     network counters are real; CPU and memory are estimated
 POST /containers/{id}/start           done

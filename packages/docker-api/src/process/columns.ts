@@ -66,6 +66,9 @@ const COLUMNS: ReadonlyMap<string, PsColumn> = new Map<string, PsColumn>([
   ['pmem', fixed('%MEM', '0.0')], ['vsz', fixed('VSZ', String(VIRTUAL_KILOBYTES))],
   ['rss', fixed('RSS', String(PROCESS_BYTES / 1024))], ['stat', fixed('STAT', 'Ss')], ['s', fixed('S', 'S')],
   ['state', fixed('S', 'S')], ['ni', fixed('NI', '0')], ['pri', fixed('PRI', '19')], ['nlwp', fixed('NLWP', '1')],
+  ['lwp', { title: 'LWP', cell: ({ pid }) => String(pid) }], ['f', fixed('F', '4')], ['opri', fixed('PRI', '80')],
+  ['priority', fixed('PRI', '20')], ['addr', fixed('ADDR', '-')], ['sz', fixed('SZ', String(VIRTUAL_KILOBYTES / 4))],
+  ['wchan', fixed('WCHAN', '-')], ['psr', fixed('PSR', '0')], ['tpgid', fixed('TPGID', '-1')],
 ]);
 
 function userOf({ user }: HostProcess): string {
@@ -77,33 +80,9 @@ function ttyOf({ terminal }: HostProcess): string {
   return terminal ? 'pts/0' : '?';
 }
 
-const FULL = ['UID=user', 'pid', 'ppid', 'c', 'stime', 'TTY=tname', 'time', 'cmd'];
-const USERS = ['user', 'pid', '%cpu', '%mem', 'vsz', 'rss', 'TTY=tname', 'stat', 'START=stime', 'bsdtime', 'command'];
-const SHORT = ['pid', 'TTY=tname', 'time', 'CMD=comm'];
-
-/** The columns that arguments of `ps` ask for, or what `ps` says of them. */
-export function psColumns(args: string): readonly PsColumn[] | { readonly flaw: string } {
-  const words = args.split(/\s+/).filter((word) => word !== '');
-  const chosen: string[] = [];
-  let style = '';
-  for (let place = 0; place < words.length; place++) {
-    const [, letters, attached] = /^-?([a-zA-Z]*?)(?:o(.*))?$/s.exec(words[place]!) ?? [];
-    if (letters === undefined) return { flaw: `error: unsupported option: ${words[place]!}` };
-    style += letters;
-    if (attached !== undefined) chosen.push(...(attached === '' ? words[++place] ?? '' : attached).split(','));
-  }
-  if (chosen.length > 0) return named(chosen);
-  return named(style.includes('u') ? USERS : style.includes('f') || words.length === 0 ? FULL : SHORT);
-}
-
-/** `name` or `TITLE=name`. */
-function named(names: readonly string[]): readonly PsColumn[] | { readonly flaw: string } {
-  const columns: PsColumn[] = [];
-  for (const name of names) {
-    const [title, meant] = /^[A-Z]+=/.test(name) ? name.split('=') as [string, string] : [undefined, name];
-    const column = COLUMNS.get(meant);
-    if (column === undefined) return { flaw: `error: unknown user-defined format specifier ${JSON.stringify(name)}` };
-    columns.push(title === undefined ? column : { ...column, title });
-  }
-  return columns;
+/** The column of a format specifier: `name`, `name:WIDTH`, `name=TITLE`. Undefined if ps has none of that name. */
+export function psColumn(specifier: string): PsColumn | undefined {
+  const [, name = '', title] = /^([^:=]*)(?::\d+)?(?:=(.*))?$/s.exec(specifier) ?? [];
+  const column = COLUMNS.get(name);
+  return column === undefined || title === undefined ? column : { ...column, title };
 }

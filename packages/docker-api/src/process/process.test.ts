@@ -5,6 +5,10 @@ describe('docker top', () => {
     ['', ['UID', 'PID', 'PPID', 'C', 'STIME', 'TTY', 'TIME', 'CMD']], ['ps_args=-o pid,comm', ['PID', 'COMMAND']],
     ['ps_args=-o pid -o args', ['PID', 'COMMAND']],
     ['ps_args=aux', ['USER', 'PID', '%CPU', '%MEM', 'VSZ', 'RSS', 'TTY', 'STAT', 'START', 'TIME', 'COMMAND']],
+    ['ps_args=axww', ['PID', 'TTY', 'STAT', 'TIME', 'COMMAND']],
+    ['ps_args=-eopid,user:20,comm=NAME', ['PID', 'USER', 'NAME']],
+    ['ps_args=-fj --forest', ['UID', 'PID', 'PPID', 'PGID', 'SID', 'C', 'STIME', 'TTY', 'TIME', 'CMD']],
+    ['ps_args=-ely', ['S', 'UID', 'PID', 'PPID', 'C', 'PRI', 'NI', 'RSS', 'SZ', 'WCHAN', 'TTY', 'TIME', 'CMD']],
   ])('has the columns of ps %s', (query, titles) => {
     const client = new Client();
     client.run('box');
@@ -20,6 +24,8 @@ describe('docker top', () => {
     expect(client.send('GET', '/containers/box/top?ps_args=-oargs').body)
       .toEqual({ message: "Couldn't find PID field in ps output" });
     expect(client.send('GET', '/containers/box/top?ps_args=-onosuch').status).toBe(500);
+    expect(['-z', '-C%20sleep'].map((args) => client.get(`/containers/box/top?ps_args=${args}`).message))
+      .toEqual(['ps: error: unsupported SysV option', 'ps: error: the option -C is not simulated']);
     expect(client.send('GET', '/containers/idle/top').status).toBe(409);
   });
 });

@@ -5,7 +5,8 @@ import { containerNotice, findContainer, isRefusal, isRunning, usageOf, type Con
   type Engine, type EngineTables } from '@netreel/engine';
 import { answer, failure, refused } from '../answer.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
-import { psColumns, type HostProcess } from './columns.js';
+import type { HostProcess } from './columns.js';
+import { psColumns } from './ps-arguments.js';
 
 /** What runs now; those who watch are told that somebody looked. */
 export function* top(engine: Engine, request: ApiRequest, reference: string): Operation<ApiAnswer> {
