@@ -229,15 +229,15 @@ describe('a Docker socket', () => {
     const heard: string[] = [];
     const done = new Promise<void>((resolve) => socket.on('data', (bytes) => {
       heard.push(bytes.toString().split('\r\n')[0]!);
-      if (heard.length === 1) socket.write('{"a":1}');
+      if (heard.length === 1) socket.write('{"Tty":true}');
       else resolve();
     }));
     socket.write('POST /containers/create HTTP/1.1\r\nHost: d\r\nExpect: 100-continue\r\n' +
-      'Content-Type: application/json\r\nContent-Length: 7\r\n\r\n');
+      'Content-Type: application/json\r\nContent-Length: 12\r\n\r\n');
     await done;
     socket.destroy();
     expect(heard).toEqual(['HTTP/1.1 100 Continue', 'HTTP/1.1 200 OK']);
-    expect(script.requests[0]!.body).toEqual({ a: 1 });
+    expect(script.requests[0]!.body).toEqual({ Tty: true });
   });
 });
 

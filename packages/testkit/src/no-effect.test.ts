@@ -41,8 +41,9 @@ test('settings of networks, endpoints and volumes', () => {
     'network connect --gw-priority -1 --driver-opt com.docker.network.endpoint.ifname=net0 app later',
     'volume create -o type=nfs -o device=:/export shared')).toEqual([
     'network app: --ipv4=false', 'network app: option com.docker.network.bridge.gateway_mode_ipv4',
-    'container first: gw-priority', 'container later: option com.docker.network.endpoint.ifname',
-    'container later: gw-priority', "volume shared: the volume driver's configuration"]);
+    'container first: gw-priority', 'container later: gw-priority',
+    'container later: option com.docker.network.endpoint.ifname',
+    "volume shared: the volume driver's configuration"]);
 });
 
 test('settings of a swarm, and those of a service once for all its tasks', () => {

@@ -3,7 +3,7 @@
 import { type Engine, findContainer, isRefusal } from '@netreel/engine';
 import { type Json, reportCaveat } from '@netreel/sim';
 import { bodyRule } from '../go/bodies.js';
-import { SHAPES } from '../go/shapes.js';
+import { type Member, SHAPES } from '../go/shapes.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
 import { asObject, textOf } from '../json.js';
 import { SETTINGS, type Setting } from './settings.js';
@@ -23,22 +23,39 @@ export function reportIgnoredSettings(engine: Engine, request: ApiRequest, answe
 
 function ignoredIn(value: Json | undefined, type: string, engine: Engine): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
-  const item = /^(?:\[\]\*?(.+)|map\[\*?(.+)\])$/.exec(type);
-  if (item !== null) return Object.values(value).flatMap((each) => ignoredIn(each, item[1] ?? item[2]!, engine));
-  const members = SHAPES.get(type)?.members;
-  if (members === undefined) return [];
+  if (!SHAPES.has(type)) return Object.values(value).flatMap((each) => ignoredIn(each, structOf(type), engine));
   const struct = asObject(value);
   const names: string[] = [];
-  for (const key of Object.keys(struct)) {
-    const given = struct[key] ?? null;
-    const member = isEmpty(given, key) ? undefined : members.get(key);
-    if (member === undefined) continue;
-    const setting = BY_MEMBER.get(`${member.owner}.${key}`);
+  for (const { name, type: inner, setting, leadsOn } of watchedIn(type)) {
+    const given = struct[name] ?? null;
+    if (isEmpty(given, name)) continue;
     const ignored = setting !== undefined && (setting.ignored?.(given, { struct, engine }) ?? true);
     if (ignored !== false) names.push(...(ignored === true ? [setting!.name] : ignored));
-    names.push(...ignoredIn(given, member.type, engine));
+    if (leadsOn) names.push(...ignoredIn(given, inner, engine));
   }
   return names;
+}
+
+/** A member that is in the table, or that holds a struct which has such members. */
+interface Watched extends Member {
+  readonly setting: Setting | undefined;
+  readonly leadsOn: boolean;
+}
+
+/** By struct. Every container that is created is looked at, and most of its hundred members never matter. */
+const watched = new Map<string, readonly Watched[]>();
+
+function watchedIn(struct: string): readonly Watched[] {
+  const list = watched.get(struct) ?? [...new Set(SHAPES.get(struct)?.members.values())].map((member) => ({ ...member,
+    setting: BY_MEMBER.get(`${member.owner}.${member.name}`), leadsOn: watchedIn(structOf(member.type)).length > 0 }))
+    .filter(({ setting, leadsOn }) => setting !== undefined || leadsOn);
+  watched.set(struct, list);
+  return list;
+}
+
+/** The type of the items of a list or a map; any other type itself. */
+function structOf(type: string): string {
+  return type.replace(/^(\[\]|map\[)\*?|\]$/g, '');
 }
 
 /** Go's zero values. EnableIPv4 is the one flag whose default is true. */
