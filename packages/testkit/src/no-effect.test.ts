@@ -31,7 +31,7 @@ test('settings of containers', () => {
     + '--log-driver gelf --oom-kill-disable nginx',
   'create --name other nginx', 'update --cpu-quota 5000 other').sort())
     .toEqual(['--oom-kill-disable', 'dropping capabilities other than NET_RAW', 'sending logs to a collector',
-      'sharing a PID namespace', 'the CPU limit', 'the size of a tmpfs', 'ulimit nofile']
+      'sharing a PID namespace', 'the CPU limit', 'the size of a tmpfs', 'ulimit nofile, on sockets outside Python,']
       .map((name) => `container box: ${name}`).concat('container other: the CPU limit'));
 });
 

@@ -56,7 +56,7 @@ export const SETTINGS: readonly Setting[] = [
   { members: members('ContainerResources', 'KernelMemory KernelMemoryTCP'), name: 'the limit of kernel memory' },
   { members: ['ContainerResources.OomKillDisable'], name: '--oom-kill-disable' },
   { members: members('ContainerResources', 'Devices DeviceRequests'), name: 'access to devices' },
-  { members: ['Ulimit.Name'], name: 'a ulimit of memory, CPU time or file size, or below 65,535 files or processes',
+  { members: ['Ulimit.Name'], name: 'a ulimit of memory, CPU time or file size, or below 65,535 sockets or processes',
     ignored: ignoredUlimit },
   { members: ['HostConfig.ShmSize'], name: 'a /dev/shm below 64 MiB', ignored: (value) => Number(value) < SHM_BYTES },
   { members: ['HostConfig.PidMode'], name: 'sharing a PID namespace' },
@@ -105,7 +105,8 @@ function ignoredUlimit(name: Json, { struct }: Surroundings): readonly string[] 
   const soft = Number(struct['Soft'] ?? 0);
   const limit = name as string;
   const binds = soft >= 0 && (SIZE_LIMITS.includes(limit) || (COUNT_LIMITS.includes(limit) && soft < GENEROUS_COUNT));
-  return binds ? [`ulimit ${limit}`] : [];
+  // The descriptor table heeds nofile, but only Python keeps its sockets there.
+  return binds ? [limit === 'nofile' ? 'ulimit nofile, on sockets outside Python,' : `ulimit ${limit}`] : [];
 }
 
 function dropsNeededCapability(dropped: Json, { struct }: Surroundings): boolean {
