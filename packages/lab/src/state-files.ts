@@ -30,7 +30,7 @@ export interface LabState {
   readonly control: string;
   /** Holds its sockets. */
   readonly folder: string;
-  /** Of a lab over processes: the Redis that has its history until it is down. */
+  /** Of a lab over processes: the Redis that has its history until it is down. The URL holds its password. */
   readonly redisUrl?: string;
   /** Where debuggers of its programs connect. */
   readonly debugger?: string;
@@ -67,7 +67,8 @@ export function socketFolder(paths: Paths, name = 'live'): string {
 
 export function writeState(paths: Paths, state: LabState): void {
   // Whole or not at all: others may read at any moment.
-  writeFileSync(`${stateFile(paths)}.new`, `${JSON.stringify(state, null, 2)}\n`);
+  writeFileSync(`${stateFile(paths)}.new`, `${JSON.stringify(state, null, 2)}\n`,
+    { mode: state.redisUrl === undefined ? 0o640 : 0o600 });
   renameSync(`${stateFile(paths)}.new`, stateFile(paths));
 }
 

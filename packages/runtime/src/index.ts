@@ -40,7 +40,7 @@ export { copyRun } from './journal/copy.js';
 export type { CopyChanges } from './journal/copy.js';
 export { type Bundles, bringFiles, bundlesOf, copyBundles, keepFiles } from './journal/bundles/bundles.js';
 export { DiskBundles } from './journal/bundles/disk.js';
-export { endsWithParent, findServer, startServer } from './servers.js';
+export { endsWithParent, findServer, newPassword, startServer } from './servers.js';
 export { keepServer } from './kept-server.js';
 export type { RunningServer, ServerKind, ServerOptions, ServerProgram, ServerStart } from './servers.js';
 export { WrongSetting, readServiceConfig } from './loop/service-config.js';

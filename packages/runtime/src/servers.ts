@@ -2,7 +2,8 @@
 // process id. What is missing is a value, since a lab can do without.
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { accessSync, constants, existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { accessSync, constants, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { delimiter, join } from 'node:path';
 import { bundle } from './bundle.js';
@@ -19,6 +20,8 @@ export interface ServerOptions {
   readonly port?: number;
   /** A configuration file; the other options take precedence over it. */
   readonly configFile?: string;
+  /** Clients have to give it, and the server's `url` holds it. It takes the place of `configFile`. */
+  readonly password?: string;
   /** More of the server's own arguments. */
   readonly extraArguments?: readonly string[];
 }
@@ -92,16 +95,30 @@ export async function startServer(kind: ServerKind, options: ServerOptions): Pro
   const program = findServer(kind);
   if (program === undefined) return { ok: false, reason: 'missing',
     message: `there is no ${kind}-server on this machine` };
-  mkdirSync(options.dataDir, { recursive: true });
+  mkdirSync(options.dataDir, { recursive: true, mode: 0o700 });
   let message = '';
   // Between looking for a free port and taking it, somebody else may have taken it.
   for (let attempt = 0; attempt < (options.port === undefined ? ATTEMPTS : 1); attempt++) {
     const port = options.port ?? await freePort();
-    const outcome = await startOn(kind, program, options, port);
+    const outcome = await withPassword(kind, options, port, (given) => startOn(kind, program, given, port));
     if (typeof outcome !== 'string') return { ok: true, server: outcome };
     message = outcome;
   }
   return { ok: false, reason: 'failed', message };
+}
+
+/** For a server that only this user's processes may use. */
+export const newPassword = (): string => randomBytes(24).toString('hex');
+
+/** Every user sees a process's arguments, so the password goes through a private file while the server starts. */
+async function withPassword<T>(kind: ServerKind, options: ServerOptions, port: number,
+  start: (options: ServerOptions) => Promise<T>): Promise<T> {
+  const { password, dataDir } = options;
+  if (password === undefined) return start(options);
+  const configFile = join(dataDir, `access-${port}.conf`);
+  writeFileSync(configFile, kind === 'redis' ? `requirepass ${password}\n` : `authorization { token: "${password}" }\n`,
+    { mode: 0o600 });
+  return start({ ...options, configFile }).finally(() => rmSync(configFile, { force: true }));
 }
 
 function serverArguments(kind: ServerKind, options: ServerOptions, port: number, name: string): string[] {
@@ -134,9 +151,9 @@ async function startOn(kind: ServerKind, program: ServerProgram, options: Server
   const wanted = proofs(kind, name, child.pid);
   const deadlineMs = wallClock.nowMs() + START_MS;
   while (end === undefined && wallClock.nowMs() < deadlineMs) {
-    if (await answers(kind, port, wanted)) {
+    if (await answers(kind, port, wanted, options.password)) {
       if (end !== undefined) break;
-      return running(kind, child, port, gone);
+      return running(kind, child, port, gone, options.password);
     }
     await wallClock.sleep(20);
   }
@@ -154,13 +171,15 @@ export function endsWithParent(): readonly string[] {
   return setpriv === undefined ? [] : [setpriv, '--pdeathsig', 'KILL', '--'];
 }
 
-function running(kind: ServerKind, child: ChildProcess, port: number, gone: Promise<string>): RunningServer {
+function running(kind: ServerKind, child: ChildProcess, port: number, gone: Promise<string>,
+  password?: string): RunningServer {
   // A process that ends without having stopped its servers must not leave them behind.
   const endWithUs = (): void => { child.kill('SIGKILL'); };
   process.once('exit', endWithUs);
   void gone.then(() => process.removeListener('exit', endWithUs));
   return {
-    url: `${kind}://127.0.0.1:${port}`, pid: child.pid!, port, ended: gone,
+    url: `${kind}://${password === undefined ? '' : `${password}@`}127.0.0.1:${port}`,
+    pid: child.pid!, port, ended: gone,
     stop: async () => {
       child.kill('SIGTERM');
       const late = setTimeout(() => child.kill('SIGKILL'), STOP_MS);
@@ -193,7 +212,7 @@ function proofs(kind: ServerKind, name: string, pid: number | undefined): readon
 }
 
 /** Whether our server answers: NATS greets by itself, Redis answers PING once its data are loaded. */
-function answers(kind: ServerKind, port: number, wanted: readonly string[]): Promise<boolean> {
+function answers(kind: ServerKind, port: number, wanted: readonly string[], password?: string): Promise<boolean> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1');
     let heard = '';
@@ -204,7 +223,8 @@ function answers(kind: ServerKind, port: number, wanted: readonly string[]): Pro
     socket.setTimeout(500, () => end(false));
     socket.once('error', () => end(false));
     socket.once('close', () => end(false));
-    if (kind === 'redis') socket.once('connect', () => socket.write('PING\r\nINFO server\r\n'));
+    const login = password === undefined ? '' : `AUTH ${password}\r\n`;
+    if (kind === 'redis') socket.once('connect', () => socket.write(`${login}PING\r\nINFO server\r\n`));
     socket.on('data', (data: Buffer) => {
       heard += data.toString('latin1');
       if (wanted.every((proof) => heard.includes(proof))) end(true);

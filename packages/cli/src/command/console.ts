@@ -28,7 +28,7 @@ export async function consoleCommand(context: CommandContext, reference: string 
   const live = reference === undefined ? liveLab(context, name) : undefined;
   // A lab over processes writes into its Redis.
   const choice: JournalChoice = redis !== undefined ? { redis }
-    : live?.redisUrl === undefined ? {} : { redis: live.redisUrl };
+    : live?.redisUrl === undefined ? {} : { redis: true };
   // A run that is being written ends in the middle of an entry: that is no trouble.
   const tell = live === undefined ? notice : (): void => undefined;
   const serve = async (journal: Journal, run?: string): Promise<void> => {
@@ -56,7 +56,7 @@ export async function consoleCommand(context: CommandContext, reference: string 
     return withRun(paths, choice, reference ?? live?.run ?? 'last', tell, serve);
   }
   // A search may not have recorded its first finding yet.
-  mkdirSync(paths.runs, { recursive: true });
+  mkdirSync(paths.runs, { recursive: true, mode: 0o700 });
   await withJournal(paths, choice, tell, serve);
 }
 

@@ -1,6 +1,6 @@
 // Which journal a command reads or writes: files in the project's folder, one file, or Redis.
 
-import { type Journal, WrongAddress, redisJournal, reelFile, startServer } from '@netreel/runtime';
+import { type Journal, WrongAddress, newPassword, redisJournal, reelFile, startServer } from '@netreel/runtime';
 import { mustBeReadable, EXIT, UserError } from '@netreel/errors';
 import { fileWord, netreelLine, noteReference } from '../invocation.js';
 import { redisOfLab } from '../state-files.js';
@@ -25,7 +25,8 @@ export async function withJournal<T>(paths: Paths, choice: JournalChoice, notice
   }
   // A lab that is up has a server on the project's data already.
   const running = choice.redis === true ? redisOfLab(paths) : choice.redis;
-  const started = running === undefined ? await startServer('redis', { dataDir: paths.redis }) : undefined;
+  const started = running !== undefined ? undefined
+    : await startServer('redis', { dataDir: paths.redis, password: newPassword() });
   if (started?.ok === false) throw new UserError(EXIT.unreachable, started.message);
   const journal = openRedis(running ?? started!.server.url, notice);
   try {
@@ -41,7 +42,7 @@ const PATIENCE_MS = 5_000;
 
 function openRedis(url: string, skipped: (notice: string) => void): Journal {
   // What was typed stands in the list of processes, and may hold a password. Linux shows the title instead.
-  if (/@|Password=/.test(url)) process.title = 'netreel';
+  if (/@|Password=/.test(url) && process.argv.some((word) => word.includes(url))) process.title = 'netreel';
   try {
     return redisJournal(url, { patienceMs: PATIENCE_MS, refusedMs: PATIENCE_MS, skipped });
   } catch (error) {

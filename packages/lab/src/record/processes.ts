@@ -4,7 +4,7 @@
 
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Journal, type RunManifest, type RunningServer, type WaitCause, keepServer,
+import { type Journal, type RunManifest, type RunningServer, type WaitCause, keepServer, newPassword,
   redisJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 import type { Ending, Scenario, StepResult } from '@netreel/world';
@@ -32,10 +32,10 @@ export class RunServers {
   private constructor(readonly redis: RunningServer, readonly nats: RunningServer, private readonly natsData: string) {}
 
   static async start(paths: Paths): Promise<RunServers> {
-    const redis = await keepServer('redis', { dataDir: paths.redis, fsync: 'always' });
+    const redis = await keepServer('redis', { dataDir: paths.redis, fsync: 'always', password: newPassword() });
     if (!redis.ok) throw new UserError(EXIT.unreachable, redis.message);
     const natsData = join(paths.home, `nats-${process.pid}`);
-    const nats = await keepServer('nats', { dataDir: natsData });
+    const nats = await keepServer('nats', { dataDir: natsData, password: newPassword() });
     if (!nats.ok) {
       await redis.server.stop();
       throw new UserError(EXIT.unreachable, nats.message);
