@@ -81,7 +81,7 @@ export class StandbyProcess {
 
 /** Also deletes the folders of consoles that were killed together with their standbys. */
 function newFolder(parent: string): string {
-  mkdirSync(parent, { recursive: true });
+  mkdirSync(parent, { recursive: true, mode: 0o700 });
   for (const name of readdirSync(parent)) {
     if (!isProcess(parseInt(name, 10))) rmSync(join(parent, name), { recursive: true, force: true });
   }

@@ -19,7 +19,7 @@ export class ResultCache {
     const [first = '', ...lines] = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
     const sizeBytes = lines.reduce((sum, { length }) => sum + length + 1, 0);
     if (first !== build || sizeBytes >= BYTES_MAX) {
-      mkdirSync(dirname(file), { recursive: true });
+      mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
       writeFileSync(file, `${build}\n`);
       return;
     }

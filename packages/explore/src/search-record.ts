@@ -66,7 +66,7 @@ const folderOf = (home: string): string => join(home, 'explore', 'searches');
 
 export function writeSearch(home: string, record: SearchRecord): void {
   const file = join(folderOf(home), `${record.id}.json`);
-  mkdirSync(folderOf(home), { recursive: true });
+  mkdirSync(folderOf(home), { recursive: true, mode: 0o700 });
   writeFileSync(`${file}.new`, `${JSON.stringify(record)}\n`);
   renameSync(`${file}.new`, file);
 }

@@ -81,7 +81,8 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
     ...(images === undefined || images.own.length === 0 ? {} : { ownPrograms: images.own }) } };
 }
 
-const warn = (text: string): void => process.emitWarning(text, 'NetreelWarning');
+/** Tests have no terminal of their own for notices. */
+export const warn = (text: string): void => process.emitWarning(text, 'NetreelWarning');
 
 function seedOf({ seed }: LabOptions, { NETREEL_SEED: set = '' }: NodeJS.ProcessEnv): number {
   if (seed !== undefined || set === '') return seed ?? 1;

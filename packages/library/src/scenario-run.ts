@@ -4,6 +4,7 @@ import { fileWord, runAndRecord, shellWord } from '@netreel/lab';
 import { sharing } from '@netreel/share';
 import { readScenarioFile } from '@netreel/scenario';
 import { failedChecks } from './failures.js';
+import { warn } from './options.js';
 import { keepNewest, nearestPlaces } from './recording.js';
 
 /** The result of a scenario. */
@@ -42,7 +43,7 @@ export class ScenarioFailed extends Error {
  */
 export async function runScenario(file: string, { seed }: { readonly seed?: number } = {}): Promise<ScenarioOutcome> {
   const paths = nearestPlaces();
-  const { scenario, text } = readScenarioFile(file, seed, sharing({ paths, notice: () => undefined }));
+  const { scenario, text } = readScenarioFile(file, seed, sharing({ paths, notice: warn }));
   const outcome = await runAndRecord({ paths, notice: () => undefined }, scenario, text,
     { result: () => undefined, notice: () => undefined });
   if (outcome.verdict === 'failed') throw new ScenarioFailed(file, outcome);

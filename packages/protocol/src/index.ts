@@ -13,7 +13,7 @@ export type { NodeNames, Shapes } from './describe.js';
 export { type FieldDifference, excerpts, fieldDifferences, recordDifferences } from './difference.js';
 export { bundleFlaw, bundleHead, contentHash } from './bundle.js';
 // Bundles that this process holds, for all who live or read runs.
-export { isKept, keepBundle, keptBundle, keptBundles, listingOf, type Listed } from '@netreel/engine';
+export { isKept, keepBundle, keptBundle, keptBundles, keptBytes, listingOf, type Listed } from '@netreel/engine';
 export { protoFiles } from './proto-text.js';
 export { SCHEMA_GENERATIONS, readsSchema, schemaVersion } from './version.js';
 export { withDigests } from './with-digests.js';

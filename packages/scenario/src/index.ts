@@ -19,3 +19,4 @@ export { didYouMean } from './similar.js';
 export { readDuration, readSize } from './spelling.js';
 export { isFlag } from './values.js';
 export { EXIT, UserError } from '@netreel/errors';
+export { readTextFile } from './text-file.js';

@@ -46,10 +46,10 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
 /** What `share` makes of the folders that a scenario names. `file`: beside which they lie. */
 export function readShared(source: ScenarioSource, share: ShareFolders, file: string, text: string):
   readonly SharedFolder[] {
-  const { share: wanted = [] } = checked(source, [], scenarioShape, source.value);
+  const { share: wanted = [], 'share-ignore': ignored = [] } = checked(source, [], scenarioShape, source.value);
   if (wanted.length === 0) return [];
   try {
-    return share(wanted, file, text);
+    return share(wanted.map((folder) => ({ ...folder, ignored })), file, text);
   } catch (error) {
     if (error instanceof UserError) throw source.error(['share'], error.message);
     throw error;

@@ -11,7 +11,7 @@ import { recordName } from './fault-rules.js';
 import { hostsShape, underlayShape } from './host-shape.js';
 import { duration, flag, names, oneOf, size, text, textMatch, whole, word } from './values.js';
 import { imagesShape } from './image-shape.js';
-import { shareShape, sharedShape } from './share.js';
+import { ignoreShape, shareShape, sharedShape } from './share.js';
 import { availabilityShape } from './workload-shape.js';
 
 const expectation = z.strictObject({
@@ -101,6 +101,7 @@ export const scenarioShape = z.strictObject({
   images: imagesShape.optional()
     .describe('Images beside the catalogue: any (stand-ins for unknown names), a file, descriptions, or a list'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),
+  'share-ignore': ignoreShape.optional().describe('Files to leave out of every shared folder, as in .dockerignore'),
   shared: sharedShape.optional().describe('Digests of the shared folders; written by netreel into recorded runs'),
   hosts: hostsShape,
   underlay: underlayShape,

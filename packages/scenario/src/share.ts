@@ -2,6 +2,7 @@
 // that a run keeps carries the digests.
 
 import { posix } from 'node:path';
+import { readIgnore } from '@netreel/patterns';
 import type { SharedFolder } from '@netreel/sim';
 import { z } from 'zod';
 import { word } from './values.js';
@@ -12,6 +13,8 @@ export interface WantedFolder {
   readonly source: string;
   /** Where it lies on the hosts; if not said, as what it is called, in `/`. */
   readonly place?: string;
+  /** Patterns of `share-ignore`. */
+  readonly ignored?: readonly string[];
 }
 
 /** Reads folders. `text`: the scenario. Throws a UserError for what cannot be shared. */
@@ -25,6 +28,13 @@ const beside = word.transform((source): WantedFolder => ({ source }));
 export const shareShape = beside.transform((folder) => [folder]).or(z.array(beside))
   .or(z.record(z.string(), place).transform((places) => Object.entries(places)
     .map(([source, at]): WantedFolder => ({ source, place: at }))));
+
+const pattern = word.superRefine((text, context) => {
+  const rules = readIgnore(text);
+  if (typeof rules === 'string') context.addIssue({ code: 'custom', message: rules });
+});
+
+export const ignoreShape = pattern.transform((one) => [one]).or(z.array(pattern));
 
 const digest = z.string().regex(/^[0-9a-f]{64}$/, 'a digest has 64 hexadecimal digits');
 

@@ -33,7 +33,7 @@ export class DigestCache {
   /** Saves the cache, without the entries that this run did not use. */
   save(): void {
     if (!this.isChanged && this.now.size === this.before.size) return;
-    mkdirSync(dirname(this.file), { recursive: true });
+    mkdirSync(dirname(this.file), { recursive: true, mode: 0o700 });
     const draft = `${this.file}.${process.pid}`;
     writeFileSync(draft, [...this.now].map(([key, digest]) => `${digest} ${key}\n`).join(''));
     renameSync(draft, this.file);

@@ -39,7 +39,7 @@ export class FolderCache {
   keep({ hash, isSettled }: Signature, digest: string): void {
     this.digests.save();
     if (!isSettled) return;
-    mkdirSync(this.directory, { recursive: true });
+    mkdirSync(this.directory, { recursive: true, mode: 0o700 });
     const draft = `${this.file}.${process.pid}`;
     writeFileSync(draft, JSON.stringify({ signature: hash, digest } satisfies Found));
     renameSync(draft, `${this.file}.json`);

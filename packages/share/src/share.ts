@@ -1,17 +1,18 @@
 // Reads the shared folders of a lab once, before it starts. Their contents are stored beside the runs by digest, so the
 // next run reads only what has changed.
 
-import { type Stats, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { type Stats, existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, normalize, relative, resolve } from 'node:path';
 import { readIgnore } from '@netreel/patterns';
 import { isKept, keepBundle } from '@netreel/protocol';
 import { DiskBundles } from '@netreel/runtime';
 import { EXIT, UserError, pathError } from '@netreel/errors';
-import { type ShareFolders, type WantedFolder, shareShape } from '@netreel/scenario';
+import { type ShareFolders, type WantedFolder, readTextFile, shareShape } from '@netreel/scenario';
 import type { SharedFolder } from '@netreel/sim';
 import { FolderCache } from './folder-cache.js';
 import { FolderChanged, FolderReader, type Omission } from './folder-reader.js';
 import type { Path } from './names.js';
+import { describeSecrets } from './secrets.js';
 import { FolderListing } from './folder-listing.js';
 import { IGNORE_FILE, SizeLimits } from './size-limits.js';
 
@@ -25,6 +26,8 @@ interface PlacedFolder {
   readonly source: string;
   /** Its paths on the hosts. */
   readonly places: readonly string[];
+  /** Patterns to leave out, beside those of its own file. */
+  readonly ignored?: readonly string[];
 }
 
 /** Netreel's home folder, which is never shared, and its folder of runs, which keeps the bundles. */
@@ -52,7 +55,7 @@ export function liveSharing(sharer: Sharer): ShareFolders {
 function placed(wanted: readonly WantedFolder[], file: string, more: (absolute: string) => readonly string[]):
   readonly PlacedFolder[] {
   const taken = new Map<string, string>();
-  return wanted.map(({ source, place }) => {
+  return wanted.map(({ source, place, ignored = [] }) => {
     const absolute = resolve(dirname(file), source);
     const first = place ?? placeOf(source, absolute);
     const other = taken.get(first);
@@ -61,7 +64,7 @@ function placed(wanted: readonly WantedFolder[], file: string, more: (absolute: 
         `{ ${source}: ${first}-2 }`);
     }
     taken.set(first, absolute);
-    return { source: absolute, places: [...new Set([first, ...more(absolute)])] };
+    return { source: absolute, places: [...new Set([first, ...more(absolute)])], ignored };
   });
 }
 
@@ -106,18 +109,21 @@ function absolutePaths(path: string): readonly string[] {
 function shareFolders({ paths, notice }: Sharer, wanted: readonly PlacedFolder[]): readonly SharedFolder[] {
   if (wanted.length === 0) return [];
   const bundles = new DiskBundles(join(paths.runs, 'files'));
-  return wanted.flatMap(({ source, places }) => {
-    const found = readFolder(resolve(source), paths, bundles, notice);
+  const folders = wanted.flatMap(({ source, places, ignored = [] }) => {
+    const found = readFolder(resolve(source), ignored, paths, bundles, notice);
     return places.map((path): SharedFolder => ({ path, source, ...found }));
   });
+  const secrets = describeSecrets(folders);
+  if (secrets !== undefined) notice(`the recording holds ${secrets}; ${IGNORE_FILE} or share-ignore leaves files out`);
+  return folders;
 }
 
-function readFolder(folder: string, paths: Paths, bundles: DiskBundles, notice: (text: string) => void):
-  Omit<SharedFolder, 'path'> {
+function readFolder(folder: string, ignored: readonly string[], paths: Paths, bundles: DiskBundles,
+  notice: (text: string) => void): Omit<SharedFolder, 'path'> {
   for (let attempt = 1; ; attempt++) {
     try {
       const limits = new SizeLimits(folder);
-      const reader = new FolderReader(new FolderListing(exclusionsOf(folder, paths.home), limits), limits,
+      const reader = new FolderReader(new FolderListing(exclusionsOf(folder, ignored, paths.home), limits), limits,
         (path) => new FolderCache(join(bundles.folder, 'read'), path), (digest) => bundles.holds(digest));
       const digest = reader.read(folder, stateOf(folder));
       for (const bundle of reader.bundles) {
@@ -144,17 +150,15 @@ function stateOf(folder: string): Stats {
   throw new UserError(EXIT.wrong, `${folder} cannot be shared: it is neither a folder nor a file`);
 }
 
-/** The exclusion rules: `USUALLY_LEFT_OUT`, followed by those of the folder's ignore file. */
-function exclusionsOf(folder: string, home: string): (name: string, path: Path) => boolean {
+/** The rules that hold everywhere, then those of the folder's own file, then the scenario's. */
+function exclusionsOf(folder: string, ignored: readonly string[], home: string): (name: string, path: Path) => boolean {
   const file = join(folder, IGNORE_FILE);
-  let text: string;
-  try {
-    text = readFileSync(file, 'utf8');
-  } catch {
+  const lines = [...existsSync(file) ? [readTextFile(file)] : [], ...ignored];
+  if (lines.length === 0) {
     return (name, path) =>
       path === home || USUALLY_LEFT_OUT.some((each) => name === each || name.endsWith(`/${each}`));
   }
-  const rules = readIgnore([...USUALLY_LEFT_OUT.map((name) => `**/${name}`), text].join('\n'));
+  const rules = readIgnore([...USUALLY_LEFT_OUT.map((name) => `**/${name}`), ...lines].join('\n'));
   if (typeof rules === 'string') throw new UserError(EXIT.wrong, `${file}: ${rules}`);
   return (name, path) => path === home || rules.leavesOut(name);
 }

@@ -18,10 +18,12 @@ export function folderStore(folder: string): ObjectStore {
     },
     has: async (name) => await stat(join(folder, name)).catch(ignoreMissing) !== undefined,
     async write(name, content) {
-      await mkdir(folder, { recursive: true });
+      await mkdir(folder, { recursive: true, mode: 0o700 });
+      // A store that Netreel makes is private. In one that the user made, whoever may list the files may read them.
+      const mode = (await stat(folder)).mode & 0o666;
       const draft = join(folder, `.${randomUUID()}.part`);
       try {
-        await pipeline(content, createWriteStream(draft));
+        await pipeline(content, createWriteStream(draft, { mode }));
         await rename(draft, join(folder, name));
       } finally {
         await rm(draft, { force: true });

@@ -190,7 +190,7 @@ function diagnose(error: StoreError): readonly [exit: number, reason: string] {
 }
 
 async function withScratch(parent: string, work: (folder: string) => Promise<void>): Promise<void> {
-  await mkdir(parent, { recursive: true });
+  await mkdir(parent, { recursive: true, mode: 0o700 });
   const folder = await mkdtemp(join(parent, '.transfer-'));
   await work(folder).finally(() => rm(folder, { recursive: true, force: true }));
 }

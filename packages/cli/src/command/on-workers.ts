@@ -4,6 +4,7 @@ import { type WorkerPool, poolOf } from '@netreel/explore';
 import { type ScenarioRunner, remoteExecutor, remoteRunner } from '@netreel/queue';
 import type { LabSpec } from '@netreel/sim';
 import type { CommandContext } from './context.js';
+import { tellOfLeavingSecrets } from './leaving.js';
 import { type OnOptions, interruption, submitOptions } from './submit.js';
 
 /** After Ctrl-C a search waits for its running trials, so that it can print its summary. */
@@ -17,6 +18,7 @@ export function runnerOnWorkers(context: CommandContext, options: OnOptions & { 
 
 export async function poolOnWorkers(context: CommandContext, lab: LabSpec,
   options: OnOptions & { readonly parallel?: number }): Promise<WorkerPool> {
+  tellOfLeavingSecrets(context, lab, options);
   const submit = submitOptions(context, { priority: 60, ...options }, interruption(SEARCH_GRACE_MS));
   return poolOf(await remoteExecutor(submit, lab, options.parallel));
 }

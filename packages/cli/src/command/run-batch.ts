@@ -12,6 +12,7 @@ import { junitXml } from '../report/junit.js';
 import { failureLines } from '../report/outcome.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
+import { tellOfLeavingSecrets } from './leaving.js';
 import type { RunOptions } from './run.js';
 import { judged, reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
 import { openRunner } from './runner.js';
@@ -51,10 +52,12 @@ export async function runBatch(context: CommandContext, names: readonly string[]
   await summarize(context, entries, options, Date.now() - startedMs);
 }
 
-function readTask(context: CommandContext, file: string, { seed, mode, html }: RunOptions): RunTask | UserError {
+function readTask(context: CommandContext, file: string, options: RunOptions): RunTask | UserError {
+  const { seed, mode, html } = options;
   try {
     const { scenario, text } = readScenarioFile(file, seed, sharing(context));
     missedFolders(file, scenario).forEach(context.notice);
+    tellOfLeavingSecrets(context, scenario.lab, options);
     return { kind: 'run', name: scenario.name, lab: scenario.lab, text, mode, steps: html !== undefined };
   } catch (error) {
     return asUserError(error);

@@ -11,6 +11,7 @@ import { junitXml } from '../report/junit.js';
 import { outcomeLines } from '../report/outcome.js';
 import { stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
+import { tellOfLeavingSecrets } from './leaving.js';
 import { judged, reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
 import type { OnOptions } from './submit.js';
 
@@ -49,6 +50,7 @@ function namesMany(name: string): boolean {
 async function runOne(context: CommandContext, file: string, options: RunOptions): Promise<void> {
   const { scenario, text } = readScenarioFile(file, options.seed, sharing(context));
   missedFolders(file, scenario).forEach(context.notice);
+  tellOfLeavingSecrets(context, scenario.lab, options);
   for (const report of [options.html, options.junit]) if (report !== undefined) mustBeWritable(report);
   // With --json, standard output holds only the object.
   const write = options.json === true ? context.err : context.out;

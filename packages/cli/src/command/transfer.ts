@@ -3,7 +3,9 @@
 import { closeSync, existsSync, openSync, rmSync, writeSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { historyCodec, recordToJson, schemaVersion } from '@netreel/protocol';
-import { type CopyChanges, type Journal, copyRun, recordedWindows, fileJournal, reelFile } from '@netreel/runtime';
+import { type CopyChanges, type Journal, type RunManifest, bringFiles, copyRun, recordedWindows, fileJournal,
+  reelFile } from '@netreel/runtime';
+import { Redaction, describeSecrets } from '@netreel/share';
 import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import { PerfettoTrace, Timeline, type Placed, captureHead, capturedFrames, isFrame,
   withoutPayload } from '@netreel/views';
@@ -29,6 +31,8 @@ export interface ExportChoice {
   readonly to?: string;
   /** `false`: without what was said over the network. */
   readonly withoutPayload?: boolean;
+  /** Without shared files that look secret, and without payloads, which may hold their values. */
+  readonly withoutSecrets?: boolean;
 }
 
 const FORMS = ['reel', 'pcapng', 'json', 'perfetto', 'scenario'] as const;
@@ -42,7 +46,11 @@ export async function exportCommand(context: CommandContext, reference: string,
   const file = options[form]!;
   if (existsSync(file)) throw new UserError(EXIT.wrong, `${file} already exists`);
   mustBeWritable(file);
-  const { withoutPayload: isBare = false } = options;
+  const { withoutSecrets = false } = options;
+  const isBare = options.withoutPayload === true || withoutSecrets;
+  if (withoutSecrets && form !== 'reel') {
+    throw new UserError(EXIT.wrong, '--without-secrets applies to --reel; export other forms from that file');
+  }
   if (isBare && options.device !== undefined) {
     throw new UserError(EXIT.wrong, '--without-payload applies only to the underlay; omit --device');
   }
@@ -54,7 +62,7 @@ export async function exportCommand(context: CommandContext, reference: string,
     const span = spanOf(options, lab);
     await mustHaveReached(journal, run, lab, span.from);
     switch (form) {
-      case 'reel': await exportReel(journal, run, file, isBare); break;
+      case 'reel': await exportReel(context, journal, run, file, isBare, withoutSecrets); break;
       case 'pcapng': await exportCapture(journal, run, file, span, isBare, options.device); break;
       case 'json':
         await writeChunks(file, jsonLines(lab, journal, run, span, isBare, await payloadNotice(context, journal, run)));
@@ -96,19 +104,34 @@ async function labOf(journal: Journal, run: string): Promise<LabSpec> {
 }
 
 /** Commits are encoded again, so the copy has today's format. */
-const bareCopy = (): CopyChanges => ({
-  manifest: { withoutPayload: true, schemaVersion: schemaVersion() },
-  commit: (bytes) => {
-    const decoded = historyCodec.decodeCommit(bytes);
-    if (!decoded.ok) throw new UserError(EXIT.damaged, decoded.flaw);
-    return historyCodec.encodeCommit({ ...decoded.commit, records: decoded.commit.records.map(withoutPayload) });
-  },
-});
+function bareCopy(manifest: RunManifest, redaction?: Redaction): CopyChanges {
+  const mask = <T>(value: T): T => redaction?.mask(value) ?? value;
+  return {
+    manifest: { ...mask(manifest), withoutPayload: true, schemaVersion: schemaVersion() },
+    bundles: redaction?.bundles ?? new Map(), summary: mask,
+    commit: (bytes) => {
+      const decoded = historyCodec.decodeCommit(bytes);
+      if (!decoded.ok) throw new UserError(EXIT.damaged, decoded.flaw);
+      const records = decoded.commit.records.map(withoutPayload)
+        .map((record) => ({ ...record, body: { ...mask(record.body), type: record.body.type } }));
+      return historyCodec.encodeCommit({ ...decoded.commit, records });
+    },
+  };
+}
 
-async function exportReel(journal: Journal, run: string, file: string, isBare: boolean): Promise<void> {
+async function exportReel({ notice }: CommandContext, journal: Journal, run: string, file: string, isBare: boolean,
+  withoutSecrets: boolean): Promise<void> {
+  const manifest = await manifestOf(journal, run);
+  await bringFiles(journal, manifest);
+  const { sharedFolders = [] } = manifest.lab as unknown as LabSpec;
+  const secrets = describeSecrets(sharedFolders);
+  if (secrets !== undefined) {
+    notice(withoutSecrets ? `masked ${secrets}` : `${file} holds ${secrets}; --without-secrets masks them`);
+  }
+  const redaction = withoutSecrets ? new Redaction(sharedFolders) : undefined;
   const reel = reelFile(resolve(file), { packed: true });
   try {
-    await copyRun(journal, reel, run, run, true, isBare ? bareCopy() : undefined);
+    await copyRun(journal, reel, run, run, true, isBare ? bareCopy(manifest, redaction) : undefined);
     await reel.close();
   } catch (error) {
     throw unfinished(file, error);
@@ -172,7 +195,7 @@ async function* perfettoTrace(lab: LabSpec, journal: Journal, run: string,
 
 /** The same for chunks that come by call. */
 function wholeFile<T>(path: string, fill: (write: (chunk: Uint8Array) => void) => T): T {
-  const file = openSync(path, 'wx');
+  const file = openSync(path, 'wx', 0o600);
   try {
     const result = fill((chunk) => writeAll(file, chunk));
     closeSync(file);
@@ -185,7 +208,7 @@ function wholeFile<T>(path: string, fill: (write: (chunk: Uint8Array) => void) =
 
 /** Whole or not at all: a file that could not be finished is taken away again. */
 async function writeChunks(path: string, chunks: AsyncIterable<Uint8Array>): Promise<void> {
-  const file = openSync(path, 'wx');
+  const file = openSync(path, 'wx', 0o600);
   try {
     for await (const chunk of chunks) writeAll(file, chunk);
     closeSync(file);

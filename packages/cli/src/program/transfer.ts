@@ -19,6 +19,7 @@ export function addTransfer(program: Command, context: CommandContext): void {
     .option('--perfetto <file>', 'a trace for ui.perfetto.dev and chrome://tracing')
     .option('--scenario <file>', 'the commands and faults of the run, as a scenario that repeats them')
     .option('--without-payload', 'omit the payload of packets and keep their headers')
+    .option('--without-secrets', 'with --reel: mask shared files that look secret and their values; omits payloads')
     .option('--device <name...>', 'with --pcapng: frames at these devices, such as host1/docker0, host1/*box or all')
     .option('--from <moment>', 'start at this virtual time')
     .option('--to <moment>', 'stop at this virtual time')

@@ -33,8 +33,8 @@ export async function remoteRunner(options: SubmitOptions, paths: Paths | undefi
       if (history === undefined) progress({ type: 'notice', text: `the history of ${run} was not fetched` });
       else {
         const file = join(paths.runs, `${run}.reel`);
-        await mkdir(paths.runs, { recursive: true });
-        await writeFile(`${file}.part`, history);
+        await mkdir(paths.runs, { recursive: true, mode: 0o700 });
+        await writeFile(`${file}.part`, history, { mode: 0o600 });
         await rename(`${file}.part`, file);
         // Workers are of the submitter's build.
         keepBuild(paths);

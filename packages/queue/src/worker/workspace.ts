@@ -16,7 +16,7 @@ export class Workspace {
   private constructor(readonly folder: string, private readonly root: string) {}
 
   static async create({ home, root }: Paths): Promise<Workspace> {
-    await mkdir(join(home, 'workers'), { recursive: true });
+    await mkdir(join(home, 'workers'), { recursive: true, mode: 0o700 });
     return new Workspace(await mkdtemp(join(home, 'workers', 'w')), root);
   }
 

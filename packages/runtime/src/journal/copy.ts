@@ -1,5 +1,6 @@
 // A run from one journal into another: export to a file, import from one.
 
+import type { Json } from '@netreel/sim';
 import { copyBundles } from './bundles/bundles.js';
 import type { CommitBytes, Journal, NodeWriter, RunManifest, StoredCommit } from './journal.js';
 import { JournalFault } from './journal.js';
@@ -12,6 +13,9 @@ export interface CopyChanges {
   readonly manifest: Partial<RunManifest>;
   /** The bytes of a commit, from those that are stored. */
   readonly commit: (bytes: Uint8Array) => Uint8Array;
+  /** Bundles that the changed manifest names and the source lacks, by digest. */
+  readonly bundles?: ReadonlyMap<string, Uint8Array>;
+  readonly summary?: (summary: Json) => Json;
 }
 
 /**
@@ -22,8 +26,10 @@ export async function copyRun(source: Journal, target: Journal, run: string, as 
   changes?: CopyChanges): Promise<void> {
   const manifest = await source.manifest(run);
   if (manifest === undefined) throw new JournalFault('missing', `there is no run ${run}`);
-  await target.create({ ...manifest, run: as, ...changes?.manifest });
-  await copyBundles(source, target, manifest);
+  const changed = { ...manifest, ...changes?.manifest };
+  await target.create({ ...changed, run: as });
+  for (const [digest, bytes] of changes?.bundles ?? []) await target.bundles.keep(digest, bytes);
+  await copyBundles(source, target, changed);
   const nodes: NodeCopy[] = [];
   for (const node of await source.nodes(run)) {
     const copy = new NodeCopy(`${run}/${node}`, await target.writer(as, node),
@@ -43,7 +49,7 @@ export async function copyRun(source: Journal, target: Journal, run: string, as 
   }
   for (const node of nodes) await node.close();
   const summary = await source.summary(run);
-  if (summary !== undefined && whole) await target.finish(as, summary);
+  if (summary !== undefined && whole) await target.finish(as, changes?.summary?.(summary) ?? summary);
 }
 
 class NodeCopy {

@@ -38,8 +38,8 @@ export class DiskBundles implements Bundles {
     if (existsSync(path)) return;
     const draft = `${path}.${process.pid}`;
     try {
-      mkdirSync(this.folder, { recursive: true });
-      writeFileSync(draft, bytes);
+      mkdirSync(this.folder, { recursive: true, mode: 0o700 });
+      writeFileSync(draft, bytes, { mode: 0o600 });
       renameSync(draft, path);
     } catch (error) {
       rmSync(draft, { force: true });

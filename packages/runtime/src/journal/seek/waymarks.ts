@@ -89,7 +89,7 @@ export class Waymarks {
     const sum = Buffer.alloc(SUM_BYTES);
     sum.writeUInt32LE(crc32(body));
     const temporary = join(this.folder, randomUUID());
-    mkdirSync(this.folder, { recursive: true });
+    mkdirSync(this.folder, { recursive: true, mode: 0o700 });
     writeFileSync(temporary, Buffer.concat([sum, body]));
     renameSync(temporary, join(this.folder, file));
   }

@@ -1,0 +1,88 @@
+// A copy of a run without the shared files that look secret. Each such file keeps its name and size and holds
+// asterisks. Its values are masked in the records too, where `--env-file`, `COPY` or a log has put them.
+
+import { type Listed, bundleHead, contentHash, keptBundle, keptBytes, listingOf } from '@netreel/protocol';
+import type { SharedFolder } from '@netreel/sim';
+import { secretFiles } from './secrets.js';
+
+/** A shorter value would also be found where it means something else. */
+const VALUE_LENGTH_MIN = 8;
+const SECRET_NAME = /key|secret|token|pass|pwd|auth|credential|private|salt|dsn/i;
+const SETTING = /([\w.-]+)["']?[ \t]*[=:][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s"'][^\n]*?)(?=[ \t]+#|[ \t\r]*$))/gm;
+const URL_PASSWORD = /:\/\/[^\s:/@]*:([^\s/]+)@/g;
+/** A line that is one long word: a part of a PEM key, or a token by itself. */
+const BARE_VALUE = /^[\w+/.~-]{8,}={0,2}(?=\r?$)/gm;
+const BASE64 = /^[A-Za-z0-9+/]{12,}={0,2}$/;
+
+export class Redaction {
+  /** The bundles that take the place of those with secret files, by their new digests. */
+  readonly bundles = new Map<string, Uint8Array>();
+  /** Secret values and digests, with what is written for each. */
+  private readonly replacements = new Map<string, string>();
+
+  /** The folders' bundles must be in memory. */
+  constructor(folders: readonly SharedFolder[]) {
+    const masks = new Map<string, Buffer>();
+    const values: string[] = [];
+    for (const { digest } of secretFiles(folders)) {
+      const content = Buffer.from(keptBytes(digest));
+      masks.set(digest, Buffer.alloc(content.length, '*'));
+      this.replacements.set(digest, contentHash(masks.get(digest)!));
+      values.push(...valuesIn(content.toString()));
+    }
+    for (const { digest } of folders) this.rebundle(digest, masks);
+    for (const value of values.sort((a, b) => b.length - a.length)) {
+      this.replacements.set(value, '*'.repeat(Buffer.byteLength(value)));
+    }
+  }
+
+  /** A record's body, a manifest or a summary, with every secret replaced in its texts and bytes. */
+  mask<T>(value: T): T {
+    if (typeof value === 'string') return this.maskText(value) as T;
+    if (value instanceof Uint8Array) return this.maskBytes(Buffer.from(value)) as T;
+    if (Array.isArray(value)) return value.map((each: unknown) => this.mask(each)) as T;
+    if (typeof value !== 'object' || value === null) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, this.mask(each)])) as T;
+  }
+
+  private maskText(text: string): string {
+    let masked = text;
+    for (const [secret, mask] of this.replacements) masked = masked.replaceAll(secret, mask);
+    if (masked !== text || !BASE64.test(text)) return masked;
+    // Uploaded archives are recorded in base64.
+    const bytes = Buffer.from(text, 'base64');
+    const changed = this.maskBytes(Buffer.from(bytes));
+    return changed.equals(bytes) ? text : changed.toString('base64');
+  }
+
+  /** Changes `bytes` in place: every replacement is as long as what it replaces. */
+  private maskBytes(bytes: Buffer): Buffer {
+    for (const [secret, mask] of this.replacements) {
+      for (let at = bytes.indexOf(secret); at >= 0; at = bytes.indexOf(secret, at + 1)) bytes.write(mask, at);
+    }
+    return bytes;
+  }
+
+  private rebundle(digest: string, masks: ReadonlyMap<string, Buffer>): void {
+    const contents = new Map<string, Uint8Array>();
+    const relisted = (listed: Listed): Listed => {
+      if (typeof listed === 'string' || 'bundle' in listed) return listed;
+      if (listed.length === 2) return [listed[0], listed[1].map(([name, inner]) => [name, relisted(inner)])];
+      const [mode, sizeBytes, content] = listed;
+      const masked = this.replacements.get(content) ?? content;
+      contents.set(masked, masks.get(content) ?? keptBytes(content));
+      return [mode, sizeBytes, masked];
+    };
+    const head = bundleHead(relisted(listingOf(keptBundle(digest)!)));
+    if (head.digest === digest) return;
+    this.replacements.set(digest, head.digest);
+    this.bundles.set(head.digest, Buffer.concat([head.bytes, ...contents.values()]));
+  }
+}
+
+function valuesIn(text: string): readonly string[] {
+  const settings = [...text.matchAll(SETTING)].filter(([, name]) => SECRET_NAME.test(name!))
+    .map(([, , double, single, plain]) => double ?? single ?? plain!);
+  return [...settings, ...[...text.matchAll(URL_PASSWORD)].map(([, password]) => password!),
+    ...text.match(BARE_VALUE) ?? []].filter((value) => value.length >= VALUE_LENGTH_MIN);
+}

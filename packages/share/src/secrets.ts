@@ -1,0 +1,62 @@
+// The shared files that look secret, by their names or because they hold a private key. Programs may need them, so
+// they stay shared; their owner is told whenever they are recorded or passed on.
+
+import { posix } from 'node:path';
+import { type Listed, keptBundle, keptBytes, listingOf } from '@netreel/protocol';
+import type { SharedFolder } from '@netreel/sim';
+
+export interface SecretFile {
+  /** On the hosts. */
+  readonly path: string;
+  /** Of its content. */
+  readonly digest: string;
+}
+
+/** Paths, with a leading slash. */
+const SECRET_PATHS: readonly RegExp[] = [
+  /\/(\.env(\.[^/]*|rc)?|[^/]+\.env)$/,
+  /\/\.(npmrc|yarnrc\.yml|pypirc|netrc|git-credentials|pgpass|my\.cnf|htpasswd|dockercfg|s3cfg|vault-token)$/,
+  /\/(\.aws\/credentials|\.docker\/config\.json|\.kube\/config|kubeconfig)$/,
+  /\/id_(rsa|dsa|ecdsa|ed25519)(_sk)?$/,
+  /\.(key|p12|pfx|ppk|jks|keystore|kdbx|tfstate|tfvars)$/,
+  /\/\.?(secrets?|credentials|service[-_]account)(\.(json|ya?ml|toml|txt|ini))?$/,
+  /\/\.?secrets\/[^/]+(?<!\.[cm]?[jt]sx?|\.py|\.md|\.gitkeep)$/,
+];
+const TEMPLATE = /\.(example|sample|template|dist|defaults)(\.env)?$/;
+/** A key in PEM, also inside a string of JSON. Source code that only names the header does not match. */
+const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----(\s|\\r|\\n)+[A-Za-z0-9+/:, -]{20}/;
+const KEY_FILE_BYTES_MAX = 32_768;
+const NAMED_MAX = 10;
+
+/** Packages in `node_modules` are public, and are not looked at. The folders' bundles must be in memory. */
+export function secretFiles(folders: readonly SharedFolder[]): readonly SecretFile[] {
+  // A folder can have several paths on the hosts.
+  const distinct = folders.filter(({ digest }, place) =>
+    folders.findIndex((each) => each.digest === digest) === place);
+  return distinct.flatMap(({ path, source = path, digest }) =>
+    [...filesOf(listingOf(keptBundle(digest)!), '')].filter(([name, content]) => looksSecret(source + name, content))
+      .map(([name, content]) => ({ path: posix.join(path, name), digest: content })));
+}
+
+/** Such as `2 shared files that look secret (/shop/.env, /shop/id_rsa)`; undefined for none. */
+export function describeSecrets(folders: readonly SharedFolder[] = []): string | undefined {
+  const paths = secretFiles(folders).map(({ path }) => path);
+  if (paths.length === 0) return undefined;
+  const more = paths.length > NAMED_MAX ? ` and ${paths.length - NAMED_MAX} more` : '';
+  return `${paths.length === 1 ? 'a shared file that looks' : `${paths.length} shared files that look`} secret (${
+    paths.slice(0, NAMED_MAX).join(', ')}${more})`;
+}
+
+function* filesOf(listed: Listed, name: string): Generator<readonly [name: string, digest: string]> {
+  if (typeof listed === 'string' || 'bundle' in listed) return;
+  if (listed.length === 3) yield [name, listed[2]];
+  else for (const [base, inner] of listed[1]) yield* filesOf(inner, `${name}/${base}`);
+}
+
+function looksSecret(path: string, digest: string): boolean {
+  const { buffer, byteOffset, length } = keptBytes(digest);
+  if (length === 0) return false;
+  if (!TEMPLATE.test(path) && SECRET_PATHS.some((pattern) => pattern.test(path))) return true;
+  const bytes = Buffer.from(buffer, byteOffset, length);
+  return length <= KEY_FILE_BYTES_MAX && bytes.includes('PRIVATE KEY') && PRIVATE_KEY.test(bytes.toString('latin1'));
+}
