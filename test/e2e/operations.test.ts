@@ -38,6 +38,26 @@ steps:
   expect((await call('at', 'last', 'end', '--', 'docker', 'logs', 'says')).stdout).toBe('\u001b]0;log\u0007');
 });
 
+it('a lab ends at --max-history with its history whole', async () => {
+  const file = written('busy.yaml', `hosts: 1
+steps:
+  - host1: docker run -d busybox sh -c 'seq 10000; sleep 1000'
+`);
+  const { status, stderr } = await call('up', file, '--max-history', '20kB', '--no-console');
+  expect([status, stderr]).toEqual([0, expect.stringContaining('has reached --max-history')]);
+  expect((await call('verify', 'last')).stdout).toContain('every one equal');
+});
+
+it('shows the windows of an idle lab to a command that reads its run, and its size in status', async () => {
+  const file = written('idle.yaml', `hosts: 1
+steps: [{ host1: "docker run -d --name late busybox sh -c 'sleep 2; echo awake; sleep 1000'" }]
+`);
+  await call('up', file, '--detach', '--no-console');
+  while (!(await call('events', 'last', '--type', 'OutputWritten')).stdout.includes('awake')) await setTimeout(200);
+  expect((await call('status')).stdout).toMatch(/^history +[\d.]+ kB.* free$/m);
+  await call('down');
+});
+
 describe('up FILE --swarm', () => {
   it('forms the swarm before the steps', async () => {
     const file = written('swarm.yaml', `hosts: 2

@@ -1,7 +1,8 @@
 // What all parts of one engine share: its port, its tables, and the state of the running machine (who waits for what,
 // who works on which container). The latter comes back by running the inputs again, not by folding.
 
-import { TextMap, suspended, type Operation, type Table, type WallTime } from '@netreel/sim';
+import { TextMap, reportCaveat, suspended, type Operation, type Table, type WallTime } from '@netreel/sim';
+import { expiredPieces } from './container/kept-output.js';
 import type { EngineEvent } from './events.js';
 import { Disk } from './file/disk.js';
 import type { Checks } from './health/monitor.js';
@@ -170,6 +171,16 @@ export class EngineCore {
   wrote(container: string, exec: string, stream: OutputPiece['stream'], text: string): void {
     this.emit({ type: 'OutputWritten', container, exec, stream, text });
     for (const listener of listed(this.listeners.get(`${container}/${exec}`))) listener({ stream, text });
+    if (exec === '' && this.port.isLive === true) this.trimLog(container);
+  }
+
+  private trimLog(container: string): void {
+    const row = this.tables.containers.get(container);
+    const pieces = row === undefined ? 0 : expiredPieces(row, this.wallTime());
+    if (pieces === 0) return;
+    this.emit({ type: 'LogTrimmed', container, pieces });
+    reportCaveat({ kind: 'limit', subject: `container ${row!.name}`,
+      detail: 'old lines of the log were dropped; netreel at shows them' });
   }
 }
 

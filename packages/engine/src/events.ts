@@ -134,6 +134,8 @@ export const engineEvents = defineRecords({
     fields: { container: 'text', pid: 'int', program: 'text', since: 'ns', calls: 'int', digest: 'int', ended: 'flag',
       limit: 'text', place: 'text' },
   },
+  /** A live lab forgot the oldest `pieces` of a container's log. */
+  LogTrimmed: { number: 2692, fields: { container: 'text', pieces: 'int' } },
   /** An engine came up again: what was kept in its memory, execs and notices, is gone. */
   EngineRestarted: { number: 1302, fields: {} },
   /** A port of the host is a container's. `first` and `last`: the range that it is the next one of; 0 for none. */

@@ -6,7 +6,7 @@ import { IPV6_UNSPECIFIED } from '@netreel/wire';
 import { evolveFiles, forgetTrees, type FilesEvent } from './evolve-files.js';
 import type { EngineEvent } from './events.js';
 import type { ContainerSpec, EndpointConfig, TextTable } from './container/spec.js';
-import { keepOutput } from './container/kept-output.js';
+import { dropPieces, keepOutput } from './container/kept-output.js';
 import { Container } from './container/row.js';
 import type { ExecSpec } from './exec/spec.js';
 import { evolveHealth, startHealth, stopHealth } from './health/evolve.js';
@@ -24,7 +24,7 @@ type NetworkEvent = Extract<EngineEvent,
   { type: 'NetworkCreated' | 'NetworkRemoved' | 'AddressAssigned' | 'AddressReleased' | 'Address6Assigned' |
   'Address6Released' | 'DefaultPoolPassed' }>;
 type ExecEvent = Extract<EngineEvent,
-  { type: 'ExecCreated' | 'ExecStarted' | 'ExecEnded' | 'ExecForgotten' | 'OutputWritten' }>;
+  { type: 'ExecCreated' | 'ExecStarted' | 'ExecEnded' | 'ExecForgotten' | 'OutputWritten' | 'LogTrimmed' }>;
 export type PublishEvent = Extract<EngineEvent,
   { type: 'HostPortTaken' | 'HostPortReleased' | 'PortsPublished' | 'PortsWithdrawn' }>;
 type AttachmentEvent = Extract<EngineEvent,
@@ -76,6 +76,7 @@ function evolveAt(tables: EngineTables, event: EngineEvent, at: WallTime): void 
     case 'HostPortTaken': case 'HostPortReleased': case 'PortsPublished': case 'PortsWithdrawn':
       return evolvePublished(tables, event);
     case 'ExecCreated': case 'ExecStarted': case 'ExecEnded': case 'ExecForgotten': case 'OutputWritten':
+    case 'LogTrimmed':
       return evolveExec(tables, event, at);
     default:
       return evolveContainer(tables, event);
@@ -315,6 +316,7 @@ function evolveExec(tables: EngineTables, event: ExecEvent, at: SimTime): void {
     if (owner !== undefined) keepOutput(owner, { at, stream, text: event.text });
     return;
   }
+  if (event.type === 'LogTrimmed') return dropPieces(tables.containers.get(event.container)!, event.pieces);
   const row = tables.execs.get(event.id);
   if (row === undefined) return;
   if (event.type === 'ExecForgotten') {

@@ -25,6 +25,8 @@ export interface EnginePort {
   readonly apiVersion: string;
   /** The host's DNS server, for resolv.conf of containers on the default bridge. */
   readonly nameServer: number;
+  /** Whether the lab is a live one, which may stay up for weeks. */
+  readonly isLive?: boolean | undefined;
   readonly settings?: DaemonSettings | undefined;
   /** Whether nothing is to be had any more: `ports` that nobody chose, or addresses of a network (its name). */
   isUsedUp?(resource: string): boolean;

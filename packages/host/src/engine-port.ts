@@ -22,6 +22,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     hostName: name,
     apiVersion: lab.apiVersion ?? STANDARD_API,
     nameServer: gatewayOf(lab, index),
+    isLive: lab.isLive,
     settings: lab.nodes[index]!.daemon,
     now: () => machine.now(),
     clockStepNs: () => tables.wallClock.stepNs,

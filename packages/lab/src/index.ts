@@ -7,7 +7,7 @@ export type { LabStatus } from './live/control.js';
 export { startDetached } from './live/detach.js';
 export { needsInventory, withNames } from './live/fault-names.js';
 export type { FaultRequest } from './live/fault-registry.js';
-export { addressOf, findLab, findOwnLab, mustFindLab } from './live/find.js';
+export { addressOf, findLab, findOwnLab, mustFindLab, storeLiveRuns } from './live/find.js';
 export { type ListenAddress, certifies, checkedTlsFiles, isLoopback, listenAddress,
   originOf } from './live/listen-address.js';
 export type { LivePacketNews } from './live/live-packets.js';

@@ -27,6 +27,10 @@ export class CommitPack {
     return this.places.length === 0;
   }
 
+  get sizeBytes(): number {
+    return this.writer.pos;
+  }
+
   /** Returns how many bytes of payloads were written. */
   add(commit: Commit, payloads = true): number {
     const payloadBytes = writeCommit(this.writer, commit, this.bodies, payloads);

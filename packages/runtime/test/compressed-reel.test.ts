@@ -33,3 +33,21 @@ describe('a long run in a file', () => {
     expect(await numbers(reelFile(torn), 'a', 'host2')).toHaveLength(1_100);
   });
 });
+
+it('dense batches leave out links, and are read back with the same ones', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'netreel-test-'));
+  try {
+    for (const [run, dense] of [['plain', false], ['dense', true]] as const) {
+      const journal = fileJournal(folder, { dense });
+      await journal.create(manifest(run));
+      const writer = await journal.writer(run, 'host1');
+      for (const first of [1, 601, 1_201]) await writer.append(commits(first, first + 599, 'healthy'));
+      await journal.close();
+    }
+    const read = (run: string) => readAll(fileJournal(folder), run, 'host1', { afterNumber: 1_100 });
+    expect(await read('dense')).toEqual(await read('plain'));
+    expect(statSync(join(folder, 'dense.reel')).size).toBeLessThan(statSync(join(folder, 'plain.reel')).size / 10);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});

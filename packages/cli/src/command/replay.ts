@@ -6,7 +6,7 @@ import { type SimTime, formatTime } from '@netreel/sim';
 import { QUIET_KINDS, RECORD_KINDS, Timeline, type TimelineLine } from '@netreel/views';
 import { EXIT, UserError } from '@netreel/errors';
 import { isLive, followRecords, mustBeNode, openRun, recordsInOrder, mustHaveReached, spanOf, type JournalChoice,
-  withRun } from '@netreel/lab';
+  storeLiveRuns, withRun } from '@netreel/lab';
 import { Roots } from '../story/roots.js';
 import { visible } from '../report/visible.js';
 import type { CommandContext } from './context.js';
@@ -24,6 +24,7 @@ export interface ReplayOptions extends JournalChoice {
 const ROOT_SHOWN = 60;
 const GREY = '\u001b[90m';
 const PLAIN = '\u001b[0m';
+const STORE_EVERY_MS = 250;
 
 export async function replayCommand(context: CommandContext, reference: string,
   options: ReplayOptions): Promise<void> {
@@ -38,7 +39,8 @@ export async function replayCommand(context: CommandContext, reference: string,
     const timeline = new Timeline(lab, start?.fold);
     const roots = new Roots(names.length);
     const numbers = start?.numbers ?? names.map(() => 0);
-    const batches = options.follow === true ? followRecords(journal, run, lab, { offset: 0, numbers })
+    const batches = options.follow === true
+      ? followed(context, followRecords(journal, run, lab, { offset: 0, numbers }))
       : recordsInOrder(journal, run, lab, { from, upTo, numbers });
     let said: TimelineLine | undefined;
     const pace = new Pace(options.speed, from);
@@ -106,13 +108,24 @@ class Pace {
   }
 }
 
+/** Passes on `batches`, and meanwhile keeps live labs from deferring their windows. */
+async function* followed<T>({ paths }: CommandContext, batches: AsyncIterable<T>): AsyncGenerator<T> {
+  const timer = setInterval(() => { void storeLiveRuns(paths); }, STORE_EVERY_MS);
+  try {
+    yield* batches;
+  } finally {
+    clearInterval(timer);
+  }
+}
+
 /** Every record of a run that is being recorded, an object a line, until the run is over. */
 export async function tailCommand(context: CommandContext, reference: string,
   options: JournalChoice): Promise<void> {
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const { lab } = await openRun(context.paths, journal, run);
     const names = lab.nodes.map((node) => node.name);
-    for await (const batch of followRecords(journal, run, lab, { offset: 0, numbers: names.map(() => 0) })) {
+    const batches = followRecords(journal, run, lab, { offset: 0, numbers: names.map(() => 0) });
+    for await (const batch of followed(context, batches)) {
       for (const { node, record } of batch) {
         context.out(`${JSON.stringify({ node: names[node], ...recordToJson(record, historyCodec, names) })}\n`);
       }

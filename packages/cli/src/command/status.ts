@@ -40,7 +40,7 @@ function statusOf(state: LabState): Promise<LabStatus | undefined> {
 function labObject({ name, run, mode, pace, apiVersion, hosts }: LabState, status: LabStatus | undefined): object {
   return { name: name ?? null, run, mode, pace, apiVersion, hosts, virtualNs: status?.virtualNs ?? null,
     faults: status?.faults ?? null, ports: status?.ports ?? null,
-    outside: status?.outside ?? null, console: status?.console ?? null };
+    outside: status?.outside ?? null, console: status?.console ?? null, history: status?.history ?? null };
 }
 
 function labRows({ run, mode, pace, hosts }: LabState, status: LabStatus | undefined): string[][] {
@@ -54,11 +54,21 @@ function labRows({ run, mode, pace, hosts }: LabState, status: LabStatus | undef
     real.programs} attached programs; ${sizeText(real.sentBytes)} came in${real.stoodNs === 0 ? ''
     : `; the lab fell behind by ${formatTime(real.stoodNs)} in all`}`]];
   return [['lab', `up${lived}, recorded as ${run}`], ['mode', mode], ['pace', pace],
+    ...historyRows(status?.history),
     ...Object.entries(hosts).map(([name, address], index) => [index === 0 ? 'hosts' : '', `${name}  ${address}`]),
     ...ports.map((port, index) => [index === 0 ? 'ports' : '', port]), ...met,
     ...(status?.console === undefined || status.console === null ? [] : [['console', status.console]]),
     ...(faults.length === 0 ? [['faults', status === undefined ? 'unknown' : 'none']]
       : faults.map((fault, index) => [index === 0 ? 'faults' : '', fault]))];
+}
+
+function historyRows(history: LabStatus['history']): string[][] {
+  if (history === undefined) return [];
+  const { bytes, bytesPerDay, limitBytes, freeBytes, warning } = history;
+  const size = `${sizeText(bytes)}${limitBytes === null ? '' : ` of ${sizeText(limitBytes)}`}`;
+  const rate = bytesPerDay === null ? '' : `, growing by ${sizeText(bytesPerDay)} a day`;
+  return [['history', `${size}${rate}; ${sizeText(freeBytes)} free`],
+    ...(warning === null ? [] : [['warning', warning]])];
 }
 
 /** The set-up of a checkout keeps its tools in the same folder; they are no data. */

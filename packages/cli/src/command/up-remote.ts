@@ -8,6 +8,7 @@ import { checkName } from '@netreel/runtime';
 import type { Scenario } from '@netreel/world';
 import { privateCredentials } from '../certificate/private.js';
 import type { CommandContext } from './context.js';
+import { tellOfLeavingSecrets } from './leaving.js';
 import { interruption, submitOptions } from './submit.js';
 import { columns } from './table.js';
 import type { UpOptions } from './up.js';
@@ -18,10 +19,12 @@ const DEFAULT_LIFETIME_MS = 3_600_000;
 export async function upOnWorker(context: CommandContext, scenario: Scenario, text: string,
   options: UpOptions): Promise<void> {
   const { mode, pace, api, swarm = false } = options;
+  tellOfLeavingSecrets(context, scenario.lab, options);
   const client = privateCredentials('client');
   const lab = await placeLab(submitOptions(context, options, interruption()), { kind: 'lab', text,
     name: scenario.name, lab: scenario.lab, playsSteps: scenario.steps.length + (scenario.meanwhile?.length ?? 0) > 0,
-    options: { mode, pace, apiVersion: scenario.lab.apiVersion ?? api, swarm },
+    options: { mode, pace, apiVersion: scenario.lab.apiVersion ?? api, swarm,
+      ...(options.maxHistory === undefined ? {} : { historyBytesMax: options.maxHistory }) },
     lifetimeMs: options.for ?? DEFAULT_LIFETIME_MS, clientAuthority: client.authority });
   checkName('run', lab.run);
   const folder = join(context.paths.home, 'remote', lab.run);

@@ -26,6 +26,8 @@ export interface UpOptions extends OnOptions {
   /** Whether the file's steps run. */
   readonly steps?: boolean;
   readonly swarm?: boolean;
+  /** In bytes. */
+  readonly maxHistory?: number;
   /** Published ports are on this machine's loopback too. */
   readonly ports: boolean;
   /** Ports of the loopback that containers reach. */
@@ -110,6 +112,7 @@ function liveOptions(options: UpOptions): LiveOptions {
   }
   return { mode, pace, ...(inspect === undefined ? {} : { inspect }), apiVersion: api,
     outside: { ports, open, real: programsNamed(real) }, console,
+    ...(options.maxHistory === undefined ? {} : { historyBytesMax: options.maxHistory }),
     ...(consoleListen === undefined ? {} : { consoleListen: listenAddress('--console-listen', consoleListen, tls) }),
     ...(swarm === undefined ? {} : { swarm }), ...(place === undefined ? {} : { tcp: place }) };
 }

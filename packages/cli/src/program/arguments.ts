@@ -2,7 +2,7 @@
 
 import { MILLISECOND, SECOND } from '@netreel/sim';
 import { InvalidArgumentError, Option } from 'commander';
-import { HOSTS_MAX, readDuration } from '@netreel/scenario';
+import { HOSTS_MAX, readDuration, readSize } from '@netreel/scenario';
 
 export const seed = (text: string): number => {
   if (!/^\d{1,15}$/.test(text)) throw new InvalidArgumentError('expected a whole number');
@@ -74,3 +74,9 @@ export const mode = (): Option =>
 export const redis = (): Option =>
   new Option('--redis [url]', 'read from this Redis server; without a URL, from the project\'s own Redis data')
     .env('NETREEL_JOURNAL');
+
+export function bytes(text: string): number {
+  const size = readSize(text);
+  if (typeof size !== 'number') throw new InvalidArgumentError('expected a size with a unit, such as 500MB or 50GB');
+  return size;
+}

@@ -7,7 +7,7 @@ import type { AttachOptions } from '../command/attach.js';
 import type { CommandContext } from '../command/context.js';
 import type { JoinOptions } from '../command/join.js';
 import type { UpOptions } from '../command/up.js';
-import { apiVersion, hostCount, inspectorPort, port, seed, userPort } from './arguments.js';
+import { apiVersion, bytes, hostCount, inspectorPort, port, seed, userPort } from './arguments.js';
 
 function addUp(program: Command, context: CommandContext): void {
   program.command('up').argument('[file]', 'a scenario; the lab is ready when its steps have run')
@@ -36,6 +36,7 @@ function addUp(program: Command, context: CommandContext): void {
       inspectorPort)
     .addOption(new Option('--console-listen <[address:]port>',
       'address of the console and the HTTP API (default: a free port on 127.0.0.1)').conflicts('console'))
+    .option('--max-history <size>', 'end the lab when its history has this size, such as 2GB', bytes)
     .option('--no-steps', 'start the hosts of the file without running its steps')
     .option('--no-console', 'do not serve the browser console')
     .option('--swarm', 'join all hosts into one swarm, also after a reset; the first host is its manager')

@@ -2,7 +2,7 @@
 
 import { Command } from 'commander';
 import type { CommandContext } from '../command/context.js';
-import { netreelLine, versionText } from '@netreel/lab';
+import { netreelLine, storeLiveRuns, versionText } from '@netreel/lab';
 import { addCluster } from './cluster.js';
 import { addRealEngines } from './real-engines.js';
 import { addLive } from './live.js';
@@ -24,6 +24,9 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
       outputError: (text, write) => write(text.replace(/^error: /, 'netreel: ')),
     })
     .showHelpAfterError(`(${netreelLine('--help')} lists the commands)`);
+  program.hook('preAction', async (_, { registeredArguments }) => {
+    if (registeredArguments.some((argument) => argument.name() === 'run')) await storeLiveRuns(context.paths);
+  });
   addLive(program, context, behind);
   addRuns(program, context);
   addCluster(program, context);

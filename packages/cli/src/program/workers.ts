@@ -1,10 +1,9 @@
 // Commands and options for many runs: batches, workers, `--on` and `--store`.
 
-import { readSize } from '@netreel/scenario';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
 import type { WorkerOptions } from '../command/worker.js';
-import { ageMs, port, seed } from './arguments.js';
+import { ageMs, bytes, port, seed } from './arguments.js';
 
 const STORE = 'a folder or s3://BUCKET/PREFIX';
 const NEED_ON = ['--priority', '--wait', '--no-fetch', '--for'];
@@ -114,12 +113,6 @@ function timeoutMs(text: string): number {
   const ms = Math.round(ageMs(text));
   if (ms < 1_000 || ms > TIMEOUT_MAX_MS) throw new InvalidArgumentError('expected 1s to 21d');
   return ms;
-}
-
-function bytes(text: string): number {
-  const size = readSize(text);
-  if (typeof size !== 'number') throw new InvalidArgumentError('expected a size with a unit, such as 500MB or 50GB');
-  return size;
 }
 
 function portRange(text: string): readonly [number, number] {

@@ -1,5 +1,6 @@
+import { HOUR, MINUTE } from '@netreel/sim';
 import type { OutputRow } from '../tables.js';
-import { keepOutput } from './kept-output.js';
+import { dropPieces, expiredPieces, keepOutput } from './kept-output.js';
 import { Container } from './row.js';
 import type { ContainerSpec } from './spec.js';
 
@@ -21,6 +22,21 @@ describe('a log', () => {
     for (let at = 25; at < 31; at++) keepOutput(row, piece(at));
     expect(row.output.map(({ at }) => at)).toEqual(Array.from({ length: 20 }, (_, place) => place + 11));
     expect(row.outputEnds).toEqual([{ rows: 14, at: 25 }]);
+  });
+
+  it('of a live lab stays small for a week, and always has its last hour', () => {
+    const row = logOf({});
+    let most = 0;
+    for (let at = 0; at < 7 * 24 * HOUR; at += MINUTE) {
+      keepOutput(row, piece(at));
+      const expired = expiredPieces(row, at);
+      if (expired > 0) dropPieces(row, expired);
+      most = Math.max(most, row.output.length);
+    }
+    expect([most, row.output.length >= 1024]).toEqual([2048, true]);
+    const burst = logOf({});
+    for (let count = 0; count < 5_000; count++) keepOutput(burst, piece(0));
+    expect(expiredPieces(burst, HOUR)).toBe(0);
   });
 
   it('begins anew with a single file', () => {

@@ -1,6 +1,7 @@
 // How much a log holds. A container may write for ever; what is kept of it is the newest part, as with the options
 // `max-size` and `max-file` of Docker's json-file driver. Without them an engine keeps all there is room for.
 
+import { HOUR, type SimTime } from '@netreel/sim';
 import type { ContainerRow, ExecRow, OutputRow } from '../tables.js';
 
 const MEBIBYTE = 1_048_576;
@@ -10,6 +11,9 @@ export const LOG_BYTES_MOST = 128 * MEBIBYTE;
 const FILES = 4;
 /** What a piece takes beside its text, in a file as in memory. */
 const PIECE_BYTES = 64;
+
+/** A live lab may stay up for weeks. Of lines older than an hour it keeps a log only up to this size. */
+const LIVE_LOG_BYTES = MEBIBYTE;
 
 /** By list: how large it is. Worked out anew for tables that were written and read back. */
 const sizes = new WeakMap<readonly OutputRow[], number>();
@@ -27,14 +31,28 @@ export function keepOutput(owner: ContainerRow | ExecRow, written: OutputRow): v
   if (size > most) rotate(owner, size, most - part);
 }
 
+/** The number of old pieces that a log of a live lab gives up now. It is mostly 0, since many go at a time. */
+export function expiredPieces({ output }: ContainerRow, now: SimTime): number {
+  let left = sizes.get(output) ?? 0;
+  if (left <= 2 * LIVE_LOG_BYTES || output[0]!.at > now - 2 * HOUR) return 0;
+  let gone = 0;
+  while (left > LIVE_LOG_BYTES && output[gone]!.at < now - HOUR) left -= output[gone++]!.text.length + PIECE_BYTES;
+  return gone;
+}
+
 /** Keeps the newest pieces, `most` bytes of them; the last one in any case. */
 function rotate(owner: ContainerRow | ExecRow, size: number, most: number): void {
   const { output } = owner;
   let left = size;
   let gone = 0;
   while (left > most && gone < output.length - 1) left -= output[gone++]!.text.length + PIECE_BYTES;
-  owner.output = output.slice(gone);
-  sizes.set(owner.output, left);
+  dropPieces(owner, gone);
+}
+
+/** Removes the oldest `gone` pieces of a log. */
+export function dropPieces(owner: ContainerRow | ExecRow, gone: number): void {
+  owner.output = owner.output.slice(gone);
+  sizes.set(owner.output, sizeOf(owner.output));
   if ('outputEnds' in owner) {
     owner.outputEnds = owner.outputEnds.filter(({ rows }) => rows > gone).map(({ rows, at }) =>
       ({ rows: rows - gone, at }));

@@ -1,9 +1,11 @@
 // Requests to a live lab from other netreel commands: one line of JSON each way, over the lab's control socket.
 
 import { createConnection } from 'node:net';
+import { addAbortSignal } from 'node:stream';
 import { EXIT, UserError } from '@netreel/errors';
 import type { ForwardedPort, JoinedMachine, OutsideFigures } from '@netreel/outside';
 import type { FaultRequest, ActiveFault } from './fault-registry.js';
+import type { HistoryUse } from './history-gauge.js';
 import type { LabProgress, LivePacketNews } from './live-packets.js';
 import type { ServedState } from './served.js';
 import { wait } from './wait.js';
@@ -53,16 +55,18 @@ export interface LabStatus {
   readonly outside: OutsideFigures | null;
   /** The address of its console, with the token; null for a lab without one. */
   readonly console?: string | null;
+  /** Absent where an earlier release runs the lab. */
+  readonly history?: HistoryUse;
 }
 
 /** A client that found the queue full tries again after so long. */
 const QUEUE_FULL_MS = 200;
 
-/** The lab's answer; undefined when there is no lab at that socket. */
-export async function askControl<K extends ControlKind>(path: string, request: ControlRequest<K>):
-Promise<ControlAnswer<K> | undefined> {
+/** The lab's answer; undefined when there is no lab at that socket, or `signal` aborts. */
+export async function askControl<K extends ControlKind>(path: string, request: ControlRequest<K>,
+  signal?: AbortSignal): Promise<ControlAnswer<K> | undefined> {
   for (;;) {
-    const line = await exchange(path, JSON.stringify(request));
+    const line = await exchange(path, JSON.stringify(request), signal);
     if (line !== QUEUE_FULL) return line === '' ? undefined : readAnswer(line) as ControlAnswer<K>;
     await wait(QUEUE_FULL_MS);
   }
@@ -86,9 +90,10 @@ export async function orderControl<K extends ControlKind>(path: string, request:
 const QUEUE_FULL = Symbol('queue full');
 
 /** Sends one line and returns the answer, which is empty if nobody listens. */
-function exchange(path: string, line: string): Promise<string | typeof QUEUE_FULL> {
+function exchange(path: string, line: string, signal: AbortSignal | undefined): Promise<string | typeof QUEUE_FULL> {
   return new Promise((resolve) => {
     const connection = createConnection(path).setEncoding('utf8');
+    if (signal !== undefined) addAbortSignal(signal, connection);
     let text = '';
     connection.on('connect', () => connection.write(`${line}\n`));
     connection.on('data', (more: string) => { text += more; });

@@ -1,5 +1,7 @@
 // A live lab in this one process: every node, its recorder, and a desk for the calls of each host.
 
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { CallDesk, type EngineDoor } from '@netreel/docker-socket';
 import { HostNode, type LiveNode, NodeMaker, type OutsideNews, RouterNode } from '@netreel/host';
 import { CutOffs, guestRuntimes } from '@netreel/guests';
@@ -16,6 +18,7 @@ import type { Outcome } from '../outcome.js';
 import { Recorder } from '../record/record.js';
 import { namesOf } from '../reexecute/packet-observer.js';
 import { watchPackets } from '../reexecute/watch-packets.js';
+import { DeferredStore } from './deferred-store.js';
 import type { Closed, LabMaker, LiveLab } from './lab.js';
 import { type LabPast, comparing, forksOf, runPast } from '../fork/lab-past.js';
 
@@ -33,7 +36,7 @@ export class EmbeddedLabs implements LabMaker {
   /** `past`: what each lab begins with. `isDebugged`: debuggers may come. `prepared`: the first lab. */
   constructor(private readonly paths: Paths, notice: (text: string) => void, private readonly past?: LabPast,
     private readonly isDebugged = false, private prepared?: PreparedLab) {
-    this.journal = fileJournal(paths.runs, { report: notice });
+    this.journal = fileJournal(paths.runs, { report: notice, dense: true });
   }
 
   async open(planned: Parameters<LabMaker['open']>[0], text: string): Promise<LiveLab> {
@@ -62,6 +65,10 @@ export class EmbeddedLabs implements LabMaker {
     await this.index?.finish();
   }
 
+  sizeBytes(run: string): number {
+    return statSync(join(this.paths.runs, `${run}.reel`), { throwIfNoEntry: false })?.size ?? 0;
+  }
+
   close(): Promise<void> {
     return this.journal.close();
   }
@@ -78,9 +85,11 @@ export class EmbeddedLab implements LiveLab {
   readonly maker: NodeMaker;
   private leaving: (readonly [node: number, news: OutsideNews])[] = [];
   private calls = 0;
+  private readonly deferred: DeferredStore;
 
   constructor(public manifest: RunManifest, private readonly lab: LabSpec, private readonly recorder: Recorder,
     private readonly past: LabPast | undefined, cutOffs: CutOffs, isDebugged = false) {
+    this.deferred = new DeferredStore(recorder);
     const debugging = isDebugged ? new OpenDebugging(lab, () => this.maker.nodes, () => true) : undefined;
     const maker = this.maker = new NodeMaker({ runtimes: guestRuntimes(cutOffs, debugging) });
     maker.onFailure = failureLog();
@@ -137,10 +146,14 @@ export class EmbeddedLab implements LiveLab {
   }
 
   async step(limitAt: SimTime): Promise<boolean> {
+    const from = this.dueAt();
     if (this.world.step(this.operators, limitAt) !== undefined) return false;
-    // After each window, so that a history that is cut short lacks nothing but the end of its last one.
-    await this.recorder.flush();
+    await this.deferred.windowEnded(from, this.operator.hasHeard || this.leaving.length > 0);
     return true;
+  }
+
+  store(): Promise<void> {
+    return this.deferred.store();
   }
 
   dueAt(): SimTime {
@@ -178,7 +191,7 @@ export class EmbeddedLab implements LiveLab {
   async close(): Promise<Closed> {
     for (const desk of this.desks.values()) desk.lose();
     this.maker.close();
-    await this.recorder.flush();
+    await this.store();
     await this.recorder.close();
     const { until, recordCount, frameCount } = this.world;
     return { until, records: recordCount, frames: frameCount, history: this.recorder.history(),
@@ -186,7 +199,9 @@ export class EmbeddedLab implements LiveLab {
   }
 
   order(node: number, body: AnyRecord): void {
-    this.operator.admit(node, body, this.clock());
+    const at = this.clock();
+    this.operator.admit(node, body, at);
+    this.deferred.inputAdmitted(Math.max(at, this.until()));
     this.onInput();
   }
 }

@@ -5,7 +5,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '../invocation.js';
 import type { Paths } from '../paths.js';
 import { askControl } from './control.js';
-import { type LabState, labWords, logOf, readState, removeState } from '../state-files.js';
+import { type LabState, labWords, labsUp, logOf, readState, removeState } from '../state-files.js';
 
 /** Ends what a lab says that cannot go on. */
 export const LAB_ENDS = 'the lab ends here';
@@ -41,6 +41,15 @@ export function lastWords(paths: Paths): string | undefined {
   const log = logOf(paths, 'live');
   if (!existsSync(log)) return undefined;
   return readFileSync(log, 'utf8').split('\n').find((line) => line.endsWith(LAB_ENDS))?.replace(/^netreel: /, '');
+}
+
+/** A lab that stands at a breakpoint does not answer. */
+const STORE_PATIENCE_MS = 2_000;
+
+/** Has every lab that is up append the windows that it has deferred, as it does for any request. */
+export async function storeLiveRuns(paths: Paths): Promise<void> {
+  await Promise.all(labsUp(paths).map(({ control }) =>
+    askControl(control, { do: 'state' }, AbortSignal.timeout(STORE_PATIENCE_MS))));
 }
 
 /** The DOCKER_HOST of a host of the lab. */

@@ -27,6 +27,8 @@ export interface LiveLab extends LiveWorld {
   order(node: number, body: AnyRecord): void;
   /** Shows every packet from now on, until the answer is called; absent where nodes are in processes of their own. */
   watchPackets?(observer: (names: (node: number) => Names) => PacketObserver): () => void;
+  /** Appends the windows that nobody has waited for; absent where each window is stored at once. */
+  store?(): Promise<void>;
   /** Ends the last window without a process that is gone; absent where all nodes are in this one. */
   abandon?(): void;
   /** Ends all connections and closes the history. */
@@ -48,6 +50,8 @@ export interface LabMaker {
   /** Keeps how a run ended. */
   finish(run: string, outcome: Outcome | undefined): Promise<void>;
   close(): Promise<void>;
+  /** The bytes that a run which is being recorded takes on disk. */
+  sizeBytes(run: string): number;
   /** The Redis that holds the history of the lab that is up, if one does. */
   readonly redisUrl?: string;
 }

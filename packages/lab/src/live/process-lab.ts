@@ -16,6 +16,7 @@ import type { Outcome } from '../outcome.js';
 import { archiveRun } from '../record/payload-budget.js';
 import { type NodeGroup, RunServers, groupsOf, journalOf } from '../record/processes.js';
 import { ServiceProcess, serviceFile, useStandbyCopies } from '../record/service-process.js';
+import { folderBytes } from '../record/stored-runs.js';
 import type { Closed, LabMaker, LiveLab } from './lab.js';
 import { socketFolder } from '../state-files.js';
 import { WindowLimit } from './window-limit.js';
@@ -31,6 +32,8 @@ const PATIENCE_MS = 600_000;
 
 export class ProcessLabs implements LabMaker {
   private readonly journal: Journal;
+  /** Of Redis' data when the run began: it holds earlier runs too. */
+  private bytesBefore = 0;
 
   private constructor(private readonly paths: Paths, private readonly servers: RunServers,
     private readonly listening: Listening, private readonly notice: (text: string) => void,
@@ -49,6 +52,7 @@ export class ProcessLabs implements LabMaker {
   }
 
   async open({ name, lab }: Parameters<LabMaker['open']>[0], text: string): Promise<LiveLab> {
+    this.bytesBefore = folderBytes(this.paths.redis);
     const manifest = await createRun(namedAsIn(this.paths.runs, this.journal), { name, lab }, text, 'processes',
       new Date());
     keepBuild(this.paths);
@@ -60,6 +64,10 @@ export class ProcessLabs implements LabMaker {
     const opened = new ProcessLab(manifest, lab, bus, processes, sleepers, this.journal);
     await opened.gather();
     return opened;
+  }
+
+  sizeBytes(): number {
+    return Math.max(folderBytes(this.paths.redis) - this.bytesBefore, 0);
   }
 
   async finish(run: string, outcome: Outcome | undefined): Promise<void> {

@@ -17,6 +17,7 @@ import { ConsoleDoor } from './console-door.js';
 import { EmbeddedLabs, type PreparedLab } from './embedded-lab.js';
 import { FaultRegistry } from './fault-registry.js';
 import { LAB_ENDS } from './find.js';
+import { HistoryGauge } from './history-gauge.js';
 import type { LabMaker, LiveLab } from './lab.js';
 import type { LabPast } from '../fork/lab-past.js';
 import type { ListenAddress } from './listen-address.js';
@@ -34,6 +35,8 @@ export interface LiveOptions {
   readonly outside?: OutsideOptions;
   /** All hosts are in one swarm from the beginning. */
   readonly swarm?: boolean;
+  /** The lab ends when its history has so many bytes. */
+  readonly historyBytesMax?: number;
   /** Debuggers may connect to programs of Node.js: at this port of the loopback, or the usual one. */
   readonly inspect?: number | true;
   /** The lab has an address for browsers. */
@@ -53,11 +56,15 @@ const MEETING_WINDOW_NS = 50 * MICROSECOND;
 /** A host's process that was killed re-executes its past: the end of the lab does not wait for all of it. */
 const LAST_WINDOW_MS = 3_000;
 
+const GAUGE_MS = 1_000;
+
 export class LiveService {
   private lab!: LiveLab;
   private faults!: FaultRegistry;
   private labs!: LabMaker;
   private loop!: LiveLoop;
+  private gauge!: HistoryGauge;
+  private gaugeTimer: NodeJS.Timeout | undefined;
   private outside: Outside | undefined;
   private living: Promise<void> = Promise.resolve();
   private finishing = false;
@@ -159,6 +166,8 @@ export class LiveService {
     const early: Parameters<LiveLab['onOutside']>[] = [];
     lab.onOutside = (...news) => { early.push(news); };
     this.played = await playSteps(lab, { ...this.scenario, lab: spec }, this.faults, this.options.swarm);
+    await lab.store?.();
+    this.watchHistory();
     lab.onOutside = () => undefined;
     this.loop = new LiveLoop(lab, this.options.pace, () => wallClock.nowMs());
     lab.clock = () => this.loop.now();
@@ -167,6 +176,23 @@ export class LiveService {
     for (const news of early) lab.onOutside(...news);
     this.living = this.loop.run();
     this.living.catch((error: Error) => { if (!this.finishing) this.fail(error.message); });
+  }
+
+  /** Warns once when room runs short, and ends the lab in good order at its limit. */
+  private watchHistory(): void {
+    const { run } = this.lab.manifest;
+    this.gauge = new HistoryGauge(this.paths.home, () => this.labs.sizeBytes(run), this.options.historyBytesMax);
+    let hasWarned = false;
+    this.gaugeTimer = setInterval(() => {
+      if (this.state === undefined || this.ending !== undefined) return;
+      const { bytes, limitBytes, warning } = this.gauge.read(wallClock.nowMs());
+      if (warning !== null && !hasWarned) this.notice(warning);
+      hasWarned = warning !== null;
+      if (limitBytes === null || bytes < limitBytes) return;
+      this.failed = true;
+      this.notice(`the history of ${run} has reached --max-history and is kept whole; ${LAB_ENDS}`);
+      void this.down();
+    }, GAUGE_MS).unref();
   }
 
   /** What hosts know of real programs beside them. */
@@ -179,6 +205,7 @@ export class LiveService {
 
   private async finish(): Promise<void> {
     this.finishing = true;
+    clearInterval(this.gaugeTimer);
     this.loop.stop();
     const patience = setTimeout(() => this.lab.abandon?.(), LAST_WINDOW_MS);
     const whole = await this.living.then(() => true, () => false);
@@ -249,13 +276,19 @@ export class LiveService {
     const outside = (): Outside =>
       this.outside ?? refuse('real programs need --pace 1x: at pace max the lab does not wait for them');
     const node = (host: string): number => this.state.nodes.indexOf(host);
+    // Whoever asks may read the history next. A failure of the append ends the lab with its next window.
+    const stored = async <T>(answer: T): Promise<T> => {
+      await this.lab.store?.().catch(() => undefined);
+      return answer;
+    };
     return {
-      state: () => this.state.run,
-      status: () => ({ virtualNs: this.lab.clock(), faults: this.faults.active(), ports: this.outside?.ports() ?? [],
-        outside: this.outside?.figures() ?? null, console: this.console?.address ?? null }),
+      state: () => stored(this.state.run),
+      status: () => stored({ virtualNs: this.lab.clock(), faults: this.faults.active(),
+        ports: this.outside?.ports() ?? [], outside: this.outside?.figures() ?? null,
+        console: this.console?.address ?? null, history: this.gauge.read(wallClock.nowMs()) }),
       packets: () =>
-        this.packets?.take(progressOf(this.lab)) ?? refuse('the packets of this lab are in other processes'),
-      progress: () => progressOf(this.lab),
+        stored(this.packets?.take(progressOf(this.lab)) ?? refuse('the packets of this lab are in other processes')),
+      progress: () => stored(progressOf(this.lab)),
       step: ({ windows }) => {
         this.loop.step(windows);
         return null;

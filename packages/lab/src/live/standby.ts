@@ -115,7 +115,7 @@ export class Standby {
   private moveIndex(target: string): void {
     const index = join(this.folder, 'index');
     if (!existsSync(index) || existsSync(target)) return;
-    mkdirSync(dirname(target), { recursive: true });
+    mkdirSync(dirname(target), { recursive: true, mode: 0o700 });
     renameSync(index, target);
   }
 }

@@ -17,6 +17,9 @@ interface NodeHistory {
 }
 
 export class Recorder {
+  /** Of the commits since the last flush. */
+  pendingBytes = 0;
+
   private constructor(private readonly nodes: readonly NodeHistory[], private payloadBytesLeft: number,
     readonly caveats: CaveatCollector) {}
 
@@ -31,13 +34,19 @@ export class Recorder {
   readonly sink = (commit: Commit, node: number): void => {
     const history = this.nodes[node]!;
     this.caveats.see(commit, node);
+    if (history.writer === undefined) {
+      history.chain = chainHash(history.chain, historyCodec.encodeCommit(commit, false));
+      return;
+    }
     // A writer links what it is given itself.
-    if (history.writer !== undefined) this.payloadBytesLeft -= history.pack.add(commit, this.payloadBytesLeft > 0);
-    else history.chain = chainHash(history.chain, historyCodec.encodeCommit(commit, false));
+    const before = history.pack.sizeBytes;
+    this.payloadBytesLeft -= history.pack.add(commit, this.payloadBytesLeft > 0);
+    this.pendingBytes += history.pack.sizeBytes - before;
   };
 
   /** Appends what has come together since the last call. */
   async flush(): Promise<void> {
+    this.pendingBytes = 0;
     // All at once: a store that is far away is waited for once, not once for each node.
     await Promise.all(this.nodes.map((history) => store(history)));
   }

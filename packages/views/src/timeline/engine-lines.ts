@@ -99,6 +99,8 @@ export const ENGINE_LINES: Readonly<Record<string, Telling>> = {
   ProgramMarked: ({ container, program, calls, ended, limit }) => `${String(container)}'s program ${String(program)} ` +
     `${ended === true ? 'ended after' : 'has made'} ${Number(calls)} calls` +
     `${limit === '' ? '' : `, at its limit of ${String(limit)}`}`,
+  LogTrimmed: ({ container, pieces }, names) =>
+    `the log of ${names.container(container)} lost its oldest ${Number(pieces)} pieces`,
   OutputWritten: ({ container, stream, text }, names) =>
     `${names.container(container)} ${stream === 'stderr' ? 'complains' : 'prints'} ${JSON.stringify(text)}`,
 };

@@ -15,9 +15,9 @@ export class DraftReel {
   private readonly manifestBytes: number;
 
   constructor(private readonly path: string, manifest: RunManifest) {
-    this.journal = reelFile(path);
+    this.journal = reelFile(path, { dense: true });
     this.manifestBytes = Buffer.byteLength(JSON.stringify(manifest)) + SPARE_BYTES;
-    writeFileSync(path, this.head(manifest));
+    writeFileSync(path, this.head(manifest), { mode: 0o600 });
   }
 
   /** Makes it a run of the file journal in `directory`, which must be on the same file system. */

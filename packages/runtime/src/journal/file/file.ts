@@ -27,6 +27,8 @@ export interface FileJournalOptions {
   readonly report?: (notice: string) => void;
   /** Compresses what is appended, each call's entries together: for files that travel. */
   readonly packed?: boolean;
+  /** Spends time on making appends of many small commits small: for labs that stay up. */
+  readonly dense?: boolean;
   /** Is told of damage, which is passed over while reading; without it damage is a fault. */
   readonly salvage?: (damage: string) => void;
 }
@@ -43,7 +45,7 @@ interface Shelf {
 
 /** A journal in `directory`: a file `RUN.reel` for each run. */
 export function fileJournal(directory: string, options: FileJournalOptions = {}): Journal {
-  mkdirSync(directory, { recursive: true });
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
   return new FileJournal({
     path: (run) => join(directory, run + SUFFIX),
     files: () => readdirSync(directory).sort()
@@ -85,6 +87,7 @@ class FileJournal implements Journal {
   private readonly report: (notice: string) => void;
 
   private readonly packed: boolean;
+  private readonly dense: boolean;
   private readonly salvage: ((damage: string) => void) | undefined;
 
   readonly bundles: Bundles;
@@ -94,6 +97,7 @@ class FileJournal implements Journal {
     this.durable = durable;
     this.report = withoutRepeats(report);
     this.packed = packed;
+    this.dense = options.dense ?? false;
     this.salvage = salvage;
     this.bundles = shelf.bundles ?? this.bundlesInside();
   }
@@ -103,7 +107,7 @@ class FileJournal implements Journal {
     const path = this.shelf.path(manifest.run);
     let file: number;
     try {
-      file = openSync(path, 'wx');
+      file = openSync(path, 'wx', 0o600);
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
       if (code === 'EEXIST') throw new JournalFault('exists', `${path} exists already`);
@@ -252,7 +256,7 @@ class FileJournal implements Journal {
   }
 
   private store(reel: Reel, node: string): CommitStore {
-    const compressor = new Compressor(node);
+    const compressor = new Compressor(node, this.dense);
     return {
       last: async () => { reel.refresh(); return reel.history(node).last(); },
       chainAt: async (number) => { reel.refresh(); return reel.history(node).chainAt(number); },

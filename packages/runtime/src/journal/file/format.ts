@@ -2,6 +2,7 @@
 // sums: one of the head itself, so that a damaged length is not taken for a torn end, and one of what follows.
 
 import { brotliCompressSync, brotliDecompressSync, constants, crc32, deflateRawSync, inflateRawSync } from 'node:zlib';
+import { chainHash } from '@netreel/protocol';
 import type { StoredCommit } from '../journal.js';
 
 export const MAGIC = Buffer.from('NETREEL\n', 'latin1');
@@ -11,8 +12,8 @@ export const FILE_HEAD_BYTES = MAGIC.length + 4;
 /** length (4), kind (1), check sum of the payload (4), check sum of these nine bytes (4). */
 export const ENTRY_HEAD_BYTES = 13;
 
-/** `packed` (in exported files) and `batch` (in long runs) hold other entries, compressed. */
-export const ENTRY = { manifest: 1, commit: 2, fence: 3, summary: 4, packed: 5, files: 6, batch: 7 } as const;
+/** `packed` (in exported files), `batch` (in long runs) and `dense` (in live labs) hold other entries, compressed. */
+export const ENTRY = { manifest: 1, commit: 2, fence: 3, summary: 4, packed: 5, files: 6, batch: 7, dense: 8 } as const;
 
 /** The most that a batch holds when unpacked. */
 export const BATCH_BYTES_MAX = 16 * 1024 * 1024;
@@ -62,11 +63,53 @@ export function encodeBatch(node: string, entries: readonly Buffer[]): Buffer {
     brotliCompressSync(Buffer.concat(entries), { params: { [constants.BROTLI_PARAM_QUALITY]: 0 } }));
 }
 
+/** Before each commit of a dense batch: its length (4), and the time since the commit before it (8). */
+const DENSE_HEAD_BYTES = 12;
+const DENSE_QUALITY = 9;
+
+/**
+ * A batch without what follows from its commits: their links, numbers and checksums, which do not compress and are
+ * most of a small commit. The first entry is kept whole. `entries` are consecutive commits of `node`.
+ */
+export function encodeDense(node: string, [first, ...others]: readonly Buffer[]): Buffer {
+  let before = decodeCommit(first!.subarray(ENTRY_HEAD_BYTES))!.from;
+  const parts = others.flatMap((entry) => {
+    const { from, bytesAt } = decodeCommit(entry.subarray(ENTRY_HEAD_BYTES))!;
+    const bytes = entry.subarray(ENTRY_HEAD_BYTES + bytesAt);
+    const head = Buffer.alloc(DENSE_HEAD_BYTES);
+    head.writeUInt32LE(bytes.length);
+    head.writeBigInt64LE(BigInt(from - before), 4);
+    before = from;
+    return [head, bytes];
+  });
+  return encodeEntry(ENTRY.dense, Uint8Array.of(node.length), Buffer.from(node, 'latin1'), brotliCompressSync(
+    Buffer.concat([first!, ...parts]), { params: { [constants.BROTLI_PARAM_QUALITY]: DENSE_QUALITY } }));
+}
+
+/** The commit entries that a dense batch stands for. Throws if `bytes` are not what {@link encodeDense} compressed. */
+function entriesOfDense(bytes: Buffer): Buffer {
+  let at = ENTRY_HEAD_BYTES + decodeHead(bytes)!.sizeBytes;
+  const entries = [bytes.subarray(0, at)];
+  const first = decodeCommit(bytes.subarray(ENTRY_HEAD_BYTES, at))!;
+  for (let { number, from, chain } = first; at < bytes.length;) {
+    const start = at + DENSE_HEAD_BYTES;
+    from += Number(bytes.readBigInt64LE(at + 4));
+    at = start + bytes.readUInt32LE(at);
+    if (at > bytes.length) throw new RangeError('a commit is longer than its batch');
+    const commit = bytes.subarray(start, at);
+    chain = chainHash(chain, commit);
+    entries.push(encodeCommit(first.node, { number: ++number, from, chain, bytes: commit }));
+  }
+  return Buffer.concat(entries);
+}
+
 export function nodeOfBatch(payload: Buffer): string {
   return payload.toString('latin1', 1, 1 + (payload[0] ?? 0));
 }
 
-export const holdsEntries = (kind: number): boolean => kind === ENTRY.packed || kind === ENTRY.batch;
+export const isBatch = (kind: number): boolean => kind === ENTRY.batch || kind === ENTRY.dense;
+
+export const holdsEntries = (kind: number): boolean => kind === ENTRY.packed || isBatch(kind);
 
 /** Before a piece of a bundle: its digest (32), and how many bytes follow in later pieces (8). */
 const PIECE_HEAD_BYTES = 40;
@@ -94,8 +137,9 @@ export function decodePiece(payload: Buffer): { readonly digest: string; readonl
 export function unpack(kind: number, payload: Buffer): Buffer | undefined {
   try {
     if (kind === ENTRY.packed) return inflateRawSync(payload);
-    return brotliDecompressSync(payload.subarray(1 + nodeOfBatch(payload).length),
+    const bytes = brotliDecompressSync(payload.subarray(1 + nodeOfBatch(payload).length),
       { maxOutputLength: BATCH_BYTES_MAX });
+    return kind === ENTRY.dense ? entriesOfDense(bytes) : bytes;
   } catch {
     return undefined;
   }

@@ -267,7 +267,7 @@ export class Reel {
         this.bundles.set(piece.digest, { pieces, leftBytes: piece.leftBytes });
         break;
       }
-      default: this.fault(offset, `an entry of kind 1 to ${ENTRY.batch}, found ${kind}`);
+      default: this.fault(offset, `an entry of kind 1 to ${ENTRY.dense}, found ${kind}`);
     }
   }
 
@@ -304,7 +304,7 @@ export class Reel {
 
 /** Whether the payload that a head announces is there and fits its check sum. */
 function isWhole({ kind, sizeBytes, payloadSum }: EntryHead, rest: Buffer): boolean {
-  return kind >= ENTRY.manifest && kind <= ENTRY.batch && sizeBytes <= rest.length
+  return kind >= ENTRY.manifest && kind <= ENTRY.dense && sizeBytes <= rest.length
     && crc32(rest.subarray(0, sizeBytes)) === payloadSum;
 }
 

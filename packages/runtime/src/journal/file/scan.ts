@@ -6,7 +6,7 @@ import { crc32 } from 'node:zlib';
 import type { Json } from '@netreel/sim';
 import { JournalFault, type PlacedCommit } from '../journal.js';
 import {
-  decodeCommit, decodeHead, ENTRY, ENTRY_HEAD_BYTES, FILE_HEAD_BYTES, holdsEntries, nodeOfBatch, unpack,
+  decodeCommit, decodeHead, ENTRY, ENTRY_HEAD_BYTES, FILE_HEAD_BYTES, holdsEntries, isBatch, nodeOfBatch, unpack,
   type CommitHead, type EntryHead,
 } from './format.js';
 
@@ -40,7 +40,7 @@ export function* scanReel(path: string, from: number, until: number,
       if (holdsEntries(head.kind)) {
         const payload = blocks.at(start, head.sizeBytes);
         if (payload === undefined) return;
-        if (head.kind === ENTRY.batch && !wanted(nodeOfBatch(payload))) continue;
+        if (isBatch(head.kind) && !wanted(nodeOfBatch(payload))) continue;
         yield* packedCommits(unpack(head.kind, checked(path, start, head, payload)), path, at, offset, wanted);
       }
       if (head.kind !== ENTRY.commit) continue;
