@@ -152,8 +152,8 @@ export class SystemFiles implements ProcessFiles {
     return isMadeUp(path) ? undefined : this.given.digest?.(path);
   }
 
-  installPackages(folder: string): boolean {
-    return this.given.installPackages?.(folder) === true;
+  installPackages(folder: string, distribution?: string): boolean {
+    return this.given.installPackages?.(folder, distribution) === true;
   }
 
   writeBytes(path: string, at: number, bytes: Uint8Array): string | undefined {

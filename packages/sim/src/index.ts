@@ -85,5 +85,5 @@ export import SoleMap = soleMap.SoleMap;
 export import SharedRows = sharedRows.SharedRows;
 export import TextMap = textMap.TextMap;
 export type { ImageDescription, LabImages } from './lab-images.js';
-export const { STAND_IN_FILE, UNOWNED_FILE } = labImages;
+export const { FAILED_SCRIPT, STAND_IN_FILE, UNFETCHED_FILE, UNOWNED_FILE, distributionName } = labImages;
 export const { SPIN_GAP_NS } = spinWatch;

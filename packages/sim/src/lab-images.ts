@@ -38,5 +38,14 @@ export interface LabImages {
 /** Marks an image as a stand-in. It lists the ports of {@link ImageDescription.listen}, one a line. */
 export const STAND_IN_FILE = '/etc/netreel/stand-in';
 
+/** In a stand-in image: the packages that its build went on without, in lines such as `node express`. */
+export const UNFETCHED_FILE = '/etc/netreel/unfetched';
+
+/** In place of a package's name there: a step that ran npm, yarn or pnpm has failed. */
+export const FAILED_SCRIPT = '(script)';
+
+/** The name of a Python distribution in its normal form, PEP 503. */
+export const distributionName = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, '-');
+
 /** Marks an image in which every user may write every file: the real one gives folders to its server's account. */
 export const UNOWNED_FILE = '/etc/netreel/unowned';

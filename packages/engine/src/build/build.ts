@@ -249,10 +249,10 @@ export class Build {
 
   /** Stores what a step left; `tree` has its changes, empty for none. */
   store(state: StageState, config: ImageConfig, line: string, command: readonly string[], container: string,
-    tree: string, comment = ''): void {
+    tree: string): void {
     const parent = state.image;
     const own = { ...config, Image: parent?.id ?? '' };
-    this.goOn(state, storeImage(this.core, { parent, config: own, createdBy: line, comment, author: '', container,
+    this.goOn(state, storeImage(this.core, { parent, config: own, createdBy: line, comment: '', author: '', container,
       containerConfig: { ...own, Hostname: shortId(container), Cmd: command }, tree,
       architecture: this.architectureOn(parent) }));
   }

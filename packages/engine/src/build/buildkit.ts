@@ -1,6 +1,6 @@
 // Dockerfile syntax of BuildKit, which the classic builder refuses. Labs that accept any image accept it too.
 
-/** Flags that change how a step is cached or isolated. They are dropped. */
+/** Flags that change how a step is cached or isolated. They are dropped; RUN reads its bind mounts itself. */
 const FLAGS = /^((?:RUN|COPY|ADD|HEALTHCHECK)\s+)((?:--\S+\s+)+)/i;
 const DROPPED = /--(?:mount|network|security|link|checksum|keep-git-dir|start-interval)\b\S*\s+/g;
 const HERE_DOCUMENT = /(?<=\s)<<(-?)(["']?)([A-Za-z_][\w.]*)\2/;

@@ -2,7 +2,7 @@
 
 import type { Operation } from '@netreel/sim';
 import { shortId } from '../container/lookup.js';
-import { folderNode } from '../file/node.js';
+import { type FolderNode, folderNode, namesOf, nodeAt } from '../file/node.js';
 import { bareImageTree } from '../image/store.js';
 import type { ImageRow } from '../image/row.js';
 import type { Build, StageState } from './build.js';
@@ -10,7 +10,7 @@ import { shellOf, workdirOf } from './config-step.js';
 import { type Source, copySources, makeFolders, sourceName, sourcesOf } from './copy-step.js';
 import { isFlaw, splitWords, type Flaw, type Instruction } from './parse.js';
 import { stageNamed } from './plan.js';
-import { RUNTIMES, becomeStandIn, hasRuntime, isStandIn, isTolerant } from './stand-in.js';
+import { inheritStandIn, isStandIn, isTolerant, reportPassedOver } from './stand-in.js';
 import { stepSpace } from './step-space.js';
 import { expandWord, expandWords } from './substitute.js';
 
@@ -35,7 +35,9 @@ function workdir(build: Build, state: StageState, { rest }: Instruction): undefi
 
 function* copy(build: Build, state: StageState, instruction: Instruction): Operation<Flaw | undefined> {
   const { keyword, rest, json, flags, inlineFile } = instruction;
-  const words = expandWords(json ?? splitWords(rest), build.variables(state));
+  const root = yield* rootOf(build, state, flags.get('from'));
+  if (isFlaw(root)) return root;
+  const words = withSimulatedPython(root, expandWords(json ?? splitWords(rest), build.variables(state)));
   const patterns = words.slice(0, -1);
   const typed = words.at(-1)!;
   if (inlineFile !== undefined) {
@@ -46,26 +48,33 @@ function* copy(build: Build, state: StageState, instruction: Instruction): Opera
   if (url !== undefined && !isTolerant(build, state)) {
     return { flaw: `${keyword} failed: ${url}: files are not fetched from elsewhere here` };
   }
-  const from = flags.get('from');
-  let root = build.request.context;
-  if (from !== undefined) {
-    const image = yield* stageOf(build, expandWord(from, build.variables(state)));
-    if (image !== undefined && isFlaw(image)) return { flaw: `invalid from flag value ${from}: ${image.flaw}` };
-    root = image === undefined ? folderNode(0o755, 0) : bareImageTree(build.core.tables, image.layers);
-  }
   if (url === undefined && !isStandIn(root)) {
     const sources = sourcesOf(root, keyword, patterns);
     return isFlaw(sources) ? sources : put(build, state, instruction, sources, typed);
   }
   const sources = patterns.flatMap((pattern) => {
     const found = sourcesOf(root, keyword, [pattern]);
-    if (isFlaw(found)) build.say(`netreel: ${pattern} is skipped, as the simulation did not build or fetch it\n`);
+    if (isFlaw(found)) reportPassedOver(build, `${pattern} is skipped, as the simulation did not build or fetch it`);
     return isFlaw(found) ? [] : found;
   });
   const flaw = put(build, state, instruction, sources, typed);
   if (flaw !== undefined) return flaw;
-  becomeStandIn(build, state, url === undefined ? RUNTIMES.filter((runtime) => !hasRuntime(root, runtime)) : []);
+  inheritStandIn(build, state, root);
   return undefined;
+}
+
+/** The files of the stage or image `from`; without one, those of the context. */
+export function* rootOf(build: Build, state: StageState, from: string | undefined): Operation<FolderNode | Flaw> {
+  if (from === undefined) return build.request.context;
+  const image = yield* stageOf(build, expandWord(from, build.variables(state)));
+  if (image !== undefined && isFlaw(image)) return { flaw: `invalid from flag value ${from}: ${image.flaw}` };
+  return image === undefined ? folderNode(0o755, 0) : bareImageTree(build.core.tables, image.layers);
+}
+
+/** All tags of `python` run one version, so paths into the library of another mean the library of that one. */
+function withSimulatedPython(root: FolderNode, words: readonly string[]): readonly string[] {
+  return nodeAt(root, namesOf('/usr/local/bin/python3.14')) === undefined ? words
+    : words.map((word) => word.replace(/(?<=\/lib\/)python3\.\d+/, 'python3.14'));
 }
 
 function put(build: Build, state: StageState, { keyword, flags }: Instruction, given: readonly Source[],
@@ -87,7 +96,7 @@ function put(build: Build, state: StageState, { keyword, flags }: Instruction, g
   const intoFolder = /\/\.?$/.test(typed) || typed === '.';
   const flaw = copySources(space, sources, intoFolder ? `${path}/` : path, keyword === 'ADD');
   if (flaw !== undefined && !(keyword === 'ADD' && isTolerant(build, state))) return flaw;
-  if (flaw !== undefined) build.say(`netreel: ${flaw.flaw}; the build goes on\n`);
+  if (flaw !== undefined) reportPassedOver(build, flaw.flaw);
   build.store(state, state.config, line, [...shellOf(state.config), '#(nop) ', told], container, tree);
   return undefined;
 }

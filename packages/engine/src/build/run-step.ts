@@ -1,76 +1,95 @@
 // RUN: a command in a container of the image so far.
 
-import type { Operation } from '@netreel/sim';
+import { FAILED_SCRIPT, type Operation, STAND_IN_FILE, UNFETCHED_FILE } from '@netreel/sim';
 import { createContainer } from '../container/create.js';
 import { shortId } from '../container/lookup.js';
 import { removeContainer } from '../container/remove.js';
 import { STAND_IN_LABEL } from '../container/stand-in.js';
 import { startContainer } from '../container/start.js';
 import { waitContainer } from '../container/wait.js';
-import { containerTree } from '../file/spaces.js';
+import { containerSpace, containerTree } from '../file/spaces.js';
 import type { ImageRow } from '../image/row.js';
 import { isRefusal } from '../refusal.js';
+import { type BindMount, attach, bindMountsOf } from './bind-mounts.js';
 import type { Build, Failed, StageState } from './build.js';
 import { shellOf } from './config-step.js';
-import type { Flaw, Instruction } from './parse.js';
-import { RUNTIMES, becomeStandIn, isTolerant } from './stand-in.js';
+import { sourceName } from './copy-step.js';
+import { type Flaw, type Instruction, isFlaw } from './parse.js';
+import { addStandIn, appendNote, hasStandIn, isTolerant, reportPassedOver } from './stand-in.js';
+
+type ContainerSpec = Parameters<typeof createContainer>[1];
+
+/** One execution of a RUN step. */
+interface Attempt {
+  readonly container: string;
+  readonly failure: Flaw | Failed | undefined;
+}
+
+const RUNS_NODE_SCRIPTS = /\b(?:p?npm|npx|yarn)\b/;
 
 export function* runStep(build: Build, state: StageState, { rest, json, text }: Instruction):
   Operation<Flaw | undefined> {
   const { core, request } = build;
   const { config, image } = state;
   if (image === undefined) return { flaw: 'No image was generated. Is your Dockerfile empty?' };
+  const mounts = yield* bindMountsOf(build, state, text);
+  if (isFlaw(mounts)) return mounts;
   const command = json ?? [...shellOf(config), ...(rest === '' ? [] : [rest])];
   const args = argsOf(state);
-  const line = [...(args.length === 0 ? [] : [`|${args.length}`, ...args]), ...command].join(' ');
+  const words = [...(args.length === 0 ? [] : [`|${args.length}`, ...args]), ...command];
+  const line = [...words, ...mounts.length === 0 ? [] : [`# ${sourceName(mounts)}`]].join(' ');
   const found = build.known(state, config, line);
-  if (found !== undefined) {
-    build.goOn(state, found);
-    const { comment = '' } = found;
-    if (comment.startsWith(INCOMPLETE)) becomeStandIn(build, state, runtimesIn(`${rest} ${comment}`));
-    return undefined;
+  if (found !== undefined) return void build.goOn(state, found);
+  const spec = containerFor(build, state, image, command, args);
+  let attempt = yield* execute(build, spec, mounts, false);
+  if (isFlaw(attempt)) return attempt;
+  const isRepeated = attempt.failure !== undefined && isTolerant(build, state) && !hasStandIn(build, state);
+  if (isRepeated) {
+    // With stand-ins for what is missing, the rest of a line such as `apk add git && npm ci` runs too.
+    build.say('netreel: this step failed; it is repeated with stand-ins\n');
+    yield* removeContainer(core, attempt.container, true, true);
+    attempt = yield* execute(build, spec, mounts, true);
+    if (isFlaw(attempt)) return attempt;
   }
-  const created = createContainer(core, containerFor(build, state, image, command, args));
-  if (isRefusal(created)) return { flaw: created.message };
-  const { id } = created;
-  build.say(` ---> Running in ${shortId(id)}\n`);
-  const failed = yield* execute(build, id, command);
-  if (failed !== undefined && !isTolerant(build, state)) {
+  const { container: id, failure } = attempt;
+  const row = core.tables.containers.get(id);
+  const output = row?.output ?? [];
+  for (const piece of output) build.say(piece.stream === 'stderr' ? `\u001b[91m${piece.text}\u001b[0m` : piece.text);
+  if (failure !== undefined && !isTolerant(build, state)) {
     if (request.forceRemove) yield* removeContainer(core, id, true, true);
-    return failed;
+    return failure;
   }
-  if (failed !== undefined) build.say('netreel: this step failed in the simulation; the build goes on\n');
-  const output = core.tables.containers.get(id)?.output.map((piece) => piece.text) ?? [];
-  // Also where a script of the project has called the installer.
-  const refused = output.flatMap((piece) => REFUSAL.exec(piece)?.[1] ?? []).slice(0, 1);
-  const isIncomplete = isTolerant(build, state) && (failed !== undefined || /--mount=\S*(?:bind|source=)/.test(text)
-    || refused.length > 0 || output.some((piece) => piece.startsWith('netreel: ')));
+  const hasPassedOver = isRepeated || output.some((piece) => piece.text.startsWith('netreel: '));
+  if (failure !== undefined || (hasPassedOver && isTolerant(build, state))) {
+    reportPassedOver(build, `RUN ${rest} ${failure === undefined ? 'was carried out in part' : 'failed'}`);
+    addStandIn(build, state);
+  }
+  if (failure !== undefined && row !== undefined && RUNS_NODE_SCRIPTS.test(rest)) {
+    appendNote(containerSpace(core, row), UNFETCHED_FILE, `node ${FAILED_SCRIPT}\n`);
+  }
   if (request.remove) build.say(`Removing intermediate container ${shortId(id)}\n`);
-  build.store(state, config, line, [...(args.length === 0 ? [] : [`|${args.length}`, ...args]), ...command], id,
-    containerTree(id), isIncomplete ? [INCOMPLETE, ...refused].join(': ') : '');
+  build.store(state, config, line, words, id, containerTree(id));
   if (request.remove) yield* removeContainer(core, id, true, true);
-  if (isIncomplete) becomeStandIn(build, state, runtimesIn([rest, ...refused].join(' ')));
   return undefined;
 }
 
-/** The comment of a step's image, by which a later build finds in its cache that the step was not carried out. */
-const INCOMPLETE = 'not fully simulated';
-/** What an installer says when it is asked to download. */
-const REFUSAL = /\b(npm|pip)\b.* in a simulated container/;
-
-const runtimesIn = (text: string): typeof RUNTIMES => RUNTIMES.filter(({ tools }) => tools.test(text));
-
-function* execute(build: Build, id: string, command: readonly string[]): Operation<Flaw | Failed | undefined> {
+function* execute(build: Build, spec: ContainerSpec, mounts: readonly BindMount[], withStandIns: boolean):
+  Operation<Attempt | Flaw> {
   const { core } = build;
+  const created = createContainer(core, spec);
+  if (isRefusal(created)) return { flaw: created.message };
+  const { id } = created;
+  const space = containerSpace(core, core.tables.containers.get(id)!);
+  if (withStandIns) appendNote(space, STAND_IN_FILE, '');
+  const attached = attach(space, mounts);
+  build.say(` ---> Running in ${shortId(id)}\n`);
   const started = yield* startContainer(core, id);
-  if (isRefusal(started)) return { flaw: started.message };
+  if (isRefusal(started)) return { container: id, failure: { flaw: started.message } };
   const ended = yield* waitContainer(core, id, 'not-running');
-  for (const { stream, text } of core.tables.containers.get(id)?.output ?? []) {
-    build.say(stream === 'stderr' ? `\u001b[91m${text}\u001b[0m` : text);
-  }
+  for (const path of attached) space.removeAll(path);
   const code = isRefusal(ended) ? 1 : ended.exitCode;
-  return code === 0 ? undefined
-    : { code, flaw: `The command '${command.join(' ')}' returned a non-zero code: ${code}` };
+  const flaw = `The command '${spec.cmd?.join(' ') ?? ''}' returned a non-zero code: ${code}`;
+  return { container: id, failure: code === 0 ? undefined : { code, flaw } };
 }
 
 const NO_CHECK = { intervalNs: 0, timeoutNs: 0, startPeriodNs: 0, retries: 0 } as const;
@@ -82,7 +101,7 @@ function argsOf({ args, config }: StageState): readonly string[] {
 }
 
 function containerFor({ request }: Build, { config }: StageState, image: ImageRow, command: readonly string[],
-  args: readonly string[]): Parameters<typeof createContainer>[1] {
+  args: readonly string[]): ContainerSpec {
   return {
     name: '', image: image.id, hostname: '', domainname: '', user: config.User, attachStdin: false, attachStdout: true,
     attachStderr: true, tty: false, openStdin: false, stdinOnce: false, env: args, cmd: command, entrypoint: [''],

@@ -56,8 +56,8 @@ export abstract class FilteredFiles implements FileTree {
     return this.refusal(from) ?? this.refusal(to) ?? this.below.link(from, to);
   }
 
-  installPackages(folder: string): boolean {
-    return this.refusal(folder) === undefined && this.below.installPackages?.(folder) === true;
+  installPackages(folder: string, distribution?: string): boolean {
+    return this.refusal(folder) === undefined && this.below.installPackages?.(folder, distribution) === true;
   }
 
   resize(path: string, sizeBytes: number): Refusal { return this.refusal(path) ?? this.below.resize(path, sizeBytes); }

@@ -25,19 +25,23 @@ export type Executable =
  * its program. */
 export type Ending = 'exit' | 'power-loss' | 'lab-end';
 
-const guestNames = new WeakMap<Program, string>();
+/** Makes the program that starts a guest, or something in its place. */
+type Launcher = (guest: Program) => Program;
+
+const guestEntries = new WeakMap<Program, { readonly name: string; readonly launcher: Launcher }>();
 
 /** A catalogue entry for the guest `name`. `fallback` runs where no runtime takes that name. */
-export function guestOr(name: string, fallback: Program): Program {
-  const entry: Program = (sys, argv) => fallback(sys, argv);
-  guestNames.set(entry, name);
+export function guestOr(name: string, fallback: Program, launcher: Launcher = (guest) => guest): Program {
+  const entry = launcher((sys, argv) => fallback(sys, argv));
+  guestEntries.set(entry, { name, launcher });
   return entry;
 }
 
 /** What runs in the place of a catalogue's entry. */
 export function resolveGuest(runtimes: readonly GuestRuntime[], entry: Program | undefined): Program | undefined {
-  const name = entry && guestNames.get(entry);
-  return name === undefined ? entry : guestFor(runtimes, { kind: 'named', name }) ?? entry;
+  const known = entry && guestEntries.get(entry);
+  const guest = known && guestFor(runtimes, { kind: 'named', name: known.name });
+  return guest === undefined ? entry : known!.launcher(guest);
 }
 
 /** Asks the runtimes in their order. */

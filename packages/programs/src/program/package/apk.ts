@@ -2,18 +2,18 @@
 
 import type { Sys } from '@netreel/process';
 import { MILLISECOND, SECOND, type Operation } from '@netreel/sim';
-import { APK, install, isInstalled, missingPackages, uninstall } from './installed.js';
+import { APK, install, isInstalled, missingPackages, operandsOf, uninstall, withoutUnknown } from './installed.js';
 
 const NS_PER_KILOBYTE = MILLISECOND / 10;
 
 export function* apk(sys: Sys, argv: readonly string[]): Operation<number> {
-  const [verb, ...names] = argv.slice(1).filter((word) => !word.startsWith('-'));
+  const [verb, ...names] = operandsOf(argv, /^(?:-t|--virtual|-X|--repository)$/);
   switch (verb) {
     case 'update':
       yield* fetchIndex(sys);
       sys.stdout('OK: 20063 distinct packages available\n');
       return 0;
-    case 'add': return yield* add(sys, names);
+    case 'add': return yield* add(sys, withoutUnknown(sys, 'apk', APK, names));
     case 'del':
       for (const [place, name] of names.filter((each) => isInstalled(sys.files, each)).entries()) {
         sys.stdout(`(${place + 1}/${names.length}) Purging ${name} (${APK[name]!.version})\n`);
@@ -23,7 +23,7 @@ export function* apk(sys: Sys, argv: readonly string[]): Operation<number> {
     case 'info':
       for (const name of Object.keys(APK).sort()) if (isInstalled(sys.files, name)) sys.stdout(`${name}\n`);
       return 0;
-    case 'upgrade': return 0;
+    case 'upgrade': case 'cache': return 0;
     default:
       sys.stdout('apk-tools 2.14.0, compiled for x86_64.\n\nusage: apk [<OPTIONS>...] COMMAND [<ARGUMENTS>...]\n');
       return verb === undefined ? 0 : 1;

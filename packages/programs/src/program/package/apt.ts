@@ -3,7 +3,7 @@
 import type { Sys } from '@netreel/process';
 import { MILLISECOND, SECOND, type Operation } from '@netreel/sim';
 import { makeFolders } from '../files/tree.js';
-import { APT, install, isInstalled, missingPackages, uninstall } from './installed.js';
+import { APT, install, isInstalled, missingPackages, operandsOf, uninstall, withoutUnknown } from './installed.js';
 
 const LISTS = '/var/lib/apt/lists';
 const INDEX = `${LISTS}/main_binary-amd64_Packages`;
@@ -12,12 +12,12 @@ const READING = 'Reading package lists...\nBuilding dependency tree...\nReading 
 
 export function* aptGet(sys: Sys, argv: readonly string[]): Operation<number> {
   const flags = argv.slice(1).filter((word) => word.startsWith('-'));
-  const [verb, ...names] = argv.slice(1).filter((word) => !word.startsWith('-'));
+  const [verb, ...names] = operandsOf(argv, /^-[ot]$/);
   const quiet = flags.some((flag) => /^-q+$|^-y?q+y?$|^--quiet/.test(flag));
   const yes = flags.some((flag) => /^-\w*y|^--yes$|^--assume-yes$/.test(flag));
   switch (verb) {
     case 'update': return yield* update(sys);
-    case 'install': return yield* installAll(sys, names, yes);
+    case 'install': return yield* installAll(sys, withoutUnknown(sys, 'apt', APT, names).map((name) => name.split('=')[0]!), yes);
     case 'remove': case 'purge': return removeAll(sys, names);
     case 'clean': case 'autoclean': return 0;
     case 'autoremove': case 'upgrade': case 'dist-upgrade':

@@ -1,8 +1,9 @@
 // Packages that a tree has: what they put there is files, and the list of them is a file too.
 
-import { type FileTree, executableText } from '@netreel/process';
+import { type FileTree, type Sys, executableText } from '@netreel/process';
 import { makeFolders } from '../files/tree.js';
 import data from './packages.json';
+import { isStandInImage, passOver } from './unfetched.js';
 
 export interface Package {
   readonly version: string;
@@ -39,6 +40,20 @@ export function missingPackages(files: FileTree, known: Packages, wanted: readon
     left.push(...found.depends);
   }
   return [...missing].sort();
+}
+
+/** In a stand-in image: the wanted packages that the catalogue has. The installer goes on without the others. */
+export function withoutUnknown(sys: Sys, installer: string, known: Packages, wanted: readonly string[]):
+  readonly string[] {
+  const unknown = wanted.filter((name) => !Object.hasOwn(known, name.split('=')[0]!));
+  if (unknown.length === 0 || !isStandInImage(sys)) return wanted;
+  passOver(sys, installer, unknown);
+  return wanted.filter((name) => !unknown.includes(name));
+}
+
+/** The words of a command line that are no options, nor the values of the options `valued`. */
+export function operandsOf(argv: readonly string[], valued: RegExp): readonly string[] {
+  return argv.filter((word, place) => place > 0 && !word.startsWith('-') && !valued.test(argv[place - 1]!));
 }
 
 /** Puts a package's files into the tree; a text says why that failed. */

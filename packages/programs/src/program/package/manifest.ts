@@ -10,6 +10,8 @@ export interface Package {
   readonly scripts?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
+  readonly optionalDependencies?: Readonly<Record<string, string>>;
+  readonly peerDependencies?: Readonly<Record<string, string>>;
   /** Patterns, or an object with `packages`, as yarn allows. */
   readonly workspaces?: unknown;
 }
@@ -22,7 +24,7 @@ export function findPackage(sys: Sys): Package | undefined {
   }
 }
 
-function packageIn(sys: Sys, folder: string): Package | undefined {
+export function packageIn(sys: Sys, folder: string): Package | undefined {
   const text = sys.files.read(`${folder === '/' ? '' : folder}/package.json`);
   return text === undefined ? undefined : { ...parsed(JSON.parse, text), folder };
 }
@@ -69,5 +71,6 @@ function dependenciesFirst(all: readonly Package[]): readonly Package[] {
 }
 
 /** The names of the packages that it depends on. */
-export const needsOf = ({ dependencies, devDependencies }: Package): readonly string[] =>
-  Object.keys({ ...dependencies, ...devDependencies });
+export const needsOf = ({ dependencies, devDependencies, optionalDependencies = {} }: Package, omitsDev = false):
+  readonly string[] => Object.keys({ ...dependencies, ...omitsDev ? {} : devDependencies })
+  .filter((name) => !Object.hasOwn(optionalDependencies, name));

@@ -5,21 +5,30 @@ import { DEFAULT_SEARCH_PATH, type Sys, absolutePath, executableText } from '@ne
 import type { Operation } from '@netreel/sim';
 import { foreground } from '../system/init.js';
 import { type Package, findPackage, needsOf, workspacesOf } from './manifest.js';
+import { installModules, pruneModules } from './node-modules.js';
+import { isStandInImage, passOver } from './unfetched.js';
 
 const VERSION = '10.8.2';
 const YARN_VERSION = '1.22.22';
 const PNPM = '/usr/local/bin/pnpm';
 /** Scripts that have a command of their own. */
 const OWN_COMMANDS: ReadonlySet<string> = new Set(['start', 'stop', 'restart', 'test']);
-/** Common in Dockerfiles. There is no cache or registry to act on, and node_modules stays as it was shared. */
-const WITHOUT_EFFECT: ReadonlySet<string> = new Set(['cache', 'config', 'set', 'prune', 'dedupe']);
+/** Common in Dockerfiles. They act on a cache, a registry or native code, and change nothing for a simulated program. */
+const NEEDLESS: ReadonlySet<string> = new Set(['cache', 'config', 'set', 'dedupe', 'rebuild', 'fund']);
+/** Common too, and they would change the project. */
+const PASSED_OVER: ReadonlySet<string> = new Set(['audit', 'update', 'pkg']);
+/** The scripts of a project that an installation runs. */
+const INSTALL_SCRIPTS = ['preinstall', 'install', 'postinstall', 'prepare'];
+const OMITS_DEV = /(?:^| )(?:--omit[= ]dev|--only[= ]prod(?:uction)?|--prod(?:uction)?(?:=true)?|-P)(?: |$)/;
+const INCLUDES_DEV = /(?:^| )(?:--include[= ]dev|--prod(?:uction)?=false|--only[= ]dev\w*)(?: |$)/;
 const ALIASES: Readonly<Record<string, string>> = { 'i': 'install', 'add': 'install', 'clean-install': 'ci',
   'run-script': 'run', 'rum': 'run', 't': 'test', 'tst': 'test', 'x': 'exec' };
 
 /** Options of npm that have a value, by what they mean. */
 const VALUED: Readonly<Record<string, 'workspace' | 'prefix' | 'ignored'>> = { '-w': 'workspace',
   '--workspace': 'workspace', '--prefix': 'prefix', '-C': 'prefix', '--omit': 'ignored', '--include': 'ignored',
-  '--only': 'ignored', '--loglevel': 'ignored', '--cache': 'ignored', '--registry': 'ignored' };
+  '--only': 'ignored', '--loglevel': 'ignored', '--cache': 'ignored', '--registry': 'ignored',
+  '--store-dir': 'ignored' };
 
 export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   const { words, workspace, prefix } = withoutValues(argv.slice(1));
@@ -28,11 +37,17 @@ export function* npm(sys: Sys, argv: readonly string[]): Operation<number> {
   const command = ALIASES[typed] ?? typed;
   const isSilent = argv.some((word) => word === '-s' || word === '--silent');
   if (argv.includes('--version') || argv.includes('-v')) return says(sys, `${VERSION}\n`);
-  if (WITHOUT_EFFECT.has(command)) return skip(sys, `npm ${command}`);
+  if (NEEDLESS.has(command) || PASSED_OVER.has(command)) return skip(sys, 'npm', command);
   if (command === 'exec') return yield* npx(sys, ['npx', ...rest]);
   const found = findPackage(sys);
-  if (command === 'install' && (argv.includes('-g') || argv.includes('--global'))) return installGlobal(sys, rest);
-  if (command === 'install' || command === 'ci') return install(sys, found, rest);
+  if (command === 'install' && argv.some((word) => /^(?:-g|--global|--location=global)$/.test(word))) {
+    return installGlobal(sys, rest);
+  }
+  if (command === 'install' || command === 'ci') return install(sys, found, rest, argv);
+  if (command === 'prune') {
+    if (found !== undefined && omitsDev(sys, argv)) pruneModules(sys, found);
+    return 0;
+  }
   const script = command === 'run' ? rest[0] : OWN_COMMANDS.has(command) ? command : undefined;
   if (script === undefined) return refuse(sys, `"npm ${typed}" needs the network, which npm has none of here`);
   if (found === undefined) return refuse(sys, `Could not read package.json in ${sys.cwd}`);
@@ -76,7 +91,8 @@ function isOption(word: string, place: number, all: readonly string[]): boolean 
 }
 
 export function* npx(sys: Sys, argv: readonly string[]): Operation<number> {
-  const [name, ...rest] = argv.slice(1).filter((word, place) => place > 0 || !word.startsWith('-'));
+  const [name, ...rest] = argv.slice(1).filter((_word, place, all) =>
+    all.slice(0, place + 1).some((word) => !word.startsWith('-')));
   if (name === undefined) return refuse(sys, 'npx: say which program of node_modules to run');
   const found = findPackage(sys);
   useOwnPrograms(sys, found);
@@ -85,12 +101,24 @@ export function* npx(sys: Sys, argv: readonly string[]): Operation<number> {
 }
 
 export function* yarn(sys: Sys, argv: readonly string[]): Operation<number> {
-  const [command = 'install', ...rest] = argv.slice(1);
-  if (command === '--version' || command === '-v') return says(sys, `${YARN_VERSION}\n`);
+  if (argv[1] === '--version' || argv[1] === '-v') return says(sys, `${YARN_VERSION}\n`);
+  if (argv[1] === '--cwd') {
+    sys.cwd = absolutePath(sys.cwd, argv[2] ?? '.');
+    return yield* yarn(sys, ['yarn', ...argv.slice(3)]);
+  }
+  const first = argv.findIndex((word, place) => place > 0 && !word.startsWith('-') && !/^\d+$/.test(word));
+  const [command = 'install', ...rest] = first < 0 ? [] : argv.slice(first);
+  const names = rest.filter((word) => !word.startsWith('-'));
   const found = findPackage(sys);
-  if (WITHOUT_EFFECT.has(command)) return skip(sys, `yarn ${command}`);
-  if (argv.slice(1).every((word) => word.startsWith('-'))) return install(sys, found, []);
-  if (command === 'install' || command === 'add') return install(sys, found, command === 'add' ? rest : []);
+  if (NEEDLESS.has(command)) return skip(sys, 'yarn', command);
+  if (command === 'global' && names[0] === 'add') return installGlobal(sys, names.slice(1));
+  if (command === 'install' || command === 'add' || (command === 'workspaces' && names[0] === 'focus')) {
+    return install(sys, found, command === 'add' ? names : [], argv);
+  }
+  if (command === 'workspace') {
+    const [workspace = '', script = '', ...more] = rest.filter((word, place) => place !== 1 || word !== 'run');
+    return yield* npm(sys, ['npm', '-s', '-w', workspace, 'run', script, '--', ...more]);
+  }
   if (found === undefined) return refuse(sys, `Couldn't find a package.json file in "${sys.cwd}"`);
   const [script = '', ...more] = command === 'run' ? rest : [command, ...rest];
   if (found.scripts?.[script] === undefined && script !== 'start') return yield* npx(sys, ['npx', script, ...more]);
@@ -108,8 +136,9 @@ function says(sys: Sys, text: string): number {
   return 0;
 }
 
-function skip(sys: Sys, command: string): number {
-  sys.stderr(`${command} has no effect in a simulated container\n`);
+function skip(sys: Sys, program: string, command: string): number {
+  if (PASSED_OVER.has(command)) sys.caveat('no-effect', `${program} ${command} has no effect`);
+  sys.stderr(`${program} ${command} has no effect in a simulated container\n`);
   return 0;
 }
 
@@ -118,27 +147,41 @@ function refuse(sys: Sys, why: string): number {
   return 1;
 }
 
-/** The package managers themselves can be installed: they are simulated. */
+const withoutVersion = (wanted: string): string => wanted.replace(/(?<=.)@.*/, '');
+
+/** The package managers themselves are simulated. Other tools are left out: most programs run without them. */
 function installGlobal(sys: Sys, wanted: readonly string[]): number {
-  const names = wanted.map((each) => each.replace(/(?<=.)@.*/, ''));
-  const other = names.find((name) => !['npm', 'pnpm', 'yarn', 'corepack'].includes(name));
-  if (other === undefined) return names.includes('pnpm') ? enablePnpm(sys) : 0;
-  return refuse(sys, `${other} cannot be fetched in a simulated container; add it to package.json, and run it by npx`);
+  const names = wanted.map(withoutVersion);
+  const others = names.filter((name) => !['npm', 'pnpm', 'yarn', 'corepack'].includes(name));
+  if (others.length > 0) passOver(sys, 'npm', others);
+  return names.includes('pnpm') ? enablePnpm(sys) : 0;
 }
 
-function install(sys: Sys, found: Package | undefined, wanted: readonly string[]): number {
-  const all = found === undefined ? [] : [found, ...workspacesOf(sys, found)];
-  const folderOf = ({ folder }: Package): string => `${folder}/node_modules`;
-  const lacks = (each: Package): boolean => sys.files.stat(folderOf(each)) === undefined;
-  const added = wanted.length > 0 ? []
-    : all.filter((each) => lacks(each) && sys.files.installPackages?.(each.folder) === true);
-  // The packages of a workspace may all lie in the root's folder.
-  if (wanted.length > 0 || all.some((each) => needsOf(each).length > 0 && lacks(each) && lacks(found!))) {
-    return refuse(sys, 'nothing can be fetched in a simulated container; install on your machine, and bring '
-      + 'node_modules in with the program');
+function omitsDev(sys: Sys, argv: readonly string[]): boolean {
+  const line = argv.join(' ');
+  return OMITS_DEV.test(line) || (sys.env.get('NODE_ENV') === 'production' && !INCLUDES_DEV.test(line));
+}
+
+function install(sys: Sys, found: Package | undefined, wanted: readonly string[], argv: readonly string[]): number {
+  const project: Package = found ?? { folder: sys.cwd };
+  const count = (): number => sys.files.list(`${project.folder}/node_modules`)?.length ?? 0;
+  const before = count();
+  const missing = installModules(sys, project, wanted.map(withoutVersion), omitsDev(sys, argv));
+  // A program needs its dependencies. Where only tools for development are missing, it can run.
+  const needed = [project, ...workspacesOf(sys, project)].flatMap((each) => needsOf(each, true));
+  const [required, tools] = [true, false].map((isNeeded) => missing.filter((name) =>
+    (needed.includes(name) || wanted.map(withoutVersion).includes(name)) === isNeeded)) as [string[], string[]];
+  if (required.length > 0 && !isStandInImage(sys)) {
+    return refuse(sys, `${required.join(', ')} cannot be fetched in a simulated container; install on your machine, `
+      + 'and share the folder with its node_modules');
   }
-  const names = added.flatMap((each) => sys.files.list(folderOf(each))!).filter((name) => !name.startsWith('.'));
-  return says(sys, added.length === 0 ? '\nup to date\n' : `\nadded ${names.length} packages\n`);
+  if (required.length > 0) passOver(sys, 'npm', required, 'node');
+  if (tools.length > 0) passOver(sys, 'npm', tools);
+  const scripts = INSTALL_SCRIPTS.filter((name) => project.scripts?.[name] !== undefined);
+  if (scripts.length > 0 && !argv.includes('--ignore-scripts')) {
+    sys.caveat('no-effect', `npm did not run the project's script ${scripts.join(', ')}`);
+  }
+  return says(sys, count() > before ? `\nadded ${count() - before} packages\n` : '\nup to date\n');
 }
 
 function* runScript(sys: Sys, found: Package, script: string, rest: readonly string[],

@@ -3,11 +3,11 @@
 import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { findPackage } from './manifest.js';
-import { enablePnpm, npm, npx } from './npm.js';
+import { enablePnpm, npm, npx, yarn } from './npm.js';
 
 const VERSION = '9.15.9';
 const AS_NPM: ReadonlySet<string> = new Set(['install', 'i', 'add', 'run', 'start', 'test', 't', 'config', 'prune',
-  'dedupe']);
+  'dedupe', 'rebuild']);
 /** They fill or clean a store, and containers have none. */
 const OF_THE_STORE: ReadonlySet<string> = new Set(['fetch', 'store']);
 const OPTIONS: Readonly<Record<string, string>> = { '-C': '--prefix', '--dir': '--prefix', '-F': '--workspace',
@@ -40,8 +40,9 @@ export function* pnpm(sys: Sys, argv: readonly string[]): Operation<number> {
 
 export function* corepack(sys: Sys, [, command = '', ...rest]: readonly string[]): Operation<number> {
   if (command === 'pnpm') return yield* pnpm(sys, [command, ...rest]);
+  if (command === 'yarn') return yield* yarn(sys, [command, ...rest]);
   if (command === 'enable') return enablePnpm(sys);
   if (['prepare', 'install', 'use'].includes(command)) return 0;
-  sys.stderr(`corepack ${command} is not simulated; enable, prepare, install, use and pnpm are\n`);
+  sys.stderr(`corepack ${command} is not simulated; enable, prepare, install, use, pnpm and yarn are\n`);
   return 1;
 }

@@ -1,7 +1,8 @@
 // Runs in place of every program that a stand-in image lacks.
 
-import { type Sys, absolutePath } from '@netreel/process';
+import { type Program, type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
+import { UNKNOWN_PACKAGES, noteUnfetched } from '../package/unfetched.js';
 import { getconf } from '../system/machine.js';
 import { servePorts } from './server.js';
 
@@ -12,6 +13,8 @@ const USER_SWITCH = /^(?:gosu|su-exec|setuidgid)$/;
 const SET_UP = new Set(['addgroup', 'adduser', 'groupadd', 'groupmod', 'useradd', 'usermod', 'chpasswd', 'install',
   'update-ca-certificates', 'openssl', 'ssh-keygen', 'git', 'tar', 'unzip', 'rsync', 'jq', 'crontab', 'composer',
   'apk', 'apt', 'apt-get', 'pip', 'pip3', 'mysql', 'mariadb', 'mysqldump', 'mongo', 'mongosh', 'psql', 'mc']);
+/** Installers of Python packages other than pip. */
+const INSTALLS_PYTHON = /^(?:poetry|pipenv|uv|pdm|conda|mamba) (?:.* )?(?:install|sync|export|create)\b/;
 const QUESTION = /^(?:--?version|version|--help)$/;
 
 export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
@@ -22,12 +25,21 @@ export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
   const context = sys.seen().confines?.standIn?.();
   if (context === undefined || context.isJob || SET_UP.has(name) || argv.some((word) => QUESTION.test(word))) {
     context?.answered();
+    if (INSTALLS_PYTHON.test([name, ...argv.slice(1)].join(' '))) noteUnfetched(sys, 'python', [UNKNOWN_PACKAGES]);
     if (name === 'openssl') leaveEmptyFiles(sys, argv);
     sys.caveat('stand-in', `${name} is not simulated, and did nothing`);
     sys.stderr(`netreel: ${name} is not simulated; its stand-in does nothing and exits with 0\n`);
     return 0;
   }
   return yield* servePorts(sys, { ...context, guessedPorts: [...context.guessedPorts, ...configuredPorts(sys, argv)] });
+}
+
+/** Runs the user's program, unless there is a reason why it cannot run. */
+export function guestOrStandIn(sys: Sys, argv: readonly string[], guest: Program, obstacle: string | undefined):
+  Operation<number> {
+  if (obstacle === undefined) return guest(sys, argv);
+  sys.stderr(`netreel: ${obstacle}\n`);
+  return standIn(sys, argv);
 }
 
 /** Scripts go on to copy or protect the keys and certificates that they asked for. */

@@ -12,7 +12,7 @@ import { kill, killall, pidof, ps, timeout } from './processes.js';
 import { entrypoint } from './service.js';
 import { attached } from './attached.js';
 import { machine, real } from './real.js';
-import { pip, python } from './python.js';
+import { python } from './python.js';
 import { sleep, time, usleep } from './sleep.js';
 import { top } from './top.js';
 import { clear, fail, mktemp, pwd, succeed, yes } from './trivial.js';
@@ -23,7 +23,7 @@ export const systemPrograms: readonly (readonly [string, Program])[] = [
   ['[', test], ['[[', test], ['arch', arch], ['clear', clear], ['date', date], ['env', env], ['false', fail],
   ['free', free],
   ['hostname', hostname], ['id', id], ['kill', kill], ['killall', killall], ['mktemp', mktemp], ['node', node],
-  ['nproc', nproc], ['pidof', pidof], ['printenv', printenv], ['pip', pip], ['ps', ps], ['pwd', pwd],
+  ['nproc', nproc], ['pidof', pidof], ['printenv', printenv], ['ps', ps], ['pwd', pwd],
   ['python', python], ['sleep', sleep],
   ['stty', stty], ['sync', succeed], ['sysctl', sysctl], ['test', test], ['time', time], ['timeout', timeout],
   ['attached', attached], ['machine', machine], ['real', real], ['top', top],

@@ -1,20 +1,16 @@
-// python: programs of the user's own, run by the real Python where Pyodide is installed. pip has nowhere to fetch from.
+// python: programs of the user's own, run by the real Python where Pyodide is installed.
 
-import { type Sys, guestOr } from '@netreel/process';
+import { guestOr } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import { fail, succeed } from './trivial.js';
+import { obstacleToPython } from '../package/distributions.js';
+import { pip, venv } from '../package/pip.js';
+import { guestOrStandIn } from '../stand-in/stand-in.js';
 
 export const python = guestOr('python', function* (sys): Operation<number> {
   sys.stderr('python: Python comes with the package pyodide; install it beside netreel: npm install pyodide@314.0.8\n');
   return 126;
+}, (guest) => (sys, argv) => {
+  const module = argv[1] === '-m' ? argv[2] : undefined;
+  if (module === 'pip' || module === 'venv') return (module === 'pip' ? pip : venv)(sys, argv.slice(2));
+  return guestOrStandIn(sys, argv, guest, obstacleToPython(sys, argv));
 });
-
-export function pip(sys: Sys, argv: readonly string[]): Operation<number> {
-  if (argv.includes('--version') || argv.includes('-V')) {
-    sys.stdout('pip 25.3 from /usr/local/lib/python3.14/site-packages/pip (python 3.14)\n');
-    return succeed();
-  }
-  sys.stderr('ERROR: pip fetches nothing in a simulated container. On your machine, install into the shared folder: '
-    + 'pip install --target FOLDER PACKAGE, and name it by PYTHONPATH\n');
-  return fail();
-}

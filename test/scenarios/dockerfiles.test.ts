@@ -1,0 +1,152 @@
+// The usual Dockerfiles of Node.js and Python projects, with the packages installed in a shared folder.
+
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { shareNamed } from '@netreel/share';
+import { SECOND, isCaveatEvent } from '@netreel/sim';
+import { TestLab, labOf } from '@netreel/testkit';
+
+const home = mkdtempSync(join(tmpdir(), 'netreel-dockerfiles-'));
+const project = join(home, 'project');
+afterAll(() => rmSync(home, { recursive: true, force: true }));
+
+const FILES = {
+  '.dockerignore': 'node_modules\npackages\n',
+  'package.json': JSON.stringify({ name: 'app', dependencies: { greeter: '1' }, devDependencies: { bundler: '1' },
+    scripts: { start: 'node index.js', build: 'mkdir -p dist && cp index.js dist', broken: 'exit 1' } }),
+  'index.js': 'console.log(require("greeter"))',
+  'node_modules/greeter/package.json': '{ "dependencies": { "word": "1" } }',
+  'node_modules/greeter/index.js': 'module.exports = require("word")',
+  'node_modules/word/index.js': 'module.exports = "hello"',
+  'node_modules/bundler/package.json': '{ "dependencies": { "word": "1" } }',
+  'node_modules/bundler/index.js': '',
+  'main.py': 'import greeter\ngreeter.main()',
+  'requirements.txt': '-r base.txt  # all stages\ncolorama==0.4 ; sys_platform == "win32"\n',
+  'base.txt': 'Greeter[loud]==1.0 \\\n  --hash=sha256:00\n',
+  'pyproject.toml': '[project]\ndependencies = [\n  "greeter[loud]>=1", # the only one\n]\n',
+  'packages/greeter.py': 'from a_word import WORD\ndef main(): print(WORD)',
+  'packages/greeter-1.0.dist-info/METADATA': 'Name: greeter\nVersion: 1.0\nRequires-Dist: the.word>=2\n'
+    + 'Requires-Dist: pytest; extra == "test"\n',
+  'packages/greeter-1.0.dist-info/entry_points.txt': '[console_scripts]\ngreet = greeter:main\n',
+  'packages/a_word/__init__.py': 'WORD = "hello"',
+  'packages/the_word-2.dist-info/METADATA': 'Name: the.word\nVersion: 2\n',
+  'packages/the_word-2.dist-info/RECORD': 'a_word/__init__.py,,\n',
+  'packages/fast-1.dist-info/RECORD': 'fast/core.cpython-312-x86_64-linux-gnu.so,,\n',
+};
+for (const [name, text] of Object.entries(FILES)) {
+  mkdirSync(dirname(join(project, name)), { recursive: true });
+  writeFileSync(join(project, name), text);
+}
+
+function builder(any: boolean) {
+  const sharedFolders = shareNamed({ paths: { home: join(home, 'lab'), runs: join(home, 'lab') }, notice: () => {} },
+    [project]);
+  const lab = new TestLab({ ...labOf(1, 1, false), sharedFolders, images: { any, described: {} } });
+  const caveats = (): string[] => lab.commits.flat().flatMap(({ records }) => records)
+    .flatMap(({ body }) => (isCaveatEvent(body) ? [body.detail] : []));
+  /** The log of a container of the image, and the caveats that came with it. */
+  return (...lines: string[]) => {
+    const before = caveats().length;
+    const { stdout, stderr } = lab.command('host1', `cat > ${project}/Dockerfile <<'END'\n${lines.join('\n')}\nEND
+      docker build -q -t app ${project} > /dev/null && docker run -d --name app app > /dev/null && sleep 2 &&
+      docker logs app; docker rm -f app > /dev/null 2>&1`, 120 * SECOND)!;
+    return { log: stdout + stderr, caveats: caveats().slice(before) };
+  };
+}
+
+const build = builder(false);
+const buildAny = builder(true);
+const NODE = ['FROM node:20-slim', 'WORKDIR /app', 'COPY package*.json ./'];
+const NODE_END = ['COPY . .', 'CMD ["node", "index.js"]'];
+const PYTHON = ['FROM python:3.12-slim', 'WORKDIR /srv', 'COPY *.txt pyproject.toml ./'];
+const PYTHON_END = ['COPY . .', 'CMD ["python", "main.py"]'];
+
+describe('Node.js', () => {
+  test.each([
+    'npm ci && npm cache clean --force && mv /app/node_modules /node_modules',
+    'npm install -g npm@latest && npm ci --omit=dev',
+    'npm install && npm rebuild && npm prune --production',
+    'npm install greeter@1 --no-save',
+    'yarn --frozen-lockfile --network-timeout 100000 && yarn cache clean',
+    'corepack enable && corepack yarn workspaces focus --production',
+    'npm i -g pnpm && pnpm fetch && pnpm install --offline && pnpm prune --prod',
+    'apt-get update && apt-get -o Acquire::Retries=3 install -y curl=7.88 && rm -rf /var/lib/apt/lists/* && npm ci',
+  ])('runs after RUN %s', (line) => {
+    expect(buildAny(...NODE, `RUN ${line}`, ...NODE_END)).toEqual({ log: 'hello\n', caveats: [] });
+  });
+
+  test.each([
+    ['npm install -g nodemon && npm ci', 'npm did not install nodemon'],
+    ['yarn global add pm2@5 && yarn', 'npm did not install pm2'],
+    ['apt-get update && apt-get install -y python3 make && useradd app && npm ci', 'apt did not install python3, make'],
+    ['npm ci && npm run broken', 'RUN npm ci && npm run broken failed'],
+  ])('runs after RUN %s, which the run reports', (line, caveat) => {
+    expect(buildAny(...NODE, `RUN ${line}`, ...NODE_END))
+      .toEqual({ log: 'hello\n', caveats: expect.arrayContaining([caveat]) });
+  });
+
+  test('a lab that accepts no stand-ins goes on without a global tool too', () => {
+    expect(build(...NODE, 'RUN npm install -g nodemon && npm ci', ...NODE_END))
+      .toEqual({ log: 'hello\n', caveats: ['npm did not install nodemon'] });
+  });
+
+  test('runs from stages with bind mounts', () => {
+    const mount = 'RUN --mount=type=bind,source=package.json,target=package.json --mount=type=cache,target=/cache';
+    expect(buildAny('FROM node:20-alpine AS base', 'WORKDIR /app', 'FROM base AS deps', `${mount} npm ci --omit=dev`,
+      'RUN test ! -e package.json', 'FROM deps AS build', `${mount} npm ci`, 'COPY . .',
+      'RUN test -d node_modules/bundler && npm run build', 'FROM base', 'USER node',
+      'COPY --from=deps /app/node_modules node_modules', 'COPY --from=build /app/dist dist', 'CMD ["node", "dist"]'))
+      .toEqual({ log: 'hello\n', caveats: [] });
+  });
+
+  test.each(['RUN npm ci --only=production', 'ENV NODE_ENV=production\nRUN npm ci', 'RUN npm ci; npm prune --omit dev'])(
+    'lacks the packages for development after %j', (lines) => {
+      expect(build(...NODE, lines, 'CMD ["ls", "node_modules"]').log).toBe('greeter\nword\n');
+    });
+
+  test.each([
+    [['RUN npm install express', ...NODE_END], 'express could not be installed'],
+    [['RUN npm ci && tsc', 'CMD ["node", "out/main.js"]'], '/app/out/main.js was not built'],
+    [['RUN npm ci && npm run broken', 'CMD ["node", "node_modules/bundler"]'], 'a script of the build failed'],
+  ])('gives way to the stand-in after %j', (lines, reason) => {
+    expect(buildAny(...NODE, ...lines).log).toMatch(new RegExp(`${reason}.*\n.*a stand-in`));
+  });
+});
+
+describe('Python', () => {
+  test.each([
+    [['RUN pip install --no-cache-dir --upgrade pip && pip install --no-cache-dir -r requirements.txt', ...PYTHON_END]],
+    [['RUN python -m pip install --user greeter', 'CMD ~/.local/bin/greet']],
+    [['RUN python -m venv /venv && . /venv/bin/activate && pip install -r requirements.txt',
+      'FROM python:3.12-slim', 'COPY --from=0 /venv /venv', 'ENV PATH=/venv/bin:$PATH', 'CMD ["greet"]']],
+    [['RUN pip wheel -w /wheels -r requirements.txt && pip install /wheels/*', 'FROM python:3.12-slim',
+      'COPY --from=0 /usr/local/lib/python3.12/site-packages /usr/local/lib/python3.12/site-packages', ...PYTHON_END]],
+    [['RUN pip install --prefix=/install greeter', 'FROM python:3.12', 'COPY --from=0 /install /usr/local',
+      ...PYTHON_END]],
+  ])('runs after %j', (lines) => {
+    expect(build(...PYTHON, ...lines)).toEqual({ log: 'hello\n', caveats: [] });
+  });
+
+  test.each([
+    ['pip install .', 'pip installed the dependencies of /srv, and not the project itself'],
+    ['pip install greeter==1.1', 'pip took greeter 1.0 in place of 1.1'],
+    ['pip install greeter gunicorn', 'pip did not install gunicorn'],
+  ])('reports what RUN %s does otherwise', (line, caveat) => {
+    expect(build(...PYTHON, `RUN ${line} && test -x /usr/local/bin/greet`, 'CMD true').caveats).toEqual([caveat]);
+  });
+
+  test('runs if a package comes into the image after pip has missed it', () => {
+    expect(buildAny(...PYTHON, 'RUN pip install late', 'RUN mkdir -p /late/late-1.dist-info', 'ENV PYTHONPATH=/late',
+      'CMD python -c "print(1)"')).toMatchObject({ log: '1\n' });
+  });
+
+  test.each([['pip install fast', 'fast'], ['pip install poetry && poetry install', 'the packages']])(
+    'gives way to the stand-in after RUN %s', (line, missing) => {
+      expect(buildAny(...PYTHON, `RUN ${line}`, ...PYTHON_END).log).toContain(`${missing} could not be installed`);
+    });
+
+  test('a lab that accepts no stand-ins names what is missing', () => {
+    expect(build(...PYTHON, 'RUN pip install flask').log).toContain('cannot install flask');
+  });
+});
