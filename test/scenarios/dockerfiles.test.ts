@@ -100,7 +100,8 @@ describe('Node.js', () => {
       .toEqual({ log: 'hello\n', caveats: [] });
   });
 
-  test.each(['RUN npm ci --only=production', 'ENV NODE_ENV=production\nRUN npm ci', 'RUN npm ci; npm prune --omit dev'])(
+  test.each(['RUN npm ci --only=production', 'ENV NODE_ENV=production\nRUN npm ci',
+    'RUN npm ci; npm prune --omit dev'])(
     'lacks the packages for development after %j', (lines) => {
       expect(build(...NODE, lines, 'CMD ["ls", "node_modules"]').log).toBe('greeter\nword\n');
     });
@@ -148,5 +149,24 @@ describe('Python', () => {
 
   test('a lab that accepts no stand-ins names what is missing', () => {
     expect(build(...PYTHON, 'RUN pip install flask').log).toContain('cannot install flask');
+  });
+});
+
+describe('start scripts', () => {
+  test.each([['RUN mkdir /app/data && chown node:node /app/data'], ['COPY --chown=node index.js data/']])(
+    'a user may write after %s', (line) => {
+      expect(build(...NODE, line, 'USER node', 'CMD echo kept > data/file && cat data/file').log).toBe('kept\n');
+    });
+
+  test.each([['debian', 124], ['alpine', 143]])('timeout of %s ends with %d', (image, status) => {
+    expect(build(`FROM ${image}`, 'CMD timeout 1 sleep 5 2>/dev/null; echo $?').log).toBe(`${status}\n`);
+  });
+
+  test('a stand-in has the simulated tools under their usual paths', () => {
+    expect(buildAny('FROM golang', 'CMD /usr/sbin/find /etc -name passwd').log).toBe('/etc/passwd\n');
+  });
+
+  test('a program that a script execs with a redirection is the first process', () => {
+    expect(build(...NODE, 'CMD exec 2>&1; exec node -p process.pid < /dev/null').log).toBe('1\n');
   });
 });

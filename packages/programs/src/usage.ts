@@ -1,7 +1,7 @@
 // Complaints that all programs share: how they are called, and what the kernel refused.
 
 import type { Errno } from '@netreel/kernel';
-import type { Sys } from '@netreel/process';
+import { ProgramFailure, type Sys } from '@netreel/process';
 import { BYTES_USAGES } from './usage/bytes.js';
 import { FILES_USAGES } from './usage/files.js';
 import { NETWORK_USAGES } from './usage/network.js';
@@ -49,6 +49,10 @@ export interface OptionStyle {
   readonly long?: Readonly<Record<string, string>>;
   /** Exit status of a wrong call; default 1. */
   readonly exitCode?: number;
+  /** Letters of the real program that are not simulated, and that end this one with a message. */
+  readonly refused?: string;
+  /** Those that it goes on without; see {@link reportIgnored}. */
+  readonly ignored?: string;
 }
 
 /** The options of a busybox program; or, when they are wrong or help was asked for, the exit status after saying so. */
@@ -57,10 +61,23 @@ export function busyboxOptions(sys: Sys, argv: readonly string[], plain: string,
   const name = argv[0]!.slice(argv[0]!.lastIndexOf('/') + 1);
   if (argv.length === 2 && argv[1] === '--help') return usage(sys, name, 0);
   const parsed = parseOptions(argv, plain, valued, style.permute ?? true, style.long);
-  if (typeof parsed !== 'string') return parsed;
-  sys.stderr(`${name}: ${parsed}\n`);
-  return usage(sys, name, style.exitCode ?? 1);
+  if (typeof parsed === 'string') {
+    sys.stderr(`${name}: ${parsed}\n`);
+    return usage(sys, name, style.exitCode ?? 1);
+  }
+  const [refused] = givenOf(parsed, style.refused ?? '');
+  if (refused !== undefined) throw new ProgramFailure(`option -${refused} is not simulated`, style.exitCode ?? 1);
+  reportIgnored(sys, name, parsed, style.ignored ?? '');
+  return parsed;
 }
+
+/** Records a caveat for each of these options that was given: it would change what the real program does. */
+export function reportIgnored(sys: Sys, name: string, parsed: ParsedOptions, letters: string): void {
+  for (const letter of givenOf(parsed, letters)) sys.caveat('no-effect', `${name} -${letter} has no effect`);
+}
+
+const givenOf = ({ flags, values }: ParsedOptions, letters: string): readonly string[] =>
+  [...letters].filter((letter) => flags.has(letter) || values.has(letter));
 
 /** getopt_long(3) as the C library of busybox permutes it: options may follow other words. A string says what is
  * wrong. */
@@ -86,7 +103,7 @@ export function parseOptions(argv: readonly string[], plain: string, valued: str
       const [, name, value] = /^--([^=]*)(?:=([^]*))?$/.exec(word)!;
       const option = long[name!];
       if (option === undefined) return `unrecognized option '${word}'`;
-      if (plain.includes(option)) {
+      if (!valued.includes(option)) {
         flags.add(option);
         continue;
       }

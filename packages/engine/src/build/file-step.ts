@@ -1,6 +1,6 @@
 // COPY, ADD and WORKDIR: files put into an image without a process.
 
-import type { Operation } from '@netreel/sim';
+import { type Operation, UNOWNED_FILE } from '@netreel/sim';
 import { shortId } from '../container/lookup.js';
 import { type FolderNode, folderNode, namesOf, nodeAt } from '../file/node.js';
 import { bareImageTree } from '../image/store.js';
@@ -10,7 +10,7 @@ import { shellOf, workdirOf } from './config-step.js';
 import { type Source, copySources, makeFolders, sourceName, sourcesOf } from './copy-step.js';
 import { isFlaw, splitWords, type Flaw, type Instruction } from './parse.js';
 import { stageNamed } from './plan.js';
-import { inheritStandIn, isStandIn, isTolerant, reportPassedOver } from './stand-in.js';
+import { appendNote, inheritStandIn, isStandIn, isTolerant, reportPassedOver } from './stand-in.js';
 import { stepSpace } from './step-space.js';
 import { expandWord, expandWords } from './substitute.js';
 
@@ -86,7 +86,8 @@ function put(build: Build, state: StageState, { keyword, flags }: Instruction, g
     return { flaw: `When using ${keyword} with more than one source file, the destination must be a directory and end `
       + 'with a /' };
   }
-  const told = `${keyword} ${sourceName(sources)} in ${typed} `;
+  const isForUser = !/^(?:root|0)?(?::|$)/.test(flags.get('chown') ?? '');
+  const told = `${keyword} ${isForUser ? `--chown=${flags.get('chown')!}` : ''}${sourceName(sources)} in ${typed} `;
   const line = [...shellOf(state.config), `#(nop) ${told}`].join(' ');
   const found = build.known(state, state.config, line);
   if (found !== undefined) return void build.goOn(state, found);
@@ -96,6 +97,8 @@ function put(build: Build, state: StageState, { keyword, flags }: Instruction, g
   const intoFolder = /\/\.?$/.test(typed) || typed === '.';
   const flaw = copySources(space, sources, intoFolder ? `${path}/` : path, keyword === 'ADD');
   if (flaw !== undefined && !(keyword === 'ADD' && isTolerant(build, state))) return flaw;
+  // As after chown: files have no owners, so every user may write them all.
+  if (isForUser && space.stat(UNOWNED_FILE) === undefined) appendNote(space, UNOWNED_FILE, '');
   if (flaw !== undefined) reportPassedOver(build, flaw.flaw);
   build.store(state, state.config, line, [...shellOf(state.config), '#(nop) ', told], container, tree);
   return undefined;

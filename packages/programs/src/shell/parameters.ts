@@ -1,7 +1,7 @@
 // The values of parameters: variables, positional and special parameters, and those that the shell computes.
 
-import type { Sys } from '@netreel/process';
-import { MICROSECOND, SECOND, epochSeconds } from '@netreel/sim';
+import { type Sys, calendarAt } from '@netreel/process';
+import { MICROSECOND, SECOND, nanosecondsOf } from '@netreel/sim';
 import { ShellArray } from './arrays.js';
 import type { ShellState } from './state.js';
 
@@ -15,9 +15,9 @@ export function parameterText(sys: Sys, state: ShellState, name: string): string
     case '-': return [...state.options].filter(({ length }) => length === 1).sort().join('');
     case 'LINENO': return String(state.line);
     case 'RANDOM': return String(sys.draws.below(32_768));
-    case 'EPOCHSECONDS': return String(epochSeconds() + Math.floor(sys.now() / SECOND));
+    case 'EPOCHSECONDS': return String(calendarAt(sys.wallTime()).unixSeconds);
     case 'EPOCHREALTIME': return `${parameterText(sys, state, 'EPOCHSECONDS')!}.`
-      + String(Math.floor(sys.now() % SECOND / MICROSECOND)).padStart(6, '0');
+      + String(Math.floor(nanosecondsOf(sys.wallTime()) / MICROSECOND)).padStart(6, '0');
     default:
       if (/^\d/.test(name)) return Number(name) === 0 ? state.name : state.positional[Number(name) - 1];
       return (state.isBash ? bashText(sys, state, name) : undefined) ?? state.variables.get(name);

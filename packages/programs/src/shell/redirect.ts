@@ -1,6 +1,6 @@
 // Where a command's input comes from and its output goes. POSIX section 2.7.
 
-import { Pipe, absolutePath } from '@netreel/process';
+import { Pipe, absolutePath, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type OpenFile, type Replaced, openText } from './descriptors.js';
 import { TCP_PATH, openTcp } from './dev-tcp.js';
@@ -81,15 +81,27 @@ export function descriptorAt({ sys }: Shell, path: string, operator: Redirection
   return owner === 'dev' || owner === 'proc/self' || owner === `proc/${sys.pid}` ? Number(number) : undefined;
 }
 
+/** Appends to a file, also after that has been renamed or removed. */
 function writerOf({ sys, state, descriptors }: Shell, path: string): OpenFile {
   const errors = descriptors.get(2)?.sink;
-  const file: OpenFile = { references: 0, failures: 0, sink: (text) => {
+  const opened = /^\/(?:dev|proc|sys)\//.test(path) ? undefined : sys.files.open(path);
+  let inode = typeof opened === 'object' ? opened : undefined;
+  let place: string | undefined = path;
+  const close = (): void => {
+    if (inode !== undefined) place = inode.location();
+    inode?.close();
+    inode = undefined;
+    sys.disown(file);
+  };
+  const file = { references: 0, failures: 0, close, sink: (text: string): boolean => {
     if (text.length >= LETTERS_A_STEP) sys.usesProcessor(Math.floor(text.length / LETTERS_A_STEP));
-    const refused = sys.files.append(path, text);
+    if (inode !== undefined) place = inode.location();
+    const refused = place === undefined ? inode?.write(inode.sizeBytes(), bytesOf(text))
+      : sys.files.append(place, text);
     if (refused === undefined) return true;
-    file.failures!++;
+    file.failures++;
     errors?.(`${state.appletPrefix}write error: ${refused}\n`);
     return false;
   } };
-  return file;
+  return sys.own(file);
 }

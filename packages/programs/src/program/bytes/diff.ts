@@ -3,30 +3,41 @@
 import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { busyboxOptions, usage } from '../../usage.js';
-import { linesOf, readFile } from '../text/input.js';
+import { linesOf, readInput } from '../text/input.js';
+import { wholeNumber } from '../text/numbers.js';
 
-const CONTEXT = 3;
 const TROUBLE = 2;
 
 type Edit = { readonly mark: ' ' | '-' | '+'; readonly text: string };
 
 export function* diff(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, 'abBdiNqrTstwu', 'LSU', { exitCode: TROUBLE });
+  const parsed = busyboxOptions(sys, argv, 'abBdiNqrTstwu', 'LSU', { exitCode: TROUBLE, refused: 'bBiNrTtwS' });
   if (typeof parsed === 'number') return parsed;
   const [left, right] = parsed.rest;
   if (left === undefined || right === undefined) return usage(sys, 'diff', TROUBLE);
   const texts: string[] = [];
   for (const name of [left, right]) {
-    const text = name === '-' ? yield* sys.readAll() : readFile(sys, name);
+    const text = yield* readInput(sys, name);
     if (typeof text !== 'string') {
       sys.stderr(`diff: can't stat '${name}': ${text.reason}\n`);
       return TROUBLE;
     }
     texts.push(text);
   }
-  if (texts[0] === texts[1]) return 0;
-  if (parsed.flags.has('q')) sys.stdout(`Files ${left} and ${right} differ\n`);
-  else sys.stdout(`--- ${left}\n+++ ${right}\n${hunksOf(editsBetween(linesOf(texts[0]!), linesOf(texts[1]!)))}`);
+  if (texts[0] === texts[1]) {
+    if (parsed.flags.has('s')) sys.stdout(`Files ${left} and ${right} are identical\n`);
+    return 0;
+  }
+  const [before, after] = texts.map((text) => linesOf(text.replace(/[^\n]$/, '$&\0\n'))
+    .map((line) => line.replace(/\0$/, '\n\\ No newline at end of file'))) as [string[], string[]];
+  const [leftLabel = left, rightLabel = right] = parsed.repeated.get('L') ?? [];
+  if (parsed.flags.has('q')) {
+    sys.stdout(`Files ${left} and ${right} differ\n`);
+    return 1;
+  }
+  sys.memory.ask(before.length * after.length * Uint32Array.BYTES_PER_ELEMENT);
+  const hunks = hunksOf(editsBetween(before, after), wholeNumber(parsed.values.get('U') ?? '3'));
+  sys.stdout(`--- ${leftLabel}\n+++ ${rightLabel}\n${hunks}`);
   return 1;
 }
 
@@ -53,13 +64,13 @@ function editsBetween(left: readonly string[], right: readonly string[]): Edit[]
   return edits;
 }
 
-function hunksOf(edits: readonly Edit[]): string {
+function hunksOf(edits: readonly Edit[], context: number): string {
   const changed = edits.flatMap(({ mark }, place) => (mark === ' ' ? [] : [place]));
   const hunks: [from: number, to: number][] = [];
   for (const place of changed) {
     const last = hunks.at(-1);
-    if (last !== undefined && place - CONTEXT <= last[1]) last[1] = place + CONTEXT + 1;
-    else hunks.push([Math.max(0, place - CONTEXT), place + CONTEXT + 1]);
+    if (last !== undefined && place - context <= last[1]) last[1] = place + context + 1;
+    else hunks.push([Math.max(0, place - context), place + context + 1]);
   }
   return hunks.map(([from, to]) => {
     const lines = edits.slice(from, to);
@@ -73,18 +84,18 @@ function hunksOf(edits: readonly Edit[]): string {
 }
 
 export function* cmp(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, 'ls', 'n', { exitCode: TROUBLE });
+  const parsed = busyboxOptions(sys, argv, 'ls', 'n', { exitCode: TROUBLE, refused: 'l' });
   if (typeof parsed === 'number') return parsed;
   const [left, right = '-'] = parsed.rest;
   if (left === undefined) return usage(sys, 'cmp', TROUBLE);
   const pair: Uint8Array[] = [];
   for (const name of [left, right]) {
-    const text = name === '-' ? yield* sys.readAll() : readFile(sys, name);
+    const text = yield* readInput(sys, name);
     if (typeof text !== 'string') {
       sys.stderr(`cmp: can't open '${name}': ${text.reason}\n`);
       return TROUBLE;
     }
-    pair.push(bytesOf(text));
+    pair.push(bytesOf(text).subarray(0, parsed.values.has('n') ? wholeNumber(parsed.values.get('n')!) : undefined));
   }
   const [a, b] = pair as [Uint8Array, Uint8Array];
   let line = 1;

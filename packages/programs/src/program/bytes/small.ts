@@ -1,16 +1,18 @@
 // Small programs that scripts lean on: shuf, groups, chown, more, watch, ipcalc, dnsdomainname. Busybox 1.35.
 
 import { ProgramFailure, type Sys, absolutePath } from '@netreel/process';
-import { type Operation, SECOND } from '@netreel/sim';
+import { type Operation, SECOND, UNOWNED_FILE } from '@netreel/sim';
 import { broadcastOf, formatIpv4, maskOf, networkOf, parseIpv4 } from '@netreel/wire';
 import { busyboxOptions, usage } from '../../usage.js';
+import { exists, makeFolders } from '../files/tree.js';
 import { prefixOf, prefixOfClass } from '../network/ifconfig.js';
 import { seconds, wholeNumber } from '../text/numbers.js';
 import { lookedUp } from '../system/hostname.js';
+import { id } from '../system/identity.js';
 import { linesOf, readFiles } from '../text/input.js';
 
 export function* shuf(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, 'ez', 'nio');
+  const parsed = busyboxOptions(sys, argv, 'ez', 'nio', { refused: 'zo' });
   if (typeof parsed === 'number') return parsed;
   const { flags, values, rest } = parsed;
   const [, from, to] = /^(\d+)-(\d+)$/.exec(values.get('i') ?? '') ?? [];
@@ -28,21 +30,25 @@ export function* shuf(sys: Sys, argv: readonly string[]): Operation<number> {
   return 0;
 }
 
-export function* groups(sys: Sys): Operation<number> {
-  sys.stdout('root\n');
-  return 0;
+export function groups(sys: Sys, argv: readonly string[]): Operation<number> {
+  return id(sys, ['id', '-Gn', ...argv.slice(1)]);
 }
 
-/** Files belong to root, whatever is said: only whether they are there counts. */
+/** Files have no owners. Once root has given some to another user, all users of the container may write all files. */
 export function* chown(sys: Sys, argv: readonly string[]): Operation<number> {
   const program = argv[0]!.split('/').at(-1)!;
   const parsed = busyboxOptions(sys, argv, 'RhLHPcvf', '');
   if (typeof parsed === 'number') return parsed;
   const [owner, ...names] = parsed.rest;
   if (owner === undefined || names.length === 0) return usage(sys, program);
+  if (sys.container !== undefined && program === 'chown' && !/^(?:root|0)?(?:[:.]|$)/.test(owner)
+    && sys.files.stat(UNOWNED_FILE) === undefined) {
+    makeFolders(sys.files, absolutePath(UNOWNED_FILE, '..'));
+    sys.files.write(UNOWNED_FILE, '');
+  }
   let exitCode = 0;
   for (const name of names) {
-    if (sys.files.stat(absolutePath(sys.cwd, name)) !== undefined) continue;
+    if (exists(sys, absolutePath(sys.cwd, name))) continue;
     sys.stderr(`${program}: ${name}: No such file or directory\n`);
     exitCode = 1;
   }
@@ -75,7 +81,7 @@ export function* watch(sys: Sys, argv: readonly string[]): Operation<number> {
 }
 
 export function* ipcalc(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, 'bnmphs', '');
+  const parsed = busyboxOptions(sys, argv, 'bnmphs', '', { refused: 'h' });
   if (typeof parsed === 'number') return parsed;
   const { flags, rest: [text = '', mask] } = parsed;
   const [, plain = '', digits] = /^([\d.]+)(?:\/(\d+))?$/.exec(text) ?? [];

@@ -3,7 +3,7 @@
 import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { busyboxOptions } from '../../usage.js';
-import { readFile } from '../text/input.js';
+import { isStandardInput, readFile } from '../text/input.js';
 
 export function* cat(sys: Sys, argv: readonly string[]): Operation<number> {
   const parsed = busyboxOptions(sys, argv, 'nbvteAu', '');
@@ -11,7 +11,7 @@ export function* cat(sys: Sys, argv: readonly string[]): Operation<number> {
   const shown = new Decoration(parsed.flags);
   let exitCode = 0;
   for (const name of parsed.rest.length === 0 ? ['-'] : parsed.rest) {
-    if (name === '-') {
+    if (isStandardInput(name)) {
       // Piece by piece, so that what a terminal or a slow writer sends comes out at once.
       for (let text = yield* sys.readSome(); text !== undefined; text = yield* sys.readSome()) {
         sys.stdout(shown.of(text));

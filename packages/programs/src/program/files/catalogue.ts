@@ -7,9 +7,10 @@ import { cp, mv } from './copy.js';
 import { dd } from './dd.js';
 import { df } from './df.js';
 import { head, tail } from './ends.js';
+import { find } from './find.js';
 import { ln } from './ln.js';
 import { ls } from './ls.js';
-import { basename, dirname, find, readlink, realpath } from './names.js';
+import { basename, dirname, readlink, realpath } from './names.js';
 import { du, stat } from './stat.js';
 
 export const filePrograms: readonly (readonly [string, Program])[] = [

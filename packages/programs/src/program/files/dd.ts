@@ -15,6 +15,9 @@ const FILE_BYTES_MOST = 256 * 1_048_576;
 const KEYS: ReadonlySet<string> = new Set(['if', 'of', 'bs', 'ibs', 'obs', 'count', 'skip', 'seek', 'conv', 'iflag',
   'oflag', 'status']);
 
+const SIMULATED_WORDS: ReadonlySet<string> = new Set(['append', 'count_bytes', 'fullblock', 'noerror', 'none',
+  'notrunc', 'noxfer']);
+
 /** Where blocks come from; undefined: standard input. */
 interface Opened { readonly source: TextSource | undefined }
 
@@ -39,6 +42,8 @@ export function* dd(sys: Sys, argv: readonly string[]): Operation<number> {
       wanted.sizes.set(key, wholeNumber(number, least) * UNITS[unit]!);
     }
   }
+  const odd = [...wanted.words].find((word) => !SIMULATED_WORDS.has(word));
+  if (odd !== undefined) sys.caveat('no-effect', `dd ${odd} has no effect`);
   const source = sourceOf(sys, wanted.from);
   if (source === undefined || 'reason' in source) return fail(sys, `can't open '${wanted.from}': ${source?.reason}`);
   return yield* copy(sys, wanted, source);

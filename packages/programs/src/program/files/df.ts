@@ -28,7 +28,7 @@ function mountsOf(sys: Sys): readonly Mount[] {
 const RESERVED = 20;
 
 export function* df(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, 'PkmhTai', 'Bt');
+  const parsed = busyboxOptions(sys, argv, 'PkmhTai', 'Bt', { refused: 'iB' });
   if (typeof parsed === 'number') return parsed;
   const { flags, values, rest } = parsed;
   const [portable, human, types] = [flags.has('P'), flags.has('h'), flags.has('T')];

@@ -3,7 +3,7 @@
 import { type Sys, type TextSource, absolutePath, bytesOf, textOf } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
-import { readFile, readFiles } from '../text/input.js';
+import { isStandardInput, readFile, readFiles, readInput } from '../text/input.js';
 import { seconds } from '../text/numbers.js';
 
 interface Amount { readonly count: number; readonly fromOtherEnd: boolean; readonly bytes: boolean }
@@ -19,7 +19,7 @@ export function* head(sys: Sys, argv: readonly string[]): Operation<number> {
   let shown = 0;
   for (const name of rest.length === 0 ? ['-'] : rest) {
     const title = titles ? `${shown > 0 ? '\n' : ''}==> ${name === '-' ? 'standard input' : name} <==\n` : '';
-    if (name === '-' && !amount.fromOtherEnd) {
+    if (isStandardInput(name) && !amount.fromOtherEnd) {
       sys.stdout(title);
       yield* firstOfInput(sys, amount);
       shown++;
@@ -32,7 +32,7 @@ export function* head(sys: Sys, argv: readonly string[]): Operation<number> {
       shown++;
       continue;
     }
-    const text = name === '-' ? yield* sys.readAll() : readFile(sys, name);
+    const text = yield* readInput(sys, name);
     if (typeof text === 'string') {
       sys.stdout(title + firstOf(text, amount));
       shown++;
@@ -96,23 +96,23 @@ function* firstOfInput(sys: Sys, { count, bytes }: Amount, from?: TextSource): O
   // A device says the same piece again and again.
   let last = { text: '', length: 0 };
   for (let left = count; left > 0;) {
+    const text = yield* sys.readSome(from);
+    if (text === undefined) return;
     if (bytes) {
-      const text = yield* sys.readSome(from);
-      if (text === undefined) return;
       if (text !== last.text) last = { text, length: byteLength(text) };
       sys.stdout(last.length > left ? bytesFrom(text, 0, left) : text);
       left -= last.length;
     } else {
-      const line = yield* sys.readLine(from);
-      if (line === undefined) return;
-      sys.stdout(`${line}\n`);
-      left--;
+      const lines = text.slice(0, lineFromStart(text, left));
+      sys.stdout(lines);
+      left -= lines.match(/\n/g)?.length ?? 0;
     }
   }
 }
 
 export function* tail(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, oldStyle(argv), 'qvfF', 'ncs');
+  const words = argv.map((word, place) => (place === 1 && /^\+\d+$/.test(word) ? `-n${word}` : word));
+  const parsed = busyboxOptions(sys, oldStyle(words), 'qvfF', 'ncs');
   if (typeof parsed === 'number') return parsed;
   const amount = amountOf(sys, 'tail', parsed, '+');
   if (amount === undefined) return 1;
@@ -128,11 +128,14 @@ export function* tail(sys: Sys, argv: readonly string[]): Operation<number> {
     if (titles) sys.stdout(`${index === 0 ? '' : '\n'}==> ${title} <==\n`);
     sys.stdout(lastOf(text, amount));
   });
-  if (files.length === 0 && parsed.rest.length > 0) {
+  if (files.length === 0 && parsed.rest.length > 0 && !parsed.flags.has('F')) {
     sys.stderr('tail: no files\n');
     return 1;
   }
-  const followed = files.filter(({ name }) => name !== '' && name !== '-');
+  // -F waits for files that do not exist yet.
+  const awaited = parsed.flags.has('F') ? parsed.rest.filter((name) => !files.some((file) => file.name === name)) : [];
+  const followed = [...files, ...awaited.map((name) => ({ name, text: '' }))]
+    .filter(({ name }) => name !== '' && !isStandardInput(name));
   if ((parsed.flags.has('f') || parsed.flags.has('F')) && followed.length > 0) {
     yield* follow(sys, followed.map(({ name, text }) => ({ name, shown: text.length })), titles,
       seconds(parsed.values.get('s') ?? '1'));

@@ -1,9 +1,9 @@
-// ln: links. Busybox 1.35; a hard link is a copy here.
+// ln: links. Busybox 1.35.
 
 import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { busyboxOptions, usage } from '../../usage.js';
-import { baseName, isFolder, joined, pathOf } from './tree.js';
+import { baseName, exists, isFolder, joined, pathOf } from './tree.js';
 
 export function* ln(sys: Sys, argv: readonly string[]): Operation<number> {
   const parsed = busyboxOptions(sys, argv, 'sfnbTv', 'S');
@@ -17,20 +17,14 @@ export function* ln(sys: Sys, argv: readonly string[]): Operation<number> {
     const into = isFolder(sys, pathOf(sys, last)) && !flags.has('T') && !(flags.has('n')
       && sys.files.readLink(pathOf(sys, last)) !== undefined);
     const path = into ? joined(pathOf(sys, last), baseName(source)) : pathOf(sys, last);
-    if (flags.has('f') && (sys.files.readLink(path) !== undefined || sys.files.stat(path) !== undefined)) {
-      sys.files.remove(path);
-    }
+    if (flags.has('b') && exists(sys, path)) sys.files.move(path, path + (parsed.values.get('S') ?? '~'));
+    if (flags.has('f') && exists(sys, path)) sys.files.remove(path);
     const shown = into ? joined(last, baseName(source)) : last;
-    const refused = flags.has('s') ? sys.files.makeLink(path, source) : copied(sys, source, path);
+    const refused = flags.has('s') ? sys.files.makeLink(path, source) : sys.files.link(pathOf(sys, source), path);
+    if (refused === undefined && flags.has('v')) sys.stdout(`'${shown}' -> '${source}'\n`);
     if (refused === undefined) continue;
-    sys.stderr(`ln: ${shown}: ${refused}\n`);
+    sys.stderr(`ln: ${flags.has('s') || exists(sys, pathOf(sys, source)) ? shown : source}: ${refused}\n`);
     exitCode = 1;
   }
   return exitCode;
-}
-
-function copied(sys: Sys, source: string, path: string): string | undefined {
-  const text = sys.files.read(pathOf(sys, source));
-  if (text === undefined) return 'No such file or directory';
-  return sys.files.stat(path) === undefined ? sys.files.write(path, text) : 'File exists';
 }

@@ -1,21 +1,22 @@
 // ls: names in directories, in columns at a terminal. Busybox 1.35. Everything is root's.
 
-import { type FileStat, MONTHS, type Sys, calendarAt, twoDigits } from '@netreel/process';
+import { type FileStatus, MONTHS, type Sys, calendarAt, twoDigits } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
-import { joined, modeText, pathOf } from './tree.js';
+import { isFolder, joined, modeText, pathOf } from './tree.js';
 
 const BLOCK_BYTES = 4096;
 /** Older than this a file shows its year. */
 const RECENT_SECONDS = 182 * 86_400;
 
-/** `target`: of a link that leads nowhere, which is shown itself. */
-interface Entry { readonly name: string; readonly stat: FileStat; readonly links: number; readonly target?: string }
+/** `target`: of a link that is shown itself. */
+interface Entry { readonly name: string; readonly stat: FileStatus; readonly links: number; readonly target?: string }
 
 export function* ls(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, '1AaldCFhRrtxpinsHLSXvcuk', 'w', { long: { color: 'K' } });
+  const parsed = busyboxOptions(sys, argv, '1AaldCFhRrtxpinsHLSXvcuk', 'w', { long: { color: 'K' },
+    refused: 'Xvcu' });
   if (typeof parsed === 'number') return parsed;
-  return new Listing(sys, parsed).run();
+  return new Listing(sys, parsed.flags.has('n') ? { ...parsed, flags: new Set([...parsed.flags, 'l']) } : parsed).run();
 }
 
 class Listing {
@@ -29,7 +30,8 @@ class Listing {
     const files: Entry[] = [];
     const folders: string[] = [];
     for (const name of rest.length === 0 ? ['.'] : rest) {
-      const entry = this.entry(name, pathOf(sys, name));
+      const entry = this.entry(name, pathOf(sys, name),
+        flags.has('H') || name.endsWith('/') || !(flags.has('l') || flags.has('d') || flags.has('F')));
       if (entry === undefined) {
         sys.stderr(`ls: ${name}: No such file or directory\n`);
         this.exitCode = 1;
@@ -44,15 +46,14 @@ class Listing {
     return this.exitCode;
   }
 
-  private entry(name: string, path: string): Entry | undefined {
-    const stat = this.sys.files.stat(path);
-    if (stat === undefined) {
-      const target = this.sys.files.readLink(path);
-      return target === undefined ? undefined
-        : { name, stat: { kind: 'file', mode: 0o777, sizeBytes: target.length, modifiedAt: 0 }, links: 1, target };
-    }
+  private entry(name: string, path: string, follows = false): Entry | undefined {
+    const { files } = this.sys;
+    const followed = files.status(path, follows || this.parsed.flags.has('L'));
+    const stat = typeof followed === 'string' ? files.status(path, false) : followed;
+    if (typeof stat === 'string') return undefined;
+    if (stat.kind === 'link') return { name, stat, links: 1, target: files.readLink(path) ?? '' };
     const inside = stat.kind === 'folder' ? (this.sys.files.list(path) ?? [])
-      .filter((child) => this.sys.files.stat(joined(path, child))?.kind === 'folder').length + 2 : 1;
+      .filter((child) => this.sys.files.stat(joined(path, child))?.kind === 'folder').length + 2 : stat.links;
     return { name, stat, links: inside };
   }
 
@@ -71,7 +72,10 @@ class Listing {
     this.printed = true;
     if (!flags.has('R')) return;
     for (const entry of inside) {
-      if (sys.files.stat(pathOf(sys, joined(name, entry)))?.kind === 'folder') this.folder(joined(name, entry), true);
+      const inner = joined(name, entry);
+      if (isFolder(sys, pathOf(sys, inner)) && sys.files.readLink(pathOf(sys, inner)) === undefined) {
+        this.folder(inner, true);
+      }
     }
   }
 
@@ -101,20 +105,21 @@ class Listing {
   private line(entry: Entry): string {
     const { flags } = this.parsed;
     const { name, stat } = entry;
-    const mark = entry.target !== undefined ? '' : stat.kind === 'folder' && (flags.has('F') || flags.has('p')) ? '/'
+    const mark = entry.target !== undefined ? (flags.has('F') ? '@' : '')
+      : stat.kind === 'folder' && (flags.has('F') || flags.has('p')) ? '/'
       : flags.has('F') && stat.kind === 'socket' ? '='
         : flags.has('F') && (stat.mode & 0o111) !== 0 ? '*' : '';
-    const blocks = flags.has('s') ? `${String(kilobytes(entry)).padStart(6)} ` : '';
+    const blocks = (flags.has('i') ? `${String(stat.inode).padStart(7)} ` : '')
+      + (flags.has('s') ? `${String(kilobytes(entry)).padStart(6)} ` : '');
     if (!flags.has('l')) return `${blocks}${name}${mark}`;
     const owner = flags.has('n') ? '0        0       ' : 'root     root    ';
     const size = flags.has('h') ? humanSize(stat.sizeBytes) : String(stat.sizeBytes);
     const { target } = entry;
-    const mode = target === undefined ? modeText(stat.kind, stat.mode) : 'lrwxrwxrwx';
-    return `${blocks}${mode} ${String(entry.links).padStart(4)} ${owner} `
+    return `${blocks}${modeText(stat.kind, stat.mode)} ${String(entry.links).padStart(4)} ${owner} `
       + `${size.padStart(9)} ${this.when(stat)} ${name}${target === undefined ? mark : ` -> ${target}`}`;
   }
 
-  private when({ modifiedAt }: FileStat): string {
+  private when({ modifiedAt }: FileStatus): string {
     const date = calendarAt(modifiedAt);
     const old = calendarAt(this.sys.wallTime()).unixSeconds - date.unixSeconds > RECENT_SECONDS;
     const time = old ? ` ${date.year}` : `${twoDigits(date.hour)}:${twoDigits(date.minute)}`;
@@ -123,11 +128,11 @@ class Listing {
 }
 
 function kilobytes({ stat }: Entry): number {
-  return stat.sizeBytes === 0 ? 0 : Math.floor((stat.sizeBytes + BLOCK_BYTES - 1) / BLOCK_BYTES) * 4;
+  return stat.kind === 'link' ? 0 : Math.floor((stat.sizeBytes + BLOCK_BYTES - 1) / BLOCK_BYTES) * 4;
 }
 
 /** `1.2K`. */
-function humanSize(sizeBytes: number): string {
+export function humanSize(sizeBytes: number): string {
   let tenths = sizeBytes * 10;
   let unit = 0;
   while (tenths >= 10_240 && unit < 4) {

@@ -1,6 +1,6 @@
 // What programs that move files about have in common: paths, modes, whole trees.
 
-import { type FileStat, type FileTree, type Sys, absolutePath } from '@netreel/process';
+import { type FileKind, type FileTree, type Sys, absolutePath } from '@netreel/process';
 
 export const NO_SUCH = 'No such file or directory';
 
@@ -10,6 +10,11 @@ export function pathOf(sys: Sys, name: string): string {
 
 export function isFolder(sys: Sys, path: string): boolean {
   return sys.files.stat(path)?.kind === 'folder';
+}
+
+/** True for a symbolic link that leads nowhere too. */
+export function exists({ files }: Sys, path: string): boolean {
+  return files.stat(path) !== undefined || files.readLink(path) !== undefined;
 }
 
 /** The last name of a path: `/` of the root. */
@@ -47,56 +52,39 @@ export function removeTree(files: FileTree, path: string): string | undefined {
   return files.remove(path);
 }
 
-/** Copies a file or a whole tree, in which links stay links. */
-export function copyTree(files: FileTree, from: string, to: string): string | undefined {
-  const stat = files.stat(from);
-  if (stat === undefined) return NO_SUCH;
-  if (stat.kind === 'file') {
-    const existed = files.stat(to) !== undefined;
-    const refused = files.copy(from, to);
-    return refused ?? (existed ? undefined : files.setMode(to, stat.mode));
-  }
-  if (stat.kind === 'socket') return 'No such device or address';
-  const refused = files.stat(to) === undefined ? files.makeFolder(to) : undefined;
-  if (refused !== undefined) return refused;
-  for (const name of files.list(from) ?? []) {
-    const failed = copyEntry(files, joined(from, name), joined(to, name));
-    if (failed !== undefined) return failed;
-  }
-  return undefined;
-}
-
-function copyEntry(files: FileTree, from: string, to: string): string | undefined {
-  const target = files.readLink(from);
-  if (target === undefined) return copyTree(files, from, to);
-  if (files.readLink(to) !== undefined) files.remove(to);
-  return files.makeLink(to, target);
-}
-
-const KIND_LETTERS: Readonly<Record<FileStat['kind'], string>> = { file: '-', folder: 'd', socket: 's' };
+const KIND_LETTERS: Readonly<Record<FileKind, string>> = { file: '-', folder: 'd', socket: 's', link: 'l', device: 'c',
+  pipe: 'p' };
 
 /** `drwxr-xr-x`. */
-export function modeText(kind: FileStat['kind'], mode: number): string {
-  const letters = [...'rwxrwxrwx'].map((letter, place) => ((mode >> (8 - place)) & 1 ? letter : '-')).join('');
+export function modeText(kind: FileKind, mode: number): string {
+  const letters = [...'rwxrwxrwx'].map((letter, place) => {
+    const isSet = ((mode >> (8 - place)) & 1) === 1;
+    const special = letter === 'x' && (mode & (0o4000 >> Math.floor(place / 3))) !== 0 ? place === 8 ? 'tT' : 'sS' : '';
+    return special[Number(!isSet)] ?? (isSet ? letter : '-');
+  }).join('');
   return `${KIND_LETTERS[kind]}${letters}`;
 }
 
-/** `755` or `u+x,go-w` applied to a mode; undefined when it means nothing. chmod(1). */
-export function changedMode(mode: number, change: string): number | undefined {
-  if (/^[0-7]{1,4}$/.test(change)) return Number.parseInt(change, 8);
+const WHO_BITS: Readonly<Record<string, number>> = { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 };
+const LETTER_BITS: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111, s: 0o6000, t: 0o1000 };
+
+/**
+ * `755` or `u+x,go-w` applied to a mode; undefined when it means nothing. A clause that names nobody spares the bits
+ * of `umask`. chmod(1).
+ */
+export function changedMode(mode: number, change: string, { umask = 0, isFolder = false } = {}): number | undefined {
+  if (/^0*[0-7]{1,4}$/.test(change)) return Number.parseInt(change, 8);
   let changed = mode;
   for (const clause of change.split(',')) {
-    const match = /^([ugoa]*)([-+=])([rwxX]*)$/.exec(clause);
-    if (match === null) return undefined;
-    const who = match[1] === '' || match[1]!.includes('a') ? 'ugo' : match[1]!;
-    let bits = 0;
-    for (const letter of match[3]!) bits |= letter === 'r' ? 4 : letter === 'w' ? 2 : 1;
-    for (const [place, one] of [...'ogu'].entries()) {
-      if (!who.includes(one)) continue;
-      const shifted = bits << (place * 3);
-      if (match[2] === '+') changed |= shifted;
-      else if (match[2] === '-') changed &= ~shifted;
-      else changed = (changed & ~(7 << (place * 3))) | shifted;
+    const [, who, actions] = /^([ugoa]*)((?:[-+=](?:[ugo]|[rwxXst]*))+)$/.exec(clause) ?? [];
+    if (who === undefined) return undefined;
+    const named = [...who || 'a'].reduce((bits, letter) => bits | WHO_BITS[letter]!, 0);
+    for (const [, sign, letters] of actions!.matchAll(/([-+=])(\w*)/g)) {
+      const executable = isFolder || (changed & 0o111) !== 0 ? 0o111 : 0;
+      const bitsOf = (letter: string): number => LETTER_BITS[letter]
+        ?? (letter === 'X' ? executable : ((changed >> (3 * 'ogu'.indexOf(letter))) & 7) * 0o111);
+      const bits = [...letters!].reduce((all, letter) => all | bitsOf(letter), 0) & named & ~(who === '' ? umask : 0);
+      changed = sign === '-' ? changed & ~bits : (sign === '+' ? changed : changed & ~named) | bits;
     }
   }
   return changed;

@@ -13,7 +13,7 @@ const EXPLANATIONS: Readonly<Record<number, string>> = { 400: 'Unsupported metho
 
 export function* httpd(sys: Sys, argv: readonly string[]): Operation<number> {
   const loud = argv.reduce((count, word) => count + (/^-[a-z]*v/.test(word) ? word.split('v').length - 1 : 0), 0);
-  const parsed = busyboxOptions(sys, argv, 'ifv', 'cpurhdem');
+  const parsed = busyboxOptions(sys, argv, 'ifv', 'cpurhdem', { refused: 'idem', ignored: 'cu' });
   if (typeof parsed === 'number') return parsed;
   const folder = parsed.values.get('h') ?? '.';
   const root = absolutePath(sys.cwd, folder);

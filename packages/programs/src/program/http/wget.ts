@@ -18,7 +18,8 @@ const IGNORED = ['passive-ftp', 'no-cache', 'no-verbose', 'no-clobber', 'no-host
 const IGNORED_SHORT = /^-n[a-zA-Z]+$/;
 
 export function* wget(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv.filter((word) => !IGNORED_SHORT.test(word)), 'cqS#nN', 'OoTUPYHDt', { long: {
+  const parsed = busyboxOptions(sys, argv.filter((word) => !IGNORED_SHORT.test(word)), 'cqS#nN', 'OoTUPYHDt', {
+    ignored: 'o', long: {
     ...Object.fromEntries(IGNORED.map((name) => [name, 'n'])), spider: '#', header: 'H',
     'post-data': 'D', 'user-agent': 'U', quiet: 'q', continue: 'c', 'output-document': 'O', 'no-check-certificate': 'N',
     timeout: 'T', 'server-response': 'S', 'directory-prefix': 'P', tries: 't' } });
@@ -124,7 +125,7 @@ class Download {
   private *save(reader: AnswerReader, address: HttpAddress): Operation<number> {
     const { sys, parsed: { values, flags } } = this;
     const name = values.get('O') ?? `${values.has('P') ? `${values.get('P')!}/` : ''}${fileName(address.path)}`;
-    const piped = name === '-';
+    const piped = name === '-' || name === '/dev/stdout';
     const path = absolutePath(sys.cwd, name);
     if (!piped && !values.has('O') && !flags.has('c') && sys.files.stat(path) !== undefined) {
       return complain(sys, `can't open '${name}': File exists`);

@@ -9,7 +9,7 @@ import { resolve } from '../../dns/resolver.js';
 import { busyboxOptions, errorText, usage } from '../../usage.js';
 
 export function* arping(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, 'DUAqfb', 'cwIs');
+  const parsed = busyboxOptions(sys, argv, 'DUAqfb', 'cwIs', { ignored: 'UAbs' });
   if (typeof parsed === 'number') return parsed;
   const { flags, values, rest: [host] } = parsed;
   if (host === undefined) return usage(sys, 'arping');

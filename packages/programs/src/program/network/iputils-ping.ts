@@ -5,7 +5,7 @@ import { type Sys, linkMtuTowards } from '@netreel/process';
 import { MICROSECOND, MILLISECOND, NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { type Address, ICMPV6_TYPE, ICMP_TYPE, formatAddress, parseAddress } from '@netreel/wire';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
-import { type ParsedOptions, errorText, parseOptions } from '../../usage.js';
+import { type ParsedOptions, errorText, parseOptions, reportIgnored } from '../../usage.js';
 import { IPUTILS_PING_USAGE } from '../../usage/iputils.js';
 
 const MOST = '9223372036854775807';
@@ -38,6 +38,7 @@ export function* iputilsPing(sys: Sys, argv: readonly string[]): Operation<numbe
     sys.stdout('ping from iputils 20221126\n');
     return 0;
   }
+  reportIgnored(sys, 'ping', parsed, 'ADfORlmNpQT');
   const settings = readSettings(parsed);
   if (typeof settings === 'string') return fail(settings, 1);
   const found = yield* resolve(sys, settings.host, settings.family);

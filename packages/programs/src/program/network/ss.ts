@@ -4,7 +4,7 @@ import type { SocketRow } from '@netreel/kernel';
 import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { IPV6_UNSPECIFIED, formatAddress } from '@netreel/wire';
-import { type ParsedOptions, parseOptions } from '../../usage.js';
+import { type ParsedOptions, parseOptions, reportIgnored } from '../../usage.js';
 import { SS_USAGE } from '../../usage/ss.js';
 import { serviceOf } from './service-names.js';
 import { type SsState, readFilter, stateOfRow, statesNamed } from './ss-filter.js';
@@ -28,6 +28,7 @@ export function* ss(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stderr(`ss: ${parsed}\n${SS_USAGE}`);
     return 255;
   }
+  reportIgnored(sys, 'ss', parsed, 'EKfANDF');
   const { flags } = parsed;
   if (flags.has('h')) sys.stdout(SS_USAGE);
   else if (flags.has('V')) sys.stdout('ss utility, iproute2-6.1.0\n');

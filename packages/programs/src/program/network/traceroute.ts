@@ -36,7 +36,7 @@ interface Settings {
 }
 
 function* trace(sys: Sys, argv: readonly string[], manner: Manner): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, '46FIUTnlrv', 'fmqpstwiz');
+  const parsed = busyboxOptions(sys, argv, '46FIUTnlrv', 'fmqpstwiz', { ignored: 'Tlrstiz' });
   if (typeof parsed === 'number') return parsed;
   const [host, size] = parsed.rest;
   if (host === undefined) return usage(sys, 'traceroute');

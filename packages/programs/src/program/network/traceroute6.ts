@@ -24,7 +24,7 @@ export function traceroute6(sys: Sys, argv: readonly string[]): Operation<number
 
 /** For addresses of IPv6. */
 export function* trace6(sys: Sys, argv: readonly string[], name: 'traceroute' | 'traceroute6'): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, '46FIUTnlrv', 'fmqpstwiz');
+  const parsed = busyboxOptions(sys, argv, '46FIUTnlrv', 'fmqpstwiz', { ignored: 'Tlrstiz' });
   if (typeof parsed === 'number') return parsed;
   if (parsed.rest[0] === undefined) return usage(sys, name);
   const host = parsed.rest[0];

@@ -17,7 +17,8 @@ export function* aptGet(sys: Sys, argv: readonly string[]): Operation<number> {
   const yes = flags.some((flag) => /^-\w*y|^--yes$|^--assume-yes$/.test(flag));
   switch (verb) {
     case 'update': return yield* update(sys);
-    case 'install': return yield* installAll(sys, withoutUnknown(sys, 'apt', APT, names).map((name) => name.split('=')[0]!), yes);
+    case 'install': return yield* installAll(sys,
+      withoutUnknown(sys, 'apt', APT, names).map((name) => name.split('=')[0]!), yes);
     case 'remove': case 'purge': return removeAll(sys, names);
     case 'clean': case 'autoclean': return 0;
     case 'autoremove': case 'upgrade': case 'dist-upgrade':

@@ -72,7 +72,7 @@ export function obstacleToPython(sys: Sys, argv: readonly string[]): string | un
   const missing = noted.filter((name) => (name === UNKNOWN_PACKAGES ? !folders.some(holdsPackages)
     : whyUnusable(sys, findDistribution(sys, folders, name), name) !== undefined));
   return missing.length === 0 ? undefined : `${missing.join(', ').replace(UNKNOWN_PACKAGES, 'the packages')} could not `
-    + 'be installed (run pip install --target FOLDER on your machine, and share the folder; native modules do not load)';
+    + 'be installed (run pip install --target FOLDER on your machine, and share the folder; no native module loads)';
 }
 
 /** Packages that fall back on Python code where their native modules do not load. */

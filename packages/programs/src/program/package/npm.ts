@@ -13,7 +13,7 @@ const YARN_VERSION = '1.22.22';
 const PNPM = '/usr/local/bin/pnpm';
 /** Scripts that have a command of their own. */
 const OWN_COMMANDS: ReadonlySet<string> = new Set(['start', 'stop', 'restart', 'test']);
-/** Common in Dockerfiles. They act on a cache, a registry or native code, and change nothing for a simulated program. */
+/** Common in Dockerfiles. They act on a cache, a registry or native code, which a program here has none of. */
 const NEEDLESS: ReadonlySet<string> = new Set(['cache', 'config', 'set', 'dedupe', 'rebuild', 'fund']);
 /** Common too, and they would change the project. */
 const PASSED_OVER: ReadonlySet<string> = new Set(['audit', 'update', 'pkg']);

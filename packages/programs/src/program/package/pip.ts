@@ -53,7 +53,8 @@ function requestOf(given: readonly string[]): Request {
 }
 
 /** Those of the command line, and of the files that it names. */
-function requirementsOf(sys: Sys, { words, options }: Request, folder: string, read = new Set<string>()): Requirement[] {
+function requirementsOf(sys: Sys, { words, options }: Request, folder: string, read = new Set<string>()):
+  Requirement[] {
   const named = [...words, ...options.get('--editable') ?? []].flatMap((word) =>
     (/^[./]/.test(word) && !word.endsWith('.whl') ? projectRequirements(sys, absolutePath(sys.cwd, word.split('[')[0]!))
       : [requirementOf(word)]));
@@ -131,7 +132,8 @@ function leaveWheels({ files }: Sys, wanted: readonly Requirement[], folder: str
 /** `python -m venv`: scripts that point the image's python and pip to the environment's own packages. */
 export function venv(sys: Sys, argv: readonly string[]): Operation<number> {
   const { files } = sys;
-  for (const folder of argv.slice(1).filter((word) => !word.startsWith('-')).map((word) => absolutePath(sys.cwd, word))) {
+  for (const folder of argv.slice(1).filter((word) => !word.startsWith('-')).map((word) =>
+    absolutePath(sys.cwd, word))) {
     const python = `PIP_PREFIX='${folder}' PYTHONPATH="\${PYTHONPATH:+$PYTHONPATH:}"'${sitePackages(folder)}' `
       + `exec ${SYSTEM_PREFIX}/bin/python`;
     const activate = `export VIRTUAL_ENV='${folder}' PATH='${folder}/bin':"$PATH"\n`;

@@ -15,11 +15,15 @@ const SET_UP = new Set(['addgroup', 'adduser', 'groupadd', 'groupmod', 'useradd'
   'apk', 'apt', 'apt-get', 'pip', 'pip3', 'mysql', 'mariadb', 'mysqldump', 'mongo', 'mongosh', 'psql', 'mc']);
 /** Installers of Python packages other than pip. */
 const INSTALLS_PYTHON = /^(?:poetry|pipenv|uv|pdm|conda|mamba) (?:.* )?(?:install|sync|export|create)\b/;
+const SYSTEM_FOLDER = /^(?:\/usr)?\/s?bin\//;
 const QUESTION = /^(?:--?version|version|--help)$/;
 
 export function* standIn(sys: Sys, argv: readonly string[]): Operation<number> {
   const name = argv[0]!.slice(argv[0]!.lastIndexOf('/') + 1);
   if (name === 'getconf') return yield* getconf(sys, argv);
+  // Scripts name tools by the paths that their own image has for them.
+  const isMisplaced = SYSTEM_FOLDER.test(argv[0]!) && sys.locate(argv[0]!) === undefined;
+  if (isMisplaced && SYSTEM_FOLDER.test(sys.locate(name) ?? '')) return yield* sys.exec([name, ...argv.slice(1)]);
   const launched = launchedBy(name, argv.slice(1));
   if (launched.length > 0) return yield* sys.exec(launched);
   const context = sys.seen().confines?.standIn?.();

@@ -5,7 +5,7 @@ import { type Sys, TextReader, bytesOf } from '@netreel/process';
 import { NEVER, type Operation, SECOND } from '@netreel/sim';
 import { type Address, IPV6_UNSPECIFIED, formatAddress, parseAddress } from '@netreel/wire';
 import { resolve, reverseLookUp } from '../../dns/resolver.js';
-import { type ParsedOptions, errorText, parseOptions } from '../../usage.js';
+import { type ParsedOptions, errorText, parseOptions, reportIgnored } from '../../usage.js';
 import { connectTo } from './stream.js';
 import { feed, showAll } from './talk.js';
 
@@ -31,6 +31,7 @@ export function* ncOpenbsd(sys: Sys, argv: readonly string[]): Operation<number>
     sys.stderr(USAGE);
     return 1;
   }
+  reportIgnored(sys, 'nc', parsed, 'CdFrSUiIMmOPTWXx');
   const netcat = new Netcat(sys, parsed);
   if (parsed.flags.has('l')) return yield* netcat.listen();
   return yield* netcat.connect();

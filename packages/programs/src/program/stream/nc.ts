@@ -22,7 +22,7 @@ function* netcat(sys: Sys, argv: readonly string[], letters: string): Operation<
   const cut = argv.findIndex((word) => /^-[a-z]*e$/.test(word));
   const words = cut < 0 ? undefined : argv.slice(cut + 1);
   const own = cut < 0 ? argv : [...argv.slice(0, cut), ...(argv[cut] === '-e' ? [] : [argv[cut]!.slice(0, -1)])];
-  const parsed = busyboxOptions(sys, own, letters, 'pwisf');
+  const parsed = busyboxOptions(sys, own, letters, 'pwisf', { refused: 'f', ignored: 'i' });
   if (typeof parsed === 'number') return parsed;
   const { flags, values, rest } = parsed;
   for (const option of ['p', 'w', 'i'] as const) {

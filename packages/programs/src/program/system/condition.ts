@@ -1,6 +1,6 @@
 // test and [: POSIX, with the grammar for any number of arguments (! ( ) -a -o).
 
-import { type Sys, absolutePath, followedPath, mayWriteAnywhere } from '@netreel/process';
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { Nesting, TOO_DEEP } from '../../nesting.js';
 
@@ -128,12 +128,13 @@ class Expression {
       case '-h': case '-L': return files.readLink(path) !== undefined;
       case '-s': return found !== undefined && (found.sizeBytes > 0 || (files.read(path) ?? '') !== '');
       case '-r': return found !== undefined && (found.kind !== 'file' || files.bytes(path, 0, 0) !== undefined);
-      case '-w': return found !== undefined && (isDevice || mayWrite(this.sys, path));
-      case '-x': return (mode & 0o111) !== 0 || (word.includes('/') && this.sys.has(word));
+      case '-w': return found !== undefined && (isDevice || files.writeRefusal(path) === undefined);
+      case '-x': return found === undefined ? word.includes('/') && this.sys.has(word) : (mode & 0o111) !== 0;
       case '-u': return (mode & 0o4000) !== 0;
       case '-g': return (mode & 0o2000) !== 0;
       case '-k': return (mode & 0o1000) !== 0;
-      case '-O': case '-G': return found !== undefined && (credentials.uid === 0 || mayWrite(this.sys, path));
+      case '-O': case '-G': return found !== undefined
+        && (credentials.uid === 0 || files.writeRefusal(path) === undefined);
       default:
         this.flaw ??= `${word}: unknown operand`;
         return false;
@@ -164,22 +165,16 @@ class Expression {
 
   private compareFiles(left: string, operator: string, right: string): boolean {
     const { files, cwd } = this.sys;
-    const paths = [left, right].map((word) => followedPath(files, absolutePath(cwd, word)));
-    const [first, second] = paths.map((path) => files.stat(path)?.modifiedAt);
-    if (first === undefined || second === undefined) {
+    const [first, second] = [left, right].map((word) => files.status(absolutePath(cwd, word), true));
+    if (typeof first !== 'object' || typeof second !== 'object') {
       // To bash a file is newer than one that does not exist.
-      return this.isSet !== undefined && operator !== '-ef' && (operator === '-nt' ? first : second) !== undefined;
+      return this.isSet !== undefined && operator !== '-ef'
+        && typeof (operator === '-nt' ? first : second) === 'object';
     }
-    return operator === '-ef' ? paths[0] === paths[1] : operator === '-nt' ? first > second : first < second;
+    if (operator === '-ef') return first.inode === second.inode && first.device === second.device;
+    return operator === '-nt' ? first.modifiedAt > second.modifiedAt : first.modifiedAt < second.modifiedAt;
   }
 }
 
 const BINARY: ReadonlySet<string> = new Set(['=', '==', '!=', '<', '>', '-eq', '-ne', '-lt', '-le', '-gt', '-ge',
   '-nt', '-ot', '-ef']);
-
-/** Files have no owners: whoever is not root may write what lies in a folder that is open to all. */
-function mayWrite(sys: Sys, path: string): boolean {
-  const isOpen = (place: string): boolean => ((sys.files.stat(place || '/')?.mode ?? 0) & 0o002) !== 0;
-  return mayWriteAnywhere(sys) || path.split('/').some((_name, depth, names) =>
-    isOpen(names.slice(0, depth + 1).join('/')));
-}

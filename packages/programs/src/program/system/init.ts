@@ -21,9 +21,10 @@ export function* init(sys: Sys, argv: readonly string[]): Operation<number> {
 }
 
 /** Runs a command as a child, and passes signals on to it. */
-export function* foreground(sys: Sys, argv: readonly string[]): Operation<number> {
+export function* foreground(sys: Sys, argv: readonly string[], started?: (pid: number) => void): Operation<number> {
   const child = sys.spawn(argv);
   if (child === undefined) return 127;
+  started?.(child.pid);
   for (const signal of FORWARDED) sys.catchSignal(signal, () => { sys.kill(child.pid, signal); });
   for (;;) {
     const status = yield* child.waitOrSignal();

@@ -1,6 +1,7 @@
 // uname, arch, nproc, getconf, free, uptime and sysctl: the machine below. Busybox 1.35.
 
-import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS, type Sys, calendarAt, clockText,
+import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS, ProgramFailure, type Sys, absolutePath, calendarAt,
+  clockText,
   processorsIn } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { busyboxOptions, usage } from '../../usage.js';
@@ -44,7 +45,7 @@ export function* nproc(sys: Sys): Operation<number> {
 }
 
 export function* free(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, 'bkmgth', '');
+  const parsed = busyboxOptions(sys, argv, 'bkmgth', '', { refused: 'th' });
   if (typeof parsed === 'number') return parsed;
   const unit = parsed.flags.has('m') ? 1024 : parsed.flags.has('g') ? 1_048_576 : 1;
   const column = (kilobytes: number): string => String(parsed.flags.has('b') ? kilobytes * 1024
@@ -72,7 +73,11 @@ export function* sysctl(sys: Sys, argv: readonly string[]): Operation<number> {
   if (typeof parsed === 'number') return parsed;
   const { flags } = parsed;
   let exitCode = 0;
-  const keys = flags.has('a') ? keysBelow(sys, '/proc/sys') : parsed.rest;
+  const file = parsed.values.get('p');
+  const listed = file === undefined ? '' : sys.files.read(absolutePath(sys.cwd, file));
+  if (listed === undefined) throw new ProgramFailure(`can't open '${file!}': No such file or directory`, 1);
+  const settings = listed.match(/^[ \t]*\w[^=\n]*=.*/gm)?.map((line) => line.replace(/\s*=\s*/, '=').trim()) ?? [];
+  const keys = flags.has('a') ? keysBelow(sys, '/proc/sys') : [...settings, ...parsed.rest];
   for (const word of keys) {
     const [key, value] = word.split('=');
     const path = `/proc/sys/${key!.trim().replaceAll('.', '/')}`;

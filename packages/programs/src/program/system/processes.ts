@@ -4,6 +4,7 @@ import { type ProcessRow, SIGNAL_NAMES, type Signal, type Sys, parseSignal } fro
 import { NEVER, type Operation } from '@netreel/sim';
 import { groupName, userName } from '../../accounts.js';
 import { busyboxOptions, usage } from '../../usage.js';
+import { foreground } from './init.js';
 import { readDuration } from './sleep.js';
 
 /** A column of ps: its title, its width, and what it shows. */
@@ -141,11 +142,16 @@ function named(sys: Sys, name: string): ProcessRow[] {
 export function* pidof(sys: Sys, argv: readonly string[]): Operation<number> {
   const parsed = busyboxOptions(sys, argv, 's', 'o');
   if (typeof parsed === 'number') return parsed;
-  const pids = parsed.rest.flatMap((name) => named(sys, name).map(({ pid }) => pid)).reverse();
+  const parent = String(sys.processes().find(({ pid }) => pid === sys.pid)?.parentPid);
+  const omitted = (parsed.repeated.get('o') ?? []).map((word) => word.replace('%PPID', parent));
+  const pids = parsed.rest.flatMap((name) => named(sys, name).map(({ pid }) => pid)).reverse()
+    .filter((pid) => !omitted.includes(String(pid)));
   if (pids.length === 0) return 1;
   sys.stdout(`${(parsed.flags.has('s') ? pids.slice(0, 1) : pids).join(' ')}\n`);
   return 0;
 }
+
+const [TIMED_OUT, KILLED] = [124, 137];
 
 export function* timeout(sys: Sys, argv: readonly string[]): Operation<number> {
   const parsed = busyboxOptions(sys, argv, '', 'sk', { permute: false });
@@ -167,14 +173,19 @@ export function* timeout(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stderr(`timeout: can't execute '${command[0]!}': No such file or directory\n`);
     return 127;
   }
-  // This process becomes the program; a child watches the clock.
-  const { pid } = sys;
-  sys.fork(function* watch(watcher: Sys): Operation<number> {
+  let hasTimedOut = false;
+  const watch = (pid: number): void => void sys.fork(function* (watcher: Sys): Operation<number> {
     yield* watcher.sleep(waitNs);
-    watcher.kill(pid, signal);
+    hasTimedOut = watcher.kill(pid, signal);
     yield* watcher.sleep(graceNs > 0 ? graceNs : NEVER);
     watcher.kill(pid, 'SIGKILL');
     return 0;
   }, ['timeout']);
-  return yield* sys.exec(command);
+  // That of busybox becomes the program. GNU's, which Debian has, waits for it and has a status for a timeout.
+  if (sys.container === undefined || sys.files.stat('/etc/debian_version') === undefined) {
+    watch(sys.pid);
+    return yield* sys.exec(command);
+  }
+  const status = yield* foreground(sys, command, waitNs === 0 ? undefined : watch);
+  return hasTimedOut && status !== KILLED ? TIMED_OUT : status;
 }

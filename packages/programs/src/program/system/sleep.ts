@@ -9,7 +9,7 @@ const SUFFIX_SECONDS: ReadonlyMap<string, number> = new Map([['', 1], ['s', 1], 
 /** `1.5`, `2m`, `inf`; undefined when it is none. */
 export function readDuration(word: string): number | undefined {
   if (word === 'inf' || word === 'infinity') return NEVER;
-  const match = /^(\d+)(?:\.(\d{1,9})\d*)?([smhd]?)$/.exec(word);
+  const match = /^(?=\.?\d)(\d*)(?:\.(\d{0,9})\d*)?([smhd]?)$/.exec(word);
   if (match === null) return undefined;
   return (Number(match[1]) * SECOND + Number((match[2] ?? '').padEnd(9, '0'))) * SUFFIX_SECONDS.get(match[3]!)!;
 }

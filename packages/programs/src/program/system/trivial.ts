@@ -1,6 +1,6 @@
 // Programs of a line or two.
 
-import type { Sys } from '@netreel/process';
+import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { busyboxOptions } from '../../usage.js';
 
@@ -37,16 +37,19 @@ export function* clear(sys: Sys): Operation<number> {
 export function* mktemp(sys: Sys, argv: readonly string[]): Operation<number> {
   const parsed = busyboxOptions(sys, argv, 'dqtu', 'p');
   if (typeof parsed === 'number') return parsed;
-  const template = parsed.rest[0] ?? `${parsed.values.get('p') ?? sys.env.get('TMPDIR') ?? '/tmp'}/tmp.XXXXXX`;
+  const { flags, values, rest: [given] } = parsed;
+  const folder = values.get('p') ?? (given === undefined || flags.has('t') ? sys.env.get('TMPDIR') || '/tmp'
+    : undefined);
+  const template = `${folder === undefined ? '' : `${folder}/`}${given ?? 'tmp.XXXXXX'}`;
   const letters = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
   const path = template.replace(/X{6,}$/, (marks) => [...marks].map(() => letters[sys.random.below(52)]!).join(''));
-  const refused = path === template ? 'Invalid argument'
-    : parsed.flags.has('d') ? sys.files.makeFolder(path) : sys.files.write(path, '');
+  const whole = absolutePath(sys.cwd, path);
+  const refused = path === template ? 'Invalid argument' : flags.has('u') ? undefined
+    : flags.has('d') ? sys.files.makeFolder(whole, 0o700) : sys.files.write(whole, '', 0o600);
   if (refused !== undefined) {
-    sys.stderr(`mktemp: can't create temp file '${template}': ${refused}\n`);
+    if (!flags.has('q')) sys.stderr(`mktemp: can't create temp file '${template}': ${refused}\n`);
     return 1;
   }
-  sys.files.setMode(path, parsed.flags.has('d') ? 0o700 : 0o600);
   sys.stdout(`${path}\n`);
   return 0;
 }

@@ -5,7 +5,7 @@ import { type LinkRow, type Sys, bytesOf, calendarAt, isRunning } from '@netreel
 import { MICROSECOND, NEVER, type Operation, SECOND, type SimTime, epochSeconds, nanosecondsOf } from '@netreel/sim';
 import { parseIpv4 } from '@netreel/wire';
 import { reverseLookUp } from '../../dns/resolver.js';
-import { type ParsedOptions, parseOptions } from '../../usage.js';
+import { type ParsedOptions, parseOptions, reportIgnored } from '../../usage.js';
 import { serviceOf } from '../network/service-names.js';
 import { type FrameFilter, compileFilter } from './filter.js';
 import { type Captured, decodePcap, encodePcap, fileText } from './pcap.js';
@@ -62,6 +62,7 @@ function readWords(sys: Sys, argv: readonly string[]): Wanted | number {
     sys.stderr(`tcpdump: ${parsed}\n${USAGE}`);
     return 1;
   }
+  reportIgnored(sys, 'tcpdump', parsed, 'dCFGTVWyz');
   const { flags, values, rest } = parsed;
   if (flags.has('D')) return listDevices(sys);
   const text = values.get('c');

@@ -12,7 +12,8 @@ import { sed } from './sed/sed.js';
 import { seq } from './seq.js';
 import { sort, uniq } from './sort.js';
 import { wc } from './wc.js';
-import { expr, tee, xargs } from './words.js';
+import { expr, tee } from './words.js';
+import { xargs } from './xargs.js';
 
 export const textPrograms: readonly (readonly [string, Program])[] = [
   ['awk', awk], ['base64', base64], ['cut', cut], ['echo', echo], ['egrep', grep], ['envsubst', envsubst],

@@ -1,10 +1,11 @@
 // grep: lines that match a pattern, as they come. POSIX grep with busybox' options.
 
 import { type Effort, type Expression, posixExpression } from '@netreel/patterns';
-import { type Sys, absolutePath } from '@netreel/process';
+import { ProgramFailure, type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { type ParsedOptions, busyboxOptions, usage } from '../../usage.js';
-import { type Line, eachLine, readFile } from './input.js';
+import { eachLine, readInput } from './input.js';
+import { wholeNumber } from './numbers.js';
 import { searching } from './pattern.js';
 
 const WRONG = 2;
@@ -14,34 +15,33 @@ export function* grep(sys: Sys, argv: readonly string[]): Operation<number> {
   const words = name === 'egrep' ? ['grep', '-E', ...argv.slice(1)] : name === 'fgrep'
     ? ['grep', '-F', ...argv.slice(1)]
     : argv;
-  const parsed = busyboxOptions(sys, words, 'EFivcnqowxhHlLsrRyz', 'eABCmf', { exitCode: WRONG,
+  const parsed = busyboxOptions(sys, words, 'EFaIivcnqowxhHlLsrRyz', 'eABCmf', { exitCode: WRONG,
     long: { color: 'Z', 'ignore-case': 'i', count: 'c', quiet: 'q', 'line-number': 'n' } });
   if (typeof parsed === 'number') return parsed;
   const { flags } = parsed;
   const names = [...parsed.rest];
   const patterns = [...parsed.repeated.get('e') ?? []];
   for (const file of parsed.repeated.get('f') ?? []) {
-    const text = readFile(sys, file);
-    if (typeof text === 'string') patterns.push(text.replace(/\n$/, ''));
+    const text = yield* readInput(sys, file);
+    if (typeof text !== 'string') throw new ProgramFailure(`${file}: ${text.reason}`, WRONG);
+    if (text !== '') patterns.push(text.replace(/\n$/, ''));
   }
-  if (patterns.length === 0) {
+  if (patterns.length === 0 && !parsed.values.has('f')) {
     const pattern = names.shift();
     if (pattern === undefined) return usage(sys, 'grep', WRONG);
     patterns.push(pattern);
   }
   const sources = flags.has('r') || flags.has('R') ? treeOf(sys, names) : names;
-  const search = new Search(sys, parsed, (sources.length > 1 || sources !== names) && !flags.has('h'));
+  for (const letter of 'ABCm') wholeNumber(parsed.values.get(letter) ?? '0');
+  const search = new Search(sys, parsed, (sources.length > 1 || sources[0] !== names[0]) && !flags.has('h'));
   const flawed = search.compile(patterns);
   if (flawed !== undefined) {
     sys.stderr(`grep: bad regex '${flawed}'\n`);
     return WRONG;
   }
-  yield* eachLine(sys, sources, (file, reason) => {
-    if (!flags.has('s')) sys.stderr(reason === 'Is a directory' ? `grep: ${file}: ${reason}\n`
-      : `grep: ${file}: ${reason}\n`);
-    search.failed = true;
-  }, (line) => search.line(line));
-  search.endFile();
+  for (const file of sources.length === 0 && sources === names ? ['-'] : sources) {
+    if (!(yield* search.search(file))) break;
+  }
   return search.exitCode();
 }
 
@@ -51,18 +51,21 @@ function treeOf(sys: Sys, names: readonly string[]): string[] {
   const visit = (name: string): void => {
     const inside = sys.files.list(absolutePath(sys.cwd, name));
     if (inside === undefined) files.push(name);
-    else for (const inner of inside) visit(`${name.replace(/\/$/, '')}/${inner}`);
+    for (const inner of (inside ?? []).map((each) => `${name.replace(/\/$/, '')}/${each}`)) {
+      const path = absolutePath(sys.cwd, inner);
+      if (sys.files.readLink(path) === undefined || sys.files.stat(path)?.kind === 'file') visit(inner);
+    }
   };
   for (const name of names.length === 0 ? ['.'] : names) visit(name);
   return files;
 }
 
 class Search {
-  failed = false;
+  private failed = false;
   private readonly expressions: Expression[] = [];
   private readonly effort: Effort;
   private found = false;
-  private file: string | undefined = undefined;
+  private file = '';
   private number = 0;
   private count = 0;
   /** Lines before the present one that were not shown, for -B. */
@@ -90,28 +93,39 @@ class Search {
     return undefined;
   }
 
-  /** False when no more lines are wanted at all. */
-  line({ text, file }: Line): boolean | void {
+  /** False when no further file matters. */
+  *search(file: string): Operation<boolean> {
+    const { sys, parsed: { flags } } = this;
+    let isRead = true;
+    [this.file, this.number, this.count, this.before, this.after, this.lastShown] = [file, 0, 0, [], 0, 0];
+    yield* eachLine(sys, [file], (_name, reason) => {
+      if (!flags.has('s')) sys.stderr(`grep: ${file}: ${reason}\n`);
+      isRead = false;
+    }, ({ text }) => this.line(text), flags.has('z') ? '\0' : '\n');
+    this.failed ||= !isRead;
+    if (isRead) this.endFile();
+    return !(this.found && flags.has('q'));
+  }
+
+  /** False when no more lines of the file are wanted. */
+  private line(text: string): boolean | void {
     const { flags, values } = this.parsed;
-    if (file !== this.file) {
-      if (this.file !== undefined) this.endFile();
-      this.file = file;
-    }
     this.number++;
     const most = Number(values.get('m') ?? Number.MAX_SAFE_INTEGER);
     const matches = this.count < most && this.expressions.some((expression) => expression.matches(text, this.effort));
+    if (this.count >= most && this.after === 0) return false;
     if (this.count >= most || matches === flags.has('v')) return this.context(text);
     this.count++;
-    this.found = true;
-    if (flags.has('q')) return false;
-    if (flags.has('c') || flags.has('l') || flags.has('L')) return;
+    this.found ||= !flags.has('L');
+    if (flags.has('q') || flags.has('l') || flags.has('L')) return false;
+    if (flags.has('c')) return this.count < most;
     if (flags.has('o')) {
       // Of several patterns busybox shows what the last one that matches has found.
       const shown = [...this.expressions].reverse().find((expression) => expression.matches(text, this.effort));
       for (const match of shown?.all(text, this.effort) ?? []) {
         if (match.text !== '') this.show(this.number, match.text, ':');
       }
-      return;
+      return this.count < most;
     }
     const span = this.around(values.get('A'));
     if ((span > 0 || this.around(values.get('B')) > 0) && this.shownAny
@@ -119,6 +133,7 @@ class Search {
     for (const earlier of this.before.splice(0)) this.show(earlier.number, earlier.text, '-');
     this.show(this.number, text, ':');
     this.after = span;
+    return this.count < most || span > 0;
   }
 
   /** A line that does not match may stand near one that does. */
@@ -138,7 +153,8 @@ class Search {
 
   private show(number: number, text: string, mark: string): void {
     const { flags } = this.parsed;
-    this.sys.stdout(`${this.prefix(mark)}${flags.has('n') ? `${number}${mark}` : ''}${text}\n`);
+    const end = flags.has('z') ? '\0' : '\n';
+    this.sys.stdout(`${this.prefix(mark)}${flags.has('n') ? `${number}${mark}` : ''}${text}${end}`);
     this.lastShown = number;
     this.shownAny = true;
   }
@@ -149,26 +165,18 @@ class Search {
   }
 
   private shownName(): string {
-    return this.file === '-' ? '(standard input)' : this.file!;
+    return this.file === '-' ? '(standard input)' : this.file;
   }
 
   /** What is said of a file as a whole. */
-  endFile(): void {
+  private endFile(): void {
     const { flags } = this.parsed;
-    if (this.file === undefined) {
-      if (flags.has('c') && this.parsed.rest.length <= 1 && !this.failed) this.sys.stdout('0\n');
-      return;
-    }
+    this.found ||= flags.has('L') && this.count === 0;
+    if (flags.has('q')) return;
     if (flags.has('c')) this.sys.stdout(`${this.prefix(':')}${this.count}\n`);
     if ((flags.has('l') && this.count > 0) || (flags.has('L') && this.count === 0)) {
       this.sys.stdout(`${this.shownName()}\n`);
     }
-    this.file = undefined;
-    this.number = 0;
-    this.count = 0;
-    this.before = [];
-    this.after = 0;
-    this.lastShown = 0;
   }
 
   exitCode(): number {

@@ -16,16 +16,18 @@ export function* seq(sys: Sys, argv: readonly string[]): Operation<number> {
   const words = cut < 0 ? parsed.rest : argv.slice(cut);
   const numeric = words.every((word) => /^[-+]?(?:\d+\.?\d*|\.\d+)$/.test(word));
   if (words.length < 1 || words.length > 3 || !numeric) return usage(sys, 'seq');
-  const digits = words.reduce((most, word) => Math.max(most, Math.min((word.split('.')[1] ?? '').length, 100)), 0);
+  // The last number has no say in the digits of the fraction.
+  const digits = words.slice(0, -1).reduce((most, word) =>
+    Math.max(most, Math.min((word.split('.')[1] ?? '').length, 100)), 0);
   // Counted in the smallest unit that is written, so that nothing is rounded.
   const units = (word: string): number => Number(`${Number(word).toFixed(digits).replace('.', '')}`);
   const first = words.length > 1 ? units(words[0]!) : units('1');
   const step = words.length > 2 ? units(words[1]!) : units('1');
-  const last = units(words.at(-1)!);
-  if (step > 0 ? first > last : first < last) return 0;
+  const last = Number(`${words.at(-1)!}e${digits}`);
+  if (step >= 0 ? first > last : first < last) return 0;
   const steps = step === 0 ? Infinity : Math.floor((last - first) / step);
-  const width = parsed.flags.has('w') && step !== 0
-    ? Math.max(written(first, digits).length, written(first + steps * step, digits).length) : 0;
+  const width = !parsed.flags.has('w') ? 0
+    : Math.max(...words.map((word) => word.split('.')[0]!.length)) + (digits === 0 ? 0 : digits + 1);
   const padded = (text: string): string => (width === 0 ? text : !text.startsWith('-') ? text.padStart(width, '0')
     : `-${text.slice(1).padStart(width - 1, '0')}`);
   const separator = parsed.values.get('s') ?? '\n';

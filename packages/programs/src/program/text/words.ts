@@ -1,67 +1,28 @@
-// xargs, tee and expr. Busybox 1.35.
+// tee and expr. Busybox 1.35.
 
 import { type Effort, type PatternFlaw, posixExpression } from '@netreel/patterns';
-import { type Sys, absolutePath } from '@netreel/process';
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { Nesting, TOO_DEEP } from '../../nesting.js';
 import { busyboxOptions } from '../../usage.js';
-import { linesOf } from './input.js';
-import { wholeNumber } from './numbers.js';
+import { writeFile } from './input.js';
 import { searching } from './pattern.js';
-
-export function* xargs(sys: Sys, argv: readonly string[]): Operation<number> {
-  const parsed = busyboxOptions(sys, argv, 'prtx0', 'nsIPEeaL', { permute: false });
-  if (typeof parsed === 'number') return parsed;
-  const { flags, values, rest } = parsed;
-  const command = rest.length === 0 ? ['echo'] : rest;
-  const input = yield* sys.readAll();
-  const mark = values.get('I');
-  const words = flags.has('0') ? input.split('\0').filter((word) => word !== '')
-    : mark !== undefined ? linesOf(input).map((line) => line.trimStart()) : quotedWords(input);
-  const most = mark !== undefined ? 1 : wholeNumber(values.get('n') ?? '2147483647', 1, 2_147_483_647);
-  if (words.length === 0 && (flags.has('r') || mark !== undefined)) return 0;
-  let exitCode = 0;
-  for (let at = 0; at === 0 || at < words.length; at += most) {
-    const batch = words.slice(at, at + most);
-    const line = mark === undefined ? [...command, ...batch]
-      : command.map((word) => word.replaceAll(mark, batch[0]!));
-    if (flags.has('t')) sys.stderr(`${line.join(' ')}\n`);
-    if (!sys.has(line[0]!)) {
-      sys.stderr(`xargs: ${line[0]!}: No such file or directory\n`);
-      return 127;
-    }
-    const status = yield* sys.run(line, { input: '' });
-    if (status === 255) return 124;
-    if (status !== 0) exitCode = 123;
-  }
-  return exitCode;
-}
-
-/** Blanks separate; quotes and backslashes keep them. */
-function quotedWords(input: string): string[] {
-  return [...input.matchAll(/(?:'[^']*'|"[^"]*"|\\[^]|[^\s'"\\])+/g)]
-    .map(([word]) => word.replace(/'([^']*)'|"([^"]*)"|\\([^])/g, (_all, single, double, plain) =>
-      String(single ?? double ?? plain)));
-}
 
 export function* tee(sys: Sys, argv: readonly string[]): Operation<number> {
   const parsed = busyboxOptions(sys, argv, 'ai', '');
   if (typeof parsed === 'number') return parsed;
   let exitCode = 0;
-  const paths: string[] = [];
-  for (const name of parsed.rest) {
-    const path = absolutePath(sys.cwd, name);
-    const refused = parsed.flags.has('a') ? sys.files.append(path, '') : sys.files.write(path, '');
-    if (refused === undefined) {
-      paths.push(path);
-      continue;
-    }
-    sys.stderr(`tee: ${name}: ${refused}\n`);
-    exitCode = 1;
-  }
+  const write = (name: string, text: string, appends: boolean): boolean => {
+    const refused = writeFile(sys, name === '-' ? '/dev/stdout' : name, text, appends);
+    if (refused !== undefined) sys.stderr(`tee: ${name}: ${refused}\n`);
+    exitCode ||= Number(refused !== undefined);
+    return refused === undefined;
+  };
+  if (parsed.flags.has('i')) sys.catchSignal('SIGINT', 'ignore');
+  let names = parsed.rest.filter((name) => write(name, '', parsed.flags.has('a')));
   for (let text = yield* sys.readSome(); text !== undefined; text = yield* sys.readSome()) {
     sys.stdout(text);
-    for (const path of paths) sys.files.append(path, text);
+    names = names.filter((name) => write(name, text, true));
   }
   return exitCode;
 }
@@ -74,7 +35,7 @@ export function* expr(sys: Sys, argv: readonly string[]): Operation<number> {
     return WRONG;
   };
   if (argv.length < 2) return fail('too few arguments');
-  const reader = new ExpressionReader(argv.slice(1), searching(sys));
+  const reader = new ExpressionReader(argv.slice(argv[1] === '--' ? 2 : 1), searching(sys));
   const value = reader.or();
   if (!reader.ended) reader.flaw ??= 'syntax error';
   if (reader.flaw !== undefined) return fail(reader.flaw);
@@ -117,7 +78,7 @@ class ExpressionReader {
       sign = this.take('<', '<=', '=', '==', '!=', '>=', '>')) {
       const right = this.sum();
       const numeric = isNumber(left) && isNumber(right);
-      const order = numeric ? Number(left) - Number(right) : left < right ? -1 : left > right ? 1 : 0;
+      const order = numeric ? Number(BigInt(left) - BigInt(right)) : left < right ? -1 : left > right ? 1 : 0;
       const holds = sign === '<' ? order < 0 : sign === '<=' ? order <= 0 : sign === '!=' ? order !== 0
         : sign === '>=' ? order >= 0 : sign === '>' ? order > 0 : order === 0;
       left = holds ? '1' : '0';
@@ -146,13 +107,13 @@ class ExpressionReader {
       this.flaw ??= 'non-numeric argument';
       return '0';
     }
-    const [a, b] = [Number(left), Number(right)];
-    if (b === 0 && (sign === '/' || sign === '%')) {
+    const [a, b] = [BigInt(left), BigInt(right)];
+    if (b === 0n && (sign === '/' || sign === '%')) {
       this.flaw ??= 'division by zero';
       return '0';
     }
-    return String(sign === '+' ? a + b : sign === '-' ? a - b : sign === '*' ? a * b : sign === '/' ? Math.trunc(a / b)
-      : a % b);
+    return String(BigInt.asIntN(64, sign === '+' ? a + b : sign === '-' ? a - b : sign === '*' ? a * b
+      : sign === '/' ? a / b : a % b));
   }
 
   private match(): string {
@@ -212,7 +173,7 @@ class ExpressionReader {
 }
 
 function isNumber(text: string): boolean {
-  return /^-?\d+$/.test(text);
+  return /^-?\d{1,19}$/.test(text);
 }
 
 function isNothing(text: string): boolean {

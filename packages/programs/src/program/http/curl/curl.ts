@@ -3,12 +3,14 @@
 import { type Sys, absolutePath } from '@netreel/process';
 import { type Operation, SECOND } from '@netreel/sim';
 import { makeFolders } from '../../files/tree.js';
-import { readFile } from '../../text/input.js';
+import { readInput, writeFile } from '../../text/input.js';
 import { type CurlOptions, HELP, VERSION, readCurlOptions } from './options.js';
 import { formatReport } from './report.js';
 import { EXIT, Transfer } from './transfer.js';
 
 const TRY = "curl: try 'curl --help' or 'curl --manual' for more information\n";
+const IGNORED = [['+interface', '--interface'], ['+rate', '--limit-rate'], ['+keepalive', '--keepalive-time'],
+  ['Z', '--parallel']] as const;
 /** The first pause before another try; it doubles each time. */
 const RETRY_SECONDS = 1;
 const RETRY_SECONDS_MAX = 600;
@@ -26,6 +28,9 @@ export function* curl(sys: Sys, argv: readonly string[]): Operation<number> {
   if (options.urls.length === 0) {
     sys.stderr(argv.length === 1 ? TRY : `curl: no URL specified!\n${TRY}`);
     return EXIT.usage;
+  }
+  for (const [option, name] of IGNORED) {
+    if (options.flags.has(option) || options.values.has(option)) sys.caveat('no-effect', `curl ${name} has no effect`);
   }
   const body = yield* readBody(sys, options);
   let status = 0;
@@ -53,6 +58,7 @@ function* transfer(sys: Sys, options: CurlOptions, url: string, to: CurlOptions[
   const path = shown === undefined || shown === '-' ? undefined : absolutePath(sys.cwd, shown);
   const metered = !flags.has('s') && !flags.has('+nometer') && (path !== undefined || !sys.isTerminal(1));
   const tries = Number(values.get('+retry') ?? 0) + 1;
+  const retriesUntil = sys.now() + (Number(values.get('+retrytime')) || Infinity) * SECOND;
   for (let attempt = 1; ; attempt++) {
     let kept = '';
     const one = new Transfer(sys, options, metered, body, (text) => {
@@ -63,13 +69,18 @@ function* transfer(sys: Sys, options: CurlOptions, url: string, to: CurlOptions[
     let status = yield* one.run(url);
     if (path !== undefined && (status === 0 || kept !== '')) {
       if (flags.has('+dirs')) makeFolders(sys.files, path.slice(0, path.lastIndexOf('/')) || '/');
-      if (path !== '/dev/null' && sys.files.write(path, kept) !== undefined) {
+      if (path !== '/dev/null' && writeFile(sys, path, kept) !== undefined) {
         status = one.exitCode = EXIT.write;
         one.message = 'Failure writing output to destination';
       }
     }
+    if (status === 0 && flags.has('+failbody') && (one.head?.status ?? 0) >= 400) {
+      status = one.exitCode = EXIT.http;
+      one.message = `The requested URL returned error: ${one.head!.status}`;
+    }
     const refused = status === EXIT.connect && flags.has('+connrefused');
-    const again = attempt < tries && (one.transient || refused || (status !== 0 && flags.has('+allerrors')));
+    const again = attempt < tries && sys.now() < retriesUntil
+      && (one.transient || refused || (status !== 0 && flags.has('+allerrors')));
     if (!again) {
       if (status !== 0) complain(status, one.message ?? '');
       if (values.has('w')) sys.stdout(formatReport(values.get('w')!, one, sys.now()));
@@ -104,8 +115,7 @@ function* readBody(sys: Sys, options: CurlOptions): Operation<string | undefined
 }
 
 function* contentOf(sys: Sys, name: string): Operation<string> {
-  if (name === '-') return yield* sys.readAll();
-  const content = readFile(sys, name);
+  const content = yield* readInput(sys, name);
   return typeof content === 'string' ? content : '';
 }
 

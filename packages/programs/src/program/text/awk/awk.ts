@@ -4,7 +4,7 @@ import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { busyboxOptions, usage } from '../../../usage.js';
 import { unescaped } from '../escapes.js';
-import { linesOf, readFile } from '../input.js';
+import { LineReader, readInput } from '../input.js';
 import { parseAwk } from './parse.js';
 import { AwkRun } from './run.js';
 import { toNumber } from './value.js';
@@ -15,7 +15,7 @@ export function* awk(sys: Sys, argv: readonly string[]): Operation<number> {
   const words = [...parsed.rest];
   const sources = [...parsed.repeated.get('e') ?? []];
   for (const file of parsed.repeated.get('f') ?? []) {
-    const text = readFile(sys, file);
+    const text = yield* readInput(sys, file);
     if (typeof text !== 'string') return complain(sys, `${file}: ${text.reason}`);
     sources.push(text);
   }
@@ -28,7 +28,7 @@ export function* awk(sys: Sys, argv: readonly string[]): Operation<number> {
   if (typeof program === 'string') return complain(sys, `cmd. line:1: ${program}`);
   const run = new AwkRun(sys, program);
   const separator = parsed.values.get('F');
-  if (separator !== undefined) run.globals.set('FS', separator === 't' ? '\t' : unescaped(separator).out);
+  if (separator !== undefined) run.globals.set('FS', separator === 't' ? '\t' : unescaped(separator, 'quoted').out);
   for (const assignment of parsed.repeated.get('v') ?? []) assign(run, assignment);
   for (const [name, value] of sys.env) run.array('ENVIRON').set(name, { text: value });
   ['awk', ...words].forEach((word, place) => run.array('ARGV').set(String(place), { text: word }));
@@ -40,6 +40,7 @@ function* live(sys: Sys, run: AwkRun, words: readonly string[]): Operation<numbe
   const input = new Input(sys, run, words);
   run.nextLine = () => input.next();
   yield* run.rules('BEGIN');
+  if (run.globals.has('IGNORECASE')) return complain(sys, 'IGNORECASE is not simulated');
   const reads = run.program.rules.some(({ when }) => when !== 'BEGIN');
   while (reads && run.flow !== 'exit' && run.flaw === undefined) {
     const line = yield* input.next();
@@ -48,7 +49,8 @@ function* live(sys: Sys, run: AwkRun, words: readonly string[]): Operation<numbe
     run.globals.set('NR', toNumber(run.lookUp('NR')) + 1);
     yield* run.rules('line');
     if (sys.usesProcessor(1)) yield* sys.yieldProcessor();
-    if (run.flow === 'next') run.flow = undefined;
+    if (run.flow === 'nextfile') input.skipFile();
+    if (run.flow === 'next' || run.flow === 'nextfile') run.flow = undefined;
   }
   if (run.flaw === undefined) {
     run.flow = undefined;
@@ -59,40 +61,54 @@ function* live(sys: Sys, run: AwkRun, words: readonly string[]): Operation<numbe
   return run.exitCode !== 0 ? run.exitCode : input.exitCode;
 }
 
-/** The lines of all files; words with an = set variables when their turn comes. */
+/** The records of all files; words with an = set variables when their turn comes. */
 class Input {
   exitCode = 0;
-  private lines: readonly string[] = [];
-  private place = 0;
+  private reader: LineReader | undefined = undefined;
+  /** The records that are left of a file whose separator is more than one character. */
+  private records: string[] = [];
   private readonly words: string[];
-  private readonly own: boolean;
 
   constructor(private readonly sys: Sys, private readonly run: AwkRun, words: readonly string[]) {
-    this.words = [...words];
-    this.own = !words.some((word) => !isAssignment(word));
+    this.words = words.every(isAssignment) ? [...words, '-'] : [...words];
   }
 
   *next(): Operation<string | undefined> {
     const { sys, run } = this;
     for (;;) {
-      if (this.place < this.lines.length) {
+      const record = this.records.pop() ?? (yield* this.read());
+      if (record !== undefined) {
         run.globals.set('FNR', toNumber(run.lookUp('FNR')) + 1);
-        return this.lines[this.place++];
+        return record;
       }
       const word = this.words.shift();
-      if (word === undefined) return this.own ? yield* sys.readLine() : undefined;
+      if (word === undefined) return undefined;
       if (isAssignment(word)) {
         assign(run, word);
         continue;
       }
       run.globals.set('FILENAME', word);
       run.globals.set('FNR', 0);
-      const text = word === '-' ? yield* sys.readAll() : readFile(sys, word);
-      this.place = 0;
-      this.lines = typeof text === 'string' ? linesOf(text) : [];
-      if (typeof text === 'string') sys.memory.hold(this, text.length);
-      else this.exitCode = complain(sys, `${word}: ${text.reason}`);
+      this.reader = new LineReader(sys, [word], (name, reason) =>
+        { this.exitCode = complain(sys, `${name}: ${reason}`); });
     }
+  }
+
+  skipFile(): void {
+    [this.reader, this.records] = [undefined, []];
+  }
+
+  /** RS is one character, a pattern, or empty for paragraphs. */
+  private *read(): Operation<string | undefined> {
+    const { reader, run } = this;
+    if (reader === undefined) return undefined;
+    const separator = run.text('RS');
+    reader.end = separator.length === 1 ? separator : '\0';
+    const text = (yield* reader.next())?.text;
+    if (text === undefined || separator.length === 1) return text;
+    const records = separator === '' ? text.replace(/^\n+|\n+$/g, '').split(/\n\n+/) : run.split(text, separator);
+    this.records = records.slice(0, records.at(-1) === '' ? -1 : undefined).reverse();
+    return this.records.pop();
   }
 }
 
@@ -102,7 +118,7 @@ function isAssignment(word: string): boolean {
 
 function assign(run: AwkRun, assignment: string): void {
   const cut = assignment.indexOf('=');
-  run.set(assignment.slice(0, cut), { text: unescaped(assignment.slice(cut + 1)).out });
+  run.set(assignment.slice(0, cut), { text: unescaped(assignment.slice(cut + 1), 'quoted').out });
 }
 
 function complain(sys: Sys, text: string): number {

@@ -22,6 +22,7 @@ export function* callBuiltin(run: AwkRun, name: string, words: readonly Expressi
   const values: Value[] = [];
   for (const word of words) values.push(yield* run.value(word));
   const text = (place: number): string => toText(values[place] ?? '');
+  const bits = (place: number): bigint => BigInt(formatText('%u', [values[place] ?? 0]));
   switch (name) {
     case 'substr': return substring(text(0), toNumber(values[1] ?? 1), values[2] === undefined ? undefined
       : toNumber(values[2]));
@@ -30,6 +31,11 @@ export function* callBuiltin(run: AwkRun, name: string, words: readonly Expressi
     case 'toupper': return text(0).toUpperCase();
     case 'sprintf': return formatText(text(0), values.slice(1), (sizeBytes) => run.sys.memory.ask(sizeBytes));
     case 'int': return Math.trunc(toNumber(values[0] ?? 0));
+    case 'and': return Number(bits(0) & bits(1));
+    case 'or': return Number(bits(0) | bits(1));
+    case 'xor': return Number(bits(0) ^ bits(1));
+    case 'lshift': return Number(BigInt.asUintN(64, bits(0) << (bits(1) & 63n)));
+    case 'rshift': return Number(bits(0) >> (bits(1) & 63n));
     case 'rand': return run.sys.random.below(1_000_000) / 1_000_000;
     case 'srand': return 0;
     case 'systime': return calendarAt(run.sys.wallTime()).unixSeconds;

@@ -6,7 +6,7 @@ export interface Token {
 }
 
 const KEYWORDS: ReadonlySet<string> = new Set(['BEGIN', 'END', 'function', 'func', 'if', 'else', 'while', 'for', 'do',
-  'break', 'continue', 'next', 'exit', 'return', 'delete', 'in', 'getline', 'print', 'printf']);
+  'break', 'continue', 'next', 'nextfile', 'exit', 'return', 'delete', 'in', 'getline', 'print', 'printf']);
 const SIGNS = ['&&', '||', '++', '--', '+=', '-=', '*=', '/=', '%=', '==', '<=', '>=', '!=', '!~', '>>',
   '{', '}', '(', ')', '[', ']', ';', ',', '+', '-', '*', '/', '%', '!', '>', '<', '|', '?', ':', '~', '$', '=', '^'];
 const ESCAPES: ReadonlyMap<string, string> = new Map([['n', '\n'], ['t', '\t'], ['r', '\r'], ['\\', '\\'], ['"', '"'],
@@ -31,9 +31,9 @@ export function lexAwk(source: string): Token[] | string {
       tokens.push({ kind: 'newline', text: '\n' });
       continue;
     }
-    const number = take(/(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y);
+    const number = take(/0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y);
     if (number !== undefined) {
-      tokens.push({ kind: 'number', text: number });
+      tokens.push({ kind: 'number', text: number.replace(/^0(?=[0-7]+$)/, '0o') });
       continue;
     }
     const name = take(/[A-Za-z_][A-Za-z0-9_]*/y);

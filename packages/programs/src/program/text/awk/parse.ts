@@ -31,7 +31,7 @@ export type Statement =
       readonly step: Statement | undefined; readonly body: Statement }
   | { readonly kind: 'each'; readonly name: string; readonly array: string; readonly body: Statement }
   | { readonly kind: 'delete'; readonly array: string; readonly key: readonly Expression[] | undefined }
-  | { readonly kind: 'break' | 'continue' | 'next' }
+  | { readonly kind: 'break' | 'continue' | 'next' | 'nextfile' }
   | { readonly kind: 'exit' | 'return'; readonly value: Expression | undefined };
 
 export interface Rule {
@@ -170,10 +170,10 @@ class AwkParser extends TokenReader {
   }
 
   private simple(): Statement {
-    const word = this.takeWord('print', 'printf', 'break', 'continue', 'next', 'exit', 'return', 'delete');
+    const word = this.takeWord('print', 'printf', 'break', 'continue', 'next', 'nextfile', 'exit', 'return', 'delete');
     switch (word) {
       case 'print': case 'printf': return this.printing(word);
-      case 'break': case 'continue': case 'next': return { kind: word };
+      case 'break': case 'continue': case 'next': case 'nextfile': return { kind: word };
       case 'exit': case 'return': return { kind: word, value: this.atEnd() ? undefined : this.expression() };
       case 'delete': {
         const array = this.next().text;
@@ -314,6 +314,7 @@ class AwkParser extends TokenReader {
     const step = this.take('++', '--') as '++' | '--' | undefined;
     if (step !== undefined) return { kind: 'step', sign: step, before: true, target: this.primary() };
     const value = this.primary();
+    if (value.kind !== 'variable' && value.kind !== 'field') return value;
     const after = this.take('++', '--') as '++' | '--' | undefined;
     return after === undefined ? value : { kind: 'step', sign: after, before: false, target: value };
   }

@@ -1,9 +1,9 @@
 // Running an awk program. POSIX awk; busybox 1.35 without its mathematics.
 
 import { type Effort, type Expression as Pattern, posixExpression } from '@netreel/patterns';
-import { type Sys, absolutePath } from '@netreel/process';
+import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import { linesOf } from '../input.js';
+import { linesOf, readInput, writeFile } from '../input.js';
 import { searching } from '../pattern.js';
 import { callBuiltin } from './builtins.js';
 import type { AwkProgram, Expression, Statement } from './parse.js';
@@ -11,7 +11,7 @@ import { Record, splitText } from './record.js';
 import { type Value, compareValues, formatText, toNumber, toText, toTruth } from './value.js';
 
 type BinaryExpression = Extract<Expression, { kind: 'binary' }>;
-type Flow = 'break' | 'continue' | 'next' | 'exit' | 'return' | undefined;
+type Flow = 'break' | 'continue' | 'next' | 'nextfile' | 'exit' | 'return' | undefined;
 /** Beyond, a real one runs out of stack. */
 const CALLS_MAX = 500;
 /** Texts and arrays below that are not counted one by one. */
@@ -157,13 +157,9 @@ export class AwkRun {
       this.pipes.set(name, (this.pipes.get(name) ?? '') + text);
       return;
     }
-    if (name === '/dev/stderr') return this.sys.stderr(text);
-    if (name === '/dev/stdout') return this.sys.stdout(text);
-    const path = absolutePath(this.sys.cwd, name);
-    const keeps = statement.to === '>>' || this.written.has(name);
+    const refused = writeFile(this.sys, name, text, statement.to === '>>' || this.written.has(name));
     this.written.add(name);
-    if (keeps) this.sys.files.append(path, text);
-    else this.sys.files.write(path, text);
+    if (refused !== undefined) this.flaw = `can't open '${name}': ${refused}`;
   }
 
   // --- expressions ---
@@ -321,10 +317,10 @@ export class AwkRun {
       const name = toText(yield* this.value(source!));
       let lines = this.read.get(name);
       if (lines === undefined) {
-        let text: string | undefined = '';
-        if (from === 'file') text = this.sys.files.read(absolutePath(this.sys.cwd, name));
-        else yield* this.sys.run(['sh', '-c', name], { stdout: (more) => { text! += more; } });
-        if (text === undefined) return -1;
+        let output = '';
+        if (from !== 'file') yield* this.sys.run(['sh', '-c', name], { stdout: (more) => { output += more; } });
+        const text = from === 'file' ? yield* readInput(this.sys, name) : output;
+        if (typeof text !== 'string') return -1;
         lines = linesOf(text);
         this.read.set(name, lines);
       }

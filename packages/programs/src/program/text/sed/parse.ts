@@ -3,7 +3,8 @@
 import { type Expression, posixExpression } from '@netreel/patterns';
 import { Nesting, TOO_DEEP } from '../../../nesting.js';
 
-export type Address = { readonly kind: 'line'; readonly number: number } | { readonly kind: 'last' }
+/** `more` is the `+N` of a range's end. */
+export type Address = { readonly kind: 'line' | 'more'; readonly number: number } | { readonly kind: 'last' }
   | { readonly kind: 'match'; /** Undefined: the one that was used last. */
     readonly expression: Expression | undefined };
 
@@ -19,43 +20,57 @@ export interface SedCommand {
   /** What s puts in its place; what y translates to. */
   readonly replacement: string;
   readonly flags: string;
-  readonly body: readonly SedCommand[];
-  /** Whether the range from..to is being gone through. */
-  inRange: boolean;
+  /** What w, and s with the flag w, write to. */
+  readonly file?: string;
+  /** The place of a branch's label, or of the last command of a block. */
+  target: number;
 }
+
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
 export function parseSed(script: string, extended: boolean): readonly SedCommand[] | string {
   const parser = new SedParser(script, extended);
-  const commands = parser.list(false);
+  parser.list(false);
+  const { commands } = parser;
+  const labels = new Map(commands.flatMap(({ letter, text }, place) => (letter === ':' ? [[text, place]] : [])));
+  for (const command of commands.filter(({ letter }) => 'btT'.includes(letter))) {
+    command.target = command.text === '' ? commands.length : labels.get(command.text) ?? -1;
+    if (command.target < 0) return parser.flaw ?? `can't find label for jump to '${command.text}'`;
+  }
   return parser.flaw ?? commands;
 }
 
 class SedParser {
   flaw: string | undefined = undefined;
+  /** In the order of the script, those of blocks too. */
+  readonly commands: SedCommand[] = [];
   private at = 0;
   private readonly nesting = new Nesting();
 
   constructor(private readonly script: string, private readonly extended: boolean) {}
 
-  list(inBraces: boolean): SedCommand[] {
-    const commands: SedCommand[] = [];
+  list(inBraces: boolean): void {
     for (;;) {
       this.skip(/[\s;]*/y);
-      if (this.flaw !== undefined) return commands;
+      if (this.flaw !== undefined) return;
       if (this.at >= this.script.length) {
         if (inBraces) this.fail("unmatched '{'");
-        return commands;
+        return;
       }
       if (this.script[this.at] === '}') {
         if (!inBraces) this.fail("unexpected '}'");
         this.at++;
-        return commands;
+        return;
       }
       if (this.script[this.at] === '#') {
         this.skip(/[^\n]*/y);
         continue;
       }
-      commands.push(this.command());
+      const command = this.command();
+      this.commands.push(command);
+      if (command.letter !== '{') continue;
+      this.nesting.within(() => this.list(true), () => this.fail(TOO_DEEP));
+      command.target = this.commands.length - 1;
     }
   }
 
@@ -66,7 +81,8 @@ class SedParser {
     if (from !== undefined && this.script[this.at] === ',') {
       this.at++;
       this.skip(/[ \t]*/y);
-      to = this.address();
+      const more = this.skip(/\+\d+/y);
+      to = more === '' ? this.address() : { kind: 'more', number: Number(more) };
       if (to === undefined) this.fail("unexpected ','");
     }
     this.skip(/[ \t]*/y);
@@ -76,25 +92,17 @@ class SedParser {
       this.skip(/![ \t]*/y);
     }
     const letter = this.script[this.at++] ?? '';
-    const plain = { from, to, negated, letter, text: '', replacement: '', flags: '', body: [], inRange: false };
+    const plain = { from, to, negated, letter, text: '', replacement: '', flags: '', target: 0 };
     if (letter === '') this.fail('missing command');
-    else if (letter === '{') return { ...plain, body: this.body() };
     else if (letter === 's') return { ...plain, ...this.substitution() };
     else if (letter === 'y') return { ...plain, ...this.translation() };
     else if ('aic'.includes(letter)) return { ...plain, text: this.textOf() };
-    else if (':btTrw'.includes(letter)) return { ...plain, text: this.label(letter) };
-    else if (!'dDpPnNgGhHxqQ=l'.includes(letter)) this.fail(`unsupported command ${letter}`);
+    else if (':btT'.includes(letter)) return { ...plain, text: this.label(letter) };
+    else if (letter === 'r') return { ...plain, text: this.fileName() };
+    else if (letter === 'w') return { ...plain, file: this.fileName() };
+    else if (!'{dDpPnNgGhHxqQ='.includes(letter)) this.fail(`unsupported command ${letter}`);
     else if (letter === 'q' || letter === 'Q') return { ...plain, text: this.skip(/[ \t]*\d*/y).trim() };
     return plain;
-  }
-
-  private body(): SedCommand[] {
-    return this.nesting.within(() => this.list(true), () => this.tooDeep());
-  }
-
-  private tooDeep(): SedCommand[] {
-    this.fail(TOO_DEEP);
-    return [];
   }
 
   private address(): Address | undefined {
@@ -106,18 +114,19 @@ class SedParser {
     }
     if (char !== '/' && char !== '\\') return undefined;
     if (char === '\\') this.at++;
-    const source = this.until(this.script[this.at++]!);
+    const source = this.until(this.script[this.at++]!, true);
     const flag = this.skip(/I?/y);
     return { kind: 'match', expression: this.compile(source, flag === 'I') };
   }
 
-  private substitution(): Pick<SedCommand, 'expression' | 'replacement' | 'flags'> {
+  private substitution(): Pick<SedCommand, 'expression' | 'replacement' | 'flags' | 'file'> {
     const separator = this.script[this.at++] ?? '';
-    const source = this.until(separator);
+    const source = this.until(separator, true);
     const replacement = this.until(separator);
     const flags = this.skip(/[gpIi0-9]*/y);
-    if (this.script[this.at] === 'w') this.label('w');
-    return { expression: this.compile(source, /[Ii]/.test(flags)), replacement, flags };
+    const file = this.skip(/w/y) === '' ? {} : { file: this.fileName() };
+    if (!/^[\s;}#]?$/.test(this.script[this.at] ?? '')) this.fail('bad option in substitution expression');
+    return { expression: this.compile(source, /[Ii]/.test(flags)), replacement, flags, ...file };
   }
 
   private translation(): Pick<SedCommand, 'text' | 'replacement'> {
@@ -128,19 +137,23 @@ class SedParser {
     return { text, replacement };
   }
 
-  private until(separator: string): string {
+  /** In the brackets of a pattern the separator is an ordinary character. */
+  private until(separator: string, isPattern = false): string {
     let text = '';
-    let bracket = false;
     for (; this.at < this.script.length; this.at++) {
       const char = this.script[this.at]!;
       if (char === '\\' && this.at + 1 < this.script.length) {
         const next = this.script[++this.at]!;
-        text += next === separator && separator !== '\\' ? next : `\\${next}`;
+        text += next === separator && !'\\&1'.includes(separator) ? next : `\\${next}`;
         continue;
       }
-      if (char === '[') bracket = true;
-      else if (char === ']') bracket = false;
-      if (char === separator && !bracket) {
+      const bracket = isPattern ? this.skip(/\[\^?\]?(?:\[:\w+:\]|[^\]\n])*\]/y) : '';
+      if (bracket !== '') {
+        text += bracket;
+        this.at--;
+        continue;
+      }
+      if (char === separator) {
         this.at++;
         return text;
       }
@@ -152,13 +165,12 @@ class SedParser {
 
   /** Of a, i and c: the rest of the line, and further ones behind a backslash. */
   private textOf(): string {
-    this.skip(/[ \t]*(?:\\\n?)?[ \t]*/y);
-    let text = '';
-    for (; this.at < this.script.length && this.script[this.at] !== '\n'; this.at++) {
-      if (this.script[this.at] === '\\' && this.at + 1 < this.script.length) this.at++;
-      text += this.script[this.at]!;
-    }
-    return text;
+    this.skip(/[ \t]*(?:\\\n|\\(?![nrt]))?/y);
+    return unescape(this.skip(/(?:[^\\\n]+|\\[^]?)*/y));
+  }
+
+  private fileName(): string {
+    return this.skip(/[^\n]*/y).trim();
   }
 
   private label(letter: string): string {
@@ -169,7 +181,7 @@ class SedParser {
     if (source === '') return undefined;
     // busybox reads \n, \t and the like before the library sees the pattern.
     const plain = source.replace(/\\([^])/g, (whole, char: string) =>
-      (char === 'n' ? '\n' : char === 't' ? '\t' : whole));
+      ESCAPES[char] ?? whole);
     const expression = posixExpression(plain, { extended: this.extended, ignoreCase });
     if (!('flaw' in expression)) return expression;
     this.fail(`bad regex '${source}': ${expression.flaw}`);
@@ -191,5 +203,5 @@ class SedParser {
 }
 
 export function unescape(text: string): string {
-  return text.replace(/\\(.)/gs, (_all, char: string) => (char === 'n' ? '\n' : char === 't' ? '\t' : char));
+  return text.replace(/\\(.)/gs, (_all, char: string) => ESCAPES[char] ?? char);
 }
