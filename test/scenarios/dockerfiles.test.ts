@@ -148,7 +148,7 @@ describe('Python', () => {
     });
 
   test('a lab that accepts no stand-ins names what is missing', () => {
-    expect(build(...PYTHON, 'RUN pip install flask').log).toContain('cannot install flask');
+    expect(build(...PYTHON, 'CMD pip install flask').log).toContain('cannot install flask');
   });
 });
 
@@ -160,6 +160,14 @@ describe('start scripts', () => {
 
   test.each([['debian', 124], ['alpine', 143]])('timeout of %s ends with %d', (image, status) => {
     expect(build(`FROM ${image}`, 'CMD timeout 1 sleep 5 2>/dev/null; echo $?').log).toBe(`${status}\n`);
+  });
+
+  test.each([
+    ['exec 3> log; echo a >&3; mv log log.1; echo b >&3; cat log*', 'a\nb\n'],
+    ['echo a > one; ln one two; echo b >> two; cat one; stat -c %h one', 'a\nb\n2\n'],
+    ['echo a | tee /dev/stderr 2>&1 | cat /dev/stdin | sed -n "w /dev/stdout"', 'a\na\n'],
+  ])('%s', (line, log) => {
+    expect(build('FROM alpine', `CMD ${line}`).log).toBe(log);
   });
 
   test('a stand-in has the simulated tools under their usual paths', () => {

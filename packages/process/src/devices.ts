@@ -1,6 +1,6 @@
 // The devices of /dev that programs read and write. null(4), random(4), full(4).
 
-import { MICROSECOND, type RandomStream } from '@netreel/sim';
+import { MICROSECOND, type RandomStream, reportCaveat } from '@netreel/sim';
 import type { TextSource } from './contract.js';
 
 const PIECE = 65_536;
@@ -29,6 +29,9 @@ export function deviceAt(path: string): DeviceFile | undefined {
 /** A reader that keeps reading gets longer pieces, which take proportionally more time. */
 const GROWTHS: readonly number[] = [1, 16, 256];
 const PIECES_OF_A_SIZE = 1024;
+/** Each random byte has to be drawn, so a reader without end would hold up the lab's clock. */
+const FAST_RANDOM_PIECES = 2048;
+const SLOW_RANDOM_NS = 65_536 * MICROSECOND;
 const zeros: string[] = [];
 
 /** All readers share one string of zeros. */
@@ -54,10 +57,14 @@ export function endlessSource(kind: 'zero' | 'random', random: () => RandomStrea
   let taken = 0;
   let size = 0;
   return {
-    get paceNs() { return PIECE_NS * GROWTHS[size]!; },
+    get paceNs() { return kind === 'random' && taken > FAST_RANDOM_PIECES ? SLOW_RANDOM_NS
+      : PIECE_NS * GROWTHS[size]!; },
     onReadable: undefined,
     takeSome: (length) => {
-      if (kind === 'zero') size = Math.min(Math.floor(taken++ / PIECES_OF_A_SIZE), GROWTHS.length - 1);
+      size = kind === 'zero' ? Math.min(Math.floor(taken / PIECES_OF_A_SIZE), GROWTHS.length - 1) : 0;
+      if (taken++ === FAST_RANDOM_PIECES && kind === 'random') {
+        reportCaveat({ kind: 'limit', subject: '', detail: 'a reader of /dev/urandom got 1 MB/s after 128 MiB' });
+      }
       const text = kind === 'zero' ? zerosOf(size) : draw();
       return text.slice(0, length?.(text));
     },

@@ -25,6 +25,8 @@ interface Attempt {
   readonly failure: Flaw | Failed | undefined;
 }
 
+/** What npm and pip say when a package is missing. */
+const REFUSAL = /a simulated container reaches no (?:registry|index)/;
 const RUNS_NODE_SCRIPTS = /\b(?:p?npm|npx|yarn)\b/;
 
 export function* runStep(build: Build, state: StageState, { rest, json, text }: Instruction):
@@ -43,7 +45,10 @@ export function* runStep(build: Build, state: StageState, { rest, json, text }: 
   const spec = containerFor(build, state, image, command, args);
   let attempt = yield* execute(build, spec, mounts, false);
   if (isFlaw(attempt)) return attempt;
-  const isRepeated = attempt.failure !== undefined && isTolerant(build, state) && !hasStandIn(build, state);
+  // A script may have gone on after its installer failed.
+  const isRefused = core.tables.containers.get(attempt.container)?.output.some((piece) => REFUSAL.test(piece.text));
+  const isRepeated = (attempt.failure !== undefined || isRefused === true) && isTolerant(build, state)
+    && !hasStandIn(build, state);
   if (isRepeated) {
     // With stand-ins for what is missing, the rest of a line such as `apk add git && npm ci` runs too.
     build.say('netreel: this step failed; it is repeated with stand-ins\n');

@@ -1,6 +1,6 @@
 // Compound commands, POSIX section 2.9.4: if, while, until, for, case, groups, subshells and the making of functions.
 
-import { MILLISECOND, type Operation } from '@netreel/sim';
+import { MICROSECOND, MILLISECOND, type Operation } from '@netreel/sim';
 import { assignText } from './assignment.js';
 import { compare } from './comparison.js';
 import type { Shell } from './execute.js';
@@ -8,6 +8,8 @@ import type { CaseArm, Command, SimpleCommand } from './syntax.js';
 
 /** What a round of `while` costs at least, so that a loop that never waits does not stop time. */
 const LOOP_ROUND_NS = MILLISECOND;
+/** A round with much work in its expansions takes this long for each step. */
+const STEP_NS = 10 * MICROSECOND;
 
 type Compound = Exclude<Command, SimpleCommand>;
 
@@ -56,12 +58,16 @@ export class CompoundCommands {
     const { shell } = this;
     const { state } = shell;
     for (let status = 0; ;) {
+      const { steps } = shell.expander;
       const holds = ((yield* shell.condition(command.condition)) === 0) !== command.until;
       if (state.flow === undefined && !holds) return status;
       if (state.flow === undefined) status = yield* shell.list(command.body, false);
       if (!this.goesRound() || state.options.has('n')) return state.status;
       if (command.step !== undefined) yield* shell.list(command.step, false);
-      yield* shell.sys.sleep(LOOP_ROUND_NS);
+      const ownSteps = shell.expander.steps - steps;
+      // An outer loop does not pay for them again.
+      shell.expander.steps = steps;
+      yield* shell.sys.sleep(Math.max(LOOP_ROUND_NS, ownSteps * STEP_NS));
       yield* shell.runDueTraps();
       if (!this.goesRound()) return state.status;
     }

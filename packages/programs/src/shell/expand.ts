@@ -31,10 +31,12 @@ export type Place = 'word' | 'operand' | 'value';
 
 export class Expander {
   readonly effort: Effort;
+  /** The steps of the processor that expansions have taken so far. */
+  steps = 0;
   private nesting = new Nesting();
 
   constructor(readonly sys: Sys, readonly state: ShellState, private readonly substitutions: Substitutions) {
-    this.effort = searching(sys);
+    this.effort = searching({ usesProcessor: (steps) => this.work(steps) });
   }
 
   /** All fields of some words. */
@@ -167,7 +169,12 @@ export class Expander {
 
   /** Counts the work on a text of this length. */
   spend(characters: number): void {
-    if (characters > LONG_TEXT) this.sys.usesProcessor(Math.floor(characters / CHARACTERS_A_STEP));
+    if (characters > LONG_TEXT) this.work(Math.floor(characters / CHARACTERS_A_STEP));
+  }
+
+  private work(steps: number): boolean {
+    this.steps += steps;
+    return this.sys.usesProcessor(steps);
   }
 }
 

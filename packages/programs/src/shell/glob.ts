@@ -14,7 +14,10 @@ type Folders = Pick<FileTree, 'list'> & Partial<Pick<FileTree, 'readLink'>>;
 export const escapedPattern = (text: string): string => text.replace(/[\\*?[\]!^(-]/g, '\\$&');
 
 /** Whether a pattern can match anything but itself. */
-export const hasWildcards = (pattern: string): boolean => /[*?]|\[[^]*\]/.test(pattern.replace(/\\[^]/g, '_'));
+export function hasWildcards(pattern: string): boolean {
+  const plain = pattern.replace(/\\[^]/g, '_');
+  return /[*?]/.test(plain) || (plain.includes('[') && plain.indexOf('[') < plain.lastIndexOf(']'));
+}
 
 /**
  * Names of files that match, sorted; none when the pattern has nothing special or nothing matches. `options` may have

@@ -34,6 +34,16 @@ test.each([
   expect(alone().run('alone', ['sh', '-c', script]).exitCode).toBe(152);
 });
 
+test('a long command on standard input is read once', () => {
+  const text = `wc -l <<END\n${'a line\n'.repeat(20_000)}END\necho over\n`;
+  expect(alone().run('alone', ['sh'], { stdin: { text } }).stdout).toBe('20000\nover\n');
+});
+
+test('a loop with large expansions takes its time', () => {
+  const script = 'x=$(printf %20000s); while [ $((i += 1)) -le 5 ]; do y=${x// /ab}; done';
+  expect(alone().run('alone', ['sh', '-c', script]).endedAt).toBeGreaterThan(SECOND / 20);
+});
+
 test('a loop that only continues lets time pass', () => {
   const ran = alone().run('alone', ['timeout', '1', 'sh', '-c', 'while continue; do :; done']);
   expect([ran.exitCode, ran.endedAt]).toEqual([143, SECOND]);

@@ -2,7 +2,7 @@
 
 import { Nesting, TOO_DEEP } from '../nesting.js';
 import { SimpleCommandReader } from './parse-simple.js';
-import type { Dialect } from './scanner.js';
+import { type Dialect, endsInEscape } from './scanner.js';
 import { type AndOr, type CaseArm, type Command, type List, type Parsed, type Pipeline, type Word, literalText,
   textWord } from './syntax.js';
 import { BAD_SUBSTITUTION, type WordReader } from './words.js';
@@ -26,8 +26,7 @@ export function parseCommands(source: string, dialect: Dialect = { isBash: false
 
 /** Whether lines that were typed can be run, or found wrong, without the next one. */
 export function isComplete(source: string, dialect: Dialect): boolean {
-  const backslashes = source.length - 1 - source.slice(0, -1).replace(/\\+$/, '').length;
-  return backslashes % 2 === 0 && !parseCommands(source, dialect).incomplete;
+  return !endsInEscape(source.slice(0, -1)) && !parseCommands(source, dialect).incomplete;
 }
 
 /** Reads a script line by line, since one command may change how the next is read. */

@@ -15,6 +15,13 @@ const BASH_OPERATORS = [';;&', ';&', '|&', ...OPERATORS];
 export const DELIMITERS = ' \t\r\n;&|()<>';
 const PLAIN_WORD = /[^ \t\r\n;&|()<>'"\\$`]+/y;
 
+/** Whether a backslash at the end of a text escapes what follows. */
+export function endsInEscape(text: string): boolean {
+  let backslashes = 0;
+  while (text[text.length - 1 - backslashes] === '\\') backslashes++;
+  return backslashes % 2 === 1;
+}
+
 /** A position in a script. */
 export class Scanner {
   /** The first syntax error, and its line. */

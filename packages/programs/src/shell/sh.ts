@@ -13,6 +13,7 @@ import { EXPORTED_FUNCTION, ShellState } from './state.js';
 
 const BASH_VERSION = ['5', '2', '15', '1', 'release', 'x86_64-pc-linux-gnu'];
 const USAGE_ERROR = 2;
+const LONG_COMMAND = 4096;
 /** The long options that are short ones, or that turn off what is not simulated. */
 const LONG_OPTIONS: ReadonlyMap<string, readonly string[]> = new Map([['--login', ['-l']], ['--verbose', ['-v']],
   ['--posix', ['-o', 'posix']], ['--norc', []], ['--noprofile', []], ['--noediting', []]]);
@@ -115,13 +116,16 @@ function* run(shell: Shell, words: readonly string[], asBash: boolean): Operatio
 /** A command runs as soon as its last line has been read; what it reads itself is gone for the shell. */
 function* fromInput(shell: Shell): Operation<void> {
   const { sys, state } = shell;
-  for (let source = '', firstLine = 1, lines = 1; state.flow === undefined; lines++) {
+  for (let source = '', firstLine = 1, lines = 1, parsedLength = 0; state.flow === undefined; lines++) {
     const line = yield* sys.readLine();
     if (line !== undefined) source += `${line}\n`;
-    shell.expander.effort.spend(source.length);
+    // A long command is not read anew for each of its lines while more of them are waiting.
+    const isEarly = parsedLength > LONG_COMMAND && source.length < 2 * parsedLength;
+    if (isEarly && line !== undefined && sys.stdin.takeSome(() => 0) === '') continue;
+    shell.expander.effort.spend(parsedLength = source.length);
     if (line !== undefined && !isComplete(source, state)) continue;
     if (/^\s*[^\s#]/m.test(source)) state.status = yield* shell.script(source, firstLine);
     if (line === undefined) return;
-    [source, firstLine] = ['', lines + 1];
+    [source, firstLine, parsedLength] = ['', lines + 1, 0];
   }
 }

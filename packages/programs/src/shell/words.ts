@@ -2,7 +2,7 @@
 
 import { TOO_DEEP } from '../nesting.js';
 import { unescaped } from '../program/text/escapes.js';
-import { DELIMITERS, Scanner } from './scanner.js';
+import { DELIMITERS, Scanner, endsInEscape } from './scanner.js';
 import type { List, ParameterOperator, Part, Redirection, Word } from './syntax.js';
 
 const SPECIAL_PARAMETERS = '@*#?$!-';
@@ -270,9 +270,7 @@ export abstract class WordReader extends Scanner {
   private takeLine(joinsContinued: boolean): string {
     for (let line = ''; ;) {
       const piece = this.takeMatch(/[^\n]*\n?/y)![0];
-      let backslashes = 0;
-      while (piece[piece.length - 2 - backslashes] === '\\') backslashes++;
-      if (!joinsContinued || !piece.endsWith('\n') || backslashes % 2 === 0) return line + piece;
+      if (!joinsContinued || !piece.endsWith('\n') || !endsInEscape(piece.slice(0, -1))) return line + piece;
       line += piece.slice(0, -2);
     }
   }

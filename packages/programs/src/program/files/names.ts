@@ -50,9 +50,9 @@ export function* realpath(sys: Sys, argv: readonly string[]): Operation<number> 
   if (argv.length < 2) return usage(sys, 'realpath');
   let exitCode = 0;
   for (const name of argv.slice(1)) {
-    const path = realPathOf(sys, pathOf(sys, name));
-    if (path !== undefined) {
-      sys.stdout(`${path}\n`);
+    const path = pathOf(sys, name);
+    if (sys.files.stat(path) !== undefined) {
+      sys.stdout(`${followedPath(sys.files, path)}\n`);
     } else {
       sys.stderr(`realpath: ${name}: ${NO_SUCH}\n`);
       exitCode = 1;

@@ -63,7 +63,9 @@ export function obstacleToNode(sys: Sys, argv: readonly string[]): string | unde
   if (place < 0) return undefined;
   const noted = unfetched(sys, 'node');
   const script = words[place]!.startsWith('-') ? undefined : absolutePath(sys.cwd, words[place]!);
-  if (script !== undefined && ['', '.js'].every((ending) => sys.files.stat(script + ending) === undefined)) {
+  // The word may also be the value of an option that is not listed here.
+  const isScript = script !== undefined && (place === 0 || /\.[cm]?[jt]s$|\//.test(words[place]!));
+  if (isScript && ['', '.js'].every((ending) => sys.files.stat(script + ending) === undefined)) {
     return `${script} was not built`;
   }
   if (noted.includes(FAILED_SCRIPT) && script?.includes('/node_modules/') === true

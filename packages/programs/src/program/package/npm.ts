@@ -172,8 +172,8 @@ function install(sys: Sys, found: Package | undefined, wanted: readonly string[]
   const [required, tools] = [true, false].map((isNeeded) => missing.filter((name) =>
     (needed.includes(name) || wanted.map(withoutVersion).includes(name)) === isNeeded)) as [string[], string[]];
   if (required.length > 0 && !isStandInImage(sys)) {
-    return refuse(sys, `${required.join(', ')} cannot be fetched in a simulated container; install on your machine, `
-      + 'and share the folder with its node_modules');
+    return refuse(sys, `cannot install ${required.join(', ')}: a simulated container reaches no registry. `
+      + 'Install on your machine, and share the folder with its node_modules');
   }
   if (required.length > 0) passOver(sys, 'npm', required, 'node');
   if (tools.length > 0) passOver(sys, 'npm', tools);

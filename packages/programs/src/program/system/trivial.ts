@@ -4,6 +4,10 @@ import { type Sys, absolutePath } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { busyboxOptions } from '../../usage.js';
 
+export function* exitWith(status: number): Operation<number> {
+  return status;
+}
+
 export function* succeed(): Operation<number> {
   return 0;
 }

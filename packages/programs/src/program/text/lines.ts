@@ -1,7 +1,7 @@
 // tac, rev, nl, paste, fold and base64: small programs over whole texts. Busybox 1.35.
 
 import { ProgramFailure, type Sys, bytesOf, textOf } from '@netreel/process';
-import type { Operation } from '@netreel/sim';
+import { MILLISECOND, type Operation } from '@netreel/sim';
 import { type ParsedOptions, busyboxOptions } from '../../usage.js';
 import { wholeNumber } from './numbers.js';
 import { type TextFile, linesOf, openInput, readFiles } from './input.js';
@@ -83,6 +83,11 @@ export function* fold(sys: Sys, argv: readonly string[]): Operation<number> {
     for (let text = yield* sys.readSome(source); text !== undefined; text = yield* sys.readSome(source)) {
       let done = '';
       for (const char of text) {
+        if (done.length >= FOLDED_AT_ONCE) {
+          sys.stdout(done);
+          done = '';
+          yield* sys.sleep(FOLDING_NS);
+        }
         while (char !== '\n' && line !== '' && columnAfter(column, char) > width) {
           const cut = (flags.has('s') && Math.max(line.lastIndexOf(' '), line.lastIndexOf('\t')) + 1) || line.length;
           [done, line] = [`${done}${line.slice(0, cut)}\n`, line.slice(cut)];
@@ -99,6 +104,9 @@ export function* fold(sys: Sys, argv: readonly string[]): Operation<number> {
 }
 
 const FOLD_WIDTH_MAX = 10_000;
+/** Long input takes time, since a device has no end. */
+const FOLDED_AT_ONCE = 32_768;
+const FOLDING_NS = 10 * MILLISECOND;
 
 /** At least one, however short the text. */
 function piecesOf(text: string, width: number): string[] {

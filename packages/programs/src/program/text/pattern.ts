@@ -7,7 +7,7 @@ import type { Sys } from '@netreel/process';
 const SEARCH_STEPS = 16;
 
 /** Searches of one program: what they take counts as its use of the processor. */
-export function searching(sys: Sys): Effort {
+export function searching(sys: Pick<Sys, 'usesProcessor'>): Effort {
   let uncounted = 0;
   return {
     spend: (steps) => {

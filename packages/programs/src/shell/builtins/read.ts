@@ -6,6 +6,7 @@ import { ShellArray } from '../arrays.js';
 import { assignText } from '../assignment.js';
 import { ShellError } from '../error.js';
 import { DEFAULT_SEPARATORS, type Piece, isBlank, splitFields } from '../fields.js';
+import { endsInEscape } from '../scanner.js';
 import { type BuiltinCall, countOf, optionsOf } from './call.js';
 
 /** A line of this length counts against the shell's memory. */
@@ -61,12 +62,6 @@ export function* read(call: BuiltinCall): Operation<number> {
 }
 
 const delimiterOf = (values: ReadonlyMap<string, string>): string => (values.get('d') ?? '\n')[0] ?? '\0';
-
-function endsInEscape(text: string): boolean {
-  let backslashes = 0;
-  while (text[text.length - 1 - backslashes] === '\\') backslashes++;
-  return backslashes % 2 === 1;
-}
 
 function interrupted({ shell, state }: BuiltinCall): number {
   const [signal] = shell.traps.due;
