@@ -68,7 +68,7 @@ const PLACES = {
   parserBody: () => parse('kOnBody'),
   parserComplete: () => parse('kOnMessageComplete'),
   zlib: () => Object.assign(zlib.createInflate(), { destroy: end }).write('no deflate'),
-  serializer: () => Object.assign(new v8.Serializer(), { _writeHostObject: end }).writeValue(new net.BlockList()),
+  serializer: () => Object.assign(new v8.DefaultSerializer(), { _writeHostObject: end }).writeValue(Buffer.alloc(1)),
   clone: () => structuredClone({ get field() { return end(); } }),
   interceptor: () => vm.runInNewContext('field', { get field() { return end(); } }),
 };
