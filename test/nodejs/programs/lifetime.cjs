@@ -13,6 +13,9 @@ report({
   'an immediate without a reference': printed('setImmediate(console.log, "ran").unref()'),
   'the same within an immediate': printed('setImmediate(() => setImmediate(console.log, "ran").unref())'),
   'the same beside a timer': printed('setImmediate(console.log, "ran").unref(); setTimeout(console.log, 20, "timer")'),
+  'the timeout of a socket': printed('new net.Socket().setTimeout(60000, () => console.log("ran"))'),
+  'the same after a timer': printed(`setTimeout(() => process.nextTick(() =>
+    setImmediate(() => new net.Socket().setTimeout(60000, () => console.log('ran')))))`),
   'ticks after an exception': printed(`process.on('uncaughtException', () => console.log('caught'));
     setImmediate(() => { process.nextTick(console.log, 'tick'); throw 1; }); setImmediate(console.log, 'next')`),
   'TLS that ends before its handshake': printed(`
@@ -21,7 +24,8 @@ report({
     }).listen(0, '127.0.0.1', () => {
       const client = tls.connect(server.address().port, '127.0.0.1', { rejectUnauthorized: false });
       client.on('connect', () => client.end('early'));
-    })`),
+    });
+    process.on('exit', () => console.log(process.uptime() < 100))`),
   '--expose-gc': printed('console.log(typeof gc, gc())', ['--expose-gc']),
   'the same at run time': printed(`v8.setFlagsFromString('--expose-gc');
     console.log(typeof gc, vm.runInNewContext('typeof gc'))`),

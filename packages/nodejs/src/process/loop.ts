@@ -44,7 +44,8 @@ export class Loop {
   immediates: Uint32Array = new Uint32Array(3);
   /** `tickInfo`: whether there are ticks, and rejections that nobody heeded. */
   ticks: Uint8Array = new Uint8Array(2);
-  timerHeld = true;
+  /** Whether any timer has a reference. The timeouts of sockets never do. */
+  timerHeld = false;
   /** Milliseconds of {@link Clock.loopMs}. */
   private timerMs = Infinity;
   private completions: (() => void)[] = [];
@@ -244,9 +245,8 @@ export class Loop {
     this.call(() => {
       const { clock } = this.owner;
       const next = this.nextTimer();
-      if (next === 0) return;
-      this.timerMs = Math.max(Math.abs(next), clock.loopMs + 1);
       this.timerHeld = next > 0;
+      if (next !== 0) this.timerMs = Math.max(Math.abs(next), clock.loopMs + 1);
     });
   }
 }
