@@ -8,6 +8,7 @@ import { Udp } from '../../packages/kernel/src/transport/udp.js';
 import { type Machine, theMachine } from '../../packages/nodejs/src/internals/machine.js';
 import { Limits } from '../../packages/nodejs/src/process/limits.js';
 import { Loop } from '../../packages/nodejs/src/process/loop.js';
+import type { NodeProcess } from '../../packages/nodejs/src/process/node-process.js';
 
 const lab = new TestLab(labOf(1, 1, false));
 const docker = (line: string) => lab.command('host1', `docker ${line}`, 60 * SECOND)!;
@@ -125,6 +126,20 @@ it('a script that is waited for and starts interpreters without end times out', 
   lab.shell('host1', `mkdir -p /app; cat > /app/endless.js <<'END'\n${code}\nEND`);
   expect(docker('run -v /app:/app node:20 node /app/endless.js'))
     .toMatchObject({ exit: 1, stderr: expect.stringContaining('ETIMEDOUT') });
+});
+
+it('a program that for ever waits for children which the CPU limit ends is ended after the third', () => {
+  const { beforeStep } = Limits.prototype;
+  const overdue = jest.spyOn(Limits.prototype, 'beforeStep').mockImplementation(function (this: Limits) {
+    if (!(this as unknown as { node: NodeProcess }).node.line.rest.includes('parent')) this.interrupted(true);
+    return beforeStep.call(this);
+  });
+  const code = `const { execSync } = require('child_process');
+    for (;;) try { execSync('while :; do node -e "for (;;);"; done'); } catch ({ code }) { console.log(code); }`;
+  lab.shell('host1', `mkdir -p /app; cat > /app/waits.js <<'END'\n${code}\nEND`);
+  const { exit, stdout } = docker('run -v /app:/app node:20 node /app/waits.js parent');
+  overdue.mockRestore();
+  expect({ exit, stdout }).toEqual({ exit: 152, stdout: 'ETIMEDOUT\nETIMEDOUT\n' });
 });
 
 it('a program that is overdue while it waits for a script is ended after the script', () => {

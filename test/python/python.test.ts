@@ -54,10 +54,15 @@ const line = (program: string, options = ''): string =>
     const { exit, stdout, stderr } = await lab.host('host1').try(
       `printf 'first\\nsecond third' | ${line('system.py a b', '-i -e COLOUR=red')}`);
     expect(stdout).toBe('[\'a\', \'b\'] red 1 linux first [\'second\', \'third\']\ntwo []\n'
-      + 'subprocess cannot run in a simulated container\n');
+      + 'TEA 3\nos.fork and multiprocessing cannot run in a simulated container\n');
     expect(stderr).toMatch(/^drawn 0\.\d+ [0-9a-f]{8}\nTraceback \(most recent call last\):\n {2}File "\/programs\//);
     expect(stderr).toMatch(/\nKeyError: 'missing'\n$/);
     expect(exit).toBe(1);
+  });
+
+  it('imports the modules that need its build settings, and refuses ctypes as a Python without it does', async () => {
+    expect(await lab.host('host1').run(line('imports.py', '--rm')))
+      .toBe('3.14 /usr/share/zoneinfo\nModuleNotFoundError\n');
   });
 
   it('waits in virtual time, and is ended alone when it never waits', async () => {

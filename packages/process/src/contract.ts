@@ -10,6 +10,7 @@ import type { DescriptorTable } from './descriptor/table.js';
 import type { ProcessFiles } from './file-tree.js';
 import type { NetView } from './net-view.js';
 import type { Ending } from './guest/runtime.js';
+import type { FinishedChild, StopRule } from './present-moment.js';
 import type { SeenProcess } from './proc-pid.js';
 import type { ResourceLimits } from './resource-limits.js';
 import type { Outlet, TextSink, TextSource } from './text-stream.js';
@@ -146,9 +147,11 @@ export interface Sys {
   spawn(argv: readonly string[], options?: RunOptions): Child | undefined;
   /**
    * Runs a program to its end within this call, for callers that cannot wait. A program that needs virtual time is
-   * killed. Returns undefined if the program does not exist.
+   * stopped. Returns undefined if the program does not exist.
    */
-  runAtOnce(argv: readonly string[], options?: RunOptions): Child | undefined;
+  runAtOnce(argv: readonly string[], options: RunOptions, rule: StopRule): FinishedChild | undefined;
+  /** False while its container or its host has as many processes as it may. */
+  readonly canFork: boolean;
   /** Starts `program` as a process of its own, as fork does: a subshell, a stage of a pipeline. */
   fork(program: Program, argv: readonly string[], options?: RunOptions): Child;
   /** Starts `program` as a daemon, which has no input or output and outlives this process. Returns its pid. */
@@ -159,8 +162,11 @@ export interface Sys {
    */
   exec(argv: readonly string[], streams?: Pick<RunOptions, 'stdin' | 'stdout' | 'stderr' | 'outlet'>):
     Operation<number>;
-  /** Sends a signal to a process of the same namespace; false when there is no such process. */
-  kill(pid: number, signal: Signal): boolean;
+  /** kill(2): sends a signal to a process of the same namespace, or with a negative number to a process group. False
+   * when there is none. Signal 0 only asks that. */
+  kill(pid: number, signal: Signal | 0): boolean;
+  /** getpgid(2); undefined when there is no such process. */
+  processGroupOf(pid: number): number | undefined;
   /** All processes of the PID namespace, as `ps` shows them. */
   processes(): readonly ProcessRow[];
   /** The terminal it was started on, if any. */
@@ -226,7 +232,16 @@ export interface RunOptions {
   readonly outlet?: Outlet | undefined;
   /** Descriptors by number, which replace or add to those that the child inherits. */
   readonly descriptors?: readonly (Description | undefined)[];
+  /** The child gets only `descriptors`, and inherits none. */
+  readonly closesOthers?: boolean;
+  /** The program to run, where `argv[0]` is only what that calls itself. */
+  readonly file?: string;
   readonly env?: ReadonlyMap<string, string>;
+  /** The child's working directory, as an absolute path. */
+  readonly cwd?: string;
+  readonly credentials?: Credentials;
+  /** The child leads a process group of its own. */
+  readonly newGroup?: boolean;
   /** Called when the child has ended, to close the pipes that it held. */
   readonly ended?: (() => void) | undefined;
   /** Keeps the terminal's keyboard signals from the child and its descendants. */

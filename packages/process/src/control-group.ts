@@ -2,7 +2,7 @@
 // processes and CPU time.
 
 import { type CaveatKind, type SimTime, reportCaveat } from '@netreel/sim';
-import type { MemoryGroup, ProcessIo } from './contract.js';
+import type { MemoryGroup, ProcessIo, ProgramMark } from './contract.js';
 import { Processor } from './cpu.js';
 import { ProgramFailure } from './failure.js';
 import { CONTAINER_MEMORY_BYTES, MACHINE_MEMORY_BYTES, MemoryPool, ProcessMemory } from './memory.js';
@@ -32,6 +32,8 @@ export class ControlGroup implements MemoryGroup {
   limits: Limits | undefined = undefined;
   /** Is told of OOM kills in the group and of programs' marks. */
   owner: Pick<ProcessIo, 'ranOutOfMemory' | 'marked' | 'container' | 'containerName'> | undefined = undefined;
+  /** How many of its guests the CPU limit has ended. */
+  timeKills = 0;
   private processes = 0;
   private processor: Processor | undefined = undefined;
   private memoryPool: MemoryPool | undefined = undefined;
@@ -67,11 +69,11 @@ export class ControlGroup implements MemoryGroup {
   }
 
   /** Runs `action` with a fresh CPU budget, for a child that is killed if it waits. */
-  withOwnProcessor(action: () => void): void {
+  withOwnProcessor<T>(action: () => T): T {
     const { processor } = this;
     this.processor = Processor.ofOneMoment();
     try {
-      action();
+      return action();
     } finally {
       this.processor = processor;
     }
@@ -103,6 +105,12 @@ export class ControlGroup implements MemoryGroup {
     this.processRests();
     this.memories?.get(process)?.release();
     this.memories?.delete(process);
+  }
+
+  /** Records what one of its guests did. */
+  mark(done: ProgramMark): void {
+    if (done.limit === 'time') this.timeKills++;
+    this.owner?.marked?.(done);
   }
 
   /** Reports a caveat under the name of the group's container. */

@@ -5,6 +5,7 @@ import type { Errno as SocketErrno } from '@netreel/kernel';
 const ERRORS = {
   EPERM: [1, 'Operation not permitted'], ENOENT: [2, 'No such file or directory'], ESRCH: [3, 'No such process'],
   EINTR: [4, 'Interrupted system call'], EIO: [5, 'I/O error'], ENXIO: [6, 'No such device or address'],
+  ENOEXEC: [8, 'Exec format error'],
   EBADF: [9, 'Bad file descriptor'], ECHILD: [10, 'No child process'], EAGAIN: [11, 'Resource temporarily unavailable'],
   ENOMEM: [12, 'Out of memory'], EACCES: [13, 'Permission denied'], EBUSY: [16, 'Device or resource busy'],
   EEXIST: [17, 'File exists'], EXDEV: [18, 'Invalid cross-device link'], ENODEV: [19, 'No such device'],

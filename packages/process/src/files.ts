@@ -1,10 +1,11 @@
 // The files of a process: those it was given, and the few that the kernel makes up from its tables.
 // sysfs: Documentation/ABI/testing/sysfs-class-net; proc(5).
 
+import { filesFor } from './unprivileged-files.js';
 import type { LinkRow } from '@netreel/kernel';
 import { type RandomStream, type SimTime, hexId, type WallTime } from '@netreel/sim';
 import { formatMac } from '@netreel/wire';
-import type { FileStat, FileTree, NetView, TextSource } from './contract.js';
+import { type FileStat, type FileTree, type NetView, type TextSource, type Credentials } from './contract.js';
 import { DEVICE_NAMES, deviceAt, endlessSource } from './devices.js';
 import type { ProcessFiles } from './file-tree.js';
 import { openByPath, statusByPath, watchByPath } from './file/by-path.js';
@@ -23,6 +24,7 @@ import { ignoredSetting, listSettings, readSetting, settingKey } from './proc-se
 interface Reader {
   readonly pid: number;
   readonly umask: number;
+  readonly credentials: Credentials;
   now(): SimTime;
   wallTime(at: SimTime): WallTime;
   seen(): SeenProcess;
@@ -69,7 +71,9 @@ export class SystemFiles implements ProcessFiles {
 
   /** The same files, as another process sees them. */
   readBy(reader: Reader): SystemFiles {
-    return new SystemFiles(this.given, this.net, this.random, this.processes, reader);
+    const { credentials } = reader;
+    const given = credentials === this.reader.credentials ? this.given : filesFor({ files: this.given, credentials });
+    return new SystemFiles(given, this.net, this.random, this.processes, reader);
   }
 
   mount(target: string, files: ReadOnlyFiles): void {

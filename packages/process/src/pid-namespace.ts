@@ -9,6 +9,8 @@ import type { SeenProcess } from './proc-pid.js';
 export interface Numbered {
   readonly pid: number;
   readonly parentPid: number;
+  /** Its process group. */
+  readonly groupId: number;
   readonly command: readonly string[];
   readonly startedAt: SimTime;
   readonly stopped: boolean;
@@ -60,6 +62,13 @@ export class PidNamespace {
 
   find(pid: number): Numbered | undefined {
     return this.crowd === undefined ? this.members.find((member) => member.pid === pid) : this.crowd.get(pid);
+  }
+
+  /** Whom the `pid` of kill(2) names: one process, the sender's group (0), all others (-1), or the group `-pid`. */
+  targets(pid: number, sender: Numbered): readonly Numbered[] {
+    if (pid > 0) return [this.find(pid)].filter((found) => found !== undefined);
+    return [...this.crowd?.values() ?? this.members].filter((member) =>
+      (pid === -1 ? member.pid > 1 && member !== sender : member.groupId === (-pid || sender.groupId)));
   }
 
   /** The processes in the order of their ids. */

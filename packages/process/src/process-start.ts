@@ -83,7 +83,8 @@ export interface ProcessWorld {
 /** What a child inherits from a parent that began with `start`. */
 export function childStart(start: ProcessStart, parent: Sys, options: RunOptions, port: ProcessPort): ProcessStart {
   return {
-    ...start, env: options.env ?? parent.env, cwd: parent.cwd, files: parent.files, limits: parent.limits,
+    ...start, env: options.env ?? parent.env, cwd: options.cwd ?? parent.cwd, files: parent.files,
+    limits: parent.limits, credentials: options.credentials ?? start.credentials,
     background: start.background || options.background === true, lasting: options.lasting === true,
     ...inherited(start, options, port), umask: parent.umask, ended: options.ended, init: false, rests: undefined,
   };

@@ -15,7 +15,7 @@ import { SystemFiles } from './files.js';
 import type { Ending } from './guest/runtime.js';
 import { locate, searchPlaceOf } from './loader.js';
 import type { Numbered } from './pid-namespace.js';
-import { PresentMoment } from './present-moment.js';
+import { type FinishedChild, PresentMoment, type StopRule } from './present-moment.js';
 import { ProcessSockets } from './process-sockets.js';
 import { childStart, execStart, variablesOf, type ProcessStart, type ProcessWorld } from './process-start.js';
 import { seenProcess, type SeenProcess } from './proc-pid.js';
@@ -51,6 +51,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
   private deferred: Signal | undefined = undefined;
   private life: Running<number> | undefined = undefined;
   parentPid = 0;
+  groupId: number;
   limits = this.start.limits;
   umask = this.start.umask ?? 0o022;
   private doom: number | undefined = undefined;
@@ -61,7 +62,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
     super(world);
     this.waiting = new Waiting(world.port, group, this);
     group.processBegan();
-    this.pid = start.pids.next();
+    this.pid = this.groupId = start.pids.next();
     this.startedAt = world.port.now();
     this.argv = start.argv;
     start.pids.enter(this);
@@ -196,7 +197,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
 
   get container(): string | undefined { return this.group.owner?.container; }
   onEnd(listener: (ending: Ending) => void): () => void { return this.world.endListeners.add(this, listener); }
-  mark(done: ProgramMark): void { this.group.owner?.marked?.(done); }
+  mark(done: ProgramMark): void { this.group.mark(done); }
   caveat(kind: CaveatKind, detail: string): void { this.group.caveat(kind, detail); }
 
   yieldProcessor(): Operation<void> { return this.sleep(TIME_SLICE_NS); }
@@ -233,19 +234,19 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
   }
 
   spawn(argv: readonly string[], options: RunOptions = {}): Child | undefined {
-    const program = this.programNamed(argv[0] ?? '');
+    const program = this.programNamed(options.file ?? argv[0] ?? '');
     return program === undefined ? undefined : this.fork(program, argv, options);
   }
 
-  runAtOnce(argv: readonly string[], options: RunOptions = {}): Child | undefined {
-    const program = this.programNamed(argv[0] ?? '');
+  runAtOnce(argv: readonly string[], options: RunOptions, rule: StopRule): FinishedChild | undefined {
+    const program = this.programNamed(options.file ?? argv[0] ?? '');
     if (program === undefined) return undefined;
-    const moment = new PresentMoment(this.world);
+    const moment = new PresentMoment(this.world, this.group);
     const child = this.begun(program, argv, options, moment.world);
-    this.group.withOwnProcessor(() => moment.pass());
-    if (child.exitCode === undefined) child.endBy('SIGKILL');
-    return child;
+    return this.group.withOwnProcessor(() => moment.finish(child, rule));
   }
+
+  get canFork(): boolean { return this.group.hasRoom; }
 
   fork(program: Program, argv: readonly string[], options: RunOptions = {}): Child {
     return this.begun(program, argv, options, this.world).asChildOf(this);
@@ -256,6 +257,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
     this.usesProcessor(FORK_STEPS);
     const start = childStart(this.start, this, options, this.world.port);
     const child = new Process(world, { ...start, program, argv }, this.group);
+    if (options.newGroup !== true) child.groupId = this.groupId;
     child.catches = inheritedActions(this.catches);
     this.adopt(child);
     child.begin();
@@ -285,16 +287,18 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
     return yield* suspended<number>(() => undefined);
   }
 
-  kill(pid: number, signal: Signal): boolean {
-    const target = this.start.pids.find(pid);
-    if (target === undefined) return false;
-    // A namespace's first process cannot be killed from inside it (pid_namespaces(7)).
-    if (target.pid === 1 && signal === 'SIGKILL') return true;
-    // Delivery comes later in this moment, because the signal may end the sender.
-    this.waiting.soon(() => target.deliver(signal));
-    return true;
+  kill(pid: number, signal: Signal | 0): boolean {
+    const targets = this.start.pids.targets(pid, this);
+    for (const target of targets) {
+      // A namespace's first process cannot be killed from inside it (pid_namespaces(7)).
+      if (signal === 0 || (target.pid === 1 && signal === 'SIGKILL')) continue;
+      // Delivery comes later in this moment, because the signal may end the sender.
+      this.waiting.soon(() => target.deliver(signal));
+    }
+    return targets.length > 0;
   }
 
+  processGroupOf(pid: number): number | undefined { return this.start.pids.find(pid)?.groupId; }
   processes(): readonly ProcessRow[] { return this.start.pids.rows(); }
   get terminal(): TerminalView | undefined { return this.start.terminal; }
 

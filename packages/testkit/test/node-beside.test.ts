@@ -17,7 +17,7 @@ function simulated(name: string): string {
   return ran === undefined ? 'it still runs' : `${ran.stdout}${ran.stderr}exit ${ran.exit}`;
 }
 
-test.each(['order.cjs', 'children.cjs', 'sockets.cjs', 'storage.cjs'])('%s', (name) => {
+test.each(['order.cjs', 'children.cjs', 'child-options.cjs', 'sockets.cjs', 'storage.cjs'])('%s', (name) => {
   const real = execFileSync(process.execPath, [join(FOLDER, name)], { encoding: 'utf8' });
   expect(simulated(name)).toBe(`${real}exit 0`);
 });

@@ -13,8 +13,9 @@ with tempfile.TemporaryDirectory() as folder:
         os.unlink(file)
         opened.seek(4)
         print(opened.read().strip(), os.listdir(folder))
+print(subprocess.check_output('tr a-z A-Z', shell=True, input='tea', text=True), os.system('exit 3') >> 8)
 try:
-    subprocess.run(['ls'])
+    os.fork()
 except OSError as error:
     print(error.strerror)
 print('drawn', random.random(), os.urandom(4).hex(), file=sys.stderr)

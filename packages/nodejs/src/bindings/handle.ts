@@ -57,9 +57,14 @@ export abstract class Handle implements LoopHandle {
     digest.effect();
   }
 
+  /** A second reference to its socket; undefined when it has none. */
+  static share(handle: Handle): Descriptor | undefined {
+    return handle.isClosed ? undefined : handle.#descriptor?.duplicate();
+  }
+
   /** A second reference to its socket, for another process. Undefined when it cannot be passed. */
   static pass(handle: Handle): PassedHandle | undefined {
-    const descriptor = handle.isClosed || handle.copyFor === undefined ? undefined : handle.#descriptor?.duplicate();
+    const descriptor = handle.copyFor === undefined ? undefined : Handle.share(handle);
     return descriptor && { descriptor, open: (receiver) => {
       const copy = handle.copyFor!(receiver);
       copy.#descriptor = receiver.sys.own(descriptor);

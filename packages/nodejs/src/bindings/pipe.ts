@@ -1,10 +1,10 @@
 // Sockets that have a file's name, unix(7), within one container; and whatever was given to the program as a pipe.
 
 import type { StreamSocket } from '@netreel/kernel';
-import type { UnixListener } from '@netreel/process';
+import type { Description, UnixListener } from '@netreel/process';
 import type { NodeProcess } from '../process/node-process.js';
-import { StandardStream } from '../process/standard.js';
-import { type ChannelEnd, dropIncoming, takeChannel } from './channel.js';
+import { type ChannelEnd, channelOf, dropIncoming } from './channel.js';
+import { DescriptorStream, streamAt } from './descriptor-stream.js';
 import { Handle } from './handle.js';
 import type { BindingMaker } from './maker.js';
 import { StreamHandle, type StreamRequest } from './stream.js';
@@ -18,6 +18,8 @@ export class PipeStream extends StreamHandle {
   #channel: ChannelEnd | undefined = undefined;
   /** Of the socket file that it made. */
   #path = '';
+  /** The descriptor that it was opened on. */
+  #number = -1;
   /** Read by the library: the handle that came with the last bytes of an IPC channel. */
   pendingHandle: Handle | undefined = undefined;
 
@@ -26,7 +28,7 @@ export class PipeStream extends StreamHandle {
     this.#node = node;
   }
 
-  get fd(): number { return -1; }
+  get fd(): number { return this.#number; }
 
   /** It is the near end of this connection. */
   static attach(pipe: PipeStream, socket: StreamSocket): void {
@@ -35,22 +37,24 @@ export class PipeStream extends StreamHandle {
     if (socket.readable()) pipe.#node.loop.mark(pipe);
   }
 
-  readonly #dropIncoming = (): void => { dropIncoming(this.#channel!); };
+  readonly #dropIncoming = (): void => { dropIncoming(this.#channel); };
 
-  static attachChannel(pipe: PipeStream, channel: ChannelEnd): void {
-    pipe.#channel = channel;
-    PipeStream.attach(pipe, channel.socket);
-    pipe.#node.onEnd.add(pipe.#dropIncoming);
+  /** It is this end of a pipe to a child. */
+  static attachDescription(pipe: PipeStream, description: Description): void {
+    pipe.#attachStream(new DescriptorStream(pipe.#node, description));
   }
 
-  open(descriptor: number): number {
-    if (descriptor <= 2) {
-      PipeStream.attach(this, new StandardStream(this.#node, descriptor));
-      return 0;
-    }
-    const channel = takeChannel(this.#node);
-    if (channel === undefined) return this.codeOf('EBADF');
-    PipeStream.attachChannel(this, channel);
+  #attachStream(stream: DescriptorStream): void {
+    PipeStream.attach(this, stream);
+    this.#channel = channelOf(stream.description);
+    if (this.#channel !== undefined) this.#node.onEnd.add(this.#dropIncoming);
+  }
+
+  open(number: number): number {
+    const stream = streamAt(this.#node, number);
+    if (stream === undefined) return this.codeOf('EBADF');
+    this.#number = number;
+    this.#attachStream(stream);
     return 0;
   }
 
@@ -131,10 +135,11 @@ export class PipeStream extends StreamHandle {
     }
   }
 
-  /** As libuv does, a server takes its file with it. */
+  /** As in libuv, a server takes its file with it, and the standard descriptors stay open. */
   override close(callback?: () => void): void {
     if (!this.isClosed && this.#listener !== undefined && this.#path !== '') this.#node.sys.files.remove(this.#path);
     if (this.#node.onEnd.delete(this.#dropIncoming)) this.#dropIncoming();
+    if (!this.isClosed && this.#number > 2) this.#node.sys.descriptors.close(this.#number);
     super.close(callback);
   }
 }

@@ -81,7 +81,7 @@ function folderAt({ realm, sys }: NodeProcess, path: string): string {
 /** kill(2), with a libuv status. */
 export function kill({ realm, sys, signalOf, digest }: NodeProcess, pid: number, number: number): number {
   const { UV_EINVAL, UV_ESRCH } = realm.uv;
-  if (number === 0) return sys.processes().some((row) => row.pid === pid) ? 0 : UV_ESRCH!;
+  if (number === 0) return sys.kill(pid, 0) ? 0 : UV_ESRCH!;
   const signal = signalOf(number);
   if (signal === undefined) return UV_EINVAL!;
   const isSent = sys.kill(pid, signal);

@@ -13,7 +13,7 @@ import { adoptingAll } from './adopting.js';
 import { guardedClasses } from './native-classes.js';
 import { asyncWrap, symbols } from './async-hooks.js';
 import { blob } from './blob.js';
-import { processWrap, spawnSyncBinding } from './children.js';
+import { processWrap } from './children.js';
 import { caresWrap } from './dns.js';
 import { withFileJobs } from './file-jobs.js';
 import { httpParser } from './http-parser.js';
@@ -28,6 +28,7 @@ import { processMethods } from './process-methods.js';
 import { refusedBinding } from './refused.js';
 import { ipcSerdes, serdes } from './serdes.js';
 import { signalWrap } from './signals.js';
+import { spawnSyncBinding } from './spawn-sync.js';
 import { buffer, config, diagnosticsChannel, errors, internalOnlyV8, mksnapshot, options, performance, report, sea,
   traceEvents, wasmWebApi } from './surroundings.js';
 import { credentials, os } from './system.js';

@@ -1,8 +1,8 @@
 // The terminal that a program was started on.
 
 import type { StreamSocket } from '@netreel/kernel';
-import { StandardStream } from '../process/standard.js';
 import type { NodeProcess } from '../process/node-process.js';
+import { streamAt } from './descriptor-stream.js';
 import type { BindingMaker } from './maker.js';
 import { StreamHandle } from './stream.js';
 
@@ -10,12 +10,18 @@ const NORMAL_MODE = 0;
 
 class TerminalStream extends StreamHandle {
   readonly #node: NodeProcess;
-  readonly #stream: StreamSocket;
+  readonly #stream: StreamSocket | undefined;
 
-  constructor(node: NodeProcess, readonly fd: number) {
+  constructor(node: NodeProcess, readonly fd: number, failure: object) {
     super(node, () => this.#stream);
     this.#node = node;
-    this.#stream = StreamHandle.hold(this, new StandardStream(node, fd));
+    this.#stream = streamAt(node, fd);
+    if (this.#stream === undefined) {
+      Object.assign(failure, { errno: this.codeOf('EBADF'), code: 'EBADF', message: 'bad file descriptor',
+        syscall: 'uv_tty_init' });
+      return;
+    }
+    StreamHandle.hold(this, this.#stream);
     this.watch();
     // It lives as long as somebody reads.
     this.#node.loop.handles.delete(this);
@@ -51,8 +57,8 @@ class TerminalStream extends StreamHandle {
 
 export const ttyWrap: BindingMaker = (node) => ({
   ...node.native('tty_wrap'),
-  isTTY: (descriptor: number) => descriptor >= 0 && descriptor <= 2 && node.sys.isTerminal(descriptor as 0 | 1 | 2),
+  isTTY: (descriptor: number) => node.sys.descriptors.get(descriptor)?.kind === 'terminal',
   TTY: class TTY extends TerminalStream {
-    constructor(descriptor: number) { super(node, descriptor); }
+    constructor(descriptor: number, failure: object = {}) { super(node, descriptor, failure); }
   },
 });

@@ -1,6 +1,7 @@
 // The binding below `node:util`, which all of the library uses.
 
 import { types } from 'node:util';
+import type { DescriptionKind } from '@netreel/process';
 import { foreign } from '../internals/foreign.js';
 import type { Realm } from '../internals/realm.js';
 import { ownCallSites } from '../internals/traces.js';
@@ -9,10 +10,10 @@ import type { BindingMaker } from './maker.js';
 /** The most that C++ can be asked for. */
 const CALL_SITES_MAX = 200;
 
-/** What a descriptor is, by its place in the list of `internal/util`: a file, a pipe, or nothing. */
-const FILE = 3;
-const TERMINAL = 1;
-const PIPE = 4;
+/** By kind of description, its place in the list of handle types in `internal/util`. */
+const HANDLE_TYPES: Readonly<Record<DescriptionKind, number>> = { terminal: 1, file: 3, device: 3, pipe: 4, socket: 4,
+  folder: 5 };
+const UNKNOWN = 5;
 
 export const toolbox: BindingMaker = (node) => ({
   ...node.native('util'),
@@ -29,9 +30,8 @@ export const toolbox: BindingMaker = (node) => ({
     for (const name of names) defineLazily(node.realm, target, name, enumerable, () => node.realm.require(id)[name]);
   },
   guessHandleType: (descriptor: number) => {
-    if (descriptor > 2 || descriptor < 0) return FILE;
-    if (node.sys.isTerminal(descriptor as 0 | 1 | 2)) return TERMINAL;
-    return PIPE;
+    const description = node.sys.descriptors.get(descriptor);
+    return description === undefined ? UNKNOWN : HANDLE_TYPES[description.kind];
   },
 });
 

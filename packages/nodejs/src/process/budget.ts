@@ -10,10 +10,13 @@ const WRITTEN_MAX = 16 * 1_048_576;
 const WRITTEN_AT_ONCE = 65_536;
 /** One that has looked so far ahead will look for ever. */
 const AHEAD_NS_MAX = HOUR;
+/** Each child that computes without end costs seconds of real time, of which its parent is charged none. */
+const SPINNING_CHILDREN_MAX = 2;
 
 export class Budget {
   private isExhausted = false;
   private written = 0;
+  private spinningChildren = 0;
 
   constructor(private readonly node: NodeProcess) {}
 
@@ -36,6 +39,11 @@ export class Budget {
     this.written += letters;
     if (this.written > WRITTEN_MAX) this.overdraw();
     this.called();
+  }
+
+  /** A child that it waited for was ended by the CPU limit. */
+  childSpun(): void {
+    if (++this.spinningChildren > SPINNING_CHILDREN_MAX) this.overdraw();
   }
 
   /** Whether its time slice was used up since somebody asked last. */

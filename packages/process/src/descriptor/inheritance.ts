@@ -25,9 +25,10 @@ export function tableOf(streams: Streams, port: ProcessPort): DescriptorTable {
 export function inheritedTable(parent: DescriptorTable | undefined, streams: Streams, options: RunOptions,
   port: ProcessPort): DescriptorTable | undefined {
   if (parent === undefined && options.descriptors === undefined) return undefined;
-  const table = parent?.copy() ?? new DescriptorTable();
+  const inherits = options.closesOthers !== true;
+  const table = (inherits ? parent?.copy() : undefined) ?? new DescriptorTable();
   const given = [options.stdin ?? options.input, options.stdout, options.stderr];
-  for (const number of STANDARD) {
+  for (const number of inherits ? STANDARD : []) {
     if (parent === undefined || given[number] !== undefined) table.put(number, descriptionOf(streams, number, port));
   }
   options.descriptors?.forEach((description, number) => { if (description) table.put(number, description); });

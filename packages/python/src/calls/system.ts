@@ -9,8 +9,6 @@ import { long } from './files.js';
 
 const ABSOLUTE = 1;
 const ACTION_BYTES = 140;
-/** What Python's module believes to be its own number: its C library has a single process. */
-const OWN_PID = 42;
 const PAGE_BYTES = 65_536;
 
 /** What `_PyParkingLot_Park` hears. */
@@ -38,17 +36,18 @@ function look(process: PythonProcess): Answer {
   return { attempt: () => undefined, until, late: 0 };
 }
 
-const kill: Call = ({ sys, signals, signalOf }, [pid = 0, number = 0]) => {
-  const signal = signalOf(number);
-  const target = pid === OWN_PID || pid === 0 ? sys.pid : pid;
-  if (number === 0) return sys.processes().some((row) => row.pid === target) ? 0 : -ERRORS.ESRCH;
+function kill({ sys, signals, signalOf, children }: PythonProcess, pid: number, number: number): Answer {
+  const signal = number === 0 ? 0 : signalOf(number);
   if (signal === undefined) return -ERRORS.EINVAL;
-  if (target === sys.pid && signals.handlerOf(number) > 1) {
-    signals.come(number);
+  if (pid === sys.pid && signals.isCaught(number)) {
+    signals.raise(number);
     return 0;
   }
-  return sys.kill(target, signal) ? 0 : -ERRORS.ESRCH;
-};
+  // A child that has ended exists until it is waited for.
+  if (!sys.kill(pid, signal)) return children.has(pid) ? 0 : -ERRORS.ESRCH;
+  // The signal may end the caller, which must not run on before it arrives.
+  return pid > 0 && pid !== sys.pid ? 0 : { attempt: () => undefined, until: sys.now() + 1, late: 0 };
+}
 
 /** Both end a program: what it says stands in its log already. */
 const abort: Call = (process) => { process.status ??= 134; };
@@ -75,9 +74,10 @@ export const SYSTEM_CALLS = {
     }
     return 0;
   },
-  kill,
-  raise: (process, [number = 0], thread) => kill(process, Int32Array.of(OWN_PID, number), thread),
-  getppid: ({ sys }) => sys.processes().find((row) => row.pid === sys.pid)?.parentPid ?? 0,
+  kill: (process, [pid = 0, number = 0]) => kill(process, pid, number),
+  killpg: (process, [group = 0, number = 0]) => kill(process, -group, number),
+  raise: (process, [number = 0]) => kill(process, process.sys.pid, number),
+  getpgid: ({ sys }, [pid = 0]) => sys.processGroupOf(pid || sys.pid) ?? -ERRORS.ESRCH,
   __syscall_getuid32_js: ({ sys }) => sys.credentials.uid,
   gethostname: ({ space, sys }, [target = 0, size = 0]) => {
     space.putText(target, sys.hostname, size);
@@ -89,9 +89,6 @@ export const SYSTEM_CALLS = {
       .forEach((text, place) => space.putText(target + 65 * place, text, 65));
     return 0;
   },
-  waitpid: () => -ERRORS.ECHILD,
-  fork: () => -ERRORS.ENOSYS,
-  system: () => -1,
   random_get: (process, [target = 0, size = 0]) => {
     process.space.put(target, process.draw(size));
     return 0;

@@ -12,7 +12,7 @@ import { rebuild } from './rebuild.js';
 import { Module, type WasmModule } from './web-assembly.js';
 
 const KEPT = ['malloc', 'free', '__wasm_call_ctors', 'Py_BytesMain', 'emscripten_stack_set_limits', '__stack_pointer',
-  '__indirect_function_table'];
+  '__indirect_function_table', '__errno_location'];
 
 export interface Interpreter {
   readonly module: WasmModule;

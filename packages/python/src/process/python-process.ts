@@ -3,8 +3,8 @@
 
 import { constants } from 'node:os';
 import { NEVER, type SimTime } from '@netreel/sim';
-import { CallLog, type CutOff, type CutOffs, type Description, FileSystem, type GuestLoop, type Signal, type Sys,
-  absolutePath, bytesOf } from '@netreel/process';
+import { CallLog, type Child, type CutOff, type CutOffs, type Description, FileSystem, type GuestLoop, type Signal,
+  type Sys, absolutePath, bytesOf } from '@netreel/process';
 import type { Answer } from '../calls/call.js';
 import { ERRORS } from '../calls/errors.js';
 import { TABLE } from '../calls/table.js';
@@ -33,6 +33,10 @@ export class PythonProcess implements GuestLoop {
   readonly space: Space;
   readonly threads: ProgramThread[] = [];
   readonly signals = new Signals(this);
+  /** By pid, the children that were not waited for yet. */
+  readonly children = new Map<number, Child>();
+  /** By pid, the statuses of children that a thread has waited for and is about to fetch. */
+  readonly waitStatuses = new Map<number, number>();
   readonly files: FileSystem;
   readonly environment: Uint8Array[];
   status: number | undefined = undefined;

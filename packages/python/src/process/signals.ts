@@ -1,14 +1,14 @@
-// Signals that a program catches. Its first thread heeds them, as soon as it comes back from a call.
+// The signal handlers of a program. Its main thread runs them when it returns from a system call.
 
 import type { PythonProcess } from './python-process.js';
 
+/** SIG_DFL and SIG_IGN. */
 const DEFAULT = 0;
 const IGNORED = 1;
 
 export class Signals {
-  /** By number, the function that is called, or one of the two above. */
+  /** By signal number, the index of a function in the module's table, or one of the two constants. */
   private readonly handlers = new Map<number, number>();
-  private readonly caught = new Set<number>();
   private readonly pending: number[] = [];
 
   constructor(private readonly process: PythonProcess) {}
@@ -17,24 +17,21 @@ export class Signals {
     return this.handlers.get(number) ?? DEFAULT;
   }
 
-  handle(number: number, handler: number): void {
-    this.handlers.set(number, handler);
-    const { process } = this;
-    const name = process.signalOf(number);
-    if (name === undefined || this.caught.has(number) || handler === DEFAULT) return;
-    this.caught.add(number);
-    process.sys.catchSignal(name, () => this.come(number));
+  isCaught(number: number): boolean {
+    return this.handlerOf(number) > IGNORED;
   }
 
-  come(number: number): void {
-    const handler = this.handlerOf(number);
-    if (handler === IGNORED) return;
-    if (handler === DEFAULT) {
-      // It was caught once; what the system does by itself is done here. The first process of a container lives on.
-      if (this.process.sys.pid !== 1) this.process.status ??= 128 + number;
-    } else {
-      this.pending.push(number);
-    }
+  handle(number: number, handler: number): void {
+    this.handlers.set(number, handler);
+    const { sys, signalOf } = this.process;
+    const name = signalOf(number);
+    // An ignored signal is caught too, so that children start with its default action, as `subprocess` arranges.
+    if (name !== undefined) sys.catchSignal(name, handler === DEFAULT ? undefined : () => this.raise(number));
+  }
+
+  raise(number: number): void {
+    if (!this.isCaught(number)) return;
+    this.pending.push(number);
     this.process.wake();
   }
 
@@ -42,8 +39,9 @@ export class Signals {
     return this.pending.length > 0;
   }
 
+  /** The oldest pending signal, if its handler is still there. */
   take(): { readonly number: number; readonly handler: number } | undefined {
     const number = this.pending.shift();
-    return number === undefined ? undefined : { number, handler: this.handlerOf(number) };
+    return number === undefined || !this.isCaught(number) ? undefined : { number, handler: this.handlerOf(number) };
   }
 }

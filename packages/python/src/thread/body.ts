@@ -15,6 +15,8 @@ export interface ThreadData {
   readonly port: any;
   /** The first number of the functions of Python's module that were redirected. */
   readonly redirected: number;
+  /** The numbers of the calls in `SETS_ERRNO`. */
+  readonly setsErrno: readonly number[];
 }
 
 /** What a thread is to do next. Without a module: to forget what it knows. */
@@ -204,8 +206,17 @@ export class ThreadBody {
         const stack = this.ask(this.data.calls['stack']!, []) || this.exported.malloc(stackBytes);
         return stack === 0 ? -1 : this.ask(call, [...given.slice(0, 4), stack, stackBytes]);
       }
-      default: return this.ask(call, given);
+      default: {
+        const result = this.ask(call, given);
+        return this.data.setsErrno.includes(call) ? this.withErrno(result) : result;
+      }
     }
+  }
+
+  private withErrno(result: number): number {
+    if (result >= 0) return result;
+    new DataView(this.memory.buffer).setInt32(this.exported.__errno_location() >>> 0, -result, true);
+    return -1;
   }
 
   private grow(wanted: number): number {

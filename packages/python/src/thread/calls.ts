@@ -17,11 +17,14 @@ const IMPORTED = ['look', 'grow', 'stack', 'exit', 'proc_exit', 'environ_sizes_g
   '__assert_fail', '_dlopen_js', '_emscripten_dlopen_js', '_dlsym_js', 'getaddrinfo', 'getnameinfo',
   'getprotobyname', '_emscripten_lookup_name'] as const;
 
-/** Functions of the C library and of Python that do nothing in a browser. */
+/** Functions of the C library that report a failure by -1 and `errno`. Their calls here return a negative errno. */
+export const SETS_ERRNO = ['sigaction', 'setsockopt', 'shutdown', 'kill', 'killpg', 'raise', 'gethostname', 'uname',
+  'getpgid'] as const;
+
+/** Functions of the C library and of Python that are stubs in a browser. */
 export const REDIRECTED = ['PyThread_start_joinable_thread', 'PyThread_exit_thread', '_PySemaphore_Wait',
-  'PyThread_get_thread_ident', 'PyThread_get_thread_ident_ex', 'clock_nanosleep', 'sigaction',
-  'setsockopt', 'shutdown', 'kill', 'raise', 'gethostname', 'uname', 'waitpid', 'fork', 'system', 'getppid',
-  'freeaddrinfo'] as const;
+  'PyThread_get_thread_ident', 'PyThread_get_thread_ident_ex', 'clock_nanosleep', 'system', 'freeaddrinfo',
+  ...SETS_ERRNO] as const;
 
 /** Their numbers go down from here: no descriptor is so low. */
 export const REDIRECTED_FROM = -1000;

@@ -6,7 +6,7 @@ import { setTimeout } from 'node:timers';
 import { MessageChannel, type MessagePort, Worker, receiveMessageOnPort } from 'node:worker_threads';
 import type { Sys } from '@netreel/process';
 import { epochSeconds } from '@netreel/sim';
-import { CALLS, REDIRECTED_FROM } from './calls.js';
+import { CALLS, REDIRECTED_FROM, SETS_ERRNO } from './calls.js';
 import { LIMITS } from './limits.js';
 import { type Job, type ThreadData, threadCode } from './body.js';
 import { BLOCK_BYTES, BROKEN, ENDED, PLACES, REAL_PLACES, THREAD } from './places.js';
@@ -49,7 +49,7 @@ export class Seat {
     const { port1, port2 } = new MessageChannel();
     this.port = port1;
     const data: ThreadData = { block, at: PLACES, reals: REAL_PLACES, calls: CALLS, port: port2,
-      redirected: REDIRECTED_FROM };
+      redirected: REDIRECTED_FROM, setsErrno: SETS_ERRNO.map((name) => CALLS[name]) };
     this.worker = new Worker(threadCode(), { eval: true, env: {}, execArgv: [], stdin: false,
       workerData: data, transferList: [port2], trackUnmanagedFds: false, resourceLimits: { stackSizeMb: STACK_MB } });
     this.worker.on('error', () => undefined);
