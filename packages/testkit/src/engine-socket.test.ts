@@ -53,8 +53,8 @@ describe("the engine's socket of a host", () => {
       const request = `POST /exec/${Id}/start HTTP/1.1\r\nHost: d\r\nContent-Type: application/json\r\n`
         + `Connection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: ${body.length}\r\n\r\n${body}`;
       const program = `const reads = []; require("net").connect("/var/run/docker.sock")
-        .on("data", (bytes) => reads.push(String(bytes))).on("end", () => console.log(JSON.stringify(reads)))
-        .write(${JSON.stringify(request)})`;
+        .on("data", (bytes) => reads.push(String(bytes)))
+        .on("end", () => require("fs").writeSync(1, JSON.stringify(reads))).write(${JSON.stringify(request)})`;
       const [head, ...rest] = JSON.parse(lab.shell('host1', `docker run ${MOUNT} node:20 node -e '${program}'`).stdout);
       expect([head.slice(-4), rest.join('')]).toEqual(['\r\n\r\n', output]);
     });
