@@ -14,7 +14,8 @@ if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs
 
 /** What depends on the internals of Node.js. */
 const OF_PROGRAMS = ['packages/nodejs/src/bindings/table', 'test/nodejs/secure', 'test/nodejs/endings',
-  'packages/testkit/test/node-beside', 'test/nodejs/interrupt', 'test/nodejs/isolation', 'test/nodejs/uncaught'];
+  'packages/testkit/test/node-beside', 'test/nodejs/interrupt', 'test/nodejs/isolation', 'test/nodejs/uncaught',
+  'test/guests/contract'];
 /** In a process of its own: Node.js 24 can abort when it collects a session of its server that got broken frames. */
 const OF_HTTP2 = ['packages/nodejs/src/http2/flaws'];
 

@@ -5,12 +5,12 @@ import type { Operation } from '@netreel/sim';
 import { type Interpreter, loadInterpreter } from './code/interpreter.js';
 import { findPyodide } from './code/pyodide.js';
 import { PythonProcess } from './process/python-process.js';
-import { Seat } from './thread/seat.js';
+import { ThreadHandle } from './thread/thread-handle.js';
 
 let python: Interpreter | string | undefined;
 
 /** Whether any program has started a thread in this process. */
-export const hasThreads = (): boolean => Seat.count > 0;
+export const hasThreads = (): boolean => ThreadHandle.count > 0;
 
 /** Needs the package `pyodide`. */
 export function* run(sys: Sys, argv: readonly string[], cutOffs: CutOffs): Operation<number> {
@@ -28,7 +28,7 @@ export function* run(sys: Sys, argv: readonly string[], cutOffs: CutOffs): Opera
       process.turn();
       if (process.status !== undefined) return process.status;
       process.digest.markIfDue();
-      if (process.mustPass) yield* process.takeExhausted() ? sys.yieldProcessor() : sys.sleep(0);
+      if (process.mustYield) yield* process.takeExhausted() ? sys.yieldProcessor() : sys.sleep(0);
       else yield* sys.waitReadable([process], process.nextAt);
     }
   } finally {

@@ -3,12 +3,16 @@
 
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { debuglog } from 'node:util';
 import vm from 'node:vm';
 import { crc32 } from 'node:zlib';
 
 declare const NETREEL_BUNDLE: string | undefined;
 
 const SUM_BYTES = 4;
+
+/** Prints with NODE_DEBUG=netreel. */
+const log = debuglog('netreel');
 
 /** V8 takes code only from the same version with the same flags. */
 function fileOf(): string | undefined {
@@ -33,7 +37,8 @@ function read(file: string): Buffer | undefined {
     const bytes = readFileSync(file);
     const code = bytes.subarray(SUM_BYTES);
     return crc32(code) === bytes.readUInt32LE(0) ? code : undefined;
-  } catch {
+  } catch (error) {
+    log('the compiled library is not read: %s', error);
     return undefined;
   }
 }
@@ -48,7 +53,8 @@ function keep(file: string, script: vm.Script): void {
     const part = `${file}.${process.pid}`;
     writeFileSync(part, Buffer.concat([sum, code]));
     renameSync(part, file);
-  } catch {
-    // A disk that is full or read-only.
+  } catch (error) {
+    // The disk may be full or read-only.
+    log('the compiled library is not kept: %s', error);
   }
 }

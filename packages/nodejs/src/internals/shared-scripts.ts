@@ -52,6 +52,7 @@ export class SharedScripts {
     try {
       script = new Script(THROW + HEAD + body + TAIL, file, -1, 0, undefined, false, undefined, importing);
     } catch {
+      // The caller compiles the file again by itself, and the program gets that error.
       return undefined;
     }
     if ((this.letters += text.length) > CACHED_LETTERS_MAX) {

@@ -2,6 +2,7 @@
 // whether the step is terminated. CPU time counts and wall time does not: a busy machine ends no program.
 
 import { readlinkSync } from 'node:fs';
+import { debuglog } from 'node:util';
 import { Worker, isMainThread } from 'node:worker_threads';
 import { slotExpression, slots } from './inspector.js';
 
@@ -121,7 +122,8 @@ export class Watch {
 function taskOfThread(): string | undefined {
   try {
     return `/proc/${readlinkSync('/proc/thread-self')}`;
-  } catch {
+  } catch (error) {
+    debuglog('netreel')('programs are limited by wall time, not by CPU time: %s', error);
     return undefined;
   }
 }

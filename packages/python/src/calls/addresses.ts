@@ -2,7 +2,7 @@
 
 import type { SocketAddress } from '@netreel/process';
 import { type Address, mappedIpv4, mappedOf, parseAddress } from '@netreel/wire';
-import type { Space } from '../process/space.js';
+import type { AddressSpace } from '../process/address-space.js';
 
 export const UNIX = 1;
 export const INET = 2;
@@ -26,8 +26,8 @@ export function bytesOfAddress(address: Address): number[] {
 
 const pairs = ([a = 0, b = 0, c = 0, d = 0]: readonly number[]): number[] => [a << 8 | b, c << 8 | d];
 
-/** Undefined for one of a family that there is not. */
-export function readName(space: Space, at: number, size: number): SocketAddress | undefined {
+/** Reads a socket address; undefined for an unknown family. */
+export function readName(space: AddressSpace, at: number, size: number): SocketAddress | undefined {
   const family = space.view.getUint16(at >>> 0, true);
   if (family === UNIX) return { path: space.text(at + 2) };
   const port = space.view.getUint16((at >>> 0) + 2, false);
@@ -39,14 +39,14 @@ export function readName(space: Space, at: number, size: number): SocketAddress 
   return { address: typeof address === 'string' ? mappedIpv4(address) ?? address : address, port };
 }
 
-export function readIpv6(space: Space, at: number): Address {
+export function readIpv6(space: AddressSpace, at: number): Address {
   const groups = Array.from({ length: GROUPS }, (_, index) => space.view.getUint16((at >>> 0) + 2 * index, false)
     .toString(16));
   return parseAddress(groups.join(':'))!;
 }
 
-/** `sizeAt`: where it says how much room there is, and is told how much it took. */
-export function putName(space: Space, at: number, sizeAt: number, name: SocketAddress, family: number): void {
+/** Writes a socket address. `sizeAt` points to the buffer's size, and gets the address's size. */
+export function putName(space: AddressSpace, at: number, sizeAt: number, name: SocketAddress, family: number): void {
   if (at === 0) return;
   const bytes = nameBytes(name, family);
   const room = sizeAt === 0 ? bytes.length : space.int(sizeAt);

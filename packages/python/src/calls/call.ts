@@ -1,26 +1,26 @@
-// How the kernel answers a call: at once, or when something has happened.
+// A system call returns at once, or blocks its thread.
 
 import type { SimTime } from '@netreel/sim';
 import type { PythonProcess } from '../process/python-process.js';
 import type { ProgramThread } from '../process/program-thread.js';
 
-/** A call that waits. */
-export interface Waits {
-  /** Tried again whenever something happened; undefined as long as there is nothing to answer. */
+/** A system call that blocks its thread. */
+export interface BlockedCall {
+  /** Retried in each turn of the program. Returns undefined while the call still blocks. */
   readonly attempt: () => number | undefined;
   readonly until?: SimTime;
-  /** What it answers when that has come. */
-  readonly late?: number;
-  /** What it answers when a signal ends it; absent where none does. */
+  /** The return value at the moment `until`. */
+  readonly timedOut?: number;
+  /** The return value when a signal interrupts the call; absent if signals do not. */
   readonly interrupted?: number;
 }
 
-export type Answer = number | Waits;
+export type CallResult = number | BlockedCall;
 
-/** `given`: as many whole numbers as the call takes. */
-export type Call = (process: PythonProcess, given: Int32Array, thread: ProgramThread) => Answer | void;
+/** Implements a system call. `args` holds its arguments. */
+export type Call = (process: PythonProcess, args: Int32Array, thread: ProgramThread) => CallResult | void;
 
-/** The answer of `attempt`, at once if there is one. */
-export function whenReady(attempt: () => number | undefined, more: Omit<Waits, 'attempt'> = {}): Answer {
+/** Returns the result of `attempt`, and blocks while it has none. */
+export function whenReady(attempt: () => number | undefined, more: Omit<BlockedCall, 'attempt'> = {}): CallResult {
   return attempt() ?? { ...more, attempt };
 }

@@ -3,8 +3,8 @@
 import { type Child, type Description, type Errno, type RunOptions, signalNumber,
   spawnOptions } from '@netreel/process';
 import type { PythonProcess } from '../process/python-process.js';
-import { type Answer, whenReady } from './call.js';
-import { ERRORS, answerOf } from './errors.js';
+import { type CallResult, whenReady } from './call.js';
+import { ERRORS, resultOf } from './errors.js';
 
 /** An option of waitpid(2). */
 const NO_HANG = 1;
@@ -17,7 +17,7 @@ export type SpawnRequest = [argv: string[], paths: string[], env: string[], stan
 export function spawn(process: PythonProcess, request: SpawnRequest): number {
   const { sys } = process;
   const options = optionsFor(process, request);
-  if (typeof options === 'string') return answerOf(options);
+  if (typeof options === 'string') return resultOf(options);
   const { umask } = sys;
   const childUmask = Number(request[6][4]);
   if (childUmask >= 0) sys.umask = childUmask;
@@ -51,7 +51,7 @@ RunOptions | Errno {
 
 /** waitpid(2). A call returns one number, so the call `status` fetches the status. */
 export const wait = ({ children, waitStatuses }: PythonProcess, pid: number, options: number):
-Answer => whenReady(() => {
+CallResult => whenReady(() => {
   const awaited = [...children.values()].filter((child) => pid <= 0 || child.pid === pid);
   if (awaited.length === 0) return -ERRORS.ECHILD;
   const ended = awaited.find((child) => child.exitCode !== undefined);

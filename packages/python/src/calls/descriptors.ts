@@ -1,14 +1,14 @@
-// Calls about what a program has open.
+// System calls on descriptors.
 
 import { type Description, OPEN, OpenFile, createPipe, pollNow } from '@netreel/process';
 import { NEVER } from '@netreel/sim';
 import type { PythonProcess } from '../process/python-process.js';
-import { type Answer, type Call, whenReady } from './call.js';
-import { ERRORS, answerOf } from './errors.js';
+import { type CallResult, type Call, whenReady } from './call.js';
+import { ERRORS, resultOf } from './errors.js';
 import { long, onFile } from './files.js';
 import { putStat } from './stat.js';
 
-/** Calls of the WebAssembly System Interface answer an error as it is, not below zero. */
+/** WASI calls return a positive errno, or 0. */
 const wasi = (answer: number): number => (answer < 0 ? -answer : 0);
 
 /** Commands of fcntl(2). */
@@ -39,37 +39,37 @@ const ENTRY_BYTES = 280;
 const ENTRY_NAME = 19;
 const ENTRY_KINDS = { folder: 4, file: 8, link: 10, socket: 12, device: 2, pipe: 1 } as const;
 
-/** Waits until there is something, if it `waits`. */
+/** Reads, and blocks until there is data if `waits` is set. */
 export function reading(process: PythonProcess, open: Description, size: number, take: (bytes: Uint8Array) => number,
-  waits = !open.nonblocking): Answer {
+  waits = !open.nonblocking): CallResult {
   return whenReady(() => {
     const some = open.read(size);
     if (some === 'EAGAIN' && waits) return process.wakeOn(open);
-    if (typeof some === 'string') return answerOf(some);
-    if (open.kind !== 'file') process.heard(some);
+    if (typeof some === 'string') return resultOf(some);
+    if (open.kind !== 'file') process.logInput(some);
     return take(some);
   }, { interrupted: -ERRORS.EINTR });
 }
 
-/** All of it, if it `waits`; otherwise as much as there is room for. */
+/** Writes all bytes if `waits` is set, and otherwise as many as fit. */
 export function writing(process: PythonProcess, open: Description, bytes: Uint8Array,
-  waits = !open.nonblocking): Answer {
+  waits = !open.nonblocking): CallResult {
   let done = 0;
   return whenReady(() => {
     do {
       const count = open.write(bytes.subarray(done));
       if (count === 'EAGAIN' && waits) return process.wakeOn(open);
-      if (typeof count === 'string') return done || answerOf(count);
-      if (open.kind === 'socket') process.heard(bytes.subarray(done, done + count));
-      else if (!(open instanceof OpenFile)) process.wrote(bytes.subarray(done, done + count));
+      if (typeof count === 'string') return done || resultOf(count);
+      if (open.kind === 'socket') process.logInput(bytes.subarray(done, done + count));
+      else if (!(open instanceof OpenFile)) process.logOutput(bytes.subarray(done, done + count));
       done += count;
     } while (done < bytes.length);
     return done;
   }, { interrupted: -ERRORS.EINTR });
 }
 
-/** An answer that is told by an error alone; `tell` is given the number. */
-function told(answer: Answer, tell: (count: number) => void): Answer {
+/** Turns a result into a WASI one, which is only an errno. `tell` gets the count. */
+function wasiResult(answer: CallResult, tell: (count: number) => void): CallResult {
   const finish = (value: number): number => {
     if (value >= 0) tell(value);
     return wasi(value);
@@ -100,9 +100,9 @@ const control: Call = ({ space, sys: { descriptors } }, [number = 0, command = 0
   if (open === undefined) return -ERRORS.EBADF;
   switch (command) {
     case DUPLICATE: case DUPLICATE_CLOSED:
-      return answerOf(descriptors.add(open, { least: space.int(rest), closeOnExec: command === DUPLICATE_CLOSED }));
+      return resultOf(descriptors.add(open, { least: space.int(rest), closeOnExec: command === DUPLICATE_CLOSED }));
     case GET_CLOSE_ON_EXEC: return Number(descriptors.closesOnExec(number));
-    case SET_CLOSE_ON_EXEC: return answerOf(descriptors.setCloseOnExec(number, (space.int(rest) & 1) !== 0));
+    case SET_CLOSE_ON_EXEC: return resultOf(descriptors.setCloseOnExec(number, (space.int(rest) & 1) !== 0));
     case GET_FLAGS: return (open.nonblocking ? OPEN.NONBLOCK : 0) | (open instanceof OpenFile ? open.flags : OPEN.RDWR);
     case SET_FLAGS:
       open.nonblocking = (space.int(rest) & OPEN.NONBLOCK) !== 0;
@@ -112,7 +112,7 @@ const control: Call = ({ space, sys: { descriptors } }, [number = 0, command = 0
   }
 };
 
-/** termios(3): what the simulated terminal knows of it. */
+/** ioctl(2), with the part of termios(3) that the simulated terminal has. */
 const terminal: Call = ({ space, sys }, [number = 0, request = 0, rest = 0]) => {
   const open = sys.descriptors.get(number);
   if (open === undefined) return -ERRORS.EBADF;
@@ -122,7 +122,7 @@ const terminal: Call = ({ space, sys }, [number = 0, request = 0, rest = 0]) => 
     return 0;
   }
   if (request === SET_CLOSED || request === SET_INHERITED) {
-    return answerOf(sys.descriptors.setCloseOnExec(number, request === SET_CLOSED));
+    return resultOf(sys.descriptors.setCloseOnExec(number, request === SET_CLOSED));
   }
   const seen = open.kind === 'terminal' ? sys.terminal : undefined;
   if (seen === undefined) return -ERRORS.ENOTTY;
@@ -173,7 +173,7 @@ const pipe: Call = ({ space, sys: { descriptors } }, [target = 0]) => {
   const [reader, writer] = createPipe().map((end) => descriptors.add(end));
   if (typeof writer === 'string') {
     if (typeof reader === 'number') descriptors.close(reader);
-    return answerOf(writer);
+    return resultOf(writer);
   }
   space.putInt(target, reader as number);
   space.putInt(target + 4, writer!);
@@ -191,7 +191,7 @@ export const DESCRIPTOR_CALLS = {
     const open = process.sys.descriptors.get(number);
     if (open === undefined) return ERRORS.EBADF;
     const { space } = process;
-    return told(reading(process, open, sizeOf(process, pieces, count), (bytes) => {
+    return wasiResult(reading(process, open, sizeOf(process, pieces, count), (bytes) => {
       space.scatter(pieces, count, bytes);
       return bytes.length;
     }), (done) => space.putInt(target, done));
@@ -200,19 +200,19 @@ export const DESCRIPTOR_CALLS = {
     const { space, sys } = process;
     const open = sys.descriptors.get(number);
     if (open === undefined) return ERRORS.EBADF;
-    return told(writing(process, open, space.gather(pieces, count)), (done) => space.putInt(target, done));
+    return wasiResult(writing(process, open, space.gather(pieces, count)), (done) => space.putInt(target, done));
   },
   fd_pread: (process, [number = 0, pieces = 0, count = 0, low = 0, high = 0, target = 0]) =>
-    told(onFile(process, number, (file) => {
+    wasiResult(onFile(process, number, (file) => {
       const bytes = file.readAt(long(low, high), sizeOf(process, pieces, count));
       if (typeof bytes === 'string') return bytes;
       process.space.scatter(pieces, count, bytes);
       return bytes.length;
     }, 'ESPIPE'), (done) => process.space.putInt(target, done)),
   fd_pwrite: (process, [number = 0, pieces = 0, count = 0, low = 0, high = 0, target = 0]) =>
-    told(onFile(process, number, (file) => file.writeAt(long(low, high), process.space.gather(pieces, count)),
+    wasiResult(onFile(process, number, (file) => file.writeAt(long(low, high), process.space.gather(pieces, count)),
       'ESPIPE'), (done) => process.space.putInt(target, done)),
-  fd_close: ({ sys }, [number = 0]) => wasi(answerOf(sys.descriptors.close(number))),
+  fd_close: ({ sys }, [number = 0]) => wasi(resultOf(sys.descriptors.close(number))),
   fd_sync: (process, [number = 0]) => wasi(sync(process, number)),
   fd_seek: seek,
   fd_fdstat_get: ({ space, sys }, [number = 0, target = 0]) => {
@@ -233,10 +233,10 @@ export const DESCRIPTOR_CALLS = {
   __syscall_fcntl64: control,
   __syscall_ioctl: terminal,
   __syscall_poll: poll,
-  __syscall_dup: ({ sys }, [number = 0]) => answerOf(sys.descriptors.duplicate(number)),
+  __syscall_dup: ({ sys }, [number = 0]) => resultOf(sys.descriptors.duplicate(number)),
   __syscall_dup3: ({ sys: { descriptors } }, [number = 0, target = 0, flags = 0]) => {
     const open = descriptors.get(number);
-    return answerOf(open === undefined ? 'EBADF'
+    return resultOf(open === undefined ? 'EBADF'
       : descriptors.put(target, open, (flags & OPEN.CLOEXEC) !== 0) ?? target);
   },
   __syscall_pipe: pipe,

@@ -10,7 +10,7 @@ export const ERRORS = { EACCES: 2, EADDRINUSE: 3, EADDRNOTAVAIL: 4, EAFNOSUPPORT
   ENOTSUP: 58, ENOTTY: 59, ENXIO: 60, EPERM: 63, EPIPE: 64, ERANGE: 68, EROFS: 69, ESPIPE: 70, ESRCH: 71,
   ETIMEDOUT: 73, EXDEV: 75 } as const satisfies Record<Errno, number>;
 
-/** What a call answers for the result of a system call: an error below zero, and 0 for no result. */
-export function answerOf(result: number | Errno | undefined): number {
+/** The return value for a result of the process layer: a negative errno for an error, and 0 for no result. */
+export function resultOf(result: number | Errno | undefined): number {
   return typeof result === 'string' ? -ERRORS[result] : result ?? 0;
 }

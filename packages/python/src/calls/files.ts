@@ -3,10 +3,10 @@
 import { type Errno, type FileTimes, OPEN, OpenFile, bytesOf, fromTimespec } from '@netreel/process';
 import type { PythonProcess } from '../process/python-process.js';
 import type { Call } from './call.js';
-import { ERRORS, answerOf } from './errors.js';
+import { ERRORS, resultOf } from './errors.js';
 import { putStat } from './stat.js';
 
-/** Of calls that end with `at`. */
+/** Constants of the calls whose names end with `at`. */
 const HERE = -100;
 const LINK_ITSELF = 0x100;
 const REMOVE_FOLDER = 0x200;
@@ -21,17 +21,17 @@ type Result = number | Errno | undefined;
 /** Makes a call on the path at `name`, which is relative to an open folder unless `folder` is {@link HERE}. */
 function onPath({ space, sys }: PythonProcess, folder: number, name: number, call: (path: string) => Result): number {
   const path = space.text(name);
-  if (folder === HERE || path === '' || path.startsWith('/')) return answerOf(call(path));
+  if (folder === HERE || path === '' || path.startsWith('/')) return resultOf(call(path));
   const open = sys.descriptors.get(folder);
-  if (!(open instanceof OpenFile) || open.kind !== 'folder') return answerOf(open === undefined ? 'EBADF' : 'ENOTDIR');
-  return answerOf(open.path === undefined ? 'ENOENT' : call(`${open.path}/${path}`));
+  if (!(open instanceof OpenFile) || open.kind !== 'folder') return resultOf(open === undefined ? 'EBADF' : 'ENOTDIR');
+  return resultOf(open.path === undefined ? 'ENOENT' : call(`${open.path}/${path}`));
 }
 
-/** Makes a call on an open file. `otherwise`: what pipes and sockets answer. */
+/** Makes a call on an open file. `otherwise`: the result for pipes and sockets. */
 export function onFile({ sys }: PythonProcess, number: number, call: (file: OpenFile) => Result,
   otherwise?: Errno): number {
   const open = sys.descriptors.get(number);
-  return answerOf(open === undefined ? 'EBADF' : open instanceof OpenFile ? call(open) : otherwise);
+  return resultOf(open === undefined ? 'EBADF' : open instanceof OpenFile ? call(open) : otherwise);
 }
 
 function tellOf(process: PythonProcess, folder: number, name: number, target: number, followsLink: boolean): number {
@@ -118,10 +118,10 @@ export const FILE_CALLS = {
   __syscall_fstatfs64: ({ space }, [, size = 0, target = 0]) => tellOfSpace(space, target, size),
 } satisfies Record<string, Call>;
 
-/** A long number that came as two. */
+/** Joins the two halves of a 64-bit argument. */
 export const long = (low: number, high: number): number => high * 0x1_0000_0000 + (low >>> 0);
 
-/** A disk of 64 GiB, half of it free. */
+/** Reports a disk of 64 GiB, half of it free. */
 function tellOfSpace(space: PythonProcess['space'], at: number, size: number): number {
   space.zero(at, size);
   space.putInt(at + 4, 4096);

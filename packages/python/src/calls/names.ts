@@ -17,11 +17,11 @@ const SERVICES: Readonly<Record<string, number>> = { http: 80, https: 443, ssh: 
   postgresql: 5432, redis: 6379, mysql: 3306 };
 const TYPES = [[1, 6], [2, 17], [3, 0]] as const;
 
-/** `struct addrinfo`, with its address behind it. */
+/** `struct addrinfo`, followed by its address. */
 const ENTRY_BYTES = 32;
 const ADDRESS_BYTES = 28;
 
-/** `block`: memory of the program's, which it gives back by `freeaddrinfo`. */
+/** The results go into `block`, which the program frees by `freeaddrinfo`. */
 const lookUp: Call = (process, [name = 0, service = 0, hints = 0, target = 0, block = 0, blockBytes = 0]) => {
   const { space } = process;
   const wanted = hints === 0 ? [0, 0, 0, 0] : [0, 4, 8, 12].map((place) => space.int(hints + place));
@@ -70,8 +70,8 @@ function putEntries({ space }: PythonProcess, entries: readonly Entry[], port: n
   return 0;
 }
 
-const nameOf: Call = (process, given) => {
-  const [at = 0, size = 0, host = 0, hostBytes = 0, service = 0, serviceBytes = 0, flags = 0] = given;
+const nameOf: Call = (process, args) => {
+  const [at = 0, size = 0, host = 0, hostBytes = 0, service = 0, serviceBytes = 0, flags = 0] = args;
   const { space } = process;
   const name = readName(space, at, size);
   if (name === undefined || 'path' in name) return -6;

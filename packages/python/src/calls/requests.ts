@@ -3,13 +3,13 @@
 
 import { UnixDescription, textOf } from '@netreel/process';
 import type { PythonProcess } from '../process/python-process.js';
-import type { Answer, Call } from './call.js';
+import type { CallResult, Call } from './call.js';
 import { type SpawnRequest, spawn, wait } from './children.js';
-import { ERRORS, answerOf } from './errors.js';
+import { ERRORS, resultOf } from './errors.js';
 
-type Request = (process: PythonProcess, numbers: readonly number[], lists: string[][]) => Answer;
+type Request = (process: PythonProcess, numbers: readonly number[], lists: string[][]) => CallResult;
 
-const onUnixSocket = (call: (socket: UnixDescription, path: string, process: PythonProcess) => Answer): Request =>
+const onUnixSocket = (call: (socket: UnixDescription, path: string, process: PythonProcess) => CallResult): Request =>
   (process, [number = -1], [[path = ''] = []]) => {
     const socket = process.sys.descriptors.get(number);
     return socket instanceof UnixDescription ? call(socket, path, process) : -ERRORS.EBADF;
@@ -25,11 +25,11 @@ const REQUESTS: Readonly<Record<string, Request>> = {
   },
   getpid: ({ sys }) => sys.pid,
   getppid: ({ sys }) => sys.processes().find((row) => row.pid === sys.pid)?.parentPid ?? 0,
-  bind: onUnixSocket((socket, path) => answerOf(socket.bind({ path }))),
-  connect: onUnixSocket((socket, path) => answerOf(socket.connect({ path }))),
+  bind: onUnixSocket((socket, path) => resultOf(socket.bind({ path }))),
+  connect: onUnixSocket((socket, path) => resultOf(socket.connect({ path }))),
   accept: onUnixSocket((socket, _path, { sys }) => {
     const client = socket.accept();
-    return answerOf(typeof client === 'string' ? client : sys.descriptors.add(client, { closeOnExec: true }));
+    return resultOf(typeof client === 'string' ? client : sys.descriptors.add(client, { closeOnExec: true }));
   }),
 };
 

@@ -4,9 +4,9 @@ import { OPEN, SocketDescription, type SocketFamily, type SocketOptions, TcpDesc
   UnixDescription } from '@netreel/process';
 import type { PythonProcess } from '../process/python-process.js';
 import { INET, INET6, UNIX, putName, readName } from './addresses.js';
-import { type Answer, type Call, whenReady } from './call.js';
+import { type CallResult, type Call, whenReady } from './call.js';
 import { reading, writing } from './descriptors.js';
-import { ERRORS, answerOf } from './errors.js';
+import { ERRORS, resultOf } from './errors.js';
 
 const FAMILIES: Readonly<Record<SocketFamily, number>> = { unix: UNIX, ipv4: INET, ipv6: INET6 };
 const SHUTDOWNS = ['read', 'write', 'both'] as const;
@@ -27,25 +27,25 @@ const DOMAIN = 39;
 const PROTOCOLS = { stream: 6, datagram: 17 } as const;
 const BUFFER_BYTES = 212_992;
 
-/** By level and option, those that have an effect. */
+/** The options that have an effect, by level and number. */
 const OPTIONS: ReadonlyMap<string, keyof SocketOptions> = new Map([['6/1', 'noDelay'], ['1/9', 'keepalive'],
   ['41/26', 'v6only']]);
 
 /** All options as they were set, for `getsockopt`. */
 const setOptions = new WeakMap<SocketDescription, Map<string, number>>();
 
-type SocketCall = (socket: SocketDescription, given: Int32Array, process: PythonProcess) => Answer;
+type SocketCall = (socket: SocketDescription, args: Int32Array, process: PythonProcess) => CallResult;
 
-const onSocket = (call: SocketCall): Call => (process, given) => {
-  const open = process.sys.descriptors.get(given[0]!);
+const onSocket = (call: SocketCall): Call => (process, args) => {
+  const open = process.sys.descriptors.get(args[0]!);
   if (open === undefined) return -ERRORS.EBADF;
-  return open instanceof SocketDescription ? call(open, given, process) : -ERRORS.ENOTSOCK;
+  return open instanceof SocketDescription ? call(open, args, process) : -ERRORS.ENOTSOCK;
 };
 
 /** SOCK_NONBLOCK and SOCK_CLOEXEC have the values of the flags of open(2). */
 function add({ sys }: PythonProcess, socket: SocketDescription, flags: number): number {
   socket.nonblocking = (flags & OPEN.NONBLOCK) !== 0;
-  return answerOf(sys.descriptors.add(socket, { closeOnExec: (flags & OPEN.CLOEXEC) !== 0 }));
+  return resultOf(sys.descriptors.add(socket, { closeOnExec: (flags & OPEN.CLOEXEC) !== 0 }));
 }
 
 const create: Call = (process, [number = 0, type = 0]) => {
@@ -63,21 +63,21 @@ const connect: SocketCall = (socket, [, at = 0, size = 0], process) => {
   if (name === undefined) return -ERRORS.EAFNOSUPPORT;
   return whenReady(() => {
     const error = socket.connect(name);
-    return error === 'EINPROGRESS' && !socket.nonblocking ? process.wakeOn(socket) : answerOf(error);
+    return error === 'EINPROGRESS' && !socket.nonblocking ? process.wakeOn(socket) : resultOf(error);
   }, { interrupted: -ERRORS.EINTR });
 };
 
 const accept: SocketCall = (socket, [, at = 0, sizeAt = 0, flags = 0], process) => whenReady(() => {
   const client = socket.accept();
   if (client === 'EAGAIN' && !socket.nonblocking) return process.wakeOn(socket);
-  if (typeof client === 'string') return answerOf(client);
+  if (typeof client === 'string') return resultOf(client);
   putName(process.space, at, sizeAt, client.peerAddress ?? client.localAddress, FAMILIES[client.family]);
   return add(process, client, flags);
 }, { interrupted: -ERRORS.EINTR });
 
 const waits = (socket: SocketDescription, flags: number): boolean => !socket.nonblocking && (flags & DONT_WAIT) === 0;
 
-/** Of a datagram that was just read. */
+/** Writes the address of the sender of the datagram that was just read. */
 function putSender({ space }: PythonProcess, socket: SocketDescription, at: number, sizeAt: number): void {
   const sender = socket instanceof UdpDescription ? socket.lastSender : undefined;
   if (sender !== undefined) putName(space, at, sizeAt, sender, FAMILIES[socket.family]);
@@ -93,15 +93,15 @@ const receive: SocketCall = (socket, [, target = 0, size = 0, flags = 0, at = 0,
 };
 
 function sending(socket: SocketDescription, bytes: Uint8Array, flags: number, at: number, size: number,
-  process: PythonProcess): Answer {
+  process: PythonProcess): CallResult {
   if (!(socket instanceof UdpDescription)) return writing(process, socket, bytes, waits(socket, flags));
-  process.heard(bytes);
-  return answerOf(socket.sendTo(bytes, at === 0 ? undefined : readName(process.space, at, size)));
+  process.logInput(bytes);
+  return resultOf(socket.sendTo(bytes, at === 0 ? undefined : readName(process.space, at, size)));
 }
 
 const getOption: SocketCall = (socket, [, level = 0, option = 0, target = 0, sizeAt = 0], { space }) => {
   const values: Readonly<Record<number, () => number>> = {
-    [TYPE]: () => (socket.type === 'stream' ? STREAM : DATAGRAM), [ERROR]: () => -answerOf(socket.takeError()),
+    [TYPE]: () => (socket.type === 'stream' ? STREAM : DATAGRAM), [ERROR]: () => -resultOf(socket.takeError()),
     [DOMAIN]: () => FAMILIES[socket.family], [PROTOCOL]: () => (socket.family === 'unix' ? 0 : PROTOCOLS[socket.type]),
     [ACCEPTS]: () => (socket.isListening ? 1 : 0),
     [SEND_BUFFER]: () => BUFFER_BYTES, [RECEIVE_BUFFER]: () => BUFFER_BYTES,
@@ -127,9 +127,9 @@ export const SOCKET_CALLS = {
   __syscall_accept4: onSocket(accept),
   __syscall_bind: onSocket((socket, [, at = 0, size = 0], { space }) => {
     const name = readName(space, at, size);
-    return name === undefined ? -ERRORS.EAFNOSUPPORT : answerOf(socket.bind(name));
+    return name === undefined ? -ERRORS.EAFNOSUPPORT : resultOf(socket.bind(name));
   }),
-  __syscall_listen: onSocket((socket, [, backlog = 0]) => answerOf(socket.listen(backlog))),
+  __syscall_listen: onSocket((socket, [, backlog = 0]) => resultOf(socket.listen(backlog))),
   __syscall_getsockname: onSocket((socket, [, at = 0, sizeAt = 0], { space }) => {
     putName(space, at, sizeAt, socket.localAddress, FAMILIES[socket.family]);
     return 0;
@@ -142,11 +142,11 @@ export const SOCKET_CALLS = {
   __syscall_getsockopt: onSocket(getOption),
   setsockopt: onSocket(setOption),
   shutdown: onSocket((socket, [, how = 0]) =>
-    answerOf(SHUTDOWNS[how] === undefined ? 'EINVAL' : socket.shutdown(SHUTDOWNS[how]))),
+    resultOf(SHUTDOWNS[how] === undefined ? 'EINVAL' : socket.shutdown(SHUTDOWNS[how]))),
   __syscall_recvfrom: onSocket(receive),
   __syscall_sendto: onSocket((socket, [, from = 0, size = 0, flags = 0, at = 0, nameSize = 0], process) =>
     sending(socket, process.space.slice(from, size), flags, at, nameSize, process)),
-  // `struct msghdr`: name, its size, pieces, their count, control data, its size, flags.
+  // `struct msghdr`: name, its size, iovecs, their count, control data, its size, flags.
   __syscall_sendmsg: onSocket((socket, [, message = 0, flags = 0], process) => {
     const { space } = process;
     return sending(socket, space.gather(space.int(message + 8), space.int(message + 12)), flags, space.int(message),

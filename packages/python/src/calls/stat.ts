@@ -1,15 +1,15 @@
-// What `stat` tells, in the layout of Emscripten's C library (`bits/stat.h`).
+// `struct stat`, in the layout of Emscripten's C library (`bits/stat.h`).
 
 import { BLOCK_BYTES, type Errno, type FileStatus, modeBits, sectorCount, toTimespec } from '@netreel/process';
-import type { Space } from '../process/space.js';
-import { answerOf } from './errors.js';
+import type { AddressSpace } from '../process/address-space.js';
+import { resultOf } from './errors.js';
 
 const STAT_BYTES = 96;
 const TIMES = [[40, 'accessedAt'], [56, 'modifiedAt'], [72, 'changedAt']] as const;
 
-/** Returns the answer of the call. */
-export function putStat(space: Space, at: number, status: FileStatus | Errno): number {
-  if (typeof status === 'string') return answerOf(status);
+/** Returns the result of the system call. */
+export function putStat(space: AddressSpace, at: number, status: FileStatus | Errno): number {
+  if (typeof status === 'string') return resultOf(status);
   space.zero(at, STAT_BYTES);
   space.putInt(at, status.device);
   space.putInt(at + 4, modeBits(status));

@@ -3,7 +3,7 @@
 import { TIMER_SLACK_NS } from '@netreel/process';
 import { NEVER } from '@netreel/sim';
 import type { PythonProcess } from '../process/python-process.js';
-import type { Answer, Call } from './call.js';
+import type { CallResult, Call } from './call.js';
 import { ERRORS } from './errors.js';
 import { long } from './files.js';
 
@@ -11,32 +11,32 @@ const ABSOLUTE = 1;
 const ACTION_BYTES = 140;
 const PAGE_BYTES = 65_536;
 
-/** What `_PyParkingLot_Park` hears. */
+/** Results of `_PySemaphore_Wait`. */
 const TIMED_OUT = -2;
 const INTERRUPTED = -3;
-/** In `_PySemaphore`, behind a mutex and a condition variable. */
+/** The offset of the counter in `_PySemaphore`, after a mutex and a condition variable. */
 const SEMAPHORE_COUNT = 72;
 
-/** After so many looks at the clock each further one takes time: no less than this, and a part of all before. */
-const LOOK_NS = 1000;
+/** The least time that a read of the clock takes in a busy wait. It grows with the length of the wait. */
+const CLOCK_READ_NS = 1000;
 
 const sleep: Call = ({ space, sys }, [, flags = 0, wanted = 0, rest = 0]) => {
   const ns = space.long(wanted) * 1e9 + space.int(wanted + 8);
   const leftNs = (flags & ABSOLUTE) !== 0 ? ns - sys.now() : ns;
   const until = sys.now() + (leftNs > 0 ? Math.max(leftNs, TIMER_SLACK_NS) : 0);
   if (rest !== 0) space.zero(rest, 16);
-  return { attempt: () => undefined, until, late: 0, interrupted: ERRORS.EINTR };
+  return { attempt: () => undefined, until, timedOut: 0, interrupted: ERRORS.EINTR };
 };
 
-function look(process: PythonProcess): Answer {
+function look(process: PythonProcess): CallResult {
   const now = process.sys.now();
-  const since = process.looked?.until === now ? process.looked.since : now;
-  const until = now + LOOK_NS + Math.floor((now - since) / 256);
-  process.looked = { since, until };
-  return { attempt: () => undefined, until, late: 0 };
+  const since = process.busyWait?.until === now ? process.busyWait.since : now;
+  const until = now + CLOCK_READ_NS + Math.floor((now - since) / 256);
+  process.busyWait = { since, until };
+  return { attempt: () => undefined, until, timedOut: 0 };
 }
 
-function kill({ sys, signals, signalOf, children }: PythonProcess, pid: number, number: number): Answer {
+function kill({ sys, signals, signalOf, children }: PythonProcess, pid: number, number: number): CallResult {
   const signal = number === 0 ? 0 : signalOf(number);
   if (signal === undefined) return -ERRORS.EINVAL;
   if (pid === sys.pid && signals.isCaught(number)) {
@@ -46,10 +46,10 @@ function kill({ sys, signals, signalOf, children }: PythonProcess, pid: number, 
   // A child that has ended exists until it is waited for.
   if (!sys.kill(pid, signal)) return children.has(pid) ? 0 : -ERRORS.ESRCH;
   // The signal may end the caller, which must not run on before it arrives.
-  return pid > 0 && pid !== sys.pid ? 0 : { attempt: () => undefined, until: sys.now() + 1, late: 0 };
+  return pid > 0 && pid !== sys.pid ? 0 : { attempt: () => undefined, until: sys.now() + 1, timedOut: 0 };
 }
 
-/** Both end a program: what it says stands in its log already. */
+/** The program has already printed the reason for an abort. */
 const abort: Call = (process) => { process.status ??= 134; };
 const exit: Call = (process, [status = 0]) => { process.status ??= status & 255; };
 
@@ -83,7 +83,7 @@ export const SYSTEM_CALLS = {
     space.putText(target, sys.hostname, size);
     return 0;
   },
-  // Six texts of 65 bytes each.
+  // `struct utsname` has six strings of 65 bytes.
   uname: ({ space, sys }, [target = 0]) => {
     ['Linux', sys.hostname, '5.15.0', '#1 SMP', 'x86_64', '(none)']
       .forEach((text, place) => space.putText(target + 65 * place, text, 65));
@@ -123,7 +123,7 @@ export const SYSTEM_CALLS = {
 
   // --- threads ---
 
-  /** Of a thread that has ended; 0 when there is none. */
+  /** Returns the stack of an ended thread for reuse, or 0. */
   stack: ({ stacks }) => stacks.pop() ?? 0,
   PyThread_start_joinable_thread: (process, [routine = 0, argument = 0, identity = 0, handle = 0, stack = 0,
     stackBytes = 0]) => {
@@ -136,7 +136,7 @@ export const SYSTEM_CALLS = {
   _PySemaphore_Wait: ({ space, sys }, [at = 0, low = 0, high = 0]) => {
     const ns = long(low, high);
     const count = at + SEMAPHORE_COUNT;
-    return { until: ns < 0 ? NEVER : sys.now() + ns, late: TIMED_OUT, interrupted: INTERRUPTED, attempt: () => {
+    return { until: ns < 0 ? NEVER : sys.now() + ns, timedOut: TIMED_OUT, interrupted: INTERRUPTED, attempt: () => {
       const left = space.int(count);
       if (left <= 0) return undefined;
       space.putInt(count, left - 1);

@@ -1,4 +1,4 @@
-// All calls that the kernel answers.
+// All system calls that the simulator implements.
 
 import type { CallName } from '../thread/calls.js';
 import type { Call } from './call.js';

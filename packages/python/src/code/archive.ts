@@ -18,7 +18,7 @@ export class Archive {
   private readonly entries = new Map<string, Entry>();
   private readonly unpacked = new Map<string, Uint8Array>();
 
-  /** One without a comment at its end. */
+  /** The archive must have no comment at its end. */
   constructor(private readonly bytes: Buffer) {
     const end = bytes.length - END_BYTES;
     if (bytes.readUInt32LE(end) !== END_MARK) throw new Error('no zip archive');
@@ -32,7 +32,7 @@ export class Archive {
     }
   }
 
-  /** Folders end with `/`. */
+  /** The names of folders end with `/`. */
   get names(): Iterable<string> {
     return this.entries.keys();
   }

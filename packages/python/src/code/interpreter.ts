@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Library } from '../files/library.js';
 import { REDIRECTED, REDIRECTED_FROM } from '../thread/calls.js';
 import { Archive } from './archive.js';
-import { MOST_PAGES, Memories } from './memories.js';
+import { PAGES_MAX, MemoryPool } from './memory-pool.js';
 import { PYODIDE_VERSION, type Pyodide, isSupported } from './pyodide.js';
 import { rebuild } from './rebuild.js';
 import { Module, type WasmModule } from './web-assembly.js';
@@ -17,7 +17,7 @@ const KEPT = ['malloc', 'free', '__wasm_call_ctors', 'Py_BytesMain', 'emscripten
 export interface Interpreter {
   readonly module: WasmModule;
   readonly library: Library;
-  readonly memories: Memories;
+  readonly memories: MemoryPool;
 }
 
 /** Loads the interpreter. A string says why this package cannot be used, and what to do. */
@@ -26,11 +26,11 @@ export function loadInterpreter({ folder, version }: Pyodide): Interpreter | str
   if (!isSupported(version)) return `pyodide ${version} in ${folder} is not supported: ${remedy}`;
   try {
     const { code, data } = rebuild(readFileSync(join(folder, 'pyodide.asm.wasm')), {
-      kept: new Set(KEPT), redirected: REDIRECTED, firstNumber: REDIRECTED_FROM, door: '__syscall_recvfrom',
-      memoryPages: MOST_PAGES, failure: 'Failed joining thread' });
+      kept: new Set(KEPT), redirected: REDIRECTED, firstNumber: REDIRECTED_FROM, trampoline: '__syscall_recvfrom',
+      memoryPages: PAGES_MAX, failure: 'Failed joining thread' });
     return { module: new Module(code),
       library: new Library(new Archive(readFileSync(join(folder, 'python_stdlib.zip')))),
-      memories: new Memories(data) };
+      memories: new MemoryPool(data) };
   } catch (error) {
     return `pyodide ${version} in ${folder} cannot be loaded (${(error as Error).message}): ${remedy}`;
   }

@@ -1,4 +1,4 @@
-// Reads and writes the numbers of which a WebAssembly module is made (WebAssembly Core Specification, Binary Format).
+// Reads and writes the integers and names of a WebAssembly module (WebAssembly Core Specification, Binary Format).
 
 const MORE = 128;
 
@@ -9,7 +9,7 @@ export class Reader {
     return this.bytes[this.at++]!;
   }
 
-  /** LEB128 without a sign. */
+  /** Reads an unsigned LEB128 integer. */
   number(): number {
     let value = 0;
     let weight = 1;
@@ -37,7 +37,7 @@ export function numberBytes(value: number): number[] {
   }
 }
 
-/** LEB128 with a sign. */
+/** Encodes a signed LEB128 integer. */
 export function signedBytes(value: number): number[] {
   const bytes: number[] = [];
   for (let rest = value; ; rest >>= 7) {

@@ -1,5 +1,5 @@
-// Python's module is linked for one thread in a browser. Here its memory comes from outside, so that threads and the
-// simulated kernel share it, and functions of the C library that do nothing there call the kernel.
+// Rewrites Pyodide's module, which is linked for one thread in a browser. The new module imports a shared memory, and
+// functions that were stubs make system calls. `pyodide.ts` names the release that this was written for.
 
 import { type Exported, type FunctionType, type Section, CODE, DATA, DATA_COUNT, EXPORTS, FUNCTIONS, IMPORTS, MEMORY,
   MEMORY_KIND, TYPES, entries, exportsOf, importedFunctions, sectionsOf, typesOf } from './sections.js';
@@ -7,22 +7,22 @@ import { Reader, nameBytes, numberBytes, signedBytes } from './reader.js';
 
 export interface Rebuilt {
   readonly code: Uint8Array;
-  /** What its memory begins with. */
+  /** The data segments, which the new module no longer holds. */
   readonly data: readonly { readonly at: number; readonly bytes: Uint8Array }[];
   readonly initialPages: number;
 }
 
-export interface Wishes {
-  /** Exports that stay: each costs time with each thread. */
+export interface RebuildOptions {
+  /** The exports to keep. Each export makes instantiation slower. */
   readonly kept: ReadonlySet<string>;
-  /** Exported functions that call the kernel by `door` instead of what they did, by their place here. */
+  /** Exported functions whose bodies become calls of `trampoline`. */
   readonly redirected: readonly string[];
-  /** An imported function of six whole numbers, the first of which says who calls. */
-  readonly door: string;
-  /** The first number for the first of `redirected`; one less for each that follows. */
+  /** An imported function of six integers. The first argument says which redirected function calls it. */
+  readonly trampoline: string;
+  /** The number of the first function in `redirected`. Each later one has one less. */
   readonly firstNumber: number;
   readonly memoryPages: number;
-  /** A text of the one function that fails because there are no threads in a browser: here it answers 0. */
+  /** An error message that identifies an unexported function, which is made to return 0. */
   readonly failure: string;
 }
 
@@ -37,26 +37,26 @@ const I64_EXTEND_I32_S = 0xac;
 const CALL = 0x10;
 const DROP = 0x1a;
 const END = 0x0b;
-const DOOR_NUMBERS = 6;
+const TRAMPOLINE_ARGUMENTS = 6;
 const HALF_BITS = 32;
-/** A memory with a maximum that threads share. */
+/** The flags of a shared memory with a maximum. */
 const SHARED = 3;
 
-export function rebuild(original: Uint8Array, wishes: Wishes): Rebuilt {
+export function rebuild(original: Uint8Array, options: RebuildOptions): Rebuilt {
   const sections = sectionsOf(original);
   const find = (id: number): Section => sections.find((section) => section.id === id)!;
   const imported = importedFunctions(find(IMPORTS));
   const exported = exportsOf(find(EXPORTS));
   const types = typesOf(find(TYPES));
   const typeOf = entries(find(FUNCTIONS), (reader) => reader.number());
-  const door = imported.indexOf(wishes.door);
-  const bodies = new Map(wishes.redirected.map((name, place) => {
+  const trampoline = imported.indexOf(options.trampoline);
+  const bodies = new Map(options.redirected.map((name, place) => {
     const { index } = exported.find((each) => each.name === name) ?? missing(name);
     const type = types[typeOf[index - imported.length]!]!;
-    return [index - imported.length, bodyThatCalls(door, wishes.firstNumber - place, type)];
+    return [index - imported.length, bodyThatCalls(trampoline, options.firstNumber - place, type)];
   }));
   const data = dataOf(find(DATA));
-  bodies.set(functionWith(find(CODE), placeOf(data, wishes.failure)), [0, I32_CONST, 0, END]);
+  bodies.set(functionWith(find(CODE), placeOf(data, options.failure)), [0, I32_CONST, 0, END]);
   const [initialPages] = entries(find(MEMORY), (reader) => {
     reader.byte();
     return reader.number();
@@ -65,8 +65,8 @@ export function rebuild(original: Uint8Array, wishes: Wishes): Rebuilt {
   for (const section of sections) {
     switch (section.id) {
       case MEMORY: case DATA: case DATA_COUNT: break;
-      case IMPORTS: parts.push(withMemory(section, initialPages!, wishes.memoryPages)); break;
-      case EXPORTS: parts.push(exportSection(exported.filter(({ name }) => wishes.kept.has(name)))); break;
+      case IMPORTS: parts.push(withMemory(section, initialPages!, options.memoryPages)); break;
+      case EXPORTS: parts.push(exportSection(exported.filter(({ name }) => options.kept.has(name)))); break;
       case CODE: parts.push(codeSection(section, bodies)); break;
       default: parts.push(section.whole);
     }
@@ -93,7 +93,7 @@ function withMemory({ content }: Section, initialPages: number, mostPages: numbe
 const exportSection = (exported: readonly Exported[]): Uint8Array => sectionOf(EXPORTS, [numberBytes(exported.length),
   exported.flatMap(({ name, kind, index }) => [...nameBytes(name), kind, ...numberBytes(index)])]);
 
-/** `bodies`: by number, what takes the place of the function that is there. */
+/** Replaces the bodies of the functions whose indexes are in `bodies`. */
 function codeSection(section: Section, bodies: ReadonlyMap<number, readonly number[]>): Uint8Array {
   const reader = new Reader(section.content);
   const count = reader.number();
@@ -119,7 +119,7 @@ function placeOf(data: Rebuilt['data'], text: string): number {
   return missing(`that says "${text}"`);
 }
 
-/** The number of the only function that names a place in memory. */
+/** The index of the only function that has this address as a constant. */
 function functionWith(section: Section, place: number): number {
   const { content } = section;
   const wanted = Buffer.from(content.buffer, content.byteOffset, content.length)
@@ -134,24 +134,24 @@ function functionWith(section: Section, place: number): number {
   return missing(`that names ${place}`);
 }
 
-/** Hands over `number` and all that the function was given, long numbers as two. */
-function bodyThatCalls(door: number, number: number, { takes, gives }: FunctionType): number[] {
+/** A body that calls `trampoline` with `number` and its own arguments, each 64-bit one as two halves. */
+function bodyThatCalls(trampoline: number, number: number, { takes, gives }: FunctionType): number[] {
   const values = takes.flatMap((type, place): number[][] => {
     const value = [LOCAL_GET, ...numberBytes(place)];
     return type !== I64 ? [value]
       : [[...value, I32_WRAP_I64], [...value, I64_CONST, HALF_BITS, I64_SHR_S, I32_WRAP_I64]];
   });
-  if (takes.some((type) => type !== I32 && type !== I64) || values.length >= DOOR_NUMBERS) {
-    throw new Error('a function of Python\'s module takes something else than it did');
+  if (takes.some((type) => type !== I32 && type !== I64) || values.length >= TRAMPOLINE_ARGUMENTS) {
+    throw new Error('a redirected function has an unexpected signature');
   }
-  while (values.length < DOOR_NUMBERS - 1) values.push([I32_CONST, 0]);
+  while (values.length < TRAMPOLINE_ARGUMENTS - 1) values.push([I32_CONST, 0]);
   const answer = gives.length === 0 ? [DROP] : gives[0] === I64 ? [I64_EXTEND_I32_S] : [];
-  return [0, I32_CONST, ...signedBytes(number), ...values.flat(), CALL, ...numberBytes(door), ...answer, END];
+  return [0, I32_CONST, ...signedBytes(number), ...values.flat(), CALL, ...numberBytes(trampoline), ...answer, END];
 }
 
 function dataOf(section: Section): Rebuilt['data'] {
   return entries(section, (reader) => {
-    // Flags, `i32.const`, the place, `end`.
+    // A segment begins with flags, `i32.const`, its address and `end`.
     reader.at += 2;
     const at = reader.number();
     reader.at++;

@@ -1,8 +1,8 @@
-// The parts of a WebAssembly module that are looked at here.
+// Parses the sections of a WebAssembly module that `rebuild.ts` needs.
 
 import { Reader } from './reader.js';
 
-/** Numbers of sections. */
+/** Section ids. */
 export const TYPES = 1;
 export const IMPORTS = 2;
 export const FUNCTIONS = 3;
@@ -19,7 +19,7 @@ const HEADER_BYTES = 8;
 
 export interface Section {
   readonly id: number;
-  /** With its number and its size. */
+  /** The section with its id and size. */
   readonly whole: Uint8Array;
   readonly content: Uint8Array;
 }
@@ -56,7 +56,7 @@ export function typesOf(section: Section): FunctionType[] {
   });
 }
 
-/** Names of imported functions, in the order of their numbers. */
+/** Names of imported functions, in the order of their indexes. */
 export function importedFunctions(section: Section): string[] {
   return entries(section, (reader) => {
     reader.name();

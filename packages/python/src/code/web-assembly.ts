@@ -1,4 +1,4 @@
-// What is needed of WebAssembly, which Node's own types do not describe.
+// The parts of the WebAssembly API that this package uses. Node's type declarations lack them.
 
 export interface WasmMemory {
   readonly buffer: SharedArrayBuffer;

@@ -1,20 +1,20 @@
-// One thread of a program: where it runs, and what it waits for.
+// One thread of a program: its worker, and the system call that blocks it.
 
-import type { Waits } from '../calls/call.js';
-import { PLACES } from '../thread/places.js';
-import type { Seat, Stop } from '../thread/seat.js';
+import type { BlockedCall } from '../calls/call.js';
+import { SLOTS } from '../thread/slots.js';
+import type { ThreadHandle, ThreadStop } from '../thread/thread-handle.js';
 
 export class ProgramThread {
-  /** The call that it waits in. */
-  waits: Waits | undefined = undefined;
-  /** How its last call ended; undefined before it has begun. */
+  /** The system call that blocks the thread. */
+  blocked: BlockedCall | undefined = undefined;
+  /** The return value of the thread's last system call. */
   answer = 0;
   hasEnded = false;
 
-  /** What it gave with its call. */
-  get given(): Int32Array { return this.seat.numbers.subarray(PLACES.first, PLACES.answer); }
+  /** The arguments of the thread's pending system call. */
+  get args(): Int32Array { return this.handle.numbers.subarray(SLOTS.arguments, SLOTS.result); }
 
-  /** `stack`: where its own lies; the first thread has the program's. `begin`: its first steps. */
-  constructor(readonly number: number, readonly seat: Seat, readonly stack: number | undefined,
-    public begin: (() => Stop) | undefined) {}
+  /** `stack` is the address of the thread's stack; the main thread uses the module's. `begin` starts the thread. */
+  constructor(readonly number: number, readonly handle: ThreadHandle, readonly stack: number | undefined,
+    public begin: (() => ThreadStop) | undefined) {}
 }

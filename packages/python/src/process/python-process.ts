@@ -1,26 +1,26 @@
-// One program: its memory, its threads, what it has open. The kernel below it answers its calls; a thread runs until it
-// has to wait, and then the next one does.
+// One Python process: its memory, its threads and their scheduler. A thread runs until a system call blocks it, and
+// then the next one runs.
 
 import { constants } from 'node:os';
 import { NEVER, type SimTime } from '@netreel/sim';
 import { CallLog, type Child, type CutOff, type CutOffs, type Description, FileSystem, type GuestLoop, type Signal,
   type Sys, absolutePath, bytesOf } from '@netreel/process';
-import type { Answer } from '../calls/call.js';
+import type { CallResult } from '../calls/call.js';
 import { ERRORS } from '../calls/errors.js';
 import { TABLE } from '../calls/table.js';
 import type { Interpreter } from '../code/interpreter.js';
 import { LIBRARY_FOLDER } from '../files/library.js';
 import { NAMES } from '../thread/calls.js';
-import type { Job } from '../thread/body.js';
-import { Seat, type Stop } from '../thread/seat.js';
+import type { ThreadTask } from '../thread/body.js';
+import { ThreadHandle, type ThreadStop } from '../thread/thread-handle.js';
 import { ProgramThread } from './program-thread.js';
 import { Signals } from './signals.js';
-import { Space } from './space.js';
+import { AddressSpace } from './address-space.js';
 
-/** 128 and the number of SIGXCPU, of SIGABRT. */
-const NEVER_WAITS_STATUS = 152;
-const BROKEN_STATUS = 134;
-/** What it may write before others have a chance to take it. */
+/** 128 plus the numbers of SIGXCPU and SIGABRT. */
+const CPU_LIMIT_STATUS = 152;
+const TRAP_STATUS = 134;
+/** The program yields after writing this many bytes, so that readers can take them. */
 const WRITTEN_AT_ONCE = 65_536;
 
 const SIGNALS: ReadonlyMap<number, Signal> = new Map(Object.entries(constants.signals)
@@ -30,7 +30,7 @@ let programs = 0;
 
 export class PythonProcess implements GuestLoop {
   onReadable: (() => void) | undefined = undefined;
-  readonly space: Space;
+  readonly space: AddressSpace;
   readonly threads: ProgramThread[] = [];
   readonly signals = new Signals(this);
   /** By pid, the children that were not waited for yet. */
@@ -40,9 +40,9 @@ export class PythonProcess implements GuestLoop {
   readonly files: FileSystem;
   readonly environment: Uint8Array[];
   status: number | undefined = undefined;
-  /** It watches the clock without an end: since when, and when it will look again. */
-  looked: { readonly since: SimTime; readonly until: SimTime } | undefined = undefined;
-  /** Room for threads, by its place in memory. */
+  /** While the program polls the clock: when it began, and when its next read returns. */
+  busyWait: { readonly since: SimTime; readonly until: SimTime } | undefined = undefined;
+  /** The addresses of stacks that ended threads have left. */
   readonly stacks: number[] = [];
   readonly onEnd = new Set<() => void>();
   readonly digest: CallLog;
@@ -51,35 +51,35 @@ export class PythonProcess implements GuestLoop {
   private isAwake = false;
   /** Descriptions that a call waits for, each with the end of its subscription. */
   private readonly awaited = new Map<Description, () => void>();
-  /** A thread whose call is answered, and that goes on before any other: it may hold the interpreter's lock. */
+  /** A thread that yielded after a system call. It runs before any other, because it may hold the GIL. */
   private interrupted: ProgramThread | undefined = undefined;
   private written = 0;
   private isExhausted = false;
   private threadsMade = 0;
   private last = 0;
 
-  constructor(readonly sys: Sys, private readonly python: Interpreter, private readonly words: readonly string[],
+  constructor(readonly sys: Sys, private readonly python: Interpreter, private readonly argv: readonly string[],
     cutOffs: CutOffs) {
-    this.space = new Space(python.memories.take());
+    this.space = new AddressSpace(python.memories.take());
     this.digest = new CallLog(sys, cutOffs, () => this.program);
     sys.files.mount(LIBRARY_FOLDER, python.library);
     this.files = new FileSystem(sys);
     this.environment = [...sys.env].map(([name, value]) => bytesOf(`${name}=${value}\0`));
-    this.addThread({ words });
+    this.addThread({ argv });
   }
 
-  // --- its threads ---
+  // --- threads ---
 
-  addThread(what: Pick<Job, 'words' | 'begin'>): number {
+  addThread(what: Pick<ThreadTask, 'argv' | 'begin'>): number {
     const number = ++this.threadsMade;
-    const seat = Seat.take(this.number);
-    const job: Job = { program: this.number, thread: number, module: this.python.module, memory: this.space.memory,
-      ...what };
-    this.threads.push(new ProgramThread(number, seat, stackOf(job), () => seat.begin(job, this.sys)));
+    const handle = ThreadHandle.take(this.number);
+    const task: ThreadTask = { program: this.number, thread: number, module: this.python.module,
+      memory: this.space.memory, ...what };
+    this.threads.push(new ProgramThread(number, handle, stackOf(task), () => handle.begin(task, this.sys)));
     return number;
   }
 
-  /** All that can be done at this moment. */
+  /** Runs the threads until all are blocked, or the program has to yield. */
   turn(): void {
     this.isAwake = false;
     this.digest.moment(this.sys.now());
@@ -88,7 +88,7 @@ export class PythonProcess implements GuestLoop {
       this.alarms.delete(alarm);
       alarm.wake();
     }
-    while (this.status === undefined && !this.mustPass) {
+    while (this.status === undefined && !this.mustYield) {
       const thread = this.interrupted ?? this.nextThread();
       this.interrupted = undefined;
       if (thread === undefined) return;
@@ -96,27 +96,27 @@ export class PythonProcess implements GuestLoop {
     }
   }
 
-  /** In turn, the next one that has something to do. */
+  /** The next runnable thread, round robin. */
   private nextThread(): ProgramThread | undefined {
     const { threads } = this;
     for (let step = 1; step <= threads.length; step++) {
       const place = (this.last + step) % threads.length;
       const thread = threads[place]!;
-      if (thread.waits !== undefined) this.tryAgain(thread);
-      if (thread.waits !== undefined) continue;
+      if (thread.blocked !== undefined) this.retry(thread);
+      if (thread.blocked !== undefined) continue;
       this.last = place;
       return thread;
     }
     return undefined;
   }
 
-  private tryAgain(thread: ProgramThread): void {
-    const waits = thread.waits!;
-    let answer = waits.attempt();
-    if (answer === undefined && waits.until !== undefined && waits.until <= this.sys.now()) answer = waits.late ?? 0;
-    if (answer === undefined && thread === this.threads[0] && this.signals.arePending) answer = waits.interrupted;
+  private retry(thread: ProgramThread): void {
+    const blocked = thread.blocked!;
+    let answer = blocked.attempt();
+    if (answer === undefined && (blocked.until ?? NEVER) <= this.sys.now()) answer = blocked.timedOut ?? 0;
+    if (answer === undefined && thread === this.threads[0] && this.signals.arePending) answer = blocked.interrupted;
     if (answer === undefined) return;
-    thread.waits = undefined;
+    thread.blocked = undefined;
     thread.answer = answer;
   }
 
@@ -125,18 +125,18 @@ export class PythonProcess implements GuestLoop {
     thread.begin = undefined;
     let stop = begin?.() ?? this.resume(thread);
     for (;;) {
-      if (stop === 'computes') return this.neverWaits(thread);
-      if ('broken' in stop) return this.broke(thread, stop.broken);
+      if (stop === 'overdue') return this.endAtCpuLimit(thread);
+      if ('trapped' in stop) return this.endByTrap(thread, stop.trapped);
       if ('ended' in stop) return this.endThread(thread, stop.ended);
       this.space.renew();
       const answer = this.answer(thread, stop.call);
       if (this.status !== undefined || thread.hasEnded) return;
       if (typeof answer !== 'number') {
-        thread.waits = answer;
+        thread.blocked = answer;
         return;
       }
       thread.answer = answer;
-      if (this.mustPass) {
+      if (this.mustYield) {
         this.interrupted = thread;
         return;
       }
@@ -144,15 +144,15 @@ export class PythonProcess implements GuestLoop {
     }
   }
 
-  private resume(thread: ProgramThread): Stop {
+  private resume(thread: ProgramThread): ThreadStop {
     const signal = thread === this.threads[0] ? this.signals.take() : undefined;
-    return thread.seat.answer(thread.answer, this.sys, signal?.number, signal?.handler);
+    return thread.handle.answer(thread.answer, this.sys, signal?.number, signal?.handler);
   }
 
-  private answer(thread: ProgramThread, number: number): Answer {
+  private answer(thread: ProgramThread, number: number): CallResult {
     const name = NAMES.get(number)!;
     if (this.sys.usesProcessor(1)) this.isExhausted = true;
-    const answer = TABLE[name]?.(this, thread.given, thread) ?? (TABLE[name] === undefined ? -ERRORS.ENOSYS : 0);
+    const answer = TABLE[name]?.(this, thread.args, thread) ?? (TABLE[name] === undefined ? -ERRORS.ENOSYS : 0);
     this.digest.number(number ^ (typeof answer === 'number' ? answer << 8 : 0));
     const foreseen = this.digest.recordedCutOff;
     if (foreseen !== undefined && this.status === undefined) this.cutOff(foreseen);
@@ -160,14 +160,14 @@ export class PythonProcess implements GuestLoop {
   }
 
   endThread(thread: ProgramThread, status: number): void {
-    thread.seat.release();
+    thread.handle.release();
     this.forget(thread);
     if (thread.stack === undefined) this.status ??= status & 255;
   }
 
-  /** It ends in the middle of a call. */
+  /** Ends a thread within its system call. */
   leave(thread: ProgramThread): void {
-    thread.seat.abandon();
+    thread.handle.abandon();
     this.forget(thread);
   }
 
@@ -195,7 +195,7 @@ export class PythonProcess implements GuestLoop {
     return () => { this.alarms.delete(alarm); };
   }
 
-  /** Wakes the program at the next change of the description. Returns what a call that has to wait answers. */
+  /** Wakes the program at the next change of the description. Returns undefined, as a blocked call's `attempt` does. */
   wakeOn(description: Description): undefined {
     if (this.awaited.has(description)) return;
     this.awaited.set(description, description.subscribe(() => {
@@ -209,13 +209,13 @@ export class PythonProcess implements GuestLoop {
 
   get nextAt(): SimTime {
     let next = NEVER;
-    for (const { waits } of this.threads) if (waits?.until !== undefined && waits.until < next) next = waits.until;
+    for (const { blocked } of this.threads) next = Math.min(next, blocked?.until ?? NEVER);
     for (const { at } of this.alarms) if (at < next) next = at;
     return next;
   }
 
-  /** Time has to pass before it goes on: others take what it wrote, or have the processor. */
-  get mustPass(): boolean { return this.isExhausted || this.written > WRITTEN_AT_ONCE; }
+  /** Whether the program has used up its time slice, or written so much that readers should run. */
+  get mustYield(): boolean { return this.isExhausted || this.written > WRITTEN_AT_ONCE; }
 
   takeExhausted(): boolean {
     const { isExhausted } = this;
@@ -224,14 +224,14 @@ export class PythonProcess implements GuestLoop {
     return isExhausted;
   }
 
-  // --- what it does ---
+  // --- services for system calls ---
 
-  wrote(bytes: Uint8Array): void {
+  logOutput(bytes: Uint8Array): void {
     this.written += bytes.length;
     this.digest.bytes(bytes);
   }
 
-  heard(bytes: Uint8Array): void {
+  logInput(bytes: Uint8Array): void {
     this.digest.bytes(bytes);
   }
 
@@ -242,26 +242,26 @@ export class PythonProcess implements GuestLoop {
     return Uint8Array.from({ length: size }, () => this.sys.draws.word() >>> 24);
   }
 
-  // --- its end ---
+  // --- ending ---
 
-  private neverWaits(thread: ProgramThread): void {
+  private endAtCpuLimit(thread: ProgramThread): void {
     thread.hasEnded = true;
     this.cutOff({ limit: 'time', place: this.program });
   }
 
   private cutOff(cutOff: CutOff): void {
     this.digest.markEnd(cutOff);
-    this.status = NEVER_WAITS_STATUS;
+    this.status = CPU_LIMIT_STATUS;
     this.sys.stderr(`python: ended, as the program never waits: ${cutOff.place}\n`);
   }
 
-  private broke(thread: ProgramThread, reason: string): void {
+  private endByTrap(thread: ProgramThread, reason: string): void {
     thread.hasEnded = true;
-    this.status = BROKEN_STATUS;
+    this.status = TRAP_STATUS;
     this.sys.stderr(`python: Fatal error: ${reason}\n`);
   }
 
-  /** Nothing of it runs any more. */
+  /** Cleans up after the program's end. */
   close(): void {
     for (const action of this.onEnd) action();
     this.release();
@@ -269,22 +269,22 @@ export class PythonProcess implements GuestLoop {
     this.digest.markEnd();
   }
 
-  /** Gives its threads and its memory to other programs. Does not touch the simulation. */
+  /** Frees the workers and the memory for other programs, without touching the simulation. */
   release(): void {
-    for (const { seat, begin, hasEnded } of this.threads) {
+    for (const { handle, begin, hasEnded } of this.threads) {
       if (hasEnded) continue;
-      if (begin === undefined) seat.abandon();
-      else seat.release();
+      if (begin === undefined) handle.abandon();
+      else handle.release();
     }
-    Seat.forget(this.number);
-    this.python.memories.giveBack(this.space.memory);
+    ThreadHandle.forget(this.number);
+    this.python.memories.release(this.space.memory);
   }
 
   private get program(): string {
-    const file = this.words.slice(1).find((word) => !word.startsWith('-'));
-    return file === undefined || this.words.includes('-c') ? '-c' : this.absolute(file);
+    const file = this.argv.slice(1).find((word) => !word.startsWith('-'));
+    return file === undefined || this.argv.includes('-c') ? '-c' : this.absolute(file);
   }
 }
 
-/** Undefined for the first thread of a program. */
-const stackOf = ({ begin }: Job): number | undefined => (begin === undefined ? undefined : begin[2] - begin[3]);
+/** The lowest address of a thread's stack; undefined for the main thread. */
+const stackOf = ({ begin }: ThreadTask): number | undefined => (begin === undefined ? undefined : begin[2] - begin[3]);

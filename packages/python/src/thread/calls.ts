@@ -1,6 +1,6 @@
-// The calls by which Python's module asks for the system, by name and number.
+// The system calls of Python's module, by name and number.
 
-/** What the module imports: Emscripten's system calls, and those of the WebAssembly System Interface. */
+/** The module's imports: Emscripten's system calls, those of WASI, and three that the worker makes itself. */
 const IMPORTED = ['look', 'grow', 'stack', 'exit', 'proc_exit', 'environ_sizes_get', 'environ_get', 'clock_res_get',
   'random_get', 'fd_close', 'fd_read', 'fd_write', 'fd_sync', 'fd_fdstat_get', 'fd_seek', 'fd_pread', 'fd_pwrite',
   '__syscall_getuid32_js', '__syscall_umask_js', '__syscall_ioctl', '__syscall_fcntl64', '__syscall_openat',
@@ -26,7 +26,7 @@ export const REDIRECTED = ['PyThread_start_joinable_thread', 'PyThread_exit_thre
   'PyThread_get_thread_ident', 'PyThread_get_thread_ident_ex', 'clock_nanosleep', 'system', 'freeaddrinfo',
   ...SETS_ERRNO] as const;
 
-/** Their numbers go down from here: no descriptor is so low. */
+/** Redirected functions are numbered downwards from here, below any descriptor. */
 export const REDIRECTED_FROM = -1000;
 
 export type CallName = typeof IMPORTED[number] | typeof REDIRECTED[number];

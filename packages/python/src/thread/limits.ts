@@ -1,6 +1,6 @@
-// What a program may take of the machine.
+// A program's limits on the real machine.
 
 export const LIMITS = {
-  /** So long it may compute without a call. */
+  /** The CPU time that a thread may use between two system calls. */
   computedMs: 10_000,
 };

@@ -1,14 +1,14 @@
-// The memory of a program, as the kernel sees it.
+// A program's memory, as its system calls read and write it.
 
 import { bytesOf, textOf } from '@netreel/process';
 import type { WasmMemory } from '../code/web-assembly.js';
 
-export class Space {
+export class AddressSpace {
   private seen: { readonly bytes: Uint8Array; readonly view: DataView } | undefined = undefined;
 
   constructor(readonly memory: WasmMemory) {}
 
-  /** A thread may have made it larger since. */
+  /** Drops the views if a thread has grown the memory. */
   renew(): void {
     if (this.seen === undefined || this.memory.buffer.byteLength !== this.seen.bytes.byteLength) this.seen = undefined;
   }
@@ -18,7 +18,7 @@ export class Space {
 
   private get now(): NonNullable<typeof this.seen> {
     if (this.seen === undefined) {
-      // Tells what the memory's size is by now, wherever it was changed.
+      // Growing by nothing updates `buffer` after another thread has grown the memory.
       this.memory.grow(0);
       const { buffer } = this.memory;
       this.seen = { bytes: new Uint8Array(buffer), view: new DataView(buffer) };
@@ -26,7 +26,7 @@ export class Space {
     return this.seen;
   }
 
-  /** A copy. */
+  /** Copies bytes out of the memory. */
   slice(at: number, size: number): Uint8Array {
     return Uint8Array.from(this.bytes.subarray(at >>> 0, (at >>> 0) + size));
   }
@@ -41,7 +41,7 @@ export class Space {
     this.bytes.set(bytes, at >>> 0);
   }
 
-  /** With a zero behind it; as much as there is room for. */
+  /** Writes a C string, cut to fit into `room` bytes. */
   putText(at: number, text: string, room = Infinity): number {
     const bytes = bytesOf(text).subarray(0, room - 1);
     this.put(at, bytes);
@@ -59,7 +59,7 @@ export class Space {
     this.bytes.fill(0, at >>> 0, (at >>> 0) + size);
   }
 
-  /** Pieces that are named by a list of places and sizes (`struct iovec`). */
+  /** Reads an array of `struct iovec`. */
   pieces(list: number, count: number): { readonly at: number; readonly size: number }[] {
     return Array.from({ length: count }, (_, index) => ({ at: this.int(list + 8 * index) >>> 0,
       size: this.int(list + 8 * index + 4) >>> 0 }));
@@ -69,7 +69,7 @@ export class Space {
     return Buffer.concat(this.pieces(list, count).map(({ at, size }) => this.slice(at, size)));
   }
 
-  /** Puts bytes into such pieces; so many as fit. */
+  /** Writes into the buffers of an array of `struct iovec`, as far as they reach. */
   scatter(list: number, count: number, bytes: Uint8Array): void {
     let from = 0;
     for (const { at, size } of this.pieces(list, count)) {
