@@ -14,7 +14,7 @@ const PAGES: Readonly<Record<string, (server: NatsServer) => unknown>> = {
       max_control_line: 4096, max_payload: options.maxPayload, max_pending: 67_108_864,
       cluster: cluster === undefined ? {} : { name: cluster.name, addr: options.cluster!.host, cluster_port:
         options.cluster!.port, auth_timeout: 2, urls: options.routes.map(({ host, port }) => `${host}:${port}`) },
-      jetstream: {}, start: momentText(server.startedAt), now: momentText(server.port.now()),
+      jetstream: {}, start: momentText(server.startedAt), now: momentText(server.wallTime()),
       uptime: `${Math.floor((server.port.now() - server.startedAt) / SECOND)}s`, mem: 11_808_768, cores: 2,
         gomaxprocs: 2,
       cpu: 0, connections: clients.size, total_connections: counts.connections, routes: cluster?.routes.size ?? 0,
@@ -30,7 +30,7 @@ const PAGES: Readonly<Record<string, (server: NatsServer) => unknown>> = {
       subscriptions: client.subscriptions.size, name: client.introduction.name, lang: client.introduction.lang,
       version: client.introduction.version };
     });
-    return { server_id: server.id, now: momentText(server.port.now()), num_connections: connections.length,
+    return { server_id: server.id, now: momentText(server.wallTime()), num_connections: connections.length,
       total: connections.length, offset: 0, limit: 1024, connections };
   },
   '/routez': (server) => {
@@ -38,7 +38,7 @@ const PAGES: Readonly<Record<string, (server: NatsServer) => unknown>> = {
       ({ rid: route.id, remote_id: route.remoteId,
       did_solicit: route.isDialled, is_configured: route.isDialled, ip: route.place.host, port: route.place.port,
       subscriptions: route.interests.size }));
-    return { server_id: server.id, now: momentText(server.port.now()), num_routes: routes.length, routes };
+    return { server_id: server.id, now: momentText(server.wallTime()), num_routes: routes.length, routes };
   },
   '/subsz': ({ interests }) => ({ num_subscriptions: interests.size }),
   '/healthz': () => ({ status: 'ok' }),
@@ -53,6 +53,6 @@ export function monitorAnswer(server: NatsServer, request: string): string | und
     : JSON.stringify(page(server), undefined, 2);
   return [`HTTP/1.1 ${page === undefined ? '404 Not Found' : '200 OK'}`,
     `Content-Type: ${page === undefined ? 'text/plain; charset=utf-8' : 'application/json'}`,
-    `Date: ${httpDate(server.port.now())}`, `Content-Length: ${body.length}`, 'Connection: close', '',
+    `Date: ${httpDate(server.wallTime())}`, `Content-Length: ${body.length}`, 'Connection: close', '',
       body].join('\r\n');
 }

@@ -53,7 +53,8 @@ class NatsProgram implements ConnectionService {
   private readonly neighbours: Neighbour[] = [];
 
   constructor(private readonly sys: Sys, private readonly options: NatsOptions, version: string) {
-    this.server = new NatsServer({ now: () => sys.now(), below: (bound) => sys.random.below(bound),
+    this.server = new NatsServer({ now: () => sys.now(), wallTime: (at) => sys.wallTime(at),
+      below: (bound) => sys.random.below(bound),
       ignores: (settings) => reportIgnored(sys, 'nats-server', settings),
       log: (text, level) => this.log(text, level), addresses: () => this.addresses() }, options, version);
     this.connections = new Connections(sys, this);

@@ -11,6 +11,8 @@ import { Interests } from './subjects.js';
 export interface NatsPort {
   /** Nanoseconds of virtual time. */
   now(): number;
+  /** What the wall clock shows at a moment of `now`. Absent where both are the same. */
+  wallTime?(at: number): number;
   below(bound: number): number;
   log(text: string, level?: 'INF' | 'ERR' | 'WRN' | 'DBG'): void;
   /** Reports settings that were accepted and do nothing. */
@@ -50,6 +52,11 @@ export class NatsServer {
     this.id = `N${Array.from({ length: 55 }, () => letters[port.below(32)]!).join('')}`;
     this.name = options.name === '' ? this.id : options.name;
     this.startedAt = port.now();
+  }
+
+  /** The date of a moment, for timestamps. */
+  wallTime(at = this.port.now()): number {
+    return this.port.wallTime?.(at) ?? at;
   }
 
   newClientId(): number {

@@ -1,10 +1,10 @@
 // Converts between virtual time and JetStream's timestamps.
 
-import { type SimTime, SECOND, epochSeconds } from '@netreel/sim';
+import { type SimTime, SECOND, epochSeconds, nanosecondsOf } from '@netreel/sim';
 
 /** Nanoseconds since 1970. */
 export function unixNs(at: SimTime): bigint {
-  return BigInt(Math.floor(at / SECOND) + epochSeconds()) * BigInt(SECOND) + BigInt(at % SECOND);
+  return BigInt(Math.floor(at / SECOND) + epochSeconds()) * BigInt(SECOND) + BigInt(nanosecondsOf(at));
 }
 
 /** Parses RFC 3339 in UTC. Returns 0 for invalid text. */

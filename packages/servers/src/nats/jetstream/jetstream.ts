@@ -71,7 +71,7 @@ export class JetStream {
     const isTaken = others.some((stream) => stream.config.subjects.some((subject) => config.subjects.some((own) =>
       covers(subject, own) || covers(own, subject))));
     if (isTaken) return 'subjects overlap with an existing stream';
-    const stream = this.streams.get(config.name) ?? new Stream(config, this.now);
+    const stream = this.streams.get(config.name) ?? new Stream(config, this.server.wallTime());
     stream.config = config;
     this.streams.set(config.name, stream);
     for (const subscription of this.listening.get(config.name) ?? []) this.server.unsubscribe(subscription);
@@ -91,7 +91,7 @@ export class JetStream {
     const used = [...this.streams.values()].reduce((sum, { bytes }) => sum + bytes, 0);
     const kept = used + message.payload.length > BYTES_MAX ? { code: 503, err_code: 10023,
       description: 'insufficient resources' }
-      : stream.store(message, this.now);
+      : stream.store(message, this.server.wallTime());
     const { name } = stream.config;
     if (message.reply !== '') {
       const payload = 'err_code' in kept ? `{"error":${JSON.stringify(kept)},"stream":"${name}","seq":0}`
@@ -121,7 +121,8 @@ export class JetStream {
   get wakesAt(): SimTime {
     let earliest = Infinity;
     for (const stream of this.streams.values()) {
-      earliest = Math.min(earliest, stream.endsAt);
+      // A stream's messages age by the wall clock.
+      earliest = Math.min(earliest, stream.endsAt - this.server.wallTime(0));
       for (const consumer of stream.consumers.values()) earliest = Math.min(earliest, consumer.wakesAt,
         consumer.endsAt);
     }
@@ -131,7 +132,7 @@ export class JetStream {
   wake(): void {
     const { now } = this;
     for (const stream of this.streams.values()) {
-      stream.dropOld(now);
+      stream.dropOld(this.server.wallTime());
       for (const consumer of [...stream.consumers.values()]) {
         if (consumer.wakesAt <= now) consumer.wake(now);
         const { deliver_subject: target } = consumer.config;
