@@ -14,7 +14,7 @@ const ACCEPTS: Partial<Record<FieldKind, (value: unknown) => boolean>> = {
   text: isText,
   ipv6: isText,
   flag: (value) => typeof value === 'boolean',
-  ipv4: (value) => isCount(value) && (value as number) < 2 ** 32,
+  ipv4: (value) => isCount(value) && (value as number) <= 0xffff_ffff,
   ints: (value) => Array.isArray(value) && value.every(isCount),
   texts: (value) => Array.isArray(value) && value.every(isText),
 };
