@@ -34,6 +34,27 @@ describe('an open file', () => {
   });
 });
 
+describe('a write', () => {
+  it('goes to the offset of the file if its position is no place in it', async () => {
+    expect(await node('--rm -w /tmp', `node -e 'const file = fs.openSync("a", "w");
+      for (const position of [null, -1, NaN]) fs.writeSync(file, Buffer.from("ab"), 0, 2, position);
+      console.log(fs.readFileSync("a", "utf8"))'`)).toBe('ababab\n');
+  });
+
+  it('of a stream is repeated after EAGAIN', async () => {
+    expect(await node('--rm -w /tmp', `node -e 'let calls = 0;
+      const write = (...given) => (calls++ > 0 ? fs.write(...given) : given.at(-1)({ code: "EAGAIN" }, 0, given[1]));
+      fs.createWriteStream("a", { fs: { ...fs, write } }).end("whole")
+        .on("close", () => console.log(calls, fs.readFileSync("a", "utf8")))'`)).toBe('2 whole\n');
+  });
+
+  it('can be one of very many to the same log', async () => {
+    expect(await node('--rm -w /tmp', `node -e 'const log = fs.openSync("log", "a");
+      for (let line = 0; line < 20000; line++) fs.writeSync(log, "a line of thirty-two characters\\n");
+      console.log(fs.fstatSync(log).size)'`)).toBe('640000\n');
+  });
+});
+
 describe('a watcher', () => {
   let watchers = 0;
 
@@ -62,6 +83,10 @@ describe('a watcher', () => {
 
   it('looks into folders if it is recursive', async () => {
     expect(await seen('recursive', 'echo > $DATA/deep/file')).toEqual(['rename deep/file']);
+  });
+
+  it('lets the program end once it is unreferenced', async () => {
+    expect(await node('--rm', `node -e 'fs.watch("/etc").unref(); fs.watchFile("/etc", () => {}).unref()'`)).toBe('');
   });
 
   it('can be iterated', async () => {

@@ -8,11 +8,12 @@ import { TestLab, labOf } from '@netreel/testkit';
 import { MemoryFiles } from '@netreel/world';
 import { CHILDREN } from './cases/children.js';
 import { DESCRIPTORS } from './cases/descriptors.js';
+import { FILES } from './cases/files.js';
 import { PIPES } from './cases/pipes.js';
 import { SIGNALS } from './cases/signals.js';
 import { SOCKETS } from './cases/sockets.js';
 
-const CASES = Object.entries({ DESCRIPTORS, PIPES, SOCKETS, SIGNALS, CHILDREN }).flatMap(([subject, cases]) =>
+const CASES = Object.entries({ FILES, DESCRIPTORS, PIPES, SOCKETS, SIGNALS, CHILDREN }).flatMap(([subject, cases]) =>
   Object.entries(cases).map(([name, steps]) => ({ title: `${subject.toLowerCase()}: ${name}`, steps })));
 
 const PROGRAMS = join(__dirname, 'programs');
