@@ -60,6 +60,8 @@ export interface FileTree {
   open(path: string): Inode | string;
   /** Reports the changes of a file, or of a folder and its entries, until the returned function is called. */
   watch(path: string, report: (change: FileChange) => void): (() => void) | string;
+  /** sync(2). Absent where no disk is behind the files. */
+  sync?(): void;
   /** By which name the machine knows the socket at a path; undefined when there is none. */
   socketAt?(path: string): string | undefined;
   /** Whether programs are files of this tree, as in an image; elsewhere all that there are can be run. */

@@ -208,6 +208,10 @@ export class SystemFiles implements ProcessFiles {
     return isVirtual(path) || path === '/dev' ? openByPath(this, path) : this.given.open(path);
   }
 
+  sync(): void {
+    this.given.sync?.();
+  }
+
   watch(path: string, report: (change: FileChange) => void): (() => void) | string {
     return isVirtual(path) ? watchByPath(this, path) : this.given.watch(path, report);
   }

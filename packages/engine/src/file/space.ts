@@ -238,6 +238,11 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     return typeof found === 'string' ? found : this.source.disk.watch(found.place, report);
   }
 
+  /** sync(2): of the whole host. */
+  sync(): void {
+    this.source.disk.unsynced.syncAll();
+  }
+
   /** The tree that a place is in, from its root and without mounts. */
   treeAt({ tree, mount, readOnly }: Place): FileSpace {
     const { source } = this;

@@ -62,6 +62,14 @@ describe('data', () => {
   });
 });
 
+test('sync makes all data and names safe', () => {
+  const { files, lose } = setUp();
+  files.write('/store/new', 'new');
+  files.sync();
+  files.remove('/store/state');
+  expect(lose(WORST)).toEqual({ state: 'old', new: 'new' });
+});
+
 describe('a file that is replaced by a rename', () => {
   function replaced(syncs: readonly string[]) {
     const { files, sync, lose } = setUp();

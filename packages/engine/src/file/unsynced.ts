@@ -59,7 +59,7 @@ const VOLATILE = /^(?:tmpfs|step)\//;
 
 export class Unsynced {
   /** By the root, so that the state goes when its tree does. */
-  private readonly states = new WeakMap<FolderNode, TreeState>();
+  private states = new WeakMap<FolderNode, TreeState>();
   /** Files that were written since `since`, with what they held before. */
   private dirty = new WeakMap<FileNode, { readonly synced: FileContent; readonly since: SimTime }>();
   private isRollingBack = false;
@@ -89,6 +89,12 @@ export class Unsynced {
     state?.names.splice(0, lastChangeIn(state.names, path) + 1);
   }
 
+  /** sync(2). */
+  syncAll(): void {
+    this.states = new WeakMap();
+    this.dirty = new WeakMap();
+  }
+
   /** Makes the trees what the disk would hold after a power loss now, by ordinary file events. Afterwards all is
    * synced. */
   losePower(choices: PowerLossChoices): void {
@@ -99,7 +105,7 @@ export class Unsynced {
         if (state !== undefined) this.rollBack(tree, root, state, choices);
       }
     } finally {
-      this.dirty = new WeakMap();
+      this.syncAll();
       this.isRollingBack = false;
     }
   }

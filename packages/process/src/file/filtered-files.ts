@@ -26,6 +26,7 @@ export abstract class FilteredFiles implements FileTree {
   readLink(path: string): string | undefined { return this.below.readLink(path); }
   socketAt(path: string): string | undefined { return this.below.socketAt?.(path); }
   open(path: string): Inode | string { return this.below.open(path); }
+  sync(): void { this.below.sync?.(); }
   writeRefusal(path: string): Refusal { return this.refusal(path) ?? this.below.writeRefusal(path); }
 
   watch(path: string, report: (change: FileChange) => void): (() => void) | string {

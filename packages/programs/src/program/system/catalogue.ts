@@ -15,7 +15,7 @@ import { machine, real } from './real.js';
 import { python } from './python.js';
 import { sleep, time, usleep } from './sleep.js';
 import { top } from './top.js';
-import { clear, fail, mktemp, pwd, succeed, yes } from './trivial.js';
+import { clear, fail, mktemp, pwd, succeed, sync, yes } from './trivial.js';
 import { stty, tty } from './tty.js';
 import { which } from './which.js';
 
@@ -25,7 +25,7 @@ export const systemPrograms: readonly (readonly [string, Program])[] = [
   ['hostname', hostname], ['id', id], ['kill', kill], ['killall', killall], ['mktemp', mktemp], ['node', node],
   ['nproc', nproc], ['pidof', pidof], ['printenv', printenv], ['ps', ps], ['pwd', pwd],
   ['python', python], ['sleep', sleep],
-  ['stty', stty], ['sync', succeed], ['sysctl', sysctl], ['test', test], ['time', time], ['timeout', timeout],
+  ['stty', stty], ['sync', sync], ['sysctl', sysctl], ['test', test], ['time', time], ['timeout', timeout],
   ['attached', attached], ['machine', machine], ['real', real], ['top', top],
   ['true', succeed], ['tty', tty], ['uname', uname], ['uptime', uptime], ['usleep', usleep], ['which', which],
   ['whoami', whoami], ['yes', yes], ['docker-entrypoint.sh', entrypoint], ['/docker-entrypoint.sh', entrypoint],

@@ -12,6 +12,11 @@ export function* succeed(): Operation<number> {
   return 0;
 }
 
+export function* sync(sys: Sys): Operation<number> {
+  sys.files.sync?.();
+  return 0;
+}
+
 export function* fail(): Operation<number> {
   return 1;
 }
