@@ -127,7 +127,7 @@ test('npm runs scripts of package.json, and says what it cannot fetch', () => {
   expect(npm('run nothing --if-present')).toBe('');
   expect(npm('cache clean --force')).toBe('npm cache has no effect in a simulated container\n');
   expect(npm('ci --omit dev')).toBe('\nup to date\n');
-  expect(npm('install express')).toContain('nothing can be fetched');
+  expect(npm('install express')).toContain('reaches no registry');
 });
 
 test('npm runs scripts of workspaces, with programs of the folders above; node reads variables from files', () => {
