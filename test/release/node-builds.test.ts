@@ -2,7 +2,7 @@
 // in `.netreel/nodes`, which `.ci/run` installs. One of them is another build of the version that runs this test.
 
 import { execFile, execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '@netreel/lab';
 import { ROOT, TOUR, lastObject, netreel, temporaryFolder } from '../e2e/command.js';
@@ -36,7 +36,7 @@ const FOR_SAME_VERSION = {
   programs: `hosts: 1
 ${PROGRAMS}
 steps:
-${['deflate.cjs bytes', 'dates.cjs', 'everyday.cjs', 'keys.cjs'].map(node).join('\n')}`,
+${['deflate.cjs bytes', 'dates.cjs', 'everyday.cjs'].map(node).join('\n')}`,
 };
 
 const runs = new Map<string, string>();
@@ -45,7 +45,10 @@ beforeAll(async () => {
     writeFileSync(join(folder, `${name}.yaml`), text);
     return [name, join(folder, `${name}.yaml`)] as const;
   });
-  for (const [name, file] of [['tour', TOUR] as const, ...files]) {
+  const shop = join(folder, 'shop');
+  cpSync(join(ROOT, 'examples/shop'), shop, { recursive: true, filter: (path) => !path.includes('node_modules') });
+  execFileSync('npm', ['ci', '--prefer-offline', '--no-audit', '--no-fund', '--ignore-scripts'], { cwd: shop });
+  for (const [name, file] of [['tour', TOUR], ['shop', join(shop, 'shop.yaml')], ...files] as const) {
     const outcome = lastObject<Outcome>(await netreel(['run', file, '--json'], { home }));
     expect(outcome).toMatchObject({ verdict: 'held' });
     runs.set(name, outcome.run);
@@ -66,7 +69,7 @@ describe.each([process.execPath, ...nodes])('%s', (by) => {
     expect(await verify(by, name)).toMatch(/^✓/);
   });
 
-  it.each(Object.keys(FOR_SAME_VERSION))('verifies %s, or is another version and says so', async (name) => {
+  it.each(['shop', ...Object.keys(FOR_SAME_VERSION)])('verifies %s, or says that it is another version', async (name) => {
     expect(await verify(by, name))
       .toMatch(versionOf(by) === `${process.version}\n` ? /^✓/ : /^✓|did not do the same.*\n.*Node\.js v\S+, here v/);
   });

@@ -51,6 +51,8 @@ export interface Sys {
   readonly random: RandomStream;
   /** This process's own random stream. Drawing from it affects no other process. */
   readonly draws: RandomStream;
+  /** Its draws for a native library, whose versions differ in how much they draw. */
+  readonly libraryDraws: RandomStream;
   readonly net: NetView;
   /** The host's services, for root on the host; undefined in a container. */
   readonly services: ServiceControl | undefined;

@@ -152,6 +152,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
   trueNow(): SimTime { return this.world.port.trueNow?.() ?? this.now(); }
 
   get draws(): RandomStream { return this.world.port.random(`process/${this.pid}/${this.start.netns}`); }
+  get libraryDraws(): RandomStream { return this.world.port.random(`library/${this.pid}/${this.start.netns}`); }
   get stdin(): TextSource { return this.start.stdin; }
   get sinks(): Sys['sinks'] { return this.start; }
 

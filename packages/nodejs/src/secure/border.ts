@@ -14,7 +14,7 @@ export class Border {
   private readonly frames: NativeFrames;
 
   private constructor(private readonly node: NodeProcess, private readonly ssl: OpenSsl) {
-    this.supply = new Supply(() => node.sys.draws.word());
+    this.supply = new Supply(() => node.sys.libraryDraws.word());
     this.frames = new NativeFrames(node.machine.node);
     node.onEnd.add(() => ssl.recover());
   }
