@@ -15,7 +15,7 @@ export interface RecordedCommand {
   /** What its program printed, and the engine's reason for a refusal. */
   stdout: string;
   stderr: string;
-  /** The body of the last answer. */
+  /** The body of the last answer, unless the client took only an exit status from it. */
   answer: Json;
 }
 
@@ -99,7 +99,8 @@ export class CommandResults {
   private answered({ command, request }: Call, { status, body, output }: Body): void {
     const { method, path } = request!;
     for (const chunk of output ?? []) print(command, chunk);
-    command.answer = body;
+    const isOfExec = /^\/exec\/.*\/json$/.test(path);
+    command.answer = isOfExec ? null : body;
     if (status >= 400) {
       // Clients look for objects that may be missing.
       if (method === 'GET' || method === 'HEAD') return;
@@ -110,7 +111,7 @@ export class CommandResults {
       this.makers.set(body.Id, command);
       // A missing image was pulled in between.
       Object.assign(command, { exit: 0, stderr: '' });
-    } else if (/^\/exec\/.*\/json$/.test(path)) command.exit = body?.ExitCode ?? 0;
+    } else if (isOfExec) command.exit = body?.ExitCode ?? 0;
     else if (path.endsWith('/wait') && command.exit === 0 && /^docker (container )?(run|start) /.test(command.line)) {
       command.exit = body?.StatusCode ?? 0;
     }

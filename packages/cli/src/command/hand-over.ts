@@ -73,18 +73,19 @@ function installationAt(path: string): { readonly root: string; readonly version
     ? 'this is neither a checkout nor an installation of netreel' : 'there is no such file or folder'}`);
 }
 
-/** The other build gets the run's full name: it may not read all runs of the home, and take another for `last`. */
-function wordsOf({ name, reference, rest }: CommandLine, run: string): string[] {
-  return [name, reference.endsWith('.reel') || reference.includes('/') ? reference : run, ...rest];
+/** The command line with `reference` in the place of a run's name or prefix. */
+function wordsOf({ name, reference: typed, rest }: CommandLine, reference: string): string[] {
+  return [name, typed.endsWith('.reel') || typed.includes('/') ? typed : reference, ...rest];
 }
 
 function launch({ paths }: CommandContext, root: string, line: CommandLine, run: string, trust: boolean): void {
-  const { beside } = paths;
-  const isBeside = beside !== undefined && !existsSync(join(paths.runs, `${run}.reel`))
-    && existsSync(join(beside.runs, `${run}.reel`));
-  process.env['NETREEL_HOME'] = isBeside ? beside.home : paths.home;
+  const { redis } = line.options;
+  // The other build gets the run's file: it may not be able to read the newer runs of the home.
+  const file = redis !== undefined ? undefined
+    : [paths, paths.beside ?? paths].map(({ runs }) => join(runs, `${run}.reel`)).find((each) => existsSync(each));
+  process.env['NETREEL_HOME'] = paths.home;
   // `--store` overrides this variable, and is not passed on.
-  if (line.options.redis === undefined) delete process.env['NETREEL_JOURNAL'];
-  process.argv.splice(2, Infinity, ...wordsOf(line, run), ...(trust ? ['--trust'] : []));
+  if (redis === undefined) delete process.env['NETREEL_JOURNAL'];
+  process.argv.splice(2, Infinity, ...wordsOf(line, file ?? run), ...(trust ? ['--trust'] : []));
   createRequire(__filename)(join(root, 'netreel'));
 }

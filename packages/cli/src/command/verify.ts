@@ -76,6 +76,6 @@ function causeLines(manifest: RunManifest, { program }: Difference): string[] {
   if (program === undefined || program.limit !== '') return lines;
   const { node, packages } = environmentChanges(manifest);
   const changes = [...node, ...packages];
-  return [...lines, changes.length > 0 ? `programs see what the run was recorded with: ${changes.join('; ')}`
+  return [...lines, changes.length > 0 ? `the likely cause is a version that programs can see: ${changes.join('; ')}`
     : 'the build and Node.js are those of the recording: the program depends on something else of this machine'];
 }

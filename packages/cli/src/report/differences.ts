@@ -23,6 +23,7 @@ export async function differenceLines(first: ComparedRun, second: ComparedRun): 
   const lines = [
     ...section('checks', changed(...await both(checksOf), (name, was, is) => [`${name}: ${arrow(was, is)}`])),
     ...section('commands', changed(...commands, commandLines)),
+    ...section('answers of the Docker API', changed(...commands, answerLines)),
     ...section('at the end', changed(...await both(endOf), (name, was, is) => [`${name}: ${arrow(was, is)}`]))];
   const limit = commands.some(({ size }) => size === COMMANDS_MAX)
     ? [`only the first ${COMMANDS_MAX} commands were compared`] : [];
@@ -72,17 +73,25 @@ async function commandsOf({ journal, run, lab }: ComparedRun): Promise<Map<strin
 }
 
 function commandLines(key: string, was: RecordedCommand | undefined, is: RecordedCommand | undefined): string[] {
-  const [name = ''] = key.slice(key.indexOf(' ') + 1, LINE_LENGTH_MAX).split('\n');
-  const title = `${formatTime((was ?? is)!.at)} ${name}`;
-  if (was === undefined || is === undefined) return [`${title}: only in the ${was ? 'first' : 'second'} run`];
-  const ending = ({ endedAt, exit }: RecordedCommand): string => (endedAt === undefined ? 'no end' : `exit ${exit}`);
-  const details = [...ending(was) === ending(is) ? [] : [arrow(ending(was), ending(is))],
-    ...outputLine('output', was.stdout, is.stdout), ...outputLine('error output', was.stderr, is.stderr)];
-  if (details.length === 0) {
-    details.push(...fieldDifferences(was.answer, is.answer).slice(0, 2).map((each) => `answer ${fieldLine(each)}`));
+  if (was === undefined || is === undefined) {
+    return [`${titleOf(key, (was ?? is)!)}: only in the ${was ? 'first' : 'second'} run`];
   }
-  return details.length === 0 ? [] : [title, ...details.map((line) => `  ${line}`)];
+  const ending = ({ endedAt, exit }: RecordedCommand): string => (endedAt === undefined ? 'no end' : `exit ${exit}`);
+  return titled(titleOf(key, was), [...ending(was) === ending(is) ? [] : [arrow(ending(was), ending(is))],
+    ...outputLine('output', was.stdout, is.stdout), ...outputLine('error output', was.stderr, is.stderr)]);
 }
+
+/** What `docker ps` or `inspect` printed is not in a history, but the answer that it was made of is. */
+function answerLines(key: string, was: RecordedCommand | undefined, is: RecordedCommand | undefined): string[] {
+  if (was === undefined || is === undefined || commandLines(key, was, is).length > 0) return [];
+  return titled(titleOf(key, was), fieldDifferences(was.answer, is.answer).slice(0, 2).map(fieldLine));
+}
+
+const titleOf = (key: string, { at }: RecordedCommand): string =>
+  `${formatTime(at)} ${key.slice(key.indexOf(' ') + 1, LINE_LENGTH_MAX).split('\n')[0]!}`;
+
+const titled = (title: string, details: readonly string[]): string[] =>
+  (details.length === 0 ? [] : [title, ...details.map((line) => `  ${line}`)]);
 
 function outputLine(name: string, was: string, is: string): string[] {
   if (was === is) return [];
@@ -92,7 +101,8 @@ function outputLine(name: string, was: string, is: string): string[] {
   return [fieldLine({ field: `${name}, line ${place + 1}`, ...excerpts(one[place], other[place]) })];
 }
 
-export const fieldLine = ({ field, first, second }: FieldDifference): string => `${field}: ${arrow(first, second)}`;
+export const fieldLine = ({ field, first, second }: FieldDifference): string =>
+  `${field || 'all'}: ${arrow(first, second)}`;
 
 async function endOf({ lab, seeker }: ComparedRun): Promise<Map<string, string>> {
   const { fold } = await seeker.tablesAt(NEVER, lab.nodes.map((_, node) => node));
