@@ -18,5 +18,4 @@ export { type ShareFolders, type WantedFolder, shareShape } from './share.js';
 export { didYouMean } from './similar.js';
 export { readDuration, readSize } from './spelling.js';
 export { isFlag } from './values.js';
-export { EXIT, UserError } from '@netreel/errors';
 export { readTextFile } from './text-file.js';
