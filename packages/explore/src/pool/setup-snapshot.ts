@@ -2,7 +2,6 @@
 // this process. The verdict equals that of a trial run from the start. Which way is faster depends on the scenario and
 // the machine, so both are timed.
 
-import { setFlagsFromString } from 'node:v8';
 import { canFork } from '@netreel/guests';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
@@ -15,15 +14,11 @@ import { ProcessCopy } from './process-copy.js';
 
 /** The number of trials that are timed each way. */
 const TIMED = 2;
-/** Optimised code ends with the copy that compiled it. In a shorter run it costs more than it saves. */
-const SHORT_RUN_MS = 500;
 
 /** CPU time for each schedule of a run, in this process and in a copy. */
 interface Timings {
   readonly aloneMs: number[];
   readonly copiedMs: number[];
-  /** Whether the last trial in a copy took less than `SHORT_RUN_MS`. */
-  isShort: boolean;
 }
 
 interface Answer {
@@ -57,8 +52,8 @@ export class SetupSnapshot {
   /** The number of jobs with the current key so far. */
   private runs = 0;
   /** Timed apart: the start is most of a run with one schedule, and little of a run with many. */
-  private readonly single: Timings = { aloneMs: [], copiedMs: [], isShort: false };
-  private readonly series: Timings = { aloneMs: [], copiedMs: [], isShort: false };
+  private readonly single: Timings = { aloneMs: [], copiedMs: [] };
+  private readonly series: Timings = { aloneMs: [], copiedMs: [] };
 
   constructor(private readonly system: ForkCalls | undefined) {}
 
@@ -87,7 +82,7 @@ export class SetupSnapshot {
     snapshot.ahead ??= { at,
       copy: ProcessCopy.of(system, (request) => advanceAndFork(system, snapshot.trial, request)) };
     snapshot.ahead.at = at;
-    const answer = snapshot.ahead.copy.ask(JSON.stringify({ job, isShort: timings.isShort }));
+    const answer = snapshot.ahead.copy.ask(JSON.stringify(job));
     if (answer === undefined || answer === '') {
       // The advancing copy is replaced even if only its child died, since the next child could inherit the cause.
       this.rewind(snapshot);
@@ -95,7 +90,6 @@ export class SetupSnapshot {
     }
     const { report, cpuTimeMs } = JSON.parse(answer) as Answer;
     timings.copiedMs.push(cpuTimeMs / schedulesOf(report));
-    timings.isShort = cpuTimeMs < SHORT_RUN_MS;
     return report;
   }
 
@@ -130,11 +124,10 @@ const schedulesOf = (report: Report): number => ('refused' in report ? undefined
 /** Runs in the advancing copy: executes up to the job's first fault, and forks again for the rest. */
 function advanceAndFork(system: ForkCalls, trial: TrialRun, request: string): string {
   const since = cpuMs();
-  const { job, isShort } = JSON.parse(request) as { job: Job; isShort: boolean };
+  const job = JSON.parse(request) as Job;
   const { meanwhile = [] } = readOf(job) as Scenario;
   trial.runUntil(firstFaultAt(job)!);
   const copy = ProcessCopy.of(system, () => {
-    if (isShort) setFlagsFromString('--no-turbofan');
     trial.addSteps(meanwhile);
     const report = trial.finish(job);
     return JSON.stringify({ report, cpuTimeMs: cpuMs() } satisfies Answer);

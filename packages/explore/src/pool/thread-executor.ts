@@ -2,7 +2,6 @@
 
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { filesForThreads } from '@netreel/share';
 import type { Report } from '../job.js';
@@ -16,8 +15,6 @@ interface Request {
 
 /** The threads see the shared folders that this process has loaded by now. */
 export function threadExecutor(concurrency = availableParallelism()): TrialExecutor {
-  // Most code of a trial runs a few hundred times: baseline compilation at once beats interpreting it.
-  setFlagsFromString('--always-sparkplug');
   const workerData = filesForThreads();
   const queue: Request[] = [];
   const threads = new Map<Worker, Request | undefined>();
