@@ -6,7 +6,7 @@ import type { ControlGroup } from './control-group.js';
 import type { SeenProcess } from './proc-pid.js';
 
 /** What a namespace knows of one of its processes. */
-export interface Numbered {
+export interface PidEntry {
   readonly pid: number;
   readonly parentPid: number;
   /** Its process group. */
@@ -25,9 +25,9 @@ const FEW = 16;
 
 export class PidNamespace {
   /** A short list suffices for most namespaces, which hold one sleeping process. */
-  private members: readonly Numbered[] = [];
+  private members: readonly PidEntry[] = [];
   /** Replaces `members` once there are more than `FEW`. */
-  private crowd: Map<number, Numbered> | undefined = undefined;
+  private byPid: Map<number, PidEntry> | undefined = undefined;
   /** The values written below /proc/sys. */
   settings: Map<string, string> | undefined = undefined;
 
@@ -37,18 +37,18 @@ export class PidNamespace {
     return ++this.last;
   }
 
-  enter(process: Numbered): void {
-    if (this.crowd === undefined && this.members.length === FEW) {
-      this.crowd = new Map(this.members.map((member) => [member.pid, member]));
+  enter(process: PidEntry): void {
+    if (this.byPid === undefined && this.members.length === FEW) {
+      this.byPid = new Map(this.members.map((member) => [member.pid, member]));
       this.members = [];
     }
-    if (this.crowd === undefined) this.members = this.members.concat(process);
-    else this.crowd.set(process.pid, process);
+    if (this.byPid === undefined) this.members = this.members.concat(process);
+    else this.byPid.set(process.pid, process);
   }
 
-  leave(process: Numbered): void {
-    if (this.crowd === undefined) this.members = this.members.filter((member) => member !== process);
-    else this.crowd.delete(process.pid);
+  leave(process: PidEntry): void {
+    if (this.byPid === undefined) this.members = this.members.filter((member) => member !== process);
+    else this.byPid.delete(process.pid);
   }
 
   /** Whether the namespace has only ever held its first process. */
@@ -57,23 +57,23 @@ export class PidNamespace {
   }
 
   get empty(): boolean {
-    return this.members.length === 0 && (this.crowd?.size ?? 0) === 0;
+    return this.members.length === 0 && (this.byPid?.size ?? 0) === 0;
   }
 
-  find(pid: number): Numbered | undefined {
-    return this.crowd === undefined ? this.members.find((member) => member.pid === pid) : this.crowd.get(pid);
+  find(pid: number): PidEntry | undefined {
+    return this.byPid === undefined ? this.members.find((member) => member.pid === pid) : this.byPid.get(pid);
   }
 
   /** Whom the `pid` of kill(2) names: one process, the sender's group (0), all others (-1), or the group `-pid`. */
-  targets(pid: number, sender: Numbered): readonly Numbered[] {
+  targets(pid: number, sender: PidEntry): readonly PidEntry[] {
     if (pid > 0) return [this.find(pid)].filter((found) => found !== undefined);
-    return [...this.crowd?.values() ?? this.members].filter((member) =>
+    return [...this.byPid?.values() ?? this.members].filter((member) =>
       (pid === -1 ? member.pid > 1 && member !== sender : member.groupId === (-pid || sender.groupId)));
   }
 
   /** The processes in the order of their ids. */
   rows(): readonly ProcessRow[] {
-    return [...this.crowd?.values() ?? this.members].sort((a, b) => a.pid - b.pid).map((member) => ({ pid: member.pid,
+    return [...this.byPid?.values() ?? this.members].sort((a, b) => a.pid - b.pid).map((member) => ({ pid: member.pid,
       uid: member.credentials.uid, gid: member.credentials.gid,
       parentPid: member.parentPid, command: [...member.command], startedAt: member.startedAt,
       state: member.stopped ? 'T' : 'S' }));

@@ -14,7 +14,7 @@ import { ProgramFailure, cannotFork, endingOf } from './failure.js';
 import { SystemFiles } from './files.js';
 import type { Ending } from './guest/runtime.js';
 import { locate, searchPlaceOf } from './loader.js';
-import type { Numbered } from './pid-namespace.js';
+import type { PidEntry } from './pid-namespace.js';
 import { type FinishedChild, PresentMoment, type StopRule } from './present-moment.js';
 import { ProcessSockets } from './process-sockets.js';
 import { childStart, execStart, variablesOf, type ProcessStart, type ProcessWorld } from './process-start.js';
@@ -26,9 +26,9 @@ import { filesFor } from './unprivileged-files.js';
 import { type Waitable, type Waiter, Waiting } from './waiting.js';
 
 /** Most processes have no children, and share this empty list. */
-const NOBODY: readonly Process[] = [];
+const NO_CHILDREN: readonly Process[] = [];
 
-export class Process extends ProcessSockets implements Sys, Child, Numbered, Waiter {
+export class Process extends ProcessSockets implements Sys, Child, PidEntry, Waiter {
   readonly pid: number;
   startedAt: SimTime;
   readonly hostname: string;
@@ -43,7 +43,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
   onExit: ((exitCode: number) => void) | undefined = undefined;
   /** Created with the first handler, since many processes only sleep. */
   private catches: SignalActions | undefined = undefined;
-  private children: readonly Process[] = NOBODY;
+  private children: readonly Process[] = NO_CHILDREN;
   private variables: Map<string, string> | undefined = undefined;
   argv: readonly string[];
   readonly waiting: Waiting;
@@ -130,7 +130,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
   /** Replaces the program after `exec`. Nothing of the old one remains, so repeated calls use no memory. */
   private become(program: Program): void {
     this.successor = undefined;
-    this.abandonLife();
+    this.unwind();
     this.waiting.running = true;
     this.waiting.contained(() => { this.life = runOperation(program(this, this.argv), this); });
     this.waiting.running = false;
@@ -346,7 +346,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
     this.waiting.stop();
     this.start.pids.leave(this);
     this.group.processEnded(this.waiting);
-    this.abandonLife();
+    this.unwind();
     this.world.endListeners.notify(this, 'exit');
     const heir = this.start.pids.find(1);
     for (const child of this.children) {
@@ -361,7 +361,7 @@ export class Process extends ProcessSockets implements Sys, Child, Numbered, Wai
   }
 
   /** Runs the program's `finally` blocks. The process ends even if one of them throws. */
-  private abandonLife(): void {
+  private unwind(): void {
     contained(`the end of program ${this.argv.join(' ')}`, () => this.life?.abandon());
   }
 
