@@ -53,7 +53,7 @@ it('says why frames are missing where it cannot be re-executed', async () => {
   expect(events.stdout).toContain('"omitted":{"sizeBytes":');
 });
 
-it('a run of format 1 does not differ from its copy in format 2', async () => {
+it('a run of format 1 does not differ from its copy in today\'s format', async () => {
   const old = join(ROOT, 'test/recordings/0.1.0/partition.reel');
   const [source, target] = [reelFile(old), reelFile(file('copy.reel'))];
   const { run } = (await source.runs())[0]!;

@@ -1,15 +1,17 @@
 // Histories that older versions recorded are folded for ever. Each lies here as it was recorded, beside what was seen
 // in it then. One is never written anew: what a change of the code makes of it is what this test is about.
 
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type RecordedRun, readRun, mustBeSameCode } from '@netreel/lab';
+import { type RecordedRun, readRun, mustBeSameCode, openRun, pastHost, pathsOf, withRun } from '@netreel/lab';
 import { reelFile } from '@netreel/runtime';
-import { Timeline, inOrder } from '@netreel/views';
-import { parseDuration } from '@netreel/sim';
+import { Timeline, askDocker, askShell, inOrder } from '@netreel/views';
+import { NEVER, parseDuration } from '@netreel/sim';
+import { temporaryFolder } from '../e2e/command.js';
 import { type Facts, factsOf } from './facts.js';
 
 const here = __dirname;
+const paths = pathsOf(here, { NETREEL_HOME: temporaryFolder() });
 const versions = readdirSync(here, { withFileTypes: true }).filter((entry) => entry.isDirectory())
   .map((entry) => entry.name);
 const recordings = versions.flatMap((version) => readdirSync(join(here, version))
@@ -56,6 +58,22 @@ describe.each(recordings)('%s: %s', (version, name) => {
     const timeline = new Timeline(recorded.lab);
     const lines = [...inOrder(recorded.histories)].map((placed) => timeline.tell(placed).text);
     expect(lines.every((line) => line !== '' && !/undefined|NaN|\[object/.test(line))).toBe(true);
+  });
+});
+
+const answered = recordings.filter(([version, name]) => existsSync(join(here, version, `${name}.answers.json`)));
+
+it.each(answered)('%s: %s answers commands at its end as it did then', async (version, name) => {
+  const answers = JSON.parse(readFileSync(join(here, version, `${name}.answers.json`), 'utf8')) as object;
+  const reel = join(here, version, `${name}.reel`);
+  await withRun(paths, {}, reel, () => undefined, async (journal, run) => {
+    const opened = await openRun(paths, journal, run);
+    for (const [question, answer] of Object.entries(answers)) {
+      const [host, line = ''] = question.split(': ');
+      const past = await pastHost(opened, NEVER, host);
+      const { stdout } = line.startsWith('docker ') ? askDocker(past, line.split(' ').slice(1)) : askShell(past, line);
+      expect([question, stdout]).toEqual([question, answer]);
+    }
   });
 });
 

@@ -13,7 +13,7 @@ export async function manifestOf(journal: Journal, run: string): Promise<RunMani
   if (readsSchema(manifest.schemaVersion)) return manifest;
   throw new UserError(EXIT.damaged,
     `run ${run} was recorded with schema ${manifest.schemaVersion} by netreel ${manifest.codeVersion}; ` +
-      `this one reads ${SCHEMA_GENERATIONS.join(' and ')}`);
+      `this one reads ${SCHEMA_GENERATIONS.join(', ')}`);
 }
 
 export function mustBeNode(names: readonly string[], name: string): void {
