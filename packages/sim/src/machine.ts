@@ -40,6 +40,9 @@ export type Recording = boolean | ((event: AnyRecord) => boolean);
 
 // Where every frame passes, the text of an assertion is built only once it is broken: it costs more than the step.
 
+/** Every step reads it, and a constant of this file costs less than an import. */
+const GAP_NS = SPIN_GAP_NS;
+
 export class Machine {
   readonly name: string;
   /** What chance follows; a fork changes it. */
@@ -153,7 +156,7 @@ export class Machine {
 
   /** The same after a wait, and for good. Moments and tickets are large numbers, which cost an allocation each call. */
   defer<A>(delayNs: number, handler: Handler<A>, argument: A): void {
-    if (this.wrongClock !== undefined || delayNs < SPIN_GAP_NS) {
+    if (this.wrongClock !== undefined || delayNs < GAP_NS) {
       this.schedule(this.now() + delayNs, handler, argument);
       return;
     }
@@ -288,7 +291,7 @@ export class Machine {
     const { agenda } = this;
     while (agenda.pop(until)) {
       const { at } = agenda;
-      if (at - this.clock >= SPIN_GAP_NS) {
+      if (at - this.clock >= GAP_NS) {
         this.denseSteps = 0;
       } else {
         if (at < this.clock) assert(false, `time of ${this.name} goes back to ${at} from ${this.clock}`);

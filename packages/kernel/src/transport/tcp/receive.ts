@@ -13,7 +13,7 @@ import { pushOut } from './send.js';
 import { mayReceive } from './state.js';
 import { isOld, noteStamp, sinceStamp } from './timestamps.js';
 import { sendAck, sendSyn } from './transmit.js';
-import { announceData } from './wake.js';
+import { announceBefore, announceData } from './wake.js';
 
 /** What options may take of a full segment, at most. */
 const MOST_OPTION_BYTES = 40;
@@ -36,6 +36,7 @@ export function receiveSegment(connection: Connection, segment: Segment): void {
     return;
   }
   if (connection.finQueued && connection.una === connection.streamEnd) finAcknowledged(connection);
+  announceBefore(connection, segment.payloadBytes);
   if (isClosed(connection)) return;
   const news = takeText(connection, segment);
   if (!isClosed(connection)) {

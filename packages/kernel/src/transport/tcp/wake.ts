@@ -20,6 +20,13 @@ export function announceData(connection: Connection): void {
   }
 }
 
+/** A segment with so many bytes is about to be taken. A full batch has no room for what waits, so that goes first. */
+export function announceBefore(connection: Connection, payloadBytes: number): void {
+  if (payloadBytes < BATCH_BYTES || !connection.wakeTimer.armed) return;
+  connection.wakeTimer.disarm();
+  wakeDue(connection);
+}
+
 /** The latency is over. A reader that was awake anyway may have taken the bytes already. */
 export function wakeDue(connection: Connection): void {
   if (connection.receiveRing.length > 0 || connection.finReceived) connection.owner?.wakeReader();
