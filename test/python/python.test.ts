@@ -39,6 +39,16 @@ const line = (program: string, options = ''): string =>
 
 // Without the package all of this is skipped: npm install pyodide@314.0.8 in packages/python brings it.
 (isInstalled ? describe : describe.skip)('a Python program in a container', () => {
+  it('gives a silent peer up after its own keep-alive times', async () => {
+    const host = lab.host('host1');
+    await host.run('docker run -d --name silent --network net nginx');
+    await host.run(line('keepalive.py', '-d --name waiter'));
+    await lab.wait('2s');
+    await host.run('docker network disconnect net silent');
+    await lab.wait('15s');
+    expect(await host.run('docker logs waiter')).toBe('True\n11\n');
+  });
+
   it('serves others by threads, asks them, and heeds signals', async () => {
     const host = lab.host('host1');
     await host.run(line('server.py', '-d --name web'));

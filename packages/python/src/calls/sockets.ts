@@ -2,6 +2,7 @@
 
 import { OPEN, SocketDescription, type SocketFamily, type SocketOptions, TcpDescription, UdpDescription,
   UnixDescription } from '@netreel/process';
+import { SECOND } from '@netreel/sim';
 import type { PythonProcess } from '../process/python-process.js';
 import { INET, INET6, UNIX, putName, readName } from './addresses.js';
 import { type CallResult, type Call, whenReady } from './call.js';
@@ -30,6 +31,10 @@ const BUFFER_BYTES = 212_992;
 /** The options that have an effect, by level and number. */
 const OPTIONS: ReadonlyMap<string, keyof SocketOptions> = new Map([['6/1', 'noDelay'], ['1/9', 'keepalive'],
   ['41/26', 'v6only']]);
+
+/** TCP_KEEPIDLE, TCP_KEEPINTVL and TCP_KEEPCNT, with the unit of their values. */
+const KEEPALIVE_OPTIONS: ReadonlyMap<string, readonly [name: string, unit: number]> =
+  new Map([['6/4', ['idleNs', SECOND]], ['6/5', ['intervalNs', SECOND]], ['6/6', ['probes', 1]]]);
 
 /** All options as they were set, for `getsockopt`. */
 const setOptions = new WeakMap<SocketDescription, Map<string, number>>();
@@ -118,6 +123,10 @@ const setOption: SocketCall = (socket, [, level = 0, option = 0, at = 0, size = 
   setOptions.set(socket, (setOptions.get(socket) ?? new Map<string, number>()).set(key, value));
   const name = OPTIONS.get(key);
   if (name !== undefined) socket.setOption(name, value !== 0);
+  const [time, unit = 1] = KEEPALIVE_OPTIONS.get(key) ?? [];
+  if (time !== undefined && value > 0 && socket instanceof TcpDescription) {
+    socket.setKeepaliveTimes({ [time]: value * unit });
+  }
   return 0;
 };
 

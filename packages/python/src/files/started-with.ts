@@ -26,7 +26,8 @@ sys.dont_write_bytecode = True
 # Constants that the module for sockets was built without; their numbers are those of Linux.
 for _name, _value in {
     'SO_REUSEADDR': 2, 'SO_BROADCAST': 6, 'SO_SNDBUF': 7, 'SO_RCVBUF': 8, 'SO_KEEPALIVE': 9, 'SO_LINGER': 13,
-    'SO_REUSEPORT': 15, 'TCP_NODELAY': 1, 'IPV6_V6ONLY': 26, 'AF_UNIX': 1,
+    'SO_REUSEPORT': 15, 'TCP_NODELAY': 1, 'TCP_KEEPIDLE': 4, 'TCP_KEEPINTVL': 5, 'TCP_KEEPCNT': 6, 'IPV6_V6ONLY': 26,
+    'AF_UNIX': 1,
 }.items():
     if not hasattr(_socket, _name):
         setattr(_socket, _name, _value)

@@ -1,13 +1,14 @@
 // A TCP socket, tcp(7). The simulated kernel has different sockets for servers and clients; a program says only later
 // which one it wants.
 
-import type { TcpListener, TcpSocket } from '@netreel/kernel';
+import type { KeepaliveTimes, TcpListener, TcpSocket } from '@netreel/kernel';
 import type { Errno } from '../../errno.js';
 import type { InternetAddress, SocketAddress, SocketFamily, SocketOptions, SocketSys } from './socket.js';
 import { StreamDescription } from './stream.js';
 
 export class TcpDescription extends StreamDescription<TcpSocket> {
   isListening = false;
+  private keepaliveTimes: Partial<KeepaliveTimes> = {};
   protected listener: TcpListener | undefined = undefined;
   private bound: InternetAddress | undefined = undefined;
   private isConnecting = false;
@@ -69,6 +70,12 @@ export class TcpDescription extends StreamDescription<TcpSocket> {
     return error === 'EINPROGRESS' ? undefined : error;
   }
 
+  /** TCP_KEEPIDLE, TCP_KEEPINTVL or TCP_KEEPCNT. */
+  setKeepaliveTimes(times: Partial<KeepaliveTimes>): void {
+    this.keepaliveTimes = { ...this.keepaliveTimes, ...times };
+    this.applyOptions();
+  }
+
   override setOption(name: keyof SocketOptions, value: boolean): void {
     super.setOption(name, value);
     this.applyOptions();
@@ -101,6 +108,7 @@ export class TcpDescription extends StreamDescription<TcpSocket> {
   private applyOptions(): void {
     if (this.stream === undefined) return;
     this.stream.noDelay = this.options.noDelay;
+    this.stream.keepaliveTimes = this.keepaliveTimes;
     this.stream.keepalive = this.options.keepalive;
   }
 }
