@@ -7,7 +7,7 @@ function caveatsOf(lab) {
   return lab.machine.takeCommit(0, 1)!.records.flatMap(({ body }) => (isCaveatEvent(body) ? [body.detail] : []));
 }
 
-function ignoredBy(argv, files) {
+function ignoredBy(argv, files: Record<string, string>) {
   const lab = twoContainers();
   for (const [path, text] of Object.entries(files)) lab.files.put(path, text);
   const server = lab.start('a', argv);

@@ -40,7 +40,7 @@ describe('a store', () => {
   it('leaves no listing of an upload that failed', async () => {
     const packed = await packRun(join(folder, 'from'), 'a', join(folder, 'from', 'again'));
     const listing = { ...packed.listing, run: 'c' };
-    await expect(store.upload({ file: folder, listing })).rejects.toThrow();
+    await expect(store.upload({ ...packed, file: folder, listing })).rejects.toThrow();
     expect(existsSync(join(folder, 'c.run.json'))).toBe(false);
   });
 
