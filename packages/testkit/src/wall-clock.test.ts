@@ -40,14 +40,14 @@ it('dates what happens after a step back, also to before the lab began, and keep
 
 it('moves no timer', () => {
   run('docker run -d --name timed node:20 node -e "const [date, uptime] = [Date.now(), process.uptime()];'
-    + 'setTimeout(() => console.log(Math.round((Date.now() - date) / 1000), Math.round(process.uptime() - uptime)),'
-    + '10000)"');
+    + 'setTimeout(() => fs.writeSync(1, [(Date.now() - date) / 1000, process.uptime() - uptime]'
+    + '.map(Math.round).join()), 10000)"');
   run('docker run -d --name sleeper busybox sleep 10');
   step('ahead', DAY_NS);
   lab.wait(8 * SECOND);
   expect(run('docker inspect -f {{.State.Running}} timed sleeper')).toBe('true\ntrue');
   lab.wait(3 * SECOND);
-  expect(run('docker logs timed')).toBe('86410 10');
+  expect(run('docker logs timed')).toBe('86410,10');
   lift('ahead');
   expect(run('date +%F')).toBe('2024-01-01');
 });
