@@ -10,6 +10,7 @@ import { spread } from '../measure.mjs';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const NETREEL = join(ROOT, 'netreel');
+const TOUR = join(ROOT, 'tour.yaml');
 
 const COMMANDS = {
   nodeMs: [process.execPath, '-e', '0'],
@@ -19,13 +20,13 @@ const COMMANDS = {
   helpMs: [NETREEL, '--help'],
   lsMs: [NETREEL, 'ls'],
   dockerPsMs: [NETREEL, 'docker', 'host1', 'ps'],
-  runTourMs: [NETREEL, 'run', join(ROOT, 'tour.yaml')],
+  runTourMs: [NETREEL, 'run', TOUR],
 };
 
 const HEAP = 'heap flags of the launcher';
 export const variants = ['from the shell', HEAP];
 export const notes = {
-  [HEAP]: '`netreel run` with its flags, and as `node netreel run` without: the tour, and 1,000 short containers' };
+  [HEAP]: '`netreel run` with its flags, and as `node netreel run` without: the tour, and 100 short containers' };
 
 /** The shell counts what its children took, in steps of 10 ms: so several at once. */
 const STARTS = 5;
@@ -46,16 +47,15 @@ function heapFlags(quick) {
   const long = join(home, 'long.yaml');
   writeFileSync(long, ['name: long', 'hosts: 3', 'steps:',
     '  - host1: docker network create -d overlay --attachable ov',
-    '  - host1: docker run -d --name web --network ov nginx', ...Array.from({ length: quick ? 50 : 1_000 },
+    '  - host1: docker run -d --name web --network ov nginx', ...Array.from({ length: quick ? 20 : 100 },
       (_, index) => `  - host${1 + index % 3}: docker run --rm --network ov busybox ping -c 1 web`)].join('\n'));
   try {
-    const runs = [['tour', join(ROOT, 'tour.yaml'), 3], ['long', long, 1]];
-    return Object.fromEntries(runs.flatMap(([name, file, starts]) =>
-      [['WithMs', []], ['WithoutMs', [process.execPath]]].map(([suffix, launcher]) => {
-        // V8 keeps compiled code for one set of flags, so a first start with these does not count.
-        cpuMs([...launcher, NETREEL, 'run', join(ROOT, 'tour.yaml')], env, 1);
-        return [name + suffix, cpuMs([...launcher, NETREEL, 'run', file], env, starts)];
-      })));
+    return Object.fromEntries([['WithMs', []], ['WithoutMs', [process.execPath]]].flatMap(([suffix, launcher]) => {
+      const runMs = (file) => cpuMs([...launcher, NETREEL, 'run', file], env, 1);
+      // V8 keeps compiled code for each set of flags, so the first start does not count.
+      runMs(TOUR);
+      return [[`tour${suffix}`, runMs(TOUR)], [`long${suffix}`, runMs(long)]];
+    }));
   } finally {
     rmSync(home, { recursive: true, force: true });
   }
