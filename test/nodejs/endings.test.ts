@@ -25,9 +25,9 @@ it('an error that nobody caught is shown with the traces of real Node.js', () =>
 it('inner objects of Node.js throw where real ones end the process', () => {
   const code = `
     const inside = (of) => of[Object.getOwnPropertySymbols(of).find((each) => /kHandle/.test(String(each)))];
-    const { createHash, createSecretKey } = require('crypto');
+    const { createHash, createSign } = require('crypto');
     const { BlockList } = require('net');
-    for (const call of [() => inside(createSecretKey('abc', 'utf8')).init(), () => inside(createHash('md5')).update(1),
+    for (const call of [() => inside(createSign('sha256')).init(), () => inside(createHash('md5')).update(1),
       () => inside(new BlockList()).addAddress({}), () => new (require('_http_common').HTTPParser)().initialize('x'),
       () => new (require('_http_common').HTTPParser)().initialize(1, {}, 0, 0, {})]) {
       try { call(); } catch ({ code }) { console.log(code); }
