@@ -48,6 +48,12 @@ export class DebuggedPrograms implements Debugging {
 
   /** Copies the program's output to the debugger at once, since its record is written only later. */
   private listen(sys: Beginning): void {
+    for (const number of [1, 2]) {
+      const description = sys.descriptors.get(number);
+      if (description === undefined) continue;
+      description.onWritten = (bytes) => this.observer.printed(Buffer.from(bytes).toString(), number === 2);
+    }
+    // The runtime's own messages, such as that of an uncaught error, do not go through descriptors.
     const { stdout, stderr } = sys;
     sys.stdout = (text) => {
       this.observer.printed(text, false);

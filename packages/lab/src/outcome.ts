@@ -26,7 +26,7 @@ export interface Outcome {
   readonly frames: number;
   readonly history: string;
   readonly checks: readonly CheckOutcome[];
-  /** What the verdict does not cover. Absent in runs of release 0.1.0. */
+  /** What the verdict does not cover. Absent for nothing, and in runs of release 0.1.0. */
   readonly caveats?: readonly CaveatGroup[];
   /** What real programs sent into a live lab; absent for nothing. */
   readonly realBytes?: number;

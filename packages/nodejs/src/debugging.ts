@@ -10,7 +10,7 @@ export const STEP_BEGINS = 'netreel:step-begins';
 export const STEP_ENDS = 'netreel:step-ends';
 
 /** What can be asked of a program that begins. */
-export type Beginning = Pick<Sys, 'pid' | 'container' | 'files' | 'now' | 'stdout' | 'stderr'>;
+export type Beginning = Pick<Sys, 'pid' | 'container' | 'files' | 'now' | 'stdout' | 'stderr' | 'descriptors'>;
 
 export interface Debugging {
   /** Undefined for a program that is not debugged. */

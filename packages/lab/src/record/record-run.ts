@@ -100,5 +100,5 @@ export function outcomeOf(manifest: RunManifest, mode: Outcome['mode'], checks: 
   return { run: manifest.run, seed: manifest.seed, mode,
     verdict: checks.every((check) => check.held) ? 'held' : 'failed',
     virtualNs: lived.until, wallMs: lived.wallMs, events: lived.records, frames: lived.frames, history: lived.history,
-    checks, caveats: lived.caveats };
+    checks, ...(lived.caveats.length === 0 ? {} : { caveats: lived.caveats }) };
 }

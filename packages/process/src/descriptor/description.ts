@@ -22,6 +22,8 @@ export abstract class Description {
   abstract readonly kind: DescriptionKind;
   /** O_NONBLOCK. The runtime that makes a call heeds it. */
   nonblocking = false;
+  /** Sees the bytes that are written, for a debugger. It must change nothing. */
+  onWritten: ((bytes: Uint8Array) => void) | undefined = undefined;
   private references = 0;
   private closed = false;
   private listeners: readonly (() => void)[] = [];
@@ -48,7 +50,7 @@ export abstract class Description {
   /** Takes as many bytes as there is room for, and returns their number. The caller may reuse `bytes`. */
   write(bytes: Uint8Array): number | Errno {
     if (this.closed) return 'EBADF';
-    return this.backlog === undefined ? this.send(bytes) : 'EAGAIN';
+    return this.backlog === undefined ? this.sendObserved(bytes) : 'EAGAIN';
   }
 
   /** A blocking write for callers that cannot wait: what finds no room is sent as room appears, before any close. */
@@ -132,13 +134,19 @@ export abstract class Description {
     return this.writing ??= new TextWriting(this);
   }
 
+  private sendObserved(bytes: Uint8Array): number | Errno {
+    const count = this.send(bytes);
+    if (typeof count === 'number') this.onWritten?.(bytes.subarray(0, count));
+    return count;
+  }
+
   private flush(): void {
     const { backlog } = this;
     if (backlog === undefined || this.isFlushing) return;
     this.isFlushing = true;
     let count: number | Errno = 0;
     while (backlog.sizeBytes > 0 && typeof count === 'number') {
-      count = this.send(backlog.peek()!);
+      count = this.sendObserved(backlog.peek()!);
       if (typeof count === 'number') backlog.take(count);
     }
     this.isFlushing = false;
