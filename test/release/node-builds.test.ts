@@ -69,7 +69,7 @@ describe.each([process.execPath, ...nodes])('%s', (by) => {
     expect(await verify(by, name)).toMatch(/^✓/);
   });
 
-  it.each(['shop', ...Object.keys(FOR_SAME_VERSION)])('verifies %s, or says that it is another version', async (name) => {
+  it.each(['shop', ...Object.keys(FOR_SAME_VERSION)])('verifies %s, or names the other version', async (name) => {
     expect(await verify(by, name))
       .toMatch(versionOf(by) === `${process.version}\n` ? /^✓/ : /^✓|did not do the same.*\n.*Node\.js v\S+, here v/);
   });
