@@ -9,7 +9,8 @@ import { ROOT, temporaryFolder } from './command.js';
 
 const FOLDER = join(ROOT, '.netreel', 'nodes');
 const nodeOf = (version: string): string => join(FOLDER, version, 'bin', 'node');
-const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : []).filter((version) => existsSync(nodeOf(version)));
+const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : [])
+  .filter((version) => existsSync(nodeOf(version)) && !process.versions.node.startsWith(`${version}.`));
 if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs on other versions are skipped\n');
 
 /** What depends on the internals of Node.js. */
