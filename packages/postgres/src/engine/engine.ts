@@ -13,7 +13,7 @@ import type { Imports, ModuleFactory, ModuleOptions, PostgresModule } from './em
 import { Extensions } from './extensions.js';
 import { mountable } from './mounted-folder.js';
 import { type EngineParts, packageFolder } from './parts.js';
-import { Instance, Memory, type WasmInstance, type WasmMemory } from './web-assembly.js';
+import { type WasmInstance, type WasmMemory, webAssembly } from './web-assembly.js';
 
 export interface EngineOptions {
   readonly parts: Omit<EngineParts, 'image'>;
@@ -77,7 +77,7 @@ export class Engine {
   }
 
   static async start({ parts, data, database, settings, systemSettings, log }: EngineOptions): Promise<Engine> {
-    const memory = new Memory({ initial: WASM_PAGES, maximum: WASM_PAGES_MAX });
+    const memory = new (webAssembly().Memory)({ initial: WASM_PAGES, maximum: WASM_PAGES_MAX });
     const clock = new EngineClock(() => new DataView(memory.buffer));
     let engine: Engine | undefined = undefined;
     const { module, instance } = await load(parts, memory, { clock, alarm: () => engine?.alarm(), log: (line) => {
@@ -188,7 +188,7 @@ async function load({ module: code, head, files }: EngineOptions['parts'], memor
   let instance: WasmInstance;
   const instantiateWasm: ModuleOptions['instantiateWasm'] = (imports: Imports, done) => {
     clock.attach(imports, alarm);
-    instance = new Instance(code, imports);
+    instance = new (webAssembly().Instance)(code, imports);
     done(instance, head);
     return {};
   };

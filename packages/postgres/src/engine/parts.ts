@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { PGLITE_FOLDER } from '../places.js';
 import { readRecord } from './change-record.js';
 import type { Changes } from './data-folder.js';
-import { Module, type WasmModule } from './web-assembly.js';
+import { type WasmModule, webAssembly } from './web-assembly.js';
 
 export interface EngineParts {
   readonly module: WasmModule;
@@ -37,6 +37,6 @@ export function engineParts(folder: string): EngineParts {
 export function codeAndFiles(): Omit<EngineParts, 'image'> {
   const folder = packageFolder();
   const code = readFileSync(join(folder, 'pglite.wasm'));
-  return { module: new Module(code), head: code.subarray(0, HEAD_BYTES),
+  return { module: new (webAssembly().Module)(code), head: code.subarray(0, HEAD_BYTES),
     files: new Uint8Array(readFileSync(join(folder, 'pglite.data'))).buffer };
 }

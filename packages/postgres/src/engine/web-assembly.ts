@@ -11,5 +11,6 @@ interface WebAssemblyObject {
   readonly Instance: new (module: WasmModule, imports: object) => WasmInstance;
 }
 
-export const { Memory, Module, Instance } =
+/** A function, as every lab loads this module, and `node --jitless` has no WebAssembly. */
+export const webAssembly = (): WebAssemblyObject =>
   (globalThis as unknown as { readonly WebAssembly: WebAssemblyObject }).WebAssembly;
