@@ -2,7 +2,8 @@
 
 import { SideBySide } from './side-by-side.js';
 
-jest.mock('../../packages/nodejs/src/secure/openssl.js', () => ({ openSsl: () => undefined }));
+jest.mock('../../packages/nodejs/src/secure/openssl.js', () =>
+  ({ openSsl: () => undefined, withoutOpenSsl: () => 'TLS without access to OpenSSL' }));
 
 const refused = 'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM';
 

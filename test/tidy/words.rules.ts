@@ -3,7 +3,8 @@ import { expectNone, files, isCode, isText, read, sourceOf } from './tree.js';
 
 describe('words', () => {
   it('no marker, no path of one machine, no stray print is left in any file', () => {
-    expectNone(files.filter((path) => isText(path) && path !== 'pnpm-lock.yaml')
+    // The answers of a recording name paths of its simulated hosts.
+    expectNone(files.filter((path) => isText(path) && path !== 'pnpm-lock.yaml' && !path.endsWith('.answers.json'))
       .flatMap((path) => checkText(path, read(path))));
   });
 

@@ -48,7 +48,7 @@ describe('a published port', () => {
     lab.typed('host1', 'docker run -d --name web -p 8080:80 -p 127.0.0.1:53:53/udp --restart always nginx');
     lab.typed('host1', 'docker run -d --name other -p 9090:90 nginx');
     lab.typed('host1', 'docker rm -f other');
-    lab.order('host1', { type: 'FaultOrdered', rule: { id: 'dark', from: ['host1'], to: [], match: {},
+    lab.order('host1', { type: 'FaultOrdered', rule: { id: 'dark', from: ['host1'], to: [], traffic: {},
       effect: { kind: 'power-loss' }, until: lab.now + SECOND } } as unknown as AnyRecord);
     lab.wait(2 * SECOND);
     const ports = [{ protocol: 'udp', address: 0x7f00_0001, port: 53 }, { protocol: 'tcp', address: 0, port: 8080 }];
