@@ -90,7 +90,8 @@ export class StatusPoll extends Handle {
 
   start(given: unknown, intervalMs: number): number {
     this.#places.node.loop.handles.add(this);
-    this.#look(typedPath(given), Math.max(1, intervalMs) * MILLISECOND);
+    // libuv takes the interval as an unsigned number, and 0 as 1 ms.
+    this.#look(typedPath(given), Math.max(1, intervalMs >>> 0) * MILLISECOND);
     return 0;
   }
 
