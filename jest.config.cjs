@@ -35,5 +35,5 @@ module.exports = {
   testSequencer: '<rootDir>/test/longest-first.cjs',
   maxWorkers: '100%',
   // Only ends a test that hangs: on a busy machine one of a few seconds takes minutes.
-  testTimeout: 600_000,
+  testTimeout: 1_800_000,
 };

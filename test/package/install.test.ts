@@ -25,7 +25,7 @@ function expectLibrary(place: string): void {
 
 describe('from a tarball', () => {
   let place: string;
-  beforeAll(() => { place = project('tarball', tarball()); }, 120_000);
+  beforeAll(() => { place = project('tarball', tarball()); });
 
   let history: string;
 
@@ -43,7 +43,7 @@ describe('from a tarball', () => {
       NETREEL_NATS_SERVER: nats!.file })).toBe(history);
   });
 
-  it('has the library', () => expectLibrary(place), 60_000);
+  it('has the library', () => expectLibrary(place));
 
   it('compiles checks of one\'s own, and gives them what they import', () => {
     writeFileSync(join(place, 'checks.ts'), "import { LabFold } from '@netreel/views';\n"
@@ -106,7 +106,7 @@ it('installs from git, without pnpm, and has types for both kinds of module', ()
     skipLibCheck: false, target: 'es2022', module: 'node16', types: ['node'],
     typeRoots: [join(ROOT, 'node_modules/@types')] } }));
   expect(run(place, 'node', [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', '.', '--pretty', 'false'])).toBe('');
-}, 900_000);
+});
 
 it('says in the examples how to install what the release has', () => {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { version: string };

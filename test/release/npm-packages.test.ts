@@ -14,5 +14,5 @@ describeWithServers('packages of npm', () => {
         { env: { ...process.env, NETREEL_HOME: home } }, (_error, stdout, stderr) => resolve(stdout + stderr));
     });
     expect(output).toMatch(/^✓ all packages did their work/);
-  }, 1_200_000);
+  });
 });

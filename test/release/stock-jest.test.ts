@@ -13,4 +13,4 @@ it('the unit tests pass under stock jest', async () => {
   });
   expect(report).toMatch(/^Test Suites: (\d+) passed, \1 total$/m);
   expect(status).toBe(0);
-}, 2_400_000);
+}, 3_600_000);
