@@ -2,11 +2,11 @@
 
 import { runTrial } from '@netreel/explore';
 import { NodeMaker } from '@netreel/host';
-import { type ReachMatrix, portLabel, reachChanges, surveyReach } from '@netreel/reach';
+import { type ReachFilter, type ReachMatrix, portLabel, reachChanges, surveyReach } from '@netreel/reach';
 import { readScenario } from '@netreel/scenario';
 import { ScenarioOperator, World } from '@netreel/world';
 
-function survey(text: string): ReachMatrix {
+function survey(text: string, filter: ReachFilter = {}): ReachMatrix {
   const scenario = readScenario('reach.yaml', text);
   const maker = new NodeMaker();
   maker.onFailure = ({ error }) => { throw error; };
@@ -14,7 +14,7 @@ function survey(text: string): ReachMatrix {
   const operator = new ScenarioOperator(scenario);
   world.run(operator);
   expect(operator.results.flatMap(({ complaints, stderr }) => complaints.map((each) => each + stderr))).toEqual([]);
-  return { at: world.until, ...surveyReach(world, maker.nodes) };
+  return { at: world.until, ...surveyReach(world, maker.nodes, filter) };
 }
 
 const cellsAt = ({ cells }: ReachMatrix, port: string) =>
@@ -127,6 +127,40 @@ steps:
   expect(probeOf(matrix, 'outside', 'web 80/tcp')).toMatchObject({ state: 'open', address: '192.168.65.11:2222' });
 });
 
+it('names the route that the rules of ip rule choose, also by a mark', () => {
+  const matrix = survey(`
+hosts: 2
+steps:
+  - host2: docker run -d --name web --network host nginx
+  - host2: docker run -d --name cache --network host redis
+  - host1: ip route add 192.168.65.12/32 dev eth0 table 100
+  - host1: ip route add 192.168.65.8/29 dev eth0 table 200
+  - host1: ip rule add from 192.168.65.11 table 100
+  - host1: ip rule add fwmark 7 table 200
+  - host1: iptables -t mangle -A OUTPUT -p tcp --dport 6379 -j MARK --set-mark 7
+  - wait: 1s
+`);
+  expect(probeOf(matrix, 'host1', 'web 80/tcp')!.decidedBy).toBe('route 192.168.65.12/32 dev eth0 table 100');
+  expect(probeOf(matrix, 'host1', 'cache 6379/tcp')!.decidedBy).toBe('route 192.168.65.8/29 dev eth0 table 200');
+});
+
+it('a survey of one pair agrees with the whole one where an ARP entry is stale', () => {
+  const moved = `
+engine: 26
+hosts: 1
+steps:
+  - host1: docker run -d --name client busybox sleep 1d
+  - host1: docker run -d --name old busybox sleep 1d
+  - host1: docker exec client ping -c 1 172.17.0.3
+  - host1: docker rm -f old
+  - host1: docker run -d --name game --mac-address 02:00:00:00:00:09 nicolaka/netshoot nc -u -l 4000
+  - wait: 1s
+`;
+  const { cells } = survey(moved, { from: ['client'], to: ['game'] });
+  expect(cells).toMatchObject([{ state: 'open' }]);
+  expect(survey(moved).cells).toContainEqual(cells[0]);
+});
+
 it('the neighbour joins the subnet of a macvlan network, which its host does not reach', () => {
   const matrix = survey(`
 hosts: 1
@@ -169,6 +203,13 @@ describe('a swarm', () => {
     expect(probeOf(matrix, 'near', 'web 80/tcp')!.state).toBe('open');
   });
 
+  it('a task is not reachable because its service is', () => {
+    const steps = ['web', 'web.1', 'web.2'].map((to) => `  - reachable: { from: near, to: ${to}, port: 80 }\n`);
+    const text = `${swarm('{ partition: [[host1], [host2]], for: 1s }')}\n${steps.join('')}`;
+    expect(runTrial(readScenario('reach.yaml', text)).failures.map(({ detail }) => detail))
+      .toEqual([expect.stringMatching(/^port closed: near does not reach web\.[12] 80\/tcp/)]);
+  });
+
   it('loss closes no port', () => {
     expect(reachChanges(survey(swarm()), survey(swarm('{ loss: 30% }'))).filter(({ before }) => before === 'open'))
       .toEqual([]);
@@ -201,6 +242,20 @@ describe('the steps reachable and unreachable', () => {
       'unreachable: { from: outside, to: api }')).toEqual([
       'nothing to probe: no running container, service or host is called dv',
       'nothing to probe: db does not listen on port 22', 'nothing to probe: api does not listen on any port']);
+  });
+
+  it('fail for a sender that has no probe, although another has', () => {
+    expect(failuresOf('reachable: { from: [api, neighbour], to: outside }',
+      'host1: iptables -I DOCKER-USER -d 203.0.113.10 -j DROP', 'unreachable: { from: [api, neighbour], to: outside }',
+      'reachable: { from: [api, db], to: db, port: 6379 }', 'unreachable: { from: db, to: db, port: any }'))
+      .toEqual([...Array<string>(2).fill('nothing to probe: one router plays both neighbour and outside'),
+        'nothing to probe: db is the only sender']);
+  });
+
+  it('take a port without an address for closed', () => {
+    expect(failuresOf('host1: docker run -d --name lone --network none nginx', 'wait: 1s',
+      'unreachable: { from: [outside, api], to: lone }', 'reachable: { from: [lone, api], to: lone, port: 80 }'))
+      .toEqual([expect.stringMatching(/^port closed: api does not reach lone 80\/tcp .*no address that the sender/)]);
   });
 
   it('do not take probes that were lost by chance for a closed port', () => {

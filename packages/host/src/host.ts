@@ -179,7 +179,6 @@ export class HostNode implements Behaviour {
     this.life.kill();
     this.faults.isLasting = true;
     this.processes.freeze(isProxy);
-    this.kernel.neighbourRoom.liftLimit();
   }
 
   /** Frames between containers are looked at only while a rule is about them. */

@@ -1,9 +1,10 @@
 // Looking at frames without touching them: taps side by side, and packet sockets (AF_PACKET) as tcpdump opens them.
 
 import type { SimTime } from '@netreel/sim';
-import { Frame, segmentsOf } from '@netreel/wire';
+import { type Address, Frame, segmentsOf } from '@netreel/wire';
 import type { Tap } from './contract.js';
 import type { DropReason } from './drop.js';
+import type { Path } from './network/path.js';
 import type { Errno } from './sockets.js';
 import type { LinkRow } from './tables.js';
 
@@ -45,6 +46,10 @@ export class TapFan implements Tap {
 
   ruled(netns: string, by: string, frame: Frame): void {
     for (const tap of this.taps) tap.ruled?.(netns, by, frame);
+  }
+
+  routed(path: Path<Address>, frame: Frame): void {
+    for (const tap of this.taps) tap.routed?.(path, frame);
   }
 }
 

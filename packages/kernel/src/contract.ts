@@ -9,6 +9,7 @@ import type { DropReason } from './drop.js';
 import type { KernelEvent } from './events.js';
 import type { FlowCache } from './flow-cache/flow-cache.js';
 import type { NeighbourRoom } from './network/neighbour-room.js';
+import type { Path } from './network/path.js';
 import type { SnmpCounters } from './network/snmp.js';
 import type { KernelTables, LinkRow } from './tables.js';
 
@@ -40,6 +41,8 @@ export interface Tap {
   dropped(where: string, reason: DropReason, frame: Frame | undefined, by: string): void;
   /** A rule or policy has translated or accepted the first packet of a flow. `frame` starts at its IP header. */
   ruled?(netns: string, by: string, frame: Frame): void;
+  /** A namespace sends a packet of its own by `path`. `frame` starts at its IP header. */
+  routed?(path: Path<Address>, frame: Frame): void;
 }
 
 /** Has its way with frames that cross a veth pair; there only while somebody wants that. */

@@ -14,6 +14,9 @@ export type DropReason =
   | 'not-encrypted' | 'ipvlan-private'
   | 'device-gone' | 'fault';
 
+/** Copies of a flooded frame end like this on every port but one, which is no loss. */
+export const FLOOD_ENDS: ReadonlySet<string> = new Set<DropReason>(['not-for-us', 'flood-empty']);
+
 export interface DropCount { readonly where: string; readonly reason: DropReason; readonly count: number }
 
 interface Loss {

@@ -26,7 +26,8 @@ export { VXLAN_OVERHEAD_BYTES } from './device/vxlan.js';
 export { FDB_AGEING_NS } from './device/bridge.js';
 export type { Crossing, KernelPort, KernelCore, Device, DeviceCounters, Stack, Tap,
   TunnelReceiver } from './contract.js';
-export type { DropCount, DropReason } from './drop.js';
+export { type DropCount, type DropReason, FLOOD_ENDS } from './drop.js';
+export type { Path } from './network/path.js';
 export type {
   UdpSocket, UdpNotice, IcmpSocket, KeepaliveTimes, StreamSocket, TcpInfo, TcpSocket, TcpListener, SocketFactory,
     Datagram, IcmpMessage, IcmpNotice, Errno,

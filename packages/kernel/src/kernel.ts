@@ -13,7 +13,7 @@ import { type DummySpec, type IpvlanSpec, type MacvlanSpec, type VlanSpec, addDu
 import {
   appendRule, createChain, deleteChain, deleteRule, forgetFlows, insertRule, setPolicy,
 } from './control/filter.js';
-import { addFdb, addNeighbour, deleteFdb, deleteNeighbour } from './control/forwarding.js';
+import { addFdb, addNeighbour, deleteFdb, deleteNeighbour, flushNeighbours } from './control/forwarding.js';
 import { deleteLink, noMaster, setMac, setMaster, setMtu, setNetns } from './control/links.js';
 import {
   type Route6Spec, addAddress6, addNeighbour6, addRoute6, deleteAddress6, deleteRoute6, setForwarding6, setIpv6,
@@ -357,6 +357,8 @@ export class Kernel implements KernelCore {
   deleteNeighbour(link: LinkReference, address: Ipv4): Refused | undefined {
     return deleteNeighbour(this, link, address);
   }
+
+  flushNeighbours(): void { flushNeighbours(this); }
 
   /** `mac` 0 adds one more end to the flood list; a second row for any other MAC is refused, unless `replace`. */
   addFdb(link: LinkReference, mac: Mac, remote: Address, replace = false): Refused | undefined {

@@ -3,7 +3,7 @@
 import type { SimTime } from '@netreel/sim';
 import type { Judgement } from '@netreel/views';
 import type { ReachExpectation, Step, StepResult } from '@netreel/world';
-import { type ReachCell, type ReachFilter, type ReachMatrix, isSelected, portLabel } from './matrix.js';
+import { type Party, type ReachCell, type ReachFilter, type ReachMatrix, isSelected, portLabel } from './matrix.js';
 
 type Surveyed = Omit<ReachMatrix, 'at'>;
 
@@ -21,26 +21,36 @@ Judgement[] {
   }));
 }
 
-function complaintOf({ parties, cells }: Surveyed, expected: ReachExpectation): string | undefined {
-  const { isReachable, from, to, port, protocol } = expected;
-  const missing = [...from, ...to].find((name) => !parties.some((party) => isSelected(party, [name])));
+function complaintOf(surveyed: Surveyed, expected: ReachExpectation): string | undefined {
+  const { from, to } = expected;
+  const missing = [...from, ...to].find((name) => !surveyed.parties.some((party) => isSelected(party, [name])));
   if (missing !== undefined) return `nothing to probe: no running container, service or host is called ${missing}`;
-  const named = (name: string): ReadonlySet<string> =>
-    new Set(parties.filter((party) => isSelected(party, [name])).map((party) => party.name));
-  for (const target of to) {
-    const owners = named(target);
-    for (const sender of from.flatMap((name) => [...named(name)])) {
-      const own = cells.filter((cell) => cell.from === sender && owners.has(cell.to));
-      const best = own.find(({ state }) => state === 'open') ?? own.find(({ state }) => state === 'unknown') ?? own[0];
-      if (best !== undefined && best.state !== (isReachable ? 'open' : 'closed')) return describe(best);
-    }
+  return to.map((target) => complaintAbout(target, surveyed, expected)).find((each) => each !== undefined);
+}
+
+/** Every sender needs a probe, except the target itself: a sender without one is neither open nor closed. */
+function complaintAbout(target: string, { parties, cells }: Surveyed, expected: ReachExpectation): string | undefined {
+  const { isReachable, from, port, protocol } = expected;
+  // A service may lead to any of its tasks, so to reach it proves nothing about one of several.
+  const isOtherwiseReached = ({ kind, name, aliases }: Party): boolean =>
+    isReachable && kind === 'service' && name !== target && aliases.length > 1;
+  const owners = new Set(parties.filter((party) => isSelected(party, [target]) && !isOtherwiseReached(party))
+    .map(({ name }) => name));
+  const probed = cells.filter((cell) => owners.has(cell.to));
+  // A service sends by its tasks, which its name selects too.
+  const senders = parties.filter((party) => party.kind !== 'service' && isSelected(party, from));
+  const where = port === undefined ? 'any port' : `port ${port}${protocol === undefined ? '' : `/${protocol}`}`;
+  for (const { name, kind } of senders) {
+    const own = probed.filter((cell) => cell.from === name);
+    const best = own.find(({ state }) => state === 'open') ?? own.find(({ state }) => state === 'unknown') ?? own[0];
+    if (best !== undefined && best.state !== (isReachable ? 'open' : 'closed')) return describe(best);
+    if (best !== undefined || owners.has(name)) continue;
     // Without a listener every probe fails, whatever the firewall does.
-    if (!cells.some((cell) => owners.has(cell.to))) {
-      const where = port === undefined ? 'any port' : `port ${port}${protocol === undefined ? '' : `/${protocol}`}`;
-      return `nothing to probe: ${target} does not listen on ${where}`;
-    }
+    return kind === 'neighbour' && owners.has('outside')
+      ? 'nothing to probe: one router plays both neighbour and outside'
+      : `nothing to probe: ${target} does not listen on ${where}`;
   }
-  return undefined;
+  return probed.length > 0 ? undefined : `nothing to probe: ${target} is the only sender`;
 }
 
 function describe(cell: ReachCell): string {

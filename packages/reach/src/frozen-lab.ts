@@ -30,10 +30,22 @@ export class FrozenLab {
   }
 
   /**
+   * Forgets what ARP and NDP have learnt. A stale entry would close a port until some probe renews it, so a result
+   * would depend on the probes before it. A table that a fault has limited stays as it is.
+   */
+  renewNeighbours(): void {
+    for (const [node, { kernel }] of this.nodes) {
+      if (kernel.neighboursMost === Infinity) this.act(node, () => kernel.flushNeighbours());
+      kernel.neighbourRoom.liftLimit();
+    }
+    this.announceAddresses();
+  }
+
+  /**
    * Has every container announce its addresses once, and its neighbours note them. Otherwise each pair would flood its
    * bridge with an ARP request, which takes cubic time. A fault may treat the two directions differently.
    */
-  announceAddresses(): void {
+  private announceAddresses(): void {
     if ([...this.nodes.values()].some(({ faults }) => faults.rules.size > 0)) return;
     for (const [node, { kernel }] of this.nodes) {
       kernel.arpAccept = true;

@@ -1,8 +1,9 @@
 // What the kernels and the underlay do to a probe's packets: the rules that let them pass, and their losses.
 
 import { type FaultRule, describeFault, isAboutTraffic } from '@netreel/host';
-import type { DropReason } from '@netreel/kernel';
+import { type DropReason, FLOOD_ENDS, type Path } from '@netreel/kernel';
 import type { FrameBytes } from '@netreel/sim';
+import type { Address } from '@netreel/wire';
 import type { FrozenLab } from './frozen-lab.js';
 import { portsOf } from './packet-ports.js';
 
@@ -10,6 +11,8 @@ import { portsOf } from './packet-ports.js';
 export interface PacketWatcher {
   /** The probe's local port, by which its packets are recognised. */
   readonly port: number;
+  /** The way by which the probe left its sender. */
+  path: Path<Address> | undefined;
   /** `describe` is called only if the text is needed. */
   passed(describe: () => string): void;
   lost(loss: Loss, isOwn: boolean): void;
@@ -25,9 +28,6 @@ export interface Loss {
 const FINAL: ReadonlySet<DropReason> = new Set<DropReason>(['filtered', 'no-route', 'not-forwarding', 'martian',
   'port-unreachable', 'protocol-unreachable', 'link-down', 'no-carrier', 'ttl-exceeded', 'no-real-server',
   'no-tunnel-row', 'unknown-vni', 'no-association', 'not-encrypted', 'ipvlan-private']);
-
-/** Copies of a flooded frame end like this on every port but one. */
-const FLOOD_ENDS: ReadonlySet<DropReason> = new Set<DropReason>(['not-for-us', 'flood-empty', 'ipv6-off']);
 
 const CERTAIN_PPM = 1_000_000;
 
@@ -47,8 +47,13 @@ export function watchLosses(lab: FrozenLab, current: () => PacketWatcher | undef
         const watcher = current();
         if (belongsTo(watcher, frame)) watcher!.passed(() => `${lab.placeName(node, netns)}: ${by}`);
       },
+      routed: (path, frame) => {
+        const watcher = current();
+        if (watcher?.path === undefined && belongsTo(watcher, frame)) watcher!.path = path;
+      },
       dropped: (where, reason, frame, by) => {
-        if (FLOOD_ENDS.has(reason)) return;
+        // Multicasts of NDP also reach the links that have IPv6 off.
+        if (FLOOD_ENDS.has(reason) || reason === 'ipv6-off') return;
         report(frame, reason === 'fault' ? lossByFault([...rules.values()].filter(dropsInside))
           : { kind: kindOf(reason), describe: () => `${lab.placeName(node, where)}: ${by === '' ? reason : by}` });
       },

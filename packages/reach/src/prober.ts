@@ -1,9 +1,10 @@
 // Sends one probe at a time through a frozen lab. A probe is a TCP connection or a UDP datagram that carries a token;
 // it has reached a port when that port's socket reads the token.
 
-import type { Errno, ListeningSocket, SocketFactory, StreamSocket, TcpSocket, UdpSocket } from '@netreel/kernel';
+import { type Errno, type ListeningSocket, type Path, ROUTE_TABLES, type SocketFactory, type StreamSocket,
+  type TcpSocket, type UdpSocket, formatTable } from '@netreel/kernel';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
-import { type Address, read32, write32 } from '@netreel/wire';
+import { type Address, formatAddress, isUnspecified, read32, write32 } from '@netreel/wire';
 import type { FrozenLab } from './frozen-lab.js';
 import { type Loss, type PacketWatcher, watchLosses } from './losses.js';
 import type { ReachState } from './matrix.js';
@@ -22,7 +23,6 @@ export interface ProbeOutcome {
   readonly state: ReachState;
   /** The socket that read the token. */
   readonly reached?: ListeningSocket;
-  /** Empty if the probe arrived and no rule had a say. */
   readonly decidedBy: string;
 }
 
@@ -103,6 +103,7 @@ export class Prober {
 
 class Attempt implements PacketWatcher {
   reached: ListeningSocket | undefined = undefined;
+  path: Path<Address> | undefined = undefined;
   deadline: SimTime = 0;
   private startedAt: SimTime = 0;
   private socket: TcpSocket | UdpSocket | undefined = undefined;
@@ -177,7 +178,8 @@ class Attempt implements PacketWatcher {
   outcome(): ProbeOutcome {
     const { reached, ownLoss, lastLoss, chanceLoss, error } = this;
     if (reached !== undefined) {
-      return { state: 'open', reached, decidedBy: [...new Set(this.passes.map((describe) => describe()))].join('; ') };
+      const rules = [...new Set(this.passes.map((describe) => describe()))];
+      return { state: 'open', reached, decidedBy: rules.length > 0 ? rules.join('; ') : describePath(this.path) };
     }
     if (ownLoss?.kind === 'final') return { state: 'closed', decidedBy: ownLoss.describe() };
     if (chanceLoss !== undefined) return { state: 'unknown', decidedBy: chanceLoss.describe() };
@@ -185,4 +187,13 @@ class Attempt implements PacketWatcher {
     const loss = ownLoss !== undefined || error === undefined ? lastLoss ?? ownLoss : undefined;
     return { state: 'closed', decidedBy: loss?.describe() ?? error ?? 'no answer' };
   }
+}
+
+/** The route that the sender's kernel chose, in the words of `ip route`. */
+function describePath(path: Path<Address> | undefined): string {
+  if (path?.route === undefined) return path?.kind === 'local' ? 'local address' : 'on the link';
+  const { route, link } = path;
+  return ['route', route.prefix === 0 ? 'default' : `${formatAddress(route.destination)}/${route.prefix}`,
+    ...isUnspecified(route.gateway) ? [] : ['via', formatAddress(route.gateway)], 'dev', link!.name,
+    ...'table' in route && route.table !== ROUTE_TABLES.main ? ['table', formatTable(route.table)] : []].join(' ');
 }

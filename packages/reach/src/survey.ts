@@ -2,9 +2,9 @@
 // copy of the lab decide what arrives.
 
 import { HOST_NETNS, type LiveNode, OUTSIDE_ADDRESS } from '@netreel/host';
-import type { Kernel, ListeningSocket } from '@netreel/kernel';
-import { type Address, IPV6_LOOPBACK, formatAddress, inSubnet, inSubnet6, isLinkLocalIpv6, isLoopbackIpv4,
-  isUnspecified, withoutZone } from '@netreel/wire';
+import type { ListeningSocket } from '@netreel/kernel';
+import { type Address, IPV6_LOOPBACK, formatAddress, inSubnet, isLinkLocalIpv6, isLoopbackIpv4,
+  withoutZone } from '@netreel/wire';
 import type { World } from '@netreel/world';
 import { FrozenLab } from './frozen-lab.js';
 import { type Party, type ProbeResult, type ReachCell, type ReachFilter, type ReachMatrix, type ReachState,
@@ -27,7 +27,7 @@ export function surveyReach(world: World, nodes: ReadonlyMap<number, LiveNode>, 
 Omit<ReachMatrix, 'at'> {
   const lab = new FrozenLab(world, nodes);
   const survey = new Survey(lab, filter);
-  if (filter.from === undefined && filter.to === undefined) lab.announceAddresses();
+  lab.renewNeighbours();
   // The neighbour changes the router, which the probes of all others cross.
   const senders = survey.residents.filter((each) => isSelected(each, filter.from));
   const cells = new Map([...senders].sort((a, b) => Number(a.kind === 'neighbour') - Number(b.kind === 'neighbour'))
@@ -78,6 +78,9 @@ class Survey {
         const known = target && results.get(target)?.[familyOf(destination)];
         if (known?.every(isNotOpen) === true) known.push({ address, state: 'open', decidedBy: outcome.decidedBy });
       }
+    }
+    for (const [target, { ipv4, ipv6 }] of results) {
+      if (ipv4.length + ipv6.length === 0) ipv4.push(withoutAddress(target));
     }
     return [...results].flatMap(([{ owner, protocol, port }, byFamily]) => (['ipv4', 'ipv6'] as const)
       .filter((family) => byFamily[family].length > 0).map((family) => {
@@ -143,13 +146,17 @@ class Survey {
         const next = this.prober.send(probe);
         if (RANK[next.state] <= RANK[outcome.state]) outcome = next;
       }
-      const { kernel } = this.lab.nodes.get(probe.node)!;
-      if (outcome.decidedBy === '') outcome = { ...outcome, decidedBy: routeOf(kernel, probe) };
       if (undo !== undefined) this.lab.act(probe.node, undo);
       this.outcomes.set(key, outcome);
     }
     return [address, outcome];
   }
+}
+
+/** The result for a port that has no address for the sender to try, as in a container on network `none`. */
+function withoutAddress({ destinations: [first], port }: ListeningPort): ProbeResult {
+  return { address: formatEndpoint(first?.address ?? 0, port), state: 'closed',
+    decidedBy: 'it has no address that the sender can use' };
 }
 
 const isNotOpen = ({ state }: ProbeResult): boolean => state !== 'open';
@@ -158,18 +165,4 @@ const familyOf = ({ address }: Destination): Family => (typeof address === 'numb
 
 function formatEndpoint(address: Address, port: number): string {
   return typeof address === 'number' ? `${formatAddress(address)}:${port}` : `[${withoutZone(address)}]:${port}`;
-}
-
-/** The sender's route of a probe that arrived without a rule's say. */
-function routeOf(kernel: Kernel, { netns, address }: Probe): string {
-  const { links, routes, routes6 } = kernel.tables.netns.get(netns)!;
-  const isLocal = links.map((index) => kernel.link(index)!)
-    .some(({ addresses, addresses6 }) => [...addresses, ...addresses6].some((own) => own.address === address));
-  const route = typeof address === 'number' ? routes.find((each) => inSubnet(address, each.destination, each.prefix))
-    : routes6.find((each) => inSubnet6(withoutZone(address), each.destination, each.prefix));
-  if (isLocal) return 'local address';
-  if (route === undefined) return 'on the link';
-  const { destination, prefix, gateway, link } = route;
-  return `route ${prefix === 0 ? 'default' : `${formatAddress(destination)}/${prefix}`}`
-    + `${isUnspecified(gateway) ? '' : ` via ${formatAddress(gateway)}`} dev ${kernel.link(link)!.name}`;
 }

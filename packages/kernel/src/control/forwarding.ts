@@ -32,6 +32,18 @@ export function deleteNeighbour(kernel: Kernel, link: LinkReference, address: Ip
   return undefined;
 }
 
+/** Deletes the rows that ARP and NDP have learnt, in all namespaces. */
+export function flushNeighbours({ tables, port }: Kernel): void {
+  for (const { index: link, neighbours, neighbours6 } of tables.links.values()) {
+    for (const { address, state } of [...neighbours.values()]) {
+      if (state !== 'PERMANENT') port.emit({ type: 'NeighbourDeleted', link, address });
+    }
+    for (const { address, state } of [...neighbours6.values()]) {
+      if (state !== 'PERMANENT') port.emit({ type: 'Neighbour6Deleted', link, address });
+    }
+  }
+}
+
 export function addFdb(kernel: Kernel, link: LinkReference, mac: Mac, remote: Address,
   replace: boolean): Refused | undefined {
   const row = kernel.link(link);

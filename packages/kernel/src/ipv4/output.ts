@@ -51,8 +51,10 @@ export class Output {
     this.core.flowCache.trace?.encapsulates(frame, this, this.counters);
     if (this.routes.hasPolicy) path = this.routes.findFor(frame, 'lo', 0, path);
     const way = this.filter.active ? this.pastRules(path, frame) : path;
-    if (way !== undefined) this.sendOn(way, frame);
-    return way !== undefined;
+    if (way === undefined) return false;
+    this.core.tap?.routed?.(way, frame);
+    this.sendOn(way, frame);
+    return true;
   }
 
   /** The way that an own packet takes after the rules have seen it; undefined when they dropped it. */

@@ -56,7 +56,7 @@ export class Routes {
     if (usual.link === link) return usual;
     const route = this.namespace?.routes.find((each) => each.link === link.index
       && inSubnet(target, each.destination, each.prefix));
-    return this.path(target, 'unicast', link, route === undefined || route.gateway === 0 ? target : route.gateway, 0);
+    return this.path(target, 'unicast', link, route === undefined || route.gateway === 0 ? target : route.gateway);
   }
 
   /** The way of the packet at `frame.start` under the routing rules. `plain` is what {@link find} says of it. */
@@ -71,7 +71,7 @@ export class Routes {
     if (route === undefined || 'errno' in route) {
       return new Path(target, 'unreachable', undefined, undefined, 0, 0, route);
     }
-    return this.path(target, 'unicast', this.core.tables.links.get(route.link)!, route.gateway || target, route.source);
+    return this.path(target, 'unicast', this.core.tables.links.get(route.link)!, route.gateway || target, route);
   }
 
   private lookUp(target: Ipv4): Path {
@@ -166,15 +166,15 @@ export class Routes {
     const local = this.locals.has(target) || (isLoopbackIpv4(target) && this.loopback !== undefined);
     if (local) return this.localPath(target);
     const onLink = this.broadcasts.get(target);
-    if (onLink !== undefined) return this.path(target, 'broadcast', onLink, target, 0);
+    if (onLink !== undefined) return this.path(target, 'broadcast', onLink, target);
     if (target === LIMITED_BROADCAST) return this.limitedBroadcast();
     const group = isMulticastIpv4(target);
     if (this.hasPolicy && !group) return this.byPolicy({ target, source: 0, inLink: 'lo', mark: 0 });
     const route = this.longestPrefix(target);
     if (route === undefined) return new Path(target, group ? 'multicast' : 'unreachable', undefined, undefined, 0, 0);
     const link = this.core.tables.links.get(route.link)!;
-    if (group) return this.path(target, 'multicast', link, target, route.source);
-    return this.path(target, 'unicast', link, route.gateway === 0 ? target : route.gateway, route.source);
+    if (group) return this.path(target, 'multicast', link, target, route);
+    return this.path(target, 'unicast', link, route.gateway === 0 ? target : route.gateway, route);
   }
 
   private longestPrefix(target: Ipv4): RouteRow | undefined {
@@ -186,9 +186,9 @@ export class Routes {
     return undefined;
   }
 
-  private path(target: Ipv4, kind: PathKind, link: LinkRow, nextHop: Ipv4, source: Ipv4): Path {
-    const chosen = source === 0 ? this.sourceOn(link, nextHop) : source;
-    return new Path(target, kind, link, this.core.device(link.index), nextHop, chosen);
+  private path(target: Ipv4, kind: PathKind, link: LinkRow, nextHop: Ipv4, route?: RouteRow): Path {
+    const source = route === undefined || route.source === 0 ? this.sourceOn(link, nextHop) : route.source;
+    return new Path(target, kind, link, this.core.device(link.index), nextHop, source, undefined, route);
   }
 
   /** Packets to an own address go through `lo`, whichever link has the address. */
@@ -206,7 +206,7 @@ export class Routes {
       if (link !== undefined) break;
       if (candidate.kind !== 'loopback') link = candidate;
     }
-    if (link !== undefined) return this.path(LIMITED_BROADCAST, 'broadcast', link, LIMITED_BROADCAST, 0);
+    if (link !== undefined) return this.path(LIMITED_BROADCAST, 'broadcast', link, LIMITED_BROADCAST);
     return new Path(LIMITED_BROADCAST, 'broadcast', undefined, undefined, 0, 0);
   }
 }

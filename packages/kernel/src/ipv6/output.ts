@@ -34,8 +34,10 @@ export class Output6 {
   /** Sends an own packet; `frame` starts at its finished header. Owns the frame. False: a rule dropped it. */
   send(path: Path<Ipv6>, frame: Frame): boolean {
     const way = this.filter.active ? this.pastRules(path, frame) : path;
-    if (way !== undefined) this.sendInPieces(way, frame, this.routes.mtu(way));
-    return way !== undefined;
+    if (way === undefined) return false;
+    this.core.tap?.routed?.(way, frame);
+    this.sendInPieces(way, frame, this.routes.mtu(way));
+    return true;
   }
 
   /** The way that an own packet takes after the rules have seen it; undefined when they dropped it. */

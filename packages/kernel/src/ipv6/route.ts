@@ -101,13 +101,13 @@ export class Routes6 {
     if (isMulticastIpv6(target)) return this.groupPath(target);
     if (needsZone(target)) {
       const link = this.linkIn(zoneOf(target));
-      return link === undefined ? unreachable(target) : this.path(target, 'unicast', link, target, IPV6_UNSPECIFIED);
+      return link === undefined ? unreachable(target) : this.path(target, 'unicast', link, target);
     }
     const route = target === IPV6_LOOPBACK ? undefined : this.longestPrefix(target);
     if (route === undefined) return unreachable(target);
     const link = this.core.tables.links.get(route.link)!;
     const nextHop = route.gateway === IPV6_UNSPECIFIED ? target : route.gateway;
-    return this.path(target, 'unicast', link, nextHop, route.source);
+    return this.path(target, 'unicast', link, nextHop, route);
   }
 
   private longestPrefix(target: Ipv6): Route6Row | undefined {
@@ -122,9 +122,10 @@ export class Routes6 {
     return link !== undefined && link.netns === this.netns && link.up && link.ipv6;
   }
 
-  private path(target: Ipv6, kind: PathKind, link: LinkRow, nextHop: Ipv6, source: Ipv6): Path<Ipv6> {
-    const chosen = source === IPV6_UNSPECIFIED ? this.sourceOn(link, target) : source;
-    return new Path(target, kind, link, this.core.device(link.index), withoutZone(nextHop), chosen);
+  private path(target: Ipv6, kind: PathKind, link: LinkRow, nextHop: Ipv6, route?: Route6Row): Path<Ipv6> {
+    const source = route === undefined || route.source === IPV6_UNSPECIFIED ? this.sourceOn(link, target)
+      : route.source;
+    return new Path(target, kind, link, this.core.device(link.index), withoutZone(nextHop), source, undefined, route);
   }
 
   /** Packets to an own address go through `lo`, whichever link has the address. */
@@ -135,7 +136,7 @@ export class Routes6 {
 
   private groupPath(target: Ipv6): Path<Ipv6> {
     const link = this.linkIn(zoneOf(target));
-    return link === undefined ? unreachable(target) : this.path(target, 'multicast', link, target, IPV6_UNSPECIFIED);
+    return link === undefined ? unreachable(target) : this.path(target, 'multicast', link, target);
   }
 
   /** The link of a zone, if it works; of zone 0 the first one that does: it has the first route to all such. */

@@ -3,7 +3,8 @@
 import type { Address, Ipv4 } from '@netreel/wire';
 import type { Device } from '../contract.js';
 import type { Blockage } from '../policy/look-up.js';
-import type { LinkRow } from '../tables.js';
+import type { PolicyRouteRow } from '../policy/tables.js';
+import type { LinkRow, Route6Row, RouteRow } from '../tables.js';
 
 /** What a destination is to this namespace. */
 export type PathKind = 'unicast' | 'local' | 'broadcast' | 'multicast' | 'unreachable';
@@ -21,5 +22,7 @@ export class Path<A extends Address = Ipv4> {
     readonly source: A,
     /** The route or rule that bars the way, if one does. */
     readonly blockage?: Blockage,
+    /** The route that gave the way, if one did. */
+    readonly route?: RouteRow | PolicyRouteRow | Route6Row,
   ) {}
 }

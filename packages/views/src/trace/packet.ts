@@ -1,7 +1,7 @@
 // What stays the same of a packet on its way: through tunnels, which wrap it; over routers, which count its TTL down;
 // and through NAT, which gives it other addresses and ports. Two sightings with one key are of one packet.
 
-import { ARP, ETHERNET, ETHERTYPE, IPV4, PROTOCOL, VXLAN, VXLAN_PORT, checkIpv4, ipv4HeaderBytes, read16,
+import { ARP, ETHERNET, ETHERTYPE, IPV4, IPV6, PROTOCOL, UDP, VXLAN, VXLAN_PORT, checkIpv4, ipv4HeaderBytes, read16,
   read32 } from '@netreel/wire';
 
 export interface PacketMark {
@@ -11,9 +11,6 @@ export interface PacketMark {
   readonly target: number;
 }
 
-/** RFC 8200 section 3. */
-const IPV6 = { NEXT_HEADER: 6, SOURCE: 8, TARGET: 24, LENGTH: 40 } as const;
-const UDP_BYTES = 8;
 const TCP_SEQUENCE_AT = 4;
 const TCP_BYTES = 20;
 const ICMP_AFTER_IDENTIFIER = 6;
@@ -48,7 +45,7 @@ function markOfDatagram(buffer: Uint8Array, start: number, end: number, depth: n
   const fragment = read16(buffer, start + IPV4.FRAGMENT) & 0x3fff;
   if (protocol === PROTOCOL.udp && fragment === 0 && depth < DEEPEST_TUNNEL
     && read16(buffer, body + 2) === VXLAN_PORT) {
-    const inner = markOfFrame(buffer, body + UDP_BYTES + VXLAN.LENGTH, stop, depth + 1);
+    const inner = markOfFrame(buffer, body + UDP.LENGTH + VXLAN.LENGTH, stop, depth + 1);
     if (inner !== undefined) return inner;
   }
   return {
@@ -63,7 +60,7 @@ function lasting(buffer: Uint8Array, start: number, end: number, protocol: numbe
   if (!isFirst) return digest(buffer, start, end);
   switch (protocol) {
     case PROTOCOL.icmp: return `${buffer[start]!} ${digest(buffer, start + ICMP_AFTER_IDENTIFIER, end)}`;
-    case PROTOCOL.udp: return digest(buffer, start + UDP_BYTES, end);
+    case PROTOCOL.udp: return digest(buffer, start + UDP.LENGTH, end);
     case PROTOCOL.tcp: return `${read32(buffer, start + TCP_SEQUENCE_AT)} ${buffer[start + 13]!} ` +
       digest(buffer, start + TCP_BYTES, end);
     default: return digest(buffer, start, end);

@@ -1,6 +1,6 @@
 // The ways of packets over devices, put together from sightings: which packet passed where when, and where it ended.
 
-import type { DropReason } from '@netreel/kernel';
+import { FLOOD_ENDS } from '@netreel/kernel';
 import type { Cause, SimTime } from '@netreel/sim';
 import { describeFrame } from '@netreel/wire';
 import { markOf } from './packet.js';
@@ -39,12 +39,9 @@ export interface Sighting {
   readonly end: number;
 }
 
-/** Copies of a flooded frame end so on every port but one: no loss. */
-const NO_LOSS: ReadonlySet<string> = new Set<DropReason>(['not-for-us', 'flood-empty']);
-
 /** Where a packet was lost; undefined for one that was not. */
 export const lossOf = ({ hops }: Trace): Hop | undefined =>
-  hops.find(({ direction, reason }) => direction === 'lost' && !NO_LOSS.has(reason));
+  hops.find(({ direction, reason }) => direction === 'lost' && !FLOOD_ENDS.has(reason));
 
 export class Traces {
   all: Trace[] = [];
