@@ -7,6 +7,13 @@ import { failedChecks } from './failures.js';
 import { warn } from './options.js';
 import { keepNewest, nearestPlaces } from './recording.js';
 
+/** Values for the variables of a scenario, by name. */
+export type Vars = Readonly<Record<string, string | number | boolean>>;
+
+/** @internal */
+export const asTexts = (vars: Vars | undefined): Readonly<Record<string, string>> | undefined =>
+  vars && Object.fromEntries(Object.entries(vars).map(([name, value]) => [name, String(value)]));
+
 /** The result of a scenario. */
 export interface ScenarioOutcome {
   /** Name of the recording. */
@@ -27,26 +34,28 @@ export interface ScenarioOutcome {
 export class ScenarioFailed extends Error {
   override readonly name = 'ScenarioFailed';
 
-  /** `outcome`: the result of the whole run. */
-  constructor(readonly file: string, readonly outcome: ScenarioOutcome) {
+  /** `outcome`: the result of the whole run; `vars`: the values that it was given. */
+  constructor(readonly file: string, readonly outcome: ScenarioOutcome, vars: Vars = {}) {
     super([`${file}: ${outcome.checks.filter(({ held }) => !held).length} of ${outcome.checks.length} checks failed`,
       ...failedChecks(outcome.checks),
-      `again    npx netreel run ${shellWord(fileWord(file))} --seed ${outcome.seed}`,
+      `again    npx netreel run ${shellWord(fileWord(file))} --seed ${outcome.seed}${
+        Object.entries(vars).map(([name, value]) => ` --var ${shellWord(`${name}=${value}`)}`).join('')}`,
       `look     npx netreel replay ${outcome.run}`].join('\n  '));
   }
 }
 
 /**
- * Runs a scenario file to its end, records it, and returns the result. `seed` overrides the file's own. Throws
- * {@link ScenarioFailed} when a step or a check failed, and a {@link UserError} with line and column when the file is
- * wrong.
+ * Runs a scenario file to its end, records it, and returns the result. `seed` and `vars` override the file's own.
+ * Throws {@link ScenarioFailed} when a step or a check failed, and a {@link UserError} with line and column when the
+ * file is wrong.
  */
-export async function runScenario(file: string, { seed }: { readonly seed?: number } = {}): Promise<ScenarioOutcome> {
+export async function runScenario(file: string, { seed, vars }: { readonly seed?: number; readonly vars?: Vars } = {}):
+Promise<ScenarioOutcome> {
   const paths = nearestPlaces();
-  const { scenario, text } = readScenarioFile(file, seed, sharing({ paths, notice: warn }));
+  const { scenario, text } = readScenarioFile(file, seed, sharing({ paths, notice: warn }), { vars: asTexts(vars) });
   const outcome = await runAndRecord({ paths, notice: () => undefined }, scenario, text,
     { result: () => undefined, notice: () => undefined });
-  if (outcome.verdict === 'failed') throw new ScenarioFailed(file, outcome);
+  if (outcome.verdict === 'failed') throw new ScenarioFailed(file, outcome, vars);
   keepNewest(paths, outcome.run);
   return outcome;
 }

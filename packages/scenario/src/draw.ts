@@ -1,7 +1,7 @@
 // What chance picks for a scenario: `2 of hosts`, `1 of a, b, c`, `5s to 20s`, `1 to 10`. From the seed alone, so that
 // the scenario that runs is the same each time.
 
-import type { RandomStream } from '@netreel/sim';
+import { MILLISECOND, type RandomStream, SECOND, writeDuration } from '@netreel/sim';
 import { plainSpelling, rangeEnds, readDuration } from './spelling.js';
 
 export type Drawn = { readonly value: unknown } | { readonly problem: string };
@@ -26,6 +26,19 @@ export function draw(wish: unknown, stream: RandomStream, hosts: readonly string
   if (to < from) return { problem: `${JSON.stringify(text)} must begin with the smaller value` };
   const value = between(from, to, stream);
   return { value: isCount ? value : `${value}ns` };
+}
+
+/** `value` with a draw in the place of each `{ random: … }`. Long durations are rounded to milliseconds. */
+export function withDraws(value: unknown, stream: RandomStream, hosts: readonly string[]): unknown {
+  if (Array.isArray(value)) return value.map((each) => withDraws(each, stream, hosts));
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value);
+  const drawn = entries.length === 1 && 'random' in value ? draw(value.random, stream, hosts) : undefined;
+  if (drawn === undefined || 'problem' in drawn) {
+    return Object.fromEntries(entries.map(([key, each]) => [key, withDraws(each, stream, hosts)]));
+  }
+  const ns = Number(/^(\d+)ns$/.exec(String(drawn.value))?.[1]);
+  return ns >= SECOND ? writeDuration(Math.round(ns / MILLISECOND) * MILLISECOND) : drawn.value;
 }
 
 function picked(count: number, from: string, stream: RandomStream, hosts: readonly string[]): Drawn {

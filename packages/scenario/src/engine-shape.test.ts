@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { hostProfile } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
-import { type EngineChoice, readScenario, readScenarioFile } from './read.js';
+import { type FileChoices, readScenario, readScenarioFile } from './read.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'engine-shape-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -12,7 +12,7 @@ const enginesOf = ({ lab }: Scenario): string[] => lab.nodes.flatMap(({ kind }, 
   (kind === 'host' ? `${hostProfile(lab, node).version} ${hostProfile(lab, node).api}` : []));
 
 /** Engine and API of each host. The text that a run keeps must give the same. */
-function read(written: string, choice: EngineChoice = {}): string[] {
+function read(written: string, choice: FileChoices = {}): string[] {
   const file = join(folder, 'lab.yaml');
   writeFileSync(file, written);
   const { scenario, text } = readScenarioFile(file, undefined, undefined, { environment: {}, ...choice });

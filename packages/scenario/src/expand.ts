@@ -7,8 +7,8 @@ import { draw } from './draw.js';
 import { HOSTS_MAX } from './hosts-max.js';
 import { rangeEnds, readWhole } from './spelling.js';
 import { didYouMean } from './similar.js';
-import { type Place, SourceFile, type Written, type WrittenList, type WrittenMapping, entryOf, plain, sizeOf,
-  textOf, wrongAt } from './written.js';
+import { type Place, SourceFile, type Written, type WrittenEntry, type WrittenList, type WrittenMapping, entryOf,
+  plain, sizeOf, textOf, wrongAt } from './written.js';
 
 /** An included file, as named in the file `from`; undefined when there is none. */
 export type Include = (path: string, from: string) => { readonly name: string; readonly text: string } | undefined;
@@ -33,16 +33,27 @@ export class Expansion {
   private values = 0;
   private letters = 0;
   private draws = 0;
+  /** The names of all declared variables. */
+  private readonly variables = new Set<string>();
+  /** The list under `explore.steps`, whose random values a search draws anew for each use. */
+  private operations: Written | undefined;
+  private isInOperations = false;
 
   /** In the order of the file. */
   private hosts: readonly string[] = [];
 
   constructor(private readonly seed: number, private readonly include: Include) {}
 
-  /** The whole file, its variables and templates used up. */
-  root(written: Written): Written {
+  /** The whole file, its variables and templates used up. `given` replaces the values of variables that it declares. */
+  root(written: Written, given: readonly WrittenEntry[] = []): Written {
     if (written.kind !== 'mapping') return written;
-    const scope = this.declared(written, new Map(), 0);
+    const scope = this.declared(written, new Map(given.map(({ key, value }) => [key, value])), 0);
+    const unknown = given.find(({ key }) => !this.variables.has(key))?.key;
+    if (unknown !== undefined) {
+      throw wrongAt(written.at, `the variable ${JSON.stringify(unknown)} was given a value, but vars has ${
+        [...this.variables].join(', ') || 'none'}${didYouMean(unknown, [...this.variables])}`);
+    }
+    this.operations = entryOf(entryOf(written, 'explore')?.value, 'steps')?.value;
     const entries = written.entries.filter(({ key }) => !DECLARATIONS.has(key));
     const hosts = entryOf(written, 'hosts');
     if (hosts !== undefined) this.hosts = hostNames(plain(this.expand(hosts.value, scope, 0)));
@@ -55,12 +66,14 @@ export class Expansion {
     const shared = entryOf(written, 'include');
     if (shared !== undefined) {
       for (const path of shared.value.kind === 'list' ? shared.value.items : [shared.value]) {
-        for (const [name, value] of this.declared(this.included(path), new Map(), this.deeper(path, depth))) {
+        for (const [name, value] of this.declared(this.included(path), depth === 0 ? outer : new Map(),
+          this.deeper(path, depth))) {
           scope.set(name, value);
         }
       }
     }
     for (const { key, value } of mappingOf(entryOf(written, 'vars')?.value, 'vars: { name: value }')?.entries ?? []) {
+      this.variables.add(key);
       // Of one around it, that of the file that includes it holds.
       if (!outer.has(key)) scope.set(key, this.expand(value, scope, depth));
     }
@@ -76,9 +89,19 @@ export class Expansion {
       return typeof written.value === 'string' ? this.filledIn(written.value, written.at, scope, place === 'line')
         : written;
     }
-    if (written.kind === 'list') return this.list(written, scope, depth);
+    if (written.kind === 'list') {
+      const wasInOperations = this.isInOperations;
+      this.isInOperations ||= written === this.operations;
+      const list = this.list(written, scope, depth);
+      this.isInOperations = wasInOperations;
+      return list;
+    }
     const random = written.entries.length === 1 ? entryOf(written, 'random') : undefined;
-    if (random !== undefined) return this.random(this.expand(random.value, scope, depth));
+    if (random !== undefined) {
+      const wish = this.expand(random.value, scope, depth);
+      const drawn = this.random(wish);
+      return this.isInOperations ? { ...written, entries: [{ ...random, value: wish }] } : drawn;
+    }
     return { ...written, entries: written.entries.map((entry) => {
       const key = textOf(this.filledIn(entry.key, entry.at, scope));
       const isTyped = place === 'item' && (key === ROUTER || this.hosts.includes(key));
@@ -241,7 +264,10 @@ export function hostNames(hosts: unknown): readonly string[] {
 /** Lines can be typed on it as on a host: it is who connects from outside. */
 export const ROUTER = 'router';
 
-const DECLARATIONS = new Set(['vars', 'templates', 'include', 'included']);
+/** Key under which a text that is to be read elsewhere carries the values of `--var`. */
+export const VARS_OVERRIDE = 'vars-override';
+
+const DECLARATIONS = new Set(['vars', 'templates', 'include', 'included', VARS_OVERRIDE]);
 
 const VARIABLE = /\$\{([A-Za-z_][\w-]*)\}/g;
 

@@ -1,11 +1,12 @@
 import { isAboutTraffic } from '@netreel/host';
 import { drawSchedule } from '@netreel/world';
 import { parse } from 'yaml';
+import { readBudget } from './explore-budget.js';
 import { FAULT_PATTERNS, FAULT_TABLE } from './fault-kinds.js';
 import { faultError, rulesOf } from './fault-rules.js';
 import { faultShape } from './fault-shape.js';
 import { ScenarioText } from './position.js';
-import { knownOf, readBudget } from './read.js';
+import { knownOf } from './read.js';
 
 const known = knownOf(['host1', 'host2', 'host3']);
 const written = (text: string) => faultShape.parse(parse(`{ ${text} }`));

@@ -1,6 +1,7 @@
 export { problemsOf } from './checked.js';
 export { readClockTime } from './date.js';
 export { draw } from './draw.js';
+export { readBudget } from './explore-budget.js';
 export { hostNames } from './expand.js';
 export { faultError, recordName, rulesOf } from './fault-rules.js';
 export type { FaultError, KnownNodes } from './fault-rules.js';
@@ -10,8 +11,8 @@ export type { FaultShape, WrittenFault } from './fault-shape.js';
 export { HOSTS_MAX } from './hosts-max.js';
 export { ownCheck } from './own-check.js';
 export { isCheckFile } from './read-check.js';
-export { ScenarioData, ScenarioText } from './position.js';
-export { knownOf, ownChecksOf, readBudget, readScenario, readScenarioFile, readShared, scenarioOf } from './read.js';
+export { ScenarioData, ScenarioText, type Variables } from './position.js';
+export { knownOf, ownChecksOf, readScenario, readScenarioFile, readShared, scenarioOf } from './read.js';
 export { withImageOptions } from './read-images.js';
 export { scenarioSchema } from './schema.js';
 export { type ShareFolders, type WantedFolder, shareShape } from './share.js';

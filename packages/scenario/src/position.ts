@@ -1,8 +1,9 @@
 // A scenario file as plain values, written out, that still knows where each of them stood.
 
 import { basename, dirname, isAbsolute, join } from 'node:path';
+import { stringify } from 'yaml';
 import { EXIT, UserError } from '@netreel/errors';
-import { Expansion, type Include } from './expand.js';
+import { Expansion, type Include, VARS_OVERRIDE } from './expand.js';
 import { readWhole } from './spelling.js';
 import { strangeSpaceIn } from './yaml-problem.js';
 import { SourceFile, type Written, type WrittenEntry, type WrittenMapping, entryOf, placeOf, plain, textOf,
@@ -21,7 +22,12 @@ export interface ScenarioTextOptions {
   readonly defaultEngine?: string | undefined;
   /** More entries of the key `images`, which follow the text's own. */
   readonly images?: readonly unknown[] | undefined;
+  /** Values that replace those of the key `vars`. */
+  readonly vars?: Variables | undefined;
 }
+
+/** Values of variables by name, as text. */
+export type Variables = Readonly<Record<string, string>>;
 
 /** Key under which a text that is to be read elsewhere carries the files it includes. */
 export const INCLUDED = 'included';
@@ -105,7 +111,8 @@ export class ScenarioText implements ScenarioSource {
       this.included.set(key, found.text);
       return found;
     };
-    this.root = new Expansion(typeof given === 'number' ? given : 1, this.find).root(written);
+    this.root = new Expansion(typeof given === 'number' ? given : 1, this.find)
+      .root(written, givenVariables(written, options.vars));
     const { [ENGINE_OVERRIDE]: override = engine, ...value } = withImages(plain(this.root) as Keys, options.images);
     const fallback = (value['engine'] ?? value['api']) === undefined ? defaultEngine : undefined;
     this.engineCarried = engine !== undefined ? { [ENGINE_OVERRIDE]: engine }
@@ -137,6 +144,13 @@ type Keys = Readonly<Record<string, unknown>>;
 
 const isMapping = (value: unknown): value is Keys =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Reads the values as those of a file are read, so that they mean the same where a text has carried them. */
+function givenVariables(written: Written, vars: Variables | undefined): readonly WrittenEntry[] {
+  const given = vars === undefined ? entryOf(written, VARS_OVERRIDE)?.value
+    : new SourceFile('--var', stringify(vars, { schema: 'failsafe' })).read();
+  return given?.kind === 'mapping' ? given.entries : [];
+}
 
 function withImages({ [IMAGES_ADDED]: carried, ...scenario }: Keys, given: readonly unknown[] | undefined): Keys {
   const added = carried ?? given;

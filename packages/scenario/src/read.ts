@@ -2,21 +2,18 @@
 
 import { dirname, isAbsolute, join } from 'node:path';
 import { MESSAGE_KINDS } from '@netreel/host';
-import { type Budget, DRIVERS, type Scenario, type Step, type WrittenStep, clusterOf, kindsFor } from '@netreel/world';
-import { formatIpv4 } from '@netreel/wire';
+import type { Scenario, Step } from '@netreel/world';
 import { stringify } from 'yaml';
 import { UserError } from '@netreel/errors';
 import { defaultEngine } from './engine-shape.js';
 import { ownCheck } from './own-check.js';
 import { type Path, checked } from './checked.js';
-import type { Include } from './expand.js';
-import { exploreShape } from './explore-shape.js';
-import { FAULT_PATTERNS } from './fault-kinds.js';
+import { type Include, VARS_OVERRIDE } from './expand.js';
 import type { KnownNodes } from './fault-rules.js';
 import { labOf } from './lab.js';
 import { Mistakes } from './mistakes.js';
 import type { EngineVersion, SharedFolder } from '@netreel/sim';
-import { IMAGES_ADDED, INCLUDED, type ScenarioSource, ScenarioText } from './position.js';
+import { IMAGES_ADDED, INCLUDED, type ScenarioSource, ScenarioText, type Variables } from './position.js';
 import { readAlways, readAvailability, readChecks, readHappening } from './read-check.js';
 import { imageEntries, readImages } from './read-images.js';
 import { StepReader } from './read-step.js';
@@ -26,8 +23,10 @@ import { choices, didYouMean } from './similar.js';
 import { isAbsent, readTextFile } from './text-file.js';
 import { checkTotals } from './totals.js';
 
-/** How the engine version of a scenario file is chosen from outside. */
-export interface EngineChoice {
+/** What is chosen for a scenario file from outside. */
+export interface FileChoices {
+  /** Replaces the values of variables. */
+  readonly vars?: Variables | undefined;
   /** Replaces the versions of all hosts. */
   readonly override?: EngineVersion | undefined;
   /** Holds the user's default; that of this process when absent. */
@@ -37,24 +36,28 @@ export interface EngineChoice {
 /**
  * Reads the file; a missing or unreadable one is the user's fault too. `text` carries all that it includes, the name
  * that only the file has, what `share` has read, an engine version that was chosen from outside, and
- * the values of `--images`.
+ * the values of `--images` and `--var`.
  */
 export function readScenarioFile(file: string, seed?: number, share?: ShareFolders,
-  { override, environment = process.env }: EngineChoice = {}, imageOptions?: readonly string[]):
+  { override, vars, environment = process.env }: FileChoices = {}, imageOptions?: readonly string[]):
   { readonly scenario: Scenario; readonly text: string } {
   const text = readTextFile(file);
   const images = imageOptions && imageEntries(imageOptions);
   const source = new ScenarioText(file, text,
-    { seed, include: beside, engine: override, defaultEngine: defaultEngine(environment), images });
+    { seed, include: beside, engine: override, defaultEngine: defaultEngine(environment), images, vars });
   const scenario = scenarioOf(source, seed);
   compileChecks(scenario);
   const shared = share === undefined ? [] : readShared(source, share, file, text);
-  const chosen = images === undefined ? source.engineCarried : { ...source.engineCarried, [IMAGES_ADDED]: images };
-  if (source.isNamed && source.included.size + shared.length === 0 && chosen === undefined) return { scenario, text };
+  const chosen = { ...source.engineCarried, ...images && { [IMAGES_ADDED]: images } };
+  // Without a schema, 5 stays a number as in a file, where the default schema would put it in quotes.
+  const variables = vars === undefined ? '' : stringify({ [VARS_OVERRIDE]: vars }, { schema: 'failsafe' });
+  if (source.isNamed && source.included.size + shared.length + Object.keys(chosen).length + variables.length === 0) {
+    return { scenario, text };
+  }
   const carried = { [INCLUDED]: Object.fromEntries(source.included), ...source.isNamed ? {} : { name: scenario.name },
     ...(shared.length === 0 ? {} : { shared }), ...chosen };
   return { scenario: shared.length === 0 ? scenario : { ...scenario, lab: { ...scenario.lab, sharedFolders: shared } },
-    text: `${text}\n---\n${stringify(carried)}` };
+    text: `${text}\n---\n${stringify(carried)}${variables}` };
 }
 
 /** What `share` makes of the folders that a scenario names. `file`: beside which they lie. */
@@ -157,29 +160,8 @@ function checksOf(source: ScenarioSource, shape: ScenarioShape, steps: readonly 
   };
 }
 
-function checkHost(source: ScenarioSource, path: Path, name: string, hosts: readonly string[]): void {
+/** Refuses a name that is none of `hosts`. */
+export function checkHost(source: ScenarioSource, path: Path, name: string, hosts: readonly string[]): void {
   if (!hosts.includes(name)) throw source.error(path,
     `no host ${JSON.stringify(name)} in this scenario; there are ${choices(hosts)}${didYouMean(name, hosts)}`);
-}
-
-/** What a search may do to a scenario. `between`: when faults begin, where the scenario does not say. */
-export function readBudget(source: ScenarioSource, between: Budget['between']): Budget {
-  const shape = checked(source, [], scenarioShape, source.value);
-  const hosts = Object.keys(shape.hosts);
-  const explore = shape.explore ?? exploreShape.parse({});
-  explore.hosts?.forEach((name, place) => checkHost(source, ['explore', 'hosts', place], name, hosts));
-  const kinds = explore.kinds.map((name) => FAULT_PATTERNS.find((pattern) => pattern.name === name)!);
-  if (kinds.length > 0 && kindsFor(kinds, hosts.length).length === 0) {
-    throw source.error(['explore', 'kinds'], `${explore.kinds.join(', ')}: needs two hosts, and this scenario has one`);
-  }
-  const reader = new StepReader(source, knownOf(hosts));
-  explore.steps.forEach((step, place) => reader.read(['explore', 'steps', place], step));
-  const cluster = clusterOf(hosts, shape.steps as readonly WrittenStep[]);
-  const drivers = explore.drivers
-    ?? DRIVERS.filter((each) => each === 'bridge' || cluster.networks.some(({ driver }) => driver === each));
-  const addresses = Object.fromEntries(scenarioOf(source).lab.nodes
-    .map((node) => [node.name, formatIpv4(node.address)]));
-  return { count: explore.faults, between: explore.between ?? between, lastingNs: explore.lasting,
-    hosts: explore.hosts ?? hosts, kinds, operations: explore.operations,
-    cluster, drivers, addresses, steps: explore.steps as readonly WrittenStep[] };
 }

@@ -7,7 +7,7 @@ import type { Budget } from '@netreel/world';
 import { fastPool, localPool, FindingWriter, ResultCache, Search, SearchLog, type WorkerPool, WrittenScenario,
   slugOf, withRecordedRun, readSearch } from '@netreel/explore';
 import { EXIT, UserError, mustBeWritable, writeUserFile } from '@netreel/errors';
-import { ScenarioText, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
+import { ScenarioText, type Variables, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
 import { buildKey, machineFor } from '@netreel/lab';
 import { sharing } from '@netreel/share';
 import { caveatLines } from '../report/caveats.js';
@@ -28,6 +28,7 @@ export interface ExploreOptions extends OnOptions {
   readonly seed: number;
   readonly engine?: EngineVersion;
   readonly images?: readonly string[];
+  readonly var?: Variables;
   /** Bugs of Docker that no run has: those that are known already make room for others. */
   readonly fixed?: readonly string[];
   /** Failures stay as they were found. */
@@ -45,7 +46,8 @@ export interface ExploreOptions extends OnOptions {
 export async function exploreCommand(context: CommandContext, file: string, options: ExploreOptions): Promise<void> {
   if (options.html !== undefined) mustBeWritable(options.html);
   const source = new ScenarioText(file,
-    readScenarioFile(file, undefined, sharing(context), { override: options.engine }, options.images).text);
+    readScenarioFile(file, undefined, sharing(context), { override: options.engine, vars: options.var },
+      options.images).text);
   const scenario = scenarioOf(source);
   const written = new WrittenScenario(source, scenario.lab);
   if (written.ensureChecks()) context.notice(`${file} lists no checks under always: using all built-in checks`);

@@ -55,8 +55,8 @@ export async function runBatch(context: CommandContext, names: readonly string[]
 function readTask(context: CommandContext, file: string, options: RunOptions): RunTask | UserError {
   const { seed, mode, html } = options;
   try {
-    const { scenario, text } = readScenarioFile(file, seed, sharing(context), { override: options.engine },
-      options.images);
+    const { scenario, text } = readScenarioFile(file, seed, sharing(context),
+      { override: options.engine, vars: options.var }, options.images);
     missedFolders(file, scenario).forEach(context.notice);
     tellOfLeavingSecrets(context, scenario.lab, options);
     return { kind: 'run', name: scenario.name, lab: scenario.lab, text, mode, steps: html !== undefined };

@@ -11,11 +11,14 @@ import type { CommandContext } from './context.js';
 interface LabChoices {
   readonly engine?: string;
   readonly images?: readonly string[];
+  readonly var?: Readonly<Record<string, string>>;
 }
 
-export const reproduceLine = (file: string, { seed, checks }: Outcome, { engine, images = [] }: LabChoices): string =>
+export const reproduceLine = (file: string, { seed, checks }: Outcome,
+  { engine, images = [], var: vars = {} }: LabChoices): string =>
   netreelLine('run', fileWord(file), '--seed', String(seed), ...(engine === undefined ? [] : ['--engine', engine]),
     ...images.flatMap((choice) => ['--images', choice]),
+    ...Object.entries(vars).flatMap(([name, value]) => ['--var', `${name}=${value}`]),
     ...(checks.at(-1)?.name === STRICT ? ['--strict'] : []));
 
 /** The result as the user asked to have it judged. */

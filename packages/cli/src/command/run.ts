@@ -7,7 +7,7 @@ import { mustBeWritable, EXIT } from '@netreel/errors';
 import { type RunObserver, conductAndRecord, runAndRecord } from '@netreel/lab';
 import { missedFolders, sharing } from '@netreel/share';
 import type { RunResult } from '@netreel/queue';
-import { readScenarioFile } from '@netreel/scenario';
+import { type Variables, readScenarioFile } from '@netreel/scenario';
 import { junitXml } from '../report/junit.js';
 import { outcomeLines } from '../report/outcome.js';
 import { stepPrinter } from '../report/steps.js';
@@ -21,6 +21,7 @@ export interface RunOptions extends OnOptions {
   readonly seed?: number;
   readonly engine?: EngineVersion;
   readonly images?: readonly string[];
+  readonly var?: Variables;
   readonly json?: boolean;
   /** Caveats make a run fail. */
   readonly strict?: boolean;
@@ -51,8 +52,8 @@ function namesMany(name: string): boolean {
 }
 
 async function runOne(context: CommandContext, file: string, options: RunOptions): Promise<void> {
-  const { scenario, text } = readScenarioFile(file, options.seed, sharing(context), { override: options.engine },
-    options.images);
+  const { scenario, text } = readScenarioFile(file, options.seed, sharing(context),
+    { override: options.engine, vars: options.var }, options.images);
   missedFolders(file, scenario).forEach(context.notice);
   tellOfLeavingSecrets(context, scenario.lab, options);
   for (const report of [options.html, options.junit]) if (report !== undefined) mustBeWritable(report);

@@ -40,6 +40,14 @@ export const engine = (): Option => new Option('--engine <version>', 'version of
   return version;
 });
 
+/** The option that sets a variable of a scenario. */
+export const variable = (): Option => new Option('--var <name=value>', 'set a variable of the key vars; repeatable')
+  .argParser((text, before: Readonly<Record<string, string>> | undefined) => {
+    const [, name, value] = /^([A-Za-z_][\w-]*)=(.*)$/s.exec(text) ?? [];
+    if (name === undefined) throw new InvalidArgumentError('expected NAME=VALUE');
+    return { ...before, [name]: value! };
+  });
+
 export const apiVersion = (text: string): string => {
   if (!/^1\.\d{1,3}$/.test(text)) throw new InvalidArgumentError('expected a version of Docker\'s API, such as 1.47');
   return text;

@@ -9,7 +9,7 @@ import type { LikelyOptions } from '../command/likely.js';
 import type { RerunOptions } from '../command/rerun.js';
 import type { RunOptions } from '../command/run.js';
 import type { VerifyOptions } from '../command/verify.js';
-import { engine, mode, redis, seconds, seed } from './arguments.js';
+import { engine, mode, redis, seconds, seed, variable } from './arguments.js';
 import { onRecordingBuild, trust, withBuild } from './recording-build.js';
 
 export function addRuns(program: Command, context: CommandContext): void {
@@ -17,7 +17,7 @@ export function addRuns(program: Command, context: CommandContext): void {
     .description('run a scenario and evaluate its checks')
     .addOption(mode().default('embedded'))
     .option('--seed <number>', 'override the seed of the file', seed)
-    .addOption(engine())
+    .addOption(engine()).addOption(variable())
     .option('--json', 'print the result as one JSON object on the last line')
     .option('--html <file>', 'write an HTML report; for a batch, one per run into this folder')
     .option('--junit <file>', 'write the checks as JUnit XML')
@@ -48,8 +48,9 @@ export function addRuns(program: Command, context: CommandContext): void {
     .option('--strict', 'fail if the verdicts do not cover something, such as a stand-in or an ignored setting')
     .option('--parallel <number>', 'concurrent runs (default: the number of cores)', seed)
     .option('--seed <number>', 'seed of the first run; later runs count up from it', seed, 1)
-    .addOption(engine())
+    .addOption(engine()).addOption(variable())
     .addOption(new Option('--fixed <name...>', 'known Docker bugs to switch off in every run').choices(quirkNames))
+    .option('--first', 'stop at the first finding')
     .option('--no-shrink', 'report failures without shrinking them')
     .option('--no-guidance', 'draw every schedule at random, without coverage feedback')
     .option('--no-record', 'do not record a run of each finding')

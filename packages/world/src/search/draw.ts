@@ -32,7 +32,10 @@ export function scheduleOf(budget: Budget, plan: Plan): WrittenStep[] {
 }
 
 function commandsOf(action: Action, budget: Budget): WrittenStep[] {
-  if ('step' in action) return [pinned(action.step, action.at)];
+  if ('step' in action) {
+    const { step, seed, at } = action;
+    return [pinned(budget.drawStep?.(step, new RandomStream(seed, 'explore/step')) ?? step, at)];
+  }
   if ('fault' in action || !OPERATIONS[action.operation].isPossible(budget)) return [];
   const stream = new RandomStream(action.seed, 'explore/operation');
   const typed = OPERATIONS[action.operation].draw(stream, budget);

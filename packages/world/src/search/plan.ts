@@ -19,6 +19,8 @@ export interface Budget extends Scope {
   readonly operations: readonly OperationKind[];
   /** The user's own operations. */
   readonly steps: readonly WrittenStep[];
+  /** Draws the random values of one of them. */
+  readonly drawStep?: (step: WrittenStep, stream: RandomStream) => WrittenStep;
 }
 
 type Choice = { readonly fault: FaultPattern; readonly victims: readonly string[] }
