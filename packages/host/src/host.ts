@@ -119,7 +119,7 @@ export class HostNode implements Behaviour {
     this.dockerd = new Dockerd({ machine, life, images, ports: this.ports, realPrograms: this.realPrograms,
       tables: this.tables, kernel: this.kernel, processes: this.processes, catalogue: runnable, gossip: this.gossip,
       swarm: this.swarm,
-      isFaultFree: () => this.calm.isFaultFree(), nameAppeared: () => this.targets.look(),
+      isFaultFree: () => this.calm.isFaultFree(), nameAppeared: () => this.nameAppeared(),
       send: (target, message) => this.uplink.message(target, message),
       meetOthers: () => { if (this.tables.gossip.members.size === 0) this.meetOthers(); } });
     listenAtEngineSocket(this.unix, this.dockerd, machine);
@@ -185,6 +185,13 @@ export class HostNode implements Behaviour {
   faultsChanged(): void {
     const asked = [...this.tables.faults.values()].some(({ inside }) => inside !== undefined);
     this.kernel.crossing = asked ? this.inside : undefined;
+    this.inside.changed();
+  }
+
+  private nameAppeared(): void {
+    if (this.tables.faults.size === 0) return;
+    this.inside.changed();
+    this.targets.look();
   }
 
   /** Ports of the user's machine answer at `host-gateway`, too. */

@@ -4,6 +4,7 @@
 import type { AnyRecord, Behaviour, Envelope, FrameBytes, Machine, SimTime } from '@netreel/sim';
 import { Frame, type FramePool } from '@netreel/wire';
 import { Faults, type MachineFaults } from './fault/faults.js';
+import { Restorer } from './fault/restore.js';
 import type { FaultRule, MachineEffect, NameEffect } from './fault/rule.js';
 import type { Guests } from './guests.js';
 import { HostNode } from './host.js';
@@ -25,6 +26,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
   private readonly tables: HostTables;
   private readonly faults: Faults;
   private readonly troubles: Troubles;
+  private readonly restorer: Restorer;
   /** Rules of each kind that hold now: what two of them do ends with the last. */
   private readonly holding = new Map<EffectKind, Set<string>>();
   /** Who waits for an answer, and the kind of their call. */
@@ -37,7 +39,8 @@ export class PoweredHost implements Behaviour, MachineFaults {
     this.faults = this.host.faults;
     this.faults.own = this;
     this.host.dockerd.onGone = () => this.engineGone();
-    this.troubles = new Troubles(machine, () => this.host);
+    this.restorer = new Restorer(machine, () => this.host, () => this.hasPower);
+    this.troubles = new Troubles(machine, () => this.host, this.restorer);
   }
 
   boot(): void {
@@ -95,6 +98,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
   }
 
   began(rule: FaultRule, effect: MachineEffect | NameEffect): void {
+    if (effect.kind === 'power-loss' && effect.restore === true) this.restorer.keep(rule.id, this.restorer.living());
     const held = this.isHeld(effect.kind);
     this.holders(effect.kind).add(rule.id);
     this.hasPower = !this.isHeld('power-loss');
@@ -105,13 +109,22 @@ export class PoweredHost implements Behaviour, MachineFaults {
       case 'date': this.stepWallClock(effect.stepNs); return;
       case 'dns': this.host.dockerd.nameFaults.began(rule); return;
       case 'engine-killed': if (!held && this.hasPower) this.host.dockerd.kill(); return;
-      default: if (this.hasPower) this.troubles.begin(rule.id, effect);
+      default:
+        if (this.hasPower) this.troubles.begin(rule.id, effect);
+        else this.troubles.beginWithoutPower(rule.id, effect);
     }
   }
 
   ended(rule: FaultRule, effect: MachineEffect | NameEffect): void {
     this.holders(effect.kind).delete(rule.id);
     this.hasPower = !this.isHeld('power-loss');
+    // The containers outlive their engine, and the next engine stops them.
+    if (effect.kind === 'engine-killed' && effect.restore === true) this.restorer.keep(rule.id, this.restorer.living());
+    this.undo(rule, effect);
+    this.restorer.release(rule.id);
+  }
+
+  private undo(rule: FaultRule, effect: MachineEffect | NameEffect): void {
     const held = this.isHeld(effect.kind);
     switch (effect.kind) {
       case 'power-loss': if (!held) this.boots(); return;
@@ -119,7 +132,9 @@ export class PoweredHost implements Behaviour, MachineFaults {
       case 'clock': this.machine.runClock(this.clockRate()); return;
       case 'date': this.stepWallClock(-effect.stepNs); return;
       case 'dns': this.host.dockerd.nameFaults.ended(rule); return;
-      case 'engine-killed': if (!held && this.hasPower) this.host.restartDockerd(); return;
+      case 'engine-killed':
+        if (!held && this.hasPower) this.host.restartDockerd(() => this.restorer.engineReturned());
+        return;
       default: if (this.hasPower) this.troubles.end(rule.id, effect);
     }
   }
@@ -145,6 +160,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
     // What came while the machine stood still is lost with it, and whoever sent it is told.
     for (const body of this.machine.forgetTimers()) this.note(body);
     this.troubles.forget();
+    this.restorer.powerLost();
     this.host.processes.discard('power-loss');
     for (const [call, kind] of [...this.waiting]) this.hangUp(call, kind, false);
   }
@@ -159,6 +175,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
     // Faults of what is inside hold for the new life as well.
     for (const rule of this.tables.faults.values()) this.troubles.resume(rule);
     if (this.isHeld('engine-killed')) this.host.dockerd.kill();
+    this.restorer.engineReturned();
   }
 
   /** Nobody answers any more: what the other end of the line is told. */

@@ -14,15 +14,16 @@ import type { UnderlayMessage } from './records.js';
 type FrameCrossed = Extract<UnderlayMessage, { type: 'FrameCrossed' }>;
 
 function crossing(frame: Frame): FrameCrossed {
-  const { segments, segmentBytes } = frame;
-  return { type: 'FrameCrossed', frame, segments: segments > 1 ? segments : 0, segmentBytes };
+  const { segments, segmentBytes, sender } = frame;
+  return { type: 'FrameCrossed', frame, segments: segments > 1 ? segments : 0, segmentBytes, sender };
 }
 
 /** The frame of a FrameCrossed, which came from this process or as bytes from another. */
 export function crossedFrame(body: AnyRecord, pool: FramePool): Frame {
-  const { frame, segments, segmentBytes } = body as FrameCrossed;
+  const { frame, segments, segmentBytes, sender } = body as FrameCrossed;
   if (frame instanceof Frame) return frame;
   const adopted = pool.adopt(frame);
+  adopted.sender = sender;
   return segments > 1 ? Object.assign(adopted, { segments, segmentBytes, summed: true }) : adopted;
 }
 

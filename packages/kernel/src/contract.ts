@@ -49,10 +49,10 @@ export interface Tap {
 export interface Crossing {
   /**
    * A frame is on its way out of `link`: `arrive` lets it, or a copy, reach the other end after some more time,
-   * `comeBack` hands an answer to whoever sent it. False when the frame is lost, and still the caller's.
+   * `comeBack` hands an answer to whoever sent it. Returns the cause if the frame is lost, and still the caller's.
    */
   cross(link: LinkRow, frame: Frame, arrive: (frame: Frame, afterNs: number) => void,
-    comeBack: (frame: Frame) => void): boolean;
+    comeBack: (frame: Frame) => void): string | undefined;
 }
 
 /** What all parts of one kernel share. */

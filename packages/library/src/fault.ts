@@ -45,6 +45,8 @@ export interface Fault {
   readonly bandwidth?: string;
   /** Drop IP packets larger than this. */
   readonly mtu?: number;
+  /** Cut these containers or services off from those in from, or from everybody; direction cuts one way. */
+  readonly isolate?: Names;
   /**
    * Break the embedded DNS: servfail, nxdomain, silent, slow, stale (answers as when the fault began) or partial (omits
    * one address).
@@ -56,12 +58,16 @@ export interface Fault {
   readonly pause?: Names;
   /** Set the clock rate of the hosts in from; below 100% is slow. */
   readonly clock?: Share;
+  /** Set the wall clock of the hosts in from forward or back until the fault ends; no timer moves. */
+  readonly date?: Duration | `+${Exclude<Duration, number>}`;
   /** Kill dockerd on these hosts; containers keep running without DNS and proxies until it restarts. */
   readonly 'kill-engine'?: Names;
   /** Kill these containers. */
   readonly kill?: Names;
   /** Pause these containers. */
   readonly freeze?: Names;
+  /** Stop these containers, or those of these services, as docker stop does; they start when the fault ends. */
+  readonly restart?: Names;
   /** Take down links of the hosts in from: eth0, docker0, or a container's by its name. */
   readonly 'link-down'?: Names;
   /** Limit the size of the neighbour table (gc_thresh3). */
@@ -87,8 +93,10 @@ export interface Fault {
   readonly icmp?: boolean;
   /** With kill or freeze: repeat at this interval. */
   readonly every?: Duration;
+  /** With kill, power-loss or kill-engine: when the fault ends, start the containers that it stopped. */
+  readonly restore?: boolean;
 
-  /** Sending nodes, or the affected hosts: host names, hosts for all, router or overlay. */
+  /** Sending nodes, or the affected hosts: host names, hosts for all, router or overlay; with isolate, containers. */
   readonly from?: Names;
   /** Receiving nodes. */
   readonly to?: Names;
@@ -114,7 +122,7 @@ export interface Fault {
   readonly 'smaller-than'?: number;
   /** Apply at the veths of these containers instead of the underlay; with dns, the clients. */
   readonly container?: Names;
-  /** With container: in, out or both (the default). */
+  /** With container or isolate: in, out or both (the default). */
   readonly direction?: 'in' | 'out' | 'both';
   /** Probability that a matching message is affected. */
   readonly chance?: Share;
@@ -122,7 +130,7 @@ export interface Fault {
   readonly times?: number;
 }
 
-const DURATIONS: ReadonlySet<string> = new Set(['for', 'delay', 'jitter', 'after', 'by', 'every']);
+const DURATIONS: ReadonlySet<string> = new Set(['for', 'delay', 'jitter', 'after', 'by', 'every', 'date']);
 
 /**
  * The rules that a fault comes to, and how long they hold; a mistake is told under its key.
@@ -144,8 +152,11 @@ export function readFault(fault: Fault, name: string, lab: LabSpec):
 function withUnits(fault: Fault): WrittenFault {
   if (typeof fault !== 'object' || fault === null) return fault;
   return Object.fromEntries(Object.entries(fault).filter(([, value]) => value !== undefined).map(([key, value]) =>
-    [key, DURATIONS.has(key) && typeof value === 'number' ? `${nanosecondsOf(`fault.${key}`, value)}ns` : value]));
+    [key, DURATIONS.has(key) && typeof value === 'number' ? withUnit(key, value) : value]));
 }
+
+const withUnit = (key: string, ms: number): string =>
+  (key === 'date' && ms < 0 ? `-${withUnit(key, -ms)}` : `${nanosecondsOf(`fault.${key}`, ms)}ns`);
 
 function mistake(problems: readonly { readonly at: readonly PropertyKey[]; readonly problem: string }[]): UserError {
   return new UserError(EXIT.wrong, problems.map(({ at, problem }) =>

@@ -5,7 +5,8 @@ import { xxh32 } from './xxh32.js';
 
 const bytesOf = (length: number): Buffer => Buffer.from(Array.from({ length }, (_, at) => at * 7));
 const frame = (buffer: Buffer): object =>
-  ({ type: 'FrameCrossed', frame: { buffer, start: 0, end: buffer.length }, segments: 0, segmentBytes: 0 });
+  ({ type: 'FrameCrossed', frame: { buffer, start: 0, end: buffer.length }, segments: 0, segmentBytes: 0,
+    sender: '' });
 const commitOf = (...bodies: object[]): Commit => ({ node: 'host1', number: 1, from: 0, until: 10,
   records: bodies.map((body, index) => ({ kind: 'envelope', sequence: index + 1, at: 1, causeNode: 0, causeSequence: 0,
     target: 1, arrivesAt: 20, body: body as AnyRecord })) });

@@ -8,6 +8,13 @@ import { duration, flag, names, oneOf, share, text, whole } from './values.js';
 export const count = whole(1);
 /** Longer ones would reach beyond the end of virtual time. */
 export const faultDuration = duration.refine((ns) => ns <= 1_000 * HOUR, 'times in a fault are limited to 1000h');
+/** A duration with an optional sign. */
+export const signedDuration = text.transform((given, context) => {
+  const read = faultDuration.safeParse(given.replace(/^\s*[-+\u2212]\s*/, ''));
+  if (read.success) return /^\s*[-\u2212]/.test(given) ? 0 - read.data : read.data;
+  context.addIssue({ code: 'custom', message: read.error.issues[0]!.message });
+  return z.NEVER;
+});
 
 const subnets = names.superRefine((typed, context) => {
   const wrong = typed.find((text) => subnetOf(text) === undefined);
@@ -28,11 +35,14 @@ export const FAULT_PARAMETERS = {
   queue: count.describe('With bandwidth: queue length in messages (default: 1000)'),
   icmp: flag.describe('With mtu: notify senders by ICMP instead of dropping silently'),
   every: faultDuration.describe('With kill or freeze: repeat at this interval'),
+  restore: flag.describe('With kill, power-loss or kill-engine: when the fault ends, start the containers that it ' +
+    'stopped, whatever their restart policy'),
 };
 
 /** A fault applies where all of its selectors match. */
 export const FAULT_SELECTORS = {
-  from: names.describe('Sending nodes, or the affected hosts: host names, hosts for all, router or overlay'),
+  from: names.describe('Sending nodes, or the affected hosts: host names, hosts for all, router or overlay; with ' +
+    'isolate, containers or services'),
   to: names.describe('Receiving nodes'),
   kind: names.describe('Message types, such as store asked or FrameCrossed'),
   plane: oneOf(['data', 'control']).describe('data for frames, control for messages between engines and managers'),
@@ -48,7 +58,7 @@ export const FAULT_SELECTORS = {
   'larger-than': count.describe('Only frames larger than this many bytes'),
   'smaller-than': count.describe('Only frames smaller than this many bytes'),
   container: names.describe('Apply at the veths of these containers instead of the underlay; with dns, the clients'),
-  direction: oneOf(['in', 'out', 'both']).describe('With container: in, out or both (the default)'),
+  direction: oneOf(['in', 'out', 'both']).describe('With container or isolate: in, out or both (the default)'),
   chance: share.describe('Probability that a matching message is affected'),
   times: count.describe('Stop after this many affected messages per sender'),
 };

@@ -15,7 +15,7 @@ it.each(Object.entries(FAULT_TABLE))('the example of %s is valid, and nodes agre
   const fault = written(`${name}: ${row.example}`);
   expect(faultError(fault, known)).toBeUndefined();
   expect([...new Set(rulesOf(fault, 'f', known).map(isAboutTraffic))])
-    .toEqual([row.scope === 'underlay' || row.scope === 'traffic']);
+    .toEqual([['underlay', 'traffic', 'veth'].includes(row.scope)]);
 });
 
 it('orders the rules of a combined fault by scope, then by container, then by kind', () => {

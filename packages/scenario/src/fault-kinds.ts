@@ -5,15 +5,15 @@ import type { FaultEffect, FaultRule } from '@netreel/host';
 import { MILLISECOND, SECOND } from '@netreel/sim';
 import type { FaultPattern } from '@netreel/world';
 import { z } from 'zod';
-import { type FaultOptions, type FaultParameter, count, faultDuration } from './fault-keys.js';
+import { type FaultOptions, type FaultParameter, count, faultDuration, signedDuration } from './fault-keys.js';
 import { bandwidth, names, oneOf, percentage, share, whole } from './values.js';
 
 /** What one rule of a kind adds to the selectors of its fault. `id` defaults to the kind's name. */
 export type PartialRule = Pick<FaultRule, 'effect'>
-  & Partial<Pick<FaultRule, 'id' | 'from' | 'to' | 'chancePpm' | 'count'>>;
+  & Partial<Pick<FaultRule, 'id' | 'from' | 'to' | 'chancePpm' | 'count' | 'inside'>>;
 
-/** Where rules apply: between nodes, there or at containers' veths, to whole hosts, or in the embedded DNS. */
-export type FaultScope = 'underlay' | 'traffic' | 'host' | 'dns';
+/** Where rules apply: between nodes, there or at containers' veths, at veths only, to hosts, or in the embedded DNS. */
+export type FaultScope = 'underlay' | 'traffic' | 'veth' | 'host' | 'dns';
 
 /** One way in which `explore` draws a kind. */
 export interface PatternRow extends FaultPattern {
@@ -50,16 +50,22 @@ const discarding = (effect: FaultEffect, description: string, drawn: readonly Pa
   rules: (count) => [{ effect, ...(count === 'all' ? {} : { count }) }],
 });
 
+const restoring = (restore: boolean | undefined) => (restore === true ? { restore } : {});
+
 /** Its pattern has the name of its key. */
-const onHosts = (effect: FaultEffect, description: string, pattern: Omit<PatternRow, 'draw'>) => row({
-  scope: 'host', description, value: names, example: 'host1', namesHosts: true, rules: (from) => [{ effect, from }],
+const onHosts = (kind: 'power-loss' | 'pause' | 'engine-killed', parameters: readonly FaultParameter[],
+  description: string, pattern: Omit<PatternRow, 'draw'>) => row({
+  scope: 'host', description, value: names, example: 'host1', namesHosts: true, parameters,
+  rules: (from, { restore }) => [{ effect: kind === 'pause' ? { kind } : { kind, ...restoring(restore) }, from }],
   drawn: [{ ...pattern, draw: ({ victim }) => ({ [pattern.name]: [victim] }) }],
 });
 
-const onContainers = (action: 'kill' | 'pause', description: string) => row({
-  scope: 'host', description, value: names, example: 'web', parameters: ['every'],
-  rules: (containers, { every = 0 }) => containers.map((container, index) =>
-    ({ id: `${action}-${index + 1}`, effect: { kind: 'container', container, action, everyNs: every } })),
+const onContainers = (action: 'kill' | 'pause' | 'restart', parameters: readonly FaultParameter[],
+  description: string) => row({
+  scope: 'host', description, value: names, example: 'web', parameters,
+  rules: (containers, { every = 0, restore }) => containers.map((container, index) => ({ id: `${action}-${index + 1}`,
+    effect: { kind: 'container', container, action, everyNs: action === 'restart' ? 0 : every,
+      ...restoring(action === 'kill' ? restore : action === 'restart') } })),
 });
 
 /** Within a scope, the rules of one fault apply in the order of this table. */
@@ -152,6 +158,13 @@ export const FAULT_TABLE = {
     parameters: ['icmp'],
     rules: (mtu, { icmp = false }) => [{ effect: { kind: 'mtu', mtu, answers: icmp } }],
   }),
+  isolate: row({
+    scope: 'veth', value: names, example: 'web',
+    description: 'Cut these containers or services off from those in from, or from everybody; direction cuts one way',
+    rules: (containers, { from: peers = [], direction = 'both', network }) => containers.map((container, index) =>
+      ({ id: `isolate-${index + 1}`, effect: { kind: 'loss' }, from: [],
+        inside: { container, network: network?.[0] ?? '', direction, peers } })),
+  }),
   dns: row({
     scope: 'dns', description: 'Break the embedded DNS: servfail, nxdomain, silent, slow, stale (answers as when the ' +
       'fault began) or partial (omits one address)',
@@ -161,20 +174,28 @@ export const FAULT_TABLE = {
       failure: DNS_FAILURES[mode], delayNs: by, stale: mode === 'stale', missing: mode === 'partial' ? 1 : 0,
       names: about === undefined ? [] : [about], clients: container } }],
   }),
-  'power-loss': onHosts({ kind: 'power-loss' }, 'Power off these hosts; they boot from disk when the fault ends',
+  'power-loss': onHosts('power-loss', ['restore'],
+    'Power off these hosts; they boot from disk when the fault ends',
     { name: 'power-loss', rank: 13, description: 'A host loses power' }),
-  pause: onHosts({ kind: 'pause' }, 'Suspend these hosts as SIGSTOP would; overdue timers fire when the fault ends',
+  pause: onHosts('pause', [], 'Suspend these hosts as SIGSTOP would; overdue timers fire when the fault ends',
     { name: 'pause', rank: 15, weight: 4, description: 'A host is suspended' }),
   clock: row({
     scope: 'host', description: 'Set the clock rate of the hosts in from; below 100% is slow', example: '90%',
     value: percentage.refine((ppm) => ppm >= 10_000, 'the clock rate must be 1% or more; use pause to stop a host'),
     rules: (ratePpm) => [{ effect: { kind: 'clock', ratePpm } }],
   }),
-  'kill-engine': onHosts({ kind: 'engine-killed' },
+  date: row({
+    scope: 'host', value: signedDuration, example: '-1m',
+    description: 'Set the wall clock of the hosts in from forward or back until the fault ends; no timer moves',
+    rules: (stepNs) => [{ effect: { kind: 'date', stepNs } }],
+  }),
+  'kill-engine': onHosts('engine-killed', ['restore'],
     'Kill dockerd on these hosts; containers keep running without DNS and proxies until it restarts',
     { name: 'kill-engine', rank: 14, description: 'A host\'s engine is killed' }),
-  kill: onContainers('kill', 'Kill these containers, or those of these services'),
-  freeze: onContainers('pause', 'Pause these containers, or those of these services'),
+  kill: onContainers('kill', ['every', 'restore'], 'Kill these containers, or those of these services'),
+  freeze: onContainers('pause', ['every'], 'Pause these containers, or those of these services'),
+  restart: onContainers('restart', [],
+    'Stop these containers, or those of these services, as docker stop does; they start when the fault ends'),
   'link-down': row({
     scope: 'host', description: 'Take down links of the hosts in from: eth0, docker0, or a container\'s by its name',
     value: names, example: 'eth0',

@@ -42,7 +42,17 @@ export function faultError(fault: FaultShape, known: KnownNodes): FaultError | u
   if (fault.container !== undefined && fault.to !== undefined) {
     return { path: ['to'], problem: 'to cannot be combined with container; use direction instead' };
   }
-  return unknownKind(fault, known) ?? unknownNode(fault, known);
+  return isolationError(fault) ?? unknownKind(fault, known) ?? unknownNode(fault, known);
+}
+
+/** With `isolate`, `from` names containers, which no other kind would understand. */
+function isolationError(fault: FaultShape): FaultError | undefined {
+  if (fault.isolate === undefined) return undefined;
+  const other = (['to', 'container'] as const).find((key) => fault[key] !== undefined)
+    ?? (fault.from && kindsIn(fault).find((kind) => kind !== 'isolate'));
+  return other && { path: [other], problem: other === 'to' || other === 'container'
+    ? `${other} cannot be combined with isolate; name the peers in from, and the way in direction`
+    : `${other} cannot be combined with isolate and from; write two faults` };
 }
 
 function unknownKind({ kind }: FaultShape, { kinds }: KnownNodes): FaultError | undefined {
@@ -60,7 +70,7 @@ function unknownNode(fault: FaultShape, { hosts, nodes, place: lab }: KnownNodes
   type Named = [path: readonly PropertyKey[], names: readonly string[] | undefined, known: readonly string[]];
   const named: Named[] = [
     ...(fault.partition ?? []).map((group, place): Named => [['partition', place], group, nodes]),
-    [['from'], fault.from, nodes], [['to'], fault.to, nodes],
+    [['from'], fault.isolate === undefined ? fault.from : [], nodes], [['to'], fault.to, nodes],
     ...kindsIn(fault).filter((kind) => FAULT_TABLE[kind].namesHosts)
       .map((kind): Named => [[kind], fault[kind] as string[], hosts]),
   ];
@@ -87,14 +97,14 @@ export function rulesOf(fault: FaultShape, name: string, known: KnownNodes): Fau
     return row.rules(fault[kind], fault).map((rule) => ({ id: `${name}/${rule.id ?? kind}`,
       from: hosts(rule.from ?? fault.from), to: hosts(rule.to ?? fault.to), traffic,
       chancePpm: rule.chancePpm ?? fault.chance ?? ALWAYS_PPM, count: rule.count ?? fault.times ?? 0, until: NEVER,
-      effect: rule.effect }));
+      effect: rule.effect, ...(rule.inside === undefined ? {} : { inside: rule.inside }) }));
   });
   const traffic = trafficOf(fault);
   const onTraffic = inScope('traffic', traffic);
   const atVeths = fault.container?.flatMap((container, index) => onTraffic.map((rule) =>
     ({ ...rule, id: index === 0 ? rule.id : `${rule.id}-${index + 1}`, inside: insideOf(fault, container) })));
-  const rules =
-    [...inScope('underlay', traffic), ...(atVeths ?? onTraffic), ...inScope('host', {}), ...inScope('dns', {})];
+  const rules = [...inScope('underlay', traffic), ...(atVeths ?? onTraffic), ...inScope('veth', traffic),
+    ...inScope('host', {}), ...inScope('dns', {})];
   return rules.length === 1 ? [{ ...rules[0]!, id: name }] : rules;
 }
 

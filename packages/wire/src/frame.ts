@@ -38,6 +38,8 @@ export class Frame {
    * receives the frame, sets this undefined.
    */
   flowHint: object | undefined = undefined;
+  /** The container that sent it, while a fault isolates containers. Like `skb->mark`, it is not in the bytes. */
+  sender = '';
   /** `buffer` again, for access to whole words. */
   readonly view: DataView;
 
@@ -94,6 +96,7 @@ export class FramePool {
     frame.flowHint = undefined;
     frame.segments = 1;
     frame.segmentBytes = 0;
+    frame.sender = '';
     this.#taken++;
     return frame;
   }
@@ -115,6 +118,7 @@ export class FramePool {
     second.summed = frame.summed;
     second.segments = frame.segments;
     second.segmentBytes = frame.segmentBytes;
+    second.sender = frame.sender;
     return second;
   }
 

@@ -14,6 +14,8 @@ const FAULTS = [
     .map((dns) => ({ dns, about: 'web', container: 'x' })),
   { 'power-loss': 'a', pause: 'hosts', 'kill-engine': 'b', clock: '110%', neighbours: 4, exhaust: 'ports' },
   { kill: ['x', 'y'], freeze: 'z', every: '2s', 'link-down': 'eth0', exhaust: 'addresses', network: 'n', from: 'c' },
+  { isolate: ['x', 'y'], from: ['y', 'z'], direction: 'out', port: 80, network: 'front' },
+  { isolate: 'x', restart: 'y', kill: 'z', 'power-loss': 'hosts', 'kill-engine': 'a', restore: true, date: '-1m' },
 ];
 
 const rulesFor = (fault: object): FaultRule[] => rulesOf(faultShape.parse(fault), 'f', knownOf(['a', 'b', 'c']));

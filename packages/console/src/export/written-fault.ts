@@ -31,9 +31,11 @@ function scopeOf({ from, to, traffic, inside, chancePpm, count }: FaultRule): Wr
     chance: chancePpm === ALWAYS_PPM ? undefined : percent(chancePpm), times: count || undefined };
 }
 
-function effectOf({ effect, chancePpm, from }: FaultRule): Written {
+function effectOf({ effect, chancePpm, from, inside }: FaultRule): Written {
+  if (inside?.peers !== undefined) return { isolate: inside.container, from: inside.peers, container: undefined };
+  const restore = ('restore' in effect && effect.restore) || undefined;
   const share = (key: string): Written => ({ [key]: percent(chancePpm), chance: undefined });
-  const hosts = (key: string): Written => ({ [key]: from, from: undefined });
+  const hosts = (key: string): Written => ({ [key]: from, from: undefined, restore });
   switch (effect.kind) {
     case 'loss': return share('loss');
     case 'reset': return { reject: 'all' };
@@ -55,7 +57,9 @@ function effectOf({ effect, chancePpm, from }: FaultRule): Written {
     case 'clock': return { clock: percent(effect.ratePpm) };
     case 'date': return { date: `${effect.stepNs < 0 ? '-' : '+'}${writeDuration(Math.abs(effect.stepNs))}` };
     case 'container':
-      return { [effect.action === 'kill' ? 'kill' : 'freeze']: effect.container, every: duration(effect.everyNs) };
+      if (effect.action === 'restart') return { restart: effect.container };
+      return { [effect.action === 'kill' ? 'kill' : 'freeze']: effect.container, every: duration(effect.everyNs),
+        restore };
     case 'link-down': return { 'link-down': effect.link };
     case 'neighbour-limit': return { neighbours: effect.rows };
     case 'ports-taken': return { exhaust: 'ports' };

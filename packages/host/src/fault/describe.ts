@@ -3,6 +3,8 @@
 import { writeDuration } from '@netreel/sim';
 import { type FaultEffect, type FaultRule, type TrafficMatch, isAboutTraffic } from './rule.js';
 
+const ACTIONS = { kill: 'killed', pause: 'paused', restart: 'stopped' };
+
 const percent = (ppm: number): string => `${ppm / 10_000}%`;
 const some = (names: readonly string[], all: string): string => (names.length === 0 ? all : names.join(', '));
 
@@ -30,7 +32,7 @@ function effectText(effect: FaultEffect, chancePpm: number): string {
     case 'clock': return `clock at ${percent(effect.ratePpm)}`;
     case 'date': return `date ${writeDuration(Math.abs(effect.stepNs))} ${effect.stepNs < 0 ? 'behind' : 'ahead'}`;
     case 'engine-killed': return 'engine killed';
-    case 'container': return `container ${effect.container} ${effect.action === 'kill' ? 'killed' : 'paused'}${
+    case 'container': return `container ${effect.container} ${ACTIONS[effect.action]}${
       effect.everyNs === 0 ? '' : ` every ${writeDuration(effect.everyNs)}`}`;
     case 'link-down': return `link ${effect.link} down`;
     case 'neighbour-limit': return `at most ${effect.rows} neighbours`;
@@ -57,8 +59,14 @@ export function describeFault(rule: FaultRule): string {
   const what = effectText(effect, chancePpm);
   const which = trafficText(rule.traffic);
   const times = count === 0 ? '' : `, ${count} times`;
+  if (inside?.peers !== undefined) {
+    const way = inside.direction === 'both' ? '' : inside.direction === 'in' ? ', inbound' : ', outbound';
+    return `${inside.container} isolated from ${some(inside.peers, 'all')}${way}${
+      chancePpm < 1_000_000 ? `, ${percent(chancePpm)}` : ''}${which === '' ? '' : `: ${which}`}${times}`;
+  }
+  const restored = 'restore' in effect && effect.restore === true ? ', restored at the end' : '';
   const path = !isAboutTraffic(rule) ? `on ${some(from, 'all hosts')}`
     : inside !== undefined ? `${inside.direction === 'both' ? 'at' : inside.direction} ${inside.container}`
       : `${some(from, 'all')} to ${some(to, 'all')}`;
-  return `${path}: ${what}${which === '' ? '' : ` of ${which}`}${times}`;
+  return `${path}: ${what}${which === '' ? '' : ` of ${which}`}${times}${restored}`;
 }

@@ -63,10 +63,11 @@ export class Faults {
       traffic);
   }
 
-  /** The same at a place inside of the node; `isThere` says whether a rule names it. */
-  inside(place: string, isThere: (rule: FaultRule) => boolean, traffic: Traffic): Fate | undefined {
+  /** The same at a place inside of the node; `isThere` says whether a rule names it, `concerns` this message. */
+  inside(place: string, isThere: (rule: FaultRule) => boolean, traffic: Traffic,
+    concerns?: (rule: FaultRule) => boolean): Fate | undefined {
     return this.fateOn(`inside/${place}`, (rule) => rule.inside !== undefined
-      && isFrom(rule, this.machine.name) && isThere(rule), traffic);
+      && isFrom(rule, this.machine.name) && isThere(rule), traffic, concerns);
   }
 
   /** Something that rules name has changed, such as the container behind a link. */
@@ -105,7 +106,8 @@ export class Faults {
     return this.own !== undefined && !isAboutTraffic(rule) && isFrom(rule, this.machine.name);
   }
 
-  private fateOn(path: string, isFor: (rule: FaultRule) => boolean, traffic: Traffic): Fate | undefined {
+  private fateOn(path: string, isFor: (rule: FaultRule) => boolean, traffic: Traffic,
+    concerns?: (rule: FaultRule) => boolean): Fate | undefined {
     let asked = this.paths.get(path);
     if (asked === undefined) {
       asked = [...this.rules.values()].filter(isAboutTraffic).filter(isFor).map((rule) => this.askedOn(path, rule));
@@ -114,7 +116,7 @@ export class Faults {
     if (asked.length === 0) return undefined;
     const fate = unharmed();
     for (const { rule, matches, strikes, strike } of asked) {
-      if (!matches(traffic) || !strikes()) continue;
+      if (concerns?.(rule) === false || !matches(traffic) || !strikes()) continue;
       strike(traffic, fate, this.machine.now());
       if (rule.effect.kind === 'corrupt' && traffic.frame !== undefined) this.onCorrupted?.(traffic.frame);
       if (rule.count > 0) this.countDown(rule);
@@ -139,7 +141,10 @@ export class Faults {
 
   private firstAsked(path: string, rule: FaultRule & { readonly effect: TrafficEffect }): Asked {
     const draws = this.machine.random(`fault/${rule.id}/${path}`);
-    return { rule, matches: matcherOf(rule.traffic, this.networks), strike: strikeOf(rule, rule.effect, draws),
+    // At a container's link the place tells the network: the frame is in no tunnel there.
+    const { networks: _networks, ...anyNetwork } = rule.traffic;
+    const traffic = rule.inside === undefined ? rule.traffic : anyNetwork;
+    return { rule, matches: matcherOf(traffic, this.networks), strike: strikeOf(rule, rule.effect, draws),
       strikes: rule.chancePpm >= PPM ? () => true : () => draws.chance(rule.chancePpm, PPM) };
   }
 }

@@ -35,6 +35,8 @@ export interface InsideMatch {
   readonly network: string;
   /** Seen from the container. */
   readonly direction: 'in' | 'out' | 'both';
+  /** Makes the rule an isolation, which spares ARP: from these containers, or from everybody if there are none. */
+  readonly peers?: readonly string[];
 }
 
 export type Distribution = 'uniform' | 'normal' | 'pareto' | 'paretonormal';
@@ -76,10 +78,13 @@ export type NameEffect =
     /** Containers that ask, by name or id; empty for all. */
     readonly clients: readonly string[] };
 
+/** When the rule ends, the containers that it stopped are started, whatever their restart policies. */
+interface Restoring { readonly restore?: boolean }
+
 /** What happens to the machines in `from` for as long as the rule is there. Gone, they are as before it came. */
 export type MachineEffect =
   /** Without power: what was on the disk is left, and the machine boots when the rule goes. */
-  | { readonly kind: 'power-loss' }
+  | { readonly kind: 'power-loss' } & Restoring
   /** Stopped like a process by SIGSTOP: it does nothing, its timers are overdue when it goes on. */
   | { readonly kind: 'pause' }
   /** Its clock shows `ratePpm` millionths of the time that passes. */
@@ -87,10 +92,10 @@ export type MachineEffect =
   /** Its wall clock is ahead by `stepNs`, or behind if that is negative. */
   | { readonly kind: 'date'; readonly stepNs: number }
   /** The engine was killed, and is started again when the rule goes. Containers and their links live on meanwhile. */
-  | { readonly kind: 'engine-killed' }
-  /** A container is killed or stopped, again and again. */
-  | { readonly kind: 'container'; readonly container: string; readonly action: 'kill' | 'pause';
-    readonly everyNs: number }
+  | { readonly kind: 'engine-killed' } & Restoring
+  /** A container is killed, paused or stopped gracefully; again after each `everyNs`, unless that is 0. */
+  | { readonly kind: 'container'; readonly container: string; readonly action: 'kill' | 'pause' | 'restart';
+    readonly everyNs: number } & Restoring
   /** A link of the host has no carrier: `eth0`, `docker0`, or a container's by the container's name. */
   | { readonly kind: 'link-down'; readonly link: string }
   /** No more than so many rows of neighbours (gc_thresh3). */

@@ -1,12 +1,13 @@
 // The containers, links and networks that fault rules name, and the record that a host has one of them.
 
 import type { ContainerRow, EngineTables } from '@netreel/engine';
-import type { AnyRecord, Machine } from '@netreel/sim';
+import { type AnyRecord, type Machine, reportCaveat } from '@netreel/sim';
 import { isFrom } from './match.js';
 import type { FaultRule } from './rule.js';
 
 export interface FaultTarget {
-  readonly kind: 'container' | 'link' | 'network';
+  /** `stopped container`: one that a rule names and could not strike. */
+  readonly kind: 'container' | 'stopped container' | 'link' | 'network';
   readonly name: string;
 }
 
@@ -18,7 +19,7 @@ export const describeTarget = ({ kind, name }: FaultTarget): string => `${kind} 
 /** All that a rule names beside hosts. */
 export function targetsOf({ effect, inside, traffic }: FaultRule): readonly FaultTarget[] {
   const containers = effect.kind === 'container' ? [effect.container] : effect.kind === 'dns' ? effect.clients
-    : [inside?.container ?? ''];
+    : [inside?.container ?? '', ...inside?.peers ?? []];
   const networks = effect.kind === 'addresses-taken' ? [effect.network]
     : [inside?.network ?? '', ...traffic.networks ?? []];
   const named = (kind: FaultTarget['kind'], names: readonly string[]): FaultTarget[] =>
@@ -58,7 +59,22 @@ export class FoundTargets {
   look(): void {
     for (const rule of this.rules.values()) {
       if (rule.effect.kind === 'container') continue;
-      for (const target of targetsOf(rule)) if (this.has(rule, target)) this.note(rule.id, target);
+      for (const target of targetsOf(rule)) {
+        if (!this.has(rule, target)) continue;
+        this.note(rule.id, target);
+        if (rule.inside !== undefined && target.kind === 'container') this.reportWithoutVeth(target.name);
+      }
+    }
+  }
+
+  /** Faults of a container's traffic act at its veth pairs. */
+  private reportWithoutVeth(reference: string): void {
+    for (const { name, netns, endpoints } of containersNamed(this.tables, reference)) {
+      const driver = netns === 'host' ? 'host' : endpoints.map(({ network }) => this.tables.networks.get(network)?.driver)
+        .find((each) => each === 'macvlan' || each === 'ipvlan');
+      if (driver === undefined) continue;
+      reportCaveat({ kind: 'no-effect', subject: `container ${name}`,
+        detail: `a fault of a container's traffic has no effect on a network with the driver ${driver}` });
     }
   }
 

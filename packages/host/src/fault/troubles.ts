@@ -6,8 +6,9 @@ import { type Machine, type Ticket, startOperation } from '@netreel/sim';
 import { HOST_NETNS } from '../drivers/bridge.js';
 import type { HostNode } from '../host.js';
 import { isFrom } from './match.js';
+import type { Restorer } from './restore.js';
 import type { FaultRule, MachineEffect } from './rule.js';
-import { containersNamed } from './targets.js';
+import { containersNamed, isNamed } from './targets.js';
 
 type Effect<K extends MachineEffect['kind']> = Extract<MachineEffect, { readonly kind: K }>;
 
@@ -19,7 +20,8 @@ export class Troubles {
   /** Containers that a rule paused, by rule: one that somebody else paused stays so. */
   private readonly frozen = new Map<string, string[]>();
 
-  constructor(private readonly machine: Machine, private readonly host: () => HostNode) {}
+  constructor(private readonly machine: Machine, private readonly host: () => HostNode,
+    private readonly restorer: Restorer) {}
 
   begin(rule: string, effect: MachineEffect): void {
     switch (effect.kind) {
@@ -40,6 +42,11 @@ export class Troubles {
     if (effect.kind === 'neighbour-limit') this.limit();
     if (effect.kind !== 'link-down') return;
     for (const link of release(this.silenced, rule)) this.restore(link);
+  }
+
+  /** The rule began while the machine had no power: the containers that it names count as stopped by it. */
+  beginWithoutPower(rule: string, effect: MachineEffect): void {
+    if (effect.kind === 'container') this.keep(rule, effect);
   }
 
   /** The machine lost its power: what rules had done to it is gone with its timers. */
@@ -69,12 +76,19 @@ export class Troubles {
   }
 
   private hit(rule: string, effect: Effect<'container'>): void {
-    const { engine, targets } = this.host();
-    for (const { id } of containersNamed(engine.tables, effect.container)) {
+    const { engine, dockerd, targets } = this.host();
+    const rows = containersNamed(engine.tables, effect.container);
+    this.keep(rule, effect);
+    if (rows.length === 0 && [...engine.tables.containers.values()].some((row) => isNamed(row, effect.container))) {
+      targets.note(rule, { kind: 'stopped container', name: effect.container });
+    }
+    for (const { id } of rows) {
       targets.note(rule, { kind: 'container', name: effect.container });
       if (effect.action === 'pause') this.freeze(rule, id);
       // As by the kernel that is out of memory: nobody meant it, so restart policies apply.
-      else engine.port.signal({ container: id, exec: '' }, 'SIGKILL');
+      else if (effect.action === 'kill') engine.port.signal({ container: id, exec: '' }, 'SIGKILL');
+      // Without an engine nobody stops it, until the next engine stops all containers.
+      else if (dockerd.answers) this.restorer.stop(id);
     }
     if (effect.everyNs === 0) return;
     this.timers.set(rule, this.machine.schedule(this.machine.now() + effect.everyNs, { fire: () => {
@@ -83,8 +97,20 @@ export class Troubles {
     } }, undefined));
   }
 
+  private keep(rule: string, { container, restore }: Effect<'container'>): void {
+    if (restore !== true) return;
+    const { restorer } = this;
+    const { tables, targets } = this.host();
+    const rows = restorer.living(containersNamed(tables.engine, container));
+    const isShared = restorer.share(rule, (row) => isNamed(row, container));
+    restorer.keep(rule, rows);
+    if (isShared || rows.length > 0) targets.note(rule, { kind: 'container', name: container });
+  }
+
   private freeze(rule: string, container: string): void {
-    if (isHeld(this.frozen, container)) hold(this.frozen, rule, container);
+    // One that was killed while it was frozen runs again.
+    const isPaused = this.host().tables.engine.containers.get(container)?.status === 'paused';
+    if (isPaused && isHeld(this.frozen, container)) hold(this.frozen, rule, container);
     else startOperation<unknown>(this.host().engine.pauseContainer(container), (refusal) => {
       if (refusal === undefined) hold(this.frozen, rule, container);
     });

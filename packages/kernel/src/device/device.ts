@@ -135,9 +135,9 @@ export abstract class NetDevice implements Device {
     }
   }
 
-  protected dropOut(reason: DropReason, frame: Frame): false {
+  protected dropOut(reason: DropReason, frame: Frame, by?: string): false {
     this.txDropped += frame.segments;
-    this.core.drop(this.place, reason, frame);
+    this.core.drop(this.place, reason, frame, by);
     return false;
   }
 

@@ -39,9 +39,9 @@ export class VethDevice extends NetDevice implements Handler<Frame> {
 
   private cross(crossing: Crossing, frame: Frame): void {
     const { port } = this.core;
-    const passes = crossing.cross(this.row, frame, (each, afterNs) => this.arriveAfter(each, afterNs),
+    const lostTo = crossing.cross(this.row, frame, (each, afterNs) => this.arriveAfter(each, afterNs),
       (answer) => port.schedule(port.now() + VETH_DELAY_NS, this, answer));
-    if (!passes) this.dropOut('fault', frame);
+    if (lostTo !== undefined) this.dropOut('fault', frame, lostTo);
   }
 
   /** The frame has crossed to this end. */

@@ -86,6 +86,7 @@ export class Output {
     for (const datagram of pieces.datagrams) {
       const piece = this.packet(datagram.length);
       piece.buffer.set(datagram, piece.start);
+      piece.sender = frame.sender;
       this.transmit(path, piece);
     }
     pool.release(frame);

@@ -51,11 +51,13 @@ export class Reassemblies {
       this.core.drop(this.netns, step.reason === 'overlap' ? 'reassembly-overlap' : 'bad-ipv4', frame);
       return undefined;
     }
+    const { sender } = frame;
     this.core.pool.release(frame);
     if (step.kind !== 'complete') return undefined;
     this.end(waiting);
     const whole = this.output.packet(step.datagram.length);
     whole.buffer.set(step.datagram, whole.start);
+    whole.sender = sender;
     return whole;
   }
 

@@ -57,6 +57,7 @@ export class Output6 {
     for (const bytes of fragmentIpv6(frame.bytes(), mtu, this.identification)) {
       const piece = this.packet(bytes.length);
       piece.buffer.set(bytes, piece.start);
+      piece.sender = frame.sender;
       this.transmit(path, piece);
     }
     this.core.pool.release(frame);

@@ -56,11 +56,13 @@ export class Reassemblies6 {
         this.core.pool.release(frame);
         return undefined;
       case 'complete': {
+        const { sender } = frame;
         this.core.pool.release(frame);
         this.end(waiting);
         this.largestBytes = waiting.largestBytes;
         const whole = this.output.packet(step.packet.length);
         whole.buffer.set(step.packet, whole.start);
+        whole.sender = sender;
         return whole;
       }
     }

@@ -37,6 +37,7 @@ export class Security {
     sealed.buffer.set(buffer.subarray(start, end), sealed.start + ESP.LENGTH);
     sealEsp(sealed.buffer, sealed.start, end - start, live.row.spi, ++live.sequence, PROTOCOL.udp, live.cipher,
       live.row.spi);
+    sealed.sender = frame.sender;
     pool.release(frame);
     return sealed;
   }

@@ -5,7 +5,7 @@ import type { FaultError, FaultShape } from '@netreel/scenario';
 import type { Inventory, Named } from './inventory.js';
 
 /** Keys that name containers. */
-const OF_CONTAINERS = ['container', 'kill', 'freeze'] as const;
+const OF_CONTAINERS = ['container', 'kill', 'freeze', 'restart', 'isolate'] as const;
 
 /** So many names are told of those that there are. */
 const NAMES_MAX = 12;
@@ -19,12 +19,13 @@ export const needsInventory = (fault: FaultShape): boolean =>
  * where its engine does not answer. Such a host may have whatever is named.
  */
 export function withNames(fault: FaultShape, lab: readonly (Inventory | string)[]): FaultShape | FaultError {
-  const from = fault.from ?? ['hosts'];
+  // With isolate, from names containers.
+  const from = (fault.isolate === undefined ? fault.from : undefined) ?? ['hosts'];
   const meant = from.includes('hosts') ? lab : lab.filter((each) => from.includes(hostOf(each)));
   const where = meant.length === lab.length ? 'in this lab' : `on ${meant.map(hostOf).join(', ') || from.join(', ')}`;
   const containers = new Known('container', where, meant, (host) => host.containers);
   const changed: { [key: string]: readonly string[] } = {};
-  const replace = (key: typeof OF_CONTAINERS[number] | 'network' | 'link-down',
+  const replace = (key: typeof OF_CONTAINERS[number] | 'from' | 'network' | 'link-down',
     known: Known): FaultError | undefined => {
     const found = fault[key]?.map((text) => known.nameOf(text));
     const place = found?.indexOf(undefined) ?? -1;
@@ -32,7 +33,7 @@ export function withNames(fault: FaultShape, lab: readonly (Inventory | string)[
     if (found !== undefined) changed[key] = found as string[];
     return undefined;
   };
-  for (const key of OF_CONTAINERS) {
+  for (const key of fault.isolate === undefined ? OF_CONTAINERS : [...OF_CONTAINERS, 'from' as const]) {
     const flaw = replace(key, containers);
     if (flaw !== undefined) return flaw;
   }

@@ -77,9 +77,9 @@ describe('a bulk transfer', () => {
     const { receiver } = transfer({ midway: (_, kernel) => {
       kernel.crossing = { cross: (_link, frame, arrive) => {
         longest = Math.max(longest, frame.length);
-        if (++count === 5) return false;
+        if (++count === 5) return 'the test';
         arrive(frame, 0);
-        return true;
+        return undefined;
       } };
     } });
     expect(longest).toBe(1464);

@@ -79,7 +79,7 @@ function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where
   const share = chancePpm > 0 && chancePpm < MILLION ? ` ${chancePpm / (MILLION / 100)}%` : '';
   const target = to.length === 0 || isPartition ? '' : ` to ${to.join(', ')}`;
   const container = effect.kind === 'container' ? effect.container : inside?.container || undefined;
-  return { kind: isPartition ? 'partition' : `${effectName(effect)}${share}`, container,
+  return { kind: isPartition ? 'partition' : `${inside?.peers ? 'isolate' : effectName(effect)}${share}`, container,
     where: container ?? inside?.network ?? `${sides.join(' | ')}${target}`.trim(),
     hosts: [...new Set(rules.flatMap(({ from }) => from))] };
 }

@@ -1,0 +1,62 @@
+// A lab in this process whose faults are written as in a scenario.
+
+import { readScenario } from '@netreel/scenario';
+import { type AnyRecord, NEVER, SECOND } from '@netreel/sim';
+import { TestLab, labOf } from '@netreel/testkit';
+import { CaveatCollector, describeCaveat } from '@netreel/views';
+import { MemoryFiles } from '@netreel/world';
+
+export class FaultLab extends TestLab {
+  private faults = 0;
+
+  /** `given`: what typed lines can mount and copy. */
+  constructor(private readonly hosts: number, seed = 1,
+    private readonly given: Readonly<Record<string, string>> = {}) {
+    super(labOf(hosts, seed, false));
+  }
+
+  /** Types a line that must succeed, and returns its output. */
+  type(line: string, host = 'host1'): string {
+    const { exit, stdout, stderr } = this.command(host, line, 300 * SECOND, new MemoryFiles(this.given))!;
+    if (exit !== 0) throw new Error(`${host} $ ${line}: ${exit} ${stdout}${stderr}`);
+    return stdout.trim();
+  }
+
+  /** Whether a line succeeds. */
+  succeeds(line: string, host = 'host1'): boolean {
+    return this.command(host, line, 300 * SECOND)!.exit === 0;
+  }
+
+  /** Starts a fault, and returns the function that lifts it. */
+  fault(text: string): () => void {
+    const id = `fault-${++this.faults}`;
+    const scenario = `hosts: ${this.hosts}\nsteps:\n  - fault: { ${text}, id: ${id} }`;
+    const step = readScenario('fault.yaml', scenario).steps.find((each) => each.kind === 'fault')!;
+    const until = step.forNs === undefined ? NEVER : this.now + step.forNs;
+    for (const rule of step.rules) this.orderAll({ type: 'FaultOrdered', rule: { ...rule, until } });
+    return () => this.orderAll({ type: 'FaultLifted', id });
+  }
+
+  seconds(count: number): void {
+    this.wait(count * SECOND);
+  }
+
+  caveats(): string[] {
+    const collector = new CaveatCollector(this.lab);
+    this.commits.forEach((commits, node) => commits.forEach((commit) => collector.see(commit, node)));
+    return collector.groups().map((group) => describeCaveat(group));
+  }
+
+  /** Joins all hosts as managers of a swarm. */
+  formSwarm(): void {
+    this.type('docker swarm init');
+    const token = this.type('docker swarm join-token -q manager');
+    for (const { name, kind } of this.lab.nodes) {
+      if (kind === 'host' && name !== 'host1') this.type(`docker swarm join --token ${token} 192.168.65.11:2377`, name);
+    }
+  }
+
+  private orderAll(body: object): void {
+    for (const { name } of this.lab.nodes) this.order(name, body as AnyRecord);
+  }
+}
