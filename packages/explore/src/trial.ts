@@ -133,8 +133,8 @@ export class TrialRun {
         if (this.probe !== undefined && features.length + 1 < (phases?.begun ?? 1)) features.push(this.probe.take());
         ending = this.step();
         this.probe?.windowEnded(world.until);
-        if (until !== undefined && judge.violations().some(({ name, detail }) =>
-          isSame(until, { check: name, trouble: kindOf(detail) }))) break;
+        if (until !== undefined && judge.violations().some(({ name, detail, trouble = kindOf(detail) }) =>
+          isSame(until, { check: name, trouble }))) break;
       }
     } catch (error) {
       if (!(error instanceof BrokenAssertion)) throw error;

@@ -54,13 +54,13 @@ export function isSame(one: FailureSignature, other: FailureSignature): boolean 
 
 export function verdictOf(scenario: Scenario, results: readonly StepResult[], ending: Ending,
   judgements: readonly Judgement[], until: SimTime): Verdict {
-  const isSometimes = ({ name }: Judgement): boolean => name.startsWith('sometimes ');
+  const isSometimes = ({ name, isGoal }: Judgement): boolean => isGoal ?? name.startsWith('sometimes ');
   const steps = evaluateSteps(scenario, results, ending).filter(({ held }) => !held)
     .map(({ name, detail, at = until }): Failure =>
       ({ check: name, trouble: troubleOf(name, detail, results), detail, at, isStep: true }));
   const lab = judgements.filter((each) => !each.held && !isSometimes(each))
-    .map(({ name, detail, at = until, recoveredAt }): Failure =>
-      ({ check: name, trouble: kindOf(detail), detail, at, ...(recoveredAt === undefined ? {} : { recoveredAt }) }));
+    .map(({ name, detail, trouble = kindOf(detail), at = until, recoveredAt }): Failure =>
+      ({ check: name, trouble, detail, at, ...(recoveredAt === undefined ? {} : { recoveredAt }) }));
   // Shrinking renumbers steps, so a signature omits the number.
   const failures = [...lab, ...steps].map((each) => ({ ...each, check: each.check.replace(/^step \d+: /, '') }));
   const coverage = judgements.filter(isSometimes);

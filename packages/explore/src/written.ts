@@ -3,7 +3,7 @@
 import { type Json, type LabSpec, type QuirkName, SECOND, hostProfile, isFixed, quirkNames } from '@netreel/sim';
 import type { Trial } from '@netreel/world';
 import { Document, isCollection, isSeq, visit } from 'yaml';
-import { hostNames, type ScenarioText } from '@netreel/scenario';
+import { exploreShape, hostNames, type ScenarioText } from '@netreel/scenario';
 
 type File = { readonly [key: string]: Json };
 
@@ -14,6 +14,7 @@ const DEFAULT_CHECKS: readonly Json[] = [
     .map((name) => ({ [name]: { within: `${CONVERGENCE_SECONDS}s` } })),
   { 'containers-start': { within: '25s' } }, 'unique-addresses', 'unique-names', 'no-leaks', 'deletes-stick',
   'stable-membership'];
+const CRASH_CHECK = 'no-crashes';
 
 export class WrittenScenario {
   private file: File;
@@ -43,8 +44,18 @@ export class WrittenScenario {
     return ['eventually', 'never', 'availability'].some((key) => this.file[key] !== undefined);
   }
 
-  /** Adds all built-in checks if the scenario has none and ends with a wait. Returns whether it did. */
+  /** Adds `no-crashes`, and all built-in checks if the scenario has none and ends with a wait. Returns the latter. */
   ensureChecks(): boolean {
+    const isDefaulted = this.ensureLabChecks();
+    const { always = [], explore } = this.file as { always?: readonly Json[]; explore?: File };
+    const isListed = always.some((check) => check === CRASH_CHECK || Object.hasOwn(Object(check) as File, CRASH_CHECK));
+    if (!isListed && exploreShape.parse(explore ?? {}).crashes) {
+      this.file = { ...this.file, always: [...always, CRASH_CHECK] };
+    }
+    return isDefaulted;
+  }
+
+  private ensureLabChecks(): boolean {
     const { steps, meanwhile } = this.trial;
     if (this.file['always'] !== undefined || this.hasFinalChecks || steps.at(-1)?.['wait'] === undefined
       || meanwhile.length > 0) return false;

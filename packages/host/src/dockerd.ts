@@ -15,6 +15,7 @@ import { ApiSide } from './api-side.js';
 import { DockerSocket } from './client/socket.js';
 import { Announcer } from './drivers/announcer.js';
 import { BalancerDriver } from './drivers/balancer.js';
+import { Assertions } from './drivers/assertions.js';
 import { BridgeDriver, HOST_NETNS } from './drivers/bridge.js';
 import { Encryption } from './drivers/encryption.js';
 import { farewells } from './drivers/farewell.js';
@@ -109,7 +110,8 @@ export class Dockerd {
     this.api = new ApiSide(api, (event) => machine.emit(event));
     this.socket = new DockerSocket(api, () => this.answers);
     this.processDriver = new ProcessDriver(processes, this.engine, tables.engine,
-      { whenAlive: (action) => life.whenAlive(action), afterFarewell: farewells(machine, kernel.tables) });
+      { whenAlive: (action) => life.whenAlive(action), afterFarewell: farewells(machine, kernel.tables) },
+      lab.assertions === true ? new Assertions(machine) : undefined);
     const firewall = this.firewall = new Firewall(kernel, HOST_NETNS, this.profile, this.engine.port.settings);
     this.publisher = new Publisher(kernel, processes, tables.engine, name, this.engine.files.host, ground.ports,
       firewall, flowsStay);

@@ -30,8 +30,9 @@ export class ControlGroup implements MemoryGroup {
   frozen = false;
   readonly held: (() => void)[] = [];
   limits: Limits | undefined = undefined;
-  /** Is told of OOM kills in the group and of programs' marks. */
-  owner: Pick<ProcessIo, 'ranOutOfMemory' | 'marked' | 'container' | 'containerName'> | undefined = undefined;
+  /** Is told of OOM kills in the group and of programs' marks and assertions. */
+  owner: Pick<ProcessIo, 'ranOutOfMemory' | 'marked' | 'asserted' | 'container' | 'containerName'> | undefined =
+    undefined;
   /** How many of its guests the CPU limit has ended. */
   timeKills = 0;
   private processes = 0;
@@ -111,6 +112,11 @@ export class ControlGroup implements MemoryGroup {
   mark(done: ProgramMark): void {
     if (done.limit === 'time') this.timeKills++;
     this.owner?.marked?.(done);
+  }
+
+  /** Passes on a line of the assertion file. */
+  asserted(line: string): void {
+    this.owner?.asserted?.(line);
   }
 
   /** Reports a caveat under the name of the group's container. */

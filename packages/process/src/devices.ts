@@ -1,6 +1,7 @@
 // The devices of /dev that programs read and write. null(4), random(4), full(4).
 
 import { MICROSECOND, type RandomStream, reportCaveat } from '@netreel/sim';
+import { ASSERTION_FILE } from './assertion-file.js';
 import type { TextSource } from './contract.js';
 
 const PIECE = 65_536;
@@ -15,7 +16,7 @@ const DEVICES: ReadonlyMap<string, DeviceFile> = new Map<string, DeviceFile>([
   ['/dev/full', { endless: 'zero', refuses: NO_SPACE }], ['/dev/null', {}], ['/dev/random', { endless: 'random' }],
   ['/dev/stderr', {}], ['/dev/stdin', {}], ['/dev/stdout', {}], ['/dev/tty', {}],
     ['/dev/urandom', { endless: 'random' }],
-  ['/dev/zero', { endless: 'zero' }],
+  ['/dev/zero', { endless: 'zero' }], [ASSERTION_FILE, {}],
 ]);
 
 /** The entries of a container's /dev, including folders and links. */

@@ -5,6 +5,7 @@ import { filesFor } from './unprivileged-files.js';
 import type { LinkRow } from '@netreel/kernel';
 import { type RandomStream, type SimTime, hexId, type WallTime } from '@netreel/sim';
 import { formatMac } from '@netreel/wire';
+import { ASSERTION_FILE, AssertionLines, type AssertionWriter } from './assertion-file.js';
 import { type FileStat, type FileTree, type NetView, type TextSource, type Credentials } from './contract.js';
 import { DEVICE_NAMES, deviceAt, endlessSource } from './devices.js';
 import type { ProcessFiles, RealProgramFiles } from './file-tree.js';
@@ -27,6 +28,8 @@ interface Reader {
   readonly net: NetView;
   readonly umask: number;
   readonly credentials: Credentials;
+  /** The control group of its container. */
+  readonly memoryGroup: AssertionWriter;
   now(): SimTime;
   wallTime(at: SimTime): WallTime;
   seen(): SeenProcess;
@@ -68,6 +71,7 @@ const BOOT_KEY = 0xb007;
 
 export class SystemFiles implements ProcessFiles {
   root = '/';
+  private assertions: AssertionLines | undefined = undefined;
 
   constructor(private given: FileTree, private readonly net: NetView,
     private readonly random: () => RandomStream, private readonly processes: ProcessRows,
@@ -128,6 +132,7 @@ export class SystemFiles implements ProcessFiles {
   }
 
   write(path: string, content: string, mode = this.fileMode): string | undefined {
+    if (path === ASSERTION_FILE) (this.assertions ??= new AssertionLines(this.reader.memoryGroup)).write(content);
     const device = deviceAt(path);
     if (device !== undefined) return content === '' ? undefined : device.refuses;
     const key = settingKey(path);

@@ -22,6 +22,7 @@ export { UnixDescription, createSocketPair } from './descriptor/socket/unix.js';
 export type { DescriptorTable } from './descriptor/table.js';
 export type { Errno } from './errno.js';
 export { errnoNumber, errnoOf, errnoText } from './errno.js';
+export { ASSERTION_FILE, ASSERTION_VARIABLES } from './assertion-file.js';
 export { TIMER_SLACK_NS } from './cpu.js';
 export { ProgramFailure } from './failure.js';
 export type { RealProgramFiles } from './file-tree.js';

@@ -53,6 +53,8 @@ export interface ProcessIo {
   ranOutOfMemory?(): void;
   /** See `Sys.mark`. */
   marked?(done: ProgramMark): void;
+  /** A process of the container wrote this line to the assertion file. */
+  asserted?(line: string): void;
   /** The id of the process's container; absent on the host itself. */
   readonly container?: string;
   /** That container's present name. */

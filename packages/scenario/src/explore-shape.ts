@@ -3,7 +3,7 @@
 import { DRIVERS, OPERATION_KINDS } from '@netreel/world';
 import { z } from 'zod';
 import { FAULT_PATTERNS } from './fault-kinds.js';
-import { duration, names, oneOf, whole } from './values.js';
+import { duration, flag, names, oneOf, whole } from './values.js';
 
 const FAULT_KINDS = FAULT_PATTERNS.map(({ name }) => name);
 
@@ -24,6 +24,7 @@ export const exploreShape = z.strictObject({
     .describe('Operations on containers, services, networks and daemons (default: all)'),
   drivers: z.array(oneOf(DRIVERS)).optional()
     .describe('Drivers of the networks that operations create (default: bridge and those of the scenario)'),
+  crashes: flag.default(true).describe('Whether crashes of programs are findings (default: true)'),
   steps: z.array(z.record(z.string(), z.unknown())).default([])
     .describe('Your own operations: steps such as host1: docker restart web'),
 });

@@ -21,3 +21,4 @@ export { readDuration, readSize } from './spelling.js';
 export { isFlag, readPort } from './values.js';
 export { readTextFile } from './text-file.js';
 export { defaultEngine } from './engine-shape.js';
+export { exploreShape } from './explore-shape.js';

@@ -36,8 +36,14 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     ...(shape.gossip === undefined ? {} : { largestSyncBytes: shape.gossip['largest-sync'] }),
     ...(shape['flow-cache'] === false ? { flowCache: 'off' } : {}),
     ...(shape.shared === undefined ? {} : { sharedFolders: shape.shared }),
+    ...(shape.assertions ?? mayAssert(source, shape) ? { assertions: true } : {}),
     ...new Topology(source, shape).build(),
   });
+}
+
+/** Whether a user's program may run. The containers of other labs keep exactly the environment that Docker gives. */
+function mayAssert(source: ScenarioSource, { share, shared, images }: ScenarioShape): boolean {
+  return (share ?? shared ?? images) !== undefined || JSON.stringify(source.value).includes('ANTITHESIS_');
 }
 
 class Topology {

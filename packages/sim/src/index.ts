@@ -3,6 +3,7 @@
 import * as agenda from './agenda.js';
 import * as asserting from './assert.js';
 import * as calendar from './calendar.js';
+import * as assertion from './assertion.js';
 import * as caveat from './caveat.js';
 import * as containment from './containment.js';
 import * as guestBoundary from './guest-boundary.js';
@@ -55,8 +56,10 @@ export type { Cause, RecordHead, InputRecord, EventRecord, EnvelopeRecord, Histo
 export const { contained, failureText, reportFailure, whileListening } = containment;
 export type { ContainedFailure } from './containment.js';
 export const { runGuest } = guestBoundary;
+export const { assertionEvents, isFailedAssertion } = assertion;
 export const { caveatEvents, isCaveatEvent, reportCaveat, withCaveatLog } = caveat;
 export import CaveatLog = caveat.CaveatLog;
+export type { AssertionEvent } from './assertion.js';
 export type { Caveat, CaveatEvent, CaveatKind } from './caveat.js';
 export const { runOperation, suspended, startOperation } = task;
 export type { Suspension, Operation, OperationOwner, Running } from './task.js';

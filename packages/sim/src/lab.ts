@@ -107,6 +107,8 @@ export interface LabSpec {
   readonly images?: LabImages;
   /** What all hosts have of the machine that the lab runs on. */
   readonly sharedFolders?: readonly SharedFolder[];
+  /** Containers get the variables that name a file for assertions, and what programs write to it is recorded. */
+  readonly assertions?: boolean;
   /** Ports of the loopback of the user's machine that programs of the lab reach, at host.docker.internal. */
   readonly userPorts?: readonly number[];
   /** Programs of the user's machine, by their files, that containers of netreel/real run; absent where real ones would

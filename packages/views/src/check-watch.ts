@@ -13,6 +13,21 @@ export interface Violation {
   readonly recoveredAt?: SimTime;
 }
 
+/** The answer to one question about a run. */
+export interface Judgement {
+  readonly name: string;
+  readonly held: boolean;
+  readonly detail: string;
+  /** Tells failures of one name apart, where the start of `detail` does not. */
+  readonly trouble?: string;
+  /** Set for what some run of a search should reach. A run that does not has not failed. */
+  readonly isGoal?: true;
+  readonly at?: SimTime;
+  readonly recoveredAt?: SimTime;
+  /** The record after which it did not hold, or that must not have been. */
+  readonly cause?: Placed;
+}
+
 /** A check that is asked again after every window in which a table changed. */
 export interface LabCheck {
   readonly name: string;
@@ -30,6 +45,10 @@ export interface LabCheck {
    * kind of trouble. `events`: all watched events since it was last asked, where they are known.
    */
   complaint(fold: LabFold, changed: ReadonlySet<number>, events?: readonly Placed[]): string | undefined;
+  /** For a check that can fail in several ways at once and never complains: the failures that are certain so far. */
+  readonly failures?: readonly Judgement[];
+  /** All that such a check has to say of a run that ends at this moment. */
+  judgements?(endsAt: SimTime): readonly Judgement[];
 }
 
 /** Gossip, endpoints (not what is only wished of them), addresses that managers gave, tunnel rows, and faults. */

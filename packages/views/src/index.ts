@@ -2,15 +2,16 @@ export { LabFold, applyRecord, emptyNodeTables, foldLab, inOrder, liveLab,
   revivedTables } from './lab-fold.js';
 export type { NodeTables, Placed } from './lab-fold.js';
 export { CheckWatch, checkHistory } from './check-watch.js';
-export type { LabCheck, Violation } from './check-watch.js';
+export type { Judgement, LabCheck, Violation } from './check-watch.js';
 export { PERCENTILES, complaintAboutLoad, readLoad, answeredShare, readableLoad } from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
+export { AssertionCheck } from './checks/assertions.js';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
 export { CaveatCollector, describeCaveat, mergeCaveats } from './caveats.js';
 export type { CaveatGroup } from './caveats.js';
 export { tableDifferences } from './table-differences.js';
 export { Judge, judgeHistory } from './judge.js';
-export type { CheckAtMoment, Judgement, Occurrence, Questions } from './judge.js';
+export type { CheckAtMoment, Occurrence, Questions } from './judge.js';
 export { describeViolation, tablesAgree } from './oracles.js';
 export { uniqueAddresses } from './unique-addresses.js';
 export { askDocker, askShell } from './ask.js';

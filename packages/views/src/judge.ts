@@ -2,8 +2,9 @@
 // end, what must never happen and what has to.
 
 import { type AnyRecord, type Commit, type LabSpec, type SimTime, formatTime } from '@netreel/sim';
-import { CheckWatch, complaintOf, type LabCheck, type Violation } from './check-watch.js';
+import { CheckWatch, complaintOf, type Judgement, type LabCheck, type Violation } from './check-watch.js';
 import { LabFold, type Placed, inOrder } from './lab-fold.js';
+import { printable, withoutValues } from './signature.js';
 
 /** A check that is asked once, of the tables as they stand after `at`. */
 export interface CheckAtMoment {
@@ -29,19 +30,14 @@ export interface Questions {
   readonly sometimes: readonly Occurrence[];
 }
 
-export interface Judgement {
-  readonly name: string;
-  readonly held: boolean;
-  readonly detail: string;
-  readonly at?: SimTime;
-  readonly recoveredAt?: SimTime;
-  /** The record after which it did not hold, or that must not have been. */
-  readonly cause?: Placed;
-}
+/** A `never` of log lines fails once for each kind of line, up to this number. */
+const LINES_MAX = 10;
 
 export class Judge {
   private readonly watch: CheckWatch;
   private readonly counts = new Map<Occurrence, { count: number; last: Placed }>();
+  /** The failures of each `never` of log lines, by their line without its values. */
+  private readonly lines = new Map<Occurrence, Map<string, Judgement>>();
   private readonly byType = new Map<string, Occurrence[]>();
   private readonly asked: Judgement[] = [];
   private readonly moments: CheckAtMoment[];
@@ -50,6 +46,7 @@ export class Judge {
   constructor(private readonly lab: LabSpec, private readonly fold: LabFold, private readonly questions: Questions) {
     this.watch = new CheckWatch(fold, questions.always);
     this.moments = [...questions.moments];
+    for (const each of questions.never) if (each.record === 'OutputWritten') this.lines.set(each, new Map());
     for (const each of [...questions.never, ...questions.sometimes]) {
       this.byType.set(each.record, [...this.byType.get(each.record) ?? [], each]);
     }
@@ -83,6 +80,21 @@ export class Judge {
         counted.count++;
         if (counted.count <= each.times) counted.last = placed;
       }
+      if (this.counts.get(each)!.count >= each.times) this.keepLines(each, placed);
+    }
+  }
+
+  private keepLines(each: Occurrence, cause: Placed): void {
+    const kept = this.lines.get(each);
+    if (kept === undefined) return;
+    const { at, body } = cause.record;
+    const lines = String(Reflect.get(body, 'text')).split('\n').filter((line) => line.includes(each.about));
+    // Without `about` any output is forbidden, which is one failure.
+    for (const line of each.about === '' ? lines.slice(0, 1) : lines) {
+      const trouble = each.about === '' ? 'it happened' : withoutValues(printable(line));
+      if (kept.size === LINES_MAX || kept.has(trouble)) continue;
+      kept.set(trouble, { name: each.name, held: false, at, cause, trouble,
+        detail: `it happened at ${formatTime(at)}: ${this.nameOf(cause)}: ${printable(line)}` });
     }
   }
 
@@ -98,8 +110,10 @@ export class Judge {
 
   /** What must hold always, and did not so far. */
   violations(): readonly Judgement[] {
-    return this.watch.found.size === 0 ? []
-      : [...this.watch.found].map(([{ name }, violation]) => this.judged(name, violation));
+    const { found } = this.watch;
+    if (found.size === 0 && !this.questions.always.some(hasFailures)) return [];
+    return [...[...found].map(([{ name }, violation]) => this.judged(name, violation)),
+      ...this.questions.always.flatMap(({ failures = [] }) => failures)];
   }
 
   /** The lab was lived until `endsAt`: what came out, in the order of the questions. */
@@ -107,9 +121,13 @@ export class Judge {
     this.watch.end(endsAt);
     for (const each of this.moments.splice(0)) this.ask(each);
     return [
-      ...this.questions.always.map((check) => this.judged(check.name, this.watch.found.get(check))),
+      ...this.questions.always.flatMap((check) =>
+        check.judgements?.(endsAt) ?? this.judged(check.name, this.watch.found.get(check))),
       ...this.asked,
-      ...this.questions.never.map((each) => this.counted(each, false)),
+      ...this.questions.never.flatMap((each) => {
+        const lines = [...this.lines.get(each)?.values() ?? []];
+        return lines.length > 0 ? lines : this.counted(each, false);
+      }),
       ...this.questions.sometimes.map((each) => this.counted(each, true)),
     ];
   }
@@ -146,6 +164,8 @@ export class Judge {
     return `${this.lab.nodes[node]!.name}/${record.sequence} ${record.body.type}`;
   }
 }
+
+const hasFailures = ({ failures }: LabCheck): boolean => failures !== undefined && failures.length > 0;
 
 /** Follows a history from its start to where the lab was lived until. */
 export function judgeHistory(lab: LabSpec, histories: readonly (readonly Commit[])[], questions: Questions,

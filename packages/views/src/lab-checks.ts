@@ -1,6 +1,7 @@
 // Checks of a whole lab by the names that scenarios give them.
 
 import type { LabCheck } from './check-watch.js';
+import { CrashCheck } from './checks/crashes.js';
 import { containersStart, noLeaks, uniqueNames } from './checks/engine.js';
 import { deletesStick, stableMembership } from './checks/gossip-history.js';
 import { pluginsAgree } from './checks/plugins-agree.js';
@@ -32,4 +33,6 @@ export const HISTORY_CHECKS: Readonly<Record<string, () => LabCheck>> = {
   'deletes-stick': deletesStick,
   /** No host is declared dead because of faults that affect only UDP. Only under `always`. */
   'stable-membership': stableMembership,
+  /** No program ends by an uncaught exception or a fatal signal, stays dead or keeps failing. Only under `always`. */
+  'no-crashes': () => new CrashCheck(),
 };

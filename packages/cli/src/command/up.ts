@@ -100,7 +100,8 @@ function labFor(context: CommandContext, file: string | undefined,
 function withShared(scenario: Scenario, context: CommandContext, folders: readonly string[] = []): Scenario {
   if (folders.length === 0) return scenario;
   const { sharedFolders = [] } = scenario.lab;
-  return { ...scenario, lab: { ...scenario.lab, sharedFolders: [...sharedFolders, ...shareNamed(context, folders)] } };
+  return { ...scenario,
+    lab: { ...scenario.lab, assertions: true, sharedFolders: [...sharedFolders, ...shareNamed(context, folders)] } };
 }
 
 function liveOptions(options: UpOptions): LiveOptions {

@@ -5,6 +5,7 @@ import { type ContainerRow, type Engine, type EngineEvent, type EngineTables, ty
 import type { ProcessIo, ProcessOrigin, ProcessSpec, ProcessTable, ProgramMark, Signal,
   StandInContext } from '@netreel/process';
 import { TextMap, assert } from '@netreel/sim';
+import type { Assertions } from './assertions.js';
 import { confinesOf } from './confines.js';
 
 type Of<T extends EngineEvent['type']> = Extract<EngineEvent, { type: T }>;
@@ -26,7 +27,7 @@ export class ProcessDriver implements ProcessOrigin {
   private readonly early = new Map<string, EarlyInput>();
 
   constructor(private readonly processes: ProcessTable, private readonly engine: Engine,
-    private readonly tables: EngineTables, private readonly news = AT_ONCE) {}
+    private readonly tables: EngineTables, private readonly news = AT_ONCE, private readonly assertions?: Assertions) {}
 
   containerStarted({ id }: Of<'ContainerStarted'>): void {
     this.start(id, '');
@@ -105,6 +106,10 @@ export class ProcessDriver implements ProcessOrigin {
     this.news.whenAlive(() => this.engine.programMarked(container, done));
   }
 
+  asserted(container: string, line: string): void {
+    this.assertions?.read(this.nameOf(container) ?? container, line);
+  }
+
   nameOf(container: string): string | undefined {
     return this.tables.containers.get(container)?.name;
   }
@@ -120,7 +125,7 @@ export class ProcessDriver implements ProcessOrigin {
     assert(settings !== undefined && row !== undefined, `no container ${container} to run in`);
     const files = this.engine.files.of(container)!;
     const { argv, env, workingDir, hostname, tty, openStdin, identity } = settings;
-    return { argv, env, netns: row.netns, hostname, files,
+    return { argv, env: this.assertions?.environment(row.name, env) ?? env, netns: row.netns, hostname, files,
       init: exec === '' && !hasInit(row.spec.host), stdin: openStdin ? 'open' : 'closed', tty,
       pidns: container, credentials: { uid: identity.uid, gid: identity.gid,
         groups: identity.groups, rawSockets: identity.uid === 0 && mayUseRawSockets(row.spec.host) },
@@ -192,6 +197,10 @@ class ContainerIo implements ProcessIo {
 
   marked(done: ProgramMark): void {
     this.driver.marked(this.container, done);
+  }
+
+  asserted(line: string): void {
+    this.driver.asserted(this.container, line);
   }
 
   containerName(): string | undefined {

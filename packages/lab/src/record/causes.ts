@@ -17,16 +17,16 @@ export async function withCauses(paths: Paths, journal: Journal, run: string,
   if (failures.every(({ cause }) => cause === undefined)) return checks;
   const { lab, seeker } = await openRun(paths, journal, run);
   const chains = new Map<string, readonly string[]>();
-  for (const { name, cause } of failures) {
+  for (const { name, detail, cause } of failures) {
     if (cause === undefined) continue;
     const chain = await causesOf(lab, seeker, { node: cause.node, sequence: cause.record.sequence });
     const lines = chain.map(({ node, record, text }) =>
       `${formatTime(record.at)} ${lab.nodes[node]!.name}/${record.sequence} ${text}`);
-    chains.set(name, lines.length <= NEAREST + 1 ? lines
+    chains.set(`${name}\n${detail}`, lines.length <= NEAREST + 1 ? lines
       : [...lines.slice(0, NEAREST), `… ${lines.length - NEAREST - 1} more`, lines[lines.length - 1]!]);
   }
   return checks.map((check) => {
-    const because = chains.get(check.name);
+    const because = chains.get(`${check.name}\n${check.detail}`);
     return because === undefined || check.held ? check : { ...check, because };
   });
 }

@@ -18,6 +18,7 @@ export interface Simulated {
   readonly frames: number;
   readonly history: string;
   readonly caveats: readonly CaveatGroup[];
+  readonly hasAssertions?: boolean;
 }
 
 /** Windows between two appends to the journal. */
@@ -56,7 +57,7 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
   await stored;
   await recorder.close();
   return { ending, until: world.until, windows: world.windows, records: world.recordCount, frames: world.frameCount,
-    history: recorder.history(), caveats: recorder.caveats.groups() };
+    history: recorder.history(), caveats: recorder.caveats.groups(), hasAssertions: recorder.hasAssertions };
 }
 
 /** Runs a scenario; `onResult` is called with each step as it ends. */

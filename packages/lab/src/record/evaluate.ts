@@ -4,7 +4,7 @@
 import { judgeReach, probesPorts } from '@netreel/reach';
 import { type Journal, recordedWindows } from '@netreel/runtime';
 import type { Commit, LabSpec, SimTime } from '@netreel/sim';
-import { type CheckAtMoment, HISTORY_CHECKS, Judge, type Judgement, LAB_CHECKS, type LabCheck, LabFold,
+import { AssertionCheck, type CheckAtMoment, HISTORY_CHECKS, Judge, type Judgement, LAB_CHECKS, type LabCheck, LabFold,
   type Occurrence, type Questions, inOrder } from '@netreel/views';
 import type { AlwaysCheck, Ending, Happening, NamedCheck, Scenario, StepResult } from '@netreel/world';
 import { reachAt } from '../reexecute/reach.js';
@@ -20,11 +20,16 @@ export interface Evaluation {
   readonly failures: readonly Judgement[];
 }
 
-/** Reads the run once more, window by window, if the scenario asks anything of the whole lab. */
+/**
+ * Reads the run once more, window by window, if the scenario asks anything of the whole lab. `mayHaveAssertions`: false
+ * if the history is known to have none.
+ */
 export async function evaluate(scenario: Scenario, results: readonly StepResult[], ending: Ending, endsAt: SimTime,
-  journal: Journal, run: string): Promise<Evaluation> {
+  journal: Journal, run: string, mayHaveAssertions = true): Promise<Evaluation> {
   const checks = evaluateSteps(scenario, results, ending);
-  const judgements = await evaluateRecorded(scenario.lab, journal, run, questionsOf(scenario, results, endsAt), endsAt);
+  const questions = questionsOf(scenario, results, endsAt, mayHaveAssertions);
+  const judgements = (await evaluateRecorded(scenario.lab, journal, run, questions, endsAt))
+    .filter(({ held, isGoal }) => held || isGoal !== true);
   const plan = results.some(({ step }) => probesPorts(step)) ? await readReplayPlan(journal, run) : undefined;
   const probed = plan === undefined ? [] : judgeReach(results, (at, filter) => reachAt(plan, at, filter));
   checks.push(...[...judgements, ...probed].map(({ name, held, detail, at }) => ({ name, held, detail,
@@ -72,13 +77,15 @@ export function evaluateSteps(scenario: Scenario, results: readonly StepResult[]
 }
 
 /** What the scenario asks of the whole lab, with the moments at which steps did. */
-export function questionsOf(scenario: Scenario, results: readonly StepResult[], endsAt: SimTime): Questions {
+export function questionsOf(scenario: Scenario, results: readonly StepResult[], endsAt: SimTime,
+  mayHaveAssertions = true): Questions {
   const moments = results.flatMap(({ step, index, endedAt }) => (step.kind !== 'check' || probesPorts(step) ? []
     : step.checks.map((check) => momentOf(`step ${index + 1}: ${check.name}`, endedAt, check))));
   const inTheEnd = (scenario.eventually ?? []).filter((check) => !asksForPackets(check))
     .map((check) => momentOf(`eventually ${check.name}`, endsAt, check));
   return {
-    always: scenario.always.map((check) => checkOf(check, check.withinNs)),
+    always: [...scenario.always.map((check) => checkOf(check, check.withinNs)),
+      ...scenario.lab.assertions === true && mayHaveAssertions ? [new AssertionCheck(scenario.lab)] : []],
     moments: [...moments.sort((a, b) => a.at - b.at), ...inTheEnd],
     never: (scenario.never ?? []).map((each) => occurrenceOf('never', each)),
     sometimes: (scenario.sometimes ?? []).map((each) => occurrenceOf('sometimes', each)),

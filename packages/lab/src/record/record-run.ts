@@ -42,7 +42,7 @@ export async function runAndRecord(context: RecordingContext, scenario: Scenario
     const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result));
     observer.simulated?.(lived.windows);
     const checks = await withCauses(context.paths, journal, manifest.run,
-      await evaluate(scenario, lived.results, lived.ending, lived.until, journal, manifest.run));
+      await evaluate(scenario, lived.results, lived.ending, lived.until, journal, manifest.run, lived.hasAssertions));
     const outcome = outcomeOf(manifest, 'embedded', checks, { ...lived, wallMs: Date.now() - startedMs });
     await journal.finish(manifest.run, outcome as never);
     await index.finish();

@@ -16,9 +16,13 @@ interface NodeHistory {
   readonly pack: CommitPack;
 }
 
+const isAssertion = ({ body }: Commit['records'][number]): boolean => body.type === 'AssertionReported';
+
 export class Recorder {
   /** Of the commits since the last flush. */
   pendingBytes = 0;
+  /** Whether a program has reported an assertion. */
+  hasAssertions = false;
 
   private constructor(private readonly nodes: readonly NodeHistory[], private payloadBytesLeft: number,
     readonly caveats: CaveatCollector) {}
@@ -34,6 +38,7 @@ export class Recorder {
   readonly sink = (commit: Commit, node: number): void => {
     const history = this.nodes[node]!;
     this.caveats.see(commit, node);
+    this.hasAssertions ||= commit.records.some(isAssertion);
     if (history.writer === undefined) {
       history.chain = chainHash(history.chain, historyCodec.encodeCommit(commit, false));
       return;

@@ -1,6 +1,6 @@
 // /dev of a container: null(4), full(4), random(4), tty(4), and the links to a process's descriptors.
 
-import { type Inode, errnoText } from '@netreel/process';
+import { ASSERTION_FILE, type Inode, errnoOf, errnoText } from '@netreel/process';
 import type { Thread } from '../contract.js';
 import { terminalNodeAt } from '../events/terminal/pty.js';
 import { type KernelNode, kernelInode, kernelStatus } from './kernel-files.js';
@@ -27,6 +27,12 @@ export function deviceNodeAt(thread: Thread, path: string): KernelNode | undefin
   if (path === '/dev') {
     return { kind: 'folder', names: () => [...new Set([...LINKS.keys(), ...MEMORY_DEVICES.keys(), 'ptmx', 'pts', 'tty',
       ...treeOf(thread.sys).list(path) ?? []])].sort() };
+  }
+  if (path === ASSERTION_FILE) {
+    // It is a regular file, since Go's SDK gives up on one that ftruncate(2) refuses.
+    const { uid, gid } = thread.process.identity;
+    return { kind: 'file', owner: { uid: uid.files, gid: gid.files }, read: () => new Uint8Array(0),
+      write: (text) => errnoOf(thread.sys.files.write(path, text)) };
   }
   const name = path.slice('/dev/'.length);
   const target = LINKS.get(name);

@@ -1,7 +1,7 @@
 // /proc, /sys and /dev as a guest sees them: what the process layer makes up, and what only real programs read.
 
-import { type Description, type Errno, type FileStatus, type Inode, type Owner, bytesOf, errnoOf, errnoText, textOf,
-  virtualStatus } from '@netreel/process';
+import { ASSERTION_FILE, type Description, type Errno, type FileStatus, type Inode, type Owner, bytesOf, errnoOf,
+  errnoText, textOf, virtualStatus } from '@netreel/process';
 import type { Thread } from '../contract.js';
 import { deviceNodeAt } from './devices.js';
 import { processNodeAt } from './process-files.js';
@@ -20,7 +20,7 @@ const DEVICES = { proc: 21, sys: 22, dev: 23 } as const;
 
 /** Whether the kernel is asked first. Below /dev it leaves other names to the container's own files. */
 export function isKernelPath(path: string): boolean {
-  return KERNEL_PATH.test(path);
+  return KERNEL_PATH.test(path) || path === ASSERTION_FILE;
 }
 
 /** `path`: absolute, and without links before its last name. */
