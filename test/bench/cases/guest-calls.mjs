@@ -9,10 +9,9 @@ import { HOUR } from '../../../packages/sim/dist/index.js';
 import { whyGuestsCannotRun } from '../../../packages/supervisor/dist/index.js';
 import { TestLab, labOf } from '../../../packages/testkit/dist/index.js';
 import { MemoryFiles } from '../../../packages/world/dist/index.js';
-import { measure } from '../measure.mjs';
+import { familyCpuUs } from '../measure.mjs';
 
 const SOURCE = fileURLToPath(new URL('../yardstick/stops.c', import.meta.url));
-const US_PER_TICK = 10_000;
 
 export const variants = ['supervisor', 'ptrace in C'];
 
@@ -27,9 +26,9 @@ export function run(variant, { quick }) {
     const makeCalls = variant === 'supervisor' ? inLab(binary)
       : (calls) => spawnSync(binary, ['trace', String(calls)]).status;
     makeCalls(count / 5);
-    const before = childrenCpuUs();
-    const { cpuUs } = measure(() => { if (makeCalls(count) !== 0) throw new Error('the program failed'); });
-    return { cpuUsPerCall: (cpuUs + childrenCpuUs() - before) / count };
+    const before = familyCpuUs();
+    if (makeCalls(count) !== 0) throw new Error('the program failed');
+    return { cpuUsPerCall: (familyCpuUs() - before) / count };
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -43,10 +42,4 @@ function inLab(binary) {
   docker('run -d --name box busybox sleep infinity');
   docker('cp stops box:/');
   return (calls) => docker(`exec box /stops guest ${calls}`);
-}
-
-/** Of the children that were waited for: `cutime` and `cstime` of proc(5). */
-function childrenCpuUs() {
-  const fields = readFileSync('/proc/self/stat', 'latin1').replace(/^.*\) /, '').split(' ');
-  return (Number(fields[13]) + Number(fields[14])) * US_PER_TICK;
 }
