@@ -29,3 +29,8 @@ export function labGuests(cutOffs = new CutOffs(), debugging?: Debugging, observ
 export function canFork(runtimes = guestRuntimes()): boolean {
   return runtimes.every((runtime) => runtime.canFork?.() ?? true);
 }
+
+/** Takes the real processes of guests into this process's memory, so that a copy has them. No guest may be running. */
+export function prepareFork(runtimes = guestRuntimes()): void {
+  for (const runtime of runtimes) runtime.prepareFork?.();
+}

@@ -21,6 +21,7 @@ export function supervisorRuntime(settings: SupervisorSettings): GuestRuntime {
       return (sys, argv) => supervisor().run(sys.control, path, argv, settings);
     },
     canFork: () => loaded?.hasTracees() !== true,
+    prepareFork: () => loaded?.suspendGuests(),
   };
 }
 

@@ -14,6 +14,7 @@ import type { SupervisorSettings } from './settings.js';
 import { IGNORED } from './signals/process-signals.js';
 
 export { machineFacts, whyGuestsCannotRun } from './machine.js';
+export { suspendGuests } from './memory/address-space.js';
 export { hasTracees } from './real/template.js';
 
 /** Programs seed their random numbers with the clock. Three etcd members that start in the same nanosecond never elect

@@ -2,6 +2,7 @@
 // parent's memory, and its changes are invisible to the parent.
 
 import { closeSync, readFileSync } from 'node:fs';
+import { prepareFork } from '@netreel/guests';
 import { type ForkCalls, forkProcess } from '@netreel/native';
 import { readFrame, writeFrame } from './frames.js';
 
@@ -24,6 +25,7 @@ export class ProcessCopy {
 
   /** Forks. The copy calls `answer` for each request. */
   static of(system: ForkCalls, answer: (request: string) => string): ProcessCopy {
+    prepareFork();
     const [here, there] = system.socketPair();
     const copy = forkProcess(system);
     if (copy !== 0) {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Writable } from 'node:stream';
 import { filesForThreads } from '@netreel/share';
 import { useProcessCopies } from '@netreel/native';
-import type { LabSpec, SimTime } from '@netreel/sim';
+import { type LabSpec, type SimTime, hasRealImages } from '@netreel/sim';
 import type { Job, Report } from '../job.js';
 import { FrameReader, framed } from './frames.js';
 import { firstFaultAt, setupKeyOf } from './setup-snapshot.js';
@@ -31,9 +31,10 @@ interface QueuedJob {
  * Chooses the faster pool for a lab. Forking saves the start of users' programs, which takes seconds. Simulated
  * programs start faster than a process forks, and threads have background compilation and garbage collection.
  */
-export function fastPool({ sharedFolders = [] }: LabSpec, notice: (text: string) => void,
+export function fastPool({ sharedFolders = [], images }: LabSpec, notice: (text: string) => void,
   size = availableParallelism()): WorkerPool {
-  return sharedFolders.length > 0 && useProcessCopies('every run starts its programs anew', notice)
+  const hasGuests = sharedFolders.length > 0 || hasRealImages(images);
+  return hasGuests && useProcessCopies('every run starts its programs anew', notice)
     ? processPool(size) : threadPool(size);
 }
 

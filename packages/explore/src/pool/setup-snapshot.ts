@@ -14,6 +14,8 @@ import { ProcessCopy } from './process-copy.js';
 
 /** The number of trials that are timed each way. */
 const TIMED = 2;
+/** After a trial with this much CPU time for each schedule, copies are tried at once. */
+const SLOW_MS = 2000;
 
 /** CPU time for each schedule of a run, in this process and in a copy. */
 interface Timings {
@@ -67,12 +69,12 @@ export class SetupSnapshot {
     const timings = (job.phases?.length ?? 1) > 1 ? this.series : this.single;
     const { aloneMs, copiedMs } = timings;
     // One more trial is timed here, because the first one also compiles the code.
-    if (aloneMs.length <= TIMED) return alone(job, timings);
+    if (aloneMs.length <= TIMED && !aloneMs.some((ms) => ms > SLOW_MS)) return alone(job, timings);
     if (copiedMs.length >= TIMED && least(copiedMs) > least(aloneMs)) return runJob(job);
     return (this.runs > 1 ? this.copied(this.system, job, at, timings) : undefined) ?? runJob(job);
   }
 
-  /** Returns undefined if the copy died. */
+  /** Returns undefined if the copy died, or its report cannot be trusted. */
   private copied(system: ForkCalls, job: Job, at: SimTime, timings: Timings): Report | undefined {
     const read = readOf(job);
     if ('refused' in read) return read;
@@ -90,7 +92,8 @@ export class SetupSnapshot {
     }
     const { report, cpuTimeMs } = JSON.parse(answer) as Answer;
     timings.copiedMs.push(cpuTimeMs / schedulesOf(report));
-    return report;
+    // In a copy, real processes no longer share the pages that they inherited, so a memory limit may strike too early.
+    return 'refused' in report || report.caveats?.some(({ kind }) => kind === 'limit') !== true ? report : undefined;
   }
 
   private switchTo(key: string): void {

@@ -12,6 +12,9 @@ export interface GuestRuntime {
   readonly needsRealImages?: boolean;
   /** False while the runtime has threads or processes of the machine, which a copy made by fork(2) would lack. */
   canFork?(): boolean;
+  /** Saves and ends the machine's processes that it has. Its guests go on later, here and in copies, and notice
+   * nothing. It takes time in proportion to their memory. */
+  prepareFork?(): void;
   /** The lab has ended, and each of its guests has been told by `Sys.onEnd`. */
   close?(): void;
 }

@@ -48,7 +48,6 @@ export function openExecutable(thread: Thread, folder: number, path: string, fla
 
 /** One call of mmap(2). As on Linux, it keeps its description open. */
 class MirroredMapping implements Backing {
-  readonly realPath: string;
   readonly name: string;
   readonly identity: Mirror;
   private references = 1;
@@ -59,7 +58,6 @@ class MirroredMapping implements Backing {
   constructor(private readonly thread: Thread, private readonly file: GuestFile, isStored: boolean) {
     const { inode, path } = file;
     const mirror = this.identity = file.shared.mirror ??= new Mirror(inode);
-    this.realPath = mirror.realPath;
     this.name = path ?? `${file.lastPath} (deleted)`;
     file.retain();
     mirror.users++;
@@ -67,6 +65,8 @@ class MirroredMapping implements Backing {
       : treeOf(thread.sys).watch(path, ({ kind }) => { if (kind === 'modified') mirror.refresh(inode); });
     if (isStored) this.allowStores();
   }
+
+  get realPath(): string { return this.identity.realPath; }
 
   allowStores(): Errno | undefined {
     if ((this.file.flags & OPEN.ACCMODE) !== OPEN.RDWR) return 'EACCES';

@@ -1,9 +1,9 @@
 // A memfd with the content of a mapped file. All mappings of the file on its host map it, so they see each other's
 // stores. Writes go to both; what is stored through a mapping reaches the file when it is written back.
 
-import { closeSync, ftruncateSync, readSync, writeSync } from 'node:fs';
-import { traceCalls } from '@netreel/native';
+import { ftruncateSync, readSync, writeSync } from 'node:fs';
 import { type Errno, type Inode, errnoOf } from '@netreel/process';
+import { MemoryFile } from '../real/memory-file.js';
 
 const PIECE_BYTES = 65_536;
 const ZEROS = Buffer.alloc(PIECE_BYTES);
@@ -11,18 +11,19 @@ const scratch = Buffer.alloc(PIECE_BYTES);
 
 /** It has to be closed. */
 export class Mirror {
-  readonly realPath: string;
   /** The inodes of the mappings that can store, one for each. */
   readonly writers: Inode[] = [];
   /** The number of mappings. */
   users = 0;
-  private readonly descriptor = traceCalls.require().memoryFile('mapping');
+  private readonly memory = new MemoryFile('mapping', 0);
   private isChanging = false;
 
   constructor(inode: Inode) {
-    this.realPath = `/proc/${process.pid}/fd/${this.descriptor}`;
     this.fill(inode, true);
   }
+
+  get realPath(): string { return this.memory.realPath; }
+  private get descriptor(): number { return this.memory.descriptor; }
 
   /** Undefined while the file itself is up to date. */
   read(at: number, sizeBytes: number): Uint8Array | undefined {
@@ -66,7 +67,7 @@ export class Mirror {
   }
 
   close(): void {
-    closeSync(this.descriptor);
+    this.memory.close();
   }
 
   private fill(inode: Inode, isEmpty: boolean): void {

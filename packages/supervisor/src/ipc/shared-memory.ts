@@ -1,7 +1,5 @@
 // System V shared memory: shmget(2), shmop(2) and shmctl(2). A segment is a memfd.
 
-import { closeSync, ftruncateSync } from 'node:fs';
-import { traceCalls } from '@netreel/native';
 import { ints, longs } from '../abi/structs.js';
 import type { Backing, Result } from '../contract.js';
 import { MAP, PROT } from '../memory/address-space.js';
@@ -9,6 +7,7 @@ import { placeFor } from '../memory/calls.js';
 import type { GuestContainer } from '../process/container.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
 import { MAPPINGS_TOP, pageDown, pageUp } from '../real/layout.js';
+import { MemoryFile } from '../real/memory-file.js';
 import { IPC, IpcObject, IpcTable, USE, secondsNow } from './objects.js';
 
 const SHM = { HUGETLB: 0o4000, RDONLY: 0o1_0000, RND: 0o2_0000, REMAP: 0o4_0000, EXEC: 0o10_0000, LOCK: 11,
@@ -17,7 +16,6 @@ const SHM = { HUGETLB: 0o4000, RDONLY: 0o1_0000, RND: 0o2_0000, REMAP: 0o4_0000,
 const SEGMENTS_MAX = 4096;
 
 class Segment extends IpcObject implements Backing {
-  readonly realPath: string;
   readonly name: string;
   readonly identity = this;
   attachedAt = 0;
@@ -26,16 +24,16 @@ class Segment extends IpcObject implements Backing {
   private readonly creatorPid: number;
   private attachments = 0;
   private isRemoved = false;
-  private file: number | undefined;
+  private file: MemoryFile | undefined;
 
   constructor(thread: GuestThread, readonly size: number, private readonly table: IpcTable<Segment>) {
     super(thread);
     this.creatorPid = thread.process.pid;
-    this.file = traceCalls.require().memoryFile('segment');
-    ftruncateSync(this.file, pageUp(size));
-    this.realPath = `/proc/${process.pid}/fd/${this.file}`;
+    this.file = new MemoryFile('segment', pageUp(size));
     this.name = `/SYSV${(this.key >>> 0).toString(16).padStart(8, '0')} (deleted)`;
   }
+
+  get realPath(): string { return this.file!.realPath; }
 
   retain(): void {
     this.attachments++;
@@ -52,7 +50,7 @@ class Segment extends IpcObject implements Backing {
     this.key = 0;
     if (this.attachments > 0 || this.file === undefined) return;
     this.table.byId.delete(this.id);
-    closeSync(this.file);
+    this.file.close();
     this.file = undefined;
   }
 

@@ -2,14 +2,17 @@
 
 import { readFileSync } from 'node:fs';
 import type { Errno } from '@netreel/process';
+import { assert } from '@netreel/sim';
 import { CALL } from '../abi/call-numbers.js';
 import { LISTED_CALLS_MAX } from '../real/call-list.js';
 import { PAGE_BYTES, VDSO } from '../real/layout.js';
+import { freezeMemoryFiles } from '../real/memory-file.js';
 import { patchRandomInstructions } from '../real/random-instructions.js';
 import { emptyTracee } from '../real/template.js';
-import type { Tracee } from '../real/tracee.js';
+import { Tracee } from '../real/tracee.js';
 import { TraceeMemory } from './guest-memory.js';
 import { type Range, Ranges } from './ranges.js';
+import { type SavedMemory, restorePages, saveMemory } from './saved-memory.js';
 
 /** Bits of mmap(2)'s `prot`. */
 export const PROT = { READ: 1, WRITE: 2, EXEC: 4 } as const;
@@ -24,6 +27,7 @@ export interface Mapping extends Range {
 
 const CALLS_PER_MAPPING = 3;
 const O_RDWR = 2;
+const MADV_WIPEONFORK = 18;
 const NAME_COLUMN = 73;
 const ERRORS: ReadonlyMap<number, Errno> = new Map([[1, 'EPERM'], [9, 'EACCES'], [13, 'EACCES'], [14, 'EFAULT'],
   [19, 'ENODEV'], [22, 'EINVAL']]);
@@ -31,6 +35,16 @@ const ERRORS: ReadonlyMap<number, Errno> = new Map([[1, 'EPERM'], [9, 'EACCES'],
 /** The error of a real call on memory; undefined if it worked. */
 export function realError(result: number): Errno | undefined {
   return result >= 0 ? undefined : ERRORS.get(-result) ?? 'ENOMEM';
+}
+
+/** Those that have a real process. */
+const running = new Set<AddressSpace>();
+
+/** Saves the memory of all guests and ends their real processes, so that this process can be forked. Each gets a new
+ * one when it next needs it, here and in every fork. */
+export function suspendGuests(): void {
+  for (const space of running) space.suspend();
+  freezeMemoryFiles();
 }
 
 /** It lasts until its last process has released it. */
@@ -41,26 +55,18 @@ export class AddressSpace {
   heapEnd = 0;
   private users = 1;
 
-  constructor(readonly tracee: Tracee = emptyTracee(), readonly ranges = new Ranges()) {
-    this.memory = new TraceeMemory(tracee);
+  constructor(private real: Tracee | SavedMemory = emptyTracee(), readonly ranges = new Ranges()) {
+    running.add(this);
+    this.memory = new TraceeMemory(this);
+  }
+
+  get tracee(): Tracee {
+    return this.real instanceof Tracee ? this.real : this.restore(this.real);
   }
 
   /** Maps ranges at their addresses, in place of what is there. */
   map(mappings: readonly Mapping[]): Errno | undefined {
-    const { calls } = this.tracee.machine;
-    const atOnce = LISTED_CALLS_MAX / CALLS_PER_MAPPING;
-    let error: Errno | undefined;
-    for (let first = 0; first < mappings.length; first += atOnce) {
-      const some = mappings.slice(first, first + atOnce);
-      const places = some.map((mapping) => this.listMapping(mapping));
-      this.tracee.makeCalls();
-      for (const [index, mapping] of some.entries()) {
-        const refusal = realError(calls.result(places[index]!));
-        if (refusal === undefined) this.mapped(mapping);
-        error ??= refusal;
-      }
-    }
-    return error;
+    return this.mapReally(mappings, (mapping) => this.mapped(mapping));
   }
 
   unmap(start: number, end: number): Errno | undefined {
@@ -86,8 +92,17 @@ export class AddressSpace {
 
   release(isDiscarded: boolean): void {
     if (--this.users > 0) return;
-    this.tracee.end();
+    if (running.delete(this)) this.tracee.end();
     this.ranges.clear(isDiscarded);
+  }
+
+  /** Replaces the real process by its saved memory. */
+  suspend(): void {
+    const { tracee } = this;
+    tracee.saveVectors();
+    this.real = saveMemory(tracee.pid);
+    running.delete(this);
+    tracee.end();
   }
 
   /** The text of /proc/PID/maps. Only the real kernel knows the permissions, since mprotect(2) may not stop. */
@@ -118,6 +133,37 @@ export class AddressSpace {
   /** The same with each page divided among the processes that have it, which takes longer to find. */
   proportionalBytes(): number {
     return this.measured('smaps_rollup', /^Pss_(?:Anon|Shmem):\s*(\d+)/gm);
+  }
+
+  private restore(saved: SavedMemory): Tracee {
+    assert(this.users > 0, 'an address space is used after its end');
+    const tracee = this.real = emptyTracee();
+    running.add(this);
+    const error = this.mapReally(saved.areas.flatMap(({ start, end, protection }) =>
+      this.ranges.within(start, end).map((range) => ({ ...range, protection }))));
+    assert(error === undefined, 'the machine refused to map the memory of a guest again');
+    for (const { start, end, isWipedOnFork } of saved.areas) {
+      if (isWipedOnFork) tracee.call(CALL.madvise, start, end - start, MADV_WIPEONFORK);
+    }
+    restorePages(tracee.pid, saved);
+    return tracee;
+  }
+
+  private mapReally(mappings: readonly Mapping[], mapped?: (mapping: Mapping) => void): Errno | undefined {
+    const { calls } = this.tracee.machine;
+    const atOnce = LISTED_CALLS_MAX / CALLS_PER_MAPPING;
+    let error: Errno | undefined;
+    for (let first = 0; first < mappings.length; first += atOnce) {
+      const some = mappings.slice(first, first + atOnce);
+      const places = some.map((mapping) => this.listMapping(mapping));
+      this.tracee.makeCalls();
+      for (const [index, mapping] of some.entries()) {
+        const refusal = realError(calls.result(places[index]!));
+        if (refusal === undefined) mapped?.(mapping);
+        error ??= refusal;
+      }
+    }
+    return error;
   }
 
   private mapped({ protection, ...range }: Mapping): void {

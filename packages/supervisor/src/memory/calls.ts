@@ -8,6 +8,7 @@ import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
 import { LOWEST_ADDRESS, MAPPINGS_TOP, PAGE_BYTES, STACK_TOP, pageDown, pageUp } from '../real/layout.js';
 import { type AddressSpace, MAP, PROT, realError } from './address-space.js';
 import { ANONYMOUS, type Source } from './ranges.js';
+import { SharedPages } from './shared-pages.js';
 
 const HEAP: Source = { label: '[heap]' };
 const LOW_TOP = 0x8000_0000;
@@ -51,9 +52,10 @@ function mmap(thread: GuestThread): Result {
   if (sizeBytes < 0 || (flags & MAP.HUGETLB) !== 0) return 'ENOMEM';
   const start = placeFor(space, thread.long(0), sizeBytes, flags);
   if (typeof start === 'string') return start;
-  const source = sourceOf(thread, flags, protection);
+  const source = sourceOf(thread, flags, protection, sizeBytes);
   if (typeof source === 'string') return source;
-  const error = space.map([{ start, end: start + sizeBytes, offset, protection, source }]);
+  const error = space.map([{ start, end: start + sizeBytes, protection, source,
+    offset: source.backing instanceof SharedPages ? 0 : offset }]);
   source.backing?.release(false);
   return error ?? start;
 }
@@ -71,17 +73,22 @@ export function placeFor({ ranges }: AddressSpace, hint: number, sizeBytes: numb
   return isFree || (flags & MAP.FIXED_NOREPLACE) === 0 ? wanted : 'EEXIST';
 }
 
-function sourceOf(thread: GuestThread, flags: number, protection: number): Source | Errno {
+function sourceOf(thread: GuestThread, flags: number, protection: number, sizeBytes: number): Source | Errno {
   const isShared = (flags & MAP.TYPE) !== MAP.PRIVATE;
-  const anonymous = isShared ? { shared: {}, label: '/dev/zero (deleted)' } : ANONYMOUS;
-  if ((flags & MAP.ANONYMOUS) !== 0) return anonymous;
+  if ((flags & MAP.ANONYMOUS) !== 0) return anonymousSource(isShared, sizeBytes);
   const file = thread.sys.descriptors.get(thread.int(4));
   if (file === undefined) return 'EBADF';
   // A program that gets it takes the file for persistent memory and never syncs, as InnoDB does with its log.
   if ((flags & MAP_SYNC) !== 0 && (flags & MAP.TYPE) === MAP_SHARED_VALIDATE) return 'ENOTSUP';
   const backing = backingOf(thread, file, { isShared, isWritable: (protection & PROT.WRITE) !== 0 });
-  if (typeof backing === 'string') return backing === 'zero' ? anonymous : backing;
+  if (typeof backing === 'string') return backing === 'zero' ? anonymousSource(isShared, sizeBytes) : backing;
   return { backing, shared: isShared ? backing.identity : undefined };
+}
+
+function anonymousSource(isShared: boolean, sizeBytes: number): Source {
+  if (!isShared) return ANONYMOUS;
+  const backing = new SharedPages(sizeBytes);
+  return { backing, shared: backing };
 }
 
 /** Only a call that allows writing stops. */

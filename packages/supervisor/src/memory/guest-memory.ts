@@ -18,11 +18,10 @@ const FIRST_TEXT_BYTES = 256;
 /** Each access is a system call of the supervisor. */
 export class TraceeMemory implements GuestMemory {
   private readonly tracer: Tracer;
-  private readonly pid: number;
 
-  constructor(tracee: Tracee) {
-    this.tracer = tracee.machine.tracer;
-    this.pid = tracee.pid;
+  /** The real process of `space` may be replaced while a call waits. */
+  constructor(private readonly space: { readonly tracee: Tracee }) {
+    this.tracer = space.tracee.machine.tracer;
   }
 
   read(address: number, sizeBytes: number): Buffer {
@@ -115,7 +114,8 @@ export class TraceeMemory implements GuestMemory {
   }
 
   private transfer(call: number, address: number, sizeBytes: number): void {
-    if (this.tracer.transfer(call, this.pid, address, sizeBytes) !== sizeBytes) throw new CallError('EFAULT');
+    const { pid } = this.space.tracee;
+    if (this.tracer.transfer(call, pid, address, sizeBytes) !== sizeBytes) throw new CallError('EFAULT');
   }
 }
 

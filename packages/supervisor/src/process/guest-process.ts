@@ -8,7 +8,7 @@ import type * as contract from '../contract.js';
 import type { Loaded } from '../exec/load.js';
 import type { AddressSpace } from '../memory/address-space.js';
 import { REGISTER, Registers } from '../real/registers.js';
-import { TraceeLost } from '../real/tracee.js';
+import { type RealMachine, TraceeLost } from '../real/tracee.js';
 import { NO_STACK } from '../signals/frame.js';
 import { SI, signalInfo } from '../signals/info.js';
 import { ProcessSignals } from '../signals/process-signals.js';
@@ -105,13 +105,9 @@ export class GuestProcess implements contract.GuestProcess {
         this.close();
         return yield* sys.exec(this.successor);
       }
-      const thread = this.isRunning ? this.nextThread() : undefined;
-      const isPreempted = thread !== undefined && this.runTurn(thread);
-      if (this.status !== undefined || this.successor !== undefined) continue;
-      const aheadNs = container.clock.now - sys.now();
-      this.log.markAtIntervals(sys.now());
-      if (thread === undefined) yield* this.idle();
-      else if (aheadNs > AHEAD_NS || (isPreempted && container.processes.size > 1)) yield* sys.sleep(aheadNs);
+      const pause = this.runTurns();
+      if (pause === 'idle') yield* this.idle();
+      else if (pause === 'sleep') yield* sys.sleep(container.clock.now - sys.now());
     }
     const signal = this.status & 0x7f;
     const name = SIGNAL_NAMES[signal];
@@ -140,12 +136,32 @@ export class GuestProcess implements contract.GuestProcess {
     return ready[ready.length > 1 ? draws.below(ready.length) : 0];
   }
 
+  /** Runs threads until none is ready, the rest of the lab must have its turn, or the real program has ended. */
+  private runTurns(): 'idle' | 'sleep' | 'ended' {
+    const { sys, container } = this;
+    let machine: RealMachine | undefined;
+    try {
+      for (;;) {
+        const thread = this.isRunning ? this.nextThread() : undefined;
+        if (thread !== undefined && machine === undefined) {
+          ({ machine } = this.space.tracee);
+          container.clock.publish(machine.shared.words);
+        }
+        const isPreempted = thread !== undefined && this.runTurn(thread);
+        if (this.status !== undefined || this.successor !== undefined) return 'ended';
+        this.log.markAtIntervals(sys.now());
+        if (thread === undefined) return 'idle';
+        if (container.clock.now - sys.now() > AHEAD_NS || (isPreempted && container.processes.size > 1)) return 'sleep';
+      }
+    } finally {
+      machine?.affinity.unpin();
+    }
+  }
+
   /** Returns whether the thread could have gone on. */
   private runTurn(thread: GuestThread): boolean {
-    const { clock, draws } = this.container;
-    const { tracee } = this.space;
-    clock.publish(tracee.machine.shared.words);
-    tracee.beginTurn();
+    const { draws } = this.container;
+    this.space.tracee.beginTurn();
     this.isInTurn = true;
     try {
       return thread.run(1 + draws.below(SLICE_STOPS));
@@ -155,7 +171,6 @@ export class GuestProcess implements contract.GuestProcess {
       return false;
     } finally {
       this.isInTurn = false;
-      tracee.endTurn();
     }
   }
 

@@ -13,6 +13,8 @@ export class Affinity {
   private readonly allowed: PinnedMemory;
   private readonly one: PinnedMemory;
   private readonly sizeBytes: number;
+  /** The core on which this thread is kept. */
+  private core: number | undefined = undefined;
 
   constructor(private readonly tracer: Tracer) {
     this.allowed = tracer.native.pin(MASK_BYTES);
@@ -22,17 +24,25 @@ export class Affinity {
 
   /** Keeps this thread on its present core, and moves a process there unless that is its `core`. Returns the core. */
   pin(pid: number, core: number | undefined): number {
-    const { tracer, one, sizeBytes } = this;
-    tracer.call(CALL.getcpu, tracer.scratch.address);
-    const present = tracer.scratch.words[0]!;
-    one.bytes[present >> 3] = 1 << (present & 7);
-    tracer.call(CALL.sched_setaffinity, 0, sizeBytes, one.address);
-    if (core !== present) tracer.call(CALL.sched_setaffinity, pid, sizeBytes, one.address);
-    one.bytes[present >> 3] = 0;
+    const present = this.core ??= this.pinSelf();
+    if (core !== present) this.tracer.call(CALL.sched_setaffinity, pid, this.sizeBytes, this.one.address);
     return present;
   }
 
   unpin(): void {
+    if (this.core === undefined) return;
+    this.one.bytes[this.core >> 3] = 0;
+    this.core = undefined;
     this.tracer.call(CALL.sched_setaffinity, 0, this.sizeBytes, this.allowed.address);
+  }
+
+  private pinSelf(): number {
+    const { tracer, one } = this;
+    tracer.muteStops();
+    tracer.call(CALL.getcpu, tracer.scratch.address);
+    const present = tracer.scratch.words[0]!;
+    one.bytes[present >> 3] = 1 << (present & 7);
+    tracer.call(CALL.sched_setaffinity, 0, this.sizeBytes, one.address);
+    return present;
   }
 }

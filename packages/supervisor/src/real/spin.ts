@@ -6,12 +6,13 @@
 // the same in every run.
 
 import { createHash } from 'node:crypto';
-import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { CALL } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { PAGE_BYTES, STUB } from './layout.js';
+import { existingPages } from './pages.js';
 import { REGISTER, type Registers } from './registers.js';
-import { AT_TICK, type Tracee } from './tracee.js';
+import { AT_TICK, EXTENDED_VECTORS_AT, type Tracee } from './tracee.js';
 import { PTRACE, TRANSFER_BYTES } from './tracer.js';
 
 /** `spins`, `computes`, or the wait status of a stop that came in between. */
@@ -21,11 +22,8 @@ const TRAP_TRACE = 2;
 const ARITHMETIC_FLAGS = 0x8d5;
 const PUSHF = 0x9c;
 const SYSCALL = 0x050f;
-/** The x87 and SSE registers, and from the header's end on those of AVX. */
-const VECTORS_AT = { legacy: 32, legacyEnd: 416, extended: 576 } as const;
-/** In the last byte of a pagemap entry: present or swapped. */
-const PAGE_EXISTS = 0xc0;
-const PAGES_AT_ONCE = 0x1_0000;
+/** The x87 and SSE registers. */
+const VECTORS_AT = { legacy: 32, legacyEnd: 416 } as const;
 
 /** Looks for a cycle of at most so many instructions. */
 export function findSpin(tracee: Tracee, registers: Registers, mostSteps: number): Finding {
@@ -65,39 +63,17 @@ function stateOf(tracee: Tracee, registers: Registers): string {
   return [registers.get(REGISTER.RIP), registers.get(REGISTER.RSP), registers.get(REGISTER.FLAGS) & ARITHMETIC_FLAGS,
     registers.bytes.toString('latin1', 0, 8 * REGISTER.CALL),
     vectors.toString('latin1', VECTORS_AT.legacy, VECTORS_AT.legacyEnd),
-    vectors.toString('latin1', VECTORS_AT.extended)].join();
+    vectors.toString('latin1', EXTENDED_VECTORS_AT)].join();
 }
 
 /** Of all writable pages that exist. */
 function memoryDigest({ pid, machine: { tracer, shared } }: Tracee): string {
   const hash = createHash('sha1').update(shared.bytes.subarray(0, PAGE_BYTES));
-  const pagemap = openSync(`/proc/${pid}/pagemap`, 'r');
-  const entries = Buffer.alloc(8 * PAGES_AT_ONCE);
-  try {
-    for (const [, from, to] of readFileSync(`/proc/${pid}/maps`, 'latin1').matchAll(/^(\w+)-(\w+) rw/gm)) {
-      const end = Math.min(STUB, parseInt(to!, 16)) / PAGE_BYTES;
-      for (let first = parseInt(from!, 16) / PAGE_BYTES; first < end; first += PAGES_AT_ONCE) {
-        const count = readSync(pagemap, entries, 0, 8 * Math.min(PAGES_AT_ONCE, end - first), 8 * first) / 8;
-        for (const [page, pages] of existingRuns(entries, count)) {
-          const read = tracer.transfer(CALL.process_vm_readv, pid, (first + page) * PAGE_BYTES, pages * PAGE_BYTES);
-          hash.update(tracer.data.bytes.subarray(0, Math.max(0, read)));
-        }
-      }
-    }
-  } finally {
-    closeSync(pagemap);
+  const writable = [...readFileSync(`/proc/${pid}/maps`, 'latin1').matchAll(/^(\w+)-(\w+) rw/gm)]
+    .map(([, from, to]) => ({ start: parseInt(from!, 16), end: Math.min(STUB, parseInt(to!, 16)) }));
+  for (const { start, end } of existingPages(pid, writable, 'all', TRANSFER_BYTES)) {
+    const read = tracer.transfer(CALL.process_vm_readv, pid, start, end - start);
+    hash.update(tracer.data.bytes.subarray(0, Math.max(0, read)));
   }
   return hash.digest('hex');
-}
-
-function* existingRuns(entries: Buffer, count: number): Generator<readonly [page: number, pages: number]> {
-  for (let page = 0; page < count; page++) {
-    const first = page;
-    while (page < count && (entries[8 * page + 7]! & PAGE_EXISTS) !== 0) {
-      if (++page - first === TRANSFER_BYTES / PAGE_BYTES) break;
-    }
-    if (page === first) continue;
-    yield [first, page - first];
-    page--;
-  }
 }

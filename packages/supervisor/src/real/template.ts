@@ -1,7 +1,7 @@
 // The real process from which those of all guests are copied: the stub with nothing else mapped, no descriptors, and
 // the filter installed. It exists while any copy does.
 
-import { closeSync, ftruncateSync, writeFileSync } from 'node:fs';
+import { closeSync, writeFileSync } from 'node:fs';
 import type { PinnedMemory } from '@netreel/native';
 import { CALL, type CallName } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
@@ -10,6 +10,7 @@ import { Affinity } from './affinity.js';
 import { CallList } from './call-list.js';
 import { filterProgram } from './filter.js';
 import { ADDRESSES_END, SHARED, SHARED_AT, STUB } from './layout.js';
+import { MemoryFile } from './memory-file.js';
 import { ARGUMENTS, REGISTER, Registers } from './registers.js';
 import { STUB_AT, stubFile } from './stub.js';
 import { type RealMachine, Tracee } from './tracee.js';
@@ -56,24 +57,23 @@ class Template implements RealMachine {
 
   constructor(readonly tracer: Tracer) {
     this.affinity = new Affinity(tracer);
-    const sharedFile = tracer.native.memoryFile('netreel-shared');
+    const sharedFile = new MemoryFile('netreel-shared', SHARED_AT.end);
     let pid = 0;
     try {
-      ftruncateSync(sharedFile, SHARED_AT.end);
-      pid = this.pid = spawnStub(tracer, `/proc/${process.pid}/fd/${sharedFile}`);
+      pid = this.pid = spawnStub(tracer, sharedFile.realPath);
       this.attach();
       this.initialVectors = tracer.firstVectors(pid);
       this.empty();
       this.trapsCpuid = this.call('arch_prctl', ARCH_SET_CPUID, 0) === 0;
-      this.shared = tracer.native.view(tracer.call(CALL.mmap, 0, SHARED_AT.end, READ_WRITE, MAP.SHARED, sharedFile),
-        SHARED_AT.end);
+      const address = tracer.call(CALL.mmap, 0, SHARED_AT.end, READ_WRITE, MAP.SHARED, sharedFile.descriptor);
+      this.shared = tracer.native.view(address, SHARED_AT.end);
       this.calls = new CallList(this.shared);
       this.confine();
     } catch (error) {
       if (pid !== 0 && tracer.call(CALL.kill, pid, SIGNAL.KILL) === 0) tracer.wait(pid);
       throw error;
     } finally {
-      closeSync(sharedFile);
+      sharedFile.close();
     }
     this.tracee = new Tracee(this, pid);
   }

@@ -33,6 +33,9 @@ export const AT_TICK = SIGNAL.VTALRM << 8 | 0x7f;
 /** The CPU time between two ticks. Linux rounds it up to its own tick. */
 export const TICK_MS = 4;
 
+/** Where the registers of AVX and later extensions begin in an XSAVE area. */
+export const EXTENDED_VECTORS_AT = 576;
+
 /** CLONE_PARENT, so that the supervisor can reap the copy, and CLONE_PTRACE. */
 const COPY_FLAGS = 0x8000 | 0x2000 | SIGNAL.CHLD;
 const ITIMER_VIRTUAL = 1;
@@ -51,23 +54,15 @@ export class Tracee {
 
   constructor(readonly machine: RealMachine, readonly pid: number) {}
 
-  /** Prepares a row of stops. The process comes to the supervisor's core, and both stay until {@link endTurn}. */
+  /** Prepares a row of stops. The process comes to the supervisor's core, and both stay until `Affinity.unpin`. */
   beginTurn(): void {
-    this.machine.tracer.muteStops();
     if (!this.isReaped) this.core = this.machine.affinity.pin(this.pid, this.core);
-  }
-
-  endTurn(): void {
-    this.machine.affinity.unpin();
   }
 
   /** Runs a thread up to its next stop, and returns the wait status. */
   resume(registers: Registers): number {
     if (!this.hasTicks) this.startTicks();
-    if (this.holder !== registers) {
-      this.vectorsOf(registers);
-      this.loadVectors(registers);
-    }
+    if (this.holder !== registers) this.switchTo(registers);
     this.machine.tracer.ptrace(PTRACE.SETREGS, this.pid, 0, registers.address);
     return this.proceed(PTRACE.CONT, registers);
   }
@@ -99,9 +94,14 @@ export class Tracee {
 
   /** Makes a change to a thread's {@link vectorsOf} real. Returns false if the values are not valid. */
   loadVectors(registers: Registers): boolean {
-    if (this.holder !== registers && this.holder !== undefined) this.vectorsOf(this.holder);
+    if (this.holder !== registers) this.saveVectors();
     this.holder = registers;
     return this.machine.tracer.moveVectors(PTRACE.SETREGSET, this.pid, registers.vectors!);
+  }
+
+  /** Brings the vector registers of the thread that ran last up to date. */
+  saveVectors(): void {
+    if (this.holder !== undefined) this.vectorsOf(this.holder);
   }
 
   /** Makes the calls of the machine's list. */
@@ -134,6 +134,21 @@ export class Tracee {
     if (!this.isReaped) tracer.call(CALL.kill, this.pid, SIGNAL.KILL);
     while (!this.isReaped) this.isReaped = !isStop(tracer.wait(this.pid));
     this.machine.ended(this);
+  }
+
+  /** Linux loads the x87 and SSE registers alone much faster than all, and the others are seldom in use at a call. */
+  private switchTo(registers: Registers): void {
+    const { holder, machine: { tracer } } = this;
+    const wanted = this.vectorsOf(registers);
+    const present = holder === undefined ? undefined : this.vectorsOf(holder);
+    const { length } = wanted;
+    this.holder = registers;
+    if (length > EXTENDED_VECTORS_AT
+      && present?.compare(wanted, EXTENDED_VECTORS_AT, length, EXTENDED_VECTORS_AT, length) === 0) {
+      tracer.ptrace(PTRACE.SETFPREGS, this.pid, 0, registers.vectors!.address);
+    } else {
+      tracer.moveVectors(PTRACE.SETREGSET, this.pid, registers.vectors!);
+    }
   }
 
   private startTicks(): void {
