@@ -100,7 +100,8 @@ export class HostNode implements Behaviour {
     this.realPrograms = new OutsidePrograms(machine, this.tables.engine, tellOutside);
     const runnable = catalogueOf(programs, runtimes);
     this.processes = new Processes({ ...processPort(machine, this.kernel, new Services(() => this.dockerd,
-      (answers) => this.restartDockerd(answers)), this.unix, this.realPrograms, netnsDirectory(this.tables)),
+      (answers) => this.restartDockerd(answers)), this.unix, this.realPrograms, netnsDirectory(this.tables),
+    this.tables.faults),
     clockStepNs: () => this.tables.wallClock.stepNs }, runnable,
     hostPrograms(() => this.dockerd.socket, () => this.dockerd.profile().api));
     this.calm = new Calm(machine, () => this.tables.faults.size > 0 || !this.reach.isWhole || this.obstacles.stand,

@@ -5,14 +5,16 @@ import { type DeviceCounters, type FilterRow, type Gauges, type Kernel, type Lin
 import type { NetControl, NetView, NetnsDirectory, ProcessPort, RealProgram, ServiceControl,
   WantedProgram } from '@netreel/process';
 import { linkNumber } from '@netreel/process';
-import type { LabSpec, Machine } from '@netreel/sim';
+import type { LabSpec, Machine, SimTime } from '@netreel/sim';
 import { type Ipv6, compareIpv6, formatIpv4 } from '@netreel/wire';
 import { gatewayOf } from './fabric.js';
 import { HOST_NETNS } from './drivers/bridge.js';
+import type { FaultRules } from './fault/tables.js';
 import type { OutsidePrograms } from './outside/programs.js';
 
 export function processPort(machine: Machine, kernel: Kernel, services?: ServiceControl,
-  unix?: UnixListeners, realPrograms?: OutsidePrograms, others?: NetnsDirectory): ProcessPort {
+  unix?: UnixListeners, realPrograms?: OutsidePrograms, others?: NetnsDirectory,
+  faults?: FaultRules): ProcessPort {
   return {
     ...(unix === undefined ? {} : { unix }),
     ...(services === undefined ? {} : { services }),
@@ -23,7 +25,7 @@ export function processPort(machine: Machine, kernel: Kernel, services?: Service
     random: (purpose) => machine.random(purpose),
     sockets: (netns) => kernel.sockets(netns),
     packetSocket: (netns, link) => kernel.packetSocket(netns, link),
-    netView: (netns, privileged) => new NamespaceView(kernel, netns, privileged, realPrograms, others),
+    netView: (netns, privileged) => new NamespaceView(kernel, netns, privileged, realPrograms, others, faults),
   };
 }
 
@@ -37,13 +39,18 @@ class NamespaceView implements NetView {
   readonly control: NetControl | undefined;
 
   constructor(private readonly kernel: Kernel, readonly netns: string, private readonly privileged: boolean,
-    private readonly realPrograms?: OutsidePrograms, readonly others?: NetnsDirectory) {
+    private readonly realPrograms?: OutsidePrograms, readonly others?: NetnsDirectory,
+    private readonly faults?: FaultRules) {
     this.filter = privileged ? () => kernel.tables.filters.get(netns) : undefined;
     this.control = privileged ? kernel : undefined;
   }
 
   startReal(wanted: WantedProgram): RealProgram | undefined {
     return this.realPrograms?.start(this.netns, wanted);
+  }
+
+  faultEnds(): readonly SimTime[] {
+    return [...this.faults?.values() ?? []].map(({ until }) => until);
   }
 
   get balancer(): NetView['balancer'] {

@@ -1,7 +1,7 @@
 // How a run ended: what `--json` prints and what the journal keeps beside the history.
 
 import { writeDuration } from '@netreel/sim';
-import type { CaveatGroup } from '@netreel/views';
+import type { Anomaly, CaveatGroup } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 
 export interface CheckOutcome {
@@ -12,6 +12,8 @@ export interface CheckOutcome {
   readonly at?: number;
   /** What led there, the last first: `NODE/SEQUENCE what happened`. */
   readonly because?: readonly string[];
+  /** For the check of a workload: the operations that contradict each other. */
+  readonly anomaly?: Anomaly;
 }
 
 /** The object on the last line of `--json`. */

@@ -102,6 +102,9 @@ function searchesOf(runtimes: readonly GuestRuntime[]): WeakMap<object, Search> 
   return searches;
 }
 
+/** Runs in every container, also where the image has no such file, so that a workload can be sent from there. */
+const WORKLOAD_PROGRAM = 'load';
+
 /** The program that `name`, a bare name or a path, runs there. */
 export function programAt(catalogue: Catalogue, name: string, place: SearchPlace): Program | undefined {
   const { programs, runtimes = NO_RUNTIMES } = catalogue;
@@ -116,6 +119,7 @@ export function programAt(catalogue: Catalogue, name: string, place: SearchPlace
   if (last?.name === name && last.path === path && last.cwd === cwd && last.programs === programs) return last.program;
   const file = locate(name, place);
   const program = (file === undefined ? undefined : resolveGuest(runtimes, programOf(catalogue, file, place)))
+    ?? (name === WORKLOAD_PROGRAM ? programs.get(name) : undefined)
     ?? (name === '' || files.stat(STAND_IN_FILE) === undefined ? undefined : programs.get('stand-in'));
   if (image !== undefined && program !== undefined) searches.set(image, { programs, name, path, cwd, program });
   return program;

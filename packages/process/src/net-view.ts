@@ -2,6 +2,7 @@
 
 import type { BalancerRow, FilterRow, Gauges, Kernel, LinkRow, NeighbourRow, NetnsRow, SnmpCounters,
   SocketRow } from '@netreel/kernel';
+import type { SimTime } from '@netreel/sim';
 import type { Ipv6 } from '@netreel/wire';
 import type { NetnsDirectory } from './netns-files.js';
 import type { RealProgram, WantedProgram } from './real-programs.js';
@@ -42,6 +43,8 @@ export interface NetView {
   readonly gauges: Gauges;
   /** The namespaces of its host. */
   readonly others?: NetnsDirectory | undefined;
+  /** When each fault that is in force in the lab will end, by the lab's clock. A workload waits for that. */
+  faultEnds?(): readonly SimTime[];
   /** Calls `ending` before the namespace is deleted, unless the watch has been closed. */
   watch?(ending: () => void): { close(): void };
   /** Undefined for a process that may change nothing. */

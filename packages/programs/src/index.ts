@@ -22,6 +22,9 @@ export { whoami } from './program/stream/whoami.js';
 export { PERCENTILES, describeFailures, describeLoad, loadWithin, summarise, worstSecond,
   writeShare } from './program/load/record.js';
 export type { LoadRecord, Percentile } from './program/load/record.js';
+export { type ClientHistory, type ClientOperation, DECLINED, sumOf } from './program/load/clients/history.js';
+export { type AnswerPattern, type ClientsPlan, type DataType, type OperationPlan, type Transport,
+  fillPlaceholders } from './program/load/clients/plan.js';
 export type { LookUp } from './dns/resolver.js';
 export { Nesting, TOO_DEEP } from './nesting.js';
 export { fromBase64, toBase64 } from './program/bytes/base64.js';

@@ -5,6 +5,7 @@ import type { AlwaysCheck, Availability, Happening, NamedCheck, Step } from '@ne
 import { EXIT } from '@netreel/errors';
 import { type Path, checked } from './checked.js';
 import { UnknownName } from './mistakes.js';
+import { isCheckFile } from './own-check.js';
 import type { ScenarioSource } from './position.js';
 import { type ScenarioShape, alwaysShape, happeningShape } from './shape.js';
 import { didYouMean } from './similar.js';
@@ -47,9 +48,6 @@ export function readAvailability(source: ScenarioSource, given: ScenarioShape['a
     return availabilityOf(each);
   });
 }
-
-/** Whether a file that a scenario names holds the user's own checks. */
-export const isCheckFile = (path: string): boolean => /.\.[mc]?[jt]s$/.test(path);
 
 function readNamed(source: ScenarioSource, path: Path, name: string): NamedCheck {
   const file = name.replace(/#\w+$/, '');

@@ -1,7 +1,6 @@
 // One step of a scenario: a host's name with a command, or a word that says what else is done.
 
 import { flawOfLine } from '@netreel/host';
-import { writeDuration } from '@netreel/sim';
 import type { CommandStep, Expectation, Step } from '@netreel/world';
 import { EXIT } from '@netreel/errors';
 import { type Path, checked, withoutUndefined } from './checked.js';
@@ -14,7 +13,7 @@ import { UnknownName } from './mistakes.js';
 import type { ScenarioSource } from './position.js';
 import { checkList, lines, reachShape, stepOptions } from './shape.js';
 import { choices, didYouMean } from './similar.js';
-import { REQUESTS_MAX, requestsOf, workloadShape, workloadStep } from './workload-shape.js';
+import { workloadShape, workloadStep } from './workload-shape.js';
 import { strangeSpaceIn } from './yaml-problem.js';
 
 const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(stepOptions.shape));
@@ -218,13 +217,8 @@ export class StepReader {
       throw this.source.error([...path, 'name'], `an earlier workload is already named ${workload.name}`);
     }
     this.workloads.add(workload.name);
-    const requests = requestsOf(workload);
-    if (requests > REQUESTS_MAX) {
-      throw this.source.error(path, `${workload.rate} for ${writeDuration(workload.for)} are ${requests} requests; a ` +
-        `workload has ${REQUESTS_MAX} at most`);
-    }
     const [host, container] = this.placed([...path, 'from'], workload.from);
-    return { ...head, ...workloadStep(workload, host, container) };
+    return { ...head, ...workloadStep(this.source, path, workload, host, container) };
   }
 
   /** A ping from each to each. Ports are probed instead if one is named, or a sender that cannot ping. */

@@ -6,7 +6,7 @@ import type { Scenario, Step } from '@netreel/world';
 import { stringify } from 'yaml';
 import { UserError } from '@netreel/errors';
 import { defaultEngine } from './engine-shape.js';
-import { ownCheck } from './own-check.js';
+import { ownCheck, ownModel } from './own-check.js';
 import { type Path, checked } from './checked.js';
 import { type Include, VARS_OVERRIDE } from './expand.js';
 import type { KnownNodes } from './fault-rules.js';
@@ -76,6 +76,12 @@ export function readShared(source: ScenarioSource, share: ShareFolders, file: st
 /** A check of the user's own that cannot be compiled is a mistake before the run, not at its end. */
 function compileChecks(scenario: Scenario): void {
   for (const { name, source } of ownChecksOf(scenario)) ownCheck(name, source, 0);
+  for (const { name, source } of ownModelsOf(scenario)) ownModel(name, source);
+}
+
+/** The models that the user wrote for workloads. */
+export function ownModelsOf({ steps, meanwhile = [] }: Scenario): { name: string; source: string }[] {
+  return [...steps, ...meanwhile].flatMap((step) => (step.kind === 'command' ? step.workload?.check?.model ?? [] : []));
 }
 
 /** The checks that the user wrote. */

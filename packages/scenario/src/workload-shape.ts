@@ -2,19 +2,26 @@
 
 import { HOUR, MINUTE, SECOND, writeDuration } from '@netreel/sim';
 import { PERCENTILES, type Percentile } from '@netreel/views';
-import type { Availability, CommandStep } from '@netreel/world';
+import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
+import type { Path } from './checked.js';
+import { type Mistake, clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
+import type { ScenarioSource } from './position.js';
+import { isCheckFile } from './own-check.js';
 import { readRate } from './spelling.js';
-import { duration, share, text, word } from './values.js';
+import { duration, names, share, text, word } from './values.js';
+
+const EXPECTED_TARGET = 'expected a target, such as http://web/ or tcp://redis:6379';
+const ADDRESS = /^(http:\/\/|tcp:\/\/[^/]+:\d+)/;
 
 const latency = duration.optional().describe('Highest allowed latency at this percentile');
 
 export const workloadShape = z.strictObject({
   name: z.string().regex(/^[a-z][\w-]*$/i, 'a workload name consists of letters, digits and dashes')
-    .describe('Name that availability refers to'),
+    .describe('Name that availability and results refer to'),
   from: word.describe('The container or host that sends the requests'),
-  to: z.string().regex(/^(http:\/\/|tcp:\/\/[^/]+:\d+)[^\s'"]*$/,
-    'expected a target, such as http://web/ or tcp://redis:6379').describe('http://web/ or tcp://redis:6379'),
+  to: names.refine((all) => all.every((each) => !/[\s'"]/.test(each)), EXPECTED_TARGET).optional()
+    .describe('http://web/ or tcp://redis:6379; with operations, the values of $target'),
   rate: z.string().transform((given, context) => {
     const rate = readRate(given);
     if (rate !== undefined) return rate;
@@ -27,6 +34,7 @@ export const workloadShape = z.strictObject({
     .describe('How long each request may take (default: 1s)'),
   send: text.refine((line) => !line.includes('\n'), 'one line, without a line break').optional()
     .describe('For tcp: a line to send; any reply counts as success'),
+  ...clientsKeys,
 });
 
 export const availabilityShape = z.strictObject({
@@ -38,17 +46,43 @@ export const availabilityShape = z.strictObject({
   until: duration.optional().describe('Count only requests before this time'),
 });
 
+type Workload = z.output<typeof workloadShape>;
+
 /** As many as the program `load` sends at a time. */
-export const REQUESTS_MAX = 50_000;
+const REQUESTS_MAX = 50_000;
 const RATE_UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR };
 
-export function requestsOf({ rate, for: lastsNs }: z.output<typeof workloadShape>): number {
+/** The step of the workload at `path`. It goes on beside the steps, and has to come to its end. */
+export function workloadStep(source: ScenarioSource, path: Path, workload: Workload, host: string, container: string):
+  Omit<CommandStep, 'line' | 'title'> {
+  const mistake: Mistake = (under, problem) => source.error([...path, ...under], problem);
+  const { name, rate, for: lastsNs, model } = workload;
   const [count, unit] = rate.split('/') as [string, string];
-  return Math.floor(lastsNs / Math.floor(RATE_UNITS[unit]! / Number(count)));
+  const intervalNs = Math.floor(RATE_UNITS[unit]! / Number(count));
+  const requests = Math.floor(lastsNs / intervalNs);
+  if (requests > REQUESTS_MAX) {
+    throw mistake([], `${rate} for ${writeDuration(lastsNs)} are ${requests} requests; a workload has ${
+      REQUESTS_MAX} at most`);
+  }
+  const stepOf = (command: string, more: { check?: WorkloadCheck }): Omit<CommandStep, 'line' | 'title'> => ({
+    kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
+    background: true, expect: {}, workload: { name, lastsNs, container, ...more } });
+  if (!Object.keys(clientsKeys).some((key) => workload[key as keyof Workload] !== undefined)) {
+    return stepOf(steadyLoad(workload, mistake), {});
+  }
+  if (workload.send !== undefined) throw mistake(['send'], 'send belongs to a workload without operations');
+  const plan = clientsPlanOf(workload, intervalNs, mistake);
+  const file = model?.replace(/#\w+$/, '') ?? '';
+  const check = workloadCheckOf(workload, plan.data, isCheckFile(file) ? source.textOf(file) : undefined, mistake);
+  return stepOf(`load --clients ${inQuotes(JSON.stringify(plan))}`, { check });
 }
 
-/** The command line of a workload. */
-export function commandOf({ to, rate, for: lastsNs, timeout, send }: z.output<typeof workloadShape>): string {
+/** The command line of a workload without operations. */
+function steadyLoad({ to: targets, rate, for: lastsNs, timeout, send }: Workload, mistake: Mistake): string {
+  if (targets === undefined) throw mistake(['to'], 'to is missing');
+  const [to] = targets as [string];
+  if (targets.length > 1) throw mistake(['to'], 'several targets need operations, such as read and write');
+  if (!ADDRESS.test(to)) throw mistake(['to'], EXPECTED_TARGET);
   const line = send === undefined ? '' : ` --send ${inQuotes(send)}`;
   const address = /[&;()<>|$`*?\\#~]/.test(to) ? inQuotes(to) : to;
   const [lasts, patience] = [lastsNs, timeout].map(writeDuration);
@@ -57,14 +91,6 @@ export function commandOf({ to, rate, for: lastsNs, timeout, send }: z.output<ty
 
 /** A text as one word of a shell. */
 const inQuotes = (given: string): string => `'${given.replaceAll("'", "'\\''")}'`;
-
-/** It goes on beside the steps, and has to come to its end. */
-export function workloadStep(workload: z.output<typeof workloadShape>, host: string, container: string):
-  Omit<CommandStep, 'line' | 'title'> {
-  const command = commandOf(workload);
-  return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
-    background: true, expect: {}, workload: { name: workload.name, lastsNs: workload.for } };
-}
 
 export function availabilityOf({ of, atLeast, during, from, until, ...given }: z.output<typeof availabilityShape>):
   Availability {

@@ -3,6 +3,7 @@
 import { type LoadRecord, PERCENTILES, type Percentile, describeFailures, describeLoad, loadWithin, summarise,
   worstSecond, writeShare } from '@netreel/programs';
 import { type SimTime, formatTime, writeDuration } from '@netreel/sim';
+import { describeClientHistory, loadOf, readClientHistory } from './workload/history.js';
 
 export { PERCENTILES, type Percentile };
 
@@ -19,13 +20,17 @@ export interface AvailabilityComplaint {
   readonly at?: SimTime;
 }
 
-/** The record that `load --json` printed; undefined when it did not come to that. */
+/** The requests that `load --json` or `load --clients` printed; undefined when it did not come to that. */
 export function readLoad(output: string): LoadRecord | undefined {
+  const history = readClientHistory(output);
+  if (history !== undefined) return loadOf(history);
   return output.startsWith('{') && output.endsWith('}\n') ? JSON.parse(output) as LoadRecord : undefined;
 }
 
 /** The same for people; other output stays as it is. */
 export function readableLoad(output: string): string {
+  const history = readClientHistory(output);
+  if (history !== undefined) return describeClientHistory(history);
   const record = readLoad(output);
   return record === undefined ? output : describeLoad(record);
 }

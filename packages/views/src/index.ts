@@ -6,6 +6,14 @@ export type { Judgement, LabCheck, Violation } from './check-watch.js';
 export { PERCENTILES, complaintAboutLoad, readLoad, answeredShare, readableLoad } from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
 export { AssertionCheck } from './checks/assertions.js';
+export { type Anomaly, type ShownOperation, anomalyLines } from './workload/anomaly.js';
+export { findChangedSum } from './workload/conserved-sum.js';
+export { WORKLOAD_CHECKS, judgeClientHistory, readClientHistory } from './workload/history.js';
+export { findNonLinearizable } from './workload/linearizable.js';
+export { findLostWrites } from './workload/lost-writes.js';
+export type { Model } from './workload/models.js';
+export { type AnswerPattern, type ClientHistory, type ClientOperation, type ClientsPlan, type DataType,
+  type OperationPlan, type Transport, fillPlaceholders } from '@netreel/programs';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
 export { CaveatCollector, describeCaveat, mergeCaveats } from './caveats.js';
 export type { CaveatGroup } from './caveats.js';

@@ -16,7 +16,8 @@ export type { Session, PendingCall, CommandResult } from './scenario/session.js'
 export { complaintsAbout } from './scenario/expect.js';
 export type { AlwaysCheck, CheckStep, CommandStep, Expectation, FaultStep, GatherStep, Happening, LiftStep, NamedCheck,
   ReachExpectation,
-  PhaseStep, Availability, Scenario, Step, StepResult, TextMatch, WaitStep } from './scenario/spec.js';
+  PhaseStep, Availability, Scenario, Step, StepResult, TextMatch, WaitStep,
+  WorkloadCheck } from './scenario/spec.js';
 export { LiveOperator } from './live-operator.js';
 export type { Heard } from './live-operator.js';
 export { inOrderOfTime, isSeed, momentOf, pinned } from './search/happening.js';

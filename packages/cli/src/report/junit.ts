@@ -1,7 +1,7 @@
 // The checks of a run as JUnit XML, which build servers show.
 
 import type { Outcome } from '@netreel/lab';
-import { describeCaveat } from '@netreel/views';
+import { anomalyLines, describeCaveat } from '@netreel/views';
 
 interface RunSuite { readonly name: string; readonly outcome: Outcome; readonly reproduce: string }
 /** A scenario that has no result. */
@@ -40,7 +40,8 @@ function runSuite({ name, outcome, reproduce }: RunSuite): string[] {
   const cases = checks.map((check) => {
     const head = `    <testcase classname="${escaped(name)}" name="${escaped(check.name)}"`;
     if (check.held) return `${head}/>`;
-    const text = [check.detail, ...(check.because ?? []).map((line) => `because ${line}`), reproduce].join('\n');
+    const text = [check.detail, ...(check.anomaly === undefined ? [] : anomalyLines(check.anomaly)),
+      ...(check.because ?? []).map((line) => `because ${line}`), reproduce].join('\n');
     return `${head}>\n      <failure message="${escaped(check.detail.split('\n')[0]!)}">${escaped(text)}</failure>\n` +
       '    </testcase>';
   });

@@ -2,7 +2,9 @@
 
 import { formatTime } from '@netreel/sim';
 import type { Outcome } from '@netreel/lab';
+import { anomalyLines } from '@netreel/views';
 import { caveatLines } from './caveats.js';
+import { visible } from './visible.js';
 
 /** `reproduce`: the command that brings the same run. */
 export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
@@ -25,5 +27,6 @@ export function outcomeLines(outcome: Outcome, reproduce?: string): string[] {
 /** Each check that failed, with its causes. */
 export function failureLines({ checks }: Outcome): string[] {
   return checks.filter(({ held }) => !held).flatMap((check) => [`✗ ${check.name}: ${check.detail}`,
+    ...(check.anomaly === undefined ? [] : anomalyLines(check.anomaly)).map((line) => `      ${visible(line)}`),
     ...(check.because ?? []).map((line) => `      because ${line}`)]);
 }

@@ -41,7 +41,12 @@ export function stepPrinter({ raw, colour }: CommandContext, steps: number, isJs
 export function headline(result: StepResult): string {
   const { step } = result;
   switch (step.kind) {
-    case 'command': return `${step.host} $ ${step.command}${step.background ? ' &' : ''}`;
+    case 'command':
+      // The command of a workload with operations holds its whole plan.
+      if (step.workload?.check !== undefined) {
+        return `workload ${step.workload.name}, from ${step.workload.container || step.host}`;
+      }
+      return `${step.host} $ ${step.command}${step.background ? ' &' : ''}`;
     case 'fault':
       return `fault: ${step.rules.map(describeFault).join('; ')}${
         step.forNs === undefined ? '' : `, for ${writeDuration(step.forNs)}`}`;

@@ -11,6 +11,7 @@ import { reachAt } from '../reexecute/reach.js';
 import { readReplayPlan } from '../reexecute/recorded-inputs.js';
 import { NO_PACKET_WITHOUT_REASON, evaluatePackets } from '../reexecute/unaccounted-packets.js';
 import { evaluateAvailability } from './evaluate-availability.js';
+import { evaluateWorkloads } from './evaluate-workloads.js';
 import { type CheckOutcome, nameOf } from '../outcome.js';
 import { ownCheck } from '@netreel/scenario';
 
@@ -73,7 +74,7 @@ export function evaluateSteps(scenario: Scenario, results: readonly StepResult[]
     checks.push({ name: 'every step ended', held: false, detail: ending === 'stuck'
       ? `nothing was left to do, and ${missing} steps had not ended` : `${missing} steps had not ended` });
   }
-  return [...checks, ...evaluateAvailability(scenario, results)];
+  return [...checks, ...evaluateWorkloads(scenario, results), ...evaluateAvailability(scenario, results)];
 }
 
 /** What the scenario asks of the whole lab, with the moments at which steps did. */

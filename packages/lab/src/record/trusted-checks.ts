@@ -5,13 +5,13 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunManifest } from '@netreel/runtime';
-import { ScenarioText, isCheckFile, ownChecksOf } from '@netreel/scenario';
+import { ScenarioText, isCheckFile, ownChecksOf, ownModelsOf } from '@netreel/scenario';
 import type { NamedCheck, Scenario, Step, StepResult } from '@netreel/world';
 import type { Paths } from '../paths.js';
 
 /** Call it only for a scenario that the user gave, never for one that was read from a recording. */
 export function trustChecks({ home }: Paths, scenario: Scenario): void {
-  for (const { source } of ownChecksOf(scenario)) {
+  for (const { source } of [...ownChecksOf(scenario), ...ownModelsOf(scenario)]) {
     if (existsSync(markOf(home, source))) continue;
     mkdirSync(join(home, 'trusted'), { recursive: true });
     writeFileSync(markOf(home, source), '');
@@ -31,9 +31,15 @@ export function withoutChecks(files: ReadonlyMap<string, string>, scenario: Scen
 { readonly scenario: Scenario; readonly results: readonly StepResult[] } {
   const sources = new Set(files.values());
   const isKept = ({ source }: NamedCheck): boolean => source === undefined || !sources.has(source);
-  const kept = (step: Step): Step => (step.kind === 'check' ? { ...step, checks: step.checks.filter(isKept) } : step);
-  const { always, eventually = [] } = scenario;
-  return { scenario: { ...scenario, always: always.filter(isKept), eventually: eventually.filter(isKept) },
+  const kept = (step: Step): Step => {
+    if (step.kind === 'check') return { ...step, checks: step.checks.filter(isKept) };
+    if (step.kind !== 'command' || step.workload === undefined) return step;
+    const { check, ...unchecked } = step.workload;
+    return check?.model === undefined || isKept(check.model) ? step : { ...step, workload: unchecked };
+  };
+  const { always, eventually = [], steps, meanwhile } = scenario;
+  return { scenario: { ...scenario, steps: steps.map(kept), ...(meanwhile && { meanwhile: meanwhile.map(kept) }),
+    always: always.filter(isKept), eventually: eventually.filter(isKept) },
     results: results.map((result) => ({ ...result, step: kept(result.step) })) };
 }
 

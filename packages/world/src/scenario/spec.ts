@@ -44,8 +44,27 @@ export interface CommandStep extends StepHead {
   readonly save?: string;
   /** One of many of a kind: what it printed is of interest only where it was not as expected. */
   readonly brief?: true;
-  /** It is a load program with this name, and goes on beside the steps for so long; none waits for it. */
-  readonly workload?: { readonly name: string; readonly lastsNs: number };
+  /** Set if the command is the program `load`, which goes on beside the steps; none of them waits for it. */
+  readonly workload?: Workload;
+}
+
+export interface Workload {
+  readonly name: string;
+  /** How long it sends requests. The first and final reads of a checked workload come on top. */
+  readonly lastsNs: number;
+  /** The container in which it runs, on the step's host; empty for that host itself. */
+  readonly container: string;
+  /** Set for a workload with operations. */
+  readonly check?: WorkloadCheck;
+}
+
+/** What the history of a workload's clients must be. */
+export interface WorkloadCheck {
+  readonly name: 'linearizable' | 'no-lost-writes' | 'conserved-sum';
+  /** The user's model: `FILE#EXPORT`, and the text of that file. */
+  readonly model?: { readonly name: string; readonly source: string };
+  /** The sum of all balances. */
+  readonly total?: number;
 }
 
 export interface FaultStep extends StepHead {

@@ -2,6 +2,8 @@
 
 import type { Sys } from '@netreel/process';
 import { MICROSECOND, type Operation } from '@netreel/sim';
+import { runClients } from './clients/clients.js';
+import { readClientsPlan } from './clients/plan.js';
 import { LOAD_USAGE, type LoadPlan, readPlan } from './plan.js';
 import { type LoadRecord, describeLoad, summarise } from './record.js';
 import { LATE, request } from './request.js';
@@ -11,6 +13,7 @@ export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stdout(LOAD_USAGE);
     return 0;
   }
+  if (argv.length === 3 && argv[1] === '--clients') return yield* clients(sys, argv[2]!);
   const plan = readPlan(argv);
   if (typeof plan === 'string') {
     sys.stderr(`load: ${plan}\n\n${LOAD_USAGE}`);
@@ -18,6 +21,17 @@ export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
   }
   const record = yield* new Load(sys, plan).run();
   sys.stdout(plan.json ? `${JSON.stringify({ ...summarise(record), ...record })}\n` : describeLoad(record));
+  return 0;
+}
+
+/** The form in which a scenario starts a workload with operations. */
+function* clients(sys: Sys, json: string): Operation<number> {
+  const plan = readClientsPlan(json);
+  if (plan === undefined) {
+    sys.stderr('load: --clients takes the plan that a workload of a scenario makes\n');
+    return 2;
+  }
+  sys.stdout(`${JSON.stringify(yield* runClients(sys, plan))}\n`);
   return 0;
 }
 

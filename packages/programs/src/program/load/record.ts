@@ -14,6 +14,8 @@ export interface LoadRecord {
   readonly reasons: readonly string[];
   /** One for each request: microseconds until its answer was complete; below 0 which reason, -1 the first. */
   readonly requests: readonly number[];
+  /** When each request was sent, in rising order; absent where they follow each other by `intervalNs`. */
+  readonly sentAt?: readonly SimTime[];
 }
 
 export interface LoadSummary {
@@ -32,6 +34,12 @@ export type Percentile = keyof typeof PERCENTILES;
 
 /** The requests that were due from `from` on and before `until`. */
 export function loadWithin(record: LoadRecord, from: SimTime, until: SimTime): LoadRecord {
+  const { sentAt } = record;
+  if (sentAt !== undefined) {
+    const [first, end] = [from, until].map((at) => sentAt.filter((each) => each < at).length);
+    return { ...record, requests: record.requests.slice(first, end), sentAt: sentAt.slice(first, end),
+      beganAt: sentAt[first!] ?? from };
+  }
   const placeOf = (at: SimTime): number => Math.max(0, Math.ceil((at - record.beganAt) / record.intervalNs));
   const first = placeOf(from);
   return { ...record, beganAt: record.beganAt + first * record.intervalNs,
@@ -63,7 +71,8 @@ export interface WorstSecond {
 export function worstSecond(record: LoadRecord): WorstSecond | undefined {
   let worst: WorstSecond | undefined;
   let worstRank: readonly [failed: number, slowestUs: number] = [-1, -1];
-  const endsAt = record.beganAt + record.requests.length * record.intervalNs;
+  const endsAt = record.sentAt === undefined ? record.beganAt + record.requests.length * record.intervalNs
+    : (record.sentAt.at(-1) ?? 0) + 1;
   for (let at = Math.floor(record.beganAt / SECOND) * SECOND; at < endsAt; at += SECOND) {
     const requests = loadWithin(record, at, at + SECOND);
     const { sent, answered, latencyUs } = summarise(requests);

@@ -5,6 +5,7 @@ import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
 import { resolve } from '../../dns/resolver.js';
 import { errorText } from '../../usage.js';
+import type { HttpAddress } from '../http/address.js';
 import { AnswerReader, type ReadFailure } from '../http/answer.js';
 import { connectTo, receiveSome, sendAll } from '../stream/stream.js';
 import type { LoadPlan } from './plan.js';
@@ -17,17 +18,23 @@ const NAME_FAILURES = { 'not-found': 'Name or service not known', 'no-address': 
 
 /** Why it failed; undefined when it was answered. */
 export function* request(sys: Sys, plan: LoadPlan, until: SimTime): Operation<string | undefined> {
-  const found = yield* resolve(sys, plan.target.host);
-  if (!found.ok) return NAME_FAILURES[found.failure];
-  if (sys.now() >= until) return LATE;
-  const socket = yield* connectTo(sys, found.addresses[0]!, plan.target.port, until);
-  if (typeof socket === 'string') return inWords(socket);
+  const socket = yield* connection(sys, plan.target, until);
+  if (typeof socket === 'string') return socket;
   try {
     return plan.target.scheme === 'http' ? yield* page(sys, socket, plan, until)
       : yield* line(sys, socket, plan.line, until);
   } finally {
     socket.close();
   }
+}
+
+/** A connection to the address, or why there is none. */
+export function* connection(sys: Sys, { host, port }: HttpAddress, until: SimTime): Operation<TcpSocket | string> {
+  const found = yield* resolve(sys, host);
+  if (!found.ok) return NAME_FAILURES[found.failure];
+  if (sys.now() >= until) return LATE;
+  const socket = yield* connectTo(sys, found.addresses[0]!, port, until);
+  return typeof socket === 'string' ? inWords(socket) : socket;
 }
 
 function* page(sys: Sys, socket: TcpSocket, { target }: LoadPlan, until: SimTime): Operation<string | undefined> {
@@ -53,7 +60,8 @@ function* line(sys: Sys, socket: TcpSocket, text: string | undefined, until: Sim
   return piece.length === 0 ? inWords('cut') : undefined;
 }
 
-function inWords(failure: ReadFailure): string {
+/** A failure as the reason in a record. */
+export function inWords(failure: ReadFailure): string {
   switch (failure) {
     case 'timeout': return LATE;
     case 'empty': case 'cut': return 'Connection closed without an answer';

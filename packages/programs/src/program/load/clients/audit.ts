@@ -1,0 +1,127 @@
+// The reads around the clients' work: first ones that find the initial state, and final ones on every target.
+
+import type { Sys } from '@netreel/process';
+import { MILLISECOND, type Operation, writeDuration } from '@netreel/sim';
+import { shortened } from './answer.js';
+import { type ClientOperation, sumOf } from './history.js';
+import { type ClientsPlan, type OperationPlan, fillPlaceholders } from './plan.js';
+import type { Recorder } from './recorder.js';
+
+/** The pause between two attempts. */
+export const RETRY_NS = 500 * MILLISECOND;
+
+const SHAPES = { set: 'a list of values', list: 'a list of values', counter: 'a number',
+  accounts: 'the balances of all accounts' } as const;
+
+/** Its methods return why the workload cannot go on, as `KIND: DETAIL`. */
+export class Audit {
+  private readonly keys: readonly (string | undefined)[];
+  private readonly targets: readonly (string | undefined)[];
+
+  constructor(private readonly sys: Sys, private readonly plan: ClientsPlan, private readonly read: OperationPlan,
+    private readonly recorder: Recorder) {
+    this.keys = plan.data === 'accounts' ? [undefined] : plan.keys;
+    this.targets = plan.targets.length > 0 && usesTarget(read) ? plan.targets : [undefined];
+  }
+
+  /** Reads each key until a target answers. This also waits for a system that is still starting. */
+  *readFirst(): Operation<string | undefined> {
+    const { sys, plan, targets } = this;
+    let attempt = 0;
+    for (const key of this.keys) {
+      for (const until = sys.now() + plan.recoverNs; ;) {
+        const read = yield* this.readOnce(key, targets[attempt % targets.length]);
+        this.recorder.record({ ...read, phase: 'first' });
+        if (read.outcome === 'ok' && !this.hasShape(read)) {
+          return `unreadable answer: read returned ${shortened(JSON.stringify(read.result))}, not ${
+            SHAPES[plan.data as keyof typeof SHAPES]}; the key "value" says where that is in an answer`;
+        }
+        if (read.outcome === 'ok') break;
+        if (sys.now() >= until) return this.unanswered('first', read);
+        if (++attempt % targets.length === 0) yield* sys.sleep(RETRY_NS);
+      }
+    }
+    return undefined;
+  }
+
+  /** Reads each key on all targets, until one answers and none that answers lags behind what was acknowledged. */
+  *readFinal(): Operation<string | undefined> {
+    const { sys, recorder } = this;
+    const until = sys.now() + this.plan.recoverNs;
+    // By key: the reads of the latest pass in which a target answered.
+    const latest = new Map<string | undefined, readonly ClientOperation[]>();
+    let lastFailure: ClientOperation | undefined;
+    for (let open = this.keys; ; yield* sys.sleep(RETRY_NS)) {
+      for (const [key, reads] of yield* this.readAll(open)) {
+        const answered = reads.filter(({ outcome }) => outcome === 'ok');
+        const replaced = answered.length > 0 ? latest.get(key) ?? [] : [];
+        const failed = reads.filter(({ outcome }) => outcome !== 'ok');
+        const repeated = recorder.isFull ? [] : [...replaced, ...failed];
+        for (const read of repeated) recorder.record({ ...read, phase: 'repeated' });
+        if (answered.length > 0) latest.set(key, answered);
+        lastFailure = failed.at(-1) ?? lastFailure;
+      }
+      open = open.filter((key) => latest.get(key)?.every((read) => this.isComplete(read)) !== true);
+      if (open.length === 0 || sys.now() >= until) break;
+    }
+    for (const reads of latest.values()) for (const read of reads) recorder.record({ ...read, phase: 'final' });
+    return latest.size === this.keys.length ? undefined : this.unanswered('final', lastFailure!);
+  }
+
+  /** One pass. A target that fails twice in a row is not asked for the remaining keys. */
+  private *readAll(keys: readonly (string | undefined)[]): Operation<Map<string | undefined, ClientOperation[]>> {
+    const reads = new Map(keys.map((key) => [key, [] as ClientOperation[]]));
+    for (const target of this.targets) {
+      let failures = 0;
+      for (const key of keys) {
+        const read = yield* this.readOnce(key, target);
+        reads.get(key)!.push(read);
+        failures = read.outcome === 'unknown' ? failures + 1 : 0;
+        if (failures === 2) break;
+      }
+    }
+    return reads;
+  }
+
+  private readOnce(key: string | undefined, target: string | undefined): Operation<ClientOperation> {
+    return this.recorder.perform(this.sys, 0,
+      { type: 'read', ...(target === undefined ? {} : { target }), ...(key === undefined ? {} : { key }) });
+  }
+
+  private hasShape({ result }: ClientOperation): boolean {
+    switch (this.plan.data) {
+      case 'set': case 'list': return Array.isArray(result) && result.every((each) => typeof each !== 'object');
+      case 'counter': return typeof result === 'number';
+      case 'accounts': return sumOf(result) !== undefined && Object.keys(result!).length >= this.plan.keys.length;
+      default: return true;
+    }
+  }
+
+  /** False if waiting may still bring the target up to date. */
+  private isComplete({ key, result }: ClientOperation): boolean {
+    const done = this.recorder.operations.filter((each) => each.key === key && each.outcome === 'ok');
+    const first = done.find(({ phase }) => phase === 'first')!.result;
+    const changes = done.filter(({ type }) => type !== 'read');
+    switch (this.plan.data) {
+      case 'set': case 'list': {
+        const found = new Set([result].flat());
+        return [...[first].flat(), ...changes.map(({ value }) => value)].every((value) => found.has(value));
+      }
+      case 'counter': return typeof result === 'number' && result >= (first as number) + changes.length;
+      case 'accounts': return this.read.weight > 0 || sumOf(result) === sumOf(first);
+      default: return true;
+    }
+  }
+
+  private unanswered(phase: string, { target, reason }: ClientOperation): string {
+    return `no ${phase} read: no target answered within ${writeDuration(this.plan.recoverNs)}; the last attempt${
+      target === undefined ? '' : `, on ${target},`} ended with: ${reason!}`;
+  }
+}
+
+/** Whether the operation goes to the client's target, and not to a server that it names itself. */
+export function usesTarget({ transport }: OperationPlan): boolean {
+  const text = JSON.stringify(transport);
+  const filled = (target: string): string => fillPlaceholders(text, (name) => (name === 'target' ? target : ''));
+  return transport.kind === 'function' || filled('a') !== filled('b');
+}

@@ -1,0 +1,59 @@
+// What the clients of a workload did and saw: the output of `load --clients`, and the input of the checkers.
+
+import type { Json } from '@netreel/sim';
+import type { DataType } from './plan.js';
+
+/** The arguments of an operation. */
+export interface Invocation {
+  readonly type: string;
+  /** The server that was asked. */
+  readonly target?: string;
+  readonly key?: string;
+  /** What is written, added or appended. */
+  readonly value?: Json;
+  /** What a `cas` expects to find. */
+  readonly old?: Json;
+  /** The accounts of a `transfer`, and its amount. */
+  readonly from?: string;
+  readonly to?: string;
+  readonly amount?: number;
+}
+
+/** One operation of one client. */
+export interface ClientOperation extends Invocation {
+  /** From 1. Client 0 makes the first and the final reads. */
+  readonly client: number;
+  /** When it was invoked, and when the client got the answer or gave up. */
+  readonly start: number;
+  readonly end: number;
+  /** `failed`: it certainly had no effect. `unknown`: it may take effect at any time after `start`, or never. */
+  readonly outcome: 'ok' | 'failed' | 'unknown';
+  /** What an operation that is `ok` returned; null for a key without a value. */
+  readonly result?: Json;
+  /** Why it is not `ok`. */
+  readonly reason?: string;
+  /** Set on reads before and after the clients' work. `repeated` is a final read that later ones replaced. */
+  readonly phase?: 'first' | 'repeated' | 'final';
+}
+
+/** The reason of an operation that a working system refused, such as a `cas` that found another value. */
+export const DECLINED = 'declined';
+
+export interface ClientHistory {
+  readonly data: DataType;
+  readonly keys: readonly string[];
+  readonly roundNs: number;
+  readonly timeoutNs: number;
+  /** In the order in which they ended. Times are nanoseconds of the lab's clock. */
+  readonly operations: readonly ClientOperation[];
+  /** Why the workload did not come to its end, as `KIND: DETAIL`. */
+  readonly unfinished?: string;
+}
+
+/** The sum of the balances that a read of accounts returned, rounded to millionths; undefined for other results. */
+export function sumOf(balances: Json | undefined): number | undefined {
+  if (typeof balances !== 'object' || balances === null) return undefined;
+  const amounts: unknown[] = Object.values(balances);
+  if (!amounts.every((amount) => typeof amount === 'number')) return undefined;
+  return Math.round(amounts.reduce((sum, amount) => sum + amount, 0) * 1_000_000) / 1_000_000;
+}

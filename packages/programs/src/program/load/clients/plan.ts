@@ -1,0 +1,71 @@
+// What the clients of a workload do. A scenario's reader writes this plan, and `load --clients` gets it as JSON.
+
+/** Recognises an answer by its HTTP or exit status, by a text that occurs in it, or by a regular expression. */
+export type AnswerPattern = { readonly status: number } | { readonly text: string }
+  | { readonly expression: string; readonly flags: string };
+
+/** How an operation reaches the system. Texts may hold placeholders such as `$key`. */
+export type Transport =
+  | { readonly kind: 'http'; readonly method: string; readonly url: string; readonly body?: string;
+    readonly headers: Readonly<Record<string, string>> }
+  | { readonly kind: 'command'; readonly line: string }
+  | { readonly kind: 'function'; readonly file: string; readonly name: string };
+
+export interface OperationPlan {
+  /** `read`, `write`, `cas`, `add`, `append`, `increment`, `transfer`, or a name from the user's model. */
+  readonly type: string;
+  readonly transport: Transport;
+  /** How often it is drawn, relative to the others. */
+  readonly weight: number;
+  /** Where the result is in the answer: a path into JSON, or a regular expression. Absent for the whole answer. */
+  readonly value?: { readonly path: readonly string[] } | { readonly expression: string; readonly flags: string };
+  /** What a success must look like. Without a status here, it has HTTP 2xx or exit status 0. */
+  readonly ok: readonly AnswerPattern[];
+  /** The operation certainly had no effect. */
+  readonly failed: readonly AnswerPattern[];
+  /** The system worked, and refused because the operation's condition did not hold. */
+  readonly declined: readonly AnswerPattern[];
+  /** The key has no value. */
+  readonly absent: readonly AnswerPattern[];
+}
+
+/** What a key holds. `custom` is the user's model, of which the clients know nothing. */
+export type DataType = 'register' | 'set' | 'list' | 'counter' | 'accounts' | 'custom';
+
+export interface ClientsPlan {
+  readonly name: string;
+  readonly data: DataType;
+  readonly operations: readonly OperationPlan[];
+  /** Empty if the operations name their servers themselves. */
+  readonly targets: readonly string[];
+  /** For `accounts`, their names. */
+  readonly keys: readonly string[];
+  readonly clients: number;
+  /** Each client begins one operation in each round. */
+  readonly roundNs: number;
+  readonly forNs: number;
+  readonly timeoutNs: number;
+  /** How long the first and the final reads are retried. */
+  readonly recoverNs: number;
+  /** Keys and values are sent and received in base64. */
+  readonly isBase64: boolean;
+}
+
+/** Undefined for a text that is no plan. */
+export function readClientsPlan(json: string): ClientsPlan | undefined {
+  try {
+    const plan = JSON.parse(json) as ClientsPlan;
+    const numbers = [plan.clients, plan.roundNs, plan.forNs, plan.timeoutNs, plan.keys.length, plan.operations.length];
+    return numbers.every((each) => each > 0) && Array.isArray(plan.targets) ? plan : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const NAMES = 'target|key|value|old|from|to|amount|client|id';
+
+/** `text` with each placeholder, written as `$key` or `${key}`, replaced by `valueOf` its name. */
+export function fillPlaceholders(text: string, valueOf: (name: string) => string): string {
+  return text.replace(new RegExp(`\\$(?:\\{(${NAMES})\\}|(${NAMES})\\b)`, 'g'),
+    (_, braced?: string, bare?: string) => valueOf((braced ?? bare)!));
+}

@@ -1,0 +1,163 @@
+// A workload with operations: its keys in a scenario, and the plan and the check that follow from them.
+
+import { flawOfLine } from '@netreel/host';
+import { SECOND } from '@netreel/sim';
+import { type ClientsPlan, type DataType, type OperationPlan, WORKLOAD_CHECKS, fillPlaceholders } from '@netreel/views';
+import type { WorkloadCheck } from '@netreel/world';
+import { z } from 'zod';
+import { type WrittenOperation, headers, operationShape, patterns, transportOf } from './operation-shape.js';
+import { duration, oneOf, text, whole, word } from './values.js';
+
+const CLIENTS_MAX = 100;
+const KEYS_MAX = 1000;
+
+const operation = (description: string) => operationShape.optional().describe(description);
+const keyName = text.refine((name) => /^[\w.:/-]+$/.test(name), 'a key consists of letters, digits and . : / - _');
+
+/** The keys that only a workload with operations has. */
+export const clientsKeys = {
+  read: operation('Returns the value of $key, all its values, or the balances of all accounts'),
+  write: operation('Sets $key to $value'),
+  cas: operation('Sets $key to $value if it holds $old'),
+  add: operation('Adds $value to the set $key'),
+  append: operation('Appends $value to the list $key'),
+  increment: operation('Adds 1 to the counter $key'),
+  transfer: operation('Moves $amount from the account $from to the account $to'),
+  operations: z.record(z.string().regex(/^[a-z][\w-]*$/i, 'expected a name such as enqueue'), operationShape).optional()
+    .describe('Further operations by name, for a model'),
+  model: word.optional().describe('FILE.js or FILE.ts#EXPORT beside the scenario, with initial and step'),
+  check: oneOf(WORKLOAD_CHECKS).optional().describe('What the history must be (default: follows from the operations)'),
+  total: z.number().optional().describe('For conserved-sum: the sum of all balances (default: that of the first read)'),
+  keys: whole(1, KEYS_MAX).or(z.array(keyName).min(1).max(KEYS_MAX)).optional()
+    .describe('How many keys or accounts there are, numbered from 1, or their names (default: 1)'),
+  clients: whole(1, CLIENTS_MAX).optional().describe('How many clients work at the same time (default: 5)'),
+  failed: patterns.optional().describe('For all operations: answers which mean that it certainly had no effect'),
+  headers: headers.optional().describe('Header fields of all HTTP requests'),
+  encoding: oneOf(['plain', 'base64']).optional().describe('How keys and values are sent and read (default: plain)'),
+  recover: duration.optional().describe('How long the first and the final reads are retried (default: 30s)'),
+};
+
+type Written = z.output<z.ZodObject<typeof clientsKeys>> & { readonly name: string; readonly for: number;
+  readonly timeout: number; readonly to?: readonly string[] | undefined };
+
+/** Makes the error for a mistake under a key of the workload. */
+export type Mistake = (path: readonly string[], problem: string) => Error;
+
+/** What each built-in operation works on, and the placeholders without which it cannot do its job. */
+const CHANGES = {
+  write: { data: 'register', needs: ['value'] }, cas: { data: 'register', needs: ['old', 'value'] },
+  add: { data: 'set', needs: ['value'] }, append: { data: 'list', needs: ['value'] },
+  increment: { data: 'counter', needs: [] }, transfer: { data: 'accounts', needs: ['from', 'to', 'amount'] },
+} as const;
+type Change = keyof typeof CHANGES;
+
+/** The checks that fit each data type, the default first. */
+const CHECKS_OF: Readonly<Record<DataType, readonly WorkloadCheck['name'][]>> = {
+  register: ['linearizable'], custom: ['linearizable'], accounts: ['conserved-sum'],
+  set: ['no-lost-writes', 'linearizable'], list: ['no-lost-writes', 'linearizable'],
+  counter: ['no-lost-writes', 'linearizable'],
+};
+
+/** `intervalNs`: from one operation of any client to the next, on average. */
+export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mistake): ClientsPlan {
+  const data = dataTypeOf(written, mistake);
+  const { name, keys: given = 1, clients = 5, to: targets = [] } = written;
+  const keys = typeof given === 'number' ? Array.from({ length: given }, (_, index) => String(index + 1))
+    : [...new Set(given)];
+  if (data === 'accounts' && keys.length < 2) {
+    throw mistake(['transfer'], 'transfer needs two or more accounts: keys: 4, or keys: [alice, bob]');
+  }
+  const plan = { name, data, targets, keys, clients, roundNs: Math.max(1, intervalNs) * clients, forNs: written.for,
+    timeoutNs: written.timeout, recoverNs: written.recover ?? 30 * SECOND, isBase64: written.encoding === 'base64' };
+  const operations = operationsOf(written).map(({ path, type, given: each }) => {
+    const found = operationPlanOf(type, each, written, data);
+    const problem = typeof found === 'string' ? found : problemOf(found, plan);
+    if (problem !== undefined) throw mistake(path, problem);
+    return found as OperationPlan;
+  });
+  if (!operations.some(({ type, weight }) => type !== 'read' && weight > 0)) {
+    throw mistake([], 'all operations but read have the weight 0, so nothing would change');
+  }
+  if (targets.length > 0 && !operations.some((each) => uses(each, 'target'))) {
+    throw mistake(['to'], 'no operation uses $target');
+  }
+  return { ...plan, operations };
+}
+
+/** The check of a workload. `modelSource` is the text of its model's file. */
+export function workloadCheckOf({ check, total, model }: Written, data: DataType, modelSource: string | undefined,
+  mistake: Mistake): WorkloadCheck {
+  const fitting = CHECKS_OF[data];
+  const name = check ?? fitting[0]!;
+  if (!fitting.includes(name)) throw mistake(['check'], `these operations can be checked by ${fitting.join(' or ')}`);
+  if (total !== undefined && name !== 'conserved-sum') throw mistake(['total'], 'total belongs to transfer');
+  if (model !== undefined && modelSource === undefined) {
+    throw mistake(['model'], `no JavaScript or TypeScript file ${JSON.stringify(model)} beside the scenario`);
+  }
+  return { name, ...(total === undefined ? {} : { total }),
+    ...(model === undefined ? {} : { model: { name: model, source: modelSource! } }) };
+}
+
+function operationsOf(written: Written): { path: readonly string[]; type: string; given: WrittenOperation }[] {
+  const builtIn = (['read', ...Object.keys(CHANGES)] as ('read' | Change)[])
+    .flatMap((type) => (written[type] === undefined ? [] : [{ path: [type], type, given: written[type] }]));
+  return [...builtIn, ...Object.entries(written.operations ?? {})
+    .map(([type, given]) => ({ path: ['operations', type], type, given }))];
+}
+
+function dataTypeOf(written: Written, mistake: Mistake): DataType {
+  const twice = operationsOf(written)
+    .find(({ type }, index, all) => all.findIndex((each) => each.type === type) < index);
+  if (twice !== undefined) throw mistake(twice.path, `${twice.type} is given twice`);
+  if (written.model !== undefined && operationsOf(written).some(({ type }) => type !== 'read')) return 'custom';
+  if (written.operations !== undefined) throw mistake(['operations'], 'operations of your own need a model');
+  const changes = (Object.keys(CHANGES) as Change[]).filter((type) => written[type] !== undefined);
+  const [first] = changes;
+  if (first === undefined) throw mistake([], `a checked workload needs one of ${Object.keys(CHANGES).join(', ')}`);
+  const other = changes.find((type) => CHANGES[type].data !== CHANGES[first].data);
+  if (other !== undefined) throw mistake([other], `${first} and ${other} need a workload each, or a model`);
+  if (written.read === undefined) throw mistake([first], `${first} needs read, by which its effect is checked`);
+  return CHANGES[first].data;
+}
+
+function operationPlanOf(type: string, given: WrittenOperation, written: Written,
+  data: DataType): OperationPlan | string {
+  const transport = transportOf(type, given, written.headers ?? {}, written.encoding === 'base64');
+  if (typeof transport === 'string') return transport;
+  const isRead = type === 'read';
+  if (!isRead && data !== 'custom' && (given.value ?? given.absent) !== undefined) {
+    return 'value and absent belong to read; ok says what a success looks like';
+  }
+  const returnsFalse = transport.kind === 'function' && data !== 'custom' && (type === 'cas' || type === 'transfer');
+  // A read of a collection grows with the history, and says little before the end.
+  const weight = given.weight ?? (!isRead && (data === 'set' || data === 'list') ? 4 : 1);
+  return { type, transport, weight, ...(given.value === undefined ? {} : { value: given.value }), ok: given.ok ?? [],
+    failed: [...given.failed ?? [], ...written.failed ?? []],
+    declined: given.declined ?? (returnsFalse ? [{ expression: '^false$', flags: '' }] : []),
+    absent: given.absent ?? (isRead && transport.kind === 'http' && data !== 'accounts' ? [{ status: 404 }] : []) };
+}
+
+/** A slip that would make a correct system look broken. */
+function problemOf(plan: OperationPlan, { data, keys, targets }: Omit<ClientsPlan, 'operations'>): string | undefined {
+  const { type, transport, ok, declined } = plan;
+  if (transport.kind === 'function') return undefined;
+  const flaw = transport.kind === 'command' ? flawOfLine(transport.line) : undefined;
+  if (flaw !== undefined) return flaw.problem;
+  if (targets.length === 0 && uses(plan, 'target')) return '$target needs the key to, such as to: [n1, n2, n3]';
+  if (keys.length > 1 && data !== 'accounts' && !uses(plan, 'key')) return `with ${keys.length} keys it must use $key`;
+  if (data === 'custom' || type === 'read') return undefined;
+  const missing = CHANGES[type as Change].needs.find((name) => !uses(plan, name));
+  if (missing !== undefined) return `${type} must use $${missing}`;
+  return type === 'cas' && ok.length + declined.length === 0
+    ? 'cas needs ok or declined, to tell whether it has set the value' : undefined;
+}
+
+/** A function gets all values, and is taken to use them. */
+function uses({ transport }: OperationPlan, placeholder: string): boolean {
+  const used = new Set<string>();
+  fillPlaceholders(JSON.stringify(transport), (name) => {
+    used.add(name);
+    return '';
+  });
+  return transport.kind === 'function' || used.has(placeholder);
+}

@@ -1,0 +1,90 @@
+// What a checker finds in a history: the kind of fault, and the few operations that show it.
+
+import type { ClientOperation } from '@netreel/programs';
+import { type Json, MICROSECOND, formatTime } from '@netreel/sim';
+
+export interface Anomaly {
+  /** Such as `lost write`. It has no names or numbers, so a search tells findings apart by it. */
+  readonly kind: string;
+  readonly detail: string;
+  /** The operations that contradict each other, in the order of their starts. */
+  readonly operations: readonly ShownOperation[];
+}
+
+export interface ShownOperation extends Pick<ClientOperation, 'client' | 'start' | 'end' | 'outcome'> {
+  /** Such as `read 1 → 17`. */
+  readonly text: string;
+  /** The server that was asked; empty if the operation names its own. */
+  readonly target: string;
+  /** Why it is not `ok`; else empty. */
+  readonly reason: string;
+  /** Whether this is the operation whose answer cannot be right. */
+  readonly isWrong: boolean;
+}
+
+/** A drawing has no more operations than this. */
+export const SHOWN_MAX = 12;
+const VALUE_LENGTH_MAX = 40;
+
+/** `wrong` is shown beside the last of `others`. */
+export function anomalyOf(kind: string, detail: string, wrong: ClientOperation,
+  others: readonly ClientOperation[]): Anomaly {
+  const shown = [...others.filter((each) => each !== wrong).slice(1 - SHOWN_MAX), wrong];
+  return { kind, detail, operations: shown.sort((a, b) => a.start - b.start).map((operation) => {
+    const { client, start, end, outcome, target = '', reason = '' } = operation;
+    return { client, start, end, outcome, text: describeOperation(operation), target, reason,
+      isWrong: operation === wrong };
+  }) };
+}
+
+/** Such as `write 17`, `cas 17 to 18` or `read → 17`. The key is left to the anomaly's detail. */
+export function describeOperation({ type, value, old, from, to, amount, result, phase }: ClientOperation): string {
+  const name = phase === 'first' || phase === 'final' ? `${phase} ${type}` : type;
+  const what = type === 'transfer' && from !== undefined ? ` ${String(amount)} from ${from} to ${String(to)}`
+    : value === undefined ? '' : `${old === undefined ? '' : ` ${describeValue(old)} to`} ${describeValue(value)}`;
+  return `${name}${what}${result === undefined ? '' : ` → ${describeValue(result)}`}`;
+}
+
+/** A value in a few characters. Of a long list, the end. */
+export function describeValue(value: Json): string {
+  const text = value === null ? 'nothing' : JSON.stringify(value).replace(/,(?=\S)/g, ', ');
+  if (text.length <= VALUE_LENGTH_MAX) return text;
+  if (!Array.isArray(value)) return `${text.slice(0, VALUE_LENGTH_MAX)}…`;
+  return `[…, ${text.slice(-VALUE_LENGTH_MAX / 2).replace(/^[^,]*, /, '')} (${value.length} values)`;
+}
+
+/** Such as `a read of key 1 on n2`. */
+export function nameRead({ type, key, target, phase }: ClientOperation): string {
+  return `${phase === 'final' ? 'the final' : 'a'} ${type}${key === undefined ? '' : ` of key ${key}`}${
+    target === undefined ? '' : ` on ${target}`}`;
+}
+
+/** The anomaly's operations as aligned lines. `timeOf` writes a moment. */
+export function anomalyLines({ operations }: Anomaly, timeOf = inMicroseconds): string[] {
+  const rows = operations.map(({ client, start, end, outcome, text, target, reason, isWrong }) => [
+    `${timeOf(start)} to ${outcome === 'unknown' ? '?' : timeOf(end)}`, client === 0 ? 'checker' : `client ${client}`,
+    target, text,
+    isWrong ? '← impossible' : outcome === 'ok' ? '' : `(${outcome}${reason === '' ? '' : `: ${reason}`})`]);
+  const widths = [0, 1, 2, 3, 4].map((column) => Math.max(...rows.map((row) => row[column]!.length)));
+  return rows.map((row) => row.flatMap((cell, column) => (widths[column] === 0 ? [] : [cell.padEnd(widths[column]!)]))
+    .join('  ').trimEnd());
+}
+
+const inMicroseconds = (at: number): string => formatTime(at - at % MICROSECOND);
+
+/** The operations of each key, in the order of the history. */
+export function byKey(history: readonly ClientOperation[]): ClientOperation[][] {
+  const groups = new Map<string | undefined, ClientOperation[]>();
+  for (const operation of history) {
+    if (!groups.has(operation.key)) groups.set(operation.key, []);
+    groups.get(operation.key)!.push(operation);
+  }
+  return [...groups.values()];
+}
+
+/** Whether the operation is a read that was answered. */
+export const isAnsweredRead = ({ type, outcome }: ClientOperation): boolean => type === 'read' && outcome === 'ok';
+
+/** The read that found the state before any change, if the history has one. */
+export const firstReadOf = (history: readonly ClientOperation[]): ClientOperation | undefined =>
+  history.find((operation) => operation.phase === 'first' && isAnsweredRead(operation));

@@ -1,0 +1,25 @@
+// The check `conserved-sum`: transfers move amounts between accounts, so every read finds the same total.
+
+import { type ClientOperation, sumOf } from '@netreel/programs';
+import { type Anomaly, anomalyOf, describeValue, isAnsweredRead, nameRead } from './anomaly.js';
+
+/** Without `total`, the earliest read sets it. Undefined if nothing is wrong. */
+export function findChangedSum(history: readonly ClientOperation[], total?: number): Anomaly | undefined {
+  const reads = history.filter((each) => isAnsweredRead(each) && each.phase !== 'repeated')
+    .sort((a, b) => a.end - b.end);
+  const wanted = total ?? sumOf(reads[0]?.result);
+  const wrong = reads.find(({ result }) => sumOf(result) !== wanted || wanted === undefined);
+  if (wrong === undefined) return undefined;
+  const sum = sumOf(wrong.result);
+  if (sum === undefined) {
+    return anomalyOf('wrong sum', `${nameRead(wrong)} returned ${describeValue(wrong.result ?? null)}, which are no ` +
+      'balances', wrong, []);
+  }
+  const lastRight = reads.filter(({ end }) => end < wrong.start).at(-1);
+  const between = history.filter(({ type, outcome, start, end }) => type !== 'read' && outcome !== 'failed'
+    && start <= wrong.end && end >= (lastRight?.start ?? 0));
+  const last = sumOf(reads.at(-1)!.result);
+  const later = reads.at(-1) === wrong ? '' : `; the last read found ${String(last)}`;
+  return anomalyOf('wrong sum', `${nameRead(wrong)} found ${sum} in all, not ${wanted!}${later}`, wrong,
+    [...between.slice(-8), ...(lastRight === undefined ? [] : [lastRight])]);
+}

@@ -1,0 +1,113 @@
+// The check `no-lost-writes`: every acknowledged write is in the final reads, no read has one twice, and no read has
+// what nobody wrote. Reads before the final ones may lag behind.
+
+import type { ClientOperation } from '@netreel/programs';
+import type { Json } from '@netreel/sim';
+import { type Anomaly, anomalyOf, byKey, describeValue, firstReadOf, isAnsweredRead, nameRead } from './anomaly.js';
+import { canonical, itemsOf } from './models.js';
+
+/** How many lost values a detail names, and how many increments a drawing has. */
+const EXAMPLES_MAX = 5;
+
+/** For histories of `add`, `append` or `increment`, with reads. Undefined if nothing is wrong. */
+export function findLostWrites(history: readonly ClientOperation[]): Anomaly | undefined {
+  const isCounter = history.some(({ type }) => type === 'increment');
+  const keys = byKey(history);
+  // One kind for all keys before the next, so that the kind does not depend on which key was hit.
+  for (const find of isCounter ? [lostIncrements, excessIncrements] : [lostItems, strangeItems]) {
+    for (const operations of keys) {
+      const found = find(operations);
+      if (found !== undefined) return found;
+    }
+  }
+  return undefined;
+}
+
+const finalReadsOf = (operations: readonly ClientOperation[]): ClientOperation[] =>
+  operations.filter((each) => each.phase === 'final' && isAnsweredRead(each));
+
+function acknowledgedBefore(operations: readonly ClientOperation[], read: ClientOperation): ClientOperation[] {
+  return operations.filter(({ type, outcome, end }) => type !== 'read' && outcome === 'ok' && end <= read.start);
+}
+
+function lostItems(operations: readonly ClientOperation[]): Anomaly | undefined {
+  const first = firstReadOf(operations);
+  for (const read of finalReadsOf(operations)) {
+    const found = new Set(itemsOf(read.result));
+    const acknowledged = acknowledgedBefore(operations, read);
+    const lost = acknowledged.filter(({ value }) => !found.has(canonical(value)));
+    const examples = lost.slice(0, EXAMPLES_MAX);
+    if (lost.length > 0) {
+      return anomalyOf('lost write', `${nameRead(read)} lacks ${lost.length} of ${acknowledged.length} acknowledged ` +
+        `values: ${examples.map(({ value }) => describeValue(value ?? null)).join(', ')}${
+          lost.length > EXAMPLES_MAX ? ', …' : ''}`, read, examples);
+    }
+    const gone = itemsOf(first?.result).find((item) => !found.has(item));
+    if (gone !== undefined) {
+      return anomalyOf('lost write', `${nameRead(read)} lacks ${gone}, which the first read had`, read, [first!]);
+    }
+  }
+  return undefined;
+}
+
+/** An item that a read has more often than it can have been written. */
+function strangeItems(operations: readonly ClientOperation[]): Anomaly | undefined {
+  const initial = countsOf(itemsOf(firstReadOf(operations)?.result));
+  const writes = new Map<string, ClientOperation[]>();
+  for (const each of operations.filter(({ type }) => type !== 'read')) {
+    writes.set(canonical(each.value), [...writes.get(canonical(each.value)) ?? [], each]);
+  }
+  for (const read of operations.filter(isAnsweredRead)) {
+    for (const [item, count] of countsOf(itemsOf(read.result))) {
+      const begun = (writes.get(item) ?? []).filter(({ start }) => start <= read.end);
+      const most = (initial.get(item) ?? 0) + begun.filter(({ outcome }) => outcome !== 'failed').length;
+      if (count <= most) continue;
+      const has = `${nameRead(read)} has ${describeValue(JSON.parse(item) as Json)}`;
+      if (most > 0) return anomalyOf('duplicated write', `${has} ${count} times`, read, begun);
+      return begun.length === 0 ? anomalyOf('unwritten value', `${has}, which no client had written`, read, [])
+        : anomalyOf('failed write was read', `${has}, whose ${begun[0]!.type} had failed`, read, begun);
+    }
+  }
+  return undefined;
+}
+
+function countsOf(items: readonly string[]): Map<string, number> {
+  const counts = new Map<string, number>();
+  for (const item of items) counts.set(item, (counts.get(item) ?? 0) + 1);
+  return counts;
+}
+
+const countOf = (read: ClientOperation | undefined): number => Number(read?.result ?? 0);
+
+function lostIncrements(operations: readonly ClientOperation[]): Anomaly | undefined {
+  const initial = countOf(firstReadOf(operations));
+  const isLow = (read: ClientOperation): boolean =>
+    countOf(read) < initial + acknowledgedBefore(operations, read).length;
+  const final = finalReadsOf(operations).find(isLow);
+  if (final === undefined) return undefined;
+  const count = acknowledgedBefore(operations, final).length;
+  // The loss lies between the last read that was high enough and the next one.
+  const reads = operations.filter(isAnsweredRead).filter(({ start }) => start < final.start);
+  const lastRight = reads.map(isLow).lastIndexOf(false);
+  const firstLow = reads[lastRight + 1] ?? final;
+  const between = acknowledgedBefore(operations, firstLow).filter(({ end }) => end > (reads[lastRight]?.start ?? 0));
+  return anomalyOf('lost write', `${nameRead(final)} returned ${countOf(final)}, but ${count} increments from ${
+    initial} were acknowledged`, final,
+  [...reads.slice(Math.max(0, lastRight), lastRight + 1), ...between.slice(-EXAMPLES_MAX - 3), firstLow]);
+}
+
+function excessIncrements(operations: readonly ClientOperation[]): Anomaly | undefined {
+  const initial = countOf(firstReadOf(operations));
+  const possible = operations.filter(({ type, outcome }) => type !== 'read' && outcome !== 'failed')
+    .sort((a, b) => a.start - b.start);
+  let begun = 0;
+  for (const read of operations.filter(isAnsweredRead).sort((a, b) => a.end - b.end)) {
+    while (begun < possible.length && possible[begun]!.start <= read.end) begun++;
+    const returned = `${nameRead(read)} returned ${describeValue(read.result ?? null)}`;
+    if (Number.isNaN(countOf(read))) return anomalyOf('unwritten value', `${returned}, which is no number`, read, []);
+    if (countOf(read) <= initial + begun) continue;
+    return anomalyOf('duplicated write', `${returned}, but at most ${begun} increments from ${initial} can have ` +
+      'happened', read, possible.slice(Math.max(0, begun - EXAMPLES_MAX), begun));
+  }
+  return undefined;
+}
