@@ -66,7 +66,8 @@ export async function main(words: readonly string[], root: string): Promise<void
 /** Those that read no runs and write none. */
 const NEEDS_NO_HOME = new Set(['agree', 'check', 'doctor', 'schema', 'completion', 'help', '--help', '-h', '--version',
   '-V']);
-const RECORDS = new Set(['clone', 'run', 'tour', 'fork', 'rerun', 'explore', 'likely', 'up', 'serve', 'import']);
+const RECORDS = new Set(['clone', 'run', 'tour', 'fork', 'rerun', 'explore', 'drill', 'likely', 'up', 'serve',
+  'import']);
 
 function checkHome({ home, isFound }: Paths, command: string | undefined): void {
   if (command === undefined || NEEDS_NO_HOME.has(command)) return;
@@ -78,7 +79,7 @@ function checkHome({ home, isFound }: Paths, command: string | undefined): void 
 }
 
 const GOES_ON = new Set(['run', 'tour', 'fork', 'rerun', 'explore', 'likely', 'verify', 'up', 'down', 'reset', 'serve',
-  'import', 'clone', 'agree', 'export']);
+  'import', 'clone', 'agree', 'export', 'drill']);
 
 const JOURNAL_STATUS: Readonly<Record<JournalFault['code'], number>> = {
   exists: EXIT.wrong,

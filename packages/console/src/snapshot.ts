@@ -24,13 +24,15 @@ export interface EmbeddedConsole {
   readonly scripts: string;
 }
 
+/** Without `hasTraffic` the runs are not re-executed, and their maps show no traffic. */
 export async function embeddedConsole(paths: Paths, runs: readonly string[],
-  searches: readonly SearchRecord[] = []): Promise<EmbeddedConsole> {
+  searches: readonly SearchRecord[] = [], { hasTraffic = true } = {}): Promise<EmbeddedConsole> {
   const snapshots: RunSnapshot[] = [];
   await withJournal(paths, {}, () => undefined, async (journal) => {
     for (const run of runs) {
       // A run that another machine recorded may not be here.
-      if (await journal.manifest(run)) snapshots.push(await snapshotOf({ paths, journal, choice: {} }, run));
+      if (!await journal.manifest(run)) continue;
+      snapshots.push(await snapshotOf({ paths, journal, choice: {} }, run, hasTraffic));
     }
   });
   const file = (name: string): string => readFileSync(join(paths.root, 'dist', 'console', name), 'utf8');
@@ -39,14 +41,15 @@ export async function embeddedConsole(paths: Paths, runs: readonly string[],
     scripts: `<script type="text/plain" id="data">${data}</script>\n<script>${file('report.js')}</script>` };
 }
 
-async function snapshotOf(source: RunSource, run: string): Promise<RunSnapshot> {
+async function snapshotOf(source: RunSource, run: string, hasTraffic: boolean): Promise<RunSnapshot> {
   const { head, feed, lines: search } = await ServedRun.open(source, run);
   await feed.update();
   const growth = feed.growth();
   const { lines } = await search.around({ at: head.checks.find(({ held }) => !held)?.at ?? growth.end,
     before: LINES_MAX, after: LINES_MAX, kinds: STORED_KINDS, text: '' });
   return { head, growth, lines, density: feed.index.overview.density.read(0, growth.end, DENSITY_PARTS),
-    ...(growth.records > TRACED_RECORDS_MAX ? { traffic: [], trafficUntil: 0 } : await trafficOf(source, run)) };
+    ...(!hasTraffic || growth.records > TRACED_RECORDS_MAX ? { traffic: [], trafficUntil: 0 }
+      : await trafficOf(source, run)) };
 }
 
 async function trafficOf({ journal }: RunSource, run: string): Promise<Pick<RunSnapshot, 'traffic' | 'trafficUntil'>> {

@@ -14,4 +14,10 @@ export { type TrialBatch, type TrialExecutor, executeBatch } from './pool/execut
 export { threadExecutor } from './pool/thread-executor.js';
 export { type WorkerPool, localPool, poolOf, threadPool } from './pool/worker-pool.js';
 export type { Failure, Verdict } from './verdict.js';
-export { WrittenScenario } from './written.js';
+export { WrittenScenario, writeScenario } from './written.js';
+export { type CellChange, type SavedCell, compareTables } from './drill/compare.js';
+export { Drill, type DrillOptions, type DrillResult } from './drill/drill.js';
+export { DRILL_FAULTS, type DrillFaultName } from './drill/faults.js';
+export { SHOWN_CALM_NS, SLOT_NS, totalOf } from './drill/requests.js';
+export { type Cell, type DrillTable, hasFailed, isUntested, roughly } from './drill/table.js';
+export { DrillScript } from './drill/script.js';

@@ -3,6 +3,7 @@
 import type { CutOffRows } from '@netreel/guests';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
+import type { WatchOrder } from './drill/watch.js';
 import { type Branch, runTrial } from './trial.js';
 import type { Phase } from './phases.js';
 import type { FailureSignature, Verdict } from './verdict.js';
@@ -22,6 +23,8 @@ export interface Job {
   readonly cutOffs?: CutOffRows;
   /** The verdict lists what runs at the end. */
   readonly inventory?: true;
+  /** The trial is a run of a drill, and the verdict has an observation. */
+  readonly drill?: WatchOrder;
   /** Wall time that each of its schedules may take. */
   readonly limitMs?: number;
 }

@@ -8,6 +8,7 @@ import { CaveatCollector, Judge, type LabFold, liveLab } from '@netreel/views';
 import { type Ending, ForkedOperator, type Operator, type Scenario, ScenarioOperator, type Step, World,
   isAnswerEvent } from '@netreel/world';
 import { questionsOf } from '@netreel/lab';
+import { DrillWatch, type WatchOrder } from './drill/watch.js';
 import { CoverageProbe, type Features } from './guidance/probe.js';
 import { inventoryOf } from './inventory.js';
 import { type Phase, Phases } from './phases.js';
@@ -27,6 +28,7 @@ export interface TrialOptions {
   /** The recorded kills of the run whose past this trial repeats. */
   readonly cutOffs?: CutOffRows | undefined;
   readonly inventory?: true;
+  readonly drill?: WatchOrder | undefined;
   /** Wall time that each schedule may take. */
   readonly limitMs?: number | undefined;
 }
@@ -109,21 +111,26 @@ export class TrialRun {
   }
 
   finish(options: TrialOptions): Verdict {
-    const verdict = this.judgeToEnd(options);
+    const { world, maker, judge, operator: { results } } = this;
+    const watch = options.drill && new DrillWatch(options.drill, { world, maker, judge, results });
+    const judged = this.judgeToEnd(options, watch);
+    const observation = watch?.observation();
+    const verdict = observation === undefined ? judged : { ...judged, observation };
     const caveats = this.caveats.groups();
     return caveats.length === 0 ? verdict : { ...verdict, caveats };
   }
 
-  private judgeToEnd({ until, phases: given, limitMs = Infinity }: TrialOptions): Verdict {
+  private judgeToEnd({ until, phases: given, limitMs = Infinity }: TrialOptions, watch?: DrillWatch): Verdict {
     const startedMs = performance.now();
     const { scenario, operator, world, judge } = this;
     const phases = given === undefined ? undefined : new Phases(given, judge, this.fold);
     let ending: Ending | undefined;
     const features: Features[] = [];
-    const probedFrom = (until === undefined ? this.meanwhile[0]?.at : undefined) ?? Infinity;
+    const probedFrom = (until === undefined && watch === undefined ? this.meanwhile[0]?.at : undefined) ?? Infinity;
     try {
       while (ending === undefined) {
         const next = this.nextAt();
+        watch?.before(next);
         if (phases?.isOver(next) === true) break;
         if (performance.now() - startedMs > limitMs * (phases?.begun ?? 1)) {
           return this.aborted({ ...TIMED_OUT, detail: `the run was still at ${formatTime(world.until)} after its limit `

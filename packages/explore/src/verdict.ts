@@ -4,6 +4,7 @@ import type { SimTime } from '@netreel/sim';
 import type { CaveatGroup, Judgement } from '@netreel/views';
 import type { Ending, Scenario, StepResult } from '@netreel/world';
 import { evaluateSteps } from '@netreel/lab';
+import type { Observation } from './drill/watch.js';
 import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';
 
@@ -39,6 +40,8 @@ export interface Verdict {
   /** What each schedule covered. */
   readonly features?: readonly Features[];
   readonly inventory?: Inventory;
+  /** Set for a run of a drill that reached the end of its wait. */
+  readonly observation?: Observation;
   /** What the verdict does not cover; absent for nothing. */
   readonly caveats?: readonly CaveatGroup[];
 }

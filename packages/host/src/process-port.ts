@@ -117,9 +117,11 @@ class NamespaceView implements NetView {
 /** The few files a host begins with. */
 export function hostFiles(lab: LabSpec, node: number): readonly (readonly [path: string, text: string])[] {
   const spec = lab.nodes[node]!;
+  // The router is the client outside, which reaches the hosts by name.
+  const known = spec.kind === 'router' ? [spec, ...lab.nodes.filter(({ kind }) => kind === 'host')] : [spec];
   return [
     ['/etc/hostname', `${spec.name}\n`],
-    ['/etc/hosts', `127.0.0.1\tlocalhost\n${formatIpv4(spec.address)}\t${spec.name}\n`],
+    ['/etc/hosts', `127.0.0.1\tlocalhost\n${known.map((each) => `${formatIpv4(each.address)}\t${each.name}\n`).join('')}`],
     ['/etc/resolv.conf', `nameserver ${formatIpv4(gatewayOf(lab, node))}\n`],
   ];
 }

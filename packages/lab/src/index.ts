@@ -74,6 +74,7 @@ export type { ReplayPlan } from './reexecute/recorded-inputs.js';
 export { reachAt } from './reexecute/reach.js';
 export { Reexecution } from './reexecute/reexecution.js';
 export { replayOf } from './reexecute/replay.js';
+export { type PacketObserver, watchPackets } from './reexecute/watch-packets.js';
 export { traceCalls } from './reexecute/trace-calls.js';
 export { verifyRun } from './reexecute/verify.js';
 export type { Difference, Verified } from './reexecute/verify.js';

@@ -24,9 +24,16 @@ async function start(host: HTMLElement): Promise<void> {
     {first !== undefined
       && <div id="page" tabIndex={-1} onKeyDown={pressed}><Frame panels={{ events: Events }} /></div>}
   </>, host.attachShadow({ mode: 'open' }));
-  // Times in the report's text link to the console.
+  // Times in the report's text link to the console, and may name one of its runs.
   for (const link of document.querySelectorAll<HTMLElement>('[data-at]')) {
-    link.addEventListener('click', () => { if (run.value !== undefined) go(Number(link.dataset['at'])); });
+    const { at, run: name } = link.dataset;
+    link.addEventListener('click', (event) => {
+      if (name === undefined) return run.value && go(Number(at));
+      open(name, Number(at));
+      // The address stays that of the part of the report that the link is in.
+      event.preventDefault();
+      host.scrollIntoView();
+    });
   }
 }
 

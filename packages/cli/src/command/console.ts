@@ -5,9 +5,11 @@ import type { Server, Socket } from 'node:net';
 import { ConsoleServer } from '@netreel/console';
 import { listSearches } from '@netreel/explore';
 import { CONSOLE_TOKEN, type JournalChoice, type LabState, labsUp, listenAddress, pathsOfLab,
-  withJournal, withRun } from '@netreel/lab';
+  runAndRecord, withJournal, withRun } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
+import { readScenarioFile } from '@netreel/scenario';
+import { sharing } from '@netreel/share';
 import type { CommandContext } from './context.js';
 
 export interface ConsoleCommandOptions extends JournalChoice {
@@ -18,10 +20,11 @@ export interface ConsoleCommandOptions extends JournalChoice {
   readonly trust?: boolean;
 }
 
-export async function consoleCommand(context: CommandContext, reference: string | undefined,
+export async function consoleCommand(context: CommandContext, given: string | undefined,
   { port = 0, listen, tls, redis, trust, name = context.paths.lab }: ConsoleCommandOptions): Promise<void> {
   const { notice } = context;
   const address = listenAddress(listen === undefined ? '--port' : '--listen', listen ?? String(port), tls);
+  const reference = given !== undefined && /\.ya?ml$/.test(given) ? await recordedRunOf(context, given) : given;
   const token = process.env[CONSOLE_TOKEN];
   const handed = token === undefined ? undefined : new HandedSockets();
   const paths = name === undefined ? context.paths : pathsOfLab(context.paths, name);
@@ -58,6 +61,13 @@ export async function consoleCommand(context: CommandContext, reference: string 
   // A search may not have recorded its first finding yet.
   mkdirSync(paths.runs, { recursive: true, mode: 0o700 });
   await withJournal(paths, choice, tell, serve);
+}
+
+/** Runs a scenario file, such as a cell of a drill, and returns the name of its run. */
+async function recordedRunOf(context: CommandContext, file: string): Promise<string> {
+  const { scenario, text } = readScenarioFile(file, undefined, sharing(context));
+  context.notice(`running ${file}`);
+  return (await runAndRecord(context, scenario, text, { result: () => undefined, notice: context.notice })).run;
 }
 
 function liveLab({ paths }: CommandContext, name: string | undefined): LabState | undefined {

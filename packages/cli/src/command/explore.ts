@@ -2,18 +2,19 @@
 
 import { randomUUID } from 'node:crypto';
 import { join, relative } from 'node:path';
-import { type EngineVersion, type LabSpec, hasRealImages } from '@netreel/sim';
+import { type EngineVersion, hasRealImages } from '@netreel/sim';
 import type { Budget } from '@netreel/world';
-import { fastPool, localPool, FindingWriter, ResultCache, Search, SearchLog, type WorkerPool, WrittenScenario,
-  slugOf, withRecordedRun, readSearch } from '@netreel/explore';
+import { FindingWriter, ResultCache, Search, SearchLog, WrittenScenario, slugOf, withRecordedRun,
+  readSearch } from '@netreel/explore';
 import { EXIT, UserError, mustBeWritable, writeUserFile } from '@netreel/errors';
 import { ScenarioText, type Variables, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
-import { buildKey, machineFor } from '@netreel/lab';
+import { buildKey } from '@netreel/lab';
 import { sharing } from '@netreel/share';
 import { caveatLines } from '../report/caveats.js';
 import { coverageLines, coverageWords, findingLines } from '../report/findings.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
+import { poolFor } from './pool.js';
 import type { OnOptions } from './submit.js';
 
 export interface ExploreOptions extends OnOptions {
@@ -103,14 +104,6 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     cache.flush();
     await pool.close();
   }
-}
-
-/** Where the trials run. */
-async function poolFor(context: CommandContext, lab: LabSpec, options: ExploreOptions): Promise<WorkerPool> {
-  const { on, parallel } = options;
-  if (on !== undefined) return (await import('./on-workers.js')).poolOnWorkers(context, lab, options);
-  machineFor(lab);
-  return parallel === 0 ? localPool() : fastPool(lab, context.notice, parallel);
 }
 
 /** What the file declares; where it does not say when, faults begin in the first half of the longest wait. */

@@ -27,7 +27,7 @@ export function addImages(program: Command, context: CommandContext): void {
     .action(async (options: { json?: boolean }) =>
       (await import('../command/doctor.js')).doctorCommand(context, options));
   for (const command of program.commands) {
-    if (['up', 'run', 'explore'].includes(command.name())) withFromEngine(command.addOption(imagesOption()));
+    if (['up', 'run', 'explore', 'drill'].includes(command.name())) withFromEngine(command.addOption(imagesOption()));
   }
 }
 

@@ -4,6 +4,7 @@ import { Command } from 'commander';
 import type { CommandContext } from '../command/context.js';
 import { netreelLine, storeLiveRuns, versionText } from '@netreel/lab';
 import { addCluster } from './cluster.js';
+import { addDrill } from './drill.js';
 import { addRealEngines } from './real-engines.js';
 import { addImages } from './images.js';
 import { addLive } from './live.js';
@@ -28,6 +29,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
   program.hook('preAction', async (_, { registeredArguments }) => {
     if (registeredArguments.some((argument) => argument.name() === 'run')) await storeLiveRuns(context.paths);
   });
+  addDrill(program, context);
   addLive(program, context, behind);
   addRuns(program, context);
   addCluster(program, context);
@@ -44,6 +46,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
 
 const OTHER = 'Other:';
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  'Your project:': ['init', 'drill'],
   'The lab:': ['up', 'status', 'env', 'docker', 'attach', 'join', 'fault', 'step', 'reset', 'down'],
   'Scenarios:': ['run', 'check', 'explore', 'schema', 'tour'],
   'Real images:': ['image', 'doctor'],

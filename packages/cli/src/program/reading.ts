@@ -56,7 +56,8 @@ export function addReading(program: Command, context: CommandContext, behind: re
     .action(async (run: string, moment: string | undefined, options: MapOptions) =>
       (await import('../command/map.js')).mapCommand(context, run, moment, options));
   addReach(program, context);
-  program.command('console').argument('[run]', 'a recorded run (default: the live lab, else the newest run)')
+  program.command('console')
+    .argument('[run]', 'a recorded run, or a scenario file to run first (default: the live lab, else the newest run)')
     .description('serve the browser console for a live lab or a recorded run, until Ctrl-C')
     .option('--port <port>', 'port on 127.0.0.1 (default: any free one)', seed)
     .option('--listen <[address:]port>', 'listen on this address instead')

@@ -14,7 +14,7 @@ const TIMEOUT_MAX_MS = 21 * 24 * HOUR_MS;
 /** Call it last: it adds options to the commands that exist. */
 export function addWorkers(program: Command, context: CommandContext): void {
   const named = (name: string): Command => program.commands.find((command) => command.name() === name)!;
-  for (const name of ['run', 'explore', 'up']) addSubmitOptions(named(name));
+  for (const name of ['run', 'explore', 'drill', 'up']) addSubmitOptions(named(name));
   named('run')
     .option('--exclude <pattern>', 'leave a file, folder or pattern out of the batch; repeatable',
       (pattern: string, before: readonly string[] = []) => [...before, pattern])
@@ -42,7 +42,8 @@ export function addWorkers(program: Command, context: CommandContext): void {
 function addSubmitOptions(command: Command): void {
   command
     .option('--on <url>', 'execute on the workers of this Redis')
-    .option('--priority <number>', 'with --on: 1 runs first, 100 last (default: 50; 60 for explore)', between(1, 100))
+    .option('--priority <number>', 'with --on: 1 runs first, 100 last (default: 50; 60 for explore and drill)',
+      between(1, 100))
     .option('--wait <duration>', 'with --on: how long to wait while no worker is available (default: 5m)', ageMs)
     .hook('preAction', () => {
       const stray = command.options.find((option) => NEED_ON.includes(option.long!)

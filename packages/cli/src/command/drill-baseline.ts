@@ -1,0 +1,50 @@
+// Reads the saved table that `drill --baseline` names.
+
+import { EXIT, UserError } from '@netreel/errors';
+import type { DrillOptions, SavedCell } from '@netreel/explore';
+import { readTextFile } from '@netreel/scenario';
+import { writeDuration } from '@netreel/sim';
+import { z } from 'zod';
+import type { CommandContext } from './context.js';
+
+const savedTable = z.object({
+  lastingNs: z.int(), withinNs: z.int(), delayNs: z.int(),
+  cells: z.array(z.object({
+    service: z.string(), fault: z.string(),
+    state: z.enum(['unaffected', 'unnoticed', 'recovered', 'not-recovered', 'check-failed', 'unfinished', 'skipped']),
+    isStillFailing: z.boolean(), recoveryNs: z.number().optional(), doubts: z.array(z.string()),
+    requests: z.array(z.object({ workload: z.string(), outageNs: z.number() })),
+    failedChecks: z.array(z.object({ check: z.string() })),
+  })),
+});
+
+const OPTIONS = { lastingNs: '--lasting', withinNs: '--within', delayNs: '--delay' } as const;
+
+/** The saved cells, without those that the command line leaves out of this drill. */
+export function readBaseline({ notice }: CommandContext, file: string, settings: DrillOptions,
+  chosen: { readonly service?: readonly string[] }): readonly SavedCell[] {
+  const parsed = savedTable.safeParse(jsonOf(readTextFile(file)));
+  if (!parsed.success) {
+    const path = parsed.error.issues[0]!.path.join('.');
+    throw new UserError(EXIT.wrong,
+      `${file} is not a table that drill --json printed${path === '' ? '' : `: ${path} is missing or wrong`}`);
+  }
+  for (const key of Object.keys(OPTIONS) as (keyof typeof OPTIONS)[]) {
+    if (parsed.data[key] === settings[key]) continue;
+    notice(`${file} was made with ${OPTIONS[key]} ${writeDuration(parsed.data[key])}, so its cells may differ for that`);
+  }
+  return parsed.data.cells.filter(({ service, fault }) => chosen.service?.includes(service) !== false
+    && settings.excluded?.includes(service) !== true && settings.faults?.some((each) => each === fault) !== false);
+}
+
+/** The whole text as JSON, else its last line, as in a saved log; undefined if neither is JSON. */
+function jsonOf(text: string): unknown {
+  for (const candidate of [text, text.trimEnd().split('\n').at(-1)!]) {
+    try {
+      return JSON.parse(candidate);
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,16 @@
+// Chooses where the trials of a search or a drill run.
+
+import { type WorkerPool, fastPool, localPool } from '@netreel/explore';
+import { machineFor } from '@netreel/lab';
+import type { LabSpec } from '@netreel/sim';
+import type { CommandContext } from './context.js';
+import type { OnOptions } from './submit.js';
+
+/** The workers of `--on`, this thread for `--parallel 0`, or else this machine's cores. */
+export async function poolFor(context: CommandContext, lab: LabSpec,
+  options: OnOptions & { readonly parallel?: number }): Promise<WorkerPool> {
+  const { on, parallel } = options;
+  if (on !== undefined) return (await import('./on-workers.js')).poolOnWorkers(context, lab, options);
+  machineFor(lab);
+  return parallel === 0 ? localPool() : fastPool(lab, context.notice, parallel);
+}

@@ -1,0 +1,47 @@
+// The command line of `netreel drill`.
+
+import { SECOND } from '@netreel/sim';
+import { type Command, InvalidArgumentError, Option } from 'commander';
+import type { CommandContext } from '../command/context.js';
+import type { DrillCommandOptions } from '../command/drill.js';
+import { engine, seconds, seed, variable } from './arguments.js';
+
+const SECONDS_MAX = 1800;
+
+/** A virtual duration, in nanoseconds. */
+const duration = (flags: string, help: string, preset: string): Option =>
+  new Option(`${flags} <duration>`, help).argParser(nanoseconds).default(nanoseconds(preset), preset);
+
+function nanoseconds(text: string): number {
+  if (seconds(text) > SECONDS_MAX) throw new InvalidArgumentError('expected at most 30m');
+  return Math.round(seconds(text) * SECOND);
+}
+
+/** An option that may be repeated, and may list several names between commas. */
+const names = (flags: string, help: string): Option => new Option(`${flags} <names>`, help)
+  .argParser((text, before: readonly string[] = []) => [...before, ...text.split(',').map((name) => name.trim())]);
+
+export function addDrill(program: Command, context: CommandContext): void {
+  program.command('drill').argument('[file]', 'a scenario with a workload (default: netreel.yaml)')
+    .description('try each service against each fault under steady requests, and show what recovers')
+    .addOption(names('--service', 'only these services or containers (default: explore.targets, else all)'))
+    .addOption(names('--exclude', 'leave these services out'))
+    .addOption(names('--fault', 'only these of kill, freeze, partition, delay, dns, power-loss'))
+    .addOption(duration('--lasting', 'how long a fault holds', '10s'))
+    .addOption(duration('--within', 'time in which the system must recover after a fault', '60s'))
+    .addOption(duration('--delay', 'what the fault delay adds in each direction', '100ms'))
+    .option('--baseline <file>', 'a table that --json printed; fail only if a cell gets worse')
+    .option('--strict', 'fail if a cell tested nothing, or the verdicts have caveats')
+    .option('--seed <number>', 'override the seed of the file', seed)
+    .addOption(engine()).addOption(variable())
+    .option('--parallel <number>', 'concurrent runs (default: the number of cores)', seed)
+    .option('--run-time <duration>', 'wall-clock limit of one run (default: 40 times the run without faults, and at ' +
+      'least 2m)', seconds)
+    .addOption(new Option('--record <cells>', 'the cells whose runs are recorded at once')
+      .choices(['failed', 'all', 'none']).default('failed'))
+    .option('--html <file>', 'write the page here (default: in the folder drills of the home folder)')
+    .option('--junit <file>', 'write the cells as JUnit XML')
+    .option('--json', 'print the table as one JSON object on the last line')
+    .action(async (file: string | undefined, options: DrillCommandOptions) =>
+      (await import('../command/drill.js')).drillCommand(context, file, options));
+}

@@ -1,0 +1,103 @@
+// A drill as one HTML file. The table and each cell's details need no script; with scripts, recorded runs also open
+// in the console.
+
+import type { EmbeddedConsole } from '@netreel/console';
+import { type Cell, roughly } from '@netreel/explore';
+import { SECOND, writeDuration } from '@netreel/sim';
+import { describeCaveat } from '@netreel/views';
+import { escaped } from '../junit.js';
+import { htmlPage } from '../page.js';
+import { STYLE } from '../style.js';
+import { visible } from '../visible.js';
+import { requestChart, smallStrip } from './chart.js';
+import { DRILL_STYLE } from './style.js';
+import { type DrillReport, LEGEND, MARKS, type Tone, changeOf, consoleLineOf, harmOf, headlineOf, storyOf, toneOf,
+  verdictWords } from './words.js';
+
+const text = (given: string): string => escaped(visible(given));
+
+/** `embedded` holds the runs named in `shown`. */
+export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown: readonly string[]): string {
+  const { name, cells, seed, lastingNs, withinNs, changes = [] } = report;
+  const verdict = verdictWords(report);
+  const first = cells.find((cell) => changeOf(report, cell)?.kind === 'worse')
+    ?? (['bad', 'hurt', 'good', 'unknown'] as const).flatMap((tone) => cells.filter((cell) => toneOf(cell) === tone))[0];
+  const tones = (Object.keys(MARKS) as Tone[]).map((tone) => `<span>${badge(tone)} ${LEGEND[tone]}</span>`);
+  return htmlPage(`${name}: ${verdict}`, embedded.theme + STYLE + DRILL_STYLE, `<header>
+<p class="eyebrow">Netreel drill</p>
+<h1>${text(name)}</h1>
+<p class="verdict ${report.verdict}">${verdict}</p>
+<p class="method">Each service met each fault in a simulated network, under steady requests. A fault lasted ${
+  writeDuration(lastingNs)}, and the system then had ${roughly(withinNs)} to recover by itself. Seed ${seed}.</p>
+</header>
+<main>
+${matrix(report)}
+<p class="legend">${tones.join('')}</p>
+<div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
+${list('Compared with the baseline', 'changes', changes.map(({ service, fault, kind, detail }) =>
+    `${service}, ${fault} (${kind}): ${detail}`))}
+${list('What the verdict does not cover', 'caveats',
+    [...report.notes, ...report.caveats.map((caveat) => describeCaveat(caveat))])}
+${shown.length === 0 ? '' : '<div id="console"></div>'}
+</main>
+${shown.length === 0 ? '' : embedded.scripts}`);
+}
+
+const badge = (tone: Tone): string => `<span class="badge ${tone}" aria-hidden="true">${MARKS[tone]}</span>`;
+
+const idOf = ({ cells }: DrillReport, cell: Cell): string => `cell-${cells.indexOf(cell) + 1}`;
+
+function matrix(report: DrillReport): string {
+  const { services, faults, cells } = report;
+  const rows = services.map((service) => `<tr><th scope="row">${text(service)}</th>${faults.map((fault) => {
+    const cell = cells.find((each) => each.service === service && each.fault === fault);
+    return `<td data-fault="${fault}">${cell === undefined ? '<span class="tile">not run</span>' : tile(report, cell)}</td>`;
+  }).join('')}</tr>`);
+  // The tile of the cell whose details are shown is outlined.
+  const chosen = cells.map((cell) => `main:has(#${idOf(report, cell)}:target) [href="#${idOf(report, cell)}"]`);
+  return `<style>${[...chosen, '.tile:focus-visible'].join(',')} { outline: 2px solid var(--accent); }</style>
+<table class="matrix"><thead><tr><th scope="col">service</th>${
+  faults.map((fault) => `<th scope="col">${fault}</th>`).join('')}</tr></thead>
+<tbody>${rows.join('\n')}</tbody></table>`;
+}
+
+function tile(report: DrillReport, cell: Cell): string {
+  const tone = toneOf(cell);
+  const change = changeOf(report, cell)?.kind;
+  return `<a class="tile ${tone}" href="#${idOf(report, cell)}"><strong>${badge(tone)} ${text(headlineOf(cell))
+  }</strong><small>${harmOf(cell).join(', ')}${change === undefined || change === 'vanished' ? '' : ` <mark>${change}</mark>`}</small>${
+    smallStrip(cell)}</a>`;
+}
+
+function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: readonly string[]): string {
+  const { action, logs, losses, faultAt, run, doubts, notes } = cell;
+  const since = (at: number): string => `+${((at - faultAt) / SECOND).toFixed(2)}s`;
+  const times = (count: number): string => (count > 1 ? ` <span class="times">×${count}</span>` : '');
+  const change = changeOf(report, cell);
+  const lines = [...storyOf(cell), ...doubts, ...notes,
+    ...(change === undefined ? [] : [`compared with the baseline: ${change.detail}`])];
+  const open = consoleLineOf(cell);
+  const link = run === undefined || !shown.includes(run) ? ''
+    : `<a class="open" href="#${idOf(report, cell)}" data-run="${text(run)}" data-at="${faultAt}">Show the run</a>`;
+  return `<article id="${idOf(report, cell)}" class="cell${isFirst ? ' first' : ''}">
+<h2>${badge(toneOf(cell))} ${text(action)}</h2>
+<ul class="story">${lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul>
+${requestChart(cell)}
+${evidence('New log lines', logs.map((line) =>
+    [since(line.at), text(line.container), `<code>${text(line.text)}</code>${times(line.count)}`]))}
+${evidence('Lost packets', losses.map((loss) => [since(loss.at), text(`${loss.place} on ${loss.host}`),
+    `${text(loss.reason)}${times(loss.count)}<br><code>${text(loss.packet)}</code>`]))}
+${open === undefined ? '' : `<p class="again">${link}<code>${text(open)}</code></p>`}
+</article>`;
+}
+
+/** Each row has a time, a place and what happened there, as HTML. */
+function evidence(heading: string, rows: readonly (readonly string[])[]): string {
+  return rows.length === 0 ? '' : `<h3>${heading}</h3><ol class="evidence">${
+    rows.map((row) => `<li>${row.map((part) => `<span>${part}</span>`).join('')}</li>`).join('\n')}</ol>`;
+}
+
+function list(heading: string, kind: string, lines: readonly string[]): string {
+  return lines.length === 0 ? '' : `<section><h2>${heading}</h2><ul class="${kind}">${
+    lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul></section>`;
+}

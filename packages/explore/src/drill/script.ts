@@ -1,0 +1,79 @@
+// Turns the user's scenario into the runs of a drill: it sets the length of the workloads and of one wait, and adds
+// a fault. Each run is an ordinary scenario.
+
+import { EXIT, UserError } from '@netreel/errors';
+import { readDuration } from '@netreel/scenario';
+import { type Json, SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import type { WrittenStep } from '@netreel/world';
+import type { WrittenScenario } from '../written.js';
+import { DRILL_WAIT } from './watch.js';
+
+/** A mapping of a scenario file. */
+export type Written = { readonly [key: string]: Json };
+
+/** The course of a run, from the start of its wait on. */
+export interface Timing {
+  /** Requests before the fault. */
+  readonly calmNs: number;
+  readonly lastingNs: number;
+  /** Requests after the fault. */
+  readonly afterNs: number;
+  /** After the last request: time for its answer, and for one more round of health checks. */
+  readonly tailNs: number;
+  /** By workload: how long before the wait it begins. */
+  readonly leadsNs: ReadonlyMap<string, number>;
+}
+
+export class DrillScript {
+  /** The containers and hosts that send the requests. */
+  readonly senders: readonly string[];
+  /** Whether the scenario brings faults of its own. */
+  readonly hasOwnFaults: boolean;
+  private readonly before: readonly WrittenStep[];
+  private readonly after: readonly WrittenStep[];
+  /** Later steps and final checks come no sooner than the scenario's own wait says. */
+  private readonly leastWaitNs: number;
+
+  /** The fault goes into the longest wait behind the first workload, or else right behind the last workload. */
+  constructor(readonly written: WrittenScenario) {
+    const { steps, meanwhile } = written.trial;
+    const workloads = steps.flatMap((step, place) => (workloadOf(step) === undefined ? [] : [place]));
+    if (workloads.length === 0) {
+      throw new UserError(EXIT.wrong, 'a drill needs requests, and the scenario has no workload; add a step such as ' +
+        'workload: { name: visitors, from: router, to: "http://host1:8080/", for: 60s }');
+    }
+    const waitsNs = steps.map((step, place) => (place > workloads[0]! ? waitOf(step) : 0));
+    const longestNs = waitsNs.reduce((a, b) => Math.max(a, b));
+    const cut = longestNs > 0 ? waitsNs.indexOf(longestNs) : workloads.at(-1)! + 1;
+    this.before = steps.slice(0, cut);
+    this.after = steps.slice(longestNs > 0 ? cut + 1 : cut);
+    this.leastWaitNs = this.after.length > 0 || meanwhile.length > 0 || written.hasFinalChecks ? longestNs : 0;
+    this.senders = this.before.flatMap((step) => workloadOf(step)?.['from'] ?? [])
+      .map((from) => String(from).replace(/^.*\//, ''));
+    this.hasOwnFaults = [...steps, ...meanwhile].some((step) => step['fault'] !== undefined);
+  }
+
+  /** The contents of a scenario file with this timing, and with the fault if one is given. */
+  content(timing: Timing, strike?: { readonly at: SimTime; readonly fault: Written }): Written {
+    const { trial, seed } = this.written;
+    const requestsNs = timing.calmNs + timing.lastingNs + timing.afterNs;
+    const before = this.before.map((step) => {
+      const workload = workloadOf(step);
+      if (workload === undefined) return step;
+      const leadNs = timing.leadsNs.get(String(workload['name'])) ?? 0;
+      return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs) } };
+    });
+    const waitNs = Math.max(Math.ceil((requestsNs + timing.tailNs) / SECOND) * SECOND, this.leastWaitNs);
+    const added = strike === undefined ? [] : [{ at: writeDuration(strike.at), fault: strike.fault }];
+    const { explore: _explore, ...content } = this.written.with({ ...trial, meanwhile: [...trial.meanwhile, ...added],
+      steps: [...before, { wait: writeDuration(waitNs), title: DRILL_WAIT }, ...this.after] }, seed);
+    return content;
+  }
+}
+
+const workloadOf = (step: WrittenStep): Written | undefined => step['workload'] as Written | undefined;
+
+function waitOf(step: WrittenStep): number {
+  const ns = step['wait'] === undefined ? 0 : readDuration(String(step['wait']));
+  return typeof ns === 'number' ? ns : 0;
+}

@@ -1,0 +1,73 @@
+// Chooses the services of a drill, and says which faults cannot be applied to one.
+
+import { EXIT, UserError } from '@netreel/errors';
+import { didYouMean } from '@netreel/scenario';
+import { type ContainerState, byService, isRunning } from './containers.js';
+import type { Control } from './control.js';
+import { DRILL_FAULTS, type DrillFaultName, type Target, hostsOf } from './faults.js';
+
+/** What the command line and the scenario's `explore` key allow. */
+export interface TargetChoice {
+  /** Services, containers, slots such as `web.1`, or labels as `key=value`. All services if absent. */
+  readonly services?: readonly string[] | undefined;
+  readonly excluded?: readonly string[] | undefined;
+  /** The hosts that may lose power. All if absent. */
+  readonly hosts?: readonly string[] | undefined;
+}
+
+const isAmong = (names: readonly string[], containers: readonly ContainerState[]): boolean =>
+  containers.some((each) => [...each.names, ...each.labels].some((name) => names.includes(name)));
+
+/** Whether the drill cannot do without these containers of one service. A plain one may have exited on purpose. */
+export function isNeeded({ services, excluded = [] }: TargetChoice, containers: readonly ContainerState[]): boolean {
+  if (isAmong(excluded, containers)) return false;
+  if (services !== undefined) return isAmong(services, containers);
+  return containers.some(({ owner, status }) => owner !== 'none' || (status !== 'exited' && status !== 'created'));
+}
+
+/** The rows of the table, and a note for each service that is left out for a reason of the drill's. */
+export function targetsOf(control: Control, choice: TargetChoice, senders: readonly string[]):
+  { readonly targets: readonly Target[]; readonly notes: readonly string[] } {
+  const { containers: all } = control.seen;
+  const running = all.filter((each) => isRunning(each) && control.wanted.has(each.service));
+  const { services = [...control.wanted.keys()], excluded = [] } = choice;
+  mustBeAmong(services, running);
+  mustBeAmong(excluded, all);
+  const labelled = (label: string): string[] =>
+    [...byService(running.filter(({ labels }) => labels.includes(label))).keys()];
+  const chosen = [...new Set(services.flatMap((name) => (name.includes('=') ? labelled(name) : [name])))]
+    .map((name) => ({ name, containers: running.filter(({ names }) => names.includes(name)) }))
+    .filter(({ containers }) => !isAmong(excluded, containers));
+  const spared = chosen.filter(({ containers }) => isAmong(senders, containers));
+  const notes = [...spared.map(({ name }) => `${name} sends the requests, and is spared`),
+    ...control.ignored.map((trouble) => `left out, since even without a fault ${trouble}`)];
+  if (spared.length === chosen.length) {
+    throw new UserError(EXIT.wrong, ['there is no running service or named container to drill', ...notes].join('; '));
+  }
+  return { targets: chosen.filter((each) => !spared.includes(each)), notes };
+}
+
+function mustBeAmong(names: readonly string[], containers: readonly ContainerState[]): void {
+  const unknown = names.find((name) => !isAmong([name], containers));
+  if (unknown === undefined) return;
+  const services = [...new Set(containers.map(({ service }) => service))].sort();
+  throw new UserError(EXIT.wrong, `no service ${JSON.stringify(unknown)} is running; there are ${
+    services.join(', ') || 'none'}${didYouMean(unknown, services)}`);
+}
+
+/** Why this fault cannot be applied to the target; undefined if it can. */
+export function obstacleTo(fault: DrillFaultName, target: Target, { seen }: Control, choice: TargetChoice):
+  string | undefined {
+  const { hits } = DRILL_FAULTS[fault];
+  if (hits === 'processes') return undefined;
+  if (hits !== 'hosts') {
+    return target.containers.every(({ hasOwnNetwork }) => hasOwnNetwork) ? undefined
+      : `${target.name} uses the network of its host or of another container`;
+  }
+  const hosts = hostsOf(target);
+  const barred = hosts.find((host) => choice.hosts?.includes(host) === false);
+  if (barred !== undefined) return `explore.hosts leaves out ${barred}`;
+  const sender = seen.workloads.find(({ host }) => hosts.includes(host));
+  return sender && `the requests of ${sender.name} are sent on ${sender.host}, and would end with its power; ` +
+    'send them from the router or from another host';
+}
