@@ -1,6 +1,7 @@
 // Every command there is.
 
 import type { Command } from './command.js';
+import { compose } from './compose/client/command.js';
 import { EVERYDAY } from './everyday.js';
 import { nodeInspect } from './node/inspect.js';
 import { nodeList } from './node/list.js';
@@ -28,5 +29,5 @@ export const COMMANDS: readonly Command[] = [
   serviceList, serviceLogs, servicePs, serviceRemove, serviceRollback, serviceScale, serviceUpdate, stackConfig,
   stackDeploy, stackList, stackPs, stackRemove, stackServices, swarmAuthority, swarmInit, swarmJoin, swarmJoinToken,
   swarmLeave, swarmUnlock, swarmUnlockKey, swarmUpdate, ...secretCommands('secret'), ...secretCommands('config'),
-  ...SYSTEM_COMMANDS,
+  ...SYSTEM_COMMANDS, compose,
 ];

@@ -90,7 +90,7 @@ function readGlobal(line: readonly string[], env: ReadonlyMap<string, string>): 
 const ELSEWHERE: ReadonlyMap<string, string> = new Map([
   ...['login', 'logout', 'search', 'push', 'trust', 'manifest'].map((name): [string, string] =>
     [name, 'no registry is in reach of a simulated host']),
-  ...['buildx', 'compose', 'plugin', 'checkpoint'].map((name): [string, string] =>
+  ...['buildx', 'plugin', 'checkpoint'].map((name): [string, string] =>
     [name, 'the built-in command line has no plugins; the real docker command brings its own']),
   ['context', 'this command line always talks to the host that it was given'],
 ]);
@@ -113,7 +113,8 @@ function unknownVerb(noun: string, words: readonly string[], env: ReadonlyMap<st
   return refuse(`docker: unknown command: docker ${noun} ${words[0]}${advice}`);
 }
 
-function* runCommand(found: { readonly command: Command; readonly title: string }, line: readonly string[],
+/** Parses the rest of the line for a command, and runs it. */
+export function* runCommand(found: { readonly command: Command; readonly title: string }, line: readonly string[],
   context: CliContext, output: Output): Conversation<number> {
   const { command, title } = found;
   const env = context.env ?? new Map<string, string>();

@@ -1,7 +1,7 @@
 // One step of a scenario: a host's name with a command, or a word that says what else is done.
 
 import { flawOfLine } from '@netreel/host';
-import type { CommandStep, Expectation, Step } from '@netreel/world';
+import type { CommandStep, Deployment, Expectation, Step } from '@netreel/world';
 import { EXIT } from '@netreel/errors';
 import { type Path, checked, withoutUndefined } from './checked.js';
 import { upgradeShape } from './engine-shape.js';
@@ -52,7 +52,12 @@ export class StepReader {
   /** Names of the workloads so far. */
   readonly workloads = new Set<string>();
 
-  constructor(private readonly source: ScenarioSource, private readonly known: KnownNodes) {}
+  constructor(private readonly source: ScenarioSource, private readonly known: KnownNodes,
+    private readonly deployment?: Deployment) {
+    for (const { name, host } of deployment?.services.flatMap((each) => each.containers) ?? []) {
+      this.containers.set(name, host);
+    }
+  }
 
   read(path: Path, step: Record<string, unknown>): Step[] {
     const { source } = this;
@@ -250,13 +255,16 @@ export class StepReader {
     return [...pings, { line: head.line, title: '', kind: 'gather' }];
   }
 
-  /** `web`, `host1/web`, or `host1` for the host itself. */
+  /** `web`, `host1/web`, a service of the Compose project, or `host1` for the host itself. */
   private placed(path: Path, name: string): readonly [host: string, container: string] {
     if (this.known.hosts.includes(name) || name === ROUTER) return [name, ''];
     const [host, container] = name.split('/');
     if (container !== undefined && this.known.hosts.includes(host!)) return [host!, container];
     const found = this.containers.get(name);
     if (found !== undefined) return [found, name];
+    const [, service, number = '1'] = /^(.*?)(?:\.(\d+))?$/s.exec(name)!;
+    const replica = this.deployment?.services.find((each) => each.name === service)?.containers[Number(number) - 1];
+    if (replica !== undefined) return [replica.host, replica.name];
     throw new UnknownName(EXIT.wrong, this.source.error(path, `no container ${JSON.stringify(name)} was named ` +
       `before this step; write HOST/CONTAINER${didYouMean(name, [...this.containers.keys()])}`).message);
   }

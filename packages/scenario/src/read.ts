@@ -8,6 +8,9 @@ import { UserError } from '@netreel/errors';
 import { defaultEngine } from './engine-shape.js';
 import { ownCheck, ownModel } from './own-check.js';
 import { type Path, checked } from './checked.js';
+import { composeFolders, snapshotText } from './compose/carry.js';
+import { deploy } from './compose/deploy.js';
+import { SNAPSHOT_FILE } from './compose/snapshot.js';
 import { type Include, VARS_OVERRIDE } from './expand.js';
 import type { KnownNodes } from './fault-rules.js';
 import { labOf } from './lab.js';
@@ -43,8 +46,11 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
   { readonly scenario: Scenario; readonly text: string } {
   const text = readTextFile(file);
   const images = imageOptions && imageEntries(imageOptions);
-  const source = new ScenarioText(file, text,
-    { seed, include: beside, engine: override, defaultEngine: defaultEngine(environment), images, vars });
+  let snapshot: string | undefined;
+  const include: Include = (name, from) => (name !== SNAPSHOT_FILE ? beside(name, from)
+    : { name, text: snapshot ??= snapshotText(source, file, environment) });
+  const source: ScenarioText = new ScenarioText(file, text,
+    { seed, include, engine: override, defaultEngine: defaultEngine(environment), images, vars });
   const scenario = scenarioOf(source, seed);
   compileChecks(scenario);
   const shared = share === undefined ? [] : readShared(source, share, file, text);
@@ -63,12 +69,13 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
 /** What `share` makes of the folders that a scenario names. `file`: beside which they lie. */
 export function readShared(source: ScenarioSource, share: ShareFolders, file: string, text: string):
   readonly SharedFolder[] {
-  const { share: wanted = [], 'share-ignore': ignored = [] } = checked(source, [], scenarioShape, source.value);
+  const { share: named = [], 'share-ignore': ignored = [] } = checked(source, [], scenarioShape, source.value);
+  const wanted = [...named, ...composeFolders(source)];
   if (wanted.length === 0) return [];
   try {
     return share(wanted.map((folder) => ({ ...folder, ignored })), file, text);
   } catch (error) {
-    if (error instanceof UserError) throw source.error(['share'], error.message);
+    if (error instanceof UserError) throw source.error([named.length > 0 ? 'share' : 'compose'], error.message);
     throw error;
   }
 }
@@ -123,19 +130,23 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
     link.between.forEach((name, end) => mistakes.attempt(() =>
       checkHost(source, ['underlay', 'links', place, 'between', end], name, linkEnds)));
   }
-  const reader = new StepReader(source, knownOf(hosts));
+  const images = mistakes.attempt(() => (shape.images === undefined ? {}
+    : { images: readImages(source, shape.images) }));
+  const deployed = mistakes.attempt(() => deploy(source, shape, images?.images));
+  // The steps may name the project's services.
+  if (shape.compose !== undefined && deployed === undefined) mistakes.raise();
+  const reader = new StepReader(source, knownOf(hosts), deployed?.deployment);
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
     given.flatMap((step, index) => mistakes.attempt(() => reader[how]([key, index], step)) ?? []);
-  const steps = read('steps', shape.steps, 'read');
+  const steps = [...deployed?.steps ?? [], ...read('steps', shape.steps, 'read')];
   const meanwhile = shape.meanwhile === undefined ? undefined
     : read('meanwhile', shape.meanwhile, 'readMeanwhile').sort((a, b) => a.at! - b.at!);
   const checks = mistakes.attempt(() => checksOf(source, shape, steps, reader.workloads));
-  const images = mistakes.attempt(() => (shape.images === undefined ? {}
-    : { images: readImages(source, shape.images) }));
   mistakes.attempt(() => checkTotals(source, steps));
   mistakes.raise();
   return {
     name: shape.name, ...(shape.files === undefined ? {} : { files: shape.files }),
+    ...(deployed && { compose: deployed.deployment, files: deployed.files }),
     lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images },
     thinkTimeNs: shape['think-time'],
     stepLimitNs: shape['step-limit'],

@@ -4,6 +4,7 @@ import { rooms } from '@netreel/protocol';
 import { quirkNames } from '@netreel/sim';
 import { HISTORY_CHECKS, LAB_CHECKS } from '@netreel/views';
 import { z } from 'zod';
+import { composeShape } from './compose/shape.js';
 import { daemonShape } from './daemon-shape.js';
 import { readDate } from './date.js';
 import { engineShape } from './engine-shape.js';
@@ -105,6 +106,8 @@ export const scenarioShape = z.strictObject({
     .describe('Files that commands can read, as a mapping from path to content'),
   images: imagesShape.optional()
     .describe('real (real images), any (stand-ins for unknown names), a file, entries by name, or a list'),
+  compose: composeShape.optional()
+    .describe('A Compose project to deploy before the steps: a file, a folder, a list of files, or settings'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),
   'share-ignore': ignoreShape.optional().describe('Files to leave out of every shared folder, as in .dockerignore'),
   shared: sharedShape.optional().describe('Digests of the shared folders; written by netreel into recorded runs'),

@@ -19,7 +19,12 @@ const INTEGER = { tag: 'tag:yaml.org,2002:int', default: true,
 const DATE = { tag: 'tag:yaml.org,2002:timestamp', default: true, test: /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d:\d\dZ)?$/,
   resolve: (text: string): string => `${text.slice(0, 10)} ${text.slice(11, 19) || '00:00:00'} +0000 UTC` } as const;
 
-const VALUES_MAX = 50_000;
+/** The options with which the library reads scalars as Go's does. */
+export const GO_YAML = { version: '1.2', merge: true,
+  customTags: (tags: Tags): Tags => [INTEGER, DATE, ...tags] } as const;
+
+/** The most keys and values of a compose file. */
+export const VALUES_MAX = 50_000;
 
 export function readDocument(bytes: Uint8Array): JsonRecord {
   const decoded = decodeText(bytes);
@@ -29,8 +34,7 @@ export function readDocument(bytes: Uint8Array): JsonRecord {
   }
   // A carriage return alone ends a line, too.
   const text = decoded.replace(/\r(?!\n)/g, '\n');
-  const yaml = readYaml(text, { version: '1.2', merge: true,
-    customTags: (tags: Tags): Tags => [INTEGER, DATE, ...tags] }, VALUES_MAX);
+  const yaml = readYaml(text, GO_YAML, VALUES_MAX);
   if ('problem' in yaml) return refuse(`yaml: line ${flawAt(text, yaml.offset, '').line}: ${yaml.problem}`);
   const [document] = yaml.documents;
   if (document === undefined) return noMapping();

@@ -12,6 +12,7 @@ import { readDocument } from './document.js';
 import { pairs } from './fields.js';
 import { interpolated } from './interpolate.js';
 import { mergedSection, mergedServices } from './merge.js';
+import { resolved } from './path.js';
 import { checkCompose } from './schema/version-3.js';
 import { extensionsOf, sectionForm, type SectionName } from './sections.js';
 import { serviceForm } from './service-form.js';
@@ -126,13 +127,4 @@ class ComposeFolder {
     return { ...service, environment: jsonRecord(Object.entries(given).map(([key, value]) =>
       [key, value ?? this.context.env?.get(key) ?? null])) as Json };
   }
-}
-
-function resolved(folder: string, path: string): string {
-  const parts: string[] = [];
-  for (const part of `${path.startsWith('/') ? '' : folder}/${path}`.split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
 }

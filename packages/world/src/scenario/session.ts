@@ -39,7 +39,9 @@ export interface Session {
 export function openSession(line: string, nextCall: () => number, terminal = true, apiVersion?: string,
   files?: HostFiles): Session {
   const words = dockerWords(line);
-  return words === undefined || words.some(({ pattern }) => files?.matches(pattern) === true)
+  // Compose binds files of the host and reports caveats, which only a program on the host can do.
+  return words === undefined || words[0]?.text === 'compose'
+    || words.some(({ pattern }) => files?.matches(pattern) === true)
     || (files?.isPartial === true && usesFiles(words.map(({ text }) => text)))
     || words.some(({ text }) => boundPaths(text).some((path) => files?.owes(path) === true))
     ? new ShellSession(line, nextCall, terminal, files)
@@ -58,7 +60,7 @@ function usesFiles(words: readonly string[]): boolean {
 
 /** The host's paths in a value of `--volume` or `--mount`. The engine looks for them among the host's own files. */
 function boundPaths(word: string): string[] {
-  const volume = /^(?:-v=?|--volume=)?(\/[^:]*):\//.exec(word)?.[1];
+  const volume = /^(?:-v=?|--volume=)?(\/[^:]*|\.(?:\/[^:]*)?):\//.exec(word)?.[1];
   const mount = /(?:^|[,=])(?:source|src)=(\/[^,]*)/.exec(word)?.[1];
   return [volume, mount].filter((path) => path !== undefined);
 }

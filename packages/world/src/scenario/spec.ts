@@ -2,6 +2,7 @@
 
 import type { FaultRule } from '@netreel/host';
 import type { LabSpec, SimTime } from '@netreel/sim';
+import type { Deployment } from './deployment.js';
 
 /**
  * What a command's end is compared with. A text is matched as a regular expression when it was written as /…/, else it
@@ -167,6 +168,8 @@ export interface Scenario {
   /** What commands that read files of their client find: texts by path. */
   readonly files?: { readonly [path: string]: string };
   readonly lab: LabSpec;
+  /** The Compose project that the first steps deploy. */
+  readonly compose?: Deployment;
   /** Between the end of a step and the start of the next one. */
   readonly thinkTimeNs: number;
   /** A step that has not ended by then has failed. */

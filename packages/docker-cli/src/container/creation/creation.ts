@@ -1,6 +1,7 @@
 // The body of POST /containers/create from the flags of `docker run`.
 
 import type { Json } from '@netreel/sim';
+import { resolved } from '../../compose/path.js';
 import type { CliContext } from '../../step.js';
 import { readVariables } from './environment-file.js';
 import { type Flags, pairsOf } from '../../flags/flags.js';
@@ -37,7 +38,7 @@ export function creation(flags: Flags, words: readonly string[], detached: boole
   const swappiness = flags.integer('memory-swappiness');
   if (swappiness < -1
     || swappiness > 100) refuse(`invalid value: ${swappiness}. Valid memory swappiness range is 0-100`);
-  const { binds, volumes } = readVolumes(flags.list('volume'));
+  const { binds, volumes } = readVolumes(flags.list('volume').map((spec) => withAbsoluteSource(spec, context)));
   const ports = readPorts(flags.list('publish'), flags.list('expose'));
   const env = readEnvironment(flags, context);
   const labels = readLabels(flags, context);
@@ -80,6 +81,11 @@ function attachments(flags: Flags, detached: boolean): Attachments {
     stdout: typed.length === 0 || typed.includes('stdout'),
     stderr: typed.length === 0 || typed.includes('stderr'),
   };
+}
+
+/** Since Docker 23, the client makes a source absolute that begins with a dot. */
+function withAbsoluteSource(spec: string, { files }: CliContext): string {
+  return spec.replace(/^\.[^:]*(?=:)/, (source) => resolved(files?.folder ?? '/', source));
 }
 
 /** `-v SOURCE:TARGET` is a bind; `-v TARGET` alone an anonymous volume, and so is `v:/v`, a path on a drive. */

@@ -1,0 +1,33 @@
+// How a scenario gets its project from this machine: the snapshot as an included file, its folders as shared ones.
+
+import { dirname } from 'node:path';
+import { checked } from '../checked.js';
+import { ScenarioData, type ScenarioSource } from '../position.js';
+import type { WantedFolder } from '../share.js';
+import { snapshotOf } from './deploy.js';
+import { composeShape } from './shape.js';
+import { isWithin, SNAPSHOT_FILE, takeSnapshot } from './snapshot.js';
+
+/** The files of a scenario that a program has put together, for `ScenarioData`. `file`: beside which paths count. */
+export function composeFiles(value: object, file: string, environment: NodeJS.ProcessEnv): Record<string, string> {
+  const source = new ScenarioData(value);
+  return 'compose' in value ? { [SNAPSHOT_FILE]: snapshotText(source, file, environment) } : {};
+}
+
+/** The text of the snapshot for the scenario in `file`. */
+export function snapshotText(source: ScenarioSource, file: string, environment: NodeJS.ProcessEnv): string {
+  const { compose, steps, meanwhile } = source.value as Record<string, unknown>;
+  return JSON.stringify(takeSnapshot(checked(source, ['compose'], composeShape, compose), dirname(file), environment,
+    textsIn([steps, meanwhile])));
+}
+
+const textsIn = (value: unknown): string[] => (typeof value === 'string' ? [value]
+  : typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : []);
+
+/** The files and folders that the project binds or builds from, without those that lie in another one. */
+export function composeFolders(source: ScenarioSource): readonly WantedFolder[] {
+  if ((source.value as Record<string, unknown>)['compose'] === undefined) return [];
+  const used = [...new Map(snapshotOf(source).used.map((path) => [path.source, path])).values()];
+  return used.filter((path) => !used.some((other) => other !== path && isWithin(path.source, other.source)))
+    .map(({ source: from, place }) => ({ source: from, place }));
+}

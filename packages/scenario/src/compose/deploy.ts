@@ -1,0 +1,101 @@
+// Turns the key `compose` into steps of the built-in `docker compose`, which reads /compose.yaml on each host.
+
+import { type ComposeProject, containerNameOf, isJob, startOrder, writtenProject } from '@netreel/docker-cli';
+import { UserError } from '@netreel/errors';
+import { type LabImages, MINUTE, writeDuration } from '@netreel/sim';
+import type { CommandStep, DeployedService, Deployment, Step } from '@netreel/world';
+import type { ScenarioSource } from '../position.js';
+import type { ScenarioShape } from '../shape.js';
+import { type Placement, place } from './placement.js';
+import { SNAPSHOT_FILE, type Snapshot } from './snapshot.js';
+import { spreadProject } from './spread.js';
+
+const HOST_FILE = 'compose.yaml';
+
+/** What a project adds to a scenario. */
+export interface Deployed {
+  readonly deployment: Deployment;
+  readonly steps: readonly Step[];
+  readonly files: Readonly<Record<string, string>>;
+}
+
+/** A command for each of some hosts, which run at the same time. */
+type Round = ReadonlyMap<string, string>;
+
+/** The snapshot that a scenario carries, or reads now. */
+export function snapshotOf(source: ScenarioSource): Snapshot {
+  const text = atKey(source, () => source.textOf(SNAPSHOT_FILE));
+  if (text !== undefined) return JSON.parse(text) as Snapshot;
+  throw source.error(['compose'], 'the project cannot be read here, as this scenario is not in a file');
+}
+
+function atKey<T>(source: ScenarioSource, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof UserError ? source.error(['compose'], error.message) : error;
+  }
+}
+
+/** Undefined for a scenario without the key. */
+export function deploy(source: ScenarioSource, shape: ScenarioShape, images: LabImages | undefined): Deployed | undefined {
+  const { compose, coordinator, files = {} } = shape;
+  if (compose === undefined) return undefined;
+  if (Object.keys(files).some((path) => path.replace(/^\.?\//, '') === HOST_FILE)) {
+    throw source.error(['files'], `the hosts get the project of compose as ${HOST_FILE}; give this file another name`);
+  }
+  const snapshot = snapshotOf(source);
+  const hosts = Object.keys(shape.hosts);
+  const placement = atKey(source, () => place(snapshot, hosts, compose.placement));
+  if (!coordinator && new Set([...placement.values()].flat()).size > 1) {
+    throw source.error(['coordinator'], 'a project on several hosts needs the coordinator for its overlay networks');
+  }
+  const project = spreadProject(snapshot, placement, images, coordinator && hosts.length > 1);
+  const names = [...placement.keys()].filter((name) => placement.get(name)!.length > 0 && !snapshot.onDemand.includes(name));
+  if (names.length === 0) throw source.error(['compose'], 'the project has no service to start; choose profiles');
+  const line = source.lineOf(['compose']);
+  const steps = roundsOf(project, names, placement, compose.wait).flatMap((round) => stepsOf(round, line));
+  steps[0] = { ...steps[0]!, title: titleOf(snapshot) };
+  return { steps, files: { ...files, [HOST_FILE]: `${JSON.stringify(writtenProject(project), null, 1)}\n` },
+    deployment: { project: project.name, stepCount: steps.length,
+      services: names.map((name) => describe(project, name, placement.get(name)!)) } };
+}
+
+function roundsOf(project: ComposeProject, names: readonly string[], placement: Placement, waitNs: number | false):
+  readonly Round[] {
+  const hostsOf = (services: readonly string[]): string[] => [...new Set(services.flatMap((name) => placement.get(name)!))];
+  const round = (hosts: readonly string[], verb: (host: string) => string): Round =>
+    new Map(hosts.map((host) => [host, `docker compose ${verb(host)}`]));
+  const hosts = hostsOf(names);
+  const timeout = waitNs === false || waitNs === 5 * MINUTE ? '' : ` --timeout ${writeDuration(waitNs)}`;
+  const starts = startOrder(project, names).map((action) => (action.kind === 'start'
+    ? round(hostsOf(action.services), (host) =>
+      `start ${action.services.filter((name) => placement.get(name)!.includes(host)).join(' ')}`)
+    : round(hostsOf([action.service]), () =>
+      `await --condition ${action.condition}${action.required ? '' : ' --optional'}${timeout} ${action.service}`)));
+  // The first host creates the networks for all.
+  return [round(hosts.slice(0, 1), () => 'create'), round(hosts.slice(1), () => 'create'), ...starts,
+    round(waitNs === false ? [] : hosts, () => `await${timeout}`)];
+}
+
+function stepsOf(round: Round, line: number): Step[] {
+  const commands = [...round].map(([host, command]): CommandStep =>
+    ({ line, title: '', kind: 'command', host, command, background: false }));
+  if (commands.length < 2) return commands;
+  return [...commands.map((step) => ({ ...step, background: true, abreast: true, expect: {} })),
+    { line, title: '', kind: 'gather' }];
+}
+
+function titleOf({ project, files, variables, warnings }: Snapshot): string {
+  const taken = variables.length === 0 ? '' : `, with ${variables.join(', ')} from the environment`;
+  return [`Deploy ${project.name} from ${files.join(' and ')}${taken}`, ...warnings].join('; ');
+}
+
+function describe(project: ComposeProject, name: string, hosts: readonly string[]): DeployedService {
+  const { image = '', ports = [], networks = {}, depends_on: dependencies = {} } = project.services[name]!;
+  return { name, image, isJob: isJob(project, name), dependsOn: Object.keys(dependencies),
+    containers: hosts.map((host, index) => ({ name: containerNameOf(project, name, index + 1), host })),
+    networks: Object.keys(networks).map((key) => project.networks[key]!.name),
+    ports: ports.map(({ host_ip: address = '', published = '', target, protocol }) =>
+      ({ address: address === '0.0.0.0' ? '' : address, published: parseInt(published, 10) || 0, target, protocol })) };
+}

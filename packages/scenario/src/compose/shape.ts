@@ -1,0 +1,36 @@
+// The scenario key `compose`.
+
+import { dirname, relative, resolve } from 'node:path';
+import { type Json, MINUTE } from '@netreel/sim';
+import { z } from 'zod';
+import { duration, text, word } from '../values.js';
+
+const words = word.transform((one) => [one]).or(z.array(word).min(1));
+const files = word.or(z.array(word).min(1));
+
+const settings = z.strictObject({
+  files: files.default('.').describe('A file with its override file, a folder, or a list of files as with -f (default: .)'),
+  project: word.optional().describe('Name of the project (default: its name:, else its folder\'s)'),
+  profiles: words.optional().describe('Profiles to enable'),
+  'env-file': words.optional().describe('Files with variables, instead of .env'),
+  environment: z.record(z.string(), text).optional().describe('Variables for interpolation, before all others'),
+  placement: z.record(z.string(), words).optional()
+    .describe('The host of a service, or hosts for its replicas (default: spread evenly)'),
+  wait: z.literal(false).or(duration).default(5 * MINUTE)
+    .describe('How long services may take to be running and healthy, or false (default: 5m)'),
+});
+
+/** A file, a list of files, or settings. */
+export const composeShape = files.transform((given) => settings.parse({ files: given })).or(settings);
+
+/** The key after it was read. */
+export type ComposeShape = z.output<typeof composeShape>;
+
+/** Rewrites the key `compose` of the scenario `file` for a copy of it in another folder. */
+export function composeElsewhere(compose: unknown, file: string, copy: string): Json {
+  const moved = (given: unknown): unknown => (Array.isArray(given) ? given.map(moved)
+    : relative(resolve(dirname(copy)), resolve(dirname(file), String(given))) || '.');
+  const { files: paths = '.', 'env-file': envFiles, ...rest } =
+    (typeof compose === 'object' && !Array.isArray(compose) ? compose : { files: compose }) as Record<string, unknown>;
+  return { files: moved(paths), ...(envFiles === undefined ? {} : { 'env-file': moved(envFiles) }), ...rest } as Json;
+}

@@ -1,0 +1,32 @@
+// A Compose project as a scenario has deployed it.
+
+/** A port that a service publishes on each of its hosts. */
+export interface DeployedPort {
+  /** The host's address at which it listens; empty for all. */
+  readonly address: string;
+  /** 0 if the engine chooses it. */
+  readonly published: number;
+  readonly target: number;
+  readonly protocol: string;
+}
+
+/** One service. */
+export interface DeployedService {
+  readonly name: string;
+  readonly image: string;
+  /** Whether another service waits for it to end. */
+  readonly isJob: boolean;
+  readonly containers: readonly { readonly name: string; readonly host: string }[];
+  readonly ports: readonly DeployedPort[];
+  /** The engine's names of its networks. */
+  readonly networks: readonly string[];
+  readonly dependsOn: readonly string[];
+}
+
+/** What the key `compose` deploys. */
+export interface Deployment {
+  readonly project: string;
+  readonly services: readonly DeployedService[];
+  /** So many of the scenario's first steps deploy it. */
+  readonly stepCount: number;
+}
