@@ -527,6 +527,9 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
+      '@netreel/explore':
+        specifier: workspace:*
+        version: link:../explore
       '@netreel/guests':
         specifier: workspace:*
         version: link:../guests

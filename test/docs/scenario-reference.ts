@@ -3,6 +3,7 @@
 import { scenarioSchema } from '@netreel/scenario';
 import ts from 'typescript-syntax';
 import { FAULT_PARAMETERS } from '../../packages/scenario/src/fault-keys.js';
+import { HOST_PATTERNS_FOR_PROGRAMS, PROGRAM_PATTERNS } from '../../packages/world/src/search/program-patterns.js';
 import { FAULT_PATTERNS, FAULT_TABLE } from '../../packages/scenario/src/fault-kinds.js';
 import { sourceOf, visit } from '../tidy/tree.js';
 import { code, escaped, table } from './markdown.js';
@@ -43,10 +44,14 @@ export function faultReference(): string {
     [code(`${name}: ${example}`), description, parameters.map(code).join(', ') || 'none']);
   const patterns = FAULT_PATTERNS.map(({ name, description, needsTwoHosts }) =>
     [code(name), `${description}${needsTwoHosts ? '. Needs two hosts' : ''}`]);
+  const forPrograms = PROGRAM_PATTERNS.map(({ name, description, needs, isOptional }) =>
+    [code(name), `${description}${needs ? `. Needs ${needs[0]}` : ''}${isOptional ? '. Only if it is named' : ''}`]);
   return ['## Kinds', table(['Example', 'Effect', 'Parameters'], kinds),
     '## Parameters', keyTable(others.filter(([key]) => isParameter(key))),
     '## Selectors and duration', keyTable(others.filter(([key]) => !isParameter(key))),
-    '## What a search draws', table(['Name in `explore.kinds`', 'Fault'], patterns)].join('\n\n');
+    '## What a search draws', 'For hosts:', table(['Name in `explore.kinds`', 'Fault'], patterns),
+    `For programs, beside ${Object.keys(HOST_PATTERNS_FOR_PROGRAMS).map(code).join(', ')}:`,
+    table(['Name in `explore.kinds`', 'Fault'], forPrograms)].join('\n\n');
 }
 
 export function checkReference(): string {

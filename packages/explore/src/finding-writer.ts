@@ -4,9 +4,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { shareElsewhere } from '@netreel/share';
 import { quirks } from '@netreel/sim';
-import { type WrittenStep, isSeed } from '@netreel/world';
+import { scheduleLines, scheduleOf } from './finding-lines.js';
 import type { FindingRecord } from './search-record.js';
-import type { Finding } from './search.js';
+import type { Finding } from './triage.js';
 import { type WrittenScenario, writeScenario } from './written.js';
 
 export class FindingWriter {
@@ -25,14 +25,13 @@ export class FindingWriter {
     const { shared: _shared, share, ...content } = this.written.with(trial, seed);
     const folders = share === undefined ? {} : { share: shareElsewhere(share, this.scenario, file) };
     const scenario = writeScenario({ ...content, ...folders }, [
-      `${failure.check}: ${failure.detail}`.slice(0, 300),
+      `${failure.check}: ${failure.detail}`.split('\n')[0]!.slice(0, 300),
       ...bugs.map((bug) => `Known bug ${bug.name} (${bug.source}): ${bug.description}.`),
       `Found by netreel explore ${this.scenario} in run ${run}; shrunk from ${drawn} steps in ${shrinkRuns} runs.`,
     ]);
     mkdirSync(this.folder, { recursive: true });
     writeFileSync(file, scenario);
-    const schedule = trial.meanwhile.filter((step) => !isSeed(step));
-    return { ...failure, name, bugs, schedule, scheduleLines: schedule.map(lineOf), file, scenario,
+    return { ...failure, name, bugs, schedule: scheduleOf(trial), scheduleLines: scheduleLines(trial), file, scenario,
       foundAfterRuns: after, shrinkRuns, ...(unfinished === undefined ? {} : { unfinished }) };
   }
 
@@ -50,16 +49,4 @@ export class FindingWriter {
 /** Text as a file name; empty if it has no Latin letter or digit. */
 export function slugOf(text: string): string {
   return text.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '').slice(0, 70);
-}
-
-/** `at 12s    host1: docker restart web`. */
-function lineOf({ at, ...step }: WrittenStep): string {
-  const [[what, value] = ['', '']] = Object.entries(step);
-  return `at ${String(at).padEnd(6)} ${what}: ${unquoted(value)}`;
-}
-
-function unquoted(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(unquoted).join(', ')}]`;
-  if (typeof value !== 'object' || value === null) return String(value);
-  return `{ ${Object.entries(value).map(([key, each]) => `${key}: ${unquoted(each)}`).join(', ')} }`;
 }

@@ -4,6 +4,7 @@ import type { CutOffRows } from '@netreel/guests';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
 import type { WatchOrder } from './drill/watch.js';
+import type { SimTime } from '@netreel/sim';
 import { type Branch, runTrial } from './trial.js';
 import type { Phase } from './phases.js';
 import type { FailureSignature, Verdict } from './verdict.js';
@@ -25,6 +26,10 @@ export interface Job {
   readonly inventory?: true;
   /** The trial is a run of a drill, and the verdict has an observation. */
   readonly drill?: WatchOrder;
+  /** The verdict says when the servers are up in this span, and what runs at its end. */
+  readonly survey?: readonly [SimTime, SimTime];
+  /** The verdict has a sample of the moments in this span, from the first `meanwhile` step on. */
+  readonly moments?: readonly [SimTime, SimTime];
   /** Wall time that each of its schedules may take. */
   readonly limitMs?: number;
 }

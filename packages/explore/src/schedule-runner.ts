@@ -5,16 +5,10 @@ import { Deadline } from './deadline.js';
 import type { WorkerPool } from './pool/worker-pool.js';
 import type { Job, Report } from './job.js';
 import { ResultCache } from './result-cache.js';
-import type { Phase } from './phases.js';
-import { type FailureSignature, isSame, isTimedOut } from './verdict.js';
+import { type FailureSignature, type Verdict, isSame, isTimedOut } from './verdict.js';
 import type { WrittenScenario } from './written.js';
 
-export interface RunOptions {
-  /** The trial ends as soon as this failure occurs. */
-  readonly until?: FailureSignature;
-  /** The phases of a trial with several schedules. */
-  readonly phases?: readonly Phase[];
-  readonly inventory?: true;
+export interface RunOptions extends Pick<Job, 'until' | 'phases' | 'inventory' | 'survey' | 'moments'> {
   /** Called when a worker is free. If it returns false, the trial is skipped. */
   readonly isWanted?: () => boolean;
 }
@@ -54,6 +48,13 @@ export class ScheduleRunner {
     if (!('refused' in report) && isTimedOut(report)) return isOwnLimit ? report : undefined;
     this.cache?.keep(key, report);
     return report;
+  }
+
+  /** For a trial that must be valid. */
+  async verdictOf(trial: Trial, options: RunOptions = {}): Promise<Verdict | undefined> {
+    const report = await this.run(trial, options);
+    if (report === undefined || !('refused' in report)) return report;
+    throw new Error(`the search drew an invalid scenario: ${report.refused}`);
   }
 
   async fails(trial: Trial, signature: FailureSignature): Promise<boolean> {

@@ -4,9 +4,10 @@ import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
 import { executeBatch } from './pool/executor.js';
 import { type WorkerPool, localPool, poolOf } from './pool/worker-pool.js';
 import { likelihoods } from './likelihood.js';
-import { type Finding, Search, type SearchHost } from './search.js';
+import { Search, type SearchHost } from './search.js';
 import { SHRINK_RUNS_MAX } from './shrinker.js';
 import { shareOf } from './share.js';
+import type { Finding } from './triage.js';
 import { WrittenScenario, writeScenario } from './written.js';
 
 const text = `

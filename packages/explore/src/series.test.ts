@@ -1,5 +1,5 @@
 import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
-import { type LabSpec, SECOND } from '@netreel/sim';
+import { SECOND } from '@netreel/sim';
 import { clusterOf, momentOf, repairs } from '@netreel/world';
 import { runJob } from './job.js';
 import { Series, SeriesLength } from './series.js';
@@ -52,21 +52,6 @@ it('repairs wait for an engine that is still starting', () => {
   const running = [['host1', 'aa'], ['host2', 'bb']] as const;
   expect(runJob({ scenario, files: {}, phases: [{ ...phases[0]!, running }] }))
     .toMatchObject({ series: { hasRecovered: true } });
-});
-
-it('with programs of the user\'s, only a schedule that needs repairs gets the time for them', () => {
-  const lengthsWith = (kind: string, sharedFolders: unknown[]) => {
-    const source = new ScenarioText('series.yaml', text('').replace('KIND', kind).replace('[move]', '[]'));
-    const written = new WrittenScenario(source, { ...scenarioOf(source).lab, sharedFolders } as LabSpec);
-    const baseline = runJob({ scenario: written.with(written.trial, written.seed), files: {} }) as Verdict;
-    const { trial, phases } = new Series(written, readBudget(source, [0, 0]), baseline).build([], 1, 4);
-    expect(runJob({ scenario: written.with(trial, written.seed), files: {}, phases }))
-      .toMatchObject({ series: { schedules: 3, hasRecovered: true } });
-    return phases.map(({ until }, place) => (until - (phases[place - 1]?.until ?? 10 * SECOND)) / SECOND);
-  };
-  const whole = lengthsWith('loss', [])[0]!;
-  expect(lengthsWith('loss', [{}])).toEqual([whole - 30, whole - 30, whole - 30]);
-  expect(lengthsWith('power-loss', [{}])).toContain(whole);
 });
 
 it('a trial ends when a container that ran before has stopped', () => {

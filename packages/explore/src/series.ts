@@ -1,17 +1,19 @@
 // Several fault schedules run in sequence in one trial, because the set-up is most of a trial's cost. Each schedule
 // gets the recovery time that it would get alone, and switches to its own seed at its first fault.
 
-import { SECOND, type SimTime, parseDuration, writeDuration } from '@netreel/sim';
+import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import { type Budget, type Cluster, type Plan, type Trial, type WrittenStep, clusterAfter, drawPlan, inOrderOfTime,
-  momentOf, pinned, repairs, scheduleOf } from '@netreel/world';
+  isSeed, momentOf, pinned, repairs, scheduleOf, shifted } from '@netreel/world';
 import type { Phase } from './phases.js';
 import type { Verdict } from './verdict.js';
-import type { WrittenScenario } from './written.js';
+import { type WrittenScenario, waitOf } from './written.js';
 
 /** One schedule of a trial. */
 export interface Schedule {
   readonly seed: number;
   readonly plan: Plan;
+  /** Its faults, commands and seeds, as in a trial of its own. */
+  readonly steps: readonly WrittenStep[];
   /** The number of faults and commands in the schedule. */
   readonly drawn: number;
   /** A trial with this schedule only. */
@@ -40,15 +42,17 @@ export class Series {
   constructor(private readonly written: WrittenScenario, private readonly budget: Budget, undisturbed?: Verdict) {
     const { steps, meanwhile } = written.trial;
     const [from, to] = undisturbed?.quiet ?? [0, 0];
-    const isLast = to > from && to - from === parseDuration(String(steps.at(-1)?.['wait'] ?? ''));
+    const isLast = to > from && to - from === waitOf(steps.at(-1) ?? {});
     // Schedules can follow each other only if the set-up is over before the first fault, and no step or final check
     // follows the wait.
     const hasRoom = isLast && from <= budget.between[0] && budget.between[1] < to && meanwhile.length === 0
-      && !written.hasFinalChecks;
+      && !written.hasFinalChecks && !steps.some((step) => 'workload' in step);
     // A fault may be longer than the scenario's own wait.
-    const healedAt = Math.max(to, budget.between[1] + budget.lastingNs[1] + written.settlingNs);
+    const settledAt = Math.max(to, budget.between[1] + budget.lastingNs[1] + written.settlingNs);
     this.waitsAt = from;
-    this.lengthNs = hasRoom ? inSeconds(healedAt - budget.between[0]) + REPAIR_NS : undefined;
+    // Programs cost CPU time for each virtual second. A simulated cluster idles for free, and settles.
+    this.lengthNs = !hasRoom ? undefined : budget.application === undefined
+      ? inSeconds(settledAt - budget.between[0]) + REPAIR_NS : inSeconds(to - budget.between[0]);
   }
 
   /** Whether a trial can have several schedules. */
@@ -58,7 +62,7 @@ export class Series {
 
   /** Builds a trial with the schedules of the seeds `from` to `until - 1`. */
   build(bugs: readonly string[], from: number, until: number,
-    planOf = (seed: number): Plan => drawPlan(this.budget, seed)): SeriesTrial {
+    planOf: (seed: number, isFirst: boolean) => Plan = (seed) => drawPlan(this.budget, seed)): SeriesTrial {
     const { budget, lengthNs = 0 } = this;
     const schedules: Schedule[] = [];
     const phases: Phase[] = [];
@@ -66,24 +70,27 @@ export class Series {
     let cluster: Cluster = budget.cluster;
     let laterNs = 0;
     for (let seed = from; seed < until; seed++) {
-      const plan = planOf(seed);
+      const plan = planOf(seed, seed === from);
       const drawn = scheduleOf({ ...budget, cluster }, plan);
       const first = drawn.length === 0 ? budget.between[0] : momentOf(drawn[0]!);
-      const own = [pinned({ seed }, first), ...drawn];
-      all.push(...own.map((step) => pinned(step, momentOf(step) + laterNs)));
-      cluster = clusterAfter(cluster, drawn);
-      const repaired = this.isPossible ? repairs(drawn, cluster) : [];
+      // An aimed schedule has the seeds of its parent.
+      const own = drawn.some(isSeed) ? drawn : [pinned({ seed }, first), ...drawn];
+      all.push(...own.map((step) => shifted(step, laterNs)));
+      // The schedules of an application undo themselves.
+      const needsRepairs = budget.application === undefined;
+      if (needsRepairs) cluster = clusterAfter(cluster, drawn);
+      const repaired = this.isPossible && needsRepairs ? repairs(drawn, cluster) : [];
       const repairedAt = Math.max(budget.between[0] + laterNs + lengthNs - REPAIR_NS, momentOf(all.at(-1)!) + SECOND);
       all.push(...repaired.map((step) => pinned(step, repairedAt)));
-      // Users' programs cost CPU time for each virtual second. A simulated cluster idles for free, and settles.
-      laterNs += repaired.length === 0 && this.written.sharesFolders ? lengthNs - REPAIR_NS : lengthNs;
+      laterNs += lengthNs;
       const until = budget.between[0] + laterNs;
       const alone = this.trial(bugs, own, budget.between[0] + lengthNs);
       const steps = all.length;
       const together = (): Trial | undefined =>
         (steps === own.length ? undefined : this.trial(bugs, all.slice(0, steps), until));
       // `together` is built lazily: only the last schedule and failed ones need it.
-      schedules.push({ seed, plan, drawn: drawn.length, alone, get together() { return together(); } });
+      schedules.push({ seed, plan, steps: own, drawn: own.filter((step) => !isSeed(step)).length, alone,
+        get together() { return together(); } });
       phases.push({ until, running: cluster.containers.map(({ host, name }) => [host, name]) });
     }
     const { alone, together = alone } = schedules.at(-1)!;
@@ -116,9 +123,11 @@ export class SeriesLength {
   }
 
   /** Sets `count` from the last generation only, because the bugs that earlier ones found are switched off. */
-  adapt(): void {
+  adapt(hasPrograms = false): void {
     const perEarlyEnd = Math.round(this.schedules / Math.max(this.ended, 1));
-    if (this.schedules > 0) this.count = Math.min(SCHEDULES_MAX, Math.max(1, perEarlyEnd));
+    if (this.schedules > 0) {
+      this.count = Math.min(hasPrograms ? SCHEDULES_WITH_PROGRAMS_MAX : SCHEDULES_MAX, Math.max(1, perEarlyEnd));
+    }
     this.schedules = 0;
     this.ended = 0;
   }
@@ -126,3 +135,5 @@ export class SeriesLength {
 
 /** With this many schedules, the set-up is a small part of a trial. */
 const SCHEDULES_MAX = 24;
+/** Only the first schedule of a trial can be aimed. */
+const SCHEDULES_WITH_PROGRAMS_MAX = 4;

@@ -1,6 +1,7 @@
 // Works on one failure: finds the known bugs that it needs, then the smallest trial that still has it.
 
-import { type Shrinking, type Trial, isSeed, shrunk, withFewerBugs } from '@netreel/world';
+import { type Budget, type Shrinking, type Trial, aimedAgain, endOf, inOrderOfTime, isSeed, labelOf,
+  momentOf, shrunk, undoOf, withFewerBugs } from '@netreel/world';
 import type { ScheduleRunner } from './schedule-runner.js';
 import type { Failure } from './verdict.js';
 
@@ -22,7 +23,7 @@ export class Shrinker {
   runs = 0;
 
   constructor(private readonly runner: ScheduleRunner, private readonly failure: Failure,
-    private readonly host: ShrinkHost) {}
+    private readonly host: ShrinkHost, private readonly budget?: Budget) {}
 
   /** The failing trial with only the bugs that the failure needs, possibly under another seed. */
   async attribute(trial: Trial): Promise<Trial> {
@@ -39,9 +40,45 @@ export class Shrinker {
   }
 
   /** A candidate has to pass with its bugs fixed; otherwise shrinking could slip to another cause. */
-  shrink(trial: Trial): Promise<Trial> {
-    return this.follow(shrunk(trial, this.failure.isStep === true), async (candidate) => await this.fails(candidate)
-      && (trial.bugs.length === 0 || !await this.fails({ ...candidate, bugs: [] })));
+  async shrink(trial: Trial): Promise<Trial> {
+    const isInBounds = this.boundsOf(trial);
+    const test = async (candidate: Trial): Promise<boolean> => isInBounds(candidate) && await this.fails(candidate)
+      && (trial.bugs.length === 0 || !await this.fails({ ...candidate, bugs: [] }));
+    const keepsSteps = this.failure.isStep === true || this.budget?.application !== undefined;
+    let best = await this.follow(shrunk(trial, keepsSteps), test);
+    for (;;) {
+      const aimed = await this.aimedWithFewer(best, test);
+      if (aimed === undefined) return best;
+      best = await this.follow(shrunk(aimed, keepsSteps), test);
+    }
+  }
+
+  /** Rounding must not move a fault of an application into the set-up or the quiet phase. */
+  private boundsOf({ meanwhile }: Trial): (candidate: Trial) => boolean {
+    if (this.budget?.application === undefined) return () => true;
+    const from = Math.min(this.budget.between[0], ...meanwhile.map(momentOf));
+    const to = Math.max(this.budget.application.healedAt, ...meanwhile.map(endOf));
+    return (candidate) => candidate.meanwhile.every((step) => momentOf(step) >= from && endOf(step) <= to
+      && undoOf(step).every((undo) => momentOf(undo) > momentOf(step)));
+  }
+
+  /** An aimed fault misses once an earlier one is gone. So it is aimed again, in a run without the earlier one. */
+  private async aimedWithFewer(trial: Trial, test: typeof this.fails): Promise<Trial | undefined> {
+    const { budget } = this;
+    const faults = trial.meanwhile.filter((step) => !isSeed(step));
+    const step = faults.filter((each) => labelOf(each) !== undefined).at(-1);
+    if (budget === undefined || step === undefined) return undefined;
+    for (const earlier of faults.slice(0, faults.indexOf(step))) {
+      if (this.runs++ >= SHRINK_RUNS_MAX || this.host.isInterrupted()) break;
+      const rest = trial.meanwhile.filter((each) => each !== earlier && each !== step);
+      const past = rest.filter((each) => momentOf(each) < momentOf(step));
+      const report = await this.runner.run({ ...trial, meanwhile: past }, { moments: budget.between });
+      const moments = report === undefined || 'refused' in report ? [] : report.moments ?? [];
+      const failing = await this.firstFailing(moments.filter(({ label }) => label === labelOf(step)).map((moment) =>
+        ({ ...trial, meanwhile: inOrderOfTime([...rest, aimedAgain(step, moment, budget)]) })), test);
+      if (failing !== undefined) return failing;
+    }
+    return undefined;
   }
 
   private readonly fails = (trial: Trial): Promise<boolean> => this.runner.fails(trial, this.failure);

@@ -1,18 +1,19 @@
 // One trial of a search: a scenario that runs without a recorded history and is evaluated by the usual checks.
 
-import { NodeMaker } from '@netreel/host';
+import { type Guests, NodeMaker } from '@netreel/host';
 import { type CutOffRows, CutOffs, labGuests } from '@netreel/guests';
 import { type AnyRecord, BrokenAssertion, type SimTime, Underlay, formatTime } from '@netreel/sim';
 import { type ReachFilter, judgeReach, surveyReach } from '@netreel/reach';
 import { CaveatCollector, Judge, type LabFold, liveLab } from '@netreel/views';
-import { type Ending, ForkedOperator, type Operator, type Scenario, ScenarioOperator, type Step, World,
-  isAnswerEvent } from '@netreel/world';
+import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
+  type Step, World, isAnswerEvent, sideBySide } from '@netreel/world';
 import { questionsOf } from '@netreel/lab';
-import { DrillWatch, type WatchOrder } from './drill/watch.js';
-import { CoverageProbe, type Features } from './guidance/probe.js';
-import { inventoryOf } from './inventory.js';
-import { type Phase, Phases } from './phases.js';
-import { type Failure, type FailureSignature, TIMED_OUT, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
+import { DrillWatch } from './drill/watch.js';
+import { faultSpanOf } from './fault-span.js';
+import type { Job } from './job.js';
+import { Phases } from './phases.js';
+import { TrialProbes } from './trial-probes.js';
+import { type Failure, TIMED_OUT, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
 
 /** From `at` on, random numbers come from `seed`. */
 export interface Branch {
@@ -20,17 +21,17 @@ export interface Branch {
   readonly seed: number;
 }
 
-export interface TrialOptions {
+export type TrialOptions = Omit<Job, 'scenario' | 'files'>;
+
+/** What a trial is made with, beside its scenario. */
+export interface TrialParts {
   readonly branch?: Branch | undefined;
-  /** The trial ends as soon as this failure occurs. */
-  readonly until?: FailureSignature | undefined;
-  readonly phases?: readonly Phase[] | undefined;
   /** The recorded kills of the run whose past this trial repeats. */
   readonly cutOffs?: CutOffRows | undefined;
-  readonly inventory?: true;
-  readonly drill?: WatchOrder | undefined;
-  /** Wall time that each schedule may take. */
-  readonly limitMs?: number | undefined;
+  /** For a lab that a function acts on: its operator, its guests, and the recorder of its history. */
+  readonly beside?: Operator;
+  readonly guests?: Guests;
+  readonly sink?: CommitSink;
 }
 
 /**
@@ -41,11 +42,10 @@ const kept: { world?: World } = {};
 
 /** Runs a scenario to its end. Apart from a time-out, the verdict is a function of the scenario and the options. */
 export function runTrial(scenario: Scenario, options: TrialOptions = {}): Verdict {
-  const { branch, cutOffs, inventory } = options;
-  const run = new TrialRun(scenario, branch, cutOffs);
+  const run = new TrialRun(scenario, options);
   const verdict = run.finish(options);
   run.close();
-  return inventory === true ? { ...verdict, inventory: inventoryOf(run.fold) } : verdict;
+  return verdict;
 }
 
 /** A trial in progress. It can run up to a moment before its `meanwhile` steps are chosen. */
@@ -55,35 +55,36 @@ export class TrialRun {
   private readonly scenario: Scenario;
   private readonly operator: ScenarioOperator;
   private readonly driver: Operator;
-  private readonly maker: NodeMaker;
-  private readonly world: World;
+  readonly maker: NodeMaker;
+  readonly world: World;
   private readonly judge: Judge;
   private readonly caveats: CaveatCollector;
   readonly fold: LabFold;
-  /** The probe starts at the first fault, since the set-up has the same coverage in every trial. */
-  private probe: CoverageProbe | undefined;
+  private probes: TrialProbes | undefined;
   private readonly lookaheadNs: number;
 
-  constructor(given: Scenario, private readonly branch?: Branch, private readonly cutOffs?: CutOffRows) {
+  constructor(given: Scenario, private readonly parts: TrialParts = {}) {
+    const { branch, cutOffs, beside, guests, sink } = parts;
     this.meanwhile = [...given.meanwhile ?? []];
     const scenario = this.scenario = { ...given, meanwhile: this.meanwhile };
-    this.operator = new ScenarioOperator(scenario);
-    this.driver = branch === undefined ? this.operator : branched(scenario, this.operator, branch);
-    const maker = this.maker =
-      new NodeMaker(labGuests(new CutOffs(cutOffs, cutOffs && branch?.at)));
+    this.operator = new ScenarioOperator(scenario, beside === undefined ? 0 : STEP_CALLS_FROM);
+    this.driver = beside !== undefined ? sideBySide(beside, this.operator)
+      : branch === undefined ? this.operator : branched(scenario, this.operator, branch);
+    const maker = this.maker = new NodeMaker(guests ?? labGuests(new CutOffs(cutOffs, cutOffs && branch?.at)));
     // `never` and `sometimes` can match any record. The other checks need few, so the rest are not created.
-    const asksForRecords = (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
+    const asksForRecords = sink !== undefined || (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.caveats = new CaveatCollector(scenario.lab);
     this.world = new World(scenario.lab, {
       become: (machine) => maker.become(machine),
       recording: asksForRecords
-        || ((event) => this.probe !== undefined || isAnswerEvent(event) || judge.watches(event)
+        || ((event) => this.probes?.watches(event) === true || isAnswerEvent(event) || judge.watches(event)
           || CaveatCollector.watches(event)),
       sink: (commit, node) => {
+        sink?.(commit, node);
         this.caveats.see(commit, node);
         for (const record of commit.records) {
           judge.see({ node, record });
-          if (record.kind === 'event') this.probe?.event(node, record.body.type);
+          this.probes?.see(node, record);
         }
       },
       onMessage: (record, node) => { if (!asksForRecords && judge.watches(record.body)) judge.see({ node, record }); },
@@ -110,14 +111,29 @@ export class TrialRun {
     this.meanwhile.push(...steps);
   }
 
+  /** Starts what watches the rest of the trial. `finish` does so unless its caller has. */
+  begin(options: TrialOptions): TrialProbes {
+    const { fold, maker, lookaheadNs } = this;
+    return this.probes ??= new TrialProbes({ fold, maker, lookaheadNs, firstStepAt: this.meanwhile[0]?.at }, options);
+  }
+
+  /** Executes the next window. `begun` is the number of the trial's current schedule. */
+  advance(begun = 1): Ending | undefined {
+    this.probes?.before(this.world.until, this.nextAt(), begun);
+    const ending = this.step();
+    this.probes?.windowEnded(this.world.until);
+    return ending;
+  }
+
   finish(options: TrialOptions): Verdict {
-    const { world, maker, judge, operator: { results } } = this;
+    const { world, maker, judge, operator: { results }, scenario } = this;
+    const probes = this.begin(options);
     const watch = options.drill && new DrillWatch(options.drill, { world, maker, judge, results });
-    const judged = this.judgeToEnd(options, watch);
+    const verdict = this.judgeToEnd(options, watch);
     const observation = watch?.observation();
-    const verdict = observation === undefined ? judged : { ...judged, observation };
     const caveats = this.caveats.groups();
-    return caveats.length === 0 ? verdict : { ...verdict, caveats };
+    return { ...verdict, ...probes.end(), ...(observation && { observation }), ...(caveats.length > 0 && { caveats }),
+      ...(options.inventory && { span: faultSpanOf(results.filter(({ index }) => index < scenario.steps.length)) }) };
   }
 
   private judgeToEnd({ until, phases: given, limitMs = Infinity }: TrialOptions, watch?: DrillWatch): Verdict {
@@ -125,8 +141,6 @@ export class TrialRun {
     const { scenario, operator, world, judge } = this;
     const phases = given === undefined ? undefined : new Phases(given, judge, this.fold);
     let ending: Ending | undefined;
-    const features: Features[] = [];
-    const probedFrom = (until === undefined && watch === undefined ? this.meanwhile[0]?.at : undefined) ?? Infinity;
     try {
       while (ending === undefined) {
         const next = this.nextAt();
@@ -136,10 +150,7 @@ export class TrialRun {
           return this.aborted({ ...TIMED_OUT, detail: `the run was still at ${formatTime(world.until)} after its limit `
             + `of ${Math.ceil(limitMs / 1000)} s of wall time` }, phases);
         }
-        if (next + this.lookaheadNs > probedFrom) this.probe ??= new CoverageProbe(this.fold);
-        if (this.probe !== undefined && features.length + 1 < (phases?.begun ?? 1)) features.push(this.probe.take());
-        ending = this.step();
-        this.probe?.windowEnded(world.until);
+        ending = this.advance(phases?.begun);
         if (until !== undefined && judge.violations().some(({ name, detail, trouble = kindOf(detail) }) =>
           isSame(until, { check: name, trouble }))) break;
       }
@@ -150,17 +161,16 @@ export class TrialRun {
     }
     operator.abandon(world.until);
     kept.world = world;
-    if (this.probe !== undefined) features.push(this.probe.take());
     for (const moment of questionsOf(scenario, [], world.until).moments) judge.add(moment);
     if (phases === undefined) {
       const judgements = [...judge.end(world.until),
         ...judgeReach(operator.results, (at, filter) => this.reachAt(at, filter))];
-      return { ...verdictOf(scenario, operator.results, ending ?? 'done', judgements, world.until), features };
+      return verdictOf(scenario, operator.results, ending ?? 'done', judgements, world.until);
     }
     if (ending !== undefined) phases.isOver(world.until);
     const { begun: schedules, hasRecovered } = phases;
     return { ...verdictOf({ ...scenario, steps: [], meanwhile: [] }, [], 'done', judge.end(world.until), world.until),
-      features, series: { schedules, hasRecovered } };
+      series: { schedules, hasRecovered } };
   }
 
   close(): void {
@@ -169,7 +179,7 @@ export class TrialRun {
 
   /** Probes would change the trial, so it is repeated for them. */
   private reachAt(at: SimTime, filter: ReachFilter): ReturnType<typeof surveyReach> {
-    const copy = new TrialRun(this.scenario, this.branch, this.cutOffs);
+    const copy = new TrialRun(this.scenario, this.parts);
     try {
       copy.runUntil(at);
       return surveyReach(copy.world, copy.maker.nodes, filter);

@@ -2,11 +2,13 @@
 
 import type { SimTime } from '@netreel/sim';
 import type { CaveatGroup, Judgement } from '@netreel/views';
-import type { Ending, Scenario, StepResult } from '@netreel/world';
+import type { Ending, Moment, Scenario, StepResult } from '@netreel/world';
 import { evaluateSteps } from '@netreel/lab';
 import type { Observation } from './drill/watch.js';
+import { type FaultSpan, longestWait } from './fault-span.js';
 import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';
+import type { SurveyResult } from './survey.js';
 
 /** Failures with equal signatures are of the same kind. */
 export interface FailureSignature {
@@ -24,6 +26,8 @@ export interface Failure extends FailureSignature {
   readonly recoveredAt?: SimTime;
   /** Set if a step failed and not a check of the lab. */
   readonly isStep?: true;
+  /** Set for a command or a check that looks once, and might hold if it came later. */
+  readonly isFinal?: true;
 }
 
 export interface Verdict {
@@ -39,7 +43,12 @@ export interface Verdict {
   readonly series?: { readonly schedules: number; readonly hasRecovered: boolean };
   /** What each schedule covered. */
   readonly features?: readonly Features[];
+  /** With an inventory come the room for faults, and whether any guest ran. */
   readonly inventory?: Inventory;
+  readonly span?: FaultSpan;
+  readonly ranPrograms?: boolean;
+  readonly survey?: SurveyResult;
+  readonly moments?: readonly Moment[];
   /** Set for a run of a drill that reached the end of its wait. */
   readonly observation?: Observation;
   /** What the verdict does not cover; absent for nothing. */
@@ -65,7 +74,8 @@ export function verdictOf(scenario: Scenario, results: readonly StepResult[], en
     .map(({ name, detail, trouble = kindOf(detail), at = until, recoveredAt }): Failure =>
       ({ check: name, trouble, detail, at, ...(recoveredAt === undefined ? {} : { recoveredAt }) }));
   // Shrinking renumbers steps, so a signature omits the number.
-  const failures = [...lab, ...steps].map((each) => ({ ...each, check: each.check.replace(/^step \d+: /, '') }));
+  const failures = [...lab, ...steps].map((each) => ({ ...each, check: each.check.replace(/^step \d+: /, ''),
+    ...(/^(step \d+:|eventually|every step) /.test(each.check) && { isFinal: true } as const) }));
   const coverage = judgements.filter(isSometimes);
   return { failures, reached: coverage.filter(({ held }) => held).map(({ name }) => name),
     missed: coverage.filter(({ held }) => !held).map(({ name }) => name), virtualNs: until,
@@ -90,14 +100,7 @@ function troubleOf(name: string, detail: string, results: readonly StepResult[])
   }).join('; ');
 }
 
-function withoutNumbers(text: string): string {
+/** The start of a text, without its numbers and ids. */
+export function withoutNumbers(text: string): string {
   return text.replace(/\b[0-9a-z]*\d[0-9a-z.]*\b/g, '…').slice(0, 80);
-}
-
-function longestWait(results: readonly StepResult[]): readonly [SimTime, SimTime] {
-  let longest: readonly [SimTime, SimTime] = [0, 0];
-  for (const { step, startedAt, endedAt } of results) {
-    if (step.kind === 'wait' && endedAt - startedAt > longest[1] - longest[0]) longest = [startedAt, endedAt];
-  }
-  return longest;
 }

@@ -1,9 +1,10 @@
 // A scenario file in the form that a search modifies, and the writer of the resulting files.
 
-import { type Json, type LabSpec, type QuirkName, SECOND, hostProfile, isFixed, quirkNames } from '@netreel/sim';
-import type { Trial } from '@netreel/world';
+import { type Json, type LabSpec, type QuirkName, SECOND, hostProfile, isFixed, quirkNames,
+  writeDuration } from '@netreel/sim';
+import { type Trial, type WrittenStep, asWritten } from '@netreel/world';
 import { Document, isCollection, isSeq, visit } from 'yaml';
-import { exploreShape, hostNames, type ScenarioText } from '@netreel/scenario';
+import { exploreShape, hostNames, readDuration, type ScenarioText } from '@netreel/scenario';
 
 type File = { readonly [key: string]: Json };
 
@@ -25,15 +26,15 @@ export class WrittenScenario {
 
   /** The seed that holds until a step sets another. */
   readonly seed: number;
-  /** Whether the scenario shares folders, and so may run a user's programs. */
-  readonly sharesFolders: boolean;
+  /** The scenario's file, for messages. */
+  readonly name: string;
   private readonly bugs: readonly QuirkName[];
 
   /** `lab` is the lab that was read from `source`. */
-  constructor(source: ScenarioText, lab: LabSpec) {
+  constructor(source: Pick<ScenarioText, 'file' | 'value' | 'included'>, lab: LabSpec) {
     this.file = source.value as File;
     this.seed = lab.seed;
-    this.sharesFolders = (lab.sharedFolders ?? []).length > 0;
+    this.name = source.file;
     this.bugs = quirkNames.filter((name) =>
       lab.nodes.some(({ kind }, node) => kind === 'host' && !isFixed(lab, name, hostProfile(lab, node))));
     this.files = Object.fromEntries(source.included);
@@ -70,21 +71,41 @@ export class WrittenScenario {
     return { bugs: this.bugs, hosts: hostNames(hosts), steps: steps ?? [], meanwhile: meanwhile ?? [] };
   }
 
+  /** The trial with `ns` more in its longest wait. */
+  withLongerWait(trial: Trial, ns: number): Trial {
+    const lengths = trial.steps.map(waitOf);
+    const place = lengths.indexOf(lengths.reduce((most, each) => Math.max(most, each), 0));
+    return { ...trial, steps: trial.steps.map((step, each) =>
+      (each === place ? { ...step, wait: writeDuration(lengths[place]! + ns) } : step)) };
+  }
+
+  /** Adds `ns` to the longest wait of all later trials. */
+  lengthenWait(ns: number): void {
+    this.file = { ...this.file, steps: this.withLongerWait(this.trial, ns).steps };
+  }
+
   /** The file's contents with `trial` and `seed` put in. */
   with(trial: Trial, seed: number): File {
     const { name, hosts, explore, steps: _steps, meanwhile: _meanwhile, seed: _seed, always, behaviour, ...rest } =
       this.file;
-    const asWritten = trial.bugs.length === this.bugs.length;
-    const bugs: Json | undefined = asWritten ? behaviour : trial.bugs.length === 0 ? 'fixed' : { faithful: trial.bugs };
+    const isAsWritten = trial.bugs.length === this.bugs.length;
+    const bugs: Json | undefined = isAsWritten ? behaviour
+      : trial.bugs.length === 0 ? 'fixed' : { faithful: trial.bugs };
     const settings = typeof hosts === 'object' ? hosts as File : {};
     return {
       name: name!, seed, hosts: Object.fromEntries(trial.hosts.map((host) => [host, settings[host] ?? {}])),
       ...(bugs === undefined ? {} : { behaviour: bugs }), ...rest, steps: trial.steps,
-      ...(trial.meanwhile.length === 0 ? {} : { meanwhile: trial.meanwhile }),
+      ...(trial.meanwhile.length === 0 ? {} : { meanwhile: asWritten(trial.meanwhile) }),
       ...(always === undefined ? {} : { always }),
       ...(explore === undefined ? {} : { explore: budgetOf(explore as File, trial.hosts) }),
     };
   }
+}
+
+/** The length of a wait; 0 for other steps. */
+export function waitOf({ wait }: WrittenStep): number {
+  const ns = wait === undefined ? 0 : readDuration(String(wait));
+  return typeof ns === 'number' ? ns : 0;
 }
 
 /** The `explore` section, restricted to the hosts in `left`. */

@@ -2,14 +2,15 @@
 // time passes, however long the test thinks; once a host has a Docker socket, time goes on with the clock on the wall.
 
 import { setImmediate } from 'node:timers';
-import { type HostNode, NodeMaker } from '@netreel/host';
+import { EXIT, UserError } from '@netreel/errors';
+import { type Guests, type HostNode, NodeMaker } from '@netreel/host';
 import { CutOffs, labGuests } from '@netreel/guests';
 import { OpenDebugging } from '@netreel/debug';
 import { type Closed, Recorder } from '@netreel/lab';
 import { type Journal, LiveLoop, type LiveWorld, failureLog, wallClock } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 import { type LabFold, liveLab } from '@netreel/views';
-import { World } from '@netreel/world';
+import { type CommitSink, World } from '@netreel/world';
 import { HostSockets } from './host-sockets.js';
 import { LabOperator } from './lab-operator.js';
 import { LoopbackPorts } from './loopback-ports.js';
@@ -23,10 +24,31 @@ const BATCHES_A_TURN = 16;
 
 const turn = (): Promise<void> => new Promise((resolve) => { setImmediate(resolve); });
 
+/** The nodes of a lab, and who acts on them. */
+export interface Stage {
+  readonly operator: LabOperator;
+  readonly maker: NodeMaker;
+  readonly world: World;
+  /** Executes the next window. */
+  step(): void;
+  close(): void;
+}
+
+/** A search makes the stage itself, to add its faults and checks. */
+export type StageMaker = (guests: Guests, sink: CommitSink) => Stage;
+
+const plainStage = ({ lab, files }: PlannedLab): StageMaker => (guests, sink) => {
+  const operator = new LabOperator(lab, files);
+  const maker = new NodeMaker(guests);
+  const world = new World(lab, { become: (machine) => maker.become(machine), sink });
+  return { operator, maker, world, step: () => world.step(operator), close: () => maker.close() };
+};
+
 export class Driver {
   readonly operator: LabOperator;
   private readonly maker: NodeMaker;
   private readonly world: World;
+  private readonly stage: Stage;
   private living: Promise<void> | undefined;
   /** Those who wait hear when the lab cannot go on. */
   private readonly rejects = new Set<(error: unknown) => void>();
@@ -37,19 +59,20 @@ export class Driver {
 
   private readonly lab: LabSpec;
 
-  private constructor({ lab, files, images }: PlannedLab, private readonly recorder: Recorder) {
+  private constructor(planned: PlannedLab, private readonly recorder: Recorder, private readonly stageOf?: StageMaker) {
+    const { lab, images } = planned;
     this.lab = lab;
-    this.operator = new LabOperator(lab, files);
-    if (images !== undefined) this.operator.loadImages(images.archive);
     const debugging = new OpenDebugging(lab, () => this.maker.nodes);
-    this.maker = new NodeMaker({ ...labGuests(new CutOffs(), debugging, undefined, nearestPlaces().home),
-      ...(images === undefined ? {} : { programs: images.programs }) });
+    this.stage = (stageOf ?? plainStage(planned))({
+      ...labGuests(new CutOffs(), debugging, undefined, nearestPlaces().home),
+      ...(images === undefined ? {} : { programs: images.programs }) }, recorder.sink);
+    ({ operator: this.operator, maker: this.maker, world: this.world } = this.stage);
     this.maker.onFailure = failureLog();
-    this.world = new World(lab, { become: (machine) => this.maker.become(machine), sink: recorder.sink });
+    if (images !== undefined) this.operator.loadImages(images.archive);
   }
 
-  static async open(planned: PlannedLab, run: string, journal: Journal): Promise<Driver> {
-    return new Driver(planned, await Recorder.open(planned.lab, run, journal));
+  static async open(planned: PlannedLab, run: string, journal: Journal, stageOf?: StageMaker): Promise<Driver> {
+    return new Driver(planned, await Recorder.open(planned.lab, run, journal), stageOf);
   }
 
   /** Asks something of the operator, and lives on until it has told what came of it. */
@@ -76,6 +99,9 @@ export class Driver {
 
   /** The path of a host's Docker socket, which listens from the first time on. */
   async socketOf(node: number): Promise<string> {
+    if (this.stageOf !== undefined) {
+      throw new UserError(EXIT.wrong, 'a lab of explore has no Docker socket: a real client would not repeat its run');
+    }
     if (this.sockets === undefined) {
       this.sockets = new HostSockets(this.lab, this.operator, () => this.loop?.wake(),
         (host, container) => (this.maker.nodes.get(host) as HostNode).runs(container));
@@ -99,7 +125,7 @@ export class Driver {
     this.operator.abandon();
     await this.living;
     this.ports?.end();
-    this.maker.close();
+    this.stage.close();
     await this.recorder.flush();
     await this.recorder.close();
     const { recordCount, frameCount } = this.world;
@@ -121,7 +147,7 @@ export class Driver {
 
   private async liveOn(): Promise<void> {
     for (let batches = 1; this.operator.isAwaited && this.sockets === undefined; batches++) {
-      for (let window = 0; window < WINDOWS_A_BATCH && !this.operator.done(); window++) this.world.step(this.operator);
+      for (let window = 0; window < WINDOWS_A_BATCH && !this.operator.done(); window++) this.stage.step();
       await this.recorder.flush();
       // Whoever was told asks for the next thing before time goes on.
       if (this.operator.tell() || batches % BATCHES_A_TURN === 0) await turn();

@@ -11,7 +11,7 @@ export type { Address, Errno, Files, Operation, Program, RunOptions, Signal, Sus
 export { openRun } from './past.js';
 export type { HostThen, Moment, RecordedRun } from './past.js';
 export { ScenarioFailed, runScenario } from './scenario-run.js';
-export type { ScenarioOutcome } from './scenario-run.js';
+export type { ScenarioOutcome, Vars } from './scenario-run.js';
 export { serve, serveHttp } from './serving.js';
 export type { Answer, HttpAnswer, HttpRequest, Service } from './serving.js';
 export type { EngineTables, Tables } from './tables.js';

@@ -4,7 +4,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Closed, type Outcome, type Paths, createRun, keepBuild, pathsOf } from '@netreel/lab';
-import { type Journal, type RunManifest, fileJournal } from '@netreel/runtime';
+import { type Journal, type RunManifest, fileJournal, memoryJournal } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
 
 /** Recordings without a failure that a process leaves. */
@@ -20,15 +20,16 @@ export class Recording {
   /** What failed in the lab, and was not expected to. */
   private readonly failures = new Set<unknown>();
 
-  private constructor(private readonly paths: Paths, readonly journal: Journal,
+  private constructor(private readonly paths: Paths | undefined, readonly journal: Journal,
     private readonly manifest: RunManifest) {}
 
-  static async begin(lab: LabSpec): Promise<Recording> {
+  /** One that is not kept stays in memory, as those of a search's trials do. */
+  static async begin(lab: LabSpec, isKept = true): Promise<Recording> {
     const paths = nearestPlaces();
-    const journal = fileJournal(paths.runs);
+    const journal = isKept ? fileJournal(paths.runs) : memoryJournal();
     const manifest = await createRun(journal, { name: lab.name, lab }, '', 'embedded', new Date());
-    keepBuild(paths);
-    return new Recording(paths, journal, manifest);
+    if (isKept) keepBuild(paths);
+    return new Recording(isKept ? paths : undefined, journal, manifest);
   }
 
   get run(): string {
@@ -55,7 +56,7 @@ export class Recording {
       virtualNs: until, wallMs: Date.now() - Date.parse(createdAt), events: records, frames, history, checks, caveats };
     await this.journal.finish(run, outcome as never);
     await this.journal.close();
-    if (checks.length === 0) keepNewest(this.paths, run);
+    if (checks.length === 0 && this.paths !== undefined) keepNewest(this.paths, run);
   }
 }
 

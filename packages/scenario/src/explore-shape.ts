@@ -1,11 +1,12 @@
 // What a search may do to a scenario: the key `explore` of its file.
 
-import { DRIVERS, OPERATION_KINDS } from '@netreel/world';
+import { DRIVERS, OPERATION_KINDS, PROGRAM_PATTERNS } from '@netreel/world';
 import { z } from 'zod';
 import { FAULT_PATTERNS } from './fault-kinds.js';
-import { duration, flag, names, oneOf, whole } from './values.js';
+import { duration, flag, names, oneOf, share, whole } from './values.js';
 
-const FAULT_KINDS = FAULT_PATTERNS.map(({ name }) => name);
+/** All that `explore.kinds` can name. */
+export const PATTERNS = [...FAULT_PATTERNS, ...PROGRAM_PATTERNS];
 
 /** Both ends belong to it; one value alone is both. */
 const rangeOf = (value: z.ZodType<number>) =>
@@ -16,17 +17,28 @@ const rangeOf = (value: z.ZodType<number>) =>
 export const exploreShape = z.strictObject({
   faults: rangeOf(whole(0, 1000)).default([1, 6]).describe('Number of faults and operations in a run'),
   between: rangeOf(duration).optional()
-    .describe('When they begin (default: the first half of the longest wait)'),
-  lasting: rangeOf(duration).default([1_000_000_000, 20_000_000_000]).describe('Duration of a fault'),
-  hosts: names.optional().describe('Hosts that faults and daemon restarts hit (default: all)'),
-  kinds: z.array(oneOf(FAULT_KINDS)).default([...FAULT_KINDS]).describe('Kinds of faults (default: all)'),
-  operations: z.array(oneOf(OPERATION_KINDS)).default([...OPERATION_KINDS])
-    .describe('Operations on containers, services, networks and daemons (default: all)'),
+    .describe('When they begin (default: the first half of the longest wait, or of a workload in it)'),
+  lasting: rangeOf(duration).optional()
+    .describe('Duration of a fault (default: 1s to 20s; for programs, up to the quiet phase)'),
+  quiet: duration.optional()
+    .describe('Time without faults before the final steps (default: a third of the wait, and 2m more if they fail)'),
+  targets: names.optional()
+    .describe('Containers, services or KEY=VALUE labels that may be hit (default: all that do not judge the run)'),
+  hosts: names.optional().describe('Hosts that may be hit, with their containers (default: all)'),
+  clocks: z.strictObject({
+    step: duration.optional().describe('Largest step of a host\'s date, forwards or back'),
+    drift: share.refine((ppm) => ppm <= 900_000, 'a drift of 90% at most').optional()
+      .describe('Largest error of a clock\'s rate, such as 1%'),
+  }).optional().describe('Wrong clocks that the programs claim to survive (default: none)'),
+  kinds: z.array(oneOf(PATTERNS.map(({ name }) => name))).optional()
+    .describe('Kinds of faults (default: those for programs if there are any, else those for hosts)'),
+  operations: z.array(oneOf(OPERATION_KINDS)).optional()
+    .describe('Operations on containers, services, networks and daemons (default: those that suit the scenario)'),
   drivers: z.array(oneOf(DRIVERS)).optional()
     .describe('Drivers of the networks that operations create (default: bridge and those of the scenario)'),
   crashes: flag.default(true).describe('Whether crashes of programs are findings (default: true)'),
   steps: z.array(z.record(z.string(), z.unknown())).default([])
-    .describe('Your own operations: steps such as host1: docker restart web'),
+    .describe('Your own operations: steps such as host1: docker restart web, each with an optional undo line'),
 });
 
 export type ExploreShape = z.output<typeof exploreShape>;

@@ -1,7 +1,7 @@
 export { problemsOf } from './checked.js';
 export { readClockTime } from './date.js';
 export { draw } from './draw.js';
-export { readBudget } from './explore-budget.js';
+export { exploreOf, readBudget } from './explore-budget.js';
 export { hostNames } from './expand.js';
 export { faultError, recordName, rulesOf } from './fault-rules.js';
 export type { FaultError, KnownNodes } from './fault-rules.js';
@@ -20,4 +20,4 @@ export { readDuration, readSize } from './spelling.js';
 export { isFlag, readPort } from './values.js';
 export { readTextFile } from './text-file.js';
 export { defaultEngine } from './engine-shape.js';
-export { exploreShape } from './explore-shape.js';
+export { type ExploreShape, exploreShape } from './explore-shape.js';

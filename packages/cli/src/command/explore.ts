@@ -3,15 +3,15 @@
 import { randomUUID } from 'node:crypto';
 import { join, relative } from 'node:path';
 import { type EngineVersion, hasRealImages } from '@netreel/sim';
-import type { Budget } from '@netreel/world';
-import { FindingWriter, ResultCache, Search, SearchLog, WrittenScenario, slugOf, withRecordedRun,
+import { bare } from '@netreel/world';
+import { FindingWriter, ResultCache, Search, SearchLog, WrittenScenario, findingLines, slugOf, withRecordedRun,
   readSearch } from '@netreel/explore';
-import { EXIT, UserError, mustBeWritable, writeUserFile } from '@netreel/errors';
-import { ScenarioText, type Variables, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
+import { EXIT, mustBeWritable, writeUserFile } from '@netreel/errors';
+import { ScenarioText, type Variables, readScenarioFile, scenarioOf } from '@netreel/scenario';
 import { buildKey } from '@netreel/lab';
 import { sharing } from '@netreel/share';
 import { caveatLines } from '../report/caveats.js';
-import { coverageLines, coverageWords, findingLines } from '../report/findings.js';
+import { coverageLines, coverageWords, repeatLines } from '../report/findings.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { poolFor } from './pool.js';
@@ -32,6 +32,8 @@ export interface ExploreOptions extends OnOptions {
   readonly var?: Variables;
   /** Bugs of Docker that no run has: those that are known already make room for others. */
   readonly fixed?: readonly string[];
+  /** The search ends with its first finding. */
+  readonly first?: boolean;
   /** Failures stay as they were found. */
   readonly shrink: boolean;
   /** Whether coverage guides the schedules. */
@@ -80,15 +82,16 @@ export async function exploreCommand(context: CommandContext, file: string, opti
       pace.rest();
       progress.show(() => `shrinking a failure, run ${tries}: ${check}: ${trouble}`);
     } }, { fixedBugs: options.fixed ?? [], asFound: !options.shrink, unguided: !options.guidance,
+    stopAtFirst: options.first === true,
     timeMs: options.time && options.time * 1000, runTimeMs: options.runTime && options.runTime * 1000 });
   try {
-    const budget = await budgetFor(search, source);
+    const budget = await search.prepare(source, context.notice);
     const writer = new FindingWriter(options.out ?? join(context.paths.home, 'found', slug), file, written);
     await search.run(budget, { from: options.seed, count: options.runs }, async (finding) => {
       progress.end();
       const record = options.record ? await withRecordedRun(context, writer.write(finding)) : writer.write(finding);
       log.add(record);
-      write(`${findingLines(finding, record).join('\n')}\n\n`);
+      write(`${[...findingLines(finding), ...repeatLines(record)].join('\n')}\n\n`);
       pace.rest();
     });
     log.write(interrupted ? 'interrupted' : 'finished');
@@ -104,24 +107,6 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     cache.flush();
     await pool.close();
   }
-}
-
-/** What the file declares; where it does not say when, faults begin in the first half of the longest wait. */
-async function budgetFor(search: Search, source: ScenarioText): Promise<Budget> {
-  const { file } = source;
-  const undisturbed = await search.undisturbed();
-  if (undisturbed === undefined) {
-    throw new UserError(EXIT.failed, `${file} did not end within --time, even without any fault`);
-  }
-  const [failure] = undisturbed.failures;
-  if (failure !== undefined) {
-    throw new UserError(EXIT.failed, `${file} fails without any fault: ${failure.check}: ${failure.detail}`);
-  }
-  const [from, to] = undisturbed.quiet;
-  const budget = readBudget(source, [from, from + Math.floor((to - from) / 2)]);
-  if (to > from || budget.between[1] > 0) return budget;
-  throw new UserError(EXIT.wrong, `${file} leaves no time for faults: end it with a wait, such as wait: 60s, or say ` +
-    'explore: { between: [10s, 40s] }');
 }
 
 /** Runs a second, without the time in which failures are made small. */
@@ -150,8 +135,9 @@ class Pace {
   }
 }
 
-function endingLines({ findings, unexplained, coverage, caveats }: Search, pace: Pace, interrupted: boolean): string[] {
-  const lines = coverageLines(coverage);
+function endingLines(search: Search, pace: Pace, interrupted: boolean): string[] {
+  const { findings, unexplained, coverage, caveats } = search;
+  const lines = [...coverageLines(coverage), ...search.lateLines().map((line) => `! ${line}`)];
   for (const [{ check, trouble }, runs] of unexplained) {
     lines.push(`  ${runs} runs failed like this: ${check}: ${trouble}`);
   }
@@ -161,15 +147,17 @@ function endingLines({ findings, unexplained, coverage, caveats }: Search, pace:
   }
   return [...lines, ...caveatLines(caveats),
     `${findings.length === 0 ? '✓ no run failed' : `✗ ${findings.length} found`}: ` +
-    `${pace.runs} runs, ${pace.rate()} a second${interrupted ? ', interrupted' : ''}`];
+    `${search.runs} runs, ${pace.rate()} a second${interrupted ? ', interrupted' : ''}`];
 }
 
-function asJson({ findings, coverage, caveats }: Search, pace: Pace, interrupted: boolean, log: SearchLog): unknown {
+function asJson(search: Search, pace: Pace, interrupted: boolean, log: SearchLog): unknown {
+  const { findings, coverage, caveats, runs } = search;
   const { sometimes, ...covered } = coverage;
-  return { search: log.id, runs: pace.runs, runsPerSecond: Number(pace.rate()), interrupted, coverage: sometimes,
-    covered, caveats, failures: findings.map(({ failure, trial, ...rest }, index) => {
+  return { search: log.id, runs, runsPerSecond: Number(pace.rate()), interrupted, coverage: sometimes,
+    covered, caveats, late: search.lateLines(), failures: findings.map(({ failure, trial, ...rest }, index) => {
       const { file, recordedRun } = log.findings[index]!;
-      return { ...failure, ...rest, schedule: trial.meanwhile, file: relative(process.cwd(), file), recordedRun };
+      return { ...failure, ...rest, schedule: trial.meanwhile.map(bare), file: relative(process.cwd(), file),
+        recordedRun };
     }) };
 }
 

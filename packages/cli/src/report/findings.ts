@@ -2,29 +2,12 @@
 
 import { relative } from 'node:path';
 import { fileWord, netreelLine, runWords } from '@netreel/lab';
-import { formatTime } from '@netreel/sim';
-import type { CoverageSummary, Finding, FindingRecord } from '@netreel/explore';
+import type { CoverageSummary, FindingRecord } from '@netreel/explore';
 
-/** Further steps are left to the file. */
-const STEPS_MAX = 12;
-
-/** One finding: what fails, why, and what it takes. */
-export function findingLines({ drawn, run }: Finding, record: FindingRecord): string[] {
-  const { check, detail, bugs, scheduleLines, shrinkRuns, file, recordedRun, recoveredAt, unfinished } = record;
-  const left = scheduleLines.length;
-  return [
-    `✗ ${check}: ${detail.slice(0, 300)}`,
-    ...bugs.flatMap(({ name, source, description }) => [`  known bug ${name}, ${source}:`, `    ${description}`]),
-    ...(unfinished === 'attribution' ? ['  as found: there was no time to shrink it or to try it without known bugs']
-      : bugs.length === 0 ? ['  no known bug explains it: it also fails with all of them fixed'] : []),
-    ...(unfinished === 'shrinking' ? ['  the time was up before it was fully shrunk'] : []),
-    ...(recoveredAt === undefined ? [] : [`  temporary: the check holds again at ${formatTime(recoveredAt)}`]),
-    `  found in run ${run}${left < drawn ? `; shrunk from ${drawn} steps to ${left} in ${shrinkRuns} runs` : ''}:`,
-    ...scheduleLines.slice(0, STEPS_MAX).map((line) => `    ${line}`),
-    ...(left > STEPS_MAX ? [`    and ${left - STEPS_MAX} more`] : []),
-    `  ${netreelLine('run', fileWord(relative(process.cwd(), file)))}`,
-    ...(recordedRun === undefined ? [] : [`  ${netreelLine('console', ...runWords(recordedRun))}`]),
-  ];
+/** The commands that repeat a finding and show it. */
+export function repeatLines({ file, recordedRun }: FindingRecord): string[] {
+  return [`  ${netreelLine('run', fileWord(relative(process.cwd(), file)))}`,
+    ...(recordedRun === undefined ? [] : [`  ${netreelLine('console', ...runWords(recordedRun))}`])];
 }
 
 /** Short, for the progress line. */

@@ -10,6 +10,11 @@ export interface Subject {
   /** The command that creates it; empty if it came from elsewhere, such as a compose file. */
   readonly line: string;
   readonly networks: readonly string[];
+  /** Of a container: the options of `docker network connect` that it has on its first network, each with a space. */
+  readonly joinOptions?: string;
+  /** Of a service, as the scenario has set it up. A global one has no replicas. */
+  readonly replicas?: number;
+  readonly endpointMode?: string;
 }
 
 export interface Network {

@@ -1,15 +1,17 @@
 // Turns a plan into a schedule: the faults and commands of one run, as steps of a scenario's `meanwhile`.
 
-import { RandomStream, SECOND, writeDuration } from '@netreel/sim';
+import { RandomStream, SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import { GRAIN_NS, type Range, clamped, inGrains, lengthOf, pause, pick } from './choice.js';
 import { clusterAfter, hostOf } from './cluster.js';
 import { type WrittenStep, inOrderOfTime, momentOf, pinned } from './happening.js';
-import { type FaultPattern, drawFault, newsKinds } from './kinds.js';
+import { type Pattern, drawFault, newsKinds } from './kinds.js';
 import { OPERATIONS } from './operations.js';
 import { type Action, type Budget, type Plan, drawPlan } from './plan.js';
 
 /** One operation in this many is typed by two clients at once. */
 const RACING_ONE_IN = 5;
+/** The time that a command gets before it is undone. */
+const COMMAND_NS = 2 * SECOND;
 
 /** A random schedule, in order of time. */
 export function drawSchedule(budget: Budget, seed: number): WrittenStep[] {
@@ -32,27 +34,48 @@ export function scheduleOf(budget: Budget, plan: Plan): WrittenStep[] {
 }
 
 function commandsOf(action: Action, budget: Budget): WrittenStep[] {
-  if ('step' in action) {
-    const { step, seed, at } = action;
-    return [pinned(budget.drawStep?.(step, new RandomStream(seed, 'explore/step')) ?? step, at)];
-  }
+  if ('step' in action) return [ownStepOf(action, budget)];
   if ('fault' in action || !OPERATIONS[action.operation].isPossible(budget)) return [];
   const stream = new RandomStream(action.seed, 'explore/operation');
   const typed = OPERATIONS[action.operation].draw(stream, budget);
   const racing = stream.chance(1, RACING_ONE_IN) ? typed.slice(0, 1) : [];
-  return [...racing, ...typed].map(([afterNs, host, line]) => pinned({ [host]: line }, action.at + afterNs));
+  const healedAt = budget.application?.healedAt;
+  return [...racing, ...typed].map(([afterNs, host, line, undo]) => {
+    if (healedAt === undefined) return pinned({ [host]: line }, action.at + afterNs);
+    const at = Math.min(action.at + afterNs, Math.max(action.at, healedAt - COMMAND_NS));
+    const undoneAt = Math.max(healedAt, at + COMMAND_NS);
+    return pinned({ [host]: line, ...(undo === undefined ? {} : { undo: [pinned({ [host]: undo }, undoneAt)] }) }, at);
+  });
+}
+
+/** One of the user's steps. Its `undo` is a line for the same host, typed after the length of a fault. */
+function ownStepOf({ step, seed, at }: Extract<Action, { step: WrittenStep }>, budget: Budget): WrittenStep {
+  const stream = new RandomStream(seed, 'explore/step');
+  const drawn = pinned(budget.drawStep?.(step, stream) ?? step, at);
+  const { undo } = drawn;
+  if (typeof undo !== 'string') return drawn;
+  const undoneAt = at + healing(lengthOf(stream, budget.lastingNs), at, budget);
+  return { ...drawn, undo: [pinned({ [hostOf(drawn, budget.cluster)!]: undo }, undoneAt)] };
+}
+
+/** The length of a fault that begins at `at`, cut so that it ends in time. */
+export function healing(lengthNs: number, at: SimTime, { application }: Budget): number {
+  const leftNs = Math.floor(((application?.healedAt ?? Infinity) - at) / GRAIN_NS) * GRAIN_NS;
+  return Math.min(lengthNs, Math.max(leftNs, GRAIN_NS));
 }
 
 /** A fault does most while something changes, so three in four are aimed at a command. */
-function faultOf({ fault, victims, at, seed }: Extract<Action, { fault: FaultPattern }>, budget: Budget,
+function faultOf(action: Extract<Action, { fault: Pattern }>, budget: Budget,
   operations: readonly (readonly WrittenStep[])[]): WrittenStep {
+  const { fault, victims, at, seed } = action;
   const stream = new RandomStream(seed, 'explore/fault');
   const lengthNs = lengthOf(stream, budget.lastingNs);
-  const step = (from: number, hosts: readonly string[], ns: number): WrittenStep =>
-    pinned({ fault: { ...drawFault(fault, stream, budget.cluster.hosts, hosts), for: writeDuration(ns) } }, from);
+  const step = (from: number, hosts: readonly string[], ns: number): WrittenStep => pinned({ fault: {
+    ...drawFault(fault, stream, budget, { ...action, victims: hosts }),
+    for: writeDuration(healing(ns, from, budget)) } }, from);
   const commands = operations.flat();
   if (stream.chance(1, 4) || commands.length === 0) return step(at, victims, lengthNs);
-  const reordering = fault.overtakes === true ? overtaking(stream, budget, operations) : undefined;
+  const reordering = 'overtakes' in fault ? overtaking(stream, budget, operations) : undefined;
   if (reordering !== undefined) return reordering;
   const command = pick(stream, commands);
   const host = hostOf(command, budget.cluster) ?? '';
@@ -76,6 +99,7 @@ WrittenStep | undefined {
   // If the fault also covers the last command, only the other kinds of gossip overtake.
   const until = to + stream.below(2) * 2 * SECOND;
   const lengthNs = clamped(until - from, budget.lastingNs);
+  const at = clamped(Math.min(from, until - lengthNs), budget.between);
   return pinned({ fault: { delay: writeDuration(to - from + 2 * SECOND), kind: newsKinds(stream), from: [host],
-    for: writeDuration(lengthNs) } }, clamped(Math.min(from, until - lengthNs), budget.between));
+    for: writeDuration(healing(lengthNs, at, budget)) } }, at);
 }

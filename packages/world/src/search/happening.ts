@@ -1,9 +1,12 @@
 // What happens to a lab while its scenario goes on, as a scenario file writes it under `meanwhile`. A search draws such
 // lists, and makes them simpler: they are data, so whatever a step can do, a search can do, and people can read it.
 
-import { type Json, type SimTime, parseDuration, writeDuration } from '@netreel/sim';
+import { type Json, MILLISECOND, type SimTime, formatTime, parseDuration, writeDuration } from '@netreel/sim';
 
-/** A step in the words of a scenario file. */
+/**
+ * A step in the words of a scenario file. A drawn step may have two more keys, which {@link asWritten} removes: `undo`,
+ * the later steps that undo it, and `aim`, the label of the moment that it is aimed at.
+ */
 export type WrittenStep = { readonly [key: string]: Json };
 
 /** The part of a scenario that a search may change. */
@@ -28,10 +31,41 @@ export function momentOf(step: WrittenStep): SimTime {
 
 /** The step at another moment: `at` comes first, as people read it. */
 export function pinned(step: WrittenStep, at: SimTime): WrittenStep {
-  return { at: writeDuration(at), ...Object.fromEntries(Object.entries(step).filter(([key]) => key !== 'at')) };
+  const text = at % MILLISECOND === 0 ? writeDuration(at) : formatTime(at);
+  return { at: text, ...Object.fromEntries(Object.entries(step).filter(([key]) => key !== 'at')) };
 }
 
 /** In order of time; equal moments stay as they are. */
 export function inOrderOfTime(steps: readonly WrittenStep[]): WrittenStep[] {
   return [...steps].sort((a, b) => momentOf(a) - momentOf(b));
+}
+
+/** The steps that undo a step. They stay in it, so that shrinking cannot remove them alone. */
+export const undoOf = (step: WrittenStep): readonly WrittenStep[] => (step['undo'] ?? []) as readonly WrittenStep[];
+
+/** The step and its undoing, later by `ns`. */
+export function shifted(step: WrittenStep, ns: number): WrittenStep {
+  const undo = undoOf(step).map((each) => shifted(each, ns));
+  return { ...pinned(step, momentOf(step) + ns), ...(undo.length === 0 ? {} : { undo }) };
+}
+
+/** When a step's fault ends; for other steps, their moment. */
+export function endOf(step: WrittenStep): SimTime {
+  return momentOf(step) + (parseDuration(String((step['fault'] as WrittenStep | undefined)?.['for'] ?? '0')) ?? 0);
+}
+
+/** The step without the keys that only a search knows. */
+export const bare = ({ undo: _undo, aim: _aim, ...step }: WrittenStep): WrittenStep => step;
+
+/** Steps as a scenario file has them. What a host undoes at one moment is one line, the last operation first. */
+export function asWritten(steps: readonly WrittenStep[]): WrittenStep[] {
+  const undoing = new Map<string, WrittenStep>();
+  for (const { at, ...command } of [...steps].reverse().flatMap(undoOf)) {
+    const [host, line] = Object.entries(command)[0] as [string, string];
+    const key = `${String(at)} ${host}`;
+    const before = undoing.get(key)?.[host] as string | undefined;
+    if (before?.split('\n').includes(line) === true) continue;
+    undoing.set(key, { at: at!, [host]: before === undefined ? line : `${before}\n${line}`, title: 'Undo' });
+  }
+  return undoing.size === 0 ? steps.map(bare) : inOrderOfTime([...steps.map(bare), ...undoing.values()]);
 }

@@ -2,7 +2,8 @@
 
 import { type RandomStream, SECOND } from '@netreel/sim';
 import { pause, pick } from './choice.js';
-import { type Operation, type Scope, type Typed, freshName, idle, on } from './operation.js';
+import { type Operation, type Scope, type Typed, freshName, idle, on, ownHosts, retried } from './operation.js';
+import { AWAIT_ENGINE } from './repair.js';
 
 interface Plugin {
   readonly unit: string;
@@ -28,12 +29,12 @@ const MAC_PREFIX = '5e:00:00:00:00';
 
 /** A network with a few containers. A plugin has one network, which every host creates. */
 function deployment(stream: RandomStream, driver: string, scope: Scope): readonly Typed[] {
-  const { hosts, networks } = scope.cluster;
+  const { hosts, cluster: { networks } } = scope;
   const isPlugin = driver in PLUGINS;
   const known = networks.find((each) => each.driver === driver);
   const name = isPlugin ? known?.name ?? `${driver}-net` : freshName(stream, 'net');
   const home = (driver === 'overlay' ? known?.host : undefined) ?? pick(stream, hosts);
-  const creators = !isPlugin ? [home] : known === undefined ? hosts : [];
+  const creators = !isPlugin ? [home] : known === undefined ? scope.cluster.hosts : [];
   const create = `docker network create -d ${driver}${driver === 'overlay' ? ' --attachable' : ''} ${name}`;
   return [...creators.map((host): Typed => [0, host, create]),
     ...Array.from({ length: 1 + stream.below(4) }, (): Typed => [pause(stream, 4),
@@ -43,7 +44,7 @@ function deployment(stream: RandomStream, driver: string, scope: Scope): readonl
 }
 
 /** The command on one host, or on several in turn as in a rolling upgrade. */
-function maintenance(stream: RandomStream, { hosts }: Scope, line: () => string): readonly Typed[] {
+function maintenance(stream: RandomStream, hosts: readonly string[], line: () => string): readonly Typed[] {
   const gapNs = pause(stream, 5);
   return stream.shuffled(hosts).slice(0, stream.chance(1, 3) ? ROLLING_HOSTS_MAX : 1)
     .map((host, index) => [index * gapNs, host, line()]);
@@ -53,13 +54,19 @@ function maintenance(stream: RandomStream, { hosts }: Scope, line: () => string)
 const outage = (stream: RandomStream, stop: string, unit: string): string =>
   `${stop}; sleep ${pause(stream, 6) / SECOND}; systemctl start ${unit}`;
 
+/** Starts the engine, and the containers that it has stopped. */
+function startAll(host: string, { cluster }: Scope): string {
+  const names = cluster.containers.filter((each) => each.host === host).map(({ name }) => name);
+  return [`systemctl start docker; ${AWAIT_ENGINE}`, ...names.map((name) => retried(`docker start ${name}`))].join('; ');
+}
+
 /** Deploys the plugin first if the cluster does not use it yet. */
 function onPlugin(line: (stream: RandomStream, plugin: Plugin) => string,
   isSuited: (plugin: Plugin) => boolean = () => true): Operation {
   const suited = ({ drivers }: Scope): string[] =>
     drivers.filter((each) => each in PLUGINS && isSuited(PLUGINS[each]!));
   return on(suited, (stream, driver, scope) => {
-    const typed = maintenance(stream, scope, () => line(stream, PLUGINS[driver]!));
+    const typed = maintenance(stream, scope.hosts, () => line(stream, PLUGINS[driver]!));
     if (scope.cluster.networks.some((each) => each.driver === driver)) return typed;
     return [...deployment(stream, driver, scope),
       ...typed.map(([afterNs, ...command]): Typed => [SET_UP_NS + afterNs, ...command])];
@@ -69,8 +76,9 @@ function onPlugin(line: (stream: RandomStream, plugin: Plugin) => string,
 export const hostOperations = {
   'another-network': on(({ drivers }) => drivers, deployment),
   'restart-engine': {
-    isPossible: () => true,
-    draw: (stream, scope) => maintenance(stream, scope, () => outage(stream, 'systemctl stop docker', 'docker')),
+    isPossible: (scope) => ownHosts(scope).length > 0,
+    draw: (stream, scope) => maintenance(stream, ownHosts(scope), () => outage(stream, 'systemctl stop docker', 'docker'))
+      .map(([afterNs, host, line]) => [afterNs, host, line, startAll(host, scope)]),
   },
   'restart-agent': onPlugin((stream, { unit }) => outage(stream, `systemctl stop ${unit}`, unit)),
   'reset-agent': onPlugin((_stream, { reset, unit }) => `${reset}; systemctl start ${unit}`,

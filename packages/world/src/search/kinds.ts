@@ -1,10 +1,12 @@
 // How a search draws one fault. The patterns themselves are in the table of fault kinds, in packages/scenario.
 
 import type { Json, RandomStream } from '@netreel/sim';
+import type { Application, ClockBounds, Target } from './application.js';
 import { pick } from './choice.js';
+import type { Scope } from './operation.js';
 
 /** A fault in the keys of scenario files. */
-type WrittenFault = { readonly [key: string]: Json };
+export type WrittenFault = { readonly [key: string]: Json };
 
 /** The random choices that a pattern is made of. Each call draws from the fault's stream. */
 export interface FaultChoices {
@@ -20,6 +22,16 @@ export interface FaultChoices {
   gossip(): WrittenFault;
 }
 
+/** What a pattern for programs has beside. */
+export interface ProgramChoices extends FaultChoices {
+  /** The container that the fault hits. */
+  readonly target: Target;
+  /** The names of the other targets. */
+  readonly peers: readonly string[];
+  readonly ownHosts: readonly string[];
+  readonly clocks: ClockBounds;
+}
+
 /** One way to draw a fault. */
 export interface FaultPattern {
   /** Its name in `explore.kinds`. */
@@ -33,6 +45,21 @@ export interface FaultPattern {
   draw(choices: FaultChoices): WrittenFault;
 }
 
+/** One way to draw a fault for the containers of an application. */
+export interface ProgramPattern extends Pick<FaultPattern, 'name' | 'weight'> {
+  readonly description: string;
+  /** Only `explore.kinds` switches it on: a correct program may well give up. */
+  readonly isOptional?: true;
+  /** What the application must have for it, as words for the user and as a test. */
+  readonly needs?: readonly [words: string, has: (application: Application) => boolean];
+  drawFor(choices: ProgramChoices): WrittenFault;
+}
+
+export type Pattern = FaultPattern | ProgramPattern;
+
+/** Faults that reach every container of a host. */
+export const HOST_WIDE: readonly string[] = ['power-loss', 'kill-engine', 'pause', 'neighbour-limit'];
+
 /** Gossip of networks and endpoints: two kinds of broadcasts, and the syncs that repair what they missed. */
 const NEWS = [['TableEntriesSent'], ['NetworkAttachmentsSent'],
   ['TableSyncAsked', 'TableSyncAnswered', 'TableSyncReturned', 'StateSyncAsked', 'StateSyncAnswered',
@@ -44,17 +71,49 @@ export function newsKinds(stream: RandomStream): string[] {
   return NEWS.filter((_, place) => (wanted & (1 << place)) !== 0).flat();
 }
 
-/** The patterns that are possible in a lab of so many hosts. */
-export function kindsFor(kinds: readonly FaultPattern[], hostCount: number): readonly FaultPattern[] {
-  return hostCount > 1 ? kinds : kinds.filter(({ needsTwoHosts }) => needsTwoHosts !== true);
+/** The patterns that are possible in a lab of so many hosts, with this application. */
+export function kindsFor(kinds: readonly Pattern[], hostCount: number, application?: Application): readonly Pattern[] {
+  return kinds.filter((kind) => {
+    if ('drawFor' in kind) return application?.targets.length ? kind.needs?.[1](application) ?? true : false;
+    if (HOST_WIDE.includes(kind.name) && application?.ownHosts.length === 0) return false;
+    return hostCount > 1 || kind.needsTwoHosts !== true;
+  });
 }
 
-/** Draws a fault that hits one of `victims`, a subset of the lab's `hosts`. */
-export function drawFault(pattern: FaultPattern, stream: RandomStream, hosts: readonly string[],
-  victims: readonly string[]): WrittenFault {
+/** The hosts and containers that one plan keeps to. */
+export interface Victims {
+  readonly victims: readonly string[];
+  readonly targets?: readonly Target[];
+}
+
+/** Draws a fault without its duration. In an application's lab, what the fault stops is started again at its end. */
+export function drawFault(pattern: Pattern, stream: RandomStream, scope: Scope, { victims, targets = [] }: Victims):
+WrittenFault {
+  const { application } = scope;
+  if (application === undefined) return (pattern as FaultPattern).draw(choicesOf(stream, scope, victims));
+  const { ownHosts, clocks } = application;
+  if ('draw' in pattern) {
+    const own = victims.filter((host) => ownHosts.includes(host));
+    const hosts = !HOST_WIDE.includes(pattern.name) ? victims : own.length > 0 ? own : ownHosts;
+    return undoing(pattern.draw(choicesOf(stream, scope, hosts)), application);
+  }
+  const target = pick(stream, targets);
+  const peers = [...new Set(application.targets.map(({ name }) => name))].filter((name) => name !== target.name);
+  const hosts = ownHosts.includes(target.host) || ownHosts.length === 0 ? [target.host] : ownHosts;
+  return undoing(pattern.drawFor({ ...choicesOf(stream, scope, hosts), target, peers, ownHosts, clocks }), application);
+}
+
+/** The fault as it hits an application: it starts what it has stopped, and a power loss takes unsynced data. */
+export function undoing(fault: WrittenFault, { hasPrograms }: Application): WrittenFault {
+  return { ...fault, ...('power-loss' in fault && hasPrograms ? { unsynced: 'random' } : {}),
+    ...(['kill', 'power-loss', 'kill-engine'].some((key) => key in fault) ? { restore: true } : {}) };
+}
+
+function choicesOf(stream: RandomStream, { cluster: { hosts }, hosts: allowed }: Scope, victims: readonly string[]):
+FaultChoices {
   const victim = pick(stream, victims);
   const peers = hosts.filter((host) => host !== victim);
-  return pattern.draw({
+  return {
     stream,
     victim,
     pick: (items) => pick(stream, items),
@@ -62,7 +121,7 @@ export function drawFault(pattern: FaultPattern, stream: RandomStream, hosts: re
     sides() {
       const shuffled = stream.shuffled(peers);
       const allies = shuffled.slice(0, stream.below(Math.max(shuffled.length, 1)));
-      const side = hosts.filter((host) => host === victim || allies.includes(host));
+      const side = hosts.filter((host) => host === victim || (allies.includes(host) && allowed.includes(host)));
       return [side, hosts.filter((host) => !side.includes(host))];
     },
     gossip() {
@@ -70,5 +129,5 @@ export function drawFault(pattern: FaultPattern, stream: RandomStream, hosts: re
         { from: [victim], to: [pick(stream, peers)] }];
       return { kind: newsKinds(stream), ...pick(stream, paths) };
     },
-  });
+  };
 }

@@ -1,15 +1,16 @@
 // What an operation is: a generator of the commands that an operator might type at a running cluster.
 
 import { type RandomStream, SIMULATED_PREFIX } from '@netreel/sim';
+import type { Application } from './application.js';
 import type { Cluster } from './cluster.js';
 
-/** A command, and how long after the start of its operation it is typed. */
-export type Typed = readonly [afterNs: number, host: string, line: string];
+/** A command, how long after the start of its operation it is typed, and a line that undoes it. */
+export type Typed = readonly [afterNs: number, host: string, line: string, undo?: string];
 
 /** What operations may touch. */
 export interface Scope {
   readonly cluster: Cluster;
-  /** Hosts whose daemons may be disturbed. */
+  /** The hosts that may be disturbed, or get new containers. */
   readonly hosts: readonly string[];
   /** The address of each host. */
   readonly addresses: Readonly<Record<string, string>>;
@@ -17,6 +18,7 @@ export interface Scope {
   readonly drivers: readonly string[];
   /** Names of images may stand for real ones, which an operation must not pull. */
   readonly hasRealImages?: boolean;
+  readonly application?: Application;
 }
 
 export interface Operation {
@@ -42,5 +44,11 @@ export const simulated = (image: string, { hasRealImages }: Scope): string =>
 
 /** Image and command of a container that only has to exist. */
 export const idle = (scope: Scope): string => `${simulated('busybox', scope)} sleep 1000000`;
+
+/** A line that is tried for some seconds: a swarm may still be electing its leader when the faults have ended. */
+export const retried = (line: string): string => `for try in 1 2 3 4 5 6; do ${line} && break; sleep 2; done`;
+
+/** The hosts on which all containers may be stopped. */
+export const ownHosts = ({ application, hosts }: Scope): readonly string[] => application?.ownHosts ?? hosts;
 
 export const freshName = (stream: RandomStream, stem: string): string => `${stem}-${100 + stream.below(900)}`;

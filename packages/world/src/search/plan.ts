@@ -4,7 +4,7 @@
 import { RandomStream, type SimTime } from '@netreel/sim';
 import { type Range, between, clamped, inGrains, pause, pick, someOf } from './choice.js';
 import type { WrittenStep } from './happening.js';
-import { type FaultPattern, kindsFor } from './kinds.js';
+import { type Pattern, type Victims, kindsFor } from './kinds.js';
 import type { Scope } from './operation.js';
 import { OPERATIONS, type OperationKind } from './operations.js';
 
@@ -15,7 +15,7 @@ export interface Budget extends Scope {
   /** When they begin. */
   readonly between: Range;
   readonly lastingNs: Range;
-  readonly kinds: readonly FaultPattern[];
+  readonly kinds: readonly Pattern[];
   readonly operations: readonly OperationKind[];
   /** The user's own operations. */
   readonly steps: readonly WrittenStep[];
@@ -23,7 +23,7 @@ export interface Budget extends Scope {
   readonly drawStep?: (step: WrittenStep, stream: RandomStream) => WrittenStep;
 }
 
-type Choice = { readonly fault: FaultPattern; readonly victims: readonly string[] }
+type Choice = ({ readonly fault: Pattern } & Victims)
   | { readonly operation: OperationKind } | { readonly step: WrittenStep };
 
 /** `seed` decides the details. */
@@ -40,9 +40,10 @@ const weighted = (choice: Choice, weight = 1): Choice[] => new Array<Choice>(wei
 export function drawPlan(budget: Budget, seed: number): Plan {
   const stream = new RandomStream(seed, 'explore/schedule');
   const victims = someOf(stream, budget.hosts);
-  const faults = someOf(stream, kindsFor(budget.kinds, budget.cluster.hosts.length));
+  const faults = someOf(stream, kindsFor(budget.kinds, budget.cluster.hosts.length, budget.application));
+  const targets = budget.application && { targets: someOf(stream, budget.application.targets) };
   const operations = someOf(stream, budget.operations.filter((kind) => OPERATIONS[kind].isPossible(budget)));
-  const groups: Choice[][] = [faults.flatMap((fault) => weighted({ fault, victims }, fault.weight)),
+  const groups: Choice[][] = [faults.flatMap((fault) => weighted({ fault, victims, ...targets }, fault.weight)),
     [...operations.flatMap((operation) => weighted({ operation }, WEIGHTS[operation])),
       ...budget.steps.map((step) => ({ step }))],
   ].filter((group) => group.length > 0);

@@ -7,7 +7,7 @@ import type { WrittenStep } from './happening.js';
 /** Faults that end what runs on their host. */
 const ENDING = ['power-loss', 'kill-engine'] as const;
 /** An engine that starts again first ends the containers that it finds, which takes ten seconds. */
-const AWAIT_ENGINE = 'until docker volume ls; do sleep 1; done';
+export const AWAIT_ENGINE = 'until docker volume ls; do sleep 1; done';
 
 /** Lines for the hosts on which something may be missing, or too much. `after`: what there should be. */
 export function repairs(drawn: readonly WrittenStep[], after: Cluster): readonly WrittenStep[] {

@@ -3,7 +3,7 @@
 // candidates, best first, and is told the place of the first that failed the same way.
 
 import { type Json, MINUTE, type SimTime } from '@netreel/sim';
-import { type Trial, type WrittenStep, inOrderOfTime, isSeed, momentOf, pinned } from './happening.js';
+import { type Trial, type WrittenStep, inOrderOfTime, isSeed, momentOf, shifted } from './happening.js';
 import { simplerForms } from './simpler.js';
 
 /** Candidates out; in comes the place of the first that still fails, or -1. */
@@ -75,7 +75,7 @@ function* withShorterGaps(trial: Trial, from: SimTime): Shrinking<Trial> {
     const earliest = index === 0 ? from : momentOf(meanwhile[index - 1]!);
     const savedNs = Math.floor((momentOf(meanwhile[index]!) - earliest) / MINUTE) * MINUTE;
     const closer = { ...best,
-      meanwhile: meanwhile.map((step, each) => (each < index ? step : pinned(step, momentOf(step) - savedNs))) };
+      meanwhile: meanwhile.map((step, each) => (each < index ? step : shifted(step, -savedNs))) };
     if (savedNs > 0 && (yield [closer]) === 0) best = closer;
   }
   return best;

@@ -6,18 +6,25 @@ import type { WrittenStep } from './happening.js';
 
 /** Grains that people think in, coarse ones first. */
 const ROUND_NS = [60 * SECOND, 30 * SECOND, 10 * SECOND, 5 * SECOND, SECOND, 500 * MILLISECOND, 100 * MILLISECOND];
+/** A disk that keeps all has no part in the failure. */
+const UNSYNCED = ['kept', 'lost', 'torn', 'random'];
 const SHARES = ['100%', '50%', '10%'];
 
 /** Simplest first. A command line stays as it is. */
 export function simplerForms(step: WrittenStep): WrittenStep[] {
+  // At a round time a step is no longer aimed.
+  const { aim, title: _title, ...unaimed } = step;
   return Object.entries(step).flatMap(([key, value]) => {
-    if (value === undefined) return [];
-    const forms = key === 'at' ? rounder(String(value)) : simplerValues(key, value);
-    return forms.map((form) => ({ ...step, [key]: form }));
+    if (value === undefined || key === 'undo' || key === 'aim') return [];
+    if (key === 'at') return rounder(String(value)).map((at) => ({ ...(aim === undefined ? step : unaimed), at }));
+    return simplerValues(key, value).map((form) => ({ ...step, [key]: form }));
   });
 }
 
 function simplerValues(key: string, value: Json): Json[] {
+  if (key === 'unsynced') return UNSYNCED.slice(0, UNSYNCED.indexOf(String(value)));
+  // A rounder one might lie outside the user's bounds.
+  if (key === 'date' || key === 'clock') return [];
   if (typeof value === 'string') return key === 'for' || key === 'wait' ? shorter(value) : simplerText(value);
   if (Array.isArray(value)) return fewer(value as readonly Json[]);
   if (typeof value !== 'object' || value === null) return [];

@@ -1,0 +1,48 @@
+// A finding as lines that a person reads.
+
+import { formatTime, quirks } from '@netreel/sim';
+import { type Trial, type WrittenStep, bare, isSeed, undoOf } from '@netreel/world';
+import type { Finding } from './triage.js';
+
+/** Further steps are left to the file. */
+const STEPS_MAX = 12;
+const DETAIL_MAX = 2000;
+
+/** What fails, why, and what it takes. */
+export function findingLines({ failure, drawn, run, trial, causes, shrinkRuns, unfinished }: Finding): string[] {
+  const { check, detail, recoveredAt } = failure;
+  const steps = scheduleLines(trial);
+  const shrunk = steps.length < drawn ? `; shrunk from ${drawn} steps to ${steps.length} in ${shrinkRuns} runs` : '';
+  return [
+    `✗ ${check}: ${detail.slice(0, DETAIL_MAX).replaceAll('\n', '\n    ')}`,
+    ...causes.flatMap((name) => [`  known bug ${name}, ${quirks[name].source}:`, `    ${quirks[name].faithful}`]),
+    ...(unfinished === 'attribution' ? ['  as found: there was no time to shrink it or to try it without known bugs']
+      : causes.length === 0 ? ['  no known bug explains it: it also fails with all of them fixed'] : []),
+    ...(unfinished === 'shrinking' ? ['  the time was up before it was fully shrunk'] : []),
+    ...(recoveredAt === undefined ? [] : [`  temporary: the check holds again at ${formatTime(recoveredAt)}`]),
+    steps.length > 0 ? `  found in run ${run}${shrunk}:`
+      : `  it needs no fault${trial.meanwhile.length > 0 ? `, only the random numbers of run ${run}` : ''}`,
+    ...steps.slice(0, STEPS_MAX).map((line) => `    ${line}`),
+    ...(steps.length > STEPS_MAX ? [`    and ${steps.length - STEPS_MAX} more`] : []),
+  ];
+}
+
+/** The faults and commands of a trial, as a scenario file has them. */
+export const scheduleOf = ({ meanwhile }: Trial): WrittenStep[] => meanwhile.filter((step) => !isSeed(step)).map(bare);
+
+/** The same as one line each: `at 12s    host1: docker restart web`. */
+export function scheduleLines({ meanwhile }: Trial): string[] {
+  return meanwhile.filter((step) => !isSeed(step)).map((step) => {
+    const { at, title, ...rest } = bare(step);
+    const [[what, value] = ['', '']] = Object.entries(rest);
+    const [undo] = undoOf(step);
+    const remark = title ?? (undo && `undone at ${String(undo['at'])}`);
+    return `at ${String(at).padEnd(6)} ${what}: ${unquoted(value)}${remark === undefined ? '' : `   # ${String(remark)}`}`;
+  });
+}
+
+function unquoted(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(unquoted).join(', ')}]`;
+  if (typeof value !== 'object' || value === null) return String(value);
+  return `{ ${Object.entries(value).map(([key, each]) => `${key}: ${unquoted(each)}`).join(', ')} }`;
+}

@@ -1,0 +1,59 @@
+// The moments that the runs of a search have passed. The sort that was struck least is struck next, so a line that a
+// program prints only after a fault leads to a schedule with a second fault there.
+
+import { RandomStream } from '@netreel/sim';
+import { type Budget, type Moment, type Plan, type WrittenStep, aimedPlan, labelOf } from '@netreel/world';
+import { rankOf } from './moments.js';
+
+interface Sample {
+  /** The steps of the run that had the moment. */
+  readonly parent: readonly WrittenStep[];
+  readonly moment: Moment;
+}
+
+interface Entry {
+  strikes: number;
+  samples: readonly Sample[];
+}
+
+const LABELS_MAX = 2000;
+const SAMPLES_MAX = 8;
+/** The least struck of this many random labels is taken. */
+const TOURNAMENT = 3;
+
+export class Aims {
+  private readonly entries = new Map<string, Entry>();
+
+  /** Takes the moments of a run that had the steps `parent`. */
+  add(parent: readonly WrittenStep[], moments: readonly Moment[]): void {
+    const struck = this.entries.get(parent.map(labelOf).filter((label) => label !== undefined).at(-1) ?? '');
+    if (struck !== undefined) struck.strikes++;
+    for (const moment of moments) {
+      const entry = this.entries.get(moment.label) ?? { strikes: 0, samples: [] };
+      if (entry.samples.length === 0 && this.entries.size >= LABELS_MAX) continue;
+      // A child passes the moments of its parent's past again.
+      if (entry.samples.some((each) => each.moment.at === moment.at && each.moment.calls === moment.calls)) continue;
+      entry.samples = [...entry.samples, { parent, moment }].sort((a, b) => rankOf(a.moment) - rankOf(b.moment))
+        .slice(0, SAMPLES_MAX);
+      this.entries.set(moment.label, entry);
+    }
+  }
+
+  /** An aimed plan for each seed, valid until the next `add`; undefined where none can be made. */
+  planner(budget: Budget): (seed: number) => Plan | undefined {
+    const all = [...this.entries.values()];
+    const kinds = [...new Set(all.map(kindOf))].map((kind) => all.filter((entry) => kindOf(entry) === kind));
+    return (seed) => {
+      if (kinds.length === 0) return undefined;
+      const stream = new RandomStream(seed, 'explore/moment');
+      const pick = <T>(items: readonly T[]): T => items[stream.below(items.length)]!;
+      const entries = pick(kinds);
+      const { samples } = Array.from({ length: TOURNAMENT }, () => pick(entries))
+        .reduce((least, each) => (each.strikes < least.strikes ? each : least));
+      const { parent, moment } = pick(samples);
+      return aimedPlan(budget, parent, moment, seed);
+    };
+  }
+}
+
+const kindOf = ({ samples }: Entry): Moment['kind'] => samples[0]!.moment.kind;

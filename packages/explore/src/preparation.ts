@@ -1,0 +1,67 @@
+// Derives the budget of a search from the scenario's file and its runs without faults.
+
+import { EXIT, UserError } from '@netreel/errors';
+import { type ScenarioSource, exploreOf, readBudget, scenarioOf } from '@netreel/scenario';
+import { MINUTE, hasRealImages } from '@netreel/sim';
+import type { Budget, Moment } from '@netreel/world';
+import { applicationBudget } from './application-budget.js';
+import type { RunOptions, ScheduleRunner } from './schedule-runner.js';
+import type { Verdict } from './verdict.js';
+
+export interface Preparation {
+  readonly budget: Budget;
+  /** The verdict without faults. */
+  readonly baseline: Verdict;
+  /** The moments of that run at which faults can be aimed. */
+  readonly moments: readonly Moment[];
+  /** A final check has failed only if it also fails after so much more time. */
+  readonly graceNs: number;
+}
+
+/** Docker alone can need this long after a fault: an engine rejoins once a minute, and then waits for a sync. */
+const GRACE_NS = 2 * MINUTE;
+
+/** `first` is the verdict of the scenario as it is written; undefined if it did not end in time. */
+export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bugs: readonly string[],
+  first: Verdict | undefined, notice: (text: string) => void): Promise<Preparation> {
+  const { written } = runner;
+  const baseline = passed(first, written.name);
+  const [from, to] = baseline.quiet;
+  const base = readBudget(source, [from, from + Math.floor((to - from) / 2)]);
+  const span = baseline.span!;
+  if (span.to <= span.from && base.between[1] === 0) {
+    throw new UserError(EXIT.wrong, `${written.name} leaves no time for faults: end it with a wait, such as wait: 60s, `
+      + 'or say explore: { between: [10s, 40s] }');
+  }
+  const stated = exploreOf(source);
+  const { steps, lab, never = [] } = scenarioOf(source);
+  const workloads = steps.flatMap((step) => (step.kind === 'command' ? step.workload ?? [] : []));
+  const hasPrograms = baseline.ranPrograms === true || hasRealImages(lab.images) || stated.targets !== undefined
+    || workloads.some(({ check }) => check !== undefined) || base.kinds.some((kind) => 'drawFor' in kind);
+  // The commands of a scenario without a wait run beside the faults, and judge too.
+  if (!hasPrograms && !span.hasFinalSteps && never.length + workloads.length === 0 && span.to > span.from) {
+    return { budget: base, baseline, moments: [], graceNs: 0 };
+  }
+  const undisturbed = async (options: RunOptions): Promise<Verdict> =>
+    passed(await runner.verdictOf({ ...written.trial, bugs }, options), written.name);
+  const room = span.to > span.from ? span : { ...span, from: base.between[0], to: base.between[1] };
+  const { survey, moments = [] } = await undisturbed({ survey: [room.from, room.to], moments: [room.from, room.to] });
+  const { budget, longerWaitNs, notes } =
+    applicationBudget(base, { source, stated, steps, span: room, survey: survey!, hasPrograms });
+  notes.forEach(notice);
+  if (budget.kinds.length + budget.operations.length + budget.steps.length === 0 && stated.kinds === undefined) {
+    throw source.error(['explore'], 'no fault can be drawn: all containers and hosts are spared; name explore.targets');
+  }
+  if (longerWaitNs > 0) written.lengthenWait(longerWaitNs);
+  return { budget, baseline: longerWaitNs > 0 ? await undisturbed({}) : baseline,
+    moments: moments.filter(({ at }) => at >= budget.between[0] && at <= budget.between[1]),
+    graceNs: stated.quiet === undefined && span.wait !== undefined ? GRACE_NS : 0 };
+}
+
+/** What programs do wrong without any fault is a finding. Any other failure means that the scenario is not right yet. */
+function passed(verdict: Verdict | undefined, name: string): Verdict {
+  if (verdict === undefined) throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
+  const failure = verdict.failures.find(({ isFinal }) => isFinal === true || verdict.ranPrograms !== true);
+  if (failure === undefined) return verdict;
+  throw new UserError(EXIT.failed, `${name} fails without any fault: ${failure.check}: ${failure.detail}`);
+}

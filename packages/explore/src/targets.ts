@@ -1,0 +1,80 @@
+// Which containers and hosts a search may hit. It spares what judges the run, and what could not come back.
+
+import type { ScenarioSource } from '@netreel/scenario';
+import { didYouMean } from '@netreel/scenario';
+import type { CommandStep, Step } from '@netreel/world';
+import type { Resident } from './inventory.js';
+
+export interface TargetChoice {
+  readonly targets: readonly Resident[];
+  /** The running containers that are no targets, with the reason of each. */
+  readonly spared: ReadonlyMap<Resident, string>;
+  /** The hosts that have a spared container, or a command that runs in the background. */
+  readonly sparedHosts: ReadonlySet<string>;
+}
+
+export interface TargetBounds {
+  /** The value of `explore.targets`. */
+  readonly named: readonly string[] | undefined;
+  readonly hosts: readonly string[];
+}
+
+/** Sorts the containers of a scenario with these steps. A name that fits none is a mistake in `source`. */
+export function chooseTargets(source: ScenarioSource, steps: readonly Step[], residents: readonly Resident[],
+  { named, hosts }: TargetBounds): TargetChoice {
+  const running = residents.filter(({ isRunning }) => isRunning);
+  named?.forEach((name, place) => {
+    if (running.some((each) => isNamed(each, name))) return;
+    const names = [...new Set(running.flatMap((each) => each.names.slice(each.names.length > 1 ? 1 : 0)))];
+    throw source.error(['explore', 'targets', place], `no container, service or label ${JSON.stringify(name)} runs `
+      + `until the faults are over; there are ${names.join(', ') || 'none'}${didYouMean(name, names)}`);
+  });
+  const commands = steps.filter((step) => step.kind === 'command');
+  const reasonOf = (resident: Resident): string | undefined => {
+    if (!resident.isRunning) return 'ends by itself';
+    if (commands.some((step) => runsIn(step, resident))) return 'runs a workload or a command of the scenario';
+    if (named?.some((name) => isNamed(resident, name)) === false) return 'not in explore.targets';
+    if (!hosts.includes(resident.host)) return 'not on explore.hosts';
+    if (named !== undefined) return undefined;
+    if (resident.isRemovedAtExit) return 'started with --rm';
+    return commands.some((step) => addresses(step, 'wait', resident)) ? 'a step waits for its end' : undefined;
+  };
+  const spared = new Map(residents.flatMap((each) => {
+    const reason = reasonOf(each);
+    return reason === undefined ? [] : [[each, reason] as const];
+  }));
+  const left = residents.filter((each) => !spared.has(each));
+  const read = named !== undefined ? [] : left.filter((each) => commands.some((step) => addresses(step, 'logs', each)));
+  if (read.length < left.length) for (const each of read) spared.set(each, 'a step reads its log');
+  return { targets: left.filter((each) => !spared.has(each)), spared,
+    sparedHosts: new Set([...[...spared.keys()].map(({ host }) => host), ...commands.filter(lasts).map(({ host }) => host)]) };
+}
+
+/** `name` is a container, a service, a task's slot, or a label as `KEY=VALUE`. */
+function isNamed({ names, labels }: Resident, name: string): boolean {
+  return names.includes(name) || Object.entries(labels).some(([key, value]) => `${key}=${value}` === name);
+}
+
+/** Whether a command goes on beside the later steps. */
+const lasts = ({ background, abreast, brief }: CommandStep): boolean => background && !abreast && !brief;
+
+/** Whether a command leaves a process in the container, which no restart would bring back. */
+function runsIn(step: CommandStep, resident: Resident): boolean {
+  if (step.workload !== undefined && resident.host === step.host
+    && resident.names.includes(step.workload.container)) return true;
+  return (lasts(step) || /\bexec\s+(?:-\S+\s+)*(?:-[it]*d[it]*|--detach)\s/.test(step.command))
+    && addresses(step, 'exec', resident);
+}
+
+/** Whether a line has `docker VERB` for the container. Of `exec`, the words behind the container are its command. */
+function addresses({ host, command }: CommandStep, verb: 'exec' | 'logs' | 'wait', resident: Resident): boolean {
+  const pattern = new RegExp(`\\bdocker\\s+(?:(container|service|compose)\\s+)?${verb}\\s([^|;&)\\n]*)`, 'g');
+  return [...command.matchAll(pattern)].some(([, noun = 'container', rest]) => {
+    if (noun === 'container' && host !== resident.host) return false;
+    const words = rest!.replace(VALUED_OPTIONS, ' ').split(/\s+/).filter((word) => /^[^-]/.test(word));
+    return (verb === 'exec' ? words.slice(0, 1) : words).some((word) => resident.names.includes(word));
+  });
+}
+
+/** The options of `docker exec` whose value is the next word. */
+const VALUED_OPTIONS = /(?:^|\s)(?:-[euw]|--env|--env-file|--user|--workdir|--index)\s+\S+/g;

@@ -1,0 +1,242 @@
+// Turns failed runs into findings: confirms each failure, attributes it to known bugs, shrinks it, and drops repeats.
+// A known bug is fixed in all runs after it was found, so that it hides no other.
+
+import type { QuirkName } from '@netreel/sim';
+import { type Budget, type Trial, type WrittenStep, causesOf, isSeed, roleOf } from '@netreel/world';
+import type { Deadline } from './deadline.js';
+import type { ScheduleRunner } from './schedule-runner.js';
+import type { SearchOptions } from './search.js';
+import type { Schedule } from './series.js';
+import { type ShrinkHost, Shrinker } from './shrinker.js';
+import { type Failure, type FailureSignature, TIMED_OUT, type Verdict, isSame, isTimedOut } from './verdict.js';
+
+/** A failure with the smallest trial that has it. */
+export interface Finding {
+  readonly failure: Failure;
+  /** The seed of the schedule that had it. */
+  readonly run: number;
+  /** The scenario's seed, which holds until the trial sets another. */
+  readonly seed: number;
+  readonly trial: Trial;
+  /** The known bugs that it needs; empty if it happens with all of them fixed. */
+  readonly causes: readonly QuirkName[];
+  /** Faults and commands before shrinking. */
+  readonly drawn: number;
+  /** Runs until it was found. */
+  readonly after: number;
+  readonly shrinkRuns: number;
+  /** The step that the search's time did not suffice for. Without attribution, `causes` says nothing. */
+  readonly unfinished?: 'attribution' | 'shrinking';
+}
+
+/** A trial and the schedules that it got through. Only the last of them can have failed. */
+export interface Outcome {
+  readonly schedules: readonly Schedule[];
+  readonly verdict: Verdict;
+}
+
+export type Found = (finding: Finding) => unknown;
+
+/** A failure whose trial has only the bugs that it needs. */
+interface Suspect extends Pick<Finding, 'failure' | 'run' | 'trial'> {
+  readonly shrinker: Shrinker;
+}
+
+/** The most findings with one symptom. */
+const CAUSES_MAX = 4;
+
+export class Triage {
+  readonly findings: Finding[] = [];
+  /** Failures that no known bug explains, and how many runs had each. */
+  readonly unexplained = new Map<FailureSignature, number>();
+  /** By name: the final checks that held only after a longer wait, and in how many runs. */
+  readonly late = new Map<string, number>();
+  /** The known bugs that are not fixed yet. */
+  bugs: readonly string[];
+  /** A final check has failed only if it also fails after so much more time. */
+  graceNs = 0;
+  /**
+   * Failures that need several bugs. Usually one is the cause and is soon found alone, while the others only shift the
+   * timing. So a combination is reported at its second failure, or at the end if none of its bugs was found.
+   */
+  private readonly combinations = new Map<string, Suspect>();
+  private budget: Budget | undefined;
+  private found: Found = () => undefined;
+  private runs = 0;
+
+  constructor(private readonly runner: ScheduleRunner, private readonly deadline: Deadline,
+    private readonly host: ShrinkHost, private readonly options: SearchOptions) {
+    this.bugs = runner.written.trial.bugs.filter((bug) => options.fixedBugs?.includes(bug) !== true);
+  }
+
+  /** Whether all findings that were asked for are there. */
+  get isSatisfied(): boolean {
+    return this.options.stopAtFirst === true && this.findings.length > 0;
+  }
+
+  begin(budget: Budget, found: Found): void {
+    this.budget = budget;
+    this.found = found;
+  }
+
+  /** Whether a verdict has a failure of a kind that was not seen before. */
+  isNew({ failures }: Verdict): boolean {
+    return failures.some((failure) => !this.isReported(failure) && !this.late.has(failure.check));
+  }
+
+  /** Explains the failures of a generation, those of short schedules first. `runs` have been made so far. */
+  async examine(outcomes: readonly Outcome[], runs: number): Promise<void> {
+    this.runs = runs;
+    const failed = outcomes.filter(({ verdict }) => verdict.failures.length > 0)
+      .sort((a, b) => a.schedules.at(-1)!.drawn - b.schedules.at(-1)!.drawn);
+    for (const each of failed) if (!this.isSatisfied) await this.explain(each);
+  }
+
+  async end(): Promise<void> {
+    for (const suspect of this.combinations.values()) {
+      if (!this.isSatisfied && suspect.trial.bugs.every((bug) => this.bugs.includes(bug))) await this.report(suspect);
+    }
+  }
+
+  /** Tries the failed schedule alone, and only if it passes there with all that came before it in its trial. */
+  private async explain({ schedules, verdict }: Outcome): Promise<void> {
+    const { seed, alone, together } = schedules.at(-1)!;
+    const isOpen = (failure: Failure): boolean => this.isOpen(failure);
+    for (const failure of verdict.failures) if (!isOpen(failure)) await this.explainAgain(together ?? alone, failure, seed);
+    if (verdict.failures.some(isOpen)) {
+      const seen = await this.explainTrial(alone, seed, together === undefined ? verdict : undefined);
+      const isLeft = verdict.failures.some((each) => isOpen(each) && !seen.some((other) => isSame(each, other)));
+      if (together !== undefined && isLeft) await this.explainTrial(together, seed);
+    }
+    for (const failure of this.deadline.hasPassed || isTimedOut(verdict) ? verdict.failures : []) {
+      await this.reportAsFound(failure, seed, together ?? alone);
+    }
+    for (const [signature, times] of this.unexplained) {
+      if (times === 0 || verdict.failures.some((each) => isSame(each, signature))) {
+        this.unexplained.set(signature, times + 1);
+      }
+    }
+  }
+
+  /** Reports what is new among the failures of a trial, and returns all that it looked at. */
+  private async explainTrial(given: Trial, run: number, known?: Verdict): Promise<readonly Failure[]> {
+    const seen: Failure[] = [];
+    let trial = given;
+    let failures = known?.failures.slice();
+    while (!this.isStopped() && !this.isSatisfied) {
+      if (failures === undefined || trial.bugs !== this.bugs) {
+        trial = { ...trial, bugs: this.bugs };
+        failures = await this.failuresOf(trial);
+      }
+      const failure = failures.shift();
+      if (failure === undefined) break;
+      seen.push(failure);
+      if (isSame(failure, TIMED_OUT)) await this.reportAsFound(failure, run, trial);
+      if (this.isOpen(failure) && await this.lasts(trial, failure)) await this.investigate(trial, failure, run);
+    }
+    return seen;
+  }
+
+  /**
+   * A reported symptom has another cause if the run still has it without the faults of the known ones. An assertion or a
+   * crash names its own cause, so only steps and workloads are looked at.
+   */
+  private async explainAgain(trial: Trial, failure: Failure, run: number): Promise<void> {
+    const targets = this.budget?.application?.targets;
+    if (targets === undefined || failure.isStep !== true || this.options.asFound === true || this.isStopped()) return;
+    const rolesOn = (host: string): string[] | undefined => (trial.hosts.includes(host)
+      ? targets.filter((each) => each.host === host).map(({ name }) => roleOf(name)) : undefined);
+    const causes = (steps: readonly WrittenStep[]): string[] => this.drawnOf(steps).flatMap((step) => causesOf(step, rolesOn));
+    const known = this.findings.filter((each) => isSame(each.failure, failure) && each.causes.length === 0)
+      .map((each) => causes(each.trial.meanwhile));
+    if (known.length >= CAUSES_MAX || known.some(({ length }) => length === 0)) return;
+    const rest = { ...trial, bugs: this.bugs,
+      meanwhile: trial.meanwhile.filter((step) => !causes([step]).some((cause) => known.flat().includes(cause))) };
+    if (causes(rest.meanwhile).length === 0 || !await this.runner.fails(rest, failure)) return;
+    if (await this.lasts(rest, failure)) await this.investigate(rest, failure, run, true);
+  }
+
+  /** Whether a failure stays when the lab gets more time. One that does not is counted as late. */
+  private async lasts(trial: Trial, failure: Failure): Promise<boolean> {
+    const patient = this.patient(trial, failure);
+    if (patient === trial || await this.runner.fails(patient, failure)) return true;
+    if (!this.isStopped()) this.late.set(failure.check, (this.late.get(failure.check) ?? 0) + 1);
+    return false;
+  }
+
+  /** The trial with the grace period added to its wait, if that concerns the failure. */
+  private patient(trial: Trial, { isFinal }: Failure): Trial {
+    return isFinal === true && this.graceNs > 0 ? this.runner.written.withLongerWait(trial, this.graceNs) : trial;
+  }
+
+  private async investigate(failing: Trial, failure: Failure, run: number, isAnotherCause = false): Promise<void> {
+    const shrinker = new Shrinker(this.runner, failure,
+      { isInterrupted: () => this.isStopped(), shrinking: (...progress) => this.host.shrinking(...progress) }, this.budget);
+    const trial = await shrinker.attribute(failing);
+    const { bugs } = trial;
+    // An interrupted attribution has not ruled out all innocent bugs.
+    if (bugs.length > 0 && this.isStopped()) return;
+    if (!isAnotherCause && this.isReported(failure) && (bugs.length === 0 || !await shrinker.isRepeatable(trial))) return;
+    const suspect = { failure, run, trial, shrinker };
+    if (bugs.length < 2 || this.combinations.has(bugs.join())) await this.report(suspect);
+    else this.combinations.set(bugs.join(), suspect);
+  }
+
+  private async report(suspect: Suspect): Promise<void> {
+    const { failure, run, shrinker } = suspect;
+    const trial = await this.smallest(suspect);
+    // Fixing one is enough to end this failure; the others may cause more.
+    if (trial.bugs.length > 0) this.bugs = this.bugs.filter((bug) => bug !== trial.bugs[0]);
+    else if (!this.isReported(failure)) this.unexplained.set(failure, 0);
+    await this.add({ failure: (await this.failuresOf(trial)).find((each) => isSame(each, failure)) ?? failure,
+      run, trial, seed: this.runner.written.seed, drawn: suspect.trial.meanwhile.filter((step) => !isSeed(step)).length,
+      after: this.runs, causes: trial.bugs as readonly QuirkName[], shrinkRuns: shrinker.runs,
+      ...(this.deadline.hasPassed && this.options.asFound !== true ? { unfinished: 'shrinking' } : {}) });
+  }
+
+  /** Short runs shrink faster. Only if they have led to a mere delay is the long one shrunk. */
+  private async smallest({ failure, trial, shrinker }: Suspect): Promise<Trial> {
+    if (this.options.asFound === true) return this.patient(trial, failure);
+    const shrunk = await shrinker.shrink(trial);
+    const patient = this.patient(shrunk, failure);
+    return patient === shrunk || await this.runner.fails(patient, failure) ? patient
+      : shrinker.shrink(this.patient(trial, failure));
+  }
+
+  /** For a failure that no further run can be spent on. One finding stands for all with the same symptom. */
+  private async reportAsFound(failure: Failure, run: number, trial: Trial): Promise<void> {
+    if ([...this.findings, ...this.combinations.values()].some((each) => isSame(each.failure, failure))) return;
+    if (this.isSatisfied || this.late.has(failure.check)) return;
+    this.unexplained.set(failure, 0);
+    await this.add({ failure, run, trial, seed: this.runner.written.seed, after: this.runs, causes: [], shrinkRuns: 0,
+      drawn: trial.meanwhile.filter((step) => !isSeed(step)).length, unfinished: 'attribution' });
+  }
+
+  private async add(finding: Finding): Promise<void> {
+    this.findings.push(finding);
+    await this.found(finding);
+  }
+
+  /** The steps that are not the scenario's own. */
+  private drawnOf(steps: readonly WrittenStep[]): WrittenStep[] {
+    return steps.filter((step) => !this.runner.written.trial.meanwhile.includes(step));
+  }
+
+  private isStopped(): boolean {
+    return this.deadline.hasPassed || this.host.isInterrupted();
+  }
+
+  private isReported(failure: Failure): boolean {
+    return [...this.unexplained.keys()].some((signature) => isSame(signature, failure));
+  }
+
+  /** Whether a failure needs explaining. A known bug may have the same symptom as a reported failure of a check. */
+  private isOpen(failure: Failure): boolean {
+    const mayBeKnownBug = this.bugs.length > 0 && failure.isStep !== true && this.budget?.application?.hasPrograms !== true;
+    return !isSame(failure, TIMED_OUT) && (!this.isReported(failure) || mayBeKnownBug);
+  }
+
+  private async failuresOf(trial: Trial): Promise<Failure[]> {
+    return [...(await this.runner.verdictOf(trial))?.failures ?? []];
+  }
+}

@@ -1,0 +1,88 @@
+// What a search learns from a trial beside its failures: coverage, moments to aim at, and a survey of the lab.
+
+import type { NodeMaker } from '@netreel/host';
+import type { AnyRecord, AssertionEvent, HistoryRecord, SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+import type { Moment } from '@netreel/world';
+import { MomentProbe } from './guidance/moments.js';
+import { CoverageProbe, type Features } from './guidance/probe.js';
+import { inventoryOf, referenceOf } from './inventory.js';
+import type { Job } from './job.js';
+import { Survey } from './survey.js';
+import type { Verdict } from './verdict.js';
+
+export interface ProbedLab {
+  readonly fold: LabFold;
+  readonly maker: NodeMaker;
+  /** The time of the first `meanwhile` step. A trial that starts from a snapshot has seen nothing before it. */
+  readonly firstStepAt: SimTime | undefined;
+  readonly lookaheadNs: number;
+}
+
+export type ProbeOptions = Pick<Job, 'inventory' | 'survey' | 'moments' | 'until' | 'drill'>;
+
+const MOMENT_EVENTS: ReadonlySet<string> = new Set(['OutputWritten', 'AssertionReported']);
+
+export class TrialProbes {
+  /** It starts at the first fault, since the set-up has the same coverage in every trial. */
+  private coverage: CoverageProbe | undefined;
+  private readonly coveredFrom: SimTime;
+  private readonly features: Features[] = [];
+  private readonly moments: MomentProbe | undefined;
+  private readonly survey: Survey | undefined;
+  private ranPrograms = false;
+
+  constructor(private readonly lab: ProbedLab, private readonly options: ProbeOptions) {
+    const { fold, maker, firstStepAt } = lab;
+    const { until, drill, survey, moments } = options;
+    this.coveredFrom = (until === undefined && drill === undefined ? firstStepAt : undefined) ?? Infinity;
+    this.survey = survey && new Survey(survey, fold, maker.nodes);
+    this.moments = moments && new MomentProbe([Math.max(moments[0], firstStepAt ?? 0), moments[1]]);
+  }
+
+  /** Whether an event must be recorded for the probes. */
+  watches({ type }: AnyRecord): boolean {
+    return this.coverage !== undefined || (this.moments !== undefined && MOMENT_EVENTS.has(type))
+      || (type === 'ProgramMarked' && this.options.inventory === true);
+  }
+
+  see(node: number, { kind, body, at }: HistoryRecord): void {
+    if (kind !== 'event') return;
+    this.coverage?.event(node, body.type);
+    if (body.type === 'ProgramMarked') this.ranPrograms = true;
+    if (body.type === 'AssertionReported') {
+      const { container, outcome, message } = body as AssertionEvent;
+      if (outcome === 'true') this.noteMoment('assertion', node, container, message, at);
+    } else if (body.type === 'OutputWritten') {
+      const { container, exec, text } = body as unknown as Readonly<Record<'container' | 'exec' | 'text', string>>;
+      if (exec === '') this.noteMoment('log', node, container, text, at);
+    }
+  }
+
+  /** Called before each window. All before `now` has been executed; the trial is in its schedule number `begun`. */
+  before(now: SimTime, next: SimTime, begun: number): void {
+    this.survey?.before(now, next);
+    if (next + this.lab.lookaheadNs > this.coveredFrom) this.coverage ??= new CoverageProbe(this.lab.fold);
+    if (this.coverage !== undefined && this.features.length + 1 < begun) this.features.push(this.coverage.take());
+  }
+
+  windowEnded(until: SimTime): void {
+    this.coverage?.windowEnded(until);
+  }
+
+  /** Their part of the verdict. */
+  end(): Partial<Verdict> {
+    const { coverage, features, moments, survey, ranPrograms } = this;
+    return { features: coverage === undefined ? features : [...features, coverage.take()],
+      ...(moments && { moments: moments.moments() }), ...(survey && { survey: survey.result() }),
+      ...(this.options.inventory && { inventory: inventoryOf(this.lab.fold), ranPrograms }) };
+  }
+
+  /** `container` is an id or a name. */
+  private noteMoment(kind: Moment['kind'], node: number, container: string, what: string, at: SimTime): void {
+    if (this.moments?.wants(at) !== true) return;
+    const engine = this.lab.fold.host(this.lab.fold.lab.nodes[node]!.name)?.engine;
+    const row = engine?.containers.get(container) ?? engine?.containersByName.get(container);
+    if (row !== undefined) this.moments.see(kind, referenceOf(row), what, at);
+  }
+}

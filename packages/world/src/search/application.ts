@@ -1,0 +1,28 @@
+// The user's application as a search sees it: what may be hit, and by when all must be well again.
+
+import type { SimTime } from '@netreel/sim';
+
+/** A container that faults may hit. */
+export interface Target {
+  /** Its name in a fault: the container's, or `SERVICE.SLOT` for a task. */
+  readonly name: string;
+  readonly host: string;
+}
+
+/** How far the application claims to tolerate wrong clocks; 0 where it does not. */
+export interface ClockBounds {
+  readonly stepNs: number;
+  readonly driftPpm: number;
+}
+
+/** Present in the budget of a scenario that judges an application, and not only Docker's tables. */
+export interface Application {
+  readonly targets: readonly Target[];
+  /** The hosts that have targets and nothing else. Only these lose power, pause or restart their engine. */
+  readonly ownHosts: readonly string[];
+  /** Every fault has ended by then, and the operations are undone. */
+  readonly healedAt: SimTime;
+  /** Whether it has programs of the user's. Their disks forget at a power loss, and faults are aimed at them. */
+  readonly hasPrograms: boolean;
+  readonly clocks: ClockBounds;
+}
