@@ -1,0 +1,24 @@
+# taskforcesh/bullmq#4585: after an outage of Redis, a worker of 6.1.2 never takes a job again. version: fixed or old
+name: bullmq-outage
+hosts: 2
+behaviour: fixed
+share: { .: /app }
+vars:
+  version: fixed
+  node: --network net --restart always -v /app:/app node:20 node
+steps:
+  - host1: docker network create -d overlay --attachable net
+  - host2: docker run -d --name server --network net --restart always -v data:/data redis:7
+      redis-server --appendonly yes
+  - host1: docker run -d --name app -e VERSION=${version} ${node} /app/app.js
+  - title: It works at first
+    host1: docker logs app
+    expect: { stdout: done }
+    within: 30s
+  - wait: 30s
+  - title: It works in the end
+    host1: sleep 3; docker logs --since 3s app
+    expect: { stdout: done }
+    within: 2m
+explore:
+  targets: [server, app]

@@ -1,0 +1,24 @@
+# nodejs/undici#5360: a process with 6.26.0 dies when a server closes the connection behind a body that nobody reads.
+# version: fixed or old
+name: undici-paused-parser
+hosts: 2
+behaviour: fixed
+share: { .: /app }
+vars:
+  version: fixed
+  node: --network net --restart always -v /app:/app node:20 node
+steps:
+  - host1: docker network create -d overlay --attachable net
+  - host2: docker run -d --name server ${node} /app/server.js
+  - host1: docker run -d --name app -e VERSION=${version} ${node} /app/app.js
+  - title: It works at first
+    host1: docker logs app
+    expect: { stdout: done }
+    within: 30s
+  - wait: 20s
+  - title: It works in the end
+    host1: sleep 3; docker logs --since 3s app
+    expect: { stdout: done }
+    within: 2m
+explore:
+  targets: [server, app]

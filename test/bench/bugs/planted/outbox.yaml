@@ -1,0 +1,32 @@
+# Two servers take orders into PostgreSQL, and each order gets one mail. bug: none, retry-without-key, mark-before-send,
+# dual-write or lost-update. The last needs concurrent transactions, and so a real image as postgres.
+hosts: 4
+behaviour: fixed
+share: { .: /app, ../../../../assert/index.cjs: /assert.js }
+vars:
+  bug: none
+  postgres: postgres:16
+  synchronous-commit: "on"
+  node: --network net --restart always -v /app:/app -v /assert.js:/node_modules/netreel/assert.js node:20 node
+steps:
+  - host4: docker network create -d overlay --attachable net
+  - host3: docker run -d --name db --network net --restart always -e POSTGRES_HOST_AUTH_METHOD=trust -e TZ=UTC
+      -v data:/var/lib/postgresql/data -v /app:/app ${postgres} postgres -c synchronous_commit=${synchronous-commit}
+  - host3: docker exec db psql -h 127.0.0.1 -U postgres -f /app/outbox/schema.sql && docker exec db sync
+    within: 60s
+  - together:
+      - host1: docker run -d --name orders1 -e BUG=${bug} ${node} /app/outbox/orders.js
+      - host2: docker run -d --name orders2 -e BUG=${bug} ${node} /app/outbox/orders.js
+      - host4: docker run -d --name shop ${node} /app/outbox/shop.js orders1 orders2
+  - wait: 1s
+  - workload:
+      name: orders
+      from: shop
+      for: 8s
+      rate: 1/s
+      timeout: 5s
+      add: POST http://127.0.0.1/orders/$value
+      read: GET http://127.0.0.1/mails
+  - wait: 8s
+explore:
+  targets: [orders1, orders2, db]
