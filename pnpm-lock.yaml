@@ -81,6 +81,9 @@ importers:
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../docker-socket
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors

@@ -2,6 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { composeElsewhere } from '@netreel/scenario';
 import { shareElsewhere } from '@netreel/share';
 import { quirks } from '@netreel/sim';
 import { scheduleLines, scheduleOf } from './finding-lines.js';
@@ -22,9 +23,10 @@ export class FindingWriter {
     const file = resolve(this.folder, `${name}.yaml`);
     const bugs = causes.map((bug) => ({ name: bug, source: quirks[bug].source, description: quirks[bug].faithful }));
     // Shared folders are read again when the file is run, so that it can confirm a fix.
-    const { shared: _shared, share, ...content } = this.written.with(trial, seed);
+    const { shared: _shared, share, compose, ...content } = this.written.with(trial, seed);
     const folders = share === undefined ? {} : { share: shareElsewhere(share, this.scenario, file) };
-    const scenario = writeScenario({ ...content, ...folders }, [
+    const project = compose === undefined ? {} : { compose: composeElsewhere(compose, this.scenario, file) };
+    const scenario = writeScenario({ ...content, ...folders, ...project }, [
       `${failure.check}: ${failure.detail}`.split('\n')[0]!.slice(0, 300),
       ...bugs.map((bug) => `Known bug ${bug.name} (${bug.source}): ${bug.description}.`),
       `Found by netreel explore ${this.scenario} in run ${run}; shrunk from ${drawn} steps in ${shrinkRuns} runs.`,

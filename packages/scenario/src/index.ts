@@ -21,3 +21,7 @@ export { isFlag, readPort } from './values.js';
 export { readTextFile } from './text-file.js';
 export { defaultEngine } from './engine-shape.js';
 export { type ExploreShape, exploreShape } from './explore-shape.js';
+export { composeFiles } from './compose/carry.js';
+export { composeElsewhere } from './compose/shape.js';
+export { composeFileIn } from './compose/snapshot.js';
+export { type Survey, type SurveyedService, surveyProject } from './compose/survey.js';

@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { UserError, writeUserFile } from '@netreel/errors';
 import { type Cell, type DrillResult, hasFailed, slugOf, writeScenario } from '@netreel/explore';
+import { composeElsewhere } from '@netreel/scenario';
 import { shareElsewhere } from '@netreel/share';
 import type { Scenario } from '@netreel/world';
 import { type DrillReport, changeOf } from '../report/drill/words.js';
@@ -24,9 +25,11 @@ export function withFiles({ table, scenarios }: DrillResult, source: string, fol
     const file = join(folder, `${taken.has(stem) ? `${stem}-${place}` : stem}.yaml`);
     taken.add(stem);
     // Shared folders are read again when the file is run, so that it can show a fix.
-    const { shared: _shared, share, ...content } = scenarios[place];
+    const { shared: _shared, share, compose, ...content } = scenarios[place];
     const folders = share === undefined ? {} : { share: shareElsewhere(share, source, file) };
-    writeUserFile(file, writeScenario({ ...content, ...folders }, [`${cell.action}. A cell of netreel drill ${source}.`]));
+    const project = compose === undefined ? {} : { compose: composeElsewhere(compose, source, file) };
+    const about = `${cell.action}. A cell of netreel drill ${source}.`;
+    writeUserFile(file, writeScenario({ ...content, ...folders, ...project }, [about]));
     return { ...cell, file: relative(process.cwd(), file) };
   });
 }

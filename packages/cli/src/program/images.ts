@@ -28,6 +28,7 @@ export function addImages(program: Command, context: CommandContext): void {
       (await import('../command/doctor.js')).doctorCommand(context, options));
   for (const command of program.commands) {
     if (['up', 'run', 'explore', 'drill'].includes(command.name())) withFromEngine(command.addOption(imagesOption()));
+    if (command.name() === 'init') withFromEngine(command);
   }
 }
 

@@ -7,6 +7,7 @@ import { addCluster } from './cluster.js';
 import { addDrill } from './drill.js';
 import { addRealEngines } from './real-engines.js';
 import { addImages } from './images.js';
+import { addInit } from './init.js';
 import { addLive } from './live.js';
 import { addReading } from './reading.js';
 import { addRuns } from './runs.js';
@@ -29,6 +30,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
   program.hook('preAction', async (_, { registeredArguments }) => {
     if (registeredArguments.some((argument) => argument.name() === 'run')) await storeLiveRuns(context.paths);
   });
+  addInit(program, context);
   addDrill(program, context);
   addLive(program, context, behind);
   addRuns(program, context);

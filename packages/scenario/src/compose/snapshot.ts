@@ -61,14 +61,17 @@ export const composeFileIn = (folder: string): string | undefined =>
 export function takeSnapshot(shape: ComposeShape, folder: string, environment: NodeJS.ProcessEnv,
   lines: readonly string[] = []): Snapshot {
   const variables = new Set<string>();
+  const choice = filesOf(shape.files, folder);
+  // PWD is the project's folder, wherever the scenario lies and whoever runs it.
+  const workingFolder = choice.files === undefined ? choice.folder : dirname(resolve(folder, choice.files[0]!));
   const lookUp = (name: string): string | undefined => {
-    const own = new Map(Object.entries({ PWD: resolve(folder), ...shape.environment })).get(name);
+    const own = new Map(Object.entries({ PWD: workingFolder, ...shape.environment })).get(name);
     if (own !== undefined || !Object.hasOwn(environment, name)) return own ?? (name === 'HOME' ? homedir() : undefined);
     variables.add(name);
     return environment[name];
   };
   try {
-    const load = (wanted: readonly string[]): LoadedProject => loadProject({ ...filesOf(shape.files, folder), wanted,
+    const load = (wanted: readonly string[]): LoadedProject => loadProject({ ...choice, wanted,
       name: shape.project, profiles: shape.profiles, envFiles: shape['env-file']?.map((path) => resolve(folder, path)),
       environment: lookUp }, DISK);
     const active = load([]);

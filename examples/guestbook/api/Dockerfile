@@ -1,0 +1,5 @@
+FROM node:22
+WORKDIR /app
+COPY server.js .
+EXPOSE 3000
+CMD ["node", "server.js"]

@@ -1,0 +1,26 @@
+// The workflow that `netreel init --ci github` writes.
+
+import { CODE_VERSION } from '@netreel/lab';
+import type { Survey } from '@netreel/scenario';
+import { stringify } from 'yaml';
+
+/**
+ * `folder`: the scenario's, from the top of the repository. `options`: the global options of `docker compose` that
+ * select the same project.
+ */
+export function githubJob({ name, services }: Survey, folder: string, options: string): string {
+  const built = services.some(({ settings }) => settings.build !== undefined);
+  const steps = [
+    { uses: 'actions/checkout@v5' },
+    { uses: 'actions/setup-node@v5', with: { 'node-version': 22, 'package-manager-cache': false } },
+    ...built ? [{ run: `docker compose ${options}build` }] : [],
+    { run: `npx --yes netreel@${CODE_VERSION} drill --junit drill.xml --html drill.html` },
+    { if: 'always()', uses: 'actions/upload-artifact@v5',
+      with: { name: 'drill', path: ['drill.xml', 'drill.html'].map((file) => `${folder === '' ? '' : `${folder}/`}${file}\n`).join('') } },
+  ];
+  // The names of built images follow from the project's, which must not depend on the name of the checkout.
+  const env = { COMPOSE_PROJECT_NAME: name, NETREEL_FROM_ENGINE: 'unix:///var/run/docker.sock' };
+  return stringify({ name: 'netreel', on: ['push', 'pull_request'], permissions: { contents: 'read' },
+    jobs: { drill: { 'runs-on': 'ubuntu-latest', 'timeout-minutes': 45, env,
+      ...(folder === '' ? {} : { defaults: { run: { 'working-directory': folder } } }), steps } } }, { lineWidth: 0 });
+}

@@ -1,0 +1,127 @@
+// Decides for each service of a project whether its image can be real, and says what to do where it cannot.
+
+import { STAND_INS, catalogueImage, familiarName, fullReference, parseReference, referenceFlaw } from '@netreel/engine';
+import { UserError } from '@netreel/errors';
+import { loadStoreCode } from '@netreel/images';
+import { netreelLine, realImagesObstacle } from '@netreel/lab';
+import type { Survey, SurveyedService } from '@netreel/scenario';
+import type { CommandContext } from '../command/context.js';
+
+/** What runs in a service's containers. */
+export interface Fidelity {
+  readonly isReal: boolean;
+  /** Such as `real` or `stand-in`. */
+  readonly kind: string;
+  readonly detail: string;
+}
+
+/** The images of a new scenario. */
+export interface ImagePlan {
+  /** The value of the key `images`. */
+  readonly key: unknown;
+  readonly fidelity: ReadonlyMap<string, Fidelity>;
+  /** Why no image can be real on this machine. */
+  readonly obstacle: string | undefined;
+  /** Why an image is not in the store, by name. */
+  readonly missing: ReadonlyMap<string, string>;
+}
+
+const RUNTIMES: Readonly<Record<string, string>> = { node: 'Node.js', python: 'Python' };
+/** The images of these servers have no entry among the stand-ins, but their imitations speak no SQL. */
+const WITHOUT_PROTOCOL = ['mysql', 'mariadb'];
+const TOOLS = 'apk apt apt-get bundle cargo composer curl dnf dotnet gem git go gradle gradlew mix mvn mvnw npm pip pip3 '
+  + 'pnpm poetry uv wget yarn yum';
+const NEEDS_TOOLS = new RegExp(`^\\s*RUN\\s(?:<<|.*\\b(?:${TOOLS.replaceAll(' ', '|')})\\s)`, 'im');
+
+/** Fetches the images that the store lacks. `wantsReal`: false if the user has chosen simulated images. */
+export async function planImages(context: CommandContext, { services }: Survey, wantsReal: boolean): Promise<ImagePlan> {
+  const obstacle = wantsReal ? realImagesObstacle() : undefined;
+  const finder = wantsReal && obstacle === undefined ? new ImageFinder(context) : undefined;
+  const fidelity = new Map<string, Fidelity>();
+  const simulated = new Set<string>();
+  const asksEngine = (await loadStoreCode()).engineAddress() !== '';
+  for (const service of services) {
+    const { image, settings: { build, image: written } } = service;
+    const isOwn = await finder?.has(image, written !== undefined || asksEngine) === true;
+    const bases = build === undefined ? [image] : basesOf(service);
+    const lacking: string[] = [];
+    // A base is not worth its download if the build needs the internet or a compiler anyway.
+    const fetches = !NEEDS_TOOLS.test((service.dockerfile ?? '').replace(/\\\r?\n/g, ' '));
+    for (const base of isOwn ? [] : bases) if (await finder?.has(base, fetches) !== true) lacking.push(base);
+    for (const base of lacking) simulated.add(base);
+    const last = bases.at(-1) ?? 'scratch';
+    fidelity.set(service.name, isOwn ? { isReal: true, kind: 'real', detail: image }
+      : lacking.length === 0 && finder !== undefined ? { isReal: true, kind: 'real', detail: `built in the lab from ${last}` }
+        : simulatedFidelity(lacking.at(-1) ?? last));
+  }
+  const hasReal = [...fidelity.values()].some(({ isReal }) => isReal);
+  const choices = [...simulated].map((name) => [familiarName(name).split('@')[0]!, 'simulated']);
+  return { fidelity, obstacle, missing: finder?.missing ?? new Map(),
+    key: !hasReal ? 'any' : choices.length === 0 ? 'real' : ['real', 'any', Object.fromEntries(choices)] };
+}
+
+function simulatedFidelity(image: string): Fidelity {
+  const { repository } = parseReference(image);
+  if (Object.hasOwn(RUNTIMES, repository)) {
+    return { isReal: false, kind: 'your code', detail: `on Netreel's ${RUNTIMES[repository]}, in an imitation of ${image}` };
+  }
+  const isStandIn = catalogueImage(image, true) === undefined || WITHOUT_PROTOCOL.includes(repository)
+    || STAND_INS.some(({ names, programs }) => names.includes(repository) && programs === undefined);
+  return isStandIn ? { isReal: false, kind: 'stand-in', detail: `for ${image}: it only answers on its ports` }
+    : { isReal: false, kind: 'imitation', detail: `of ${image}` };
+}
+
+/** The images that a Dockerfile starts from, up to the wanted stage. */
+function basesOf({ dockerfile = '', settings: { build } }: SurveyedService): readonly string[] {
+  const values = new Map<string, string>();
+  const stages = new Set(['scratch']);
+  const bases: string[] = [];
+  for (const [, keyword, rest] of dockerfile.matchAll(/^[ \t]*(ARG|FROM)[ \t]+(.*\S)/gim)) {
+    const [first = '', , stage = ''] = rest!.split(/\s+/).filter((word) => !word.startsWith('--'));
+    if (keyword!.toUpperCase() === 'ARG') {
+      const [name = '', value = ''] = first.split(/=(.*)/);
+      if (!values.has(name)) values.set(name, build?.args?.[name] ?? value.replace(/^(["'])(.*)\1$/, '$2'));
+      continue;
+    }
+    const base = first.replace(/\$(?:\{(\w+)(?::?-([^}]*))?\}|(\w+))/g,
+      (_, braced?: string, fallback = '', plain?: string) => values.get(braced ?? plain!) || fallback);
+    if (!stages.has(base.toLowerCase()) && referenceFlaw(base) === undefined) bases.push(base);
+    stages.add(stage.toLowerCase());
+    if (stage === build?.target) break;
+  }
+  return bases;
+}
+
+class ImageFinder {
+  readonly missing = new Map<string, string>();
+
+  constructor(private readonly context: CommandContext) {}
+
+  /** Whether the store has the image, or with `fetches`, can get it. */
+  async has(name: string, fetches: boolean): Promise<boolean> {
+    const { openStoreOf, progressPrinter, pullImage } = await loadStoreCode();
+    const store = openStoreOf(this.context.paths.home);
+    if (referenceFlaw(name) !== undefined || this.missing.has(name)) return false;
+    if (store.idOf(fullReference(name)) !== undefined) return true;
+    if (!fetches) return false;
+    try {
+      const { source } = await pullImage(store, name, process.stderr.isTTY ? progressPrinter(this.context.raw.err) : undefined);
+      this.context.err(`Fetched ${name} from ${source}\n`);
+      return true;
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      this.missing.set(name, error.message);
+      return false;
+    }
+  }
+}
+
+/** The shell line that brings the images of these services from the user's engine into the store. */
+export function loadLine(services: readonly SurveyedService[]): string {
+  const named = (isBuilt: boolean): string[] =>
+    services.filter(({ settings }) => (settings.build !== undefined) === isBuilt).map(({ name }) => name);
+  const steps = [['build', named(true)], ['pull', named(false)]] as const;
+  return [...steps.flatMap(([verb, names]) => (names.length === 0 ? [] : [`docker compose ${verb} ${names.join(' ')}`])),
+    `docker save ${[...new Set(services.map(({ image }) => image))].join(' ')} | ${netreelLine('image', 'load', '-')}`]
+    .join(' && ');
+}

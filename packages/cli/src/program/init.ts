@@ -1,0 +1,21 @@
+// The command line of `netreel init`.
+
+import { type Command, Option } from 'commander';
+import type { CommandContext } from '../command/context.js';
+import type { InitOptions } from '../command/init.js';
+
+const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
+
+/** Declares the command. */
+export function addInit(program: Command, context: CommandContext): void {
+  program.command('init').argument('[file...]', 'compose files, or their folder (default: this folder)')
+    .description('write netreel.yaml for a Compose project, and say what is real in it')
+    .option('--profile <name>', 'enable a profile of the project; repeatable', repeated)
+    .option('--env-file <file>', 'take variables from this file instead of .env; repeatable', repeated)
+    .addOption(new Option('--images <choice>', 'real: fetch real images where they can run; simulated: fetch nothing')
+      .choices(['real', 'simulated']).default('real'))
+    .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
+    .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github']))
+    .action(async (files: string[], options: InitOptions) =>
+      (await import('../command/init.js')).initCommand(context, files, options));
+}

@@ -1,0 +1,5 @@
+services:
+  nginx:
+    ports: ["${HTTP_PORT:-80}:80"]
+  redis:
+    ports: !reset []

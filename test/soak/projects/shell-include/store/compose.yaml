@@ -1,0 +1,4 @@
+services:
+  store:
+    image: redis:7
+    command: [redis-server, --save, ""]
