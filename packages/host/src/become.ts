@@ -2,6 +2,7 @@
 
 import { type ContainedFailure, type Envelope, type FrameBytes, type Machine, hasRealImages } from '@netreel/sim';
 import { Frame, FramePool } from '@netreel/wire';
+import type { ActivityObserver } from './fault/activity.js';
 import type { Guests } from './guests.js';
 import { HostNode } from './host.js';
 import type { OutsideNews, TellOutside } from './outside/news.js';
@@ -24,6 +25,8 @@ export class NodeMaker {
   /** What leaves a node for real programs; while a run is executed again nobody is there to hear it. */
   onOutside: ((node: number, news: OutsideNews) => void) | undefined;
 
+  private readonly powered: PoweredHost[] = [];
+  private observer: ActivityObserver | undefined = undefined;
   /** For labs without real images. */
   private readonly withoutReal: Guests;
 
@@ -31,6 +34,12 @@ export class NodeMaker {
     const { runtimes } = guests;
     this.withoutReal = runtimes === undefined ? guests
       : { ...guests, runtimes: runtimes.filter(({ needsRealImages }) => needsRealImages !== true) };
+  }
+
+  /** Hears of the file calls and sends of containers' programs on all hosts, from now on. Undefined ends that. */
+  set onActivity(observer: ActivityObserver | undefined) {
+    this.observer = observer;
+    for (const { programs } of this.powered) programs.observe(observer);
   }
 
   become(machine: Machine): LiveNode {
@@ -57,6 +66,8 @@ export class NodeMaker {
   private hostOn(machine: Machine): PoweredHost {
     const guests = hasRealImages(machine.lab.images) ? this.guests : this.withoutReal;
     const powered = new PoweredHost(machine, this.pool, guests, this.tellerOf(machine));
+    this.powered.push(powered);
+    if (this.observer !== undefined) powered.programs.observe(this.observer);
     powered.onReborn = (host) => {
       this.nodes.set(machine.index, host);
       this.onReborn?.(machine.index, host);

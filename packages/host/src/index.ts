@@ -16,7 +16,8 @@ export { isOfFault, ruleOf } from './fault/tables.js';
 export { describeFault } from './fault/describe.js';
 export { describeTarget, serviceNamesOf, targetsOf } from './fault/targets.js';
 export { MESSAGE_KINDS } from './fault/traffic.js';
-export { isAboutTraffic } from './fault/rule.js';
+export type { Activity, ActivityObserver } from './fault/activity.js';
+export { STRUCK_SUFFIX, isAboutTraffic } from './fault/rule.js';
 export { isFrom, subnetOf } from './fault/match.js';
 export type { Distribution, FaultEffect, FaultRule, InsideMatch, MachineEffect, NameEffect, TrafficEffect,
   TrafficMatch } from './fault/rule.js';

@@ -4,12 +4,15 @@
 import type { AnyRecord, Behaviour, Envelope, FrameBytes, Machine, SimTime } from '@netreel/sim';
 import { Frame, type FramePool } from '@netreel/wire';
 import { Faults, type MachineFaults } from './fault/faults.js';
+import { choicesFor } from './fault/power-loss.js';
+import { ProgramFaults } from './fault/programs.js';
 import { Restorer } from './fault/restore.js';
-import type { FaultRule, MachineEffect, NameEffect } from './fault/rule.js';
+import type { EffectOf, FaultRule, MachineEffect, NameEffect } from './fault/rule.js';
 import type { Guests } from './guests.js';
 import { HostNode } from './host.js';
 import type { TellOutside } from './outside/news.js';
 import { type HostTables, evolveHost } from './tables.js';
+import { FileCallTriggers } from './fault/triggers.js';
 import { Troubles } from './fault/troubles.js';
 
 type EffectKind = (MachineEffect | NameEffect)['kind'];
@@ -23,10 +26,12 @@ export class PoweredHost implements Behaviour, MachineFaults {
   hasPower = true;
   /** Called with each new life but the first. */
   onReborn: ((host: HostNode) => void) | undefined;
+  readonly programs: ProgramFaults;
   private readonly tables: HostTables;
   private readonly faults: Faults;
   private readonly troubles: Troubles;
   private readonly restorer: Restorer;
+  private readonly triggers: FileCallTriggers;
   /** Rules of each kind that hold now: what two of them do ends with the last. */
   private readonly holding = new Map<EffectKind, Set<string>>();
   /** Who waits for an answer, and the kind of their call. */
@@ -41,6 +46,8 @@ export class PoweredHost implements Behaviour, MachineFaults {
     this.host.dockerd.onGone = () => this.engineGone();
     this.restorer = new Restorer(machine, () => this.host, () => this.hasPower);
     this.troubles = new Troubles(machine, () => this.host, this.restorer);
+    this.triggers = new FileCallTriggers(machine, () => this.host, this.restorer);
+    this.programs = new ProgramFaults(machine, () => this.host, this.triggers);
   }
 
   boot(): void {
@@ -94,7 +101,12 @@ export class PoweredHost implements Behaviour, MachineFaults {
 
   changed(): void {
     this.host.faultsChanged();
+    this.programs.changed();
     if (this.hasPower) this.host.targets.look();
+  }
+
+  placesChanged(): void {
+    this.programs.containersChanged();
   }
 
   began(rule: FaultRule, effect: MachineEffect | NameEffect): void {
@@ -103,7 +115,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
     this.holders(effect.kind).add(rule.id);
     this.hasPower = !this.isHeld('power-loss');
     switch (effect.kind) {
-      case 'power-loss': if (!held) this.losePower(); return;
+      case 'power-loss': if (!held) this.losePower(rule.id, effect); return;
       case 'pause': this.machine.standStill(); return;
       case 'clock': this.machine.runClock(effect.ratePpm); return;
       case 'date': this.stepWallClock(effect.stepNs); return;
@@ -154,13 +166,15 @@ export class PoweredHost implements Behaviour, MachineFaults {
       headers: null } as unknown as AnyRecord);
   }
 
-  private losePower(): void {
-    this.host.dockerd.engine.files.loseRealWrites();
+  private losePower(rule: string, { unsynced = this.machine.lab.unsynced }: EffectOf<'power-loss'>): void {
+    const { files } = this.host.engine;
+    if (unsynced === undefined) files.loseRealWrites();
+    else files.loseUnsynced(choicesFor(unsynced, this.machine.random(`fault/${rule}/disk`)));
     this.machine.emit({ type: 'PowerLost' });
     // What came while the machine stood still is lost with it, and whoever sent it is told.
     for (const body of this.machine.forgetTimers()) this.note(body);
     this.troubles.forget();
-    this.restorer.powerLost();
+    for (const part of [this.restorer, this.triggers, this.programs]) part.powerLost();
     this.host.processes.discard('power-loss');
     for (const [call, kind] of [...this.waiting]) this.hangUp(call, kind, false);
   }
@@ -171,6 +185,7 @@ export class PoweredHost implements Behaviour, MachineFaults {
     this.host = new HostNode(this.machine, this.pool, this.guests, this.tellOutside, this.faults, this.tables);
     this.host.dockerd.onGone = () => this.engineGone();
     this.onReborn?.(this.host);
+    this.programs.changed();
     this.host.reboot();
     // Faults of what is inside hold for the new life as well.
     for (const rule of this.tables.faults.values()) this.troubles.resume(rule);

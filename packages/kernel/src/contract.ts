@@ -11,6 +11,7 @@ import type { FlowCache } from './flow-cache/flow-cache.js';
 import type { NeighbourRoom } from './network/neighbour-room.js';
 import type { Path } from './network/path.js';
 import type { SnmpCounters } from './network/snmp.js';
+import type { SocketFaults } from './transport/tcp/impairment.js';
 import type { KernelTables, LinkRow } from './tables.js';
 
 /** What a kernel asks of its node. A sim Machine offers all but the last. */
@@ -63,6 +64,7 @@ export interface KernelCore {
   readonly flowCache: FlowCache;
   tap: Tap | undefined;
   readonly crossing: Crossing | undefined;
+  readonly socketFaults?: SocketFaults | undefined;
   /** How many rows of neighbours all namespaces have together at most (gc_thresh3). */
   readonly neighboursMost: number;
   /** The sysctl arp_accept of all links: an announcement creates a neighbour. */

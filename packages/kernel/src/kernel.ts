@@ -59,6 +59,7 @@ const GONE = 'gone';
 export class Kernel implements KernelCore {
   tap: Tap | undefined = undefined;
   crossing: Crossing | undefined = undefined;
+  socketFaults: KernelCore['socketFaults'] = undefined;
   neighboursMost = Infinity;
   arpAccept = false;
   filtersDecrypted = false;

@@ -68,6 +68,18 @@ export interface Fault {
   readonly freeze?: Names;
   /** Stop these containers, or those of these services, as docker stop does; they start when the fault ends. */
   readonly restart?: Names;
+  /** Reset the open TCP connections of these containers or services; port narrows it. */
+  readonly reset?: Names;
+  /** Reset each TCP connection of container when more than so many bytes would pass in one direction. */
+  readonly cut?: number;
+  /** Let the TCP reads of container return at most so many bytes. */
+  readonly slice?: number;
+  /** Hold back what container receives by TCP for this long, so that one read returns all of it. */
+  readonly join?: Duration;
+  /** Let the programs of these containers or services wait before each millisecond of work. */
+  readonly slow?: Names;
+  /** Break the disk for container, or for all: full (ENOSPC), error (EIO) or slow (fsync waits). */
+  readonly disk?: 'full' | 'error' | 'slow';
   /** Take down links of the hosts in from: eth0, docker0, or a container's by its name. */
   readonly 'link-down'?: Names;
   /** Limit the size of the neighbour table (gc_thresh3). */
@@ -83,7 +95,7 @@ export interface Fault {
   readonly correlation?: Share;
   /** With duplicate: delay of the copy (default: none). */
   readonly after?: Duration;
-  /** With reorder or dns: the added delay (default: 1ms, and 2s for dns: slow). */
+  /** The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms) or disk: slow (1s). */
   readonly by?: Duration;
   /** With corrupt: number of changed bytes (default: 1). */
   readonly bytes?: number;
@@ -91,10 +103,14 @@ export interface Fault {
   readonly queue?: number;
   /** With mtu: notify senders by ICMP instead of dropping silently. */
   readonly icmp?: boolean;
-  /** With kill or freeze: repeat at this interval. */
+  /** With kill, freeze or reset: repeat at this interval. */
   readonly every?: Duration;
   /** With kill, power-loss or kill-engine: when the fault ends, start the containers that it stopped. */
   readonly restore?: boolean;
+  /** With power-loss: what programs have not synced is lost, kept, torn, or random for each file. */
+  readonly unsynced?: 'lost' | 'kept' | 'torn' | 'random';
+  /** With kill, or with power-loss and container: strike when the container has made so many file calls. */
+  readonly 'after-file-calls'?: number;
 
   /** Sending nodes, or the affected hosts: host names, hosts for all, router or overlay; with isolate, containers. */
   readonly from?: Names;
@@ -120,7 +136,10 @@ export interface Fault {
   readonly 'larger-than'?: number;
   /** Only frames smaller than this many bytes. */
   readonly 'smaller-than'?: number;
-  /** Apply at the veths of these containers instead of the underlay; with dns, the clients. */
+  /**
+   * Apply at the veths of these containers instead of the underlay; with dns, the clients; with cut, slice, join, disk
+   * or after-file-calls, the affected containers.
+   */
   readonly container?: Names;
   /** With container or isolate: in, out or both (the default). */
   readonly direction?: 'in' | 'out' | 'both';
@@ -130,7 +149,7 @@ export interface Fault {
   readonly times?: number;
 }
 
-const DURATIONS: ReadonlySet<string> = new Set(['for', 'delay', 'jitter', 'after', 'by', 'every', 'date']);
+const DURATIONS: ReadonlySet<string> = new Set(['for', 'delay', 'jitter', 'after', 'by', 'every', 'date', 'join']);
 
 /**
  * The rules that a fault comes to, and how long they hold; a mistake is told under its key.

@@ -1,7 +1,7 @@
 // The control group of a container's processes, cgroups(7). They are frozen together, and share limits on memory,
 // processes and CPU time.
 
-import { type CaveatKind, type SimTime, reportCaveat } from '@netreel/sim';
+import { type CaveatKind, MILLISECOND, type SimTime, reportCaveat } from '@netreel/sim';
 import type { MemoryGroup, ProcessIo, ProgramMark } from './contract.js';
 import { Processor } from './cpu.js';
 import { ProgramFailure } from './failure.js';
@@ -11,6 +11,9 @@ import { CONTAINER_MEMORY_BYTES, MACHINE_MEMORY_BYTES, MemoryPool, ProcessMemory
 const CONTAINER_PROCESSES_MAX = 4096;
 /** The limit on processes of a host: Linux's kernel.pid_max. */
 const MACHINE_PROCESSES_MAX = 32_768;
+
+/** How long a slowed container runs after each of its waits. */
+const SLOWED_TURN_NS = MILLISECOND;
 
 /** A container's own limits. Where it has none, the host's apply. */
 export interface Limits {
@@ -23,11 +26,17 @@ export class MachineLimits {
   readonly processor = Processor.ofMachine();
   readonly memory = new MemoryPool(() => MACHINE_MEMORY_BYTES);
   processes = 0;
+  /** Set while a fault slows programs. */
+  slowness: ((container: string) => number) | undefined = undefined;
 }
 
 /** Thousands of containers only sleep, so the parts that a busy one needs are created on first use. */
 export class ControlGroup implements MemoryGroup {
   frozen = false;
+  /** A fault has killed the group in the middle of a program's step. */
+  isKilled = false;
+  /** A fault keeps its processes from running before this moment. */
+  stalledUntil: SimTime = -Infinity;
   readonly held: (() => void)[] = [];
   limits: Limits | undefined = undefined;
   /** Is told of OOM kills in the group and of programs' marks and assertions. */
@@ -35,6 +44,7 @@ export class ControlGroup implements MemoryGroup {
     undefined;
   /** How many of its guests the CPU limit has ended. */
   timeKills = 0;
+  private mayWait = true;
   private processes = 0;
   private processor: Processor | undefined = undefined;
   private memoryPool: MemoryPool | undefined = undefined;
@@ -58,7 +68,17 @@ export class ControlGroup implements MemoryGroup {
 
   /** Charges work at this moment. Returns true if time must pass before more work is done. */
   usesProcessor(now: SimTime, steps: number): boolean {
-    return this.usedProcessor.use(now, steps);
+    return this.usedProcessor.use(now, steps) || this.isKilled;
+  }
+
+  /** When a process that is woken now may run. A slowed group waits, runs for a short turn, and waits again. */
+  runsAt(now: SimTime): SimTime {
+    const { slowness } = this.machine;
+    if (slowness !== undefined && now > this.stalledUntil + SLOWED_TURN_NS) {
+      const delayNs = slowness(this.owner?.container ?? '');
+      if (delayNs > 0) this.stalledUntil = now + delayNs;
+    }
+    return this.stalledUntil > now && this.mayWait ? this.stalledUntil : now;
   }
 
   queueInterpreter(now: SimTime): number {
@@ -71,17 +91,20 @@ export class ControlGroup implements MemoryGroup {
 
   /** Runs `action` with a fresh CPU budget, for a child that is killed if it waits. */
   withOwnProcessor<T>(action: () => T): T {
-    const { processor } = this;
+    const { processor, mayWait } = this;
     this.processor = Processor.ofOneMoment();
+    this.mayWait = false;
     try {
       return action();
     } finally {
       this.processor = processor;
+      this.mayWait = mayWait;
     }
   }
 
   /** Ends a program that keeps working far beyond its budget, because it cannot yield in the middle of that work. */
   endOverdrawn(): void {
+    if (this.isKilled) throw new ProgramFailure(undefined, 'SIGKILL');
     if (this.processor?.isOverdrawn() === true) throw new ProgramFailure(undefined, 'SIGXCPU');
   }
 

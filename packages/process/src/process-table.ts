@@ -1,5 +1,6 @@
 // The process table of a node, as the node uses it.
 
+import type { SimTime } from '@netreel/sim';
 import type { Confines } from './confines.js';
 import type { Credentials, FileTree, ProcessRow, Program, ProgramMark, Signal } from './contract.js';
 import type { Limits } from './control-group.js';
@@ -85,6 +86,12 @@ export interface ProcessTable {
   /** SIGSTOP and SIGCONT of a container: a paused process does not go on until it is resumed. */
   pause(pid: number): void;
   resume(pid: number): void;
+  /** Set while a fault slows programs: how long those of a container wait before they run. */
+  slowness: ((container: string) => number) | undefined;
+  /** No process of a container runs before this moment. */
+  stall(pidns: string, until: SimTime): void;
+  /** No process of a container runs again. If one is in the middle of a call, this throws to end it there. */
+  killNow(pidns: string): void;
   /** No process will run again, and none is unwound: only the listeners of `Sys.onEnd` are called. */
   discard(ending: Exclude<Ending, 'exit'>): void;
   /** Stops all processes for good, but those that `spares`. Their sockets stay open, and nobody waits at them. */

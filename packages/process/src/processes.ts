@@ -1,9 +1,10 @@
 // The process table of one node.
 
-import { type Handler, NEVER, RowMap, TextMap } from '@netreel/sim';
+import { type Handler, NEVER, RowMap, type SimTime, TextMap } from '@netreel/sim';
 import { ControlGroup, type Limits, MachineLimits } from './control-group.js';
 import type { Credentials, Outlet, ProcessIo, ProcessRow, ProcessSpec, ProcessTable, Program, Signal,
   TextSource } from './contract.js';
+import { ProgramFailure } from './failure.js';
 import { EndListeners } from './guest/end-listeners.js';
 import type { Ending } from './guest/runtime.js';
 import { type Catalogue, DEFAULT_SEARCH_PATH, programAt, programNamed } from './loader.js';
@@ -207,6 +208,23 @@ export class Processes implements ProcessTable {
     if (entry === undefined || !entry.group.frozen) return;
     entry.group.frozen = false;
     for (const held of entry.group.held.splice(0)) this.port.schedule(this.port.now(), CALL, held);
+  }
+
+  get slowness(): ProcessTable['slowness'] { return this.machine.slowness; }
+  set slowness(slowness: ProcessTable['slowness']) { this.machine.slowness = slowness; }
+
+  stall(pidns: string, until: SimTime): void {
+    const pids = this.namespaces.get(pidns);
+    if (pids instanceof PidNamespace) pids.group.stalledUntil = until;
+  }
+
+  killNow(pidns: string): void {
+    const pids = this.namespaces.get(pidns);
+    if (!(pids instanceof PidNamespace)) return;
+    pids.group.frozen = pids.group.isKilled = true;
+    const running = (pids.all() as Process[]).filter(({ waiting }) => waiting.running);
+    for (const process of running) process.deliver('SIGKILL');
+    if (running.length > 0) throw new ProgramFailure(undefined, 'SIGKILL');
   }
 
   freeze(spares: (argv: readonly string[]) => boolean): void {

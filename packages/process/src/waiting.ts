@@ -172,7 +172,10 @@ export class Waiting {
       return;
     }
     const now = this.port.now();
-    if (this.group.usesProcessor(now, WAKE_STEPS)) {
+    const runsAt = this.group.runsAt(now);
+    if (runsAt > now) {
+      this.port.schedule(runsAt, CALL, () => this.step(action));
+    } else if (this.group.usesProcessor(now, WAKE_STEPS)) {
       this.port.schedule(now + TIME_SLICE_NS, CALL, () => this.step(action));
     } else {
       this.contained(action);

@@ -16,6 +16,9 @@ export const signedDuration = text.transform((given, context) => {
   return z.NEVER;
 });
 
+/** What a power loss does to unsynced writes. */
+export const unsyncedFate = oneOf(['lost', 'kept', 'torn', 'random']);
+
 const subnets = names.superRefine((typed, context) => {
   const wrong = typed.find((text) => subnetOf(text) === undefined);
   if (wrong !== undefined) context.addIssue({ code: 'custom',
@@ -30,13 +33,18 @@ export const FAULT_PARAMETERS = {
     .describe('With jitter: uniform (the default), normal, pareto or paretonormal'),
   correlation: share.describe('With jitter: correlation between consecutive delays'),
   after: faultDuration.describe('With duplicate: delay of the copy (default: none)'),
-  by: faultDuration.describe('With reorder or dns: the added delay (default: 1ms, and 2s for dns: slow)'),
+  by: faultDuration.describe('The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms) or ' +
+    'disk: slow (1s)'),
   bytes: count.describe('With corrupt: number of changed bytes (default: 1)'),
   queue: count.describe('With bandwidth: queue length in messages (default: 1000)'),
   icmp: flag.describe('With mtu: notify senders by ICMP instead of dropping silently'),
-  every: faultDuration.describe('With kill or freeze: repeat at this interval'),
+  every: faultDuration.describe('With kill, freeze or reset: repeat at this interval'),
   restore: flag.describe('With kill, power-loss or kill-engine: when the fault ends, start the containers that it ' +
     'stopped, whatever their restart policy'),
+  unsynced: unsyncedFate.describe('With power-loss: what programs have not synced is lost, kept, torn, or random for ' +
+    'each file (default: the scenario\'s disk.unsynced)'),
+  'after-file-calls': count.describe('With kill, or with power-loss and container: strike when the container has ' +
+    'made so many calls that change or sync a file; for counts from the start of the fault'),
 };
 
 /** A fault applies where all of its selectors match. */
@@ -57,13 +65,15 @@ export const FAULT_SELECTORS = {
   opening: flag.describe('Only segments that open a TCP connection'),
   'larger-than': count.describe('Only frames larger than this many bytes'),
   'smaller-than': count.describe('Only frames smaller than this many bytes'),
-  container: names.describe('Apply at the veths of these containers instead of the underlay; with dns, the clients'),
+  container: names.describe('Apply at the veths of these containers instead of the underlay; with dns, the ' +
+    'clients; with cut, slice, join, disk or after-file-calls, the affected containers'),
   direction: oneOf(['in', 'out', 'both']).describe('With container or isolate: in, out or both (the default)'),
   chance: share.describe('Probability that a matching message is affected'),
   times: count.describe('Stop after this many affected messages per sender'),
 };
 
 export type FaultParameter = keyof typeof FAULT_PARAMETERS;
+export type FaultSelector = keyof typeof FAULT_SELECTORS;
 
 type Keys = typeof FAULT_PARAMETERS & typeof FAULT_SELECTORS;
 /** The parsed parameters and selectors of one fault. */

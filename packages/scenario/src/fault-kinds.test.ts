@@ -12,7 +12,7 @@ const known = knownOf(['host1', 'host2', 'host3']);
 const written = (text: string) => faultShape.parse(parse(`{ ${text} }`));
 
 it.each(Object.entries(FAULT_TABLE))('the example of %s is valid, and nodes agree on its scope', (name, row) => {
-  const fault = written(`${name}: ${row.example}`);
+  const fault = written(`${name}: ${row.example}${row.needsContainer ? ', container: web' : ''}`);
   expect(faultError(fault, known)).toBeUndefined();
   expect([...new Set(rulesOf(fault, 'f', known).map(isAboutTraffic))])
     .toEqual([['underlay', 'traffic', 'veth'].includes(row.scope)]);
@@ -22,6 +22,17 @@ it('orders the rules of a combined fault by scope, then by container, then by ki
   const fault = written('dns: slow, pause: host3, delay: 1s, loss: 1%, container: [a, b], partition: [host1, host2]');
   expect(rulesOf(fault, 'f', known).map(({ id }) => id))
     .toEqual(['f/0-1', 'f/1-0', 'f/loss', 'f/delay', 'f/loss-2', 'f/delay-2', 'f/pause', 'f/dns']);
+});
+
+it.each([
+  ['slice: 1', 'slice needs container, such as container: web'],
+  ['slow: web, port: 80', 'port has no effect on slow'],
+  ['disk: full, by: 1s', 'by has no effect on disk: full'],
+  ['power-loss: host1, after-file-calls: 2', 'with power-loss, container says whose file calls count'],
+  ['kill: web, unsynced: lost', 'unsynced belongs to power-loss'],
+  ['isolate: a, from: b, loss: 1%', 'loss cannot be combined with isolate and from; write two faults'],
+])('{ %s } is refused', (text, problem) => {
+  expect(faultError(written(text), known)?.problem).toBe(problem);
 });
 
 describe('the faults that a search draws', () => {

@@ -1,39 +1,13 @@
 // The table of fault kinds. The scenario key, the option of `netreel fault add`, the editor schema, the reference page,
 // the rules that nodes receive and the faults that `explore` draws all follow from a kind's row.
 
-import type { FaultEffect, FaultRule } from '@netreel/host';
+import type { FaultEffect } from '@netreel/host';
 import { MILLISECOND, SECOND } from '@netreel/sim';
-import type { FaultPattern } from '@netreel/world';
 import { z } from 'zod';
 import { type FaultOptions, type FaultParameter, count, faultDuration, signedDuration } from './fault-keys.js';
+import { PROGRAM_FAULTS } from './fault-programs.js';
+import { type PartialRule, type PatternRow, row } from './fault-row.js';
 import { bandwidth, names, oneOf, percentage, share, whole } from './values.js';
-
-/** What one rule of a kind adds to the selectors of its fault. `id` defaults to the kind's name. */
-export type PartialRule = Pick<FaultRule, 'effect'>
-  & Partial<Pick<FaultRule, 'id' | 'from' | 'to' | 'chancePpm' | 'count' | 'inside'>>;
-
-/** Where rules apply: between nodes, there or at containers' veths, at veths only, to hosts, or in the embedded DNS. */
-export type FaultScope = 'underlay' | 'traffic' | 'veth' | 'host' | 'dns';
-
-/** One way in which `explore` draws a kind. */
-export interface PatternRow extends FaultPattern {
-  /** Its place among all patterns. The schedules of a seed depend on it, so a new pattern takes the next number. */
-  readonly rank: number;
-  readonly description: string;
-}
-
-export interface FaultKindRow<Value extends z.ZodType = z.ZodType> {
-  readonly scope: FaultScope;
-  readonly description: string;
-  readonly value: Value;
-  /** A valid value, as YAML. */
-  readonly example: string;
-  readonly parameters?: readonly FaultParameter[];
-  /** The value is a list of hosts, which must exist. */
-  readonly namesHosts?: true;
-  readonly drawn?: readonly PatternRow[];
-  rules(value: z.output<Value>, options: FaultOptions): PartialRule[];
-}
 
 export const ALWAYS_PPM = 1_000_000;
 /** txqueuelen of an Ethernet device. */
@@ -43,8 +17,6 @@ const DNS_FAILURES = { servfail: 'SERVFAIL', nxdomain: 'NXDOMAIN', silent: 'sile
   partial: '' } as const;
 const SHARES = ['5%', '10%', '20%', '40%', '80%'];
 
-const row = <Value extends z.ZodType>(kind: FaultKindRow<Value>): FaultKindRow<Value> => kind;
-
 const discarding = (effect: FaultEffect, description: string, drawn: readonly PatternRow[] = []) => row({
   scope: 'traffic', description, drawn, value: count.or(oneOf(['all'])), example: 'all',
   rules: (count) => [{ effect, ...(count === 'all' ? {} : { count }) }],
@@ -52,20 +24,32 @@ const discarding = (effect: FaultEffect, description: string, drawn: readonly Pa
 
 const restoring = (restore: boolean | undefined) => (restore === true ? { restore } : {});
 
+function powerLoss(from: readonly string[], options: FaultOptions): PartialRule[] {
+  const { restore, unsynced, container: containers = [], 'after-file-calls': calls } = options;
+  const strike = { kind: 'power-loss', ...(unsynced === undefined ? {} : { unsynced }) } as const;
+  if (calls === undefined) return [{ effect: { ...strike, ...restoring(restore) }, from }];
+  return containers.map((container, index) => ({ id: `power-loss-${index + 1}`, from,
+    effect: { kind: 'after-file-calls', container, calls, strike, ...restoring(restore) } }));
+}
+
 /** Its pattern has the name of its key. */
 const onHosts = (kind: 'power-loss' | 'pause' | 'engine-killed', parameters: readonly FaultParameter[],
   description: string, pattern: Omit<PatternRow, 'draw'>) => row({
   scope: 'host', description, value: names, example: 'host1', namesHosts: true, parameters,
-  rules: (from, { restore }) => [{ effect: kind === 'pause' ? { kind } : { kind, ...restoring(restore) }, from }],
+  rules: (from, options) => (kind === 'power-loss' ? powerLoss(from, options)
+    : [{ effect: kind === 'pause' ? { kind } : { kind, ...restoring(options.restore) }, from }]),
   drawn: [{ ...pattern, draw: ({ victim }) => ({ [pattern.name]: [victim] }) }],
 });
 
 const onContainers = (action: 'kill' | 'pause' | 'restart', parameters: readonly FaultParameter[],
   description: string) => row({
   scope: 'host', description, value: names, example: 'web', parameters,
-  rules: (containers, { every = 0, restore }) => containers.map((container, index) => ({ id: `${action}-${index + 1}`,
-    effect: { kind: 'container', container, action, everyNs: action === 'restart' ? 0 : every,
-      ...restoring(action === 'kill' ? restore : action === 'restart') } })),
+  rules: (containers, { every = 0, restore, 'after-file-calls': calls }) => containers.map((container, index) => ({
+    id: `${action}-${index + 1}`,
+    effect: action === 'kill' && calls !== undefined
+      ? { kind: 'after-file-calls', container, calls, strike: { kind: 'kill' }, ...restoring(restore) }
+      : { kind: 'container', container, action, everyNs: action === 'restart' ? 0 : every,
+        ...restoring(action === 'kill' ? restore : action === 'restart') } })),
 });
 
 /** Within a scope, the rules of one fault apply in the order of this table. */
@@ -174,7 +158,7 @@ export const FAULT_TABLE = {
       failure: DNS_FAILURES[mode], delayNs: by, stale: mode === 'stale', missing: mode === 'partial' ? 1 : 0,
       names: about === undefined ? [] : [about], clients: container } }],
   }),
-  'power-loss': onHosts('power-loss', ['restore'],
+  'power-loss': onHosts('power-loss', ['restore', 'unsynced', 'after-file-calls'],
     'Power off these hosts; they boot from disk when the fault ends',
     { name: 'power-loss', rank: 13, description: 'A host loses power' }),
   pause: onHosts('pause', [], 'Suspend these hosts as SIGSTOP would; overdue timers fire when the fault ends',
@@ -192,10 +176,12 @@ export const FAULT_TABLE = {
   'kill-engine': onHosts('engine-killed', ['restore'],
     'Kill dockerd on these hosts; containers keep running without DNS and proxies until it restarts',
     { name: 'kill-engine', rank: 14, description: 'A host\'s engine is killed' }),
-  kill: onContainers('kill', ['every', 'restore'], 'Kill these containers, or those of these services'),
+  kill: onContainers('kill', ['every', 'restore', 'after-file-calls'],
+    'Kill these containers, or those of these services'),
   freeze: onContainers('pause', ['every'], 'Pause these containers, or those of these services'),
   restart: onContainers('restart', [],
     'Stop these containers, or those of these services, as docker stop does; they start when the fault ends'),
+  ...PROGRAM_FAULTS,
   'link-down': row({
     scope: 'host', description: 'Take down links of the hosts in from: eth0, docker0, or a container\'s by its name',
     value: names, example: 'eth0',

@@ -2,9 +2,9 @@
 
 import type { FaultRule, InsideMatch, TrafficMatch } from '@netreel/host';
 import { NEVER } from '@netreel/sim';
-import { FAULT_PARAMETERS, type FaultParameter } from './fault-keys.js';
-import { ALWAYS_PPM, EFFECTS, type EffectName, FAULT_TABLE, type FaultKindRow,
-  type FaultScope } from './fault-kinds.js';
+import { FAULT_PARAMETERS, FAULT_SELECTORS, type FaultParameter, type FaultSelector } from './fault-keys.js';
+import { ALWAYS_PPM, EFFECTS, type EffectName, FAULT_TABLE } from './fault-kinds.js';
+import type { FaultKindRow, FaultScope } from './fault-row.js';
 import type { FaultShape } from './fault-shape.js';
 import { choices } from './similar.js';
 
@@ -42,7 +42,27 @@ export function faultError(fault: FaultShape, known: KnownNodes): FaultError | u
   if (fault.container !== undefined && fault.to !== undefined) {
     return { path: ['to'], problem: 'to cannot be combined with container; use direction instead' };
   }
-  return isolationError(fault) ?? unknownKind(fault, known) ?? unknownNode(fault, known);
+  return isolationError(fault) ?? selectorError(fault) ?? parameterError(fault) ?? unknownKind(fault, known)
+    ?? unknownNode(fault, known);
+}
+
+function selectorError(fault: FaultShape): FaultError | undefined {
+  const kinds = kindsIn(fault);
+  const lacking = kinds.find((kind) => FAULT_TABLE[kind].needsContainer && fault.container === undefined);
+  if (lacking !== undefined) return { path: [lacking], problem: `${lacking} needs container, such as container: web` };
+  const idle = (Object.keys(FAULT_SELECTORS) as FaultSelector[]).find((key) => fault[key] !== undefined
+    && kinds.every((kind) => FAULT_TABLE[kind].selectors?.includes(key) === false));
+  return idle && { path: [idle], problem: `${idle} has no effect on ${kinds.join(' or ')}` };
+}
+
+function parameterError(fault: FaultShape): FaultError | undefined {
+  if (fault.by !== undefined && fault.disk !== undefined && fault.disk !== 'slow' && kindsIn(fault).length === 1) {
+    return { path: ['by'], problem: `by has no effect on disk: ${fault.disk}` };
+  }
+  if (fault['after-file-calls'] === undefined) return undefined;
+  if (fault.every !== undefined) return { path: ['every'], problem: 'every cannot be combined with after-file-calls' };
+  return fault['power-loss'] === undefined || fault.container !== undefined ? undefined
+    : { path: ['after-file-calls'], problem: 'with power-loss, container says whose file calls count' };
 }
 
 /** With `isolate`, `from` names containers, which no other kind would understand. */

@@ -9,6 +9,7 @@ import { daemonShape } from './daemon-shape.js';
 import { readDate } from './date.js';
 import { engineShape } from './engine-shape.js';
 import { exploreShape } from './explore-shape.js';
+import { unsyncedFate } from './fault-keys.js';
 import { recordName } from './fault-rules.js';
 import { hostsShape, underlayShape } from './host-shape.js';
 import { duration, flag, names, oneOf, port, size, text, textMatch, whole, word } from './values.js';
@@ -128,6 +129,10 @@ export const scenarioShape = z.strictObject({
   gossip: z.strictObject({
     'largest-sync': size.describe('Size above which a bulk sync fails with large-syncs-refused (Docker: 20MB)'),
   }).optional().describe('Settings of the gossip protocol'),
+  disk: z.strictObject({
+    unsynced: unsyncedFate.describe('What a power loss does to unsynced writes, unless it says: lost, kept, torn or '
+      + 'random (default: only real images lose them)'),
+  }).optional().describe('Settings of the hosts\' disks'),
   'flow-cache': flag.optional()
     .describe('With false, every packet takes the kernel\'s slow path. The history is the same'),
   'think-time': duration.default(100_000_000).describe('Pause between steps (default: 100ms)'),

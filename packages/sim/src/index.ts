@@ -66,7 +66,7 @@ export type { Suspension, Operation, OperationOwner, Running } from './task.js';
 export const { defineLab } = lab;
 export import Underlay = lab.Underlay;
 export type { NodeKind, NodeSpec, UnderlaySpec, InterfaceSpec, DaemonSettings, FlowCacheMode, LabSpec,
-  SharedFolder } from './lab.js';
+  SharedFolder, UnsyncedFate } from './lab.js';
 export const { engineProfile, engineTraits, hostProfile } = profile;
 export type { EngineProfile, TraitName } from './engines/profile.js';
 export const { DEFAULT_ENGINE, engineNamed, engineOfRelease, engineReleases, engineVersions, isAtLeast } = releases;

@@ -81,6 +81,9 @@ export interface SharedFolder {
 /** `on` caches long flows; `eager` caches from the first packet, to test the cache. All write the same history. */
 export type FlowCacheMode = 'on' | 'off' | 'eager';
 
+/** What a power loss does to the data and names that programs have not synced. */
+export type UnsyncedFate = 'lost' | 'kept' | 'torn' | 'random';
+
 export interface LabSpec {
   readonly name: string;
   readonly seed: number;
@@ -103,6 +106,8 @@ export interface LabSpec {
    * absent. With less a small lab meets what a large cluster does.
    */
   readonly largestSyncBytes?: number;
+  /** For a power loss that does not say. When absent, only real programs lose their unsynced writes. */
+  readonly unsynced?: UnsyncedFate;
   /** Images beside those of the built-in catalogue. */
   readonly images?: LabImages;
   /** What all hosts have of the machine that the lab runs on. */

@@ -51,7 +51,7 @@ export interface Thread {
    * Waits until `isReady`, which must change nothing. It is asked at once, and again after each notice of a source and
    * each {@link wake}. `ready` goes before `timeout`, and that before `signal`.
    */
-  wait(isReady: () => boolean, options?: WaitOptions): Blocking<WaitEnd>;
+  wait(isReady: () => boolean, options?: WaitOptions, heedsSignals?: boolean): Blocking<WaitEnd>;
   /** Has a waiting thread ask its `isReady` again. It runs no guest, so any listener may call it. */
   wake(): void;
 

@@ -39,7 +39,8 @@ export class CaveatCollector {
   groups(): readonly CaveatGroup[] {
     const missed = [...this.named].filter((target) => !this.found.has(target)).map((target): CaveatGroup =>
       ({ kind: 'no-effect', subjects: [target], count: 1, detail: `a fault had no effect, as ${
-        this.found.has(`stopped ${target}`) ? 'the container was not running' : 'nothing had this name'}` }));
+        this.found.has(`awaited ${target}`) ? 'the container made too few file calls'
+          : this.found.has(`stopped ${target}`) ? 'the container was not running' : 'nothing had this name'}` }));
     return mergeCaveats([...this.reported, ...missed]);
   }
 

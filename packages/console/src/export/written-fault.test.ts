@@ -16,6 +16,12 @@ const FAULTS = [
   { kill: ['x', 'y'], freeze: 'z', every: '2s', 'link-down': 'eth0', exhaust: 'addresses', network: 'n', from: 'c' },
   { isolate: ['x', 'y'], from: ['y', 'z'], direction: 'out', port: 80, network: 'front' },
   { isolate: 'x', restart: 'y', kill: 'z', 'power-loss': 'hosts', 'kill-engine': 'a', restore: true, date: '-1m' },
+  { 'power-loss': 'a', unsynced: 'torn' },
+  { 'power-loss': 'a', kill: 'x', container: 'y', 'after-file-calls': 3, unsynced: 'lost', restore: true },
+  { reset: 'x', every: '1s', slice: 1, join: '50ms', container: ['x', 'y'], port: 80 },
+  { cut: 100, container: 'x', direction: 'in', times: 1 },
+  { slow: 'x', disk: 'slow', by: '2s' },
+  { disk: 'full', container: 'x' },
 ];
 
 const rulesFor = (fault: object): FaultRule[] => rulesOf(faultShape.parse(fault), 'f', knownOf(['a', 'b', 'c']));

@@ -1,6 +1,6 @@
 // The inverse of `rulesOf`: the faults of a scenario that come to the recorded rules.
 
-import type { FaultRule } from '@netreel/host';
+import { type FaultRule, STRUCK_SUFFIX } from '@netreel/host';
 import { writeDuration } from '@netreel/sim';
 
 type Written = Record<string, unknown>;
@@ -14,7 +14,7 @@ export function writtenFaults(rules: readonly FaultRule[]): Written[] {
   const cuts = rules.filter(({ id }) => /\/\d+-\d+$/.test(id));
   const groups = [...new Map(cuts.map(({ from }) => [from.join(), from])).values()];
   const partition = cuts.slice(0, 1).map((rule) => ({ partition: groups, ...scopeOf({ ...rule, from: [], to: [] }) }));
-  const others = rules.filter((rule) => !cuts.includes(rule)).map((rule) => {
+  const others = rules.filter((rule) => !cuts.includes(rule) && !rule.id.endsWith(STRUCK_SUFFIX)).map((rule) => {
     const effect = effectOf(rule);
     // The effect stands first, and wins over the scope.
     return { ...effect, ...scopeOf(rule), ...effect };
@@ -52,14 +52,24 @@ function effectOf({ effect, chancePpm, from, inside }: FaultRule): Written {
     case 'dns': return { dns: effect.failure === 'silence' ? 'silent'
       : effect.failure.toLowerCase() || (effect.stale ? 'stale' : effect.missing > 0 ? 'partial' : 'slow'),
     by: duration(effect.delayNs), about: effect.names[0], container: effect.clients };
-    case 'power-loss': case 'pause': return hosts(effect.kind);
+    case 'power-loss': return { ...hosts('power-loss'), unsynced: effect.unsynced };
+    case 'pause': return hosts('pause');
     case 'engine-killed': return hosts('kill-engine');
     case 'clock': return { clock: percent(effect.ratePpm) };
     case 'date': return { date: `${effect.stepNs < 0 ? '-' : '+'}${writeDuration(Math.abs(effect.stepNs))}` };
     case 'container':
       if (effect.action === 'restart') return { restart: effect.container };
-      return { [effect.action === 'kill' ? 'kill' : 'freeze']: effect.container, every: duration(effect.everyNs),
-        restore };
+      return { [effect.action === 'pause' ? 'freeze' : effect.action]: effect.container,
+        every: duration(effect.everyNs), restore, port: effect.ports };
+    case 'after-file-calls': return { ...effect.strike.kind === 'kill' ? { kill: effect.container, restore }
+      : { ...hosts('power-loss'), container: effect.container, unsynced: effect.strike.unsynced },
+    'after-file-calls': effect.calls };
+    case 'stream': return { [effect.action]: effect.action === 'join' ? writeDuration(effect.amount) : effect.amount,
+      container: effect.container, port: effect.ports,
+      direction: effect.direction === 'both' ? undefined : effect.direction };
+    case 'slow': return { slow: effect.container, by: writeDuration(effect.delayNs) };
+    case 'disk': return { disk: effect.mode, container: effect.container,
+      by: effect.mode === 'slow' ? writeDuration(effect.delayNs) : undefined };
     case 'link-down': return { 'link-down': effect.link };
     case 'neighbour-limit': return { neighbours: effect.rows };
     case 'ports-taken': return { exhaust: 'ports' };

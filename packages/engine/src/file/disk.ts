@@ -3,13 +3,14 @@
 
 import type { SimTime, WallTime } from '@netreel/sim';
 import { type FileContent, allocatedIn, lengthOf } from './content.js';
+import type { FileGate } from './gate.js';
 import { pathsOf, statusOf } from './inode.js';
 import { type NodeChange, NameHolders } from './name-holders.js';
 import type { FolderNode, SeenNode } from './node.js';
 import { OpenInode, type Orphan } from './open-inode.js';
 import type { Place } from './seen-files.js';
 import type { FileSpace } from './space.js';
-import { Unsynced } from './unsynced.js';
+import { Unsynced, VOLATILE } from './unsynced.js';
 
 const NO_SPACE = 'No space left on device';
 const MIB = 1_048_576;
@@ -25,6 +26,7 @@ export class Disk {
   /** Open files that have no name any more. */
   readonly orphans = new Set<OpenInode>();
   readonly unsynced: Unsynced;
+  gate: FileGate | undefined = undefined;
   /** What real programs wrote since the disk was measured; undefined until one writes. */
   private unmeasuredBytes: number | undefined = undefined;
 
@@ -32,6 +34,38 @@ export class Disk {
   constructor(private readonly trees: ReadonlyMap<string, FolderNode>, now: () => SimTime,
     readonly wallTime: () => WallTime) {
     this.unsynced = new Unsynced(trees, now);
+  }
+
+  /** The gate that the calls of a space pass in this tree, if any. */
+  gateFor(space: FileSpace, tree: string): FileGate | undefined {
+    const { gate } = this;
+    return gate === undefined || space.writer === undefined || this.unsynced.isRollingBack || VOLATILE.test(tree)
+      ? undefined : gate;
+  }
+
+  /** Why a fault lets a change fail. */
+  refusal(space: FileSpace, tree: string, needsRoom: boolean): string | undefined {
+    return this.gateFor(space, tree)?.refusal(space.writer!, needsRoom);
+  }
+
+  /** fsync(2). `hasWaited`: the caller has let the time pass that a slow disk takes. */
+  sync(space: FileSpace, tree: string, path: string, hasWaited: boolean): string | undefined {
+    const refused = this.refusal(space, tree, false);
+    if (refused !== undefined) return refused;
+    this.unsynced.sync(tree, path);
+    const gate = this.gateFor(space, tree);
+    if (!hasWaited) gate?.stall(space.writer!);
+    gate?.finished(space.writer!, 'fsync', tree, path);
+    return undefined;
+  }
+
+  /** sync(2). */
+  syncAll(space: FileSpace): void {
+    if (this.refusal(space, '', false) !== undefined) return;
+    this.unsynced.syncAll();
+    const gate = this.gateFor(space, '');
+    gate?.stall(space.writer!);
+    gate?.finished(space.writer!, 'sync', '', '');
   }
 
   /** Why a file cannot grow from `before` to `after`, in strerror(3)'s words. The disk is measured once a MiB. */
@@ -75,9 +109,9 @@ export class Disk {
     this.holders.reportToFolder(place.tree, place.inner, 'created', isFolder);
   }
 
-  /** `before`: what the file held until now. */
-  modified(space: FileSpace, place: Place, before: FileContent): void {
-    this.unsynced.written(space, place, before);
+  /** `before`: what the file held until now. `keptBytes`: the size to which the change has cut it, if it has. */
+  modified(space: FileSpace, place: Place, before: FileContent, keptBytes: number): void {
+    this.unsynced.written(space, place, before, keptBytes);
     this.report(place, 'modified', false);
   }
 

@@ -6,6 +6,7 @@ import { imageSize, sizeOf } from '../image/store.js';
 import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import type { ContainerRow, EngineTables } from '../tables.js';
 import { packPath, statPath, unpackInto, type PathStat } from './copy.js';
+import type { FileGate } from './gate.js';
 import { namesOf } from './node.js';
 import type { FileSpace } from './space.js';
 import { containerSpace, containerTree, hostSpace, lowerOf } from './spaces.js';
@@ -34,7 +35,12 @@ export class Files {
   /** A container's files as running programs see them; undefined when there is no such container. */
   of(container: string): FileSpace | undefined {
     const row = this.core.tables.containers.get(container);
-    return row === undefined ? undefined : containerSpace(this.core, row);
+    return row === undefined ? undefined : containerSpace(this.core, row, false, true);
+  }
+
+  /** Lets faults and observers act on the file calls of containers' programs. */
+  set gate(gate: FileGate | undefined) {
+    this.core.disk.gate = gate;
   }
 
   /** Drops, keeps or tears what was not synced, as a power loss at this moment would. */

@@ -94,10 +94,14 @@ export class OpenInode implements NameHolder {
     return (this.orphan === undefined ? this.space.list(this.path) : undefined) ?? NO_SUCH;
   }
 
-  /** fsync(2): of a file its data, of a folder the names in it. */
-  sync(): string | undefined {
-    if (this.orphan === undefined) this.disk.unsynced.sync(this.tree, this.path, this.space.isReal);
-    return undefined;
+  /** fsync(2). `hasWaited`: the caller has let {@link syncDelayNs} pass. */
+  sync(hasWaited = false): string | undefined {
+    return this.orphan === undefined ? this.disk.sync(this.space, this.tree, this.path, hasWaited) : undefined;
+  }
+
+  /** How long a sync takes, which is not 0 only on a slow disk. */
+  syncDelayNs(): number {
+    return this.disk.gateFor(this.space, this.tree)?.syncDelayNs(this.space.writer!) ?? 0;
   }
 
   close(): void {

@@ -7,6 +7,7 @@ import type { StoredKind } from './change.js';
 import { type FileContent, bytesIn, lengthOf, sizeIn, textIn, withPatch } from './content.js';
 import { changedPart } from './difference.js';
 import type { Disk } from './disk.js';
+import type { FileCall } from './gate.js';
 import type { NodeTimes } from './inode.js';
 import { nameFlaw, rangeFlaw, storedTime, targetFlaw, timeFlaw } from './limits.js';
 import type { NodeChange } from './name-holders.js';
@@ -32,6 +33,8 @@ export interface SpaceSource extends FileSource {
   emit(event: FileEvent): void;
   /** Whether real programs write: their files may be sparse, and a power loss takes what they have not synced. */
   readonly isReal?: boolean | undefined;
+  /** The id of the container whose programs use these files; absent for Docker itself and for the host's shell. */
+  readonly writer?: string | undefined;
   /** The same files for real programs. Only a container's source has it. */
   forRealPrograms?(): SpaceSource;
 }
@@ -46,6 +49,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
   /** One object for all files of a host, for as long as it has power. */
   get disk(): Disk { return this.source.disk; }
   get isReal(): boolean { return this.source.isReal === true; }
+  get writer(): string | undefined { return this.source.writer; }
 
   /** The same files, as real programs use them. */
   forRealPrograms(): FileSpace | undefined {
@@ -69,10 +73,12 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     }
     const before = node?.content ?? '';
     const refused = place.readOnly ? READ_ONLY
-      : (node === undefined ? nameFlaw(found.path) : undefined) ?? disk.roomFor(lengthOf(before), lengthOf(content));
+      : (node === undefined ? nameFlaw(found.path) : undefined) ?? disk.roomFor(lengthOf(before), lengthOf(content))
+        ?? disk.refusal(this, place.tree, node === undefined || lengthOf(content) > lengthOf(before));
     if (refused !== undefined) return refused;
-    if (node === place.pair.upper && typeof before === 'string' && before !== '' && typeof content === 'string'
-      && content.length > before.length && content.startsWith(before)) {
+    const isAppend = node === place.pair.upper && typeof before === 'string' && before !== ''
+      && typeof content === 'string' && content.length > before.length && content.startsWith(before);
+    if (isAppend) {
       this.source.emit({ type: 'FileGrown', tree: place.tree, path: place.inner,
         added: packed(content.slice(before.length)) });
     } else {
@@ -80,8 +86,8 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     }
     if (node === undefined) disk.created(this, place, false);
     else if (place.pair.upper === undefined) this.markCopiedUp(place, disk.wallTime(), node);
-    if (node !== undefined || lengthOf(content) > 0) disk.modified(this, place, before);
-    return undefined;
+    if (node !== undefined || lengthOf(content) > 0) disk.modified(this, place, before, isAppend ? Infinity : 0);
+    return this.finished(lengthOf(content) > 0 ? 'write' : node === undefined ? 'create' : 'truncate', place);
   }
 
   /** Adds to the end of a file, of which only what is new is recorded, and nothing when that is empty. */
@@ -157,10 +163,12 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     }
     if (node.kind === 'link') return this.makeLink(to, node.target);
     if (node.kind !== 'file') return 'Operation not permitted';
+    const refused = this.disk.refusal(this, place.tree, true);
+    if (refused !== undefined) return refused;
     this.copyUp(old);
     this.source.emit({ type: 'FileLinked', tree: place.tree, from: place.inner, to: target.place.inner });
     this.source.disk.linked(this, place, target.place);
-    return undefined;
+    return this.finished('create', target.place);
   }
 
   setMode(path: string, mode: number): string | undefined {
@@ -213,14 +221,14 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     // Two names of one file both stay.
     if (old.path === target.path || (node.inode !== undefined && node === target.node)) return undefined;
     if (place.isMount || target.place.isMount || this.isKept(old) || this.isKept(target)) return BUSY;
-    const refused = moveFlaw(old, target);
+    const refused = moveFlaw(old, target) ?? this.disk.refusal(this, place.tree, false);
     if (refused !== undefined) return refused;
     const replaced = target.node && withMode({ ...target, node: target.node });
     this.copyUp(old);
     this.source.emit({ type: 'FileMoved', tree: place.tree, from: place.inner, to: target.place.inner,
       hidden: place.pair.lower !== undefined, covers: target.place.pair.lower !== undefined });
     this.source.disk.moved(this, place, target.place, node.kind === 'folder', replaced);
-    return undefined;
+    return this.finished('rename', target.place);
   }
 
   remove(path: string): string | undefined {
@@ -230,10 +238,12 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     if (place.isMount || this.isKept(found)) return BUSY;
     if (place.readOnly) return READ_ONLY;
     if (node.kind === 'folder' && namesIn(place.pair).length > 0) return 'Directory not empty';
+    const refused = this.disk.refusal(this, place.tree, false);
+    if (refused !== undefined) return refused;
     this.source.emit({ type: 'FileRemoved', tree: place.tree, path: place.inner,
       hidden: place.pair.lower !== undefined });
     this.source.disk.removed(this, place, withMode(found));
-    return undefined;
+    return this.finished('unlink', place);
   }
 
   /** Takes away a whole tree, a link itself. */
@@ -270,7 +280,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
 
   /** sync(2): of the whole host. */
   sync(): void {
-    this.source.disk.unsynced.syncAll();
+    this.disk.syncAll(this);
   }
 
   /** The tree that a place is in, from its root and without mounts. */
@@ -278,6 +288,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     const { source } = this;
     return new FileSpace({
       tree, readOnly, disk: source.disk, mounts: () => [], shared: () => undefined, isReal: source.isReal,
+      writer: source.writer,
       lower: () => (mount === undefined ? source.lower() : mount.lower),
       // A volume that nobody has written to is an empty folder.
       treeOf: (name) => source.treeOf(name) ?? (mount && folderNode(0o755, 0)),
@@ -315,36 +326,44 @@ export class FileSpace extends SeenFiles<SpaceSource> {
 
   private grow(file: Existing<FileNode>, text: string): string | undefined {
     const { place, node: { content } } = file;
-    const refused = this.source.disk.roomFor(lengthOf(content), lengthOf(content) + text.length);
+    const refused = this.source.disk.roomFor(lengthOf(content), lengthOf(content) + text.length)
+      ?? this.disk.refusal(this, place.tree, true);
     if (refused !== undefined) return refused;
     this.copyUp(file);
     this.source.emit({ type: 'FileGrown', tree: place.tree, path: place.inner, added: packedText(text) });
-    this.source.disk.modified(this, place, content);
-    return undefined;
+    this.source.disk.modified(this, place, content, Infinity);
+    return this.finished('write', place);
   }
 
   private patch(file: Existing<FileNode>, at: number, bytes: Uint8Array, sizeBytes: number): string | undefined {
     const { place, node: { content } } = file;
     const { disk } = this.source;
-    const refused = this.isReal ? disk.sparseRoomFor(sizeBytes, bytes.length)
-      : disk.roomFor(lengthOf(content), sizeBytes);
+    const refused = (this.isReal ? disk.sparseRoomFor(sizeBytes, bytes.length)
+      : disk.roomFor(lengthOf(content), sizeBytes))
+      ?? (disk.gate && disk.refusal(this, place.tree, sizeBytes > sizeIn(content)));
     if (refused !== undefined) return refused;
     if (this.isKept(file)) return this.write(file.path, withPatch(content, at, bytes, sizeBytes));
     this.copyUp(file);
     // Whoever wrote them goes on to use the buffer.
     this.source.emit({ type: 'FilePatched', tree: place.tree, path: place.inner, at, bytes: new Uint8Array(bytes),
       sizeBytes });
-    disk.modified(this, place, content);
-    return undefined;
+    disk.modified(this, place, content, sizeBytes);
+    return this.finished(bytes === NOTHING ? 'truncate' : 'write', place);
   }
 
   private make(path: string, kind: Exclude<SeenNode['kind'], 'file'>, mode: number,
     content: string): string | undefined {
     const found = this.vacant(path);
     if (typeof found === 'string') return found;
+    const refused = this.disk.refusal(this, found.place.tree, true);
+    if (refused !== undefined) return refused;
     this.put(found.place, kind, mode, content);
     this.source.disk.created(this, found.place, kind === 'folder');
-    return undefined;
+    return this.finished('create', found.place);
+  }
+
+  private finished(call: FileCall, { tree, inner }: Place): undefined {
+    this.disk.gateFor(this, tree)?.finished(this.writer!, call, tree, inner);
   }
 
   /** Brings a node of the tree below into the tree itself, where it can be changed. */

@@ -25,11 +25,11 @@ export function tmpfsTree(id: string, target: string): string {
 }
 
 /** A container's files as its processes see them; with `bare` without what lives only while it runs. */
-export function containerSpace(core: EngineCore, row: ContainerRow, bare = false): FileSpace {
+export function containerSpace(core: EngineCore, row: ContainerRow, bare = false, isForPrograms = false): FileSpace {
   const { mounts } = row.spec;
   const points = mounts.length === 0 ? NO_POINTS : mounts.filter((mount) => !bare || mount.type !== 'tmpfs')
     .map((mount) => mountPoint(core.tables, row, mount));
-  return new FileSpace(new ContainerSource(core, row, points), true);
+  return new FileSpace(new ContainerSource(core, row, points, isForPrograms), true);
 }
 
 const NO_POINTS: readonly MountPoint[] = [];
@@ -39,9 +39,13 @@ class ContainerSource implements SpaceSource {
   readonly tree: string;
 
   constructor(private readonly core: EngineCore, private readonly row: ContainerRow,
-    private readonly points: readonly MountPoint[], readonly isReal = false,
+    private readonly points: readonly MountPoint[], private readonly isForPrograms: boolean, readonly isReal = false,
     readonly readOnly = row.spec.host.sent['ReadonlyRootfs'] === true) {
     this.tree = containerTree(row.id);
+  }
+
+  get writer(): string | undefined {
+    return this.isForPrograms ? this.row.id : undefined;
   }
 
   forRealPrograms(): SpaceSource {
@@ -49,7 +53,7 @@ class ContainerSource implements SpaceSource {
     const tree = tmpfsTree(row.id, SHARED_MEMORY);
     // That tree goes when the container stops, so this is done once for each start.
     if (!core.tables.trees.has(tree)) {
-      makeTargets(points, (some) => new FileSpace(new ContainerSource(core, row, some, false, false), true));
+      makeTargets(points, (some) => new FileSpace(new ContainerSource(core, row, some, false, false, false), true));
       const asked = row.spec.mounts.filter(({ type }) => type === 'tmpfs').map(({ target }) => target);
       for (const target of new Set([SHARED_MEMORY, ...asked])) {
         for (const event of tmpfsRoot(tmpfsTree(row.id, target), target, row, this.lower())) core.emit(event);
@@ -57,7 +61,7 @@ class ContainerSource implements SpaceSource {
     }
     const added = points.some(({ target }) => target === SHARED_MEMORY) ? []
       : [{ target: SHARED_MEMORY, tree, root: [], readOnly: false }];
-    return new ContainerSource(core, row, [...points, ...added], true);
+    return new ContainerSource(core, row, [...points, ...added], true, true);
   }
 
   lower(): FolderNode {

@@ -54,9 +54,9 @@ describe('data', () => {
   it('is torn by sectors', () => {
     const { files, lose } = setUp();
     files.write('/store/state', 'n'.repeat(3 * SECTOR_BYTES));
-    const { state } = lose({ ...WORST, data: ({ path, synced, current }) => {
-      expect([path, synced.length]).toEqual(['/store/state', 3]);
-      return { sizeBytes: current.length - 1, isWritten: (sector) => sector > 0 };
+    const { state } = lose({ ...WORST, data: ({ path, leastBytes, sizeBytes }) => {
+      expect([path, leastBytes]).toEqual(['/store/state', 0]);
+      return { sizeBytes: sizeBytes - 1, isWritten: (sector) => sector > 0 };
     } });
     expect(state).toBe('old'.padEnd(SECTOR_BYTES, '\0') + 'n'.repeat(2 * SECTOR_BYTES - 1));
   });
@@ -77,7 +77,6 @@ describe('a file that is replaced by a rename', () => {
     if (syncs.includes('file')) sync('/store/new');
     files.move('/store/new', '/store/state');
     if (syncs.includes('folder')) sync('/store');
-    if (syncs.includes('other folder')) sync('/');
     return lose;
   }
 
@@ -87,12 +86,11 @@ describe('a file that is replaced by a rename', () => {
   });
 
   it('may be the old one if its folder was not synced', () => {
-    expect(replaced(['file', 'other folder'])(WORST)).toEqual({ state: 'old' });
+    expect(replaced(['file'])(WORST)).toEqual({ state: 'old', new: 'new' });
     expect(replaced(['file'])({ ...WORST, namesKept: (_tree, changes) => {
-      expect(changes).toEqual([{ kind: 'create', path: '/store/new' },
-        { kind: 'rename', path: '/store/new', to: '/store/state' }]);
+      expect(changes).toEqual([{ kind: 'rename', path: '/store/new', to: '/store/state' }]);
       return 1;
-    } })).toEqual({ state: 'old', new: 'new' });
+    } })).toEqual({ state: 'new' });
   });
 
   it('is the new one if both were', () => {
@@ -114,11 +112,11 @@ describe('names', () => {
       .toEqual([group, undefined, undefined]);
   });
 
-  it('are synced with their folder, also after that was renamed', () => {
+  it('are all committed by the fsync of any file in their tree', () => {
     const { files, sync, lose } = setUp();
     files.write('/store/more', '');
+    sync('/etc/group');
     files.move('/store', '/moved');
-    sync('/moved');
     expect(lose(WORST)).toEqual({ state: 'old', more: '' });
   });
 });

@@ -1,12 +1,11 @@
-// What a host has written and its disk does not hold for certain yet. A file's data is safe after its fsync(2). A name
-// is safe after the fsync of its folder; names reach the disk in the order of their changes, as with a journal. Both
-// are safe after Linux's write-back time. Modes and times count as safe at once.
+// What a host has written and its disk does not hold for certain yet. A file's data is safe after its fsync(2). Names
+// reach the disk in the order of their changes, and any fsync in their tree commits them, as ext4's journal does. Both
+// are safe after Linux's write-back time. Modes, times and all that Docker itself writes count as safe at once.
 
 import { SECOND, type SimTime } from '@netreel/sim';
-import { type FileContent, bytesIn, lengthOf, sizeIn } from './content.js';
+import { type FileContent, lengthOf, partOf, sizeIn, withPatch } from './content.js';
 import { changedPieces } from './difference.js';
 import { filesIn, pathsOf } from './inode.js';
-import { folderOf } from './name-holders.js';
 import { type FileNode, type FolderNode, type SeenNode, namesOf, nodeAt } from './node.js';
 import { PAGE_BYTES } from './pages.js';
 import type { Place } from './seen-files.js';
@@ -29,9 +28,9 @@ export interface NameChange {
 export interface UnsyncedFile {
   readonly tree: string;
   readonly path: string;
-  /** What the disk holds for certain, and what programs see. */
-  readonly synced: Uint8Array;
-  readonly current: Uint8Array;
+  /** Its size now, and the least that it had since it was synced. What lies between was added to its end. */
+  readonly sizeBytes: number;
+  readonly leastBytes: number;
 }
 
 /** What becomes of unsynced data. A torn file has a size, and each of its sectors is either new or as it was synced. */
@@ -50,8 +49,10 @@ interface LoggedChange extends NameChange {
 }
 
 interface DirtyFile {
-  /** What the file held until `since`. */
-  readonly synced: FileContent;
+  /** What the file held until `since`, or when Docker wrote to it last. */
+  synced: FileContent;
+  /** The least size to which it was cut since. */
+  cutBytes: number;
   readonly since: SimTime;
   /** Whether only real programs have written to it since. */
   isReal: boolean;
@@ -65,7 +66,7 @@ interface TreeState {
 }
 
 /** Trees that no power loss leaves anyway. */
-const VOLATILE = /^(?:tmpfs|step)\//;
+export const VOLATILE = /^(?:tmpfs|step)\//;
 
 export class Unsynced {
   /** By the root, so that the state goes when its tree does. */
@@ -76,31 +77,38 @@ export class Unsynced {
 
   constructor(private readonly trees: ReadonlyMap<string, FolderNode>, private readonly now: () => SimTime) {}
 
-  written(space: FileSpace, place: Place, before: FileContent): void {
+  written(space: FileSpace, place: Place, before: FileContent, keptBytes: number): void {
     const file = place.pair.upper?.kind === 'file' ? place.pair.upper : this.nodeAt(place.tree, place.inner);
     if (file?.kind !== 'file') return;
     const { isReal } = space;
-    if (this.syncedContent(file) !== undefined) this.dirty.get(file)!.isReal &&= isReal;
-    else if (this.stateOf(space, place) !== undefined) {
-      this.dirty.set(file, { synced: before, since: this.now(), isReal });
+    if (this.syncedContent(file) === undefined) {
+      if (this.stateOf(space, place) === undefined) return;
+      this.dirty.set(file, { synced: before, cutBytes: Infinity, since: this.now(), isReal });
     }
+    const dirty = this.dirty.get(file)!;
+    dirty.isReal &&= isReal;
+    if (space.writer === undefined) dirty.synced = file.content;
+    dirty.cutBytes = space.writer === undefined ? Infinity : Math.min(dirty.cutBytes, keptBytes);
   }
 
   named(space: FileSpace, place: Place, change: LoggedChange): void {
     const state = this.stateOf(space, place);
     if (state === undefined) return;
+    if (space.writer === undefined) {
+      state.names = [];
+      return;
+    }
     const now = this.now();
     // Forgetting only every other write-back time keeps the cost of a change constant.
     if (now - (state.names[0]?.at ?? now) >= 2 * WRITE_BACK_NS) this.expire(state);
     state.names.push({ ...change, at: now, isReal: space.isReal });
   }
 
-  /** fsync(2) of a file or a folder. `commitsNames`: it makes all names of its tree safe, as ext4's journal does. */
-  sync(tree: string, path: string, commitsNames = false): void {
+  /** fsync(2) of a file or a folder. */
+  sync(tree: string, path: string): void {
     const node = this.nodeAt(tree, path);
     if (node?.kind === 'file') this.dirty.delete(node);
-    const state = node?.kind === 'folder' || commitsNames ? this.states.get(this.trees.get(tree)!) : undefined;
-    state?.names.splice(0, commitsNames ? Infinity : lastChangeIn(state.names, path) + 1);
+    this.states.get(this.trees.get(tree)!)?.names.splice(0);
   }
 
   /** sync(2). */
@@ -143,11 +151,11 @@ export class Unsynced {
     const { space } = state;
     const survivor = (file: FileNode, path: string): FileContent => {
       const synced = this.syncedContent(file);
-      if (synced === undefined) return file.content;
-      const unsynced = { tree, path, get synced() { return bytesIn(synced); },
-        get current() { return bytesIn(file.content); } };
-      const outcome = choices.data(unsynced);
-      return outcome === 'keep' ? file.content : outcome === 'drop' ? synced : torn(unsynced, outcome);
+      const { content } = file;
+      if (synced === undefined || synced === content) return content;
+      const leastBytes = Math.min(this.dirty.get(file)!.cutBytes, sizeIn(synced));
+      const outcome = choices.data({ tree, path, sizeBytes: sizeIn(content), leastBytes });
+      return outcome === 'keep' ? content : outcome === 'drop' ? synced : torn(synced, content, outcome);
     };
     this.expire(state);
     const changes = state.names.splice(0);
@@ -193,17 +201,6 @@ export class Unsynced {
   }
 }
 
-/** The index of the last change of a name in the folder that is at `path` now; -1 if there is none. */
-function lastChangeIn(changes: readonly NameChange[], path: string): number {
-  let folder = path;
-  for (let index = changes.length - 1; index >= 0; index--) {
-    const { path: from, to } = changes[index]!;
-    if (folderOf(from) === folder || (to !== undefined && folderOf(to) === folder)) return index;
-    if (to !== undefined && `${folder}/`.startsWith(`${to}/`)) folder = from + folder.slice(to.length);
-  }
-  return -1;
-}
-
 /** Puts back what was removed or replaced. */
 function restore(space: FileSpace, root: FolderNode, path: string, lost: SeenNode,
   survivor: (file: FileNode, path: string) => FileContent): void {
@@ -230,12 +227,17 @@ function rewrite(space: FileSpace, path: string, current: FileContent | undefine
   for (const { at, bytes } of pieces) space.writeBytes(path, at, bytes);
 }
 
-/** Sectors that were never written read as zeros. */
-function torn({ synced, current }: UnsyncedFile, outcome: Exclude<DataOutcome, string>): Uint8Array {
-  const bytes = new Uint8Array(outcome.sizeBytes);
-  for (let at = 0; at < bytes.length; at += SECTOR_BYTES) {
-    const source = outcome.isWritten(at / SECTOR_BYTES) ? current : synced;
-    bytes.set(source.subarray(at, Math.min(at + SECTOR_BYTES, bytes.length)), at);
+/** Only the sectors that differ are looked at: a file of a database may be large, and mostly holes. */
+function torn(synced: FileContent, current: FileContent, outcome: Exclude<DataOutcome, string>): FileContent {
+  const { sizeBytes } = outcome;
+  const sized = (content: FileContent): FileContent => withPatch(content, 0, new Uint8Array(0), sizeBytes);
+  const old = sized(synced);
+  let content = sized(current);
+  for (const { at, bytes } of changedPieces(content, old)) {
+    for (let from = at - (at % SECTOR_BYTES); from < at + bytes.length; from += SECTOR_BYTES) {
+      if (outcome.isWritten(from / SECTOR_BYTES)) continue;
+      content = withPatch(content, from, partOf(old, from, from + SECTOR_BYTES), sizeBytes);
+    }
   }
-  return bytes;
+  return content;
 }

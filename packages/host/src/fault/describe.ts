@@ -1,9 +1,10 @@
 // What a rule does, in a few words a person reads: in lists, in the steps of a scenario, in timelines.
 
 import { writeDuration } from '@netreel/sim';
-import { type FaultEffect, type FaultRule, type TrafficMatch, isAboutTraffic } from './rule.js';
+import { type EffectOf, type FaultEffect, type FaultRule, type TrafficMatch, isAboutTraffic } from './rule.js';
 
-const ACTIONS = { kill: 'killed', pause: 'paused', restart: 'stopped' };
+const ACTIONS = { kill: 'killed', pause: 'paused', restart: 'stopped', reset: 'has its connections reset' };
+const DISKS = { full: 'is full', error: 'fails', slow: 'syncs in ' };
 
 const percent = (ppm: number): string => `${ppm / 10_000}%`;
 const some = (names: readonly string[], all: string): string => (names.length === 0 ? all : names.join(', '));
@@ -27,18 +28,33 @@ function effectText(effect: FaultEffect, chancePpm: number): string {
       : effect.missing > 0 ? 'incomplete' : `late by ${writeDuration(effect.delayNs)}`}${
       effect.names.length === 0 ? '' : ` about ${effect.names.join(', ')}`}${
       effect.clients.length === 0 ? '' : ` for ${effect.clients.join(', ')}`}`;
-    case 'power-loss': return 'no power';
+    case 'power-loss': return `no power${effect.unsynced === undefined ? '' : `, unsynced writes ${effect.unsynced}`}`;
     case 'pause': return 'paused';
     case 'clock': return `clock at ${percent(effect.ratePpm)}`;
     case 'date': return `date ${writeDuration(Math.abs(effect.stepNs))} ${effect.stepNs < 0 ? 'behind' : 'ahead'}`;
     case 'engine-killed': return 'engine killed';
-    case 'container': return `container ${effect.container} ${ACTIONS[effect.action]}${
+    case 'container': return `container ${effect.container} ${ACTIONS[effect.action]}${portsText(effect.ports)}${
       effect.everyNs === 0 ? '' : ` every ${writeDuration(effect.everyNs)}`}`;
+    case 'after-file-calls': return `${effect.strike.kind === 'kill' ? 'a kill' : effectText(effect.strike, chancePpm)
+    }, after ${effect.calls} file ${effect.calls === 1 ? 'call' : 'calls'} of ${effect.container}`;
+    case 'stream': return `connections of ${effect.container}${portsText(effect.ports)} ${streamText(effect)}`;
+    case 'slow': return `container ${effect.container} slow by ${writeDuration(effect.delayNs)}`;
+    case 'disk': return `disk ${effect.container === '' ? '' : `of ${effect.container} `}${DISKS[effect.mode]}${
+      effect.mode === 'slow' ? writeDuration(effect.delayNs) : ''}`;
     case 'link-down': return `link ${effect.link} down`;
     case 'neighbour-limit': return `at most ${effect.rows} neighbours`;
     case 'ports-taken': return 'no free port';
     case 'addresses-taken': return `no free address on ${effect.network}`;
   }
+}
+
+const portsText = (ports: readonly number[] = []): string => (ports.length === 0 ? '' : ` at port ${ports.join(', ')}`);
+
+function streamText({ action, amount, direction }: EffectOf<'stream'>): string {
+  if (action === 'join') return `read after ${writeDuration(amount)}`;
+  const bytes = `${amount} ${amount === 1 ? 'byte' : 'bytes'}`;
+  return action === 'slice' ? `read in slices of ${bytes}`
+    : `cut after ${bytes}${direction === 'both' ? '' : ` ${direction}`}`;
 }
 
 function trafficText(traffic: TrafficMatch): string {

@@ -12,6 +12,8 @@ import type { Traffic } from './traffic.js';
 export interface MachineFaults {
   /** Rules came or went. */
   changed(): void;
+  /** A container has started or has a new name. */
+  placesChanged?(): void;
   began(rule: FaultRule, effect: MachineEffect | NameEffect): void;
   ended(rule: FaultRule, effect: MachineEffect | NameEffect): void;
 }
@@ -73,9 +75,11 @@ export class Faults {
   /** Something that rules name has changed, such as the container behind a link. */
   placesChanged(): void {
     for (const path of [...this.paths.keys()]) if (path.startsWith('inside/')) this.paths.delete(path);
+    this.own?.placesChanged?.();
   }
 
-  private add(rule: FaultRule): void {
+  /** Also for a rule that follows from another on this node alone. */
+  add(rule: FaultRule): void {
     const { machine } = this;
     if (this.rules.has(rule.id)) this.remove(rule.id);
     machine.emit({ type: 'FaultAdded', rule } as unknown as AnyRecord);
@@ -119,13 +123,15 @@ export class Faults {
       if (concerns?.(rule) === false || !matches(traffic) || !strikes()) continue;
       strike(traffic, fate, this.machine.now());
       if (rule.effect.kind === 'corrupt' && traffic.frame !== undefined) this.onCorrupted?.(traffic.frame);
-      if (rule.count > 0) this.countDown(rule);
+      this.countDown(rule);
       if (fate.lostTo !== '') break;
     }
     return fate;
   }
 
-  private countDown(rule: FaultRule): void {
+  /** The rule has struck. One with a count goes after its last strike. */
+  countDown(rule: FaultRule): void {
+    if (rule.count === 0) return;
     const count = (this.counts.get(rule.id) ?? 0) + 1;
     this.counts.set(rule.id, count);
     if (count >= rule.count && this.rules.has(rule.id)) this.remove(rule.id);

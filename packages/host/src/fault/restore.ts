@@ -6,7 +6,9 @@ import type { HostNode } from '../host.js';
 
 /** A start can fail while the managers that an overlay network needs are still booting. */
 const RETRY_NS = SECOND;
-const ATTEMPTS_MAX = 120;
+/** After so many attempts a caveat is reported, and further ones are rare. */
+const QUICK_ATTEMPTS = 120;
+const SLOW_RETRY_NS = 30 * SECOND;
 
 /** One run of a container that a fault has ended. */
 interface Stopped {
@@ -25,6 +27,7 @@ export class Restorer {
   private readonly stopped = new Map<string, Stopped>();
   private unwatch: (() => void) | undefined = undefined;
   private isScheduled = false;
+  private isRetryDue = false;
 
   constructor(private readonly machine: Machine, private readonly host: () => HostNode,
     private readonly hasPower: () => boolean) {}
@@ -73,7 +76,7 @@ export class Restorer {
 
   /** The host has lost its timers, and its engine's operations. */
   powerLost(): void {
-    this.isScheduled = false;
+    this.isScheduled = this.isRetryDue = false;
     this.unwatch?.();
     this.unwatch = undefined;
     for (const stopped of this.stopped.values()) Object.assign(stopped, { ownStops: 0, isStarting: false });
@@ -112,7 +115,10 @@ export class Restorer {
   private restore(id: string, stopped: Stopped): void {
     const { engine } = this.host();
     const row = engine.tables.containers.get(id);
-    if (row === undefined) return this.giveUp(id, stopped, 'it was removed');
+    if (row === undefined) {
+      this.stopped.delete(id);
+      return report(stopped, 'it was removed');
+    }
     // Its restart policy or the user has started it since, or live restore has kept it running.
     if (row.startedAt !== stopped.startedAt || (stopped.ownStops === 0 && this.living([row]).length > 0)) {
       return void this.stopped.delete(id);
@@ -123,21 +129,25 @@ export class Restorer {
       stopped.isStarting = false;
       if (!isRefusal(answer)) {
         if (this.stopped.get(id) === stopped) this.stopped.delete(id);
-      } else if (++stopped.attempts >= ATTEMPTS_MAX) {
-        this.giveUp(id, stopped, answer.message);
-      } else {
-        this.retry();
+        return;
       }
+      if (++stopped.attempts === QUICK_ATTEMPTS) report(stopped, answer.message);
+      this.retry(stopped.attempts < QUICK_ATTEMPTS ? RETRY_NS : SLOW_RETRY_NS);
     });
   }
 
-  private retry(): void {
-    this.machine.schedule(this.machine.now() + RETRY_NS, { fire: () => this.schedule() }, undefined);
+  /** One timer serves all containers. */
+  private retry(afterNs = RETRY_NS): void {
+    if (this.isRetryDue) return;
+    this.isRetryDue = true;
+    this.machine.schedule(this.machine.now() + afterNs, { fire: () => {
+      this.isRetryDue = false;
+      this.schedule();
+    } }, undefined);
   }
+}
 
-  private giveUp(id: string, { name }: Stopped, reason: string): void {
-    this.stopped.delete(id);
-    reportCaveat({ kind: 'no-effect', subject: `container ${name}`,
-      detail: `a fault could not start the container that it had stopped: ${reason}` });
-  }
+function report({ name }: Stopped, reason: string): void {
+  reportCaveat({ kind: 'no-effect', subject: `container ${name}`,
+    detail: `a fault could not start the container that it had stopped: ${reason}` });
 }

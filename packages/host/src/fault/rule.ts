@@ -2,7 +2,7 @@
 // leaves its node, and at the veths inside of a host for those that name a container or a network there. Every node
 // knows every rule, so that whoever can rely on an undisturbed lab knows when it may.
 
-import type { SimTime } from '@netreel/sim';
+import type { SimTime, UnsyncedFate } from '@netreel/sim';
 
 /** Which messages a rule is about. What is absent does not matter; what is there must hold, all of it. */
 export interface TrafficMatch {
@@ -81,10 +81,13 @@ export type NameEffect =
 /** When the rule ends, the containers that it stopped are started, whatever their restart policies. */
 interface Restoring { readonly restore?: boolean }
 
+/** Without `unsynced`, the lab's setting says what becomes of the writes that programs have not synced. */
+interface PowerLoss { readonly kind: 'power-loss'; readonly unsynced?: UnsyncedFate }
+
 /** What happens to the machines in `from` for as long as the rule is there. Gone, they are as before it came. */
 export type MachineEffect =
   /** Without power: what was on the disk is left, and the machine boots when the rule goes. */
-  | { readonly kind: 'power-loss' } & Restoring
+  | PowerLoss & Restoring
   /** Stopped like a process by SIGSTOP: it does nothing, its timers are overdue when it goes on. */
   | { readonly kind: 'pause' }
   /** Its clock shows `ratePpm` millionths of the time that passes. */
@@ -93,9 +96,21 @@ export type MachineEffect =
   | { readonly kind: 'date'; readonly stepNs: number }
   /** The engine was killed, and is started again when the rule goes. Containers and their links live on meanwhile. */
   | { readonly kind: 'engine-killed' } & Restoring
-  /** A container is killed, paused or stopped gracefully; again after each `everyNs`, unless that is 0. */
-  | { readonly kind: 'container'; readonly container: string; readonly action: 'kill' | 'pause' | 'restart';
-    readonly everyNs: number } & Restoring
+  /** A container is killed, paused or stopped gracefully, or its TCP connections are reset: those with one of
+   * `ports`, if there are any. That is repeated after each `everyNs`, unless it is 0. */
+  | { readonly kind: 'container'; readonly container: string; readonly action: 'kill' | 'pause' | 'restart' | 'reset';
+    readonly everyNs: number; readonly ports?: readonly number[] } & Restoring
+  /** Once a container has finished so many file calls, it is killed or its host loses power, until the rule goes. */
+  | { readonly kind: 'after-file-calls'; readonly container: string; readonly calls: number;
+    readonly strike: PowerLoss | { readonly kind: 'kill' } } & Restoring
+  /** A container's TCP connections are cut after `amount` bytes, read in such slices, or joined for `amount` ns. */
+  | { readonly kind: 'stream'; readonly container: string; readonly action: 'cut' | 'slice' | 'join';
+    readonly amount: number; readonly ports: readonly number[]; readonly direction: InsideMatch['direction'] }
+  /** A container's programs wait so long before each turn. */
+  | { readonly kind: 'slow'; readonly container: string; readonly delayNs: number }
+  /** The file calls of a container, or of all if the name is empty, fail; or each sync takes `delayNs`. */
+  | { readonly kind: 'disk'; readonly container: string; readonly mode: 'full' | 'error' | 'slow';
+    readonly delayNs: number }
   /** A link of the host has no carrier: `eth0`, `docker0`, or a container's by the container's name. */
   | { readonly kind: 'link-down'; readonly link: string }
   /** No more than so many rows of neighbours (gc_thresh3). */
@@ -105,6 +120,12 @@ export type MachineEffect =
   | { readonly kind: 'addresses-taken'; readonly network: string };
 
 export type FaultEffect = TrafficEffect | NameEffect | MachineEffect;
+
+/** The effect of one kind. */
+export type EffectOf<K extends MachineEffect['kind']> = Extract<MachineEffect, { readonly kind: K }>;
+
+/** Ends the id of the rule that a host adds when a rule of the kind `after-file-calls` strikes. */
+export const STRUCK_SUFFIX = '/struck';
 
 /** One directed rule. A fault of a scenario is one or more of them: `NAME`, or `NAME/PART`. */
 export interface FaultRule {

@@ -6,8 +6,8 @@ import { isFrom } from './match.js';
 import type { FaultRule } from './rule.js';
 
 export interface FaultTarget {
-  /** `stopped container`: one that a rule names and could not strike. */
-  readonly kind: 'container' | 'stopped container' | 'link' | 'network';
+  /** A rule names a stopped container in vain, and waits for the file calls of an awaited one. */
+  readonly kind: 'container' | 'stopped container' | 'awaited container' | 'link' | 'network';
   readonly name: string;
 }
 
@@ -18,7 +18,7 @@ export const describeTarget = ({ kind, name }: FaultTarget): string => `${kind} 
 
 /** All that a rule names beside hosts. */
 export function targetsOf({ effect, inside, traffic }: FaultRule): readonly FaultTarget[] {
-  const containers = effect.kind === 'container' ? [effect.container] : effect.kind === 'dns' ? effect.clients
+  const containers = 'container' in effect ? [effect.container] : effect.kind === 'dns' ? effect.clients
     : [inside?.container ?? '', ...inside?.peers ?? []];
   const networks = effect.kind === 'addresses-taken' ? [effect.network]
     : [inside?.network ?? '', ...traffic.networks ?? []];
@@ -61,17 +61,20 @@ export class FoundTargets {
       if (rule.effect.kind === 'container') continue;
       for (const target of targetsOf(rule)) {
         if (!this.has(rule, target)) continue;
-        this.note(rule.id, target);
-        if (rule.inside !== undefined && target.kind === 'container') this.reportWithoutVeth(target.name);
+        const { kind } = rule.effect;
+        this.note(rule.id, kind === 'after-file-calls' ? { ...target, kind: 'awaited container' } : target);
+        if (target.kind === 'container' && (rule.inside !== undefined || kind === 'stream')) {
+          this.reportUnreached(target.name, kind === 'stream' ? ['host'] : ['host', 'macvlan', 'ipvlan']);
+        }
       }
     }
   }
 
-  /** Faults of a container's traffic act at its veth pairs. */
-  private reportWithoutVeth(reference: string): void {
+  /** Faults of a container's traffic act at its veth pairs or in its namespace, which these drivers do not give it. */
+  reportUnreached(reference: string, drivers: readonly string[]): void {
     for (const { name, netns, endpoints } of containersNamed(this.tables, reference)) {
-      const driver = netns === 'host' ? 'host' : endpoints.map(({ network }) => this.tables.networks.get(network)?.driver)
-        .find((each) => each === 'macvlan' || each === 'ipvlan');
+      const used = endpoints.map(({ network }) => this.tables.networks.get(network)?.driver ?? '');
+      const driver = netns === 'host' ? 'host' : used.find((each) => drivers.includes(each));
       if (driver === undefined) continue;
       reportCaveat({ kind: 'no-effect', subject: `container ${name}`,
         detail: `a fault of a container's traffic has no effect on a network with the driver ${driver}` });

@@ -7,10 +7,8 @@ import { HOST_NETNS } from '../drivers/bridge.js';
 import type { HostNode } from '../host.js';
 import { isFrom } from './match.js';
 import type { Restorer } from './restore.js';
-import type { FaultRule, MachineEffect } from './rule.js';
+import type { EffectOf, FaultRule, MachineEffect } from './rule.js';
 import { containersNamed, isNamed } from './targets.js';
-
-type Effect<K extends MachineEffect['kind']> = Extract<MachineEffect, { readonly kind: K }>;
 
 export class Troubles {
   /** The next time that a container is hit, by rule. */
@@ -75,20 +73,22 @@ export class Troubles {
     }
   }
 
-  private hit(rule: string, effect: Effect<'container'>): void {
-    const { engine, dockerd, targets } = this.host();
+  private hit(rule: string, effect: EffectOf<'container'>): void {
+    const { engine, dockerd, kernel, targets } = this.host();
     const rows = containersNamed(engine.tables, effect.container);
     this.keep(rule, effect);
     if (rows.length === 0 && [...engine.tables.containers.values()].some((row) => isNamed(row, effect.container))) {
       targets.note(rule, { kind: 'stopped container', name: effect.container });
     }
-    for (const { id } of rows) {
+    if (effect.action === 'reset') targets.reportUnreached(effect.container, ['host']);
+    for (const { id, netns } of rows) {
       targets.note(rule, { kind: 'container', name: effect.container });
       if (effect.action === 'pause') this.freeze(rule, id);
       // As by the kernel that is out of memory: nobody meant it, so restart policies apply.
       else if (effect.action === 'kill') engine.port.signal({ container: id, exec: '' }, 'SIGKILL');
       // Without an engine nobody stops it, until the next engine stops all containers.
-      else if (dockerd.answers) this.restorer.stop(id);
+      else if (effect.action === 'restart' && dockerd.answers) this.restorer.stop(id);
+      else if (effect.action === 'reset' && netns !== HOST_NETNS) kernel.stack(netns)?.resetConnections(effect.ports!);
     }
     if (effect.everyNs === 0) return;
     this.timers.set(rule, this.machine.schedule(this.machine.now() + effect.everyNs, { fire: () => {
@@ -97,7 +97,7 @@ export class Troubles {
     } }, undefined));
   }
 
-  private keep(rule: string, { container, restore }: Effect<'container'>): void {
+  private keep(rule: string, { container, restore }: EffectOf<'container'>): void {
     if (restore !== true) return;
     const { restorer } = this;
     const { tables, targets } = this.host();

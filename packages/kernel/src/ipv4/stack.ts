@@ -38,6 +38,8 @@ export interface NamespaceStack extends Stack {
   readonly isAwake: boolean;
   hasPort(protocol: 'tcp' | 'udp' | 'icmp', port: number): boolean;
   listeners(): ListeningSocket[];
+  /** Resets its open TCP connections with one of these ports at either end; all, if there are none. */
+  resetConnections(ports: readonly number[]): void;
   /** Rules of this namespace were written or deleted. */
   rulesChanged(): void;
   /** Virtual services of this namespace, and what they gave to whom. */
@@ -80,6 +82,10 @@ class Ipv4Stack implements NamespaceStack {
 
   listeners(): ListeningSocket[] {
     return this.protocols === undefined ? [] : [...this.protocols.tcp.listeners(), ...this.protocols.udp.listeners()];
+  }
+
+  resetConnections(ports: readonly number[]): void {
+    this.protocols?.tcp.resetConnections(ports);
   }
 
   receive(device: Device, frame: Frame): void {

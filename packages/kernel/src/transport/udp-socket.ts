@@ -11,6 +11,8 @@ const NOTICES_MAX = 256;
 const DATAGRAM_BYTES_LEAST = 832;
 /** net.core.rmem_default. */
 const RECEIVE_BUFFER_BYTES = 212_992;
+/** 127.0.0.11. */
+const EMBEDDED_DNS = 0x7f00_000b;
 const PORT_MAX = 65535;
 
 /** A socket of {@link Udp}. */
@@ -93,6 +95,8 @@ export class BoundUdpSocket implements UdpSocket {
       const refusal = this.udp.bind(this, typeof address === 'number' ? 0 : IPV6_UNSPECIFIED, 0);
       if (refusal !== undefined) return refusal;
     }
+    // Docker's embedded DNS server has its sockets in the container's namespace.
+    if (this.localAddress !== EMBEDDED_DNS) this.udp.tellSent(port, payload);
     return source === undefined ? this.udp.send(this, address, port, payload)
       : this.udp.sendSlowly(this, address, port, payload, source);
   }

@@ -131,6 +131,11 @@ export class Udp implements NetworkErrorReceiver {
     this.tunnels.delete(port);
   }
 
+  /** Tells an observer what a socket is about to send. */
+  tellSent(port: number, payload: Uint8Array): void {
+    this.core.socketFaults?.sent(this.netns, port, payload);
+  }
+
   /** Sends one datagram of a bound socket. */
   send(socket: BoundUdpSocket, address: Address, port: number, payload: Uint8Array): Errno | undefined {
     if (typeof address !== 'number' || socket.flows?.send(address, port, payload) !== true) {

@@ -5,7 +5,7 @@ import type { FaultError, FaultShape } from '@netreel/scenario';
 import type { Inventory, Named } from './inventory.js';
 
 /** Keys that name containers. */
-const OF_CONTAINERS = ['container', 'kill', 'freeze', 'restart', 'isolate'] as const;
+const OF_CONTAINERS = ['container', 'kill', 'freeze', 'restart', 'isolate', 'reset', 'slow'] as const;
 
 /** So many names are told of those that there are. */
 const NAMES_MAX = 12;

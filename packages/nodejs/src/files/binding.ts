@@ -1,6 +1,7 @@
 // The `fs` binding: what Node's library calls for each function of `node:fs`, over the simulated tree of files.
 
-import { type FileTimes, fromTimespec } from '@netreel/process';
+import { type FileTimes, OpenFile, fromTimespec } from '@netreel/process';
+import { MILLISECOND } from '@netreel/sim';
 import type { Binding } from '../internals/foreign.js';
 import type { BindingMaker } from '../bindings/maker.js';
 import type { NodeProcess } from '../process/node-process.js';
@@ -41,9 +42,10 @@ export const fs: BindingMaker = (node) => {
   const copying = new Copying(places, folders);
   const modules = new ModuleFiles(places);
   const handles = new FileHandles(node, files, requests);
-  const calls = requests.answering({ ...openings(files, handles), ...looks(places, files, folders),
+  const prompt = requests.answering({ ...openings(files, handles), ...looks(places, files, folders),
     ...changes(places, files, folders), ...copies(copying) },
   (name, number) => (name === 'read' || name === 'readBuffers' ? files.awaitedInput(number as number) : undefined));
+  const calls = { ...prompt, fsync: slowly(node, 'fsync', prompt), fdatasync: slowly(node, 'fdatasync', prompt) };
   return {
     ...constantsOf(native), ...calls, ...checkedCalls(node, calls),
     internalModuleStat: (...given: unknown[]) => modules.kindOf(given),
@@ -57,6 +59,22 @@ export const fs: BindingMaker = (node) => {
     statValues: places.stats.numbers, bigintStatValues: places.stats.bigNumbers,
   };
 };
+
+/** A sync that takes the time of a slow disk. Only a request lets the event loop go on meanwhile. */
+function slowly(node: NodeProcess, syscall: string, prompt: Binding): (number: number, ...rest: unknown[]) => unknown {
+  const { files, requests } = filesOf(node);
+  const call = prompt[syscall] as (number: number, ...rest: unknown[]) => unknown;
+  return (number, ...rest) => {
+    const description = node.sys.descriptors.get(number);
+    const delayNs = description instanceof OpenFile ? description.syncDelayNs : 0;
+    if (delayNs === 0) return call(number, ...rest);
+    if (rest[0] !== undefined) {
+      return requests.answerAfter(delayNs, rest[0], () => files.callOnFile(syscall, number, (file) => file.sync(true)));
+    }
+    node.clock.sleep(delayNs / MILLISECOND);
+    return call(number, ...rest);
+  };
+}
 
 /** The `fs_event_wrap` binding. */
 export const fsEventWrap: BindingMaker = (node) => ({

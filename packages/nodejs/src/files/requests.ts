@@ -9,6 +9,9 @@ import type { NodeProcess } from '../process/node-process.js';
 /** Stands for the answer of a call that throws. */
 const FAILED = -1;
 
+/** What has to be ready before a request's work begins. */
+type Awaited = { subscribe(wake: () => void): () => void };
+
 type Call = (...given: unknown[]) => unknown;
 
 /** What a call leaves on the simulated disk is not the program's memory. */
@@ -65,6 +68,7 @@ export class Requests {
     try {
       return work();
     } catch (error) {
+      this.node.endIfKilled(error);
       const { Error: Own } = this.node.realm.global;
       if (error instanceof (Own as never)) Own!['captureStackTrace']!(error, call);
       throw error;
@@ -72,7 +76,7 @@ export class Requests {
   }
 
   /** Lets whoever asked know, in its way. The work begins when `awaited` names nothing any more. */
-  answer(request: unknown, work: () => unknown, awaited?: () => Description | undefined): unknown {
+  answer(request: unknown, work: () => unknown, awaited?: () => Awaited | undefined): unknown {
     if (request === this.promises) {
       return new this.node.realm.global['Promise']!((done: Foreign, failed: Foreign) =>
         this.perform(work, awaited, ({ error, result }) => (error === undefined ? done(result) : failed(error))));
@@ -86,7 +90,18 @@ export class Requests {
     return undefined;
   }
 
-  private perform(work: () => unknown, awaited: (() => Description | undefined) | undefined,
+  /** The same for work that takes so long, on a slow disk. */
+  answerAfter(delayNs: number, request: unknown, work: () => unknown): unknown {
+    const { loop, sys } = this.node;
+    let isDue = false;
+    return this.answer(request, work, () => (isDue ? undefined : {
+      subscribe: (wake) => loop.alarm(sys.now() + delayNs, () => {
+        isDue = true;
+        wake();
+      }) }));
+  }
+
+  private perform(work: () => unknown, awaited: (() => Awaited | undefined) | undefined,
     report: (outcome: Outcome) => void): void {
     const { loop, realm, contexts } = this.node;
     const description = awaited?.();
@@ -103,6 +118,7 @@ export class Requests {
       return;
     }
     const outcome = attempt(work);
+    this.node.endIfKilled(outcome.error);
     // Nobody's call is under way any more when the answer comes.
     if (outcome.error instanceof (realm.global['Error'] as never)) {
       const { name, message } = outcome.error as Error;

@@ -24,7 +24,8 @@ export class Budget {
   called(): void {
     try {
       if (this.node.sys.usesProcessor(1)) this.isExhausted = true;
-    } catch {
+    } catch (error) {
+      this.node.endIfKilled(error);
       // It was told to wait long ago.
       this.overdraw();
     }

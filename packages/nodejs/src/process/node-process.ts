@@ -1,7 +1,8 @@
 // One process that runs `node`: its clock, its loop, and Node's library on bindings that lead to the simulated system.
 
 import { constants } from 'node:os';
-import { CallLog, type CutOff, type CutOffs, type Signal, type Sys, absolutePath } from '@netreel/process';
+import { CallLog, type CutOff, type CutOffs, ProgramFailure, type Signal, type Sys,
+  absolutePath } from '@netreel/process';
 import type { DebuggedProgram } from '../debugging.js';
 import { bringAmbient } from '../internals/ambient.js';
 import type { EngineCallbacks } from '../internals/callbacks.js';
@@ -24,6 +25,8 @@ import type { CommandLine } from './options.js';
 import { handleUncaught } from './fatal.js';
 import { SourceUrls } from './source-urls.js';
 import { VmContexts } from './vm-contexts.js';
+
+const KILLED = 137;
 
 /** By limit. The status is 128 plus the number of SIGXCPU, SIGKILL or SIGABRT. */
 const ENDINGS: Readonly<Record<CutOff['limit'], readonly [status: number, message: string]>> = {
@@ -174,6 +177,11 @@ export class NodeProcess implements LoopOwner {
     return this.machine.node.terminate();
   }
 
+  /** A fault may kill the program inside a call, which then throws. The program must not catch that. */
+  endIfKilled(error: unknown): void {
+    if (error instanceof ProgramFailure && error.end === 'SIGKILL') this.exit(KILLED);
+  }
+
   /** Another thread ended this one. */
   stopped(code: number): void {
     this.status ??= code;
@@ -240,7 +248,12 @@ export class NodeProcess implements LoopOwner {
   /** Standard output (1) or error (2). */
   write(descriptor: number, text: string): void {
     this.budget.wrote(text.length);
-    SYSTEM.charge(() => (descriptor === 1 ? this.sys.stdout(text) : this.sys.stderr(text)));
+    try {
+      SYSTEM.charge(() => (descriptor === 1 ? this.sys.stdout(text) : this.sys.stderr(text)));
+    } catch (error) {
+      this.endIfKilled(error);
+      throw error;
+    }
     this.digest.text(text);
   }
 

@@ -20,8 +20,9 @@ export function statusByPath(tree: FileTree, path: string, followsLink: boolean)
   return virtualStatus(kind, found.mode, path, found.sizeBytes, found.modifiedAt);
 }
 
-export function openByPath(tree: FileTree, path: string): Inode | string {
-  return tree.trouble(path) ?? new PathInode(tree, path);
+/** `onDisk`: the folder that a mount adds names to. It is synced and closed with the result. */
+export function openByPath(tree: FileTree, path: string, onDisk?: Inode): Inode | string {
+  return tree.trouble(path) ?? new PathInode(tree, path, onDisk);
 }
 
 /** Such files never change by a call that a watch would see. */
@@ -33,7 +34,7 @@ class PathInode implements Inode {
   private readonly endless: TextSource | undefined;
   private readonly drawn = new ByteQueue();
 
-  constructor(private readonly tree: FileTree, private readonly path: string) {
+  constructor(private readonly tree: FileTree, private readonly path: string, private readonly onDisk?: Inode) {
     this.endless = tree.endless?.(path);
   }
 
@@ -54,6 +55,7 @@ class PathInode implements Inode {
   setMode(mode: number): string | undefined { return this.tree.setMode(this.path, mode); }
   setTimes(times: FileTimes): string | undefined { return this.tree.setTimes(this.path, times, true); }
   list(): readonly string[] | string { return this.tree.list(this.path) ?? errnoText('ENOENT'); }
-  sync(): undefined { return undefined; }
-  close(): void {}
+  sync(hasWaited?: boolean): string | undefined { return this.onDisk?.sync(hasWaited); }
+  syncDelayNs(): number { return this.onDisk?.syncDelayNs?.() ?? 0; }
+  close(): void { this.onDisk?.close(); }
 }

@@ -62,8 +62,10 @@ export interface Inode {
   setTimes(times: FileTimes): string | undefined;
   /** The names in a folder, sorted. */
   list(): readonly string[] | string;
-  /** fsync(2). */
-  sync(): string | undefined;
+  /** fsync(2). On a slow disk the container stands still afterwards, unless the caller `hasWaited` already. */
+  sync(hasWaited?: boolean): string | undefined;
+  /** How long a sync takes. */
+  syncDelayNs?(): number;
   close(): void;
 }
 

@@ -70,10 +70,13 @@ export class OpenFile extends Description {
     return this.writes && this.kind === 'file' ? errnoOf(this.inode.resize(sizeBytes)) : 'EINVAL';
   }
 
-  /** fsync(2) and fdatasync(2). */
-  sync(): Errno | undefined {
-    return this.kind === 'device' ? 'EINVAL' : errnoOf(this.inode.sync());
+  /** fsync(2) and fdatasync(2). A caller that can block lets {@link syncDelayNs} pass first, and says so. */
+  sync(hasWaited = false): Errno | undefined {
+    return this.kind === 'device' ? 'EINVAL' : errnoOf(this.inode.sync(hasWaited));
   }
+
+  /** How long a sync takes, which is not 0 only on a slow disk. */
+  get syncDelayNs(): number { return this.inode.syncDelayNs?.() ?? 0; }
 
   /** fchmod(2). */
   setMode(mode: number): Errno | undefined {

@@ -63,7 +63,9 @@ export class ReadOnlyMount extends FilteredFiles {
   }
 
   override open(path: string): Inode | string {
-    return this.isMounted(path) || this.names(path) !== undefined ? openByPath(this, path) : super.open(path);
+    if (this.isMounted(path)) return openByPath(this, path);
+    const own = super.open(path);
+    return this.names(path) === undefined ? own : openByPath(this, path, typeof own === 'string' ? undefined : own);
   }
 
   override watch(path: string, report: (change: FileChange) => void): (() => void) | string {

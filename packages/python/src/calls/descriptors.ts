@@ -180,8 +180,14 @@ const pipe: Call = ({ space, sys: { descriptors } }, [target = 0]) => {
   return 0;
 };
 
-const sync = (process: PythonProcess, number: number): number =>
-  onFile(process, number, (file) => file.sync(), 'EINVAL');
+/** Blocks while a slow disk works. `finish` makes the call's result of an errno. */
+function sync(process: PythonProcess, number: number, finish = (answer: number): number => answer): CallResult {
+  const { sys } = process;
+  const open = sys.descriptors.get(number);
+  const until = sys.now() + (open instanceof OpenFile ? open.syncDelayNs : 0);
+  return whenReady(() => (sys.now() < until ? undefined
+    : finish(onFile(process, number, (file) => file.sync(true), 'EINVAL'))), { until });
+}
 
 const sizeOf = ({ space }: PythonProcess, pieces: number, count: number): number =>
   space.pieces(pieces, count).reduce((sum, { size }) => sum + size, 0);
@@ -213,7 +219,7 @@ export const DESCRIPTOR_CALLS = {
     wasiResult(onFile(process, number, (file) => file.writeAt(long(low, high), process.space.gather(pieces, count)),
       'ESPIPE'), (done) => process.space.putInt(target, done)),
   fd_close: ({ sys }, [number = 0]) => wasi(resultOf(sys.descriptors.close(number))),
-  fd_sync: (process, [number = 0]) => wasi(sync(process, number)),
+  fd_sync: (process, [number = 0]) => sync(process, number, wasi),
   fd_seek: seek,
   fd_fdstat_get: ({ space, sys }, [number = 0, target = 0]) => {
     const kind = sys.descriptors.get(number)?.kind;

@@ -47,8 +47,8 @@ export class GuestFile extends OpenFile {
     return mirror === undefined ? super.resize(sizeBytes) : mirror.resize(sizeBytes, () => super.resize(sizeBytes));
   }
 
-  override sync(): Errno | undefined {
-    return this.shared.mirror?.writeBack() ?? super.sync();
+  override sync(hasWaited = false): Errno | undefined {
+    return this.shared.mirror?.writeBack() ?? super.sync(hasWaited);
   }
 
   protected override put(at: number, bytes: Uint8Array): number | Errno {

@@ -1,7 +1,7 @@
 // The size of a file, and its way to the disk: truncate(2), fallocate(2), fsync(2) and their relatives.
 
 import { type Errno, OPEN, OpenFile } from '@netreel/process';
-import type { CallTable, Result, Thread } from '../contract.js';
+import type { Blocking, CallTable, Result, Thread } from '../contract.js';
 import { usable } from './guest-file.js';
 import { openFlaw, truncate } from './open.js';
 import { named } from './status.js';
@@ -56,9 +56,16 @@ export const STORAGE_CALLS: CallTable = {
     : thread.long(2) < 0 || thread.int(3) >>> 0 > ADVICE_MAX ? 'EINVAL' : undefined),
 };
 
-function sync(thread: Thread): Result {
+function sync(thread: Thread): Result | Blocking {
   const file = usable(thread, thread.int(0));
-  return file instanceof OpenFile ? file.sync() : 'EINVAL';
+  if (!(file instanceof OpenFile)) return 'EINVAL';
+  return file.syncDelayNs === 0 ? file.sync() : syncSlowly(thread, file);
+}
+
+/** No caught signal interrupts the wait for a disk. */
+function* syncSlowly(thread: Thread, file: OpenFile): Blocking {
+  yield* thread.wait(() => false, { until: thread.container.clock.now + file.syncDelayNs }, false);
+  return file.sync(true);
 }
 
 function zero(file: OpenFile, from: number, to: number): Errno | undefined {

@@ -106,6 +106,8 @@ export class Connection implements Held {
   /** The number behind the FIN, once that is queued. */
   streamEnd = 0;
   noDelay = false;
+  /** How many sends a fault holds back. Nothing new leaves while there are any. */
+  holds = 0;
   /** The number behind the last segment that was not full. */
   smallEnd = 0;
   readonly sendRing: Ring;

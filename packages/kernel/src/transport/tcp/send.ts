@@ -14,7 +14,7 @@ import { transmit } from './transmit.js';
 
 /** Sends what the windows allow. */
 export function pushOut(connection: Connection): void {
-  if (!maySend(connection.state)) return;
+  if (!maySend(connection.state) || connection.holds > 0) return;
   if (after(endOfStream(connection), connection.nxt)) pushNew(connection);
 }
 

@@ -5,6 +5,7 @@ import type { Errno, KeepaliveTimes, PortReuse, TcpInfo, TcpSocket } from '../..
 import { hasRoom } from './acknowledge.js';
 import { abort, finish, release } from './close.js';
 import { type Connection, NO_KEEPALIVE_TIMES, type Owner } from './connection.js';
+import { ImpairedStream } from './impairment.js';
 import { startKeepalive, stopKeepalive } from './keepalive.js';
 import { announceRoom } from './receive.js';
 import { pushOut } from './send.js';
@@ -32,6 +33,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   private sendRoomBytes = 0;
   private receiveRoomBytes = 0;
   private patienceNs = 0;
+  private impaired: ImpairedStream | undefined = undefined;
 
   constructor(private readonly tcp: Tcp, readonly id: number) {}
 
@@ -105,9 +107,18 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     if (this.connection !== undefined) this.connection.userTimeoutNs = value;
   }
 
-  get unreadBytes(): number { return this.connection?.receiveRing.length ?? 0; }
+  get unreadBytes(): number { return this.faulty?.visibleBytes() ?? this.connection?.receiveRing.length ?? 0; }
 
-  get hasPeerFinished(): boolean { return this.connection?.finReceived === true; }
+  get hasPeerFinished(): boolean { return this.connection?.finReceived === true && !this.hidesBytes; }
+
+  /** Undefined unless a fault or an observer is at the kernel's sockets. */
+  private get faulty(): ImpairedStream | undefined {
+    const { connection } = this;
+    if (this.tcp.core.socketFaults === undefined || connection === undefined) return undefined;
+    return this.impaired ??= new ImpairedStream(connection, this);
+  }
+
+  private get hidesBytes(): boolean { return this.unreadBytes < this.connection!.receiveRing.length; }
 
   get hasError(): boolean { return this.error !== undefined; }
 
@@ -157,6 +168,8 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     const { name } = connection.state;
     if (name === 'SYN-SENT' || name === 'SYN-RECEIVED') return 0;
     if (name !== 'ESTABLISHED' && name !== 'CLOSE-WAIT') return 'EPIPE';
+    const impaired = this.faulty ?? this.impaired;
+    if (impaired !== undefined) return impaired.send(bytes) || (this.takeError() ?? 0);
     const count = Math.min(bytes.length, connection.sendRoom);
     if (count <= 0) return 0;
     connection.sendRing.append(bytes, 0, count);
@@ -165,7 +178,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   }
 
   receive(mostBytes = 65_536): Uint8Array | undefined {
-    const count = Math.min(this.connection?.receiveRing.length ?? 0, mostBytes);
+    const count = Math.min(this.faulty?.readableBytes() ?? this.connection?.receiveRing.length ?? 0, mostBytes);
     const bytes = count <= 0 || this.closed ? NOTHING : this.tcp.payloads.take(count);
     return this.receiveInto(bytes) === undefined ? undefined : bytes;
   }
@@ -174,12 +187,17 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     const { connection } = this;
     if (connection === undefined || this.closed) return undefined;
     const ring = connection.receiveRing;
-    const count = Math.min(ring.length, target.length);
-    if (count === 0) return this.atEnd() ? 0 : undefined;
+    const { faulty } = this;
+    const count = Math.min(faulty?.readableBytes() ?? ring.length, target.length);
+    if (count === 0) {
+      faulty?.read(0);
+      return this.atEnd() ? 0 : undefined;
+    }
     ring.copy(0, count, target, 0);
     ring.drop(count);
     if (ring.length === 0 && connection.finReceived) ring.clear();
     announceRoom(connection, count);
+    faulty?.read(count);
     return count;
   }
 
@@ -193,7 +211,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   readable(): boolean {
     if (this.error !== undefined) return true;
     const { connection } = this;
-    return connection !== undefined && !this.closed && (connection.receiveRing.length > 0 || this.atEnd());
+    return connection !== undefined && !this.closed && (this.unreadBytes > 0 || this.atEnd());
   }
 
   writable(): boolean {
@@ -201,18 +219,20 @@ export class BoundTcpSocket implements TcpSocket, Owner {
     const { connection } = this;
     if (connection === undefined) return false;
     const { name } = connection.state;
+    if (this.impaired?.isCutting === true) return name === 'CLOSED';
     return name !== 'SYN-SENT' && name !== 'SYN-RECEIVED' && (hasRoom(connection) || name === 'CLOSED');
   }
 
   shutdown(): Errno | undefined {
     if (this.connection === undefined || !this.connected) return 'ENOTCONN';
-    finish(this.connection);
+    if (this.impaired?.endsEarly() !== true) finish(this.connection);
     return undefined;
   }
 
   close(): void {
     if (this.closed) return;
     this.leave();
+    this.impaired?.endsEarly();
     if (this.connection === undefined) this.tcp.unbind(this);
     else if (this.connection.state.name !== 'CLOSED') release(this.connection);
   }
@@ -236,6 +256,11 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   // --- seen from the protocol ---
 
   wakeReader(): void {
+    if (this.faulty?.visibleBytes() !== 0 || !this.hidesBytes) this.onReadable?.();
+  }
+
+  wasCut(): void {
+    this.error = 'ECONNRESET';
     this.onReadable?.();
   }
 
@@ -281,7 +306,7 @@ export class BoundTcpSocket implements TcpSocket, Owner {
   private atEnd(): boolean {
     const { connection } = this;
     return connection !== undefined && this.error === undefined
-      && (connection.finReceived || connection.state.name === 'CLOSED');
+      && (connection.finReceived || connection.state.name === 'CLOSED') && !this.hidesBytes;
   }
 
   private leave(): void {

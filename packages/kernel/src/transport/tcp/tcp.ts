@@ -17,6 +17,7 @@ import { TimeWait, TimeWaits } from './time-wait.js';
 import { Connection, type TcpSide, type TimerDuties } from './connection.js';
 import { keepaliveDue } from './keepalive.js';
 import { Secret } from './initial-sequence.js';
+import { resetBothEnds } from './impairment.js';
 import { Listener } from './listen.js';
 import { begin } from './open.js';
 import { acknowledgeDue } from './delayed-ack.js';
@@ -262,6 +263,13 @@ export class Tcp implements TcpSide, NetworkErrorReceiver {
     if (error.tooBig) return resendSmaller(connection);
     if (error.unreachable !== undefined && !error.hard && sequence === connection.una) hurryOn(connection);
     if (connection.state.name === 'SYN-SENT' && error.unreachable !== undefined) connection.end(error.unreachable);
+  }
+
+  resetConnections(ports: readonly number[]): void {
+    for (const held of this.connections.all()) {
+      const isMeant = ports.length === 0 || ports.includes(held.localPort) || ports.includes(held.remotePort);
+      if (isMeant && held instanceof Connection && !held.state.name.startsWith('SYN')) resetBothEnds(held);
+    }
   }
 
   /** Those that began at `listener` and have not finished their handshake. */

@@ -78,7 +78,7 @@ function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where
   const isPartition = rules.length > 1 && effect.kind === 'loss' && sides.length > 1;
   const share = chancePpm > 0 && chancePpm < MILLION ? ` ${chancePpm / (MILLION / 100)}%` : '';
   const target = to.length === 0 || isPartition ? '' : ` to ${to.join(', ')}`;
-  const container = effect.kind === 'container' ? effect.container : inside?.container || undefined;
+  const container = ('container' in effect ? effect.container : inside?.container) || undefined;
   return { kind: isPartition ? 'partition' : `${inside?.peers ? 'isolate' : effectName(effect)}${share}`, container,
     where: container ?? inside?.network ?? `${sides.join(' | ')}${target}`.trim(),
     hosts: [...new Set(rules.flatMap(({ from }) => from))] };
@@ -87,5 +87,7 @@ function described(rules: readonly FaultRule[]): Pick<FaultSpan, 'kind' | 'where
 function effectName(effect: FaultRule['effect']): string {
   if (effect.kind === 'delay') return `delay ${writeDuration(effect.delayNs)}`;
   if (effect.kind === 'mtu') return `mtu ${effect.mtu}`;
-  return effect.kind === 'container' ? effect.action : effect.kind;
+  if (effect.kind === 'disk') return `disk ${effect.mode}`;
+  if (effect.kind === 'after-file-calls') return `${effect.strike.kind} after ${effect.calls} file calls`;
+  return 'action' in effect ? effect.action : effect.kind;
 }

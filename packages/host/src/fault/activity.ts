@@ -1,0 +1,37 @@
+// What an observer hears of containers' programs. Observing changes nothing in a history.
+
+import { type ContainerRow, type FileCall, HOST_TREE, volumeTree } from '@netreel/engine';
+import type { SimTime } from '@netreel/sim';
+
+/** One file call that changes or syncs something, or one send on a TCP or UDP socket. */
+export interface Activity {
+  /** By the lab's clock. */
+  readonly at: SimTime;
+  readonly host: string;
+  /** Its name. */
+  readonly container: string;
+  readonly kind: 'file' | 'send';
+  /** The call and its path, such as `fsync /data/log`; or the peer's port and the first bytes, such as `80 GET /`. */
+  readonly label: string;
+}
+
+/** It runs inside the call that it hears of, and must not act on the lab. */
+export type ActivityObserver = (activity: Activity) => void;
+
+const LABEL_BYTES = 48;
+
+/** With the path that the container's programs use. `path` is within `tree`. */
+export function fileLabel({ spec }: ContainerRow, call: FileCall, tree: string, path: string): string {
+  if (call === 'sync') return call;
+  for (const { type, name, source, target } of spec.mounts) {
+    const root = type === 'bind' ? source.replace(/\/$/, '') : '';
+    const isIn = type === 'bind' ? tree === HOST_TREE && `${path}/`.startsWith(`${root}/`) : tree === volumeTree(name);
+    if (isIn) return `${call} ${target}${path.slice(root.length).replace(/\/$/, '')}`;
+  }
+  return `${call} ${path}`;
+}
+
+/** A byte that is no printable ASCII stands as a dot. */
+export function sendLabel(remotePort: number, bytes: Uint8Array): string {
+  return `${remotePort} ${String.fromCharCode(...bytes.subarray(0, LABEL_BYTES)).replace(/[^ -~]/g, '.')}`;
+}

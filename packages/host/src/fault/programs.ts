@@ -1,0 +1,146 @@
+// Faults that act on the calls of containers' programs: on their files, their sockets and their share of time. The
+// disk, the kernel and the process table are hooked only while a rule or an observer needs it.
+
+import type { ContainerRow, FileCall, FileGate } from '@netreel/engine';
+import type { Kernel } from '@netreel/kernel';
+import { errnoText } from '@netreel/process';
+import type { Machine, SimTime } from '@netreel/sim';
+import type { HostNode } from '../host.js';
+import { type ActivityObserver, fileLabel, sendLabel } from './activity.js';
+import { isFrom } from './match.js';
+import type { EffectOf, FaultRule } from './rule.js';
+import { isNamed } from './targets.js';
+import type { FileCallTriggers } from './triggers.js';
+
+type SocketFaults = NonNullable<Kernel['socketFaults']>;
+type Impairment = NonNullable<ReturnType<SocketFaults['impairmentOf']>>;
+type Cut = NonNullable<Impairment['cutIn']>;
+type Kind = 'disk' | 'stream' | 'slow' | 'after-file-calls';
+type RuleOf<K extends Kind> = FaultRule & { readonly effect: EffectOf<K> };
+
+const KINDS: ReadonlySet<string> = new Set<Kind>(['disk', 'stream', 'slow', 'after-file-calls']);
+
+export class ProgramFaults implements FileGate, SocketFaults {
+  private observer: ActivityObserver | undefined = undefined;
+  private rules: readonly RuleOf<Kind>[] = [];
+  /** The containers in each network namespace that was asked for. */
+  private readonly tenants = new Map<string, readonly ContainerRow[]>();
+  private readonly cuts = new WeakMap<FaultRule, Cut>();
+  /** By container: when its slow sync ends. */
+  private readonly stalls = new Map<string, SimTime>();
+
+  constructor(private readonly machine: Machine, private readonly host: () => HostNode,
+    private readonly triggers: FileCallTriggers) {}
+
+  observe(observer: ActivityObserver | undefined): void {
+    this.observer = observer;
+    this.changed();
+  }
+
+  /** Rules came or went, or the host has booted. */
+  changed(): void {
+    const { tables, engine, kernel, processes } = this.host();
+    this.rules = [...tables.faults.values()].filter((rule): rule is RuleOf<Kind> =>
+      KINDS.has(rule.effect.kind) && isFrom(rule, this.machine.name));
+    this.tenants.clear();
+    const has = (...kinds: readonly Kind[]): boolean => this.rules.some(({ effect }) => kinds.includes(effect.kind));
+    const isObserved = this.observer !== undefined;
+    engine.files.gate = isObserved || has('disk', 'after-file-calls') ? this : undefined;
+    kernel.socketFaults = isObserved || has('disk', 'stream') ? this : undefined;
+    processes.slowness = has('slow') ? (id) => total(this.rulesFor('slow', this.rowsOf(id))) : undefined;
+  }
+
+  powerLost(): void {
+    this.stalls.clear();
+  }
+
+  // --- FileGate ---
+
+  refusal(container: string, needsRoom: boolean): string | undefined {
+    const modes = this.rulesFor('disk', this.rowsOf(container)).map(({ effect }) => effect.mode);
+    if (modes.includes('error') || this.triggers.isDying(container)) return errnoText('EIO');
+    return needsRoom && modes.includes('full') ? errnoText('ENOSPC') : undefined;
+  }
+
+  finished(container: string, call: FileCall, tree: string, path: string): void {
+    const [row] = this.rowsOf(container);
+    if (row === undefined) return;
+    this.observer?.({ at: this.machine.trueNow(), host: this.machine.name, container: row.name, kind: 'file',
+      label: fileLabel(row, call, tree, path) });
+    this.triggers.count(this.rulesFor('after-file-calls', [row]), row);
+  }
+
+  syncDelayNs(container: string): number {
+    return total(this.rulesFor('disk', this.rowsOf(container)));
+  }
+
+  stall(container: string): void {
+    const delayNs = this.syncDelayNs(container);
+    if (delayNs === 0) return;
+    const until = Math.max(this.stalls.get(container) ?? 0, this.machine.now()) + delayNs;
+    this.stalls.set(container, until);
+    this.host().processes.stall(container, until);
+  }
+
+  // --- SocketFaults ---
+
+  impairmentOf(netns: string, localPort: number, remotePort: number): Impairment | undefined {
+    if (this.rules.length === 0) return undefined;
+    const rules = this.rulesFor('stream', this.tenantsOf(netns)).filter(({ effect: { ports } }) =>
+      ports.length === 0 || ports.includes(localPort) || ports.includes(remotePort));
+    if (rules.length === 0) return undefined;
+    const amounts = (action: string): number[] =>
+      rules.flatMap(({ effect }) => (effect.action === action ? [effect.amount] : []));
+    const cuts = rules.filter(({ effect }) => effect.action === 'cut')
+      .sort((a, b) => a.effect.amount - b.effect.amount);
+    const cutBut = (direction: string): Cut | undefined =>
+      this.cutOf(cuts.find(({ effect }) => effect.direction !== direction));
+    return { sliceBytes: Math.min(...amounts('slice')), joinNs: Math.max(0, ...amounts('join')),
+      cutIn: cutBut('out'), cutOut: cutBut('in') };
+  }
+
+  heldNs(netns: string): number {
+    if (this.stalls.size === 0) return 0;
+    return Math.max(0, ...this.tenantsOf(netns).map(({ id }) => (this.stalls.get(id) ?? 0) - this.machine.now()));
+  }
+
+  sent(netns: string, remotePort: number, bytes: Uint8Array): void {
+    const row = this.observer && this.tenantsOf(netns)[0];
+    if (row === undefined) return;
+    this.observer!({ at: this.machine.trueNow(), host: this.machine.name, container: row.name, kind: 'send',
+      label: sendLabel(remotePort, bytes) });
+  }
+
+  private cutOf(rule: RuleOf<'stream'> | undefined): Cut | undefined {
+    if (rule === undefined) return undefined;
+    const cut = this.cuts.get(rule) ?? { bytes: rule.effect.amount, struck: () => this.host().faults.countDown(rule) };
+    this.cuts.set(rule, cut);
+    return cut;
+  }
+
+  private rulesFor<K extends Kind>(kind: K, rows: readonly ContainerRow[]): RuleOf<K>[] {
+    return this.rules.filter((rule): rule is RuleOf<K> => rule.effect.kind === kind
+      && rows.some((row) => rule.effect.container === '' || isNamed(row, rule.effect.container)));
+  }
+
+  private rowsOf(container: string): readonly ContainerRow[] {
+    const row = this.host().tables.engine.containers.get(container);
+    return row === undefined ? [] : [row];
+  }
+
+  /** The host's own namespace has none: its sockets are not a container's alone. */
+  private tenantsOf(netns: string): readonly ContainerRow[] {
+    let rows = netns === 'host' ? [] : this.tenants.get(netns);
+    rows ??= [...this.host().tables.engine.containers.values()].filter((row) => row.netns === netns);
+    this.tenants.set(netns, rows);
+    return rows;
+  }
+
+  /** A container has started or has a new name. */
+  containersChanged(): void {
+    this.tenants.clear();
+  }
+}
+
+const total = (rules: readonly RuleOf<'disk' | 'slow'>[]): number =>
+  rules.reduce((sum, { effect }) => sum + effect.delayNs, 0);

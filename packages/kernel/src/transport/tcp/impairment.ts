@@ -1,0 +1,171 @@
+// Faults of a connection's byte stream: reads in slices, reads joined, a reset after so many bytes. To a program,
+// slices and joins look like data that arrives later, so an edge-triggered reader is woken for each piece.
+
+import { type Handler, MICROSECOND, MILLISECOND } from '@netreel/sim';
+import { abort } from './close.js';
+import type { Connection } from './connection.js';
+import { resetConnection } from './reset.js';
+import { pushOut } from './send.js';
+import { after } from './sequence.js';
+
+/** A connection is reset when more than `bytes` would pass in one direction. Each object counts anew. */
+export interface Cut {
+  readonly bytes: number;
+  struck(): void;
+}
+
+/** What faults do to one connection. */
+export interface Impairment {
+  /** Infinity for no limit. */
+  readonly sliceBytes: number;
+  /** How long arrived data is held back, so that more joins it. */
+  readonly joinNs: number;
+  readonly cutIn: Cut | undefined;
+  readonly cutOut: Cut | undefined;
+}
+
+/** A kernel has one only while a fault or an observer needs it. */
+export interface SocketFaults {
+  impairmentOf(netns: string, localPort: number, remotePort: number): Impairment | undefined;
+  /** How long data that is sent now stays in its socket. */
+  heldNs(netns: string): number;
+  /** A TCP or UDP socket has taken these bytes. */
+  sent(netns: string, remotePort: number, bytes: Uint8Array): void;
+}
+
+/** The socket of an impaired connection. */
+export interface ImpairedOwner {
+  readonly onReadable: (() => void) | undefined;
+  /** The connection had closed in order, and counts as reset. */
+  wasCut(): void;
+}
+
+/** Between two slices. Steps that lie closer together count as a spin. */
+const SLICE_GAP_NS = 2 * MICROSECOND;
+const DRAIN_POLL_NS = MILLISECOND;
+const CALL: Handler<() => void> = { fire: (action) => action() };
+
+/** Ends a connection with a reset to the peer, and ECONNRESET for its own program. */
+export function resetBothEnds(connection: Connection): void {
+  resetConnection(connection);
+  connection.end('ECONNRESET');
+}
+
+/** The state of one socket under {@link SocketFaults}. */
+export class ImpairedStream {
+  /** The reset waits until the bytes before it have left. The socket takes no more. */
+  isCutting = false;
+  /** The unread bytes that the program may see. */
+  private shownBytes = 0;
+  private isRevealDue = false;
+  private readonly passed = { in: new Map<Cut, number>(), out: new Map<Cut, number>() };
+
+  constructor(private readonly connection: Connection, private readonly owner: ImpairedOwner) {}
+
+  private get faults(): SocketFaults | undefined {
+    return this.connection.side.core.socketFaults;
+  }
+
+  private get impairment(): Impairment | undefined {
+    const { side, localPort, remotePort } = this.connection;
+    return this.faults?.impairmentOf(side.netns, localPort, remotePort);
+  }
+
+  /** The unread bytes that have arrived, as far as the program knows. */
+  visibleBytes(): number {
+    const { receiveRing: { length }, state } = this.connection;
+    const { sliceBytes = Infinity, joinNs = 0 } = this.impairment ?? {};
+    // A closed socket is always ready, so its reader could not wait for the rest.
+    if ((sliceBytes === Infinity && joinNs === 0) || state.name === 'CLOSED') return Math.min(length, sliceBytes);
+    if (this.shownBytes === 0 && length > 0 && !this.isRevealDue) {
+      this.isRevealDue = true;
+      this.later(Math.max(joinNs, SLICE_GAP_NS), () => this.reveal());
+    }
+    return Math.min(this.shownBytes, length, sliceBytes);
+  }
+
+  private reveal(): void {
+    this.isRevealDue = false;
+    const { sliceBytes = Infinity, joinNs = 0 } = this.impairment ?? {};
+    this.shownBytes = Math.min(this.connection.receiveRing.length, joinNs > 0 ? Infinity : sliceBytes);
+    this.owner.onReadable?.();
+  }
+
+  /** What one read may return. */
+  readableBytes(): number {
+    return Math.min(this.visibleBytes(), this.left('in', this.impairment?.cutIn));
+  }
+
+  /** The program has read so many bytes, perhaps none. */
+  read(count: number): void {
+    const { connection } = this;
+    const cut = this.impairment?.cutIn;
+    this.shownBytes = Math.max(0, this.shownBytes - count);
+    this.count('in', cut, count);
+    if (this.left('in', cut) > 0 || connection.receiveRing.length === 0) return void this.visibleBytes();
+    connection.receiveRing.clear();
+    connection.finReceived = false;
+    if (connection.state.name === 'CLOSED') this.owner.wasCut();
+    else resetBothEnds(connection);
+    cut!.struck();
+  }
+
+  /** Queues as many of the bytes as there is room for and no cut forbids, and returns their number. */
+  send(bytes: Uint8Array): number {
+    const { connection } = this;
+    const cut = this.impairment?.cutOut;
+    const left = this.left('out', cut);
+    const count = this.isCutting ? 0 : Math.max(0, Math.min(bytes.length, connection.sendRoom, left));
+    if (count > 0) {
+      this.hold(this.faults?.heldNs(connection.side.netns) ?? 0);
+      connection.sendRing.append(bytes, 0, count);
+      this.count('out', cut, count);
+      this.faults?.sent(connection.side.netns, connection.remotePort, bytes.subarray(0, count));
+      pushOut(connection);
+    }
+    if (!this.isCutting && count === left && bytes.length > left) {
+      this.isCutting = connection.noDelay = true;
+      this.resetWhenDrained();
+      cut!.struck();
+    }
+    return count;
+  }
+
+  /** The program closes or shuts down the socket. Returns whether that ended the connection. */
+  endsEarly(): boolean {
+    // The peer must not take the part before the cut for the whole stream.
+    if (this.isCutting && this.connection.state.name !== 'CLOSED') abort(this.connection);
+    return this.isCutting;
+  }
+
+  private resetWhenDrained(): void {
+    const { connection } = this;
+    if (connection.state.name === 'CLOSED') return;
+    pushOut(connection);
+    if (after(connection.dataEnd, connection.nxt)) this.later(DRAIN_POLL_NS, () => this.resetWhenDrained());
+    else resetBothEnds(connection);
+  }
+
+  private hold(heldNs: number): void {
+    const { connection } = this;
+    if (heldNs === 0) return;
+    connection.holds++;
+    this.later(heldNs, () => {
+      connection.holds--;
+      pushOut(connection);
+    });
+  }
+
+  private left(direction: 'in' | 'out', cut: Cut | undefined): number {
+    return cut === undefined ? Infinity : cut.bytes - (this.passed[direction].get(cut) ?? 0);
+  }
+
+  private count(direction: 'in' | 'out', cut: Cut | undefined, bytes: number): void {
+    if (cut !== undefined) this.passed[direction].set(cut, cut.bytes - this.left(direction, cut) + bytes);
+  }
+
+  private later(delayNs: number, action: () => void): void {
+    const { port } = this.connection.side.core;
+    port.schedule(port.now() + delayNs, CALL, action);
+  }
+}

@@ -1,0 +1,51 @@
+// The rows of the fault kinds that act on the calls of containers' programs. They join the table of fault-kinds.ts.
+
+import type { FaultEffect } from '@netreel/host';
+import { MILLISECOND, SECOND } from '@netreel/sim';
+import type { z } from 'zod';
+import { type FaultOptions, count, faultDuration } from './fault-keys.js';
+import { type PartialRule, row } from './fault-row.js';
+import { names, oneOf } from './values.js';
+
+const SLOW_PROGRAM_NS = 50 * MILLISECOND;
+const SLOW_SYNC_NS = SECOND;
+
+/** One rule for each container. */
+const each = (kind: string, containers: readonly string[], effect: (container: string) => FaultEffect): PartialRule[] =>
+  containers.map((container, index) => ({ id: `${kind}-${index + 1}`, effect: effect(container) }));
+
+const onStreams = (action: 'cut' | 'slice' | 'join', value: z.ZodType<number>, example: string,
+  description: string) => row({
+  scope: 'host', description, value, example, needsContainer: true,
+  selectors: ['from', 'container', 'port', ...action === 'cut' ? ['direction', 'times'] as const : []],
+  rules: (amount, { container: containers = [], port: ports = [], direction = 'both' }: FaultOptions) =>
+    each(action, containers, (container) => ({ kind: 'stream', container, action, amount, ports, direction })),
+});
+
+/** By their keys. */
+export const PROGRAM_FAULTS = {
+  reset: row({
+    scope: 'host', description: 'Reset the open TCP connections of these containers or services; port narrows it',
+    value: names, example: 'web', parameters: ['every'], selectors: ['from', 'port'],
+    rules: (containers, { every = 0, port: ports = [] }) => each('reset', containers,
+      (container) => ({ kind: 'container', container, action: 'reset', everyNs: every, ports })),
+  }),
+  cut: onStreams('cut', count, '100',
+    'Reset each TCP connection of container when more than so many bytes would pass in one direction'),
+  slice: onStreams('slice', count, '1', 'Let the TCP reads of container return at most so many bytes'),
+  join: onStreams('join', faultDuration.refine((ns) => ns > 0, 'the time must be above zero'), '50ms',
+    'Hold back what container receives by TCP for this long, so that one read returns all of it'),
+  slow: row({
+    scope: 'host', description: 'Let the programs of these containers or services wait before each millisecond of work',
+    value: names, example: 'web', parameters: ['by'], selectors: ['from'],
+    rules: (containers, { by = SLOW_PROGRAM_NS }) =>
+      each('slow', containers, (container) => ({ kind: 'slow', container, delayNs: by })),
+  }),
+  disk: row({
+    scope: 'host', value: oneOf(['full', 'error', 'slow']), example: 'full', parameters: ['by'],
+    description: 'Break the disk for container, or for all: full (ENOSPC), error (EIO) or slow (fsync waits)',
+    selectors: ['from', 'container'],
+    rules: (mode, { container: containers = [''], by = SLOW_SYNC_NS }) =>
+      each('disk', containers, (container) => ({ kind: 'disk', container, mode, delayNs: mode === 'slow' ? by : 0 })),
+  }),
+};
