@@ -61,7 +61,8 @@ export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bu
 /** What programs do wrong without any fault is a finding. Any other failure means that the scenario is not right yet. */
 function passed(verdict: Verdict | undefined, name: string): Verdict {
   if (verdict === undefined) throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
-  const failure = verdict.failures.find(({ isFinal }) => isFinal === true || verdict.ranPrograms !== true);
+  const failure = verdict.failures.find(({ check, isFinal }) =>
+    check !== 'no-crashes' && (isFinal === true || verdict.ranPrograms !== true));
   if (failure === undefined) return verdict;
   throw new UserError(EXIT.failed, `${name} fails without any fault: ${failure.check}: ${failure.detail}`);
 }

@@ -93,7 +93,7 @@ describe('no-crashes', () => {
     { wait: '2s' }, 'docker run -d --name db --network net --restart always nginx', { wait: '15s' }, ...after]);
 
   it('reports an uncaught exception with its place, although the program is restarted', () => {
-    const code = 'const wait = require("fs").existsSync("/tmp/ran") ? 1e6 : 12000;\n'
+    const code = 'const wait = require("fs").existsSync("/tmp/ran") ? 1e6 : 2000;\n'
       + 'require("fs").writeFileSync("/tmp/ran", ""); setTimeout(() => null.x, wait);';
     expect(details(node(code, [{ wait: '60s' }], RESTART)))
       .toEqual(['app crashed: uncaught TypeError: Cannot read properties of null (reading \'x\') (/app/main.js:2)']);
@@ -102,13 +102,13 @@ describe('no-crashes', () => {
   it('reports a crash loop, unless the search is told not to', () => {
     const code = 'setTimeout(() => { throw new Error("boom") }, 2000);';
     expect(details(node(code, [{ wait: '8s' }], RESTART)))
-      .toEqual(['app crashed, 3 times in a row: uncaught Error: boom (/app/main.js:1)']);
+      .toEqual(['app crashed: uncaught Error: boom (/app/main.js:1)']);
     expect(shell('exit 1', undefined, { explore: { crashes: false } }).failures).toEqual([]);
   });
 
   it('reports a fatal signal, and a program that stays dead', () => {
     expect(details(shell('sleep 11; sh -c \'kill -SEGV $$\'; exit $?', [{ wait: '12s' }], RESTART)))
-      .toEqual([expect.stringMatching(/^app crashed: SIGSEGV/)]);
+      .toEqual(['app crashed: SIGSEGV']);
     expect(details(shell('echo bad config; exit 3')))
       .toEqual(['app crashed, and was not started again: exit status 3 after "bad config"']);
   });
@@ -132,6 +132,12 @@ describe('no-crashes', () => {
     const script = 'test -e /lock && { echo locked; exit 2; }; touch /lock; sleep 999';
     expect(details(withDatabase(script, [{ fault: { kill: 'app' } }, { wait: '30s' }])))
       .toEqual([expect.stringMatching(/^app crashed, \d+ times in a row: exit status 2 after "locked"$/)]);
+  });
+
+  it('accepts a program that comes back long after the fault', () => {
+    const script = 'test -e /ran || { touch /ran; sleep 30; exit 1; }; '
+      + 'test $(date +%M%S) -ge 0050 && sleep 999; exit 1';
+    expect(withDatabase(script, [{ at: '30s', fault: { kill: 'db' } }, { wait: '35s' }]).failures).toEqual([]);
   });
 
   it('follows the tasks of a service', () => {

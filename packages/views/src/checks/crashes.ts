@@ -3,70 +3,54 @@
 
 import type { ContainerRow, EngineEvent } from '@netreel/engine';
 import type { HostEvent } from '@netreel/host';
-import { type CaveatEvent, SECOND, type SimTime, formatTime } from '@netreel/sim';
+import { type CaveatEvent, NEVER, SECOND, type SimTime, formatTime } from '@netreel/sim';
 import type { Judgement, LabCheck } from '../check-watch.js';
 import type { Placed } from '../lab-fold.js';
 import { withoutValues } from '../signature.js';
+import { ContainerLife, type Crash } from './container-life.js';
 import { Disturbances } from './disturbances.js';
-import { NODE_TRAILER, linesOf, uncaughtIn } from './stack-traces.js';
 
-/** Docker takes a container as started once it has run for this long. */
-const START_UP_NS = 10 * SECOND;
+/** How long a program counts as starting: always, and while it may wait for a server in the set-up or in a fault. */
+const START_UP_NS = { always: SECOND, inSetUp: 10 * SECOND, inFault: 30 * SECOND } as const;
 /** The time that the services on which a program depends get to come back after a fault. */
 const RECOVERY_NS = 5 * SECOND;
-/** Only output of this last stretch, and of at most this length, explains an end. */
-const LAST_OUTPUT = { ns: SECOND, length: 32_768 } as const;
+/** The time in which a limit of the simulation ends a container, and in which a new engine ends those of the last. */
+const ENDING_NS = { byLimit: SECOND, byEngine: 15 * SECOND } as const;
 const FAILURES_MAX = 20;
 
-/** By exit status. Other signals come from outside the program. */
-const FATAL_SIGNALS: ReadonlyMap<number, string> = new Map([[132, 'SIGILL'], [133, 'SIGTRAP'], [134, 'SIGABRT'],
-  [135, 'SIGBUS'], [136, 'SIGFPE'], [139, 'SIGSEGV'], [141, 'SIGPIPE'], [159, 'SIGSYS']]);
-const isSignal = (exitCode: number): boolean => exitCode > 128 && exitCode <= 128 + 64;
 /** SIGHUP, SIGUSR1 and SIGUSR2 ask a server to reload or to reopen its logs. */
 const RELOAD_SIGNALS: ReadonlySet<unknown> = new Set(['1', '10', '12']);
 
 /** How runtimes and drivers say that a server cannot be reached yet. */
-const UNREACHABLE = new RegExp('ECONN(REFUSED|RESET)|E(HOST|NET)UNREACH|ETIMEDOUT|ENOTFOUND|EAI_AGAIN|gaierror|refused'
-  + '|unreachable|no route to host|no such host|UnknownHost|time(d )?out|fetch failed|starting up|shutting down'
-  + '|(not|n\'t|to) (connect|reach|resolve|translate)|connection.{0,20}(terminated|closed|reset|lost|failed)|not ready',
-'i');
+const UNREACHABLE = new RegExp(['ECONN(REFUSED|RESET)', 'E(HOST|NET)UNREACH', 'ETIMEDOUT', 'ENOTFOUND', 'EAI_AGAIN',
+  'gaierror', 'UnknownHost', 'refused', 'unreachable', 'no route to host', 'no such host', 'time(d )?out',
+  'fetch failed', '(not|n\'t|to) (connect|reach|resolve|translate)', 'starting up', 'shutting down', 'not ready',
+  'connection.{0,20}(terminated|closed|reset|lost|failed)'].join('|'), 'i');
 
-/** An end of a program that nobody asked for. */
-interface Crash {
-  readonly kind: 'exception' | 'signal' | 'exit';
-  readonly message: string;
-  readonly place: string;
-  readonly cause: Placed;
-  readonly startedAt: SimTime;
-}
+const TASK_NAME = 'com.docker.swarm.task.name';
 
 /** A container, or the tasks that follow each other in one slot of a service. */
 interface Subject {
-  /** The crashes in a row that were no failure by themselves: the last one, their number, and the longest life. */
-  streak: { readonly last: Crash; readonly count: number; readonly longestNs: number } | undefined;
-  container: Container;
+  /** The crashes in a row that were no failure by themselves. */
+  streak: { readonly last: Crash; readonly count: number } | undefined;
+  readonly container: Container;
 }
 
 interface Container {
   name: string;
   readonly node: number;
+  /** The key of its subject. */
   readonly subject: string;
   readonly spec: ContainerRow['spec'];
   /** Undefined while it does not run. */
-  life: Life | undefined;
+  life: ContainerLife | undefined;
+  /** After its end: whether its restart policy or its service starts the program again. */
   comesBack: boolean;
-  /** Its last life was ended from outside. */
-  wasEnded: boolean;
+  /** After its end: whether that came from outside. */
+  wasStopped: boolean;
 }
 
-interface Life {
-  readonly startedAt: SimTime;
-  output: { readonly at: SimTime; readonly text: string }[];
-  outputLength: number;
-  /** A command, a fault or a limit of the simulation is ending it. */
-  isExcused: boolean;
-  ranOutOfMemory: boolean;
-}
+type Event<Type extends string> = Extract<EngineEvent, { type: Type }>;
 
 export class CrashCheck implements LabCheck {
   readonly name = 'no-crashes';
@@ -87,15 +71,18 @@ export class CrashCheck implements LabCheck {
     this.disturbances.see(placed);
     switch (event.type) {
       case 'ContainerCreated': return this.created(node, event);
-      case 'OutputWritten': return event.exec === '' ? this.wrote(event.container, event.text, placed) : undefined;
+      case 'OutputWritten': return this.wrote(event, placed);
       case 'NoticePosted': return this.noticed(event, at);
-      case 'PowerLost': case 'EngineRestarted': return this.excuse(at, (each) => each.node === node);
+      case 'PowerLost': return this.excuse(NEVER, node);
+      case 'EngineRestarted':
+        this.disturbances.happened(at);
+        return this.excuse(at + ENDING_NS.byEngine, node);
       case 'ProgramMarked':
-        return event.limit === '' ? undefined : this.excuse(at, (each) => each.node === node
-          && each.name === event.container);
+        if (event.limit !== '') this.excuse(at + ENDING_NS.byLimit, node, event.container);
+        return;
       case 'CaveatReported':
-        return event.kind !== 'limit' ? undefined : this.excuse(at, (each) => each.node === node
-          && `container ${each.name}` === event.subject);
+        if (event.kind === 'limit') this.excuse(at + ENDING_NS.byLimit, node, event.subject.replace(/^container /, ''));
+        return;
       case 'ContainerRenamed': case 'ContainerRemoved': case 'ContainerStarted': case 'ContainerDied':
       case 'ContainerMemoryExhausted': return this.changed(event, placed);
       default:
@@ -115,163 +102,135 @@ export class CrashCheck implements LabCheck {
     return all.length > 0 ? all : [{ name: this.name, held: true, detail: '' }];
   }
 
-  private created(node: number, { id, name, spec: given }: Extract<EngineEvent, { type: 'ContainerCreated' }>): void {
+  private created(node: number, { id, name, spec: given }: Event<'ContainerCreated'>): void {
     const spec = given as unknown as ContainerRow['spec'];
     const subject = spec.labels[TASK_NAME]?.replace(/\.\w+$/, '') ?? `${node}/${name}`;
-    this.containers.set(id, { name, node, subject, spec, life: undefined, comesBack: false, wasEnded: false });
+    this.containers.set(id, { name, node, subject, spec, life: undefined, comesBack: false, wasStopped: false });
   }
 
-  private noticed({ action, actor, attributes }: Extract<EngineEvent, { type: 'NoticePosted' }>, at: SimTime): void {
-    if (action === 'kill' && !RELOAD_SIGNALS.has(Reflect.get(Object(attributes), 'signal'))) {
-      this.excuse(at, (_, id) => id === actor);
+  private wrote({ container: id, exec, text }: Event<'OutputWritten'>, placed: Placed): void {
+    const container = exec === '' ? this.containers.get(id) : undefined;
+    const crash = container?.life?.wrote(text, placed);
+    if (crash !== undefined && !this.mayRecover(container!, crash)) {
+      addOnce(this.failures, this.failure(container!, crash));
     }
-    // Whoever starts a container in the foreground judges its exit status. Compose only shows its services' logs.
-    const container = action === 'attach' ? this.containers.get(actor) : undefined;
-    if (container === undefined || container.life !== undefined) return;
-    if (container.spec.labels['com.docker.compose.oneoff'] !== 'False') this.containers.delete(actor);
   }
 
-  private changed(event: Extract<EngineEvent, { type: `Container${string}` }>, placed: Placed): void {
+  private noticed({ action, actor, attributes }: Event<'NoticePosted'>, at: SimTime): void {
+    const container = this.containers.get(actor);
+    if (container?.life !== undefined) {
+      if (action !== 'kill' || RELOAD_SIGNALS.has(Reflect.get(Object(attributes), 'signal'))) return;
+      container.life.excusedUntil = NEVER;
+      this.disturbances.happened(at);
+    } else if (action === 'attach' && container?.spec.labels['com.docker.compose.oneoff'] !== 'False') {
+      // Whoever starts a container in the foreground judges its exit status. Compose only shows its services' logs.
+      this.containers.delete(actor);
+    }
+  }
+
+  /** Excuses the ends of all containers of a node, or of the one with this name. */
+  private excuse(until: SimTime, node: number, name?: string): void {
+    for (const { life, ...container } of this.containers.values()) {
+      if (life === undefined || container.node !== node || container.name !== (name ?? container.name)) continue;
+      life.excusedUntil = Math.max(life.excusedUntil, until);
+    }
+  }
+
+  private changed(event: Event<`Container${string}`>, placed: Placed): void {
     const container = this.containers.get(event.id);
     if (container === undefined) return;
-    const { life } = container;
     const subject = this.subjects.get(container.subject);
     if (event.type === 'ContainerRenamed') container.name = event.name;
-    else if (event.type === 'ContainerMemoryExhausted' && life !== undefined) life.ranOutOfMemory = true;
-    else if (event.type === 'ContainerRemoved') {
-      this.containers.delete(event.id);
-      const isByHand = !container.spec.host.autoRemove && !isTask(container);
-      if (isByHand && subject?.container === container) this.subjects.delete(container.subject);
-    } else if (event.type === 'ContainerStarted') {
-      container.life = { startedAt: placed.record.at, output: [], outputLength: 0, isExcused: false,
-        ranOutOfMemory: false };
+    else if (event.type === 'ContainerMemoryExhausted' && container.life) container.life.ranOutOfMemory = true;
+    else if (event.type === 'ContainerDied' && subject !== undefined) this.died(subject, container, event, placed);
+    else if (event.type === 'ContainerStarted') {
+      container.life = new ContainerLife(placed.record.at);
       this.subjects.set(container.subject, { streak: subject?.streak, container });
-    } else if (event.type === 'ContainerDied' && subject !== undefined) {
-      container.life = undefined;
-      container.comesBack = event.restarting || isTask(container);
-      const crash = life && crashOf(life, event.exitCode, placed);
-      container.wasEnded = crash === undefined && (life?.isExcused !== false || event.exitCode !== 0);
-      if (crash !== undefined) this.crashed(subject, container, crash);
-      else if (subject.container === container) subject.streak = undefined;
+    } else if (event.type === 'ContainerRemoved') {
+      this.containers.delete(event.id);
+      // Nobody expects a container back that a command has removed.
+      const isByCommand = !container.spec.host.autoRemove && !isTask(container);
+      if (isByCommand && subject?.container === container) subject.streak = undefined;
     }
   }
 
-  private wrote(id: string, text: string, placed: Placed): void {
-    const container = this.containers.get(id);
-    const life = container?.life;
-    if (life === undefined) return;
-    const { at } = placed.record;
-    life.output.push({ at, text });
-    life.outputLength += text.length;
-    if (life.outputLength > 2 * LAST_OUTPUT.length) {
-      life.output = [{ at, text: lastOutput(life, at) }];
-      life.outputLength = life.output[0]!.text.length;
+  private died(subject: Subject, container: Container, event: Event<'ContainerDied'>, placed: Placed): void {
+    const { life } = container;
+    const crash = life?.ended(event.exitCode, placed);
+    const hasFinished = event.exitCode === 0 && life !== undefined && placed.record.at > life.excusedUntil;
+    container.life = undefined;
+    container.comesBack = event.restarting || isTask(container);
+    container.wasStopped = crash === undefined && !hasFinished;
+    if (crash !== undefined && this.mayRecover(container, crash)) {
+      const { streak } = subject;
+      const before = streak === undefined || hasOutlived(streak.last, crash.livedNs) ? 0 : streak.count;
+      subject.streak = { last: crash, count: before + 1 };
+      return;
     }
-    // The container outlives a worker process, and a program that a shell loop starts again.
-    if (life.isExcused || !text.includes('Node.js v') || !NODE_TRAILER.test(text)) return;
-    const uncaught = uncaughtIn(lastOutput(life, at));
-    if (uncaught === undefined) return;
-    this.judge(container!, { kind: 'exception', ...uncaught, cause: placed, startedAt: life.startedAt });
+    if (crash !== undefined) addOnce(this.failures, this.failure(container, crash));
+    if (subject.container === container) subject.streak = undefined;
   }
 
-  private excuse(at: SimTime, applies: (container: Container, id: string) => boolean): void {
-    for (const [id, container] of this.containers) {
-      if (container.life !== undefined && applies(container, id)) container.life.isExcused = true;
+  /** Whether the crash counts only if the program does not come back: a deliberate exit, or a wait for a server. */
+  private mayRecover({ spec }: Container, crash: Crash): boolean {
+    const { kind, message, startedAt, livedNs } = crash;
+    if (kind === 'exit') return true;
+    const isSetUp = !this.disturbances.hasBegun;
+    if (UNREACHABLE.test(message)) {
+      const beganInFault = this.disturbances.hadBegunBy(startedAt) && this.beganBeforeRecovery(crash);
+      return livedNs < START_UP_NS[isSetUp ? 'inSetUp' : beganInFault ? 'inFault' : 'always'];
     }
-    this.disturbances.happened(at);
-  }
-
-  private crashed(subject: Subject, container: Container, crash: Crash): void {
-    const { streak } = subject;
-    const livedNs = crash.cause.record.at - crash.startedAt;
-    const isSame = streak !== undefined && !hasOutlived(streak.longestNs, livedNs);
-    subject.streak = this.judge(container, crash) ? undefined
-      : { last: crash, count: isSame ? streak.count + 1 : 1, longestNs: Math.max(livedNs, streak?.longestNs ?? 0) };
-  }
-
-  /** Records the crash as a failure and returns true, unless it counts only if the program does not come back. */
-  private judge(container: Container, crash: Crash): boolean {
-    if (crash.kind === 'exit') return false;
-    const { at } = crash.cause.record;
-    const livedNs = at - crash.startedAt;
-    const signature = `${container.spec.image}\n${troubleOf(crash)}`;
-    if (livedNs < START_UP_NS && !this.disturbances.hasBegun) this.ofSetUp.add(signature);
-    const beganInFault = this.disturbances.hadBegunBy(crash.startedAt) && this.isExcusedByFaults(crash);
-    const wasWaiting = UNREACHABLE.test(crash.message) && livedNs < (beganInFault ? 3 * START_UP_NS : SECOND);
-    if (wasWaiting || this.ofSetUp.has(signature)) return false;
-    addOnce(this.failures, this.failure(container, crash, ''));
-    return true;
+    if (livedNs >= START_UP_NS.always) return false;
+    const signature = `${spec.image}\n${troubleOf(crash)}`;
+    if (isSetUp) this.ofSetUp.add(signature);
+    return this.ofSetUp.has(signature);
   }
 
   /** How the program has failed to come back by the end of the run; undefined if it has, or still may. */
   private lastingTrouble({ streak, container }: Subject, endsAt: SimTime): string | undefined {
     if (streak === undefined) return undefined;
-    const { life } = container;
-    if (life === undefined && !container.comesBack) {
+    const { last, count } = streak;
+    const { life, comesBack } = container;
+    if (life === undefined && !comesBack) {
       return this.disturbances.mayRestoreAfter(endsAt) ? undefined : ', and was not started again';
     }
-    if (streak.count < 2 || (life !== undefined && hasOutlived(streak.longestNs, endsAt - life.startedAt))) {
-      return undefined;
-    }
-    const { startedAt, kind, message } = streak.last;
-    if (this.isExcusedByFaults(streak.last)) return undefined;
-    const mayWait = kind === 'exit' || UNREACHABLE.test(message);
-    return mayWait && this.wasAnotherDown(startedAt, endsAt) ? undefined : `, ${streak.count} times in a row`;
+    const hasRecovered = life !== undefined && hasOutlived(last, endsAt - life.startedAt);
+    if (count < 2 || hasRecovered || this.beganBeforeRecovery(last)) return undefined;
+    const mayWait = last.kind === 'exit' || UNREACHABLE.test(last.message);
+    return mayWait && this.wasAnotherDown(last.startedAt, endsAt) ? undefined : `, ${count} times in a row`;
   }
 
-  /** Whether another container was down at this moment through no fault of its own, so that a program had to wait. */
+  /** Whether a container was down at this moment without being in a loop itself, so that a program had to wait. */
   private wasAnotherDown(at: SimTime, endsAt: SimTime): boolean {
-    return [...this.subjects.values()].some(({ streak, container }) => {
-      const { life } = container;
-      if (life === undefined) return container.wasEnded || this.isExcusedByFaults(streak?.last);
-      return life.startedAt > at && (streak === undefined || hasOutlived(streak.longestNs, endsAt - life.startedAt));
+    return [...this.subjects.values()].some(({ streak, container: { life, wasStopped } }) => {
+      if (life === undefined) return wasStopped || (streak !== undefined && this.beganBeforeRecovery(streak.last));
+      return life.startedAt > at && (streak === undefined || hasOutlived(streak.last, endsAt - life.startedAt));
     });
   }
 
-  private isExcusedByFaults(crash: Crash | undefined): boolean {
-    const { hasBegun, endAt } = this.disturbances;
-    return hasBegun && crash !== undefined && crash.startedAt < endAt + RECOVERY_NS;
+  private beganBeforeRecovery({ startedAt }: Crash): boolean {
+    return this.disturbances.hasBegun && startedAt < this.disturbances.endAt + RECOVERY_NS;
   }
 
-  private failure({ name }: Container, crash: Crash, lasting: string): Judgement {
-    const { kind, message, place, cause } = crash;
+  private failure({ name }: Container, crash: Crash, lasting = ''): Judgement {
+    const { kind, message, cause } = crash;
     const { at } = cause.record;
-    const what = kind === 'exception' ? `uncaught ${message}` : message;
-    return { name: this.name, held: false, at, cause, trouble: troubleOf(crash), detail: `${name} crashed at ${
-      formatTime(at)}${lasting}: ${what}${place === '' ? '' : ` (${place})`}` };
+    const what = withPlace(kind === 'exception' ? `uncaught ${message}` : message, crash);
+    return { name: this.name, held: false, at, cause, trouble: troubleOf(crash),
+      detail: `${name} crashed at ${formatTime(at)}${lasting}: ${what}` };
   }
 }
 
-const TASK_NAME = 'com.docker.swarm.task.name';
 const isTask = ({ spec }: Container): boolean => spec.labels[TASK_NAME] !== undefined;
 
-/** Whether a life is clearly longer than those that ended in a crash. */
-const hasOutlived = (crashedNs: number, livedNs: number): boolean => livedNs > 2 * crashedNs + SECOND;
+/** Whether a life is clearly longer than the one that ended in this crash. */
+const hasOutlived = (crash: Crash, livedNs: number): boolean => livedNs > 2 * crash.livedNs + SECOND;
 
-const troubleOf = ({ message, place }: Crash): string => `${withoutValues(message)}${place === '' ? '' : ` (${place})`}`;
+const withPlace = (text: string, { place }: Crash): string => (place === '' ? text : `${text} (${place})`);
+const troubleOf = (crash: Crash): string => withPlace(withoutValues(crash.message), crash);
 
 function addOnce(failures: Judgement[], failure: Judgement): void {
   if (failures.length < FAILURES_MAX && failures.every(({ trouble }) => trouble !== failure.trouble)) {
     failures.push(failure);
   }
-}
-
-function lastOutput({ output }: Life, now: SimTime): string {
-  return output.filter(({ at }) => now - at <= LAST_OUTPUT.ns).map(({ text }) => text).join('')
-    .slice(-LAST_OUTPUT.length);
-}
-
-/** Undefined if the program ended well, or was ended from outside. */
-function crashOf(life: Life, exitCode: number, cause: Placed): Crash | undefined {
-  const base = { place: '', cause, startedAt: life.startedAt };
-  if (life.ranOutOfMemory && exitCode === 137) return { ...base, kind: 'signal', message: 'out of memory' };
-  const signal = FATAL_SIGNALS.get(exitCode);
-  if (exitCode === 0 || life.isExcused || (isSignal(exitCode) && signal === undefined)) return undefined;
-  const output = lastOutput(life, cause.record.at);
-  const uncaught = uncaughtIn(output);
-  if (uncaught !== undefined) return { ...base, kind: 'exception', ...uncaught };
-  // Indented lines and closing brackets belong to a stack trace or to an object above them.
-  const last = linesOf(output).filter((line) => !/^[\s}\]]/.test(line)).at(-1);
-  return { ...base, kind: signal === undefined ? 'exit' : 'signal',
-    message: `${signal ?? `exit status ${exitCode}`}${last === undefined ? '' : ` after "${last}"`}` };
 }

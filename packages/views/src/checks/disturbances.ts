@@ -4,6 +4,10 @@ import type { FaultRule, HostEvent } from '@netreel/host';
 import { NEVER, type SimTime } from '@netreel/sim';
 import type { Placed } from '../lab-fold.js';
 
+/** Without an end, these are the conditions in which a lab works: they keep nobody from reaching a server. */
+const BEARABLE: ReadonlySet<string> =
+  new Set(['delay', 'duplicate', 'reorder', 'bandwidth', 'clock', 'date', 'slow']);
+
 export class Disturbances {
   private firstAt = NEVER;
   private lastAt: SimTime = 0;
@@ -15,9 +19,9 @@ export class Disturbances {
     const event = body as HostEvent;
     if (event.type === 'FaultAdded') {
       const { id, until, effect } = event.rule as unknown as FaultRule;
-      const isInstant = until === NEVER && effect.kind === 'container' && effect.action === 'kill'
-        && effect.everyNs === 0;
-      if (!isInstant) this.ends.set(id, until);
+      if (until === NEVER && BEARABLE.has(effect.kind)) return;
+      const isOneKill = effect.kind === 'container' && effect.action === 'kill' && effect.everyNs === 0;
+      if (until !== NEVER || !isOneKill) this.ends.set(id, until);
       this.happened(at);
     } else if (event.type === 'FaultRemoved') {
       this.ends.delete(event.id);

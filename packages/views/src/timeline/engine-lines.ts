@@ -108,7 +108,7 @@ export const ENGINE_LINES: Readonly<Record<string, Telling>> = {
     `${ended === true ? 'ended after' : 'has made'} ${Number(calls)} calls` +
     `${limit === '' ? '' : `, at its limit of ${String(limit)}`}`,
   AssertionReported: ({ container, kind, outcome, message, details }) =>
-    `${String(container)} asserts ${String(kind)} "${String(message)}": ${String(outcome)} ${String(details)}`.trimEnd(),
+    `${String(container)} asserts ${String(kind)} "${String(message)}": ${String(outcome)}${cause(details)}`,
   LogTrimmed: ({ container, pieces }, names) =>
     `the log of ${names.container(container)} lost its oldest ${Number(pieces)} pieces`,
   OutputWritten: ({ container, stream, text }, names) =>
