@@ -1,11 +1,12 @@
 // The check `linearizable`: each key by itself, and for a violation the fewest operations that still contradict.
 
 import type { ClientOperation } from '@netreel/programs';
-import type { Json } from '@netreel/sim';
-import { type Anomaly, anomalyOf, byKey, describeOperation, describeValue, firstReadOf, isAnsweredRead,
-  nameRead } from './anomaly.js';
+import { type Json, assert } from '@netreel/sim';
+import { type Anomaly, SHOWN_MAX, anomalyOf, byKey, describeOperation, describeValue, firstReadOf,
+  isAnsweredRead, nameRead } from './anomaly.js';
 import { type Budget, type Specification, effectiveOperations, searchLinearization } from './linearization.js';
 import { type KnownType, type Model, canonical, specificationOf, specificationOfModel } from './models.js';
+import { suspectsOfRegister } from './unique-register.js';
 
 /** The work for the verdict on one key, and for making a violation small. */
 const SEARCH_STEPS = 30_000_000;
@@ -20,22 +21,39 @@ export interface LinearizableOptions {
 /** Undefined if the history is linearizable. A search that runs out of steps gives the anomaly `undecided`. */
 export function findNonLinearizable(history: readonly ClientOperation[], model: KnownType | Model,
   { initial = null, stepsMax = SEARCH_STEPS }: LinearizableOptions = {}): Anomaly | undefined {
-  let undecided: Anomaly | undefined;
-  for (const operations of byKey(history)) {
-    const first = firstReadOf(operations);
-    const atFirst = first === undefined ? initial : first.result ?? null;
-    const specification = typeof model === 'string' ? specificationOf(model, atFirst) : specificationOfModel(model);
-    const unwritten = model === 'register' ? findUnwritten(operations, atFirst) : undefined;
-    if (unwritten !== undefined) return unwritten;
-    const found = searchLinearization(operations, specification, { steps: stepsMax });
-    if (found.verdict === 'not linearizable') return explained(operations, specification, found.stuck);
-    if (found.verdict === 'linearizable') continue;
-    const { key } = operations[0]!;
-    undecided ??= { kind: 'undecided', operations: [], detail: `the checker gave up on the ${operations.length} ` +
-      `operations${key === undefined ? '' : ` of key ${key}`} after ${stepsMax} steps; use fewer clients or more ` +
-      'keys' };
+  let open = byKey(history);
+  // A key that is hard to decide must not hide a plain violation on another.
+  for (const steps of [stepsMax / 100, stepsMax / 10, stepsMax]) {
+    const undecided: ClientOperation[][] = [];
+    for (const operations of open) {
+      const found = judgeKey(operations, model, initial, steps);
+      if (found === 'undecided') undecided.push(operations);
+      else if (found !== undefined) return found;
+      if (undecided.length > 0 && steps === stepsMax) break;
+    }
+    open = undecided;
   }
-  return undecided;
+  const [hard] = open;
+  return hard === undefined ? undefined : { kind: 'undecided', operations: [],
+    detail: `the checker gave up on the ${hard.length} operations${hard[0]!.key === undefined ? ''
+      : ` of key ${hard[0]!.key}`} after ${stepsMax} steps; use fewer clients or more keys` };
+}
+
+function judgeKey(history: readonly ClientOperation[], model: KnownType | Model, initial: Json,
+  steps: number): Anomaly | 'undecided' | undefined {
+  const first = firstReadOf(history);
+  const atFirst = first === undefined ? initial : first.result ?? null;
+  const specification = typeof model === 'string' ? specificationOf(model, atFirst) : specificationOfModel(model);
+  const unwritten = model === 'register' ? findUnwritten(history, atFirst) : undefined;
+  if (unwritten !== undefined) return unwritten;
+  const suspects = model === 'register' ? suspectsOfRegister(effectiveOperations(history, specification), atFirst)
+    : undefined;
+  if (suspects?.length === 0) return undefined;
+  const operations = suspects ?? history;
+  const found = searchLinearization(operations, specification, { steps });
+  if (found.verdict === 'not linearizable') return explained(operations, specification, found.stuck);
+  assert(suspects === undefined || found.verdict === 'undecided', 'the suspects of a register are linearizable');
+  return found.verdict === 'undecided' ? 'undecided' : undefined;
 }
 
 /** A read of a value that no write can have stored. */
@@ -44,7 +62,7 @@ function findUnwritten(operations: readonly ClientOperation[], initial: Json): A
   const possible = new Set([initial, ...writes.filter(({ outcome }) => outcome !== 'failed').map(({ value }) => value)]
     .map(canonical));
   const read = operations.find((each) => isAnsweredRead(each) && !possible.has(canonical(each.result)));
-  // A value that has vanished needs the write before it to be understood.
+  // A key that has lost its value is a matter of order.
   if (read === undefined || (read.result ?? null) === null) return undefined;
   const failed = writes.find(({ value }) => canonical(value) === canonical(read.result));
   const found = `${nameRead(read)} returned ${describeValue(read.result ?? null)}`;
@@ -96,5 +114,6 @@ function minimised(history: readonly ClientOperation[], specification: Specifica
   }
   // Writes whose values the kept operations saw belong to the picture.
   const seen = new Set(specification.relevant === undefined ? [] : effectiveOperations(weakened(kept), specification));
-  return history.filter((each) => kept.has(each) || seen.has(doubtful.get(each)!));
+  const all = history.filter((each) => kept.has(each) || seen.has(doubtful.get(each)!));
+  return all.length > SHOWN_MAX ? [...kept] : all;
 }

@@ -67,7 +67,9 @@ function register(initial: Json): Specification<string> {
 
 /** An unknown write matters only if a read returned its value, or a `cas` that matters expected it. */
 function observedWrites(operations: readonly ClientOperation[]): readonly ClientOperation[] {
-  if (operations.some(({ type, result }) => type === 'cas' && result === false)) return operations;
+  if (operations.some(({ type, outcome, result }) => type === 'cas' && outcome === 'ok' && result === false)) {
+    return operations;
+  }
   const observed = new Set<string>();
   // By the value that they write, what unknown `cas` operations expect.
   const expected = new Map<string, string[]>();
