@@ -16,7 +16,7 @@ interface Schema {
   readonly anyOf?: readonly Schema[];
 }
 
-const schema = scenarioSchema() as unknown as Schema & { definitions: { step: Schema; fault: Schema } };
+const schema = scenarioSchema() as unknown as Schema & { definitions: Record<'step' | 'fault' | 'operation', Schema> };
 
 /** Every key below a schema by its dotted path, with its description. */
 function keysOf({ properties = {}, additionalProperties: named, items, anyOf = [] }: Schema, path = ''):
@@ -35,7 +35,8 @@ const keyTable = (keys: Iterable<readonly [string, string]>): string =>
   table(['Key', 'Meaning'], [...keys].map(([key, description]) => [code(key), escaped(description)]));
 
 export const keyReference = (): string =>
-  ['## Top level', keyTable(keysOf(schema)), '## Steps', keyTable(keysOf(schema.definitions.step))].join('\n\n');
+  ['## Top level', keyTable(keysOf(schema)), '## Steps', keyTable(keysOf(schema.definitions.step)),
+    '## An operation of a workload', keyTable(keysOf(schema.definitions.operation))].join('\n\n');
 
 export function faultReference(): string {
   const others = [...keysOf(schema.definitions.fault)].filter(([key]) => !(key in FAULT_TABLE));

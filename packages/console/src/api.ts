@@ -3,7 +3,7 @@
 
 import type { SearchRecord } from '@netreel/explore';
 import type { Density, EventLine, FaultSpan, LabState, LabStatus, PictureChange } from '@netreel/lab';
-import type { Packet, Station } from '@netreel/views';
+import type { Anomaly, Packet, Station } from '@netreel/views';
 
 export type { FindingRecord, Likelihood, SearchRecord } from '@netreel/explore';
 export type { Density, EventLine, EventLines, FaultSpan, PictureChange, PictureItem } from '@netreel/lab';
@@ -45,7 +45,7 @@ export interface RunHead {
   readonly run: string;
   readonly nodes: readonly { readonly name: string; readonly kind: string }[];
   readonly checks: readonly { readonly name: string; readonly held: boolean; readonly at?: number;
-    readonly detail: string }[];
+    readonly detail: string; readonly anomaly?: Anomaly }[];
 }
 
 /** Packets of one kind between two places. */

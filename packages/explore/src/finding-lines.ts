@@ -1,6 +1,7 @@
 // A finding as lines that a person reads.
 
 import { formatTime, quirks } from '@netreel/sim';
+import { anomalyLines } from '@netreel/views';
 import { type Trial, type WrittenStep, bare, isSeed, undoOf } from '@netreel/world';
 import type { Finding } from './triage.js';
 
@@ -10,11 +11,12 @@ const DETAIL_MAX = 2000;
 
 /** What fails, why, and what it takes. */
 export function findingLines({ failure, drawn, run, trial, causes, shrinkRuns, unfinished }: Finding): string[] {
-  const { check, detail, recoveredAt } = failure;
+  const { check, detail, recoveredAt, anomaly } = failure;
   const steps = scheduleLines(trial);
   const shrunk = steps.length < drawn ? `; shrunk from ${drawn} steps to ${steps.length} in ${shrinkRuns} runs` : '';
   return [
     `✗ ${check}: ${detail.slice(0, DETAIL_MAX).replaceAll('\n', '\n    ')}`,
+    ...(anomaly === undefined ? [] : anomalyLines(anomaly)).map((line) => `    ${line}`),
     ...causes.flatMap((name) => [`  known bug ${name}, ${quirks[name].source}:`, `    ${quirks[name].faithful}`]),
     ...(unfinished === 'attribution' ? ['  as found: there was no time to shrink it or to try it without known bugs']
       : causes.length === 0 ? ['  no known bug explains it: it also fails with all of them fixed'] : []),

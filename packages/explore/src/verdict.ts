@@ -1,7 +1,7 @@
 // The result of a trial as JSON: its failures, and the signatures that tell kinds of failure apart.
 
 import type { SimTime } from '@netreel/sim';
-import type { CaveatGroup, Judgement } from '@netreel/views';
+import type { Anomaly, CaveatGroup, Judgement } from '@netreel/views';
 import type { Ending, Moment, Scenario, StepResult } from '@netreel/world';
 import { evaluateSteps } from '@netreel/lab';
 import type { Observation } from './drill/watch.js';
@@ -26,6 +26,8 @@ export interface Failure extends FailureSignature {
   readonly recoveredAt?: SimTime;
   /** Set if a step failed and not a check of the lab. */
   readonly isStep?: true;
+  /** For the check of a workload: the operations that contradict each other. */
+  readonly anomaly?: Anomaly;
   /** Set for a command or a check that looks once, and might hold if it came later. */
   readonly isFinal?: true;
 }
@@ -68,8 +70,9 @@ export function verdictOf(scenario: Scenario, results: readonly StepResult[], en
   judgements: readonly Judgement[], until: SimTime): Verdict {
   const isSometimes = ({ name, isGoal }: Judgement): boolean => isGoal ?? name.startsWith('sometimes ');
   const steps = evaluateSteps(scenario, results, ending).filter(({ held }) => !held)
-    .map(({ name, detail, at = until }): Failure =>
-      ({ check: name, trouble: troubleOf(name, detail, results), detail, at, isStep: true }));
+    .map(({ name, detail, at = until, anomaly }): Failure =>
+      ({ check: name, trouble: troubleOf(name, detail, results), detail, at, isStep: true,
+        ...(anomaly === undefined ? {} : { anomaly }) }));
   const lab = judgements.filter((each) => !each.held && !isSometimes(each))
     .map(({ name, detail, trouble = kindOf(detail), at = until, recoveredAt }): Failure =>
       ({ check: name, trouble, detail, at, ...(recoveredAt === undefined ? {} : { recoveredAt }) }));

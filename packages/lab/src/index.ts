@@ -82,3 +82,4 @@ export { CODE_VERSION, describeBuild, versionText } from './version.js';
 export { withPayloads } from './reexecute/restore-payloads.js';
 export type { Closed } from './live/lab.js';
 export { machineChanges, machineFacts, machineFor, realImagesObstacle } from './machine.js';
+export { endOfFault } from './fault-span.js';

@@ -16,3 +16,6 @@ export { serve, serveHttp } from './serving.js';
 export type { Answer, HttpAnswer, HttpRequest, Service } from './serving.js';
 export type { EngineTables, Tables } from './tables.js';
 export { UserError } from './user-error.js';
+export { HistoryFailed, assertConservedSum, assertLinearizable, assertNoLostWrites } from './history.js';
+export type { HistoryOperation, Model } from './history.js';
+export type { OperationCall, WorkloadOperation, WorkloadOptions } from './workload.js';

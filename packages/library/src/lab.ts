@@ -2,15 +2,17 @@
 
 import { type AnyRecord, NEVER, type SimTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
-import { LAB_CHECKS } from '@netreel/views';
+import { LAB_CHECKS, anomalyLines } from '@netreel/views';
 import { Driver } from './driver.js';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
 import { CheckFailed, CommandFailed, type FailurePlace, type Result } from './failures.js';
 import { type Fault, readFault } from './fault.js';
+import type { HistoryOperation } from './history.js';
 import { type LabOptions, type PlannedLab, planLab } from './options.js';
 import { Recording } from './recording.js';
 import type { Tables } from './tables.js';
 import { type RunningTest, runningTest } from './test-runner.js';
+import { type WorkloadOptions, runWorkload } from './workload.js';
 
 // Some runners give tests globals of their own, and those of older versions of Node lack it.
 (Symbol as { asyncDispose?: symbol }).asyncDispose ??= Symbol.for('nodejs.asyncDispose');
@@ -204,6 +206,26 @@ export class Lab implements AsyncDisposable {
     if (complaint === undefined || complaint === '') return;
     const name = typeof check === 'function' ? check.name || 'check' : check;
     throw this.noted(new CheckFailed(name, complaint, this.place()));
+  }
+
+  /**
+   * Runs concurrent clients, checks their history, and returns it, with times in milliseconds. Throws
+   * {@link CheckFailed} with the operations that contradict each other. To inject faults meanwhile, await it together
+   * with them in `Promise.all`.
+   */
+  workload(options: WorkloadOptions): Promise<readonly HistoryOperation[]> {
+    return this.watched(async () => {
+      const { operator } = this.driver;
+      const since = operator.until;
+      const { check, anomaly, history } = await runWorkload({
+        seed: this.seed, now: () => operator.until, pass: (ns) => this.pass(ns),
+        faultEnds: () => [...this.faults.values()].filter((end) => end > operator.until),
+        type: (host, line, lastsNs) => this.host(host).try(line, { within: `${lastsNs + this.planned.limitNs}ns` }),
+      }, options);
+      if (anomaly === undefined) return history;
+      const complaint = [`${anomaly.kind}: ${anomaly.detail}`, ...anomalyLines(anomaly)].join('\n    ');
+      throw this.noted(new CheckFailed(check, complaint, this.place(since)));
+    });
   }
 
   /** Ends the lab: for `afterEach`, where there is no `await using`. Its recording stays. */

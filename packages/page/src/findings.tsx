@@ -7,6 +7,7 @@ import { ask, backend } from './backend.js';
 import { written } from './command.js';
 import { download } from './download.js';
 import { open, refreshRuns, runs, showTrouble } from './state.js';
+import { Violation } from './violation.js';
 import { count, seconds, t } from './words.js';
 
 const POLL_MS = 1_000;
@@ -79,6 +80,8 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
     <div><h4>{t('knownBug')}</h4>{bugs.length === 0 ? <p>{t('noKnownBug')}</p> : bugs.map((bug) =>
       <p key={bug.name}><b>{bug.name}</b> <small>{bug.source}</small><br />{bug.description}</p>)}</div>
     <div><h4>{t('enough')}</h4><pre>{scheduleLines.join('\n')}</pre></div>
+    {finding.anomaly !== undefined
+      && <Violation anomaly={finding.anomaly} show={isThere ? (moment) => open(recorded.value!, moment) : undefined} />}
     <div class="acts">
       <button class="main" disabled={!isThere} onClick={(event) => show(at, event)}>{t('open')}</button>
       {!backend.isReport && <>

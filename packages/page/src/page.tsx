@@ -1,6 +1,6 @@
 // The entry point of the console that a server serves.
 
-import { effect, signal } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import { type ComponentType, render } from 'preact';
 import { useEffect } from 'preact/hooks';
 import '@xterm/xterm/css/xterm.css';
@@ -15,8 +15,9 @@ import { Packets } from './packets.js';
 import { Reach } from './reach.js';
 import { server } from './server.js';
 import { prepareForks } from './standby.js';
-import { open, refreshRuns, runName, showTrouble } from './state.js';
+import { open, refreshRuns, run, runName, showTrouble } from './state.js';
 import { Tables } from './tables.js';
+import { Violations } from './violation.js';
 import { language } from './words.js';
 
 const loadedTerminal = signal<ComponentType | undefined>(undefined);
@@ -30,6 +31,8 @@ function Terminal() {
 
 const PANELS = { events: Events, packets: Packets, tables: Tables, reach: Reach, logs: Logs, terminal: Terminal,
   findings: Findings };
+const hasViolation = computed(() => run.value?.checks.some(({ anomaly }) => anomaly !== undefined) === true);
+const Console = () => <Frame panels={hasViolation.value ? { violation: Violations, ...PANELS } : PANELS} />;
 const query = new URLSearchParams(location.search);
 
 setBackend(server);
@@ -43,7 +46,12 @@ effect(() => {
   }
 });
 prepareForks();
-render(<Frame panels={PANELS} />, document.getElementById('page')!);
+// A run with a violation opens on it.
+effect(() => {
+  if (hasViolation.value) panel.value = panel.peek() === 'events' ? 'violation' : panel.peek();
+  else if (panel.peek() === 'violation') panel.value = 'events';
+});
+render(<Console />, document.getElementById('page')!);
 refreshRuns().then(({ live, runs }) => {
   const name = query.get('run') ?? live[0]?.run ?? runs.at(-1)?.run;
   const moment = parseFloat(query.get('at') ?? '') * 1e9;

@@ -8,6 +8,7 @@ import { Findings } from './findings.js';
 import { Frame, pressed } from './frame.js';
 import { snapshotBackend } from './snapshots.js';
 import { go, open, refreshRuns, run } from './state.js';
+import { Violation } from './violation.js';
 import style from './style.css';
 
 async function start(host: HTMLElement): Promise<void> {
@@ -24,6 +25,16 @@ async function start(host: HTMLElement): Promise<void> {
     {first !== undefined
       && <div id="page" tabIndex={-1} onKeyDown={pressed}><Frame panels={{ events: Events }} /></div>}
   </>, host.attachShadow({ mode: 'open' }));
+  for (const place of document.querySelectorAll<HTMLElement>('main [data-anomaly]')) {
+    const anomaly = first?.head.checks.find(({ name }) => name === place.dataset['anomaly'])?.anomaly;
+    if (anomaly === undefined) continue;
+    const show = (moment: number): void => {
+      go(moment);
+      host.scrollIntoView();
+    };
+    render(<><style>{style}</style><Violation anomaly={anomaly} show={show} /></>,
+      place.attachShadow({ mode: 'open' }));
+  }
   // Times in the report's text link to the console, and may name one of its runs.
   for (const link of document.querySelectorAll<HTMLElement>('[data-at]')) {
     const { at, run: name } = link.dataset;

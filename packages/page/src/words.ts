@@ -23,6 +23,9 @@ const ENGLISH = {
   noPackets: 'No packets in the last half second.', inner: 'Show inner networks', more: 'More',
   since: 'Compared with', same: 'no difference', changed: 'changed', failedChecks: 'Failed checks',
   commandLine: 'Command',
+  violation: 'Violation', client: 'client', checker: 'checker', impossible: 'impossible answer',
+  okOperation: 'succeeded', unknownOperation: 'no answer: may take effect at any later time',
+  failedOperation: 'failed', notToScale: 'Time runs to the right, not to scale.',
   captureHint: 'Save what crossed the underlay in the shown time, for Wireshark',
   gone: 'The server does not answer. Is netreel still running?', findings: 'Findings',
   reach: 'Reach', probe: 'Probe this moment', probing: 'Sending probes…', portOpen: 'open', portClosed: 'closed',
@@ -86,6 +89,9 @@ const KOREAN: Readonly<Record<Word, string>> = {
   whenLikely: '언제 가능성이 높아졌나요?', likelyHint: '분기 시점별로 실패한 무작위 실행의 비율:',
   preparing: '포크를 위해 과거를 재현하는 중 …', ended: '셸이 종료되었습니다.', offline: '연결 끊김',
   leaveShell: 'Shift+Tab 키로 터미널에서 나갑니다.', reopen: '랩이 종료되었다면 다음 명령으로 기록을 여세요:',
+  violation: '위반', client: '클라이언트', checker: '검사기', impossible: '불가능한 응답',
+  okOperation: '성공', unknownOperation: '응답 없음: 이후 언제든 반영될 수 있음',
+  failedOperation: '실패', notToScale: '시간은 오른쪽으로 흐르며 간격은 실제와 비례하지 않습니다.',
   notInReport: '이 보고서에는 없습니다. netreel console 명령으로 실행을 여세요.',
 };
 

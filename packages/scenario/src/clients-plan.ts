@@ -51,6 +51,9 @@ const CHANGES = {
 } as const;
 type Change = keyof typeof CHANGES;
 
+/** The keys of a workload that hold one operation each. */
+export const OPERATION_KEYS: readonly string[] = ['read', ...Object.keys(CHANGES)];
+
 /** The checks that fit each data type, the default first. */
 const CHECKS_OF: Readonly<Record<DataType, readonly WorkloadCheck['name'][]>> = {
   register: ['linearizable'], custom: ['linearizable'], accounts: ['conserved-sum'],
@@ -99,7 +102,7 @@ export function workloadCheckOf({ check, total, model }: Written, data: DataType
 }
 
 function operationsOf(written: Written): { path: readonly string[]; type: string; given: WrittenOperation }[] {
-  const builtIn = (['read', ...Object.keys(CHANGES)] as ('read' | Change)[])
+  const builtIn = (OPERATION_KEYS as readonly ('read' | Change)[])
     .flatMap((type) => (written[type] === undefined ? [] : [{ path: [type], type, given: written[type] }]));
   return [...builtIn, ...Object.entries(written.operations ?? {})
     .map(([type, given]) => ({ path: ['operations', type], type, given }))];

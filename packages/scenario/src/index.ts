@@ -25,3 +25,4 @@ export { composeFiles } from './compose/carry.js';
 export { composeElsewhere } from './compose/shape.js';
 export { composeFileIn } from './compose/snapshot.js';
 export { type Survey, type SurveyedService, surveyProject } from './compose/survey.js';
+export { readCheckedWorkload } from './workload-shape.js';

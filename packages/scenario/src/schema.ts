@@ -1,8 +1,10 @@
 // The JSON Schema of scenario files, for editors: made from the same shapes that read them.
 
 import { z } from 'zod';
+import { OPERATION_KEYS } from './clients-plan.js';
 import { upgradeShape } from './engine-shape.js';
 import { faultShape } from './fault-shape.js';
+import { operationShape } from './operation-shape.js';
 import { checkList, alwaysShape, happeningShape, lines, reachShape, scenarioShape, stepOptions } from './shape.js';
 import { workloadShape } from './workload-shape.js';
 
@@ -46,6 +48,17 @@ function orVariable(schema: JsonSchema): JsonSchema {
 const STEPS = { type: 'array', items: { $ref: '#/definitions/step' } };
 const VALUES = { type: 'object', description: 'Variables, used as ${NAME}' };
 
+/** All operations have one shape, which the schema holds once. */
+function workloadSchema(): JsonSchema {
+  const operation = { $ref: '#/definitions/operation' };
+  const { properties, ...schema } = written(workloadShape) as { properties: Record<string, JsonSchema> };
+  const shared = Object.entries(properties).map(([key, { description }]): [string, JsonSchema] => [key,
+    key === 'operations' ? { type: 'object', additionalProperties: operation, description }
+      : OPERATION_KEYS.includes(key) ? { ...operation, description } : properties[key]!]);
+  return { ...schema, properties: Object.fromEntries(shared),
+    description: 'Requests at a steady rate, or clients whose history is checked; it runs in the background' };
+}
+
 function stepSchema(): JsonSchema {
   const options = (written(stepOptions)['properties'] ?? {}) as JsonSchema;
   return {
@@ -61,7 +74,7 @@ function stepSchema(): JsonSchema {
       check: { ...written(checkList), description: 'Checks that must hold after waiting for within' },
       together: { ...STEPS, description: 'Steps that run concurrently; the next one waits for all' },
       upgrade: { ...written(upgradeShape), description: 'Hosts, and the engine version that each gets in place' },
-      workload: { ...written(workloadShape), description: 'Requests at a steady rate, in the background' },
+      workload: workloadSchema(),
       reachable: { ...written(reachShape), description: 'Containers that reach each other' },
       unreachable: { ...written(reachShape), description: 'Containers that must not reach each other' },
       each: { type: 'object', description: 'Steps for each value: { host: hosts, n: 1 to 3 }' },
@@ -99,6 +112,6 @@ export function scenarioSchema(): JsonSchema {
     },
     required: ['hosts'],
     additionalProperties: false,
-    definitions: { step: stepSchema(), fault: written(faultShape) },
+    definitions: { step: stepSchema(), fault: written(faultShape), operation: written(operationShape) },
   };
 }

@@ -1,12 +1,12 @@
 // Workloads and how well they have to be answered, as a scenario writes them.
 
 import { HOUR, MINUTE, SECOND, writeDuration } from '@netreel/sim';
-import { PERCENTILES, type Percentile } from '@netreel/views';
+import { type ClientsPlan, PERCENTILES, type Percentile } from '@netreel/views';
 import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
-import type { Path } from './checked.js';
+import { type Path, checked } from './checked.js';
 import { type Mistake, clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
-import type { ScenarioSource } from './position.js';
+import { ScenarioData, type ScenarioSource } from './position.js';
 import { isCheckFile } from './own-check.js';
 import { readRate } from './spelling.js';
 import { duration, names, share, text, word } from './values.js';
@@ -56,25 +56,48 @@ const RATE_UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: 
 export function workloadStep(source: ScenarioSource, path: Path, workload: Workload, host: string, container: string):
   Omit<CommandStep, 'line' | 'title'> {
   const mistake: Mistake = (under, problem) => source.error([...path, ...under], problem);
-  const { name, rate, for: lastsNs, model } = workload;
+  const { name, for: lastsNs, model = '' } = workload;
+  const intervalNs = intervalOf(workload, mistake);
+  const file = model.replace(/#\w+$/, '');
+  const { command, check } = Object.keys(clientsKeys).some((key) => workload[key as keyof Workload] !== undefined)
+    ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake)
+    : { command: steadyLoad(workload, mistake), check: undefined };
+  return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
+    background: true, expect: {}, workload: { name, lastsNs, container, ...(check === undefined ? {} : { check }) } };
+}
+
+/** A workload with operations, read. */
+export interface CheckedWorkload {
+  readonly plan: ClientsPlan;
+  readonly check: WorkloadCheck;
+  /** The command line that runs the plan. */
+  readonly command: string;
+}
+
+/** Reads the keys of a workload with operations that no scenario holds. `hasModel`: the caller has a model for it. */
+export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWorkload {
+  const source = new ScenarioData(value);
+  const mistake: Mistake = (under, problem) => source.error(['workload', ...under], problem);
+  const workload = checked(source, ['workload'], workloadShape, hasModel ? { ...value, model: 'given' } : value);
+  return checkedWorkloadOf(workload, intervalOf(workload, mistake), '', mistake);
+}
+
+function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
+  mistake: Mistake): CheckedWorkload {
+  if (workload.send !== undefined) throw mistake(['send'], 'send belongs to a workload without operations');
+  const plan = clientsPlanOf(workload, intervalNs, mistake);
+  return { plan, check: workloadCheckOf(workload, plan.data, modelSource, mistake),
+    command: `load --clients ${inQuotes(JSON.stringify(plan))}` };
+}
+
+/** The time from one request to the next. */
+function intervalOf({ rate, for: lastsNs }: Workload, mistake: Mistake): number {
   const [count, unit] = rate.split('/') as [string, string];
   const intervalNs = Math.floor(RATE_UNITS[unit]! / Number(count));
   const requests = Math.floor(lastsNs / intervalNs);
-  if (requests > REQUESTS_MAX) {
-    throw mistake([], `${rate} for ${writeDuration(lastsNs)} are ${requests} requests; a workload has ${
-      REQUESTS_MAX} at most`);
-  }
-  const stepOf = (command: string, more: { check?: WorkloadCheck }): Omit<CommandStep, 'line' | 'title'> => ({
-    kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
-    background: true, expect: {}, workload: { name, lastsNs, container, ...more } });
-  if (!Object.keys(clientsKeys).some((key) => workload[key as keyof Workload] !== undefined)) {
-    return stepOf(steadyLoad(workload, mistake), {});
-  }
-  if (workload.send !== undefined) throw mistake(['send'], 'send belongs to a workload without operations');
-  const plan = clientsPlanOf(workload, intervalNs, mistake);
-  const file = model?.replace(/#\w+$/, '') ?? '';
-  const check = workloadCheckOf(workload, plan.data, isCheckFile(file) ? source.textOf(file) : undefined, mistake);
-  return stepOf(`load --clients ${inQuotes(JSON.stringify(plan))}`, { check });
+  if (requests <= REQUESTS_MAX) return intervalNs;
+  throw mistake([], `${rate} for ${writeDuration(lastsNs)} are ${requests} requests; a workload has ${
+    REQUESTS_MAX} at most`);
 }
 
 /** The command line of a workload without operations. */

@@ -53,7 +53,8 @@ export class CommandResults {
   /** A client makes its next call within this time after an answer, and the next step begins later. */
   private readonly turnNs: number;
 
-  constructor(lab: LabSpec) {
+  /** Of each command's output, about `outputLengthMax` characters are kept. */
+  constructor(lab: LabSpec, private readonly outputLengthMax = OUTPUT_LENGTH_MAX) {
     this.turnNs = Underlay.of(lab).lookaheadNs + MICROSECOND;
   }
 
@@ -67,7 +68,7 @@ export class CommandResults {
     const call = this.calls.get(body.call);
     if (call === undefined) return undefined;
     const { command } = call;
-    if (body.type === 'ApiStreamed') print(command, body);
+    if (body.type === 'ApiStreamed') this.print(command, body);
     if (body.type === 'ApiAnswered') this.answered(call, body);
     else if (body.type !== 'HostCommandEnded') return undefined;
     else Object.assign(command, { exit: body.exitCode, stdout: body.stdout, stderr: body.stderr });
@@ -98,14 +99,14 @@ export class CommandResults {
 
   private answered({ command, request }: Call, { status, body, output }: Body): void {
     const { method, path } = request!;
-    for (const chunk of output ?? []) print(command, chunk);
+    for (const chunk of output ?? []) this.print(command, chunk);
     const isOfExec = /^\/exec\/.*\/json$/.test(path);
     command.answer = isOfExec ? null : body;
     if (status >= 400) {
       // Clients look for objects that may be missing.
       if (method === 'GET' || method === 'HEAD') return;
       const message = body?.message ?? '';
-      print(command, { stream: 'stderr', text: `${message}\n` });
+      this.print(command, { stream: 'stderr', text: `${message}\n` });
       command.exit = /^docker (container )?run /.test(command.line) ? exitOfRefusedRun(message) : 1;
     } else if (/\/(create|exec)$/.test(path) && typeof body?.Id === 'string') {
       this.makers.set(body.Id, command);
@@ -116,12 +117,12 @@ export class CommandResults {
       command.exit = body?.StatusCode ?? 0;
     }
   }
+
+  private print(command: Command, { stream, text }: OutputChunk): void {
+    const name = stream === 'stderr' ? 'stderr' : 'stdout';
+    if (command[name].length < this.outputLengthMax) command[name] += text;
+  }
 }
 
 const newCommand = (line: string, at: SimTime, firstRequest: string): Command =>
   ({ line, at, firstRequest, endedAt: undefined, unanswered: 0, exit: 0, stdout: '', stderr: '', answer: null });
-
-function print(command: Command, { stream, text }: OutputChunk): void {
-  const name = stream === 'stderr' ? 'stderr' : 'stdout';
-  if (command[name].length < OUTPUT_LENGTH_MAX) command[name] += text;
-}

@@ -8,6 +8,7 @@ export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './av
 export { AssertionCheck } from './checks/assertions.js';
 export { type Anomaly, type ShownOperation, anomalyLines } from './workload/anomaly.js';
 export { findChangedSum } from './workload/conserved-sum.js';
+export { elleHistoryOf } from './workload/elle.js';
 export { WORKLOAD_CHECKS, judgeClientHistory, readClientHistory } from './workload/history.js';
 export { findNonLinearizable } from './workload/linearizable.js';
 export { findLostWrites } from './workload/lost-writes.js';

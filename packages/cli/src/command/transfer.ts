@@ -13,6 +13,7 @@ import { EXIT, UserError, mustBeReadable, mustBeWritable, pathError, writeUserFi
 import { manifestOf, recordsInOrder, mustHaveReached, spanOf, captureDevices, readReplayPlan, type JournalChoice,
   type Outcome, isOfThisBuild, keepBuild, keptBuildOf, withPayloads, withRun } from '@netreel/lab';
 import type { CommandContext } from './context.js';
+import { exportElle } from './export-elle.js';
 
 /** Which form a run is written out in; exactly one is given. */
 export interface ExportForms {
@@ -21,12 +22,15 @@ export interface ExportForms {
   readonly json?: string;
   readonly perfetto?: string;
   readonly scenario?: string;
+  readonly elle?: string;
 }
 
 /** What of a run is written out. */
 export interface ExportChoice {
   /** Devices whose frames a capture has, instead of what crossed the underlay. */
   readonly device?: readonly string[];
+  /** The workload whose history `--elle` writes. */
+  readonly workload?: string;
   readonly from?: string;
   readonly to?: string;
   /** `false`: without what was said over the network. */
@@ -35,7 +39,7 @@ export interface ExportChoice {
   readonly withoutSecrets?: boolean;
 }
 
-const FORMS = ['reel', 'pcapng', 'json', 'perfetto', 'scenario'] as const;
+const FORMS = ['reel', 'pcapng', 'json', 'perfetto', 'scenario', 'elle'] as const;
 
 export async function exportCommand(context: CommandContext, reference: string,
   options: JournalChoice & ExportForms & ExportChoice): Promise<void> {
@@ -57,6 +61,9 @@ export async function exportCommand(context: CommandContext, reference: string,
   if (form === 'scenario' && (isBare || options.from !== undefined)) {
     throw new UserError(EXIT.wrong, '--scenario takes --to, but neither --from nor --without-payload');
   }
+  if (form === 'elle' ? isBare || (options.from ?? options.to) !== undefined : options.workload !== undefined) {
+    throw new UserError(EXIT.wrong, '--workload belongs to --elle, which writes a whole history');
+  }
   await withRun(context.paths, options, reference, context.notice, async (journal, run) => {
     const lab = await labOf(journal, run);
     const span = spanOf(options, lab);
@@ -68,6 +75,9 @@ export async function exportCommand(context: CommandContext, reference: string,
         await writeChunks(file, jsonLines(lab, journal, run, span, isBare, await payloadNotice(context, journal, run)));
         break;
       case 'scenario': await writeScenario(context, journal, run, file, span.upTo); break;
+      case 'elle':
+        context.notice(`to check it: elle-cli ${await exportElle(journal, run, lab, file, options.workload)} ${file}`);
+        break;
       case 'perfetto': await writeChunks(file, perfettoTrace(await labOf(journal, run), journal, run, span)); break;
     }
     if (!isBare && form !== 'perfetto' && form !== 'scenario') await tellOfPayload(context, journal, run, file);

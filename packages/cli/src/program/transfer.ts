@@ -18,6 +18,8 @@ export function addTransfer(program: Command, context: CommandContext): void {
     .option('--json <file>', 'one JSON object per record')
     .option('--perfetto <file>', 'a trace for ui.perfetto.dev and chrome://tracing')
     .option('--scenario <file>', 'the commands and faults of the run, as a scenario that repeats them')
+    .option('--elle <file>', 'the history of a workload with operations, as JSON for elle-cli')
+    .option('--workload <name>', 'with --elle: which workload, if the run has several')
     .option('--without-payload', 'omit the payload of packets and keep their headers')
     .option('--without-secrets', 'with --reel: mask shared files that look secret and their values; omits payloads')
     .option('--device <name...>', 'with --pcapng: frames at these devices, such as host1/docker0, host1/*box or all')

@@ -4,7 +4,7 @@
 import { type EmbeddedConsole, embeddedConsole } from '@netreel/console';
 import type { SearchRecord } from '@netreel/explore';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
-import { type CaveatGroup, describeCaveat } from '@netreel/views';
+import { type CaveatGroup, anomalyLines, describeCaveat } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import type { CheckOutcome, Outcome, Paths } from '@netreel/lab';
 import { escaped } from './junit.js';
@@ -51,7 +51,8 @@ ${KEY}
 export async function searchReport(paths: Paths, search: SearchRecord): Promise<string> {
   const { name, findings, runs, runsPerSecond, seed, id } = search;
   const recorded = findings.flatMap(({ recordedRun }) => recordedRun ?? []).slice(0, RUNS_MAX);
-  const plain = findings.map(({ check, detail, bugs, scheduleLines }) => failure({ name: check, held: false, detail,
+  const plain = findings.map(({ check, detail, bugs, scheduleLines, anomaly }) => failure({ name: check, held: false,
+    detail, ...(anomaly === undefined ? {} : { anomaly }),
     because: [...scheduleLines, ...bugs.map((bug) => `known bug ${bug.name}: ${bug.description}`)] }));
   return reportPage(await embeddedConsole(paths, recorded, [search]), { kind: 'search', name,
     state: findings.length === 0 ? 'held' : 'failed',
@@ -91,11 +92,15 @@ function facts(table: Heading['table']): string {
     .map(([term, value]) => `<div><dt>${term}</dt><dd>${escaped(String(value))}</dd></div>`).join('\n');
 }
 
-function failure({ name, detail, at, because = [] }: CheckOutcome): string {
+function failure({ name, detail, at, because = [], anomaly }: CheckOutcome): string {
   const when = at === undefined ? '' : `<a class="when" href="#console" data-at="${at}">${shortTime(at)}</a>`;
   const chain = because.length === 0 ? ''
     : `<ol class="because">${because.map((line) => `<li>${escaped(line)}</li>`).join('')}</ol>`;
-  return `<article class="failure"><h3>${escaped(name)}${when}</h3><p>${escaped(detail)}</p>${chain}</article>`;
+  // The report's script draws the anomaly in place of its lines.
+  const operations = anomaly === undefined ? ''
+    : `<div data-anomaly="${escaped(name)}"><pre>${escaped(anomalyLines(anomaly).join('\n'))}</pre></div>`;
+  return `<article class="failure"><h3>${escaped(name)}${when}</h3><p>${escaped(detail)}</p>${operations}${
+    chain}</article>`;
 }
 
 function caveatSection(caveats: readonly CaveatGroup[] = []): string {

@@ -1,9 +1,11 @@
 // The picture of a run: a lane for each host with what was typed there, faults as bands across the lanes that they hit.
 
 import { describeFault } from '@netreel/host';
-import { type LabSpec, NEVER, type SimTime, formatTime } from '@netreel/sim';
+import { endOfFault } from '@netreel/lab';
+import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import type { FaultStep, StepResult } from '@netreel/world';
 import { escaped } from './junit.js';
+import { headline } from './steps.js';
 
 const WIDTH = 1160;
 const LEFT = 92;
@@ -21,7 +23,8 @@ export function timelineSvg(lab: LabSpec, results: readonly StepResult[], endsAt
   const lanes = lab.nodes.filter(({ kind }) => kind === 'host').map(({ name }) => name);
   if (results.some(({ step }) => step.kind === 'command' && step.host === 'router')) lanes.push('router');
   const faults = results.filter((result) => result.step.kind === 'fault');
-  const bands = faults.map((result) => ({ result, span: spanOf(result, results, endsAt) }));
+  const bands = faults.map((result) => ({ result,
+    span: { from: result.startedAt, until: Math.min(endOfFault(result, results), endsAt) } }));
   const height = TOP + (lanes.length + bands.length) * LANE + 12;
   const x = (at: SimTime): number => Math.round((LEFT + (at / Math.max(1, endsAt)) * (WIDTH - LEFT - 10)) * 10) / 10;
   const parts = [
@@ -44,7 +47,7 @@ function command(result: StepResult, lanes: readonly string[], x: (at: SimTime) 
   const from = x(startedAt);
   const width = Math.max(LEAST_WIDTH, x(endedAt) - from);
   const state = complaints.length === 0 ? 'held' : 'failed';
-  const title = `${index + 1}. ${step.host} $ ${step.command}\n${formatTime(startedAt)} to ${formatTime(endedAt)}`;
+  const title = `${index + 1}. ${headline(result)}\n${formatTime(startedAt)} to ${formatTime(endedAt)}`;
   const top = middle(lanes.indexOf(step.host)) - 13;
   return `<a href="#step-${index + 1}"><rect class="${state}" x="${from}" y="${top}" width="${width}" height="18" ` +
     `rx="2"><title>${escaped(title)}</title></rect></a>`;
@@ -63,15 +66,6 @@ function band(result: StepResult, { from, until }: Span, lane: number, x: (at: S
     `<rect class="fault" x="${x(from)}" y="${middle(lane) - 13}" width="${width}" height="18" rx="2">` +
     `<title>${escaped(`${text}\n${formatTime(from)} to ${formatTime(until)}`)}</title></rect>` +
     `<text class="note" ${place} y="${middle(lane)}">${escaped(shown)}</text>`;
-}
-
-/** Until it ended by itself, or was lifted, or the run was over. */
-function spanOf({ step, startedAt }: StepResult, results: readonly StepResult[], endsAt: SimTime): Span {
-  const { rules, forNs } = step as FaultStep;
-  const ends = forNs === undefined ? NEVER : startedAt + forNs;
-  const lifted = results.find((other) => other.step.kind === 'lift' && other.startedAt >= startedAt
-    && other.step.ids.some((id) => rules.some((rule) => rule.id === id || rule.id.startsWith(`${id}/`))));
-  return { from: startedAt, until: Math.min(ends, lifted?.startedAt ?? NEVER, endsAt) };
 }
 
 function phases(results: readonly StepResult[], x: (at: SimTime) => number, height: number): string[] {

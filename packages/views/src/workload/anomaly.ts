@@ -1,7 +1,7 @@
 // What a checker finds in a history: the kind of fault, and the few operations that show it.
 
 import type { ClientOperation } from '@netreel/programs';
-import { type Json, MICROSECOND, formatTime } from '@netreel/sim';
+import { type Json, MICROSECOND, NEVER, formatTime } from '@netreel/sim';
 
 export interface Anomaly {
   /** Such as `lost write`. It has no names or numbers, so a search tells findings apart by it. */
@@ -9,6 +9,15 @@ export interface Anomaly {
   readonly detail: string;
   /** The operations that contradict each other, in the order of their starts. */
   readonly operations: readonly ShownOperation[];
+  /** The faults and disturbing commands at that time. */
+  readonly faults?: readonly ShownFault[];
+}
+
+export interface ShownFault {
+  readonly text: string;
+  readonly from: number;
+  /** NEVER for one that did not end. */
+  readonly until: number;
 }
 
 export interface ShownOperation extends Pick<ClientOperation, 'client' | 'start' | 'end' | 'outcome'> {
@@ -47,7 +56,8 @@ export function describeOperation({ type, value, old, from, to, amount, result, 
 
 /** A value in a few characters. Of a long list, the end. */
 export function describeValue(value: Json): string {
-  const text = value === null ? 'nothing' : JSON.stringify(value).replace(/,(?=\S)/g, ', ');
+  const text = value === null ? 'nothing' : JSON.stringify(value, null, 1).replace(/(?<=[[{])\n *|\n *(?=[\]}])/g, '')
+    .replace(/\p{Cc} */gu, ' ');
   if (text.length <= VALUE_LENGTH_MAX) return text;
   if (!Array.isArray(value)) return `${text.slice(0, VALUE_LENGTH_MAX)}…`;
   return `[…, ${text.slice(-VALUE_LENGTH_MAX / 2).replace(/^[^,]*, /, '')} (${value.length} values)`;
@@ -59,17 +69,23 @@ export function nameRead({ type, key, target, phase }: ClientOperation): string 
     target === undefined ? '' : ` on ${target}`}`;
 }
 
-/** The anomaly's operations as aligned lines. `timeOf` writes a moment. */
-export function anomalyLines({ operations }: Anomaly, timeOf = inMicroseconds): string[] {
-  const rows = operations.map(({ client, start, end, outcome, text, target, reason, isWrong }) => [
-    `${timeOf(start)} to ${outcome === 'unknown' ? '?' : timeOf(end)}`, client === 0 ? 'checker' : `client ${client}`,
-    target, text,
-    isWrong ? '← impossible' : outcome === 'ok' ? '' : `(${outcome}${reason === '' ? '' : `: ${reason}`})`]);
-  const widths = [0, 1, 2, 3, 4].map((column) => Math.max(...rows.map((row) => row[column]!.length)));
-  return rows.map((row) => row.flatMap((cell, column) => (widths[column] === 0 ? [] : [cell.padEnd(widths[column]!)]))
-    .join('  ').trimEnd());
+/** The anomaly's operations and faults as aligned lines, in the order of time. `timeOf` writes a moment. */
+export function anomalyLines({ operations, faults = [] }: Anomaly, timeOf = inMicroseconds): string[] {
+  const textWidth = Math.max(...operations.map(({ text, target }) => withTarget(text, target).length));
+  const rows = [
+    ...faults.map(({ text, from, until }) =>
+      ({ from, until: until >= NEVER ? '' : timeOf(until), who: 'fault', text })),
+    ...operations.map(({ client, start, end, outcome, text, target, reason, isWrong }) => ({
+      from: start, until: outcome === 'unknown' ? '?' : timeOf(end), who: client === 0 ? 'checker' : `client ${client}`,
+      text: `${withTarget(text, target).padEnd(textWidth)}  ${
+        isWrong ? '← impossible' : outcome === 'ok' ? '' : `${outcome}${reason === '' ? '' : `: ${reason}`}`}` })),
+  ].sort((a, b) => a.from - b.from).map(({ from, until, who, text }) => [timeOf(from), until, who, text] as const);
+  const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]!.length));
+  return rows.map(([from, until, who, text]) =>
+    `${from.padStart(widthOf(0))} – ${until.padEnd(widthOf(1))}  ${who.padEnd(widthOf(2))}  ${text}`.trimEnd());
 }
 
+const withTarget = (text: string, target: string): string => (target === '' ? text : `${text} @${target}`);
 const inMicroseconds = (at: number): string => formatTime(at - at % MICROSECOND);
 
 /** The operations of each key, in the order of the history. */

@@ -2,7 +2,7 @@
 
 import type { Sys } from '@netreel/process';
 import { MICROSECOND, type Operation } from '@netreel/sim';
-import { runClients } from './clients/clients.js';
+import { runClientProcesses } from './clients/in-process.js';
 import { readClientsPlan } from './clients/plan.js';
 import { LOAD_USAGE, type LoadPlan, readPlan } from './plan.js';
 import { type LoadRecord, describeLoad, summarise } from './record.js';
@@ -31,7 +31,7 @@ function* clients(sys: Sys, json: string): Operation<number> {
     sys.stderr('load: --clients takes the plan that a workload of a scenario makes\n');
     return 2;
   }
-  sys.stdout(`${JSON.stringify(yield* runClients(sys, plan))}\n`);
+  sys.stdout(`${JSON.stringify(yield* runClientProcesses(sys, plan))}\n`);
   return 0;
 }
 

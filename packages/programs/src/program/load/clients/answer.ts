@@ -76,7 +76,7 @@ function reasonOf({ status, text, errorText }: Answer, { transport }: OperationP
 
 /** One line of bounded length. */
 export function shortened(text: string): string {
-  const line = text.trim().replace(/\s+/g, ' ');
+  const line = text.replace(/[\s\p{Cc}]+/gu, ' ').trim();
   return line.length > REASON_LENGTH_MAX ? `${line.slice(0, REASON_LENGTH_MAX)}…` : line;
 }
 

@@ -1,11 +1,11 @@
 // The reads around the clients' work: first ones that find the initial state, and final ones on every target.
 
-import type { Sys } from '@netreel/process';
 import { MILLISECOND, type Operation, writeDuration } from '@netreel/sim';
 import { shortened } from './answer.js';
 import { type ClientOperation, sumOf } from './history.js';
 import { type ClientsPlan, type OperationPlan, fillPlaceholders } from './plan.js';
 import type { Recorder } from './recorder.js';
+import type { ClientRuntime } from './runtime.js';
 
 /** The pause between two attempts. */
 export const RETRY_NS = 500 * MILLISECOND;
@@ -18,18 +18,18 @@ export class Audit {
   private readonly keys: readonly (string | undefined)[];
   private readonly targets: readonly (string | undefined)[];
 
-  constructor(private readonly sys: Sys, private readonly plan: ClientsPlan, private readonly read: OperationPlan,
-    private readonly recorder: Recorder) {
+  constructor(private readonly runtime: ClientRuntime, private readonly plan: ClientsPlan,
+    private readonly read: OperationPlan, private readonly recorder: Recorder) {
     this.keys = plan.data === 'accounts' ? [undefined] : plan.keys;
     this.targets = plan.targets.length > 0 && usesTarget(read) ? plan.targets : [undefined];
   }
 
   /** Reads each key until a target answers. This also waits for a system that is still starting. */
   *readFirst(): Operation<string | undefined> {
-    const { sys, plan, targets } = this;
+    const { runtime, plan, targets } = this;
     let attempt = 0;
     for (const key of this.keys) {
-      for (const until = sys.now() + plan.recoverNs; ;) {
+      for (const until = runtime.now() + plan.recoverNs; ;) {
         const read = yield* this.readOnce(key, targets[attempt % targets.length]);
         this.recorder.record({ ...read, phase: 'first' });
         if (read.outcome === 'ok' && !this.hasShape(read)) {
@@ -37,8 +37,8 @@ export class Audit {
             SHAPES[plan.data as keyof typeof SHAPES]}; the key "value" says where that is in an answer`;
         }
         if (read.outcome === 'ok') break;
-        if (sys.now() >= until) return this.unanswered('first', read);
-        if (++attempt % targets.length === 0) yield* sys.sleep(RETRY_NS);
+        if (runtime.now() >= until) return this.unanswered('first', read);
+        if (++attempt % targets.length === 0) yield* runtime.sleep(RETRY_NS);
       }
     }
     return undefined;
@@ -46,12 +46,12 @@ export class Audit {
 
   /** Reads each key on all targets, until one answers and none that answers lags behind what was acknowledged. */
   *readFinal(): Operation<string | undefined> {
-    const { sys, recorder } = this;
-    const until = sys.now() + this.plan.recoverNs;
+    const { runtime, recorder } = this;
+    const until = runtime.now() + this.plan.recoverNs;
     // By key: the reads of the latest pass in which a target answered.
     const latest = new Map<string | undefined, readonly ClientOperation[]>();
     let lastFailure: ClientOperation | undefined;
-    for (let open = this.keys; ; yield* sys.sleep(RETRY_NS)) {
+    for (let open = this.keys; ; yield* runtime.sleep(RETRY_NS)) {
       for (const [key, reads] of yield* this.readAll(open)) {
         const answered = reads.filter(({ outcome }) => outcome === 'ok');
         const replaced = answered.length > 0 ? latest.get(key) ?? [] : [];
@@ -62,7 +62,7 @@ export class Audit {
         lastFailure = failed.at(-1) ?? lastFailure;
       }
       open = open.filter((key) => latest.get(key)?.every((read) => this.isComplete(read)) !== true);
-      if (open.length === 0 || sys.now() >= until) break;
+      if (open.length === 0 || runtime.now() >= until) break;
     }
     for (const reads of latest.values()) for (const read of reads) recorder.record({ ...read, phase: 'final' });
     return latest.size === this.keys.length ? undefined : this.unanswered('final', lastFailure!);
@@ -84,7 +84,7 @@ export class Audit {
   }
 
   private readOnce(key: string | undefined, target: string | undefined): Operation<ClientOperation> {
-    return this.recorder.perform(this.sys, 0,
+    return this.recorder.perform(this.runtime, 0,
       { type: 'read', ...(target === undefined ? {} : { target }), ...(key === undefined ? {} : { key }) });
   }
 

@@ -2,10 +2,11 @@
 // calls from its standard input, and writes their ends to its standard output, each as a line of JSON.
 
 import { Pipe, type Sys } from '@netreel/process';
-import { type Json, NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
+import { NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { LATE } from '../request.js';
 import { ANSWER_LENGTH_MAX, type Reply, TOO_LONG, shortened } from './answer.js';
 import { Awaited } from './awaited.js';
+import type { Call } from './runtime.js';
 
 export interface FunctionName {
   readonly file: string;
@@ -73,7 +74,7 @@ export class FunctionHost {
     return loaded === true ? undefined : loaded ?? 'the modules did not finish loading';
   }
 
-  *call(sys: Sys, { file, name }: FunctionName, argument: Json, until: SimTime): Operation<Reply> {
+  *call(sys: Sys, { file, name }: FunctionName, argument: Call, until: SimTime): Operation<Reply> {
     if (this.input === undefined) return { reason: 'The client process is restarting', wasSent: false };
     const call = ++this.calls;
     const reply = new Awaited<Reply>();

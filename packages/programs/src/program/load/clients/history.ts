@@ -41,6 +41,8 @@ export const DECLINED = 'declined';
 
 export interface ClientHistory {
   readonly data: DataType;
+  /** The workload's name. */
+  readonly name: string;
   readonly keys: readonly string[];
   readonly roundNs: number;
   readonly timeoutNs: number;

@@ -1,0 +1,87 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { CheckFailed, type HistoryOperation, assertConservedSum, assertLinearizable, assertNoLostWrites,
+  startLab } from './index.js';
+
+const home = mkdtempSync(join(tmpdir(), 'netreel-workload-'));
+
+beforeAll(() => { process.env['NETREEL_HOME'] = home; });
+afterAll(() => rmSync(home, { recursive: true }));
+
+async function labWithRedis(options: string) {
+  const lab = await startLab({ hosts: 1 });
+  const host = lab.host('host1');
+  await host.run(`docker run -d --name db -v data:/data redis:7 redis-server ${options}`);
+  const redis = (words: string): Promise<string> => host.run(`docker exec db redis-cli ${words}`);
+  const crash = async (): Promise<void> => {
+    await lab.wait('1s');
+    await lab.fault({ kill: 'db', for: '500ms', restore: true });
+  };
+  return { lab, redis, crash };
+}
+
+describe('Lab.workload', () => {
+  it('runs functions of the test as concurrent clients, the same way each time', async () => {
+    const histories = [];
+    for (const _ of [1, 2]) {
+      const { lab, redis, crash } = await labWithRedis('--appendonly yes --appendfsync always');
+      const [history] = await Promise.all([lab.workload({ for: 2_000, keys: 2,
+        read: ({ key }) => redis(`get ${key}`), write: ({ key, value }) => redis(`set ${key} ${value}`) }), crash()]);
+      await lab.end();
+      histories.push(history);
+    }
+    expect(new Set(histories[0]!.map(({ outcome }) => outcome))).toEqual(new Set(['ok', 'unknown']));
+    expect(histories[1]).toEqual(histories[0]);
+  });
+
+  it('throws with the operations that contradict each other', async () => {
+    const { lab, redis, crash } = await labWithRedis('--appendonly no');
+    const orders = lab.workload({ name: 'orders', for: '2s', recover: '1s',
+      read: () => redis('smembers s'), add: ({ value }) => redis(`sadd s ${value}`) });
+    const failure = await Promise.all([orders, crash()]).catch((error: unknown) => error);
+    await lab.end();
+    expect(failure).toBeInstanceOf(CheckFailed);
+    expect((failure as Error).message).toMatch(/^no-lost-writes of orders: lost write: .*\n.* client \d +add 1\n/);
+  });
+
+  it('runs lines in a container, and takes a model as an object', async () => {
+    const { lab } = await labWithRedis('');
+    const counter = (step: number) => ({ from: 'host1/db', for: 1_000, operations: { next: `redis-cli incr c${step}` },
+      model: { initial: 0, step: (state: number) => ({ state: state + step, result: state + step }) } });
+    await expect(lab.workload(counter(1))).resolves.toHaveLength(10);
+    await expect(lab.workload(counter(2))).rejects.toThrow('not linearizable');
+    await expect(lab.workload({ for: 1_000, read: () => 0, write: 'true $value' })).rejects.toThrow('all operations');
+    await lab.end();
+  });
+});
+
+describe('histories that a test keeps itself', () => {
+  const done = (type: string, start: number, more: object): HistoryOperation =>
+    ({ type, start, end: start + 1, ...more });
+
+  it('an operation without an end may take effect at any time', () => {
+    const history = [{ type: 'write', value: 'a', start: 0 }, done('write', 2, { value: 'b' }),
+      done('read', 4, { result: 'a' })];
+    expect(() => assertLinearizable(history)).not.toThrow();
+    expect(() => assertLinearizable([...history, done('read', 6, { result: 'b' })])).toThrow(/^not linearizable/);
+  });
+
+  it('the last read is the final one', () => {
+    const history = [done('add', 0, { value: 1 }), done('read', 2, { result: [] })];
+    expect(() => assertNoLostWrites(history)).toThrow(/^lost write/);
+    expect(() => assertNoLostWrites([...history, done('read', 4, { result: [1] })])).not.toThrow();
+    expect(() => assertNoLostWrites([...history, done('add', 4, { value: 2 })])).toThrow(/^no final read/);
+  });
+
+  it('a sum is checked in every read', () => {
+    expect(() => assertConservedSum([done('transfer', 0, {}), done('read', 2, { result: [1, 2] })], 4))
+      .toThrow('found 3 in all, not 4');
+  });
+
+  it('an empty or malformed history does not pass', () => {
+    expect(() => assertLinearizable([])).toThrow(/^nothing succeeded/);
+    expect(() => assertLinearizable([done('get', 0, {})])).toThrow('history[0]: type must be one of read, write, cas');
+    expect(() => assertLinearizable([{ type: 'read', start: 2, end: 1 }])).toThrow('start and end must be numbers');
+  });
+});

@@ -1,0 +1,185 @@
+// A workload as a test writes it. It runs in the lab, or in the test's own process if its operations are functions.
+
+import { EXIT, UserError } from '@netreel/errors';
+import { type ClientRuntime, type Reply, runClients } from '@netreel/programs';
+import { readCheckedWorkload } from '@netreel/scenario';
+import { type Operation, RandomStream, type SimTime, startOperation, suspended } from '@netreel/sim';
+import { type Anomaly, type ClientHistory, type ClientsPlan, judgeClientHistory,
+  readClientHistory } from '@netreel/views';
+import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
+import type { Result } from './failures.js';
+import type { HistoryOperation, Model } from './history.js';
+
+/** What the function of an operation gets. Each has the members that concern it. */
+export interface OperationCall {
+  /** One of the workload's `to`. */
+  readonly target: string;
+  readonly key: string;
+  /** A number that no other operation writes. */
+  readonly value: number;
+  /** For `cas`: the value that it must find. */
+  readonly old: unknown;
+  /** For `transfer`: two accounts and the amount. */
+  readonly from: string;
+  readonly to: string;
+  readonly amount: number;
+  /** From 1; client 0 makes the first and the final reads. */
+  readonly client: number;
+  /** Unique, as an idempotency key. */
+  readonly id: string;
+}
+
+/**
+ * A function of the test, or what a scenario takes: a line, or a mapping with `http`, `run` or `call`. A function
+ * returns the result; a `cas` or `transfer` returns false if it declined. If it throws, the outcome is unknown.
+ */
+export type WorkloadOperation = ((call: OperationCall) => unknown) | string | { readonly [key: string]: unknown };
+
+/** The keys of a scenario's `workload`. */
+export interface WorkloadOptions {
+  /** For messages: `workload` by default. */
+  readonly name?: string;
+  /** `host1` or `host1/client`: where requests, commands and modules run. Functions of the test need none. */
+  readonly from?: string;
+  /** The values of `$target`. */
+  readonly to?: string | readonly string[];
+  /** How long the clients work. */
+  readonly for: Duration;
+  readonly read?: WorkloadOperation;
+  readonly write?: WorkloadOperation;
+  readonly cas?: WorkloadOperation;
+  readonly add?: WorkloadOperation;
+  readonly append?: WorkloadOperation;
+  readonly increment?: WorkloadOperation;
+  readonly transfer?: WorkloadOperation;
+  /** Further operations by name, for a `model`. */
+  readonly operations?: { readonly [type: string]: WorkloadOperation };
+  readonly model?: Model<unknown>;
+  /** By default it follows from the operations. */
+  readonly check?: 'linearizable' | 'no-lost-writes' | 'conserved-sum';
+  /** The sum of all balances. */
+  readonly total?: number;
+  /** How many keys or accounts there are, or their names: 1 by default. */
+  readonly keys?: number | readonly string[];
+  /** 5 by default. */
+  readonly clients?: number;
+  /** Of all clients together: `'10/s'` by default. */
+  readonly rate?: string;
+  /** For each operation: a second by default. */
+  readonly timeout?: Duration;
+  /** How long the first and the final reads are retried: 30 seconds by default. */
+  readonly recover?: Duration;
+  /** HTTP statuses, texts or `'/expressions/'` in answers and exceptions, which mean that nothing was done. */
+  readonly failed?: string | number | readonly (string | number)[];
+  /** Header fields of all HTTP requests. */
+  readonly headers?: { readonly [name: string]: string };
+  readonly encoding?: 'plain' | 'base64';
+}
+
+/** @internal */
+export interface WorkloadLab {
+  readonly seed: number;
+  now(): SimTime;
+  pass(ns: number): Promise<void>;
+  faultEnds(): readonly SimTime[];
+  type(host: string, line: string, lastsNs: number): Promise<Result>;
+}
+
+/** @internal */
+export interface WorkloadVerdict {
+  readonly check: string;
+  readonly anomaly: Anomaly | undefined;
+  readonly history: readonly HistoryOperation[];
+}
+
+type Functions = Map<string, (call: OperationCall) => unknown>;
+
+/** @internal */
+export async function runWorkload(lab: WorkloadLab, options: WorkloadOptions): Promise<WorkloadVerdict> {
+  const functions: Functions = new Map();
+  const { model, name = 'workload', from, ...rest } = options;
+  const { plan, check, command } = readCheckedWorkload({ name, from: from ?? 'test', ...asWritten(rest, functions) },
+    model !== undefined);
+  if (functions.size > 0 && (functions.size < plan.operations.length || from !== undefined)) {
+    throw new UserError(EXIT.wrong, 'workload: functions run in the test, so all operations must be functions, and ' +
+      'from has no place');
+  }
+  const history = functions.size > 0 ? await runInTest(lab, plan, functions) : await runInLab(lab, plan, command, from);
+  const title = `${check.name} of ${name}`;
+  if (typeof history === 'string') {
+    return { check: title, anomaly: { kind: 'no history', detail: history, operations: [] }, history: [] };
+  }
+  return { check: title, anomaly: judgeClientHistory(history, { check: check.name, model, total: check.total }),
+    history: history.operations.map((each) =>
+      ({ ...each, start: millisecondsOf(each.start), end: millisecondsOf(each.end) })) };
+}
+
+/** The options as a scenario has them. Functions move to `functions`, and leave a name in their place. */
+function asWritten(options: object, functions: Functions): object {
+  const entries: [string, unknown][] = Object.entries(options);
+  return Object.fromEntries(entries.flatMap(([key, value]): [string, unknown][] => {
+    if (value === undefined) return [];
+    if (key === 'operations') return [[key, asWritten(value as object, functions)]];
+    if (typeof value === 'number' && ['for', 'timeout', 'recover'].includes(key)) {
+      return [[key, `${nanosecondsOf(`workload.${key}`, value)}ns`]];
+    }
+    const call = typeof value === 'function' ? value : (value as { call?: unknown } | null)?.call;
+    if (typeof call !== 'function') return [[key, value]];
+    functions.set(key, call as (call: OperationCall) => unknown);
+    return [[key, { ...(call === value ? {} : value as object), call: 'test.js' }]];
+  }));
+}
+
+/** A string says why there is no history. */
+async function runInLab(lab: WorkloadLab, { forNs }: ClientsPlan, command: string,
+  from: string | undefined): Promise<ClientHistory | string> {
+  const [, host, container] = /^([^/]+)(?:\/([\w.-]+))?$/.exec(from ?? '') ?? [];
+  if (host === undefined) throw new UserError(EXIT.wrong, 'workload.from: expected HOST or HOST/CONTAINER');
+  const { exit, stdout, stderr } = await lab.type(host,
+    container === undefined ? command : `docker exec ${container} ${command}`, forNs);
+  return readClientHistory(stdout) ?? `the workload's clients ended with exit status ${exit} ${stderr}`.trim();
+}
+
+async function runInTest(lab: WorkloadLab, plan: ClientsPlan, functions: Functions): Promise<ClientHistory> {
+  // Timers cannot be cancelled. Those of answered calls run out before the test goes on.
+  let lastTimer: Promise<unknown> = Promise.resolve();
+  const runtime: ClientRuntime = {
+    now: () => lab.now(),
+    trueNow: () => lab.now(),
+    sleep: (ns) => awaited(lab.pass(ns)),
+    faultEnds: () => lab.faultEnds(),
+    caveat: (_, detail) => process.emitWarning(detail),
+    together: (tasks) => awaited(Promise.all(tasks.map((task) => promised(task(runtime)))).then(() => undefined)),
+    send({ type }, call, until) {
+      const late = lab.pass(until - lab.now()).then(() => ({ reason: 'No answer in time', wasSent: true }));
+      lastTimer = late;
+      return awaited(Promise.race([replyOf(() => functions.get(type)!(call as OperationCall)), late]));
+    },
+  };
+  const seed = new RandomStream(lab.seed, `workload/${plan.name}/${lab.now()}`).word();
+  const history = await promised(runClients(runtime, plan, seed));
+  await lastTimer;
+  return history;
+}
+
+async function replyOf(call: () => unknown): Promise<Reply> {
+  const plain = (_: string, value: unknown): unknown => (typeof value === 'bigint' ? String(value)
+    : value instanceof Set ? [...value] : value instanceof Map ? Object.fromEntries(value) : value);
+  try {
+    return { status: 0, text: (JSON.stringify(await call(), plain) as string | undefined) ?? 'null', errorText: '' };
+  } catch (error) {
+    const { code = '', message = String(error) } = (error ?? {}) as { code?: string; message?: string };
+    return { status: 1, text: '', errorText: `${code} ${message}`.trim() };
+  }
+}
+
+function* awaited<T>(promise: Promise<T>): Operation<T> {
+  const settled = yield* suspended<{ value: T } | { error: unknown }>((resume) => {
+    promise.then((value) => resume({ value }), (error: unknown) => resume({ error }));
+  });
+  if ('error' in settled) throw settled.error;
+  return settled.value;
+}
+
+const promised = <T>(operation: Operation<T>): Promise<T> =>
+  new Promise((resolve, reject) => { startOperation(operation, resolve, reject); });

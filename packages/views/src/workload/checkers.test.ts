@@ -1,0 +1,204 @@
+import type { ClientHistory, ClientOperation } from '@netreel/programs';
+import { type Json, RandomStream } from '@netreel/sim';
+import { type Anomaly, anomalyLines } from './anomaly.js';
+import { findChangedSum } from './conserved-sum.js';
+import { elleHistoryOf } from './elle.js';
+import { judgeClientHistory, loadOf } from './history.js';
+import { findNonLinearizable } from './linearizable.js';
+import { findLostWrites } from './lost-writes.js';
+import type { KnownType, Model } from './models.js';
+
+type More = Partial<ClientOperation>;
+
+const operation = (type: string, start: number, end: number, more: More): ClientOperation =>
+  ({ client: 1, type, start, end, outcome: 'ok', ...more });
+const write = (start: number, end: number, value: number, more: More = {}) =>
+  operation('write', start, end, { value, ...more });
+const add = (start: number, end: number, value: number, more: More = {}) =>
+  operation('add', start, end, { value, ...more });
+const read = (start: number, end: number, result: Json, more: More = {}) =>
+  operation('read', start, end, { result, ...more });
+const UNKNOWN = { outcome: 'unknown' } as const;
+const FAILED = { outcome: 'failed' } as const;
+const FINAL = { phase: 'final' } as const;
+const textsOf = (anomaly: Anomaly | undefined) => anomaly?.operations.map(({ text }) => text);
+
+describe('linearizability of a register', () => {
+  it.each([
+    ['a read during a write sees either value', [write(0, 9, 1), read(1, 2, null), read(3, 4, 1)], undefined],
+    ['but not the old one after the new', [write(0, 9, 1), read(1, 2, 1), read(3, 4, null)], 'not linearizable'],
+    ['operations that touch are concurrent', [write(0, 1, 1), read(1, 2, null)], undefined],
+    ['an unanswered write may come much later', [write(0, 1, 1, UNKNOWN), write(2, 3, 2), read(8, 9, 1)], undefined],
+    ['but only once', [write(0, 1, 1, UNKNOWN), read(2, 3, 1), write(4, 5, 2), read(8, 9, 1)], 'not linearizable'],
+    ['and not before it began', [read(0, 1, 1), write(2, 3, 1, UNKNOWN)], 'not linearizable'],
+    ['a failed write is never seen', [write(0, 1, 1, FAILED), read(2, 3, 1)], 'failed write was read'],
+    ['nor a value of nobody', [write(0, 1, 1), read(2, 3, 7)], 'unwritten value'],
+    ['the first read gives the initial value', [read(0, 1, 7, { phase: 'first' }), read(2, 3, 7)], undefined],
+    ['keys are apart', [write(0, 1, 1, { key: 'a' }), read(2, 3, null, { key: 'b' })], undefined],
+    ['two cas cannot replace one value', [write(0, 1, 1), operation('cas', 2, 5, { old: 1, value: 2 }),
+      operation('cas', 3, 4, { old: 1, value: 3 })], 'not linearizable'],
+    ['a chain of unanswered cas explains a read', [write(0, 1, 1, UNKNOWN),
+      operation('cas', 2, 3, { old: 1, value: 2, ...UNKNOWN }), read(4, 5, 2)], undefined],
+  ])('%s', (_, history, kind) => {
+    expect(findNonLinearizable(history, 'register')?.kind).toBe(kind);
+  });
+
+  it('shows only the operations that contradict each other', () => {
+    const history = Array.from({ length: 300 }, (_, index) => index * 10)
+      .flatMap((at) => [write(at, at + 1, at), read(at + 2, at + 3, at === 2000 ? 1980 : at, { target: 'n2' })]);
+    const anomaly = findNonLinearizable(history, 'register')!;
+    expect(anomalyLines({ ...anomaly, faults: [{ text: 'a partition', from: 1985, until: 2010 }] }, String)).toEqual([
+      '1980 – 1981  client 1  write 1980',
+      '1985 – 2010  fault     a partition',
+      '1990 – 1991  client 1  write 1990',
+      '2002 – 2003  client 1  read → 1980 @n2  ← impossible',
+    ]);
+  });
+
+  it('says so when it runs out of steps', () => {
+    const writes = Array.from({ length: 14 }, (_, value) => write(0, 1, value));
+    const history = [...writes, read(2, 3, 0), read(4, 5, 1)];
+    const kindOf = (model: KnownType | Model<Json>) => findNonLinearizable(history, model, { stepsMax: 10_000 })?.kind;
+    expect([kindOf('register'), kindOf(MODELS.register)]).toEqual(['not linearizable', 'undecided']);
+  });
+});
+
+/** The same data types, written once more as users' models. */
+const MODELS: Readonly<Record<KnownType, Model<Json>>> = {
+  register: { initial: null, step(state, { type, value = null, old }) {
+    if (type === 'read') return { state, result: state };
+    return type === 'write' ? { state: value } : { state: state === old ? value : state, result: state === old };
+  } },
+  list: { initial: [], step: (state, { type, value = null }) =>
+    (type === 'read' ? { state, result: state } : { state: [...state as Json[], value] }) },
+  set: { initial: [], step: (state, { type, value }) =>
+    (type === 'read' ? { state, result: state }
+      : { state: [...new Set([...state as number[], value as number])].sort() }) },
+  counter: { initial: 0, step: (state, { type }) =>
+    (type === 'read' ? { state, result: state } : { state: (state as number) + 1 }) },
+};
+
+const transition = (model: Model<Json>, state: Json, each: ClientOperation) =>
+  model.step(state, each) as { state: Json; result?: Json };
+
+const countOfRarer = (verdicts: readonly boolean[]): number =>
+  Math.min(...[true, false].map((kind) => verdicts.filter((each) => each === kind).length));
+
+/** Tries every order, straight from the definition. */
+function hasOrder(left: readonly ClientOperation[], model: Model<Json>, state = model.initial): boolean {
+  const due = left.filter(({ outcome }) => outcome === 'ok');
+  return due.length === 0 || left.some((each) => {
+    if (each.outcome === 'failed' || due.some(({ end }) => end < each.start)) return false;
+    const { state: next, result } = transition(model, state, each);
+    return (each.outcome !== 'ok' || JSON.stringify(result) === JSON.stringify(each.result))
+      && hasOrder(left.filter((other) => other !== each), model, next);
+  });
+}
+
+/** Operations take effect in their order, at times that are nearly in that order. Values repeat. */
+function drawnHistory(type: KnownType, draws: RandomStream): ClientOperation[] {
+  const changes = { register: ['write', 'cas'], list: ['append'], set: ['add'], counter: ['increment'] }[type];
+  let state = MODELS[type].initial;
+  return Array.from({ length: 3 + draws.below(5) }, (_, index) => {
+    const start = index + draws.below(6);
+    const each = operation(draws.chance(1, 2) ? 'read' : changes[draws.below(changes.length)]!, start,
+      start + draws.below(4), { value: draws.below(3), old: draws.below(3),
+        outcome: (['ok', 'ok', 'ok', 'ok', 'unknown', 'unknown', 'failed'] as const)[draws.below(7)]! });
+    const { state: next, result } = transition(MODELS[type], state, each);
+    if (each.outcome === 'ok' || draws.chance(1, 2)) state = next;
+    return each.outcome === 'ok' && result !== undefined ? { ...each, result } : each;
+  });
+}
+
+it.each(Object.keys(MODELS) as KnownType[])('the search agrees with trying every order: %s', (type) => {
+  const draws = new RandomStream(1, type);
+  const verdicts = Array.from({ length: 500 }, () => {
+    const history = drawnHistory(type, draws);
+    const isLinearizable = hasOrder(history, MODELS[type]);
+    const found = [type, MODELS[type]].map((model) => findNonLinearizable(history, model) === undefined);
+    if (found.includes(!isLinearizable)) throw new Error(`${found.join()} for ${JSON.stringify(history)}`);
+    return isLinearizable;
+  });
+  expect(countOfRarer(verdicts)).toBeGreaterThan(50);
+});
+
+it('a register whose writes all differ gets the same verdicts as by trying every order', () => {
+  const draws = new RandomStream(1, 'unique');
+  const verdicts = Array.from({ length: 3000 }, () => {
+    const written: Json[] = [null];
+    const recent = (): Json => written.at(-1 - Math.max(0, draws.below(8) - 5)) ?? (draws.chance(1, 2) ? 2 : null);
+    const history = Array.from({ length: 3 + draws.below(5) }, (_, index) => {
+      const [type, start] = [['read', 'write', 'cas'][draws.below(3)]!, index + draws.below(4)];
+      const more = type === 'read' ? { result: recent() }
+        : { value: index, ...(type === 'cas' ? { old: recent(), result: true } : {}) };
+      if (type !== 'read') written.push(index);
+      return operation(type, start, start + draws.below(4), { ...more, ...(draws.chance(1, 3) ? UNKNOWN : {}) });
+    });
+    const isLinearizable = hasOrder(history, MODELS.register);
+    if ((findNonLinearizable(history, 'register') === undefined) !== isLinearizable) {
+      throw new Error(`not ${isLinearizable} for ${JSON.stringify(history)}`);
+    }
+    return isLinearizable;
+  });
+  expect(countOfRarer(verdicts)).toBeGreaterThan(500);
+});
+
+it('refuses a model whose state is not JSON, or whose read changes it', () => {
+  const history = [write(0, 1, 1), read(2, 3, 1)];
+  expect(() => findNonLinearizable(history, { initial: new Set(), step: (state) => ({ state }) })).toThrow('not a Set');
+  expect(() => findNonLinearizable(history, { initial: 0, step: (state) => ({ state: Number(state) + 1 }) }))
+    .toThrow('read must leave the state');
+});
+
+describe('lost writes', () => {
+  const increment = (start: number, more: More = {}) => operation('increment', start, start + 1, more);
+  it.each([
+    ['an unanswered write may be there or not', [add(0, 1, 1, UNKNOWN), add(0, 1, 2, UNKNOWN), read(2, 3, [2], FINAL)],
+      undefined],
+    ['a read before the end may lag', [add(0, 1, 1), read(2, 3, []), read(4, 5, [1], FINAL)], undefined],
+    ['no final read may', [add(0, 1, 1), read(2, 3, [1], FINAL), read(4, 5, [], FINAL)], 'lost write'],
+    ['what was there at first stays', [read(0, 1, [9], { phase: 'first' }), read(4, 5, [], FINAL)], 'lost write'],
+    ['twice', [add(0, 1, 1, UNKNOWN), read(2, 3, [1, 1])], 'duplicated write'],
+    ['of nobody', [add(0, 1, 1), read(2, 3, [1, 'x'], FINAL)], 'unwritten value'],
+    ['after a failure', [add(0, 1, 1, FAILED), read(2, 3, [1], FINAL)], 'failed write was read'],
+    ['a counter in its bounds', [increment(0), increment(0, UNKNOWN), read(2, 3, 2, FINAL)], undefined],
+    ['below them', [increment(0), increment(0), read(2, 3, 1, FINAL)], 'lost write'],
+    ['above them', [increment(0), increment(0, FAILED), read(2, 3, 2, FINAL)], 'duplicated write'],
+  ])('%s', (_, history, kind) => {
+    expect(findLostWrites(history)?.kind).toBe(kind);
+  });
+});
+
+it('a sum is that of the first read, or the given one', () => {
+  const history = [read(0, 1, { a: 0.1, b: 0.2 }), operation('transfer', 2, 3, { from: 'a', to: 'b', amount: 1 }),
+    read(4, 5, [0.3, 0])];
+  expect(findChangedSum(history)).toBeUndefined();
+  expect(findChangedSum(history, 1)?.detail).toMatch(/^a read found 0\.3 in all, not 1/);
+  expect(textsOf(findChangedSum([...history.slice(0, 2), read(4, 5, [1, 2])])))
+    .toEqual(['read → {"a": 0.1, "b": 0.2}', 'transfer 1 from a to b', 'read → [1, 2]']);
+});
+
+const historyOf = (data: ClientHistory['data'], operations: ClientOperation[]): ClientHistory =>
+  ({ data, name: 'store', keys: ['k'], roundNs: 10, timeoutNs: 30,
+    operations: operations.map((each) => ({ ...each, key: 'k' })) });
+
+it('a workload that did not come to its end does not hold', () => {
+  const history = { ...historyOf('register', [write(0, 1, 1)]), unfinished: 'no final read: nobody answered' };
+  expect(judgeClientHistory(history, { check: 'linearizable' })).toMatchObject({ kind: 'no final read' });
+});
+
+it('availability counts each round that a client waited in vain', () => {
+  const { requests, sentAt } = loadOf(historyOf('register', [write(0, 30, 1, { ...UNKNOWN, reason: 'late' }),
+    operation('cas', 5, 2005, { ...FAILED, reason: 'declined' }), read(3000, 3001, 1, FINAL)]));
+  expect([requests, sentAt]).toEqual([[-1, 2, -1, -1], [0, 5, 10, 20]]);
+});
+
+it('Elle gets transactions on an empty register, and a new process after an unanswered one', () => {
+  const elle = elleHistoryOf(historyOf('register', [read(0, 1, 7, { phase: 'first' }), write(2, 3, 8, UNKNOWN),
+    operation('cas', 4, 5, { old: 8, value: 9 })]));
+  expect(elle).toEqual({ options: '--model rw-register', entries: ([
+    ['invoke', 0, [['r', 'k', null]]], ['ok', 0, [['r', 'k', null]]],
+    ['invoke', 0, [['w', 'k', 8]]], ['info', 0, [['w', 'k', 8]]],
+    ['invoke', 1, [['r', 'k', null], ['w', 'k', 9]]], ['ok', 1, [['r', 'k', 8], ['w', 'k', 9]]],
+  ] as const).map(([type, process, value], index) => ({ index, time: index, type, process, f: 'txn', value })) });
+});
