@@ -26,6 +26,8 @@ const MEDIA = 'application/vnd.oci.image';
 
 const run = (program, words) => execFileSync(program, words, { encoding: 'utf8', stdio: ['ignore', 'pipe', 2] });
 const sha256 = (data) => createHash('sha256').update(data).digest('hex');
+const installConda = (folder, ...words) =>
+  run('micromamba', ['create', '--quiet', '--yes', '--prefix', folder, '--channel', 'conda-forge', ...words]);
 const sourceOf = (file) => fs.readFileSync(join(HERE, 'files', file), 'utf8');
 
 /** The image's folder, and what an image on top of it needs to know. */
@@ -57,8 +59,7 @@ function build(name, below, work) {
   const packages = closureOf(recipe.debian ?? [], without);
   unpackPackages(packages, root, join(CACHE, 'debian'));
   if (recipe.conda) {
-    run('micromamba', ['create', '--quiet', '--yes', '--always-copy', '--prefix', join(root, 'opt/conda'),
-      '--relocate-prefix', '/opt/conda', '--channel', 'conda-forge', ...recipe.conda]);
+    installConda(join(root, 'opt/conda'), '--always-copy', '--relocate-prefix', '/opt/conda', ...recipe.conda);
   }
   for (const path of UNUSED) fs.rmSync(join(root, path), { recursive: true, force: true });
   addFiles(recipe, root, work);
@@ -100,6 +101,7 @@ function addFiles(recipe, root, work) {
   for (const [path, file] of Object.entries(compiled)) {
     const source = join(HERE, 'files', file);
     if (path.endsWith('.node')) run('gcc', ['-shared', '-fPIC', source, '-o', place(path)]);
+    else if (file.endsWith('.go')) compileGo(source, place(path), work);
     else compileForMusl(source, place(path), work);
   }
   if (recipe.applets !== undefined) {
@@ -107,6 +109,13 @@ function addFiles(recipe, root, work) {
       if (!fs.existsSync(place(`/bin/${applet}`))) fs.symlinkSync('busybox', place(`/bin/${applet}`));
     }
   }
+}
+
+/** Links statically, as most images of Go services do. */
+function compileGo(source, target, work) {
+  installConda(join(work, 'go'), 'go-nocgo');
+  run('env', ['CGO_ENABLED=0', 'GOTOOLCHAIN=local', `GOCACHE=${join(work, 'go-cache')}`, join(work, 'go/bin/go'),
+    'build', '-trimpath', '-o', target, source]);
 }
 
 function compileForMusl(source, target, work) {

@@ -3,7 +3,7 @@
 //
 // from: the image below; debian, conda: packages; without: packages that are left out with all that only they need;
 // account: [name, id, home]; owned: folders of that account; links: targets by path; scripts: files of `files/` by
-// path; compiled: the same for C sources; appended: texts by path; config: as in the image specification.
+// path; compiled: the same for C and Go sources; appended: texts by path; config: as in the image specification.
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const names = (...list) => Object.fromEntries(list.map((name) => [name, {}]));
@@ -44,6 +44,8 @@ export const RECIPES = {
     account: ['postgres', 999, '/var/lib/postgresql'],
     owned: ['/var/lib/postgresql', '/var/lib/postgresql/data', '/run/postgresql'],
     folders: ['/docker-entrypoint-initdb.d'], scripts: { '/usr/local/bin/docker-entrypoint.sh': 'postgres.sh' },
+    // Without it, initdb compares every time zone with the system's.
+    links: { '/etc/localtime': '/usr/share/zoneinfo/Etc/UTC' },
     // The official image listens everywhere; the compiler for queries is left out.
     appended: { '/usr/share/postgresql/15/postgresql.conf.sample': 'listen_addresses = \'*\'\njit = off\n' },
     config: { Entrypoint: ['docker-entrypoint.sh'], Cmd: ['postgres'], StopSignal: 'SIGINT',
@@ -74,7 +76,7 @@ export const RECIPES = {
     config: { Cmd: ['python3'] },
   },
   mariadb: {
-    from: 'base', debian: ['mariadb-server'], account: ['mysql', 999, '/var/lib/mysql'],
+    from: 'base', debian: ['mariadb-server', 'pwgen', 'tzdata'], account: ['mysql', 999, '/var/lib/mysql'],
     without: ['galera-4', 'gawk', 'iproute2', 'libdbi-perl', 'libconfig-inifiles-perl', 'lsof', 'procps', 'psmisc',
       'rsync', 'socat'],
     owned: ['/var/lib/mysql', '/run/mysqld'], folders: ['/docker-entrypoint-initdb.d'],
@@ -88,11 +90,19 @@ export const RECIPES = {
     from: 'base', conda: ['nodejs=22'], compiled: { '/opt/answer.node': 'answer-addon.c' },
     config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Cmd: ['node'] },
   },
+  'go-counter': {
+    from: 'busybox', compiled: { '/usr/local/bin/counter': 'counter.go' }, folders: ['/data'],
+    config: { Cmd: ['counter'], Volumes: names('/data'), ExposedPorts: names('80/tcp') },
+  },
   java: {
     from: 'base', debian: ['openjdk-17-jre-headless'], links: { '/usr/bin/java': `${JVM}/bin/java` },
     without: ['ca-certificates-java', 'libcups2', 'libfontconfig1', 'libfreetype6', 'libharfbuzz0b', 'libasound2',
       'util-linux', 'libnss3', 'libpcsclite1'],
     config: { Env: [`PATH=${PATH}`, `JAVA_HOME=${JVM}`], Cmd: ['java', '-version'] },
+  },
+  'java-counter': {
+    from: 'java', scripts: { '/opt/Counter.java': 'Counter.java' }, folders: ['/data'],
+    config: { Cmd: ['java', '/opt/Counter.java'], Volumes: names('/data'), ExposedPorts: names('80/tcp') },
   },
   zookeeper: {
     from: 'java', debian: ['libzookeeper-java'], account: ['zookeeper', 1000, '/data'], owned: ['/data', '/conf'],
@@ -106,7 +116,7 @@ export const RECIPES = {
       Volumes: names('/data/db'), ExposedPorts: names('27017/tcp') },
   },
   rabbitmq: {
-    from: 'base', debian: ['rabbitmq-server', 'amqp-tools'], without: ['python3', 'locales', 'socat', 'procps'],
+    from: 'python', debian: ['rabbitmq-server', 'python3-pika'], without: ['locales', 'socat', 'procps'],
     account: ['rabbitmq', 999, '/var/lib/rabbitmq'], owned: ['/var/lib/rabbitmq', '/var/log/rabbitmq', '/etc/rabbitmq'],
     appended: { '/etc/rabbitmq/rabbitmq.conf': 'loopback_users.guest = false\nlog.console = true\n' },
     config: { Env: [`PATH=/usr/lib/rabbitmq/bin:${PATH}`, 'HOME=/var/lib/rabbitmq', 'LANG=C.UTF-8'], User: 'rabbitmq',

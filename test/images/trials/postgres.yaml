@@ -8,7 +8,8 @@ vars:
 steps:
   - host1: docker network create -d overlay --attachable net
   - host1: docker run -d --name primary --restart always --network net test/postgres
-  - host3: docker run -d --name client --network net -e PGUSER=postgres test/postgres sleep infinity
+  - host3: docker run -d --name client --network net -e PGUSER=postgres -e PGCONNECT_TIMEOUT=3
+      test/postgres sleep infinity
   - host3: docker exec client pg_isready -h primary
     within: 60s
   # The start script does not sync its lines of pg_hba.conf.

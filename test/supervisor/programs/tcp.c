@@ -116,6 +116,7 @@ static void options(void) {
   SHOW(set(client, IPPROTO_TCP, TCP_KEEPCNT, 0));
   SHOW(set(client, IPPROTO_TCP, TCP_USER_TIMEOUT, 1500) + get(client, IPPROTO_TCP, TCP_USER_TIMEOUT));
   SHOW(get(client, SOL_SOCKET, SO_TYPE) * 100 + get(client, SOL_SOCKET, SO_PROTOCOL));
+  SHOW(get(client, SOL_SOCKET, SO_INCOMING_NAPI_ID));
   SHOW(set(client, SOL_SOCKET, SO_TYPE, 1));
   SHOW(set(client, IPPROTO_IPV6, IPV6_V6ONLY, 1));
   SHOW(setsockopt(client, SOL_SOCKET, SO_KEEPALIVE, "x", 1));

@@ -64,6 +64,7 @@ export const GENERAL_OPTIONS: Options = {
   40: kept('SO_RXQ_OVFL'),
   46: kept('SO_BUSY_POLL'),
   49: kept('SO_INCOMING_CPU', -1),
+  56: { get: () => 0 }, // SO_INCOMING_NAPI_ID, which a virtual interface lacks
   60: ABSENT, // SO_ZEROCOPY
 };
 
