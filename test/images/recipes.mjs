@@ -117,7 +117,8 @@ export const RECIPES = {
   },
   rabbitmq: {
     from: 'python', debian: ['rabbitmq-server', 'python3-pika'], without: ['locales', 'socat', 'procps'],
-    account: ['rabbitmq', 999, '/var/lib/rabbitmq'], owned: ['/var/lib/rabbitmq', '/var/log/rabbitmq', '/etc/rabbitmq'],
+    account: ['rabbitmq', 999, '/var/lib/rabbitmq'],
+    owned: ['/var/lib/rabbitmq', '/var/lib/rabbitmq/mnesia', '/var/log/rabbitmq', '/etc/rabbitmq'],
     appended: { '/etc/rabbitmq/rabbitmq.conf': 'loopback_users.guest = false\nlog.console = true\n' },
     config: { Env: [`PATH=/usr/lib/rabbitmq/bin:${PATH}`, 'HOME=/var/lib/rabbitmq', 'LANG=C.UTF-8'], User: 'rabbitmq',
       Cmd: ['rabbitmq-server'], Volumes: names('/var/lib/rabbitmq'), ExposedPorts: names('5672/tcp') },

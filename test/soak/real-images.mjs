@@ -1,8 +1,9 @@
 // Runs each scenario of test/images/trials twice, the second time beside busy loops, and compares the histories.
 //
-//   node test/soak/real-images.mjs [--once] [NAME…]
+//   node test/soak/real-images.mjs [--once] [--busy-loops N] [NAME…]
 //
-// A trial names its images `test/NAME`. They are made by test/images/make.mjs, and loaded.
+// There is one busy loop for each core unless N is given. A trial names its images `test/NAME`. They are made by
+// test/images/make.mjs, and loaded. A caveat fails a trial.
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -17,8 +18,11 @@ const TRIALS = join(ROOT, 'test/images/trials');
 const RUN_MS = 30 * 60_000;
 /** It ends by itself when this script has died. */
 const BUSY_LOOP = 'for (const parent = process.ppid; process.ppid === parent;);';
+const TICKS_PER_SECOND = 100;
 
-const { values: { once }, positionals } = parseArgs({ options: { once: { type: 'boolean' } }, allowPositionals: true });
+const { values: { once, 'busy-loops': busyLoops }, positionals } = parseArgs({ allowPositionals: true,
+  options: { once: { type: 'boolean' }, 'busy-loops': { type: 'string', default: `${availableParallelism()}` } } });
+if (!/^\d{1,3}$/.test(busyLoops)) throw new Error(`--busy-loops takes a number below 1000, not ${busyLoops}`);
 const names = positionals.length > 0 ? positionals
   : readdirSync(TRIALS).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
 const home = mkdtempSync(join(tmpdir(), 'netreel-trials-'));
@@ -37,12 +41,21 @@ function loadImages(file) {
   if (status !== 0) throw new Error(stderr);
 }
 
-function run(file, busyLoops) {
-  const loops = Array.from({ length: busyLoops },
+/** The CPU time of all children that have ended: fields 16 and 17 of proc_pid_stat(5). */
+function childrenCpuSeconds() {
+  const fields = readFileSync('/proc/self/stat', 'latin1').split(') ').at(-1).split(' ');
+  return (Number(fields[13]) + Number(fields[14])) / TICKS_PER_SECOND;
+}
+
+function run(file, loopCount) {
+  const loops = Array.from({ length: loopCount },
     () => spawn(process.execPath, ['-e', BUSY_LOOP], { stdio: 'ignore' }));
-  const { status, stdout, stderr } = netreel('run', file, '--json');
+  const before = childrenCpuSeconds();
+  const { status, stdout, stderr } = netreel('run', file, '--json', '--strict');
+  const cpuSeconds = childrenCpuSeconds() - before;
   for (const loop of loops) loop.kill();
-  return status === 0 ? JSON.parse(stdout.trim().split('\n').at(-1)) : { failure: stderr || `status ${status}` };
+  return status === 0 ? { ...JSON.parse(stdout.trim().split('\n').at(-1)), cpuSeconds }
+    : { failure: stderr || `status ${status}` };
 }
 
 let failures = 0;
@@ -50,12 +63,12 @@ for (const name of names) {
   const file = join(TRIALS, `${name}.yaml`);
   loadImages(file);
   const first = run(file, 0);
-  const second = once || first.failure ? first : run(file, availableParallelism());
+  const second = once || first.failure ? first : run(file, Number(busyLoops));
   const failure = first.failure ?? second.failure
     ?? (first.history === second.history ? undefined : `the histories differ: ${first.run} and ${second.run}`);
   if (failure !== undefined) failures++;
   process.stdout.write(failure !== undefined ? `✗ ${name}\n${failure}\n`
-    : `✓ ${name}  ${(first.virtualNs / 1e9).toFixed(0)} virtual s in ${(first.wallMs / 1000).toFixed(1)} s\n`);
+    : `✓ ${name}  ${(first.virtualNs / 1e9).toFixed(0)} virtual s in ${first.cpuSeconds.toFixed(0)} CPU s\n`);
 }
 if (failures === 0) rmSync(home, { recursive: true });
 else process.stdout.write(`${failures} of ${names.length} failed; NETREEL_HOME=${home} has their runs\n`);

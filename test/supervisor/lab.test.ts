@@ -50,6 +50,16 @@ it('lets others run while a thread spins on memory or on the clock, with the sam
   expect(again).toEqual(first);
 });
 
+it('lets others run while a thread spins and counts its rounds, with the same count each time', () => {
+  const [first, again] = [labWith(), labWith()].map((guests) => guests.run('/app/unruly poll'));
+  expect(first).toMatchObject({ exit: 0, stdout: expect.stringMatching(/^\d+ 1 1\n$/), stderr: '' });
+  expect(again).toEqual(first);
+});
+
+it('leaves a counter alone that ends its loop', () => {
+  expect(labWith().run('/app/unruly finite')).toMatchObject({ exit: 0, stdout: '20000000 0\n' });
+});
+
 it('ends a thread that never makes a call, and ends it at the same call in a re-execution', () => {
   const recorded = labWith({ runtimes: [supervisorRuntime({ cutOffs: new CutOffs(), computedMs: 40 })] });
   expect(recorded.run('/app/unruly count').exit).toBe(152);

@@ -25,6 +25,8 @@ steps:
     within: 60s
   - host2: docker exec zoo2 zookeeper client -server zoo1 set /owner bob
     within: 60s
+  # ZooKeeper does not sync its first snapshot, and refuses to start from a log without one.
+  - host3: docker exec zoo3 sync
   - fault: { power-loss: host3, for: 1s }
   - lift: split
   - host2: echo srvr | docker exec -i box nc -w 2 zoo3 2181

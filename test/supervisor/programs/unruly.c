@@ -50,6 +50,23 @@ static void spin(void) {
   printf("%ld\n", nanoseconds(CLOCK_MONOTONIC));
 }
 
+static void pollAndCount(void) {
+  static long polls, budget;
+  static int pairs;
+  pthread_t thread;
+  pthread_create(&thread, NULL, raiseFlag, NULL);
+  while (!flag) __sync_add_and_fetch(&polls, 1), __sync_add_and_fetch(&pairs, 2), __sync_sub_and_fetch(&budget, 3);
+  printf("%ld %d %d\n", polls, pairs == (int) (2 * polls), budget == -3 * polls);
+}
+
+// Loops that only their own counter in memory ends: by a comparison, and by the flags of a subtraction.
+static void countToEnd(void) {
+  static long up, down = 20000000;
+  asm volatile("1: lock incq %0; cmpq $20000000, %0; jne 1b" : "+m"(up));
+  asm volatile("1: lock decq %0; nop; jnz 1b" : "+m"(down));
+  printf("%ld %ld\n", up, down);
+}
+
 static void tick(void) {
   for (;; sleep(1)) dprintf(1, "%ld %ld\n", time(NULL), nanoseconds(CLOCK_MONOTONIC) / 1000000000);
 }
@@ -64,6 +81,8 @@ static void escape(void) {
 int main(int argc, char **argv) {
   if (strcmp(argv[1], "chance") == 0) chance();
   if (strcmp(argv[1], "spin") == 0) spin();
+  if (strcmp(argv[1], "poll") == 0) pollAndCount();
+  if (strcmp(argv[1], "finite") == 0) countToEnd();
   if (strcmp(argv[1], "tick") == 0) tick();
   if (strcmp(argv[1], "escape") == 0) escape();
   if (strcmp(argv[1], "count") == 0) for (;;) flag++;

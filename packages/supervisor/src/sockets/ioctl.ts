@@ -7,7 +7,7 @@ import type { Result, Thread } from '../contract.js';
 import { encodeAddress } from './address.js';
 import { hardwareType, interfaceFlags, macBytes } from './interfaces.js';
 
-const REQUEST = { OUTQ: 0x5411, ATMARK: 0x8905, GIFNAME: 0x8910, GIFCONF: 0x8912 } as const;
+const REQUEST = { OUTQ: 0x5411, ATMARK: 0x8905, GIFNAME: 0x8910, GIFCONF: 0x8912, ETHTOOL: 0x8946 } as const;
 /** The requests of sockets have this type. Those of other types, such as TCGETS, fail with ENOTTY. */
 const SOCKET_TYPE = 0x89;
 /** IFNAMSIZ, and the size of `struct ifreq`. */
@@ -37,6 +37,8 @@ export function socketIoctl(thread: Thread, socket: SocketDescription, request: 
       return void memory.writeInt(at, socket instanceof TcpDescription ? socket.info()?.unacknowledgedBytes ?? 0 : 0);
     case REQUEST.ATMARK: return socket.type === 'stream' ? void memory.writeInt(at, 0) : 'ENOTTY';
     case REQUEST.GIFCONF: return void listAddresses(thread, at);
+    // So answers a driver without statistics or settings, and programs such as MongoDB then do without them.
+    case REQUEST.ETHTOOL: return 'ENOTSUP';
     case REQUEST.GIFNAME: {
       const number = memory.readInt(at + NAME_BYTES);
       const link = net.links().find((each) => linkNumber(each) === number);
