@@ -10,7 +10,7 @@ files:
     from concurrent.futures import ThreadPoolExecutor
     from pymongo import MongoClient
     action, *members = sys.argv[1:]
-    client = MongoClient(members, w='majority', directConnection=len(members) == 1, serverSelectionTimeoutMS=60_000)
+    client = MongoClient(members, w='majority', directConnection=len(members) == 1, connectTimeoutMS=2000)
     orders = client.shop.orders
     if action == 'initiate':
         client.admin.command('replSetInitiate', {'_id': 'lab', 'settings': {'electionTimeoutMillis': 3000},

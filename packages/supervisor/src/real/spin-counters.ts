@@ -19,15 +19,15 @@ interface Counter {
 }
 
 const COUNTERS_MAX = 16;
-/** The chosen round lies further ahead than a processor gets before the first look. */
-const ROUNDS = { period: 32, chosen: 1n << 30n } as const;
+/** Rounds are numbered modulo 2^32. The chosen one lies further from 0 than a processor gets before a look. */
+const ROUNDS = { bits: 32, chosen: 1n << 30n } as const;
 /** Offsets in `struct user`. */
 const DEBUG_REGISTER = { address: 848, status: 896, control: 904 } as const;
 /** The first breakpoint, for reads and writes of 4 or 8 bytes. */
 const WATCH = { 32: 0xf_0001, 64: 0xb_0001 } as const;
 
-// These match the first bytes of an instruction, in hexadecimal. The second digit of a ModRM byte and the lowest two bits
-// of its first choose among the operations of one opcode.
+// These match the first bytes of an instruction, in hexadecimal. Bits 3 to 5 of the ModRM byte choose among the
+// operations of one opcode.
 /** ADD, SUB, INC and DEC of 32 or 64 bits in memory, with LOCK or in thread-local storage. */
 const ADDITION = /^(?:f0|64)?(?:4(.))?(?:01|29|8[13](?:[048][0-7]|[26a][89a-f])|ff[048].)/;
 /** Conditional jumps, moves and sets, ADC, SBB, rotations through the carry, and the rare rest. */
@@ -53,9 +53,11 @@ Departure | undefined {
     counters.push(counter);
   }
   // A counter of 32 bits may have wrapped, and then tells the round only if it goes through all values.
-  const reference = counters.find(({ bits }) => bits === 64) ?? counters.find(({ increment }) => increment ** 2n === 1n);
+  const reference = counters.find(({ bits }) => bits === 64)
+    ?? counters.find(({ increment }) => increment === 1n || increment === -1n);
   if (reference === undefined) return 'computes';
-  const rounds = BigInt.asUintN(ROUNDS.period, ROUNDS.chosen - roundOf(valueOf(thread, reference), reference.increment));
+  const present = roundOf(valueOf(thread, reference), reference.increment);
+  const rounds = BigInt.asUintN(ROUNDS.bits, ROUNDS.chosen - present);
   for (const counter of counters) {
     const bytes = Buffer.alloc(8);
     bytes.writeBigInt64LE(BigInt.asIntN(64, valueOf(thread, counter) + rounds * counter.increment));

@@ -5,7 +5,7 @@ import type { Blocking, CallTable, Result, Thread } from '../contract.js';
 import { encodeAddress, putAddress, readAddress } from './address.js';
 import { andThen, callerOf, retried, socketOf } from './calling.js';
 import { SOCKET_FLAGS, addSocket } from './create.js';
-import { inheritOptions } from './options/kept.js';
+import { inheritOptions, keptOption } from './options/kept.js';
 
 const SHUTDOWNS = ['read', 'write', 'both'] as const;
 
@@ -14,7 +14,10 @@ export const CONNECTION_CALLS: CallTable = {
   bind(thread) {
     const socket = socketOf(thread);
     const address = readAddress(thread, socket.family, thread.long(1), thread.int(2));
-    return address === undefined ? 'EAFNOSUPPORT' : socket.bind(address, callerOf(thread));
+    const error = address === undefined ? 'EAFNOSUPPORT' : socket.bind(address, callerOf(thread));
+    // MariaDB always sets this option, which matters only for an address that the container lacks.
+    if (error === 'EADDRNOTAVAIL' && keptOption(socket, 'IP_FREEBIND') !== 0) thread.unsupported('IP_FREEBIND');
+    return error;
   },
   // A negative backlog counts as the largest.
   listen: (thread) => socketOf(thread).listen(thread.int(1) >>> 0, thread.sys),

@@ -36,7 +36,7 @@ export const IP_OPTIONS: Options = {
   12: kept('IP_RECVTTL'),
   13: ABSENT, // IP_RECVTOS
   14: MTU,
-  15: ignored('IP_FREEBIND'),
+  15: kept('IP_FREEBIND'),
   19: ignored('IP_TRANSPARENT'),
   24: kept('IP_BIND_ADDRESS_NO_PORT'),
   32: { get: () => 0, set(_socket, value, { sys }) {

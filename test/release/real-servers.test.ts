@@ -1,0 +1,13 @@
+// The cheapest trials of real servers. `node test/soak/real-images.mjs` runs all of them.
+
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+
+const SOAK = join(__dirname, '../soak/real-images.mjs');
+
+test.each(['redis', 'etcd'])('real %s works across hosts under loss, twice with one history', async (name) => {
+  const { stdout } = await promisify(execFile)(process.execPath, [SOAK, '--busy-loops', '0', name],
+    { env: process.env });
+  expect(stdout).toMatch(`✓ ${name} `);
+});
