@@ -6,7 +6,7 @@ import type { Placed } from '../lab-fold.js';
 
 /** Without an end, these are the conditions in which a lab works: they keep nobody from reaching a server. */
 const BEARABLE: ReadonlySet<string> =
-  new Set(['delay', 'duplicate', 'reorder', 'bandwidth', 'clock', 'date', 'slow']);
+  new Set(['delay', 'duplicate', 'reorder', 'bandwidth', 'clock', 'date', 'slice', 'join', 'slow']);
 
 export class Disturbances {
   private firstAt = NEVER;
@@ -19,9 +19,9 @@ export class Disturbances {
     const event = body as HostEvent;
     if (event.type === 'FaultAdded') {
       const { id, until, effect } = event.rule as unknown as FaultRule;
-      if (until === NEVER && BEARABLE.has(effect.kind)) return;
-      const isOneKill = effect.kind === 'container' && effect.action === 'kill' && effect.everyNs === 0;
-      if (until !== NEVER || !isOneKill) this.ends.set(id, until);
+      if (until === NEVER && BEARABLE.has(effect.kind === 'stream' ? effect.action : effect.kind)) return;
+      const strikesOnce = effect.kind === 'container' && effect.action !== 'pause' && effect.everyNs === 0;
+      if (until !== NEVER || !strikesOnce) this.ends.set(id, until);
       this.happened(at);
     } else if (event.type === 'FaultRemoved') {
       this.ends.delete(event.id);
