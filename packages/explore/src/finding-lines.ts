@@ -39,7 +39,8 @@ export function scheduleLines({ meanwhile }: Trial): string[] {
     const [[what, value] = ['', '']] = Object.entries(rest);
     const [undo] = undoOf(step);
     const remark = title ?? (undo && `undone at ${String(undo['at'])}`);
-    return `at ${String(at).padEnd(6)} ${what}: ${unquoted(value)}${remark === undefined ? '' : `   # ${String(remark)}`}`;
+    const line = `at ${String(at).padEnd(6)} ${what}: ${unquoted(value)}`;
+    return remark === undefined ? line : `${line}   # ${String(remark)}`;
   });
 }
 

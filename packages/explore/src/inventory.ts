@@ -37,7 +37,8 @@ export function inventoryOf(fold: LabFold): Inventory {
     // A task that has ended was replaced.
     residents: rows.filter(({ row }) => row.binding === 'open' || row.status === 'running').map(({ host, row }) => ({
       host, reference: referenceOf(row), names: [row.name, ...serviceNamesOf(row.spec.labels)], labels: row.spec.labels,
-      isRunning: row.status === 'running' || row.status === 'restarting', isRemovedAtExit: row.spec.host.autoRemove })) };
+      isRunning: row.status === 'running' || row.status === 'restarting',
+      isRemovedAtExit: row.spec.host.autoRemove })) };
 }
 
 /** The name of a container in a fault. For a task it is its slot, which outlasts it. */
@@ -47,14 +48,15 @@ export function referenceOf({ name, spec }: Container): string {
 
 /** The cluster with all of the inventory that it lacks. */
 export function withInventory(cluster: Cluster, { containers, services }: Inventory): Cluster {
-  const merged = (written: readonly Subject[], found: readonly Subject[], keyOf: (each: Subject) => string): Subject[] => {
-    const byKey = new Map(found.map((each) => [keyOf(each), each]));
-    const known = new Set(written.map(keyOf));
-    return [...found.filter((each) => !known.has(keyOf(each))),
-      ...written.map((each) => ({ ...byKey.get(keyOf(each)), ...each }))];
-  };
   return { ...cluster, containers: merged(cluster.containers, containers, ({ host, name }) => `${host}/${name}`),
     services: merged(cluster.services, services, ({ name }) => name) };
+}
+
+function merged(written: readonly Subject[], found: readonly Subject[], keyOf: (each: Subject) => string): Subject[] {
+  const byKey = new Map(found.map((each) => [keyOf(each), each]));
+  const known = new Set(written.map(keyOf));
+  return [...found.filter((each) => !known.has(keyOf(each))),
+    ...written.map((each) => ({ ...byKey.get(keyOf(each)), ...each }))];
 }
 
 interface ServiceSpec {

@@ -6,7 +6,7 @@ import { MINUTE, hasRealImages } from '@netreel/sim';
 import type { Budget, Moment } from '@netreel/world';
 import { applicationBudget } from './application-budget.js';
 import type { RunOptions, ScheduleRunner } from './schedule-runner.js';
-import type { Verdict } from './verdict.js';
+import { type Failure, type Verdict, isTimedOut } from './verdict.js';
 
 export interface Preparation {
   readonly budget: Budget;
@@ -58,11 +58,14 @@ export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bu
     graceNs: stated.quiet === undefined && span.wait !== undefined ? GRACE_NS : 0 };
 }
 
-/** What programs do wrong without any fault is a finding. Any other failure means that the scenario is not right yet. */
+/** What programs do wrong without any fault is a finding. Any other failure is a mistake in the scenario. */
 function passed(verdict: Verdict | undefined, name: string): Verdict {
-  if (verdict === undefined) throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
-  const failure = verdict.failures.find(({ check, isFinal }) =>
-    check !== 'no-crashes' && (isFinal === true || verdict.ranPrograms !== true));
+  if (verdict === undefined) {
+    throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
+  }
+  const isFinding = ({ check, isStep, isFinal }: Failure): boolean =>
+    isFinal !== true && (isStep === true || check === 'no-crashes' || verdict.ranPrograms === true);
+  const failure = verdict.failures.find((each) => isTimedOut(verdict) || !isFinding(each));
   if (failure === undefined) return verdict;
   throw new UserError(EXIT.failed, `${name} fails without any fault: ${failure.check}: ${failure.detail}`);
 }

@@ -1,7 +1,6 @@
 // Which containers and hosts a search may hit. It spares what judges the run, and what could not come back.
 
-import type { ScenarioSource } from '@netreel/scenario';
-import { didYouMean } from '@netreel/scenario';
+import { type ScenarioSource, didYouMean } from '@netreel/scenario';
 import type { CommandStep, Step } from '@netreel/world';
 import type { Resident } from './inventory.js';
 
@@ -46,8 +45,8 @@ export function chooseTargets(source: ScenarioSource, steps: readonly Step[], re
   const left = residents.filter((each) => !spared.has(each));
   const read = named !== undefined ? [] : left.filter((each) => commands.some((step) => addresses(step, 'logs', each)));
   if (read.length < left.length) for (const each of read) spared.set(each, 'a step reads its log');
-  return { targets: left.filter((each) => !spared.has(each)), spared,
-    sparedHosts: new Set([...[...spared.keys()].map(({ host }) => host), ...commands.filter(lasts).map(({ host }) => host)]) };
+  const sparedHosts = new Set([...spared.keys(), ...commands.filter(lasts)].map(({ host }) => host));
+  return { targets: left.filter((each) => !spared.has(each)), spared, sparedHosts };
 }
 
 /** `name` is a container, a service, a task's slot, or a label as `KEY=VALUE`. */

@@ -102,7 +102,9 @@ export class Triage {
   private async explain({ schedules, verdict }: Outcome): Promise<void> {
     const { seed, alone, together } = schedules.at(-1)!;
     const isOpen = (failure: Failure): boolean => this.isOpen(failure);
-    for (const failure of verdict.failures) if (!isOpen(failure)) await this.explainAgain(together ?? alone, failure, seed);
+    for (const failure of verdict.failures.filter((each) => !isOpen(each))) {
+      await this.explainAgain(together ?? alone, failure, seed);
+    }
     if (verdict.failures.some(isOpen)) {
       const seen = await this.explainTrial(alone, seed, together === undefined ? verdict : undefined);
       const isLeft = verdict.failures.some((each) => isOpen(each) && !seen.some((other) => isSame(each, other)));
@@ -138,15 +140,16 @@ export class Triage {
   }
 
   /**
-   * A reported symptom has another cause if the run still has it without the faults of the known ones. An assertion or a
-   * crash names its own cause, so only steps and workloads are looked at.
+   * A reported symptom has another cause if the run still has it without the faults of the known ones. An assertion
+   * or a crash names its own cause, so only steps and workloads are looked at.
    */
   private async explainAgain(trial: Trial, failure: Failure, run: number): Promise<void> {
     const targets = this.budget?.application?.targets;
     if (targets === undefined || failure.isStep !== true || this.options.asFound === true || this.isStopped()) return;
     const rolesOn = (host: string): string[] | undefined => (trial.hosts.includes(host)
       ? targets.filter((each) => each.host === host).map(({ name }) => roleOf(name)) : undefined);
-    const causes = (steps: readonly WrittenStep[]): string[] => this.drawnOf(steps).flatMap((step) => causesOf(step, rolesOn));
+    const causes = (steps: readonly WrittenStep[]): string[] =>
+      this.drawnOf(steps).flatMap((step) => causesOf(step, rolesOn));
     const known = this.findings.filter((each) => isSame(each.failure, failure) && each.causes.length === 0)
       .map((each) => causes(each.trial.meanwhile));
     if (known.length >= CAUSES_MAX || known.some(({ length }) => length === 0)) return;
@@ -170,13 +173,14 @@ export class Triage {
   }
 
   private async investigate(failing: Trial, failure: Failure, run: number, isAnotherCause = false): Promise<void> {
-    const shrinker = new Shrinker(this.runner, failure,
-      { isInterrupted: () => this.isStopped(), shrinking: (...progress) => this.host.shrinking(...progress) }, this.budget);
+    const shrinker = new Shrinker(this.runner, failure, { isInterrupted: () => this.isStopped(),
+      shrinking: (...progress) => this.host.shrinking(...progress) }, this.budget);
     const trial = await shrinker.attribute(failing);
     const { bugs } = trial;
     // An interrupted attribution has not ruled out all innocent bugs.
     if (bugs.length > 0 && this.isStopped()) return;
-    if (!isAnotherCause && this.isReported(failure) && (bugs.length === 0 || !await shrinker.isRepeatable(trial))) return;
+    const isRepeat = !isAnotherCause && this.isReported(failure);
+    if (isRepeat && (bugs.length === 0 || !await shrinker.isRepeatable(trial))) return;
     const suspect = { failure, run, trial, shrinker };
     if (bugs.length < 2 || this.combinations.has(bugs.join())) await this.report(suspect);
     else this.combinations.set(bugs.join(), suspect);
@@ -232,7 +236,8 @@ export class Triage {
 
   /** Whether a failure needs explaining. A known bug may have the same symptom as a reported failure of a check. */
   private isOpen(failure: Failure): boolean {
-    const mayBeKnownBug = this.bugs.length > 0 && failure.isStep !== true && this.budget?.application?.hasPrograms !== true;
+    const mayBeKnownBug = this.bugs.length > 0 && failure.isStep !== true
+      && this.budget?.application?.hasPrograms !== true;
     return !isSame(failure, TIMED_OUT) && (!this.isReported(failure) || mayBeKnownBug);
   }
 

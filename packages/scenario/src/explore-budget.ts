@@ -25,7 +25,8 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
   explore.hosts?.forEach((name, place) => checkHost(source, ['explore', 'hosts', place], name, hosts));
   const kinds = explore.kinds?.map((name) => PATTERNS.find((pattern) => pattern.name === name)!) ?? FAULT_PATTERNS;
   if (kinds.length > 0 && kinds.every((kind) => 'draw' in kind) && kindsFor(kinds, hosts.length).length === 0) {
-    throw source.error(['explore', 'kinds'], `${explore.kinds!.join(', ')}: needs two hosts, and this scenario has one`);
+    const names = kinds.map(({ name }) => name).join(', ');
+    throw source.error(['explore', 'kinds'], `${names}: needs two hosts, and this scenario has one`);
   }
   const drawStep = (step: WrittenStep, stream: RandomStream): WrittenStep =>
     withDraws(step, stream, hosts) as WrittenStep;

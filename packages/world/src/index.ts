@@ -20,7 +20,8 @@ export type { AlwaysCheck, CheckStep, CommandStep, Expectation, FaultStep, Gathe
   WorkloadCheck } from './scenario/spec.js';
 export { LiveOperator } from './live-operator.js';
 export type { Heard } from './live-operator.js';
-export { asWritten, bare, endOf, inOrderOfTime, isSeed, momentOf, pinned, shifted, undoOf } from './search/happening.js';
+export { asWritten, bare, endOf, inOrderOfTime, isSeed, momentOf, pinned, shifted,
+  undoOf } from './search/happening.js';
 export type { Trial, WrittenStep } from './search/happening.js';
 export { drawSchedule, scheduleOf } from './search/draw.js';
 export { type Budget, type Plan, drawPlan, mutatePlan } from './search/plan.js';

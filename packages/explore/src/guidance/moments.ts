@@ -27,7 +27,8 @@ export class MomentProbe {
     const calls = kind === 'file' ? { calls: this.counted(container, at) } : {};
     const kept = this.byLabel.get(label) ?? [];
     if (kept.length === 0 && this.byLabel.size >= LABELS_MAX) return;
-    kept.push({ kind, label, container, at, text: `${VERBS[kind]} ${kind === 'file' ? start : `"${start}"`}`, ...calls });
+    const text = `${VERBS[kind]} ${kind === 'file' ? start : `"${start}"`}`;
+    kept.push({ kind, label, container, at, text, ...calls });
     this.byLabel.set(label, kept.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, MOMENTS_PER_LABEL));
   }
 

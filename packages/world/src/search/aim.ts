@@ -62,7 +62,8 @@ export function aimedAgain(step: WrittenStep, moment: Moment, budget: Budget): W
 }
 
 /** The label of the moment that a step is aimed at, if it is. */
-export const labelOf = (step: WrittenStep): string | undefined => (step['aim'] as { label?: string } | undefined)?.label;
+export const labelOf = (step: WrittenStep): string | undefined =>
+  (step['aim'] as { label?: string } | undefined)?.label;
 
 function strikeAt(moment: Moment, stream: RandomStream, budget: Budget): WrittenStep | undefined {
   const application = budget.application!;
@@ -76,7 +77,7 @@ function strikeAt(moment: Moment, stream: RandomStream, budget: Budget): Written
   const patterns = names.flatMap((name) => possible.filter((pattern) => pattern.name === name));
   if (patterns.length === 0) return undefined;
   const pattern = pick(stream, patterns);
-  const offsetNs = moment.kind === 'file' ? -MICROSECOND : pick(stream, OFFSETS_NS);
+  const offsetNs = moment.kind === 'file' ? -1 : pick(stream, OFFSETS_NS);
   const fault = moment.kind === 'file' ? undoing(betweenFileCalls(pattern, target, moment.calls ?? 1), application)
     : drawFault(pattern, stream, budget, { victims: [target.host], targets: [target] });
   const lengthNs = healing(lengthOf(stream, budget.lastingNs), moment.at + offsetNs, budget);

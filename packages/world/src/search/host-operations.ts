@@ -57,7 +57,7 @@ const outage = (stream: RandomStream, stop: string, unit: string): string =>
 /** Starts the engine, and the containers that it has stopped. */
 function startAll(host: string, { cluster }: Scope): string {
   const names = cluster.containers.filter((each) => each.host === host).map(({ name }) => name);
-  return [`systemctl start docker; ${AWAIT_ENGINE}`, ...names.map((name) => retried(`docker start ${name}`))].join('; ');
+  return ['systemctl start docker', AWAIT_ENGINE, ...names.map((name) => retried(`docker start ${name}`))].join('; ');
 }
 
 /** Deploys the plugin first if the cluster does not use it yet. */
@@ -77,8 +77,9 @@ export const hostOperations = {
   'another-network': on(({ drivers }) => drivers, deployment),
   'restart-engine': {
     isPossible: (scope) => ownHosts(scope).length > 0,
-    draw: (stream, scope) => maintenance(stream, ownHosts(scope), () => outage(stream, 'systemctl stop docker', 'docker'))
-      .map(([afterNs, host, line]) => [afterNs, host, line, startAll(host, scope)]),
+    draw: (stream, scope) =>
+      maintenance(stream, ownHosts(scope), () => outage(stream, 'systemctl stop docker', 'docker'))
+        .map(([afterNs, host, line]) => [afterNs, host, line, startAll(host, scope)]),
   },
   'restart-agent': onPlugin((stream, { unit }) => outage(stream, `systemctl stop ${unit}`, unit)),
   'reset-agent': onPlugin((_stream, { reset, unit }) => `${reset}; systemctl start ${unit}`,

@@ -79,7 +79,8 @@ const operations = {
     [[0, host, `docker rename ${name} old-${name}`, `docker rename old-${name} ${name}`]]),
   'reconnect': on(containers, (stream, { host, name, networks: [network = 'bridge'], joinOptions = '' }) => {
     const connect = `docker network connect ${joinOptions}${network} ${name}`;
-    return [[0, host, `docker network disconnect ${network} ${name}`, retried(connect)], [pause(stream), host, connect]];
+    return [[0, host, `docker network disconnect ${network} ${name}`, retried(connect)],
+      [pause(stream), host, connect]];
   }),
   'talk': on(containers, (stream, { host, name }, scope) =>
     [[0, host, `docker exec -d ${name} ping -c 60 ${pick(stream, containers(scope)).name}`]]),

@@ -1,0 +1,183 @@
+// Searches over applications: what they spare, what they undo, and what they find.
+
+import { ScenarioText, scenarioOf } from '@netreel/scenario';
+import { SECOND } from '@netreel/sim';
+import { drawSchedule, endOf, momentOf } from '@netreel/world';
+import { scheduleLines } from './finding-lines.js';
+import { executeBatch } from './pool/executor.js';
+import { type WorkerPool, localPool, poolOf } from './pool/worker-pool.js';
+import { Search, type SearchOptions } from './search.js';
+import { WrittenScenario } from './written.js';
+
+async function prepared(text: string, options: SearchOptions = {}, pool: WorkerPool = localPool()) {
+  const source = new ScenarioText('app.yaml', `behaviour: fixed\n${text}`);
+  const written = new WrittenScenario(source, scenarioOf(source).lab);
+  written.ensureChecks();
+  const search = new Search(written, { pool, cache: undefined, isOver: () => false, isInterrupted: () => false,
+    ran: () => undefined, shrinking: () => undefined }, options);
+  const notes: string[] = [];
+  return { search, notes, budget: await search.prepare(source, (note) => notes.push(note)) };
+}
+
+async function searched(text: string, count: number, options: SearchOptions = {}, pool?: WorkerPool): Promise<Search> {
+  const { search, budget } = await prepared(text, options, pool);
+  await search.run(budget, { from: 1, count }, () => undefined);
+  return search;
+}
+
+const schedules = ({ findings }: Search): string[][] => findings.map(({ trial }) => scheduleLines(trial));
+
+/** Nothing has a restart policy, and the client knows the server only by an alias. */
+const WEB = `
+hosts: 2
+steps:
+  - host1: docker network create -d overlay --attachable net
+  - host2: docker run -d --name web --label tier=web --network net --network-alias www nginx
+  - host1: docker run -dit --name box --network net busybox
+  - wait: 30s
+  - host1: docker exec box wget -T 5 -qO- http://www
+    expect: { stdout: Welcome to nginx }
+`;
+
+describe('a correct service is not blamed', () => {
+  it.each([
+    ['by default', '{}'],
+    ['under faults for programs', '{ targets: [web, box] }'],
+    ['when it is replaced or moved', '{ kinds: [], operations: [replace, move, come-and-go, rename] }'],
+  ])('%s', async (_name, explore) => {
+    expect(schedules(await searched(`${WEB}explore: ${explore}`, 15, { asFound: true }))).toEqual([]);
+  });
+
+  it('when its replicas and its mode are changed', async () => {
+    const search = await searched(`
+hosts: 2
+steps:
+  - host1: docker service create -d --no-resolve-image --name web --replicas 2 nginx
+  - wait: 40s
+  - host1: docker service inspect web --format '{{.Spec.Mode.Replicated.Replicas}} {{.Spec.EndpointSpec.Mode}}'
+    expect: { stdout: 2 vip }
+  - host1: docker service ls -q | wc -l
+    expect: { stdout: /^\\s*1$/m }
+explore: { kinds: [], operations: [scale, endpoint-mode, another-service, remove-service] }`, 8, { asFound: true });
+    expect(schedules(search)).toEqual([]);
+  });
+});
+
+describe('the budget', () => {
+  const JUDGED = `
+hosts: 3
+steps:
+  - host1: docker run -d --name db --label role=data busybox sh -c 'sleep 4; nc -lk -p 5432'
+  - host2: docker run -d --name api nginx
+  - host3: docker run -d --name client busybox sleep 3600
+  - host3: docker run -d --name judge busybox sleep 40
+  - host3: docker run -d --name job busybox true
+  - workload: { name: visitors, from: client, to: http://192.168.65.12/, rate: 1/s, for: 30s }
+  - wait: 30s
+  - host3: docker wait judge
+`;
+  const drawn = async (explore: string) => {
+    const { budget, notes } = await prepared(`${JUDGED}explore: ${explore}`);
+    return { notes, steps: Array.from({ length: 60 }, (_, seed) => drawSchedule(budget, seed)).flat() };
+  };
+
+  it('spares clients, judges, their host, the start of servers and the end of the wait', async () => {
+    const { notes, steps } = await drawn('{ kinds: [kill, power-loss, blackout, freeze], operations: [stop] }');
+    expect(notes[1]).toMatch(/^spared: client \(runs a workload.*judge \(a step waits.*job \(ends by itself\)$/);
+    expect(JSON.stringify(steps)).not.toMatch(/client|judge|job|host3/);
+    expect(Math.min(...steps.map(momentOf))).toBeGreaterThan(4 * SECOND);
+    expect(Math.max(...steps.map(endOf))).toBeLessThan(23 * SECOND);
+  });
+
+  it('keeps to targets that a label names, and to the bounds of clocks', async () => {
+    const { steps } = await drawn('{ targets: role=data, clocks: { step: 1m }, operations: [restart, restart-engine] }');
+    const faults = steps.map(({ fault }) => fault as Record<string, unknown> | undefined ?? {});
+    expect(JSON.stringify(steps.filter((_, place) => !('partition' in faults[place]!)))).not.toMatch(/api|host[23]/);
+    expect(new Set(faults.flatMap(({ date }) => date ?? []).map((date) => String(date).replace('-', ''))))
+      .toEqual(new Set(['1m', '15s', '3.75s']));
+  });
+
+  it('lengthens the wait for faults that would outlast it', async () => {
+    expect((await drawn('{ between: [1s, 25s], lasting: 10s, quiet: 5s }')).notes.at(-1)).toMatch(/wait is 10s longer/);
+  });
+
+  it('refuses a target that does not exist, and a kind that cannot be drawn', async () => {
+    await expect(drawn('{ targets: [apii] }')).rejects.toThrow(/app\.yaml:\d+:\d+: no container.*"apii".*api/);
+    await expect(drawn('{ kinds: [date] }')).rejects.toThrow(/date needs explore\.clocks\.step/);
+  });
+});
+
+describe('a server that needs a minute to come back', () => {
+  const text = (explore: string): string => `
+hosts: 1
+steps:
+  - host1: docker run -d --name web -p 80:80 nginx sh -c 'test -e /ran && sleep 60; touch /ran; nginx -g "daemon off;"'
+  - wait: 15s
+  - host1: wget -T 1 -qO- http://127.0.0.1
+explore: { kinds: [kill], ${explore} }`;
+
+  it('is late, and no finding', async () => {
+    const search = await searched(text(''), 2);
+    expect(search.findings).toEqual([]);
+    expect(search.lateLines()).toEqual([expect.stringMatching(/in 2 runs it held only after 2m more/)]);
+  });
+
+  it('is a finding where the quiet time is stated', async () => {
+    expect(schedules(await searched(text('quiet: 5s'), 2))).toEqual([[expect.stringMatching(/kill: web/)]]);
+  });
+});
+
+it('two causes of one symptom are two findings', async () => {
+  const once = 'busybox sh -c \'echo started >> /starts; exec sleep 3600\'';
+  const search = await searched(`
+hosts: 1
+steps:
+  - host1: docker run -d --name api ${once}
+  - host1: docker run -d --name db ${once}
+  - wait: 10s
+  - host1: test "$(docker exec api cat /starts; docker exec db cat /starts)" = "$(echo started; echo started)"
+explore: { kinds: [kill, freeze], quiet: 2s }`, 12);
+  expect(schedules(search).map((lines) => lines.map((line) => /kill: \w+/.exec(line)?.[0])).sort())
+    .toEqual([['kill: api'], ['kill: db']]);
+});
+
+it('an own operation is undone by its line', async () => {
+  const search = await searched(`
+hosts: 1
+steps:
+  - host1: docker run -d --name db redis:7
+  - wait: 20s
+  - host1: docker exec db redis-cli set a 1
+    expect: { stdout: OK }
+explore:
+  kinds: []
+  operations: []
+  steps:
+    - host1: docker exec db redis-cli replicaof 127.0.0.1 1
+      undo: docker exec db redis-cli replicaof no one`, 4);
+  expect(search.findings).toEqual([]);
+});
+
+describe('a file that is emptied before it is written', () => {
+  const TEXT = `
+hosts: 1
+files:
+  app/main.js: |
+    const fs = require('fs');
+    if (fs.existsSync('/state') && fs.readFileSync('/state', 'utf8') === '') throw new Error('the state is lost');
+    setInterval(() => fs.writeFileSync('/state', 'x'), 1000);
+steps:
+  - host1: docker create --name app node:20 node /app/main.js && docker cp app app:/app && docker start app
+  - wait: 9s
+  - host1: docker exec app cat /state
+explore: { kinds: [kill], faults: [1, 2] }`;
+
+  it('is found by a kill between the two calls, the same on one worker and on many', async () => {
+    const search = await searched(TEXT, 20, { stopAtFirst: true });
+    expect(schedules(search)).toEqual([[expect.stringMatching(/after-file-calls: 1.*# just after app called .*\/state/)]]);
+    const many = poolOf({ concurrency: 4, batchSize: 1, close: async () => {},
+      execute: async (batch) => JSON.parse(JSON.stringify(executeBatch(batch))) });
+    const again = await searched(TEXT, 20, { stopAtFirst: true }, many);
+    expect([again.runs, schedules(again)]).toEqual([search.runs, schedules(search)]);
+  });
+});
