@@ -67,7 +67,7 @@ describe('the budget', () => {
   const JUDGED = `
 hosts: 3
 steps:
-  - host1: docker run -d --name db --label role=data busybox sh -c 'sleep 4; nc -lk -p 5432'
+  - host1: docker run -d --name db --label role=data nginx sh -c 'sleep 4; nginx -g "daemon off;"'
   - host2: docker run -d --name api nginx
   - host3: docker run -d --name client busybox sleep 3600
   - host3: docker run -d --name judge busybox sleep 40
@@ -90,7 +90,8 @@ steps:
   });
 
   it('keeps to targets that a label names, and to the bounds of clocks', async () => {
-    const { steps } = await drawn('{ targets: role=data, clocks: { step: 1m }, operations: [restart, restart-engine] }');
+    const { steps } =
+      await drawn('{ targets: role=data, clocks: { step: 1m }, operations: [restart, restart-engine] }');
     const faults = steps.map(({ fault }) => fault as Record<string, unknown> | undefined ?? {});
     expect(JSON.stringify(steps.filter((_, place) => !('partition' in faults[place]!)))).not.toMatch(/api|host[23]/);
     expect(new Set(faults.flatMap(({ date }) => date ?? []).map((date) => String(date).replace('-', ''))))
@@ -174,7 +175,8 @@ explore: { kinds: [kill], faults: [1, 2] }`;
 
   it('is found by a kill between the two calls, the same on one worker and on many', async () => {
     const search = await searched(TEXT, 20, { stopAtFirst: true });
-    expect(schedules(search)).toEqual([[expect.stringMatching(/after-file-calls: 1.*# just after app called .*\/state/)]]);
+    expect(schedules(search))
+      .toEqual([[expect.stringMatching(/after-file-calls: 1.*# just after app called .*\/state/)]]);
     const many = poolOf({ concurrency: 4, batchSize: 1, close: async () => {},
       execute: async (batch) => JSON.parse(JSON.stringify(executeBatch(batch))) });
     const again = await searched(TEXT, 20, { stopAtFirst: true }, many);

@@ -38,6 +38,9 @@ export class TrialProbes {
     this.coveredFrom = (until === undefined && drill === undefined ? firstStepAt : undefined) ?? Infinity;
     this.survey = survey && new Survey(survey, fold, maker.nodes);
     this.moments = moments && new MomentProbe([Math.max(moments[0], firstStepAt ?? 0), moments[1]]);
+    if (moments !== undefined) {
+      maker.onActivity = ({ kind, host, container, label, at }) => this.noteMoment(kind, host, container, label, at);
+    }
   }
 
   /** Whether an event must be recorded for the probes. */
@@ -50,12 +53,14 @@ export class TrialProbes {
     if (kind !== 'event') return;
     this.coverage?.event(node, body.type);
     if (body.type === 'ProgramMarked') this.ranPrograms = true;
+    if (this.moments === undefined) return;
+    const host = this.lab.fold.lab.nodes[node]!.name;
     if (body.type === 'AssertionReported') {
       const { container, outcome, message } = body as AssertionEvent;
-      if (outcome === 'true') this.noteMoment('assertion', node, container, message, at);
+      if (outcome === 'true') this.noteMoment('assertion', host, container, message, at);
     } else if (body.type === 'OutputWritten') {
       const { container, exec, text } = body as unknown as Readonly<Record<'container' | 'exec' | 'text', string>>;
-      if (exec === '') this.noteMoment('log', node, container, text, at);
+      if (exec === '') this.noteMoment('log', host, container, text, at);
     }
   }
 
@@ -79,9 +84,9 @@ export class TrialProbes {
   }
 
   /** `container` is an id or a name. */
-  private noteMoment(kind: Moment['kind'], node: number, container: string, what: string, at: SimTime): void {
+  private noteMoment(kind: Moment['kind'], host: string, container: string, what: string, at: SimTime): void {
     if (this.moments?.wants(at) !== true) return;
-    const engine = this.lab.fold.host(this.lab.fold.lab.nodes[node]!.name)?.engine;
+    const engine = this.lab.fold.host(host)?.engine;
     const row = engine?.containers.get(container) ?? engine?.containersByName.get(container);
     if (row !== undefined) this.moments.see(kind, referenceOf(row), what, at);
   }

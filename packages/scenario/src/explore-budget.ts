@@ -1,6 +1,6 @@
 // The key `explore` of a scenario as the budget of a search.
 
-import { RandomStream, SECOND } from '@netreel/sim';
+import { RandomStream, SECOND, hasRealImages } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
 import { type Budget, DRIVERS, OPERATION_KINDS, type WrittenStep, clusterOf, kindsFor } from '@netreel/world';
 import { checked } from './checked.js';
@@ -35,11 +35,12 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
   const cluster = clusterOf(hosts, shape.steps as readonly WrittenStep[]);
   const drivers = explore.drivers
     ?? DRIVERS.filter((each) => each === 'bridge' || cluster.networks.some(({ driver }) => driver === each));
-  const addresses = Object.fromEntries(scenarioOf(source).lab.nodes
-    .map((node) => [node.name, formatIpv4(node.address)]));
+  const { lab } = scenarioOf(source);
+  const addresses = Object.fromEntries(lab.nodes.map((node) => [node.name, formatIpv4(node.address)]));
   return { count: explore.faults, between: explore.between ?? between,
     lastingNs: explore.lasting ?? [SECOND, 20 * SECOND], hosts: explore.hosts ?? hosts, kinds,
-    operations: explore.operations ?? OPERATION_KINDS, cluster, drivers, addresses, steps, drawStep };
+    operations: explore.operations ?? OPERATION_KINDS, cluster, drivers, addresses, steps, drawStep,
+    hasRealImages: hasRealImages(lab.images) };
 }
 
 function checkOwnStep(source: ScenarioSource, place: number, { undo, ...step }: WrittenStep, hosts: readonly string[]):

@@ -64,7 +64,8 @@ export function asWritten(steps: readonly WrittenStep[]): WrittenStep[] {
     const [host, line] = Object.entries(command)[0] as [string, string];
     const key = `${String(at)} ${host}`;
     const before = undoing.get(key)?.[host] as string | undefined;
-    if (before?.split('\n').includes(line) === true) continue;
+    // Two clients have typed the same.
+    if (before?.endsWith(line) === true) continue;
     undoing.set(key, { at: at!, [host]: before === undefined ? line : `${before}\n${line}`, title: 'Undo' });
   }
   return undoing.size === 0 ? steps.map(bare) : inOrderOfTime([...steps.map(bare), ...undoing.values()]);

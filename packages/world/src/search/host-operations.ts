@@ -54,10 +54,10 @@ function maintenance(stream: RandomStream, hosts: readonly string[], line: () =>
 const outage = (stream: RandomStream, stop: string, unit: string): string =>
   `${stop}; sleep ${pause(stream, 6) / SECOND}; systemctl start ${unit}`;
 
-/** Starts the engine, and the containers that it has stopped. */
+/** Starts the containers that an engine has stopped. */
 function startAll(host: string, { cluster }: Scope): string {
   const names = cluster.containers.filter((each) => each.host === host).map(({ name }) => name);
-  return ['systemctl start docker', AWAIT_ENGINE, ...names.map((name) => retried(`docker start ${name}`))].join('; ');
+  return [AWAIT_ENGINE, ...names.map((name) => retried(`docker start ${name}`))].join('; ');
 }
 
 /** Deploys the plugin first if the cluster does not use it yet. */
@@ -79,7 +79,9 @@ export const hostOperations = {
     isPossible: (scope) => ownHosts(scope).length > 0,
     draw: (stream, scope) =>
       maintenance(stream, ownHosts(scope), () => outage(stream, 'systemctl stop docker', 'docker'))
-        .map(([afterNs, host, line]) => [afterNs, host, line, startAll(host, scope)]),
+        // Stopping the containers can take until after the undoing, so the line starts them itself.
+        .map(([afterNs, host, line]) => (scope.application === undefined ? [afterNs, host, line] : [afterNs, host,
+          `${line}; ${startAll(host, scope)}`, `systemctl start docker; ${startAll(host, scope)}`])),
   },
   'restart-agent': onPlugin((stream, { unit }) => outage(stream, `systemctl stop ${unit}`, unit)),
   'reset-agent': onPlugin((_stream, { reset, unit }) => `${reset}; systemctl start ${unit}`,

@@ -16,6 +16,8 @@ export function simplerForms(step: WrittenStep): WrittenStep[] {
   const { aim, title: _title, ...unaimed } = step;
   return Object.entries(step).flatMap(([key, value]) => {
     if (value === undefined || key === 'undo' || key === 'aim') return [];
+    // From an earlier time on, the count would end at another call.
+    if (key === 'at' && aim !== undefined && 'after-file-calls' in (step['fault'] as WrittenStep)) return [];
     if (key === 'at') return rounder(String(value)).map((at) => ({ ...(aim === undefined ? step : unaimed), at }));
     return simplerValues(key, value).map((form) => ({ ...step, [key]: form }));
   });
