@@ -49,7 +49,8 @@ export class PacketList {
 }
 
 export function packetThread(order: PacketOrder): Worker {
-  const thread = new Worker(join(__dirname, 'packet-thread.js'), { workerData: order });
+  // The supervisor closes descriptors that C calls have opened, and a thread that tracks descriptors warns of each.
+  const thread = new Worker(join(__dirname, 'packet-thread.js'), { workerData: order, trackUnmanagedFds: false });
   thread.unref();
   return thread;
 }
