@@ -36,7 +36,8 @@ export function whyGuestsCannotRun(): Obstacle | undefined {
   }
   const cause = tracing.whyUnavailable();
   return cause === undefined ? undefined : { cause, remedy: 'allow ptrace (kernel.yama.ptrace_scope at most 1, no '
-    + `debugger or emulator around Netreel) and executable memfds (vm.memfd_noexec at most 1), or ${WORKER}` };
+    + 'seccomp profile that denies it, in Docker --cap-add SYS_PTRACE, no debugger or emulator around Netreel) and '
+    + `executable memfds (vm.memfd_noexec at most 1), or ${WORKER}` };
 }
 
 /** The facts of this machine. */

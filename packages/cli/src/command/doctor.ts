@@ -21,8 +21,8 @@ export async function doctorCommand(context: CommandContext, { json }: { readonl
     ['Node.js', `${facts.node} on ${facts.platform}`],
     ['kernel', facts.kernel],
     ['processor', facts.processor],
-    ['CPUID faulting', facts.hidesProcessor ? 'on: real programs see a simulated processor'
-      : 'off: real programs see the features of this processor, so a run may differ on another'],
+    ...obstacle !== null ? [] : [['CPUID faulting', facts.hidesProcessor ? 'on: real programs see a simulated processor'
+      : 'off: real programs see the features of this processor, so a run may differ on another']],
     ['image store', `${facts.store}, ${facts.images === 1 ? '1 image' : `${facts.images} images`}`],
     ['engine', facts.engine ?? 'none is asked for images; NETREEL_FROM_ENGINE names one'],
     ['registries', facts.registries === null ? 'all' : facts.registries.join(', ') || 'none'],

@@ -37,10 +37,15 @@ function processes(request: ApiRequest, row: ContainerRow, usage: ContainerUsage
   if ('flaw' in columns) return failure(500, `ps: ${columns.flaw}`);
   if (!columns.some(({ title }) => title === 'PID')) return failure(500, "Couldn't find PID field in ps output");
   const rows = usage.processes.map((process): HostProcess => ({ ...process, pid: hostPid(row, process.pid),
-    parentPid: process.parentPid === 0 ? 1 : hostPid(row, process.parentPid), user: row.spec.user,
+    parentPid: process.parentPid === 0 ? 1 : hostPid(row, process.parentPid), user: userOf(row, process),
     terminal: row.spec.tty, now }));
   return answer(200, { Titles: columns.map(({ title }) => title),
     Processes: rows.map((process) => columns.map(({ cell }) => cell(process))) });
+}
+
+/** A process that began as root may have changed its user, as the entrypoints of most databases do. */
+function userOf({ spec: { user } }: ContainerRow, { uid = 0 }: { pid: number; uid?: number }): string {
+  return uid !== 0 && /^(?:|0|root)(?::|$)/.test(user) ? String(uid) : user;
 }
 
 /** The host's number of a process: that of the container's own is its pid, the others are made from it. */

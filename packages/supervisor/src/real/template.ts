@@ -18,10 +18,12 @@ import { PTRACE, Tracer, isStop } from './tracer.js';
 
 /** PTRACE_O_TRACESECCOMP, and PTRACE_O_EXITKILL, by which no guest outlives the supervisor. Copies inherit both. */
 const OPTIONS = 0x80 | 0x10_0000;
+/** What ps(1) of the real machine shows. */
+const NAME = 'netreel-guest';
 const READ_WRITE = 3;
 const MAP = { SHARED: 1, FIXED: 0x10 } as const;
 const O_RDWR = 2;
-const PR = { SET_TSC: 26, TSC_SIGSEGV: 2, SET_NO_NEW_PRIVS: 38 } as const;
+const PR = { SET_NAME: 15, SET_TSC: 26, TSC_SIGSEGV: 2, SET_NO_NEW_PRIVS: 38 } as const;
 const ARCH_SET_CPUID = 0x1012;
 const RLIMIT_CORE = 4;
 const SECCOMP_SET_MODE_FILTER = 1;
@@ -68,6 +70,7 @@ class Template implements RealMachine {
       const address = tracer.call(CALL.mmap, 0, SHARED_AT.end, READ_WRITE, MAP.SHARED, sharedFile.descriptor);
       this.shared = tracer.native.view(address, SHARED_AT.end);
       this.calls = new CallList(this.shared);
+      this.checkMemoryAccess();
       this.confine();
     } catch (error) {
       if (pid !== 0 && tracer.call(CALL.kill, pid, SIGNAL.KILL) === 0) tracer.wait(pid);
@@ -118,9 +121,17 @@ class Template implements RealMachine {
     this.must('close', file);
   }
 
+  /** Some seccomp profiles allow ptrace(2) and deny these two, and every call of a guest would fail with EFAULT. */
+  private checkMemoryAccess(): void {
+    for (const name of ['process_vm_readv', 'process_vm_writev'] as const) {
+      if (this.tracer.transfer(CALL[name], this.pid, SHARED, 1) !== 1) throw new Error(`${name} is not allowed`);
+    }
+  }
+
   private confine(): void {
     const { calls } = this;
     const filter = filterProgram();
+    this.must('prctl', PR.SET_NAME, calls.place(Buffer.from(`${NAME}\0`)));
     this.must('setrlimit', RLIMIT_CORE, calls.place(longs(0, 0)));
     this.must('prctl', PR.SET_TSC, PR.TSC_SIGSEGV);
     this.must('prctl', PR.SET_NO_NEW_PRIVS, 1);
@@ -152,10 +163,10 @@ class Template implements RealMachine {
 }
 
 function spawnStub({ native }: Tracer, sharedPath: string): number {
-  const file = native.memoryFile('netreel-guest');
+  const file = native.memoryFile(NAME);
   try {
     writeFileSync(file, stubFile(sharedPath));
-    return native.spawn(`/proc/self/fd/${file}`, 'netreel-guest');
+    return native.spawn(`/proc/self/fd/${file}`, NAME);
   } finally {
     closeSync(file);
   }
