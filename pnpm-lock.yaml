@@ -941,6 +941,9 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
+      '@netreel/images':
+        specifier: workspace:*
+        version: link:../images
       '@netreel/patterns':
         specifier: workspace:*
         version: link:../patterns

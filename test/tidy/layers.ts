@@ -42,7 +42,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'runtime': ['sim', 'world', 'protocol', 'native'],
   'builds': ['runtime'],
   'scenario': [...PURE_BASE, 'patterns', 'engine', 'docker-cli', 'host', 'world', 'views', 'protocol', 'errors'],
-  'share': ['docker-api', 'errors', 'patterns', 'protocol', 'runtime', 'scenario', 'sim', 'world'],
+  'share': ['docker-api', 'errors', 'images', 'patterns', 'protocol', 'runtime', 'scenario', 'sim', 'world'],
   'outside': ['docker-socket', 'errors', 'host', 'native', 'runtime', 'sim', 'wire'],
   'debug': ['errors', 'host', 'nodejs', 'protocol', 'scenario', 'sim'],
   'lab': [...PURE_BASE, 'patterns', 'docker-api', 'docker-cli', 'host', 'world', 'views', 'protocol', 'docker-socket',

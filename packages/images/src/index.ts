@@ -1,6 +1,6 @@
 // The store of real images, and the ways into it. Each part is loaded when it is first needed.
 
-export { type LabImageStore, labImageStore } from './lab-images.js';
+export { type LabImageStore, isStoredImage, labImageStore } from './lab-images.js';
 export { imageUploads } from './uploads.js';
 export type { ImageOffer } from './transfer.js';
 

@@ -13,6 +13,10 @@ export interface LabImageStore extends Omit<RealImages, 'lookUp'> {
 const lookupCode = () => require('./lookup.js') as typeof import('./lookup.js');
 /* eslint-enable @typescript-eslint/no-require-imports */
 
+/** Whether the store has an image of this full name. `home` is the folder for runs. */
+export const isStoredImage = (name: string, home: string): boolean =>
+  lookupCode().openStoreOf(home).idOf(name) !== undefined;
+
 /** `recorded` holds the answers of the run that the lab re-executes or continues. `home` is the folder for runs. */
 export function labImageStore(recorded: CutOffs, home?: string): LabImageStore {
   const store = (): ImageStore => lookupCode().openStoreOf(home);

@@ -138,6 +138,15 @@ export class Lab implements AsyncDisposable {
       `no host ${JSON.stringify(name)} in this lab; there are ${this.hosts.map((host) => host.name).join(', ')}`);
   }
 
+  /** The host of a service of the Compose project; `number` chooses among replicas. Throws when there is none. */
+  hostOf(service: string, number = 1): Host {
+    const services = this.planned.deployment?.services ?? [];
+    const container = services.find(({ name }) => name === service)?.containers[number - 1];
+    if (container !== undefined) return this.host(container.host);
+    throw new UserError(EXIT.missing, `no container ${number} of a service ${JSON.stringify(service)} in this lab; ` +
+      `the services are ${services.map(({ name }) => name).join(', ') || 'none'}`);
+  }
+
   /** Lets virtual time pass. */
   async wait(time: Duration): Promise<void> {
     await this.pass(nanosecondsOf('wait', time));
@@ -323,5 +332,13 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   const planned = planLab(options, options.name ?? (test.name || 'lab'));
   const recording = await Recording.begin(planned.lab);
   const driver = await Driver.open(planned, recording.run, recording.journal);
-  return new Lab(planned, driver, recording, test);
+  const lab = new Lab(planned, driver, recording, test);
+  try {
+    // Each command waits for the one before it, which is a valid order of those that a scenario runs side by side.
+    for (const step of planned.steps) if (step.kind === 'command') await lab.host(step.host).run(step.command);
+  } catch (error) {
+    await lab[Symbol.asyncDispose]();
+    throw error;
+  }
+  return lab;
 }

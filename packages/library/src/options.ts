@@ -3,9 +3,11 @@
 import { resolve } from 'node:path';
 import { liveSharing } from '@netreel/share';
 import { EXIT, UserError } from '@netreel/errors';
-import { ScenarioData, defaultEngine, hostNames, readShared, scenarioOf } from '@netreel/scenario';
+import { ScenarioData, composeFiles, defaultEngine, hostNames, readShared, scenarioOf } from '@netreel/scenario';
 import type { LabSpec } from '@netreel/sim';
+import type { Deployment, Step } from '@netreel/world';
 import { nearestPlaces } from './recording.js';
+import { type ComposeOptions, composeKey } from './compose.js';
 import { type Duration, nanosecondsOf } from './duration.js';
 import type { Images } from './image.js';
 import { type OwnImages, readImages, splitImages } from './images.js';
@@ -36,6 +38,11 @@ export interface LabOptions {
    * for one image.
    */
   readonly images?: Images | 'any' | 'real';
+  /**
+   * A Compose project, which is running and healthy when {@link startLab} returns: a file, a folder, a list of files,
+   * or settings. Paths count from the working folder.
+   */
+  readonly compose?: string | readonly string[] | ComposeOptions;
   /** The network between the hosts. */
   readonly underlay?: {
     /** One-way delay between any two nodes: 200 us by default. */
@@ -59,32 +66,37 @@ export interface PlannedLab {
   readonly lab: LabSpec;
   readonly files: { readonly [path: string]: string } | undefined;
   readonly limitNs: number;
+  readonly deployment: Deployment | undefined;
+  /** The steps that deploy the project. */
+  readonly steps: readonly Step[];
   readonly images: OwnImages | undefined;
 }
 
 const KEYS: ReadonlySet<string> = new Set(['hosts', 'seed', 'name', 'files', 'images', 'share', 'underlay', 'behaviour',
-  'engine', 'within']);
+  'engine', 'within', 'compose']);
 
 /**
  * The lab that options describe; a mistake is told under its key.
  * @internal
  */
 export function planLab(options: LabOptions, name: string, environment: NodeJS.ProcessEnv = process.env): PlannedLab {
-  const { within = '10m', underlay, images: given, engine, ...rest } = options;
+  const { within = '10m', underlay, images: given, engine, compose, ...rest } = options;
   const wrong = Object.keys(options).find((key) => !KEYS.has(key));
   if (wrong !== undefined) {
     throw new UserError(EXIT.wrong, `${wrong}: a lab has no such option; there are ${[...KEYS].join(', ')}`);
   }
   const { chosen, own } = splitImages(given);
   const written = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
-  const source = new ScenarioData({ hosts: 1, ...written, name, seed: seedOf(options, environment),
+  const value = { hosts: 1, ...written, name, seed: seedOf(options, environment),
     ...enginesOf(engine, options.hosts, environment),
     ...(chosen === undefined ? {} : { images: chosen }),
-    ...(underlay === undefined ? {} : { underlay: withUnits(underlay) }) });
-  const { lab, files } = scenarioOf(source);
+    ...(compose === undefined ? {} : { compose: composeKey(compose) }),
+    ...(underlay === undefined ? {} : { underlay: withUnits(underlay) }) };
+  const source = new ScenarioData(value, composeFiles(value, resolve('test'), environment));
+  const { lab, files, steps, compose: deployment } = scenarioOf(source);
   const sharedFolders = readShared(source, liveSharing({ paths: nearestPlaces(), notice: warn }), resolve('test'), '');
   const images = own === undefined ? undefined : readImages(own);
-  return { files, images, limitNs: nanosecondsOf('within', within), lab: { ...lab,
+  return { files, images, steps, deployment, limitNs: nanosecondsOf('within', within), lab: { ...lab,
     ...(sharedFolders.length === 0 ? {} : { sharedFolders }),
     ...(images === undefined || images.own.length === 0 ? {} : { ownPrograms: images.own }) } };
 }

@@ -69,8 +69,9 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
 /** What `share` makes of the folders that a scenario names. `file`: beside which they lie. */
 export function readShared(source: ScenarioSource, share: ShareFolders, file: string, text: string):
   readonly SharedFolder[] {
-  const { share: named = [], 'share-ignore': ignored = [] } = checked(source, [], scenarioShape, source.value);
-  const wanted = [...named, ...composeFolders(source)];
+  const shape = checked(source, [], scenarioShape, source.value);
+  const { share: named = [], 'share-ignore': ignored = [] } = shape;
+  const wanted = [...named, ...composeFolders(source, shape)];
   if (wanted.length === 0) return [];
   try {
     return share(wanted.map((folder) => ({ ...folder, ignored })), file, text);

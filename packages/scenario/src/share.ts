@@ -15,6 +15,10 @@ export interface WantedFolder {
   readonly place?: string;
   /** Patterns of `share-ignore`. */
   readonly ignored?: readonly string[];
+  /** Set if a Compose project implies it. It is left out if another implied folder contains it. */
+  readonly isImplied?: true;
+  /** The full name of the real image that is built from it. It is left out if the image store has that image. */
+  readonly image?: string;
 }
 
 /** Reads folders. `text`: the scenario. Throws a UserError for what cannot be shared. */

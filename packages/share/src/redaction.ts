@@ -28,7 +28,8 @@ export class Redaction {
       const content = Buffer.from(keptBytes(digest));
       masks.set(digest, Buffer.alloc(content.length, '*'));
       this.replacements.set(digest, contentHash(masks.get(digest)!));
-      values.push(...valuesIn(content.toString()));
+      // The compose file that a scenario gives its hosts has every $ doubled.
+      values.push(...valuesIn(content.toString()).flatMap((value) => [value, value.replaceAll('$', '$$$$')]));
     }
     for (const { digest } of folders) this.rebundle(digest, masks);
     for (const value of values.sort((a, b) => b.length - a.length)) {

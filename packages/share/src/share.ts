@@ -3,6 +3,7 @@
 
 import { type Stats, existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, normalize, relative, resolve } from 'node:path';
+import { isStoredImage } from '@netreel/images';
 import { readIgnore } from '@netreel/patterns';
 import { isKept, keepBundle } from '@netreel/protocol';
 import { DiskBundles } from '@netreel/runtime';
@@ -43,13 +44,22 @@ export interface Sharer {
 
 /** Reads the folders of a scenario file. A folder whose absolute path the file mentions also appears at that path. */
 export function sharing(sharer: Sharer): ShareFolders {
-  return (wanted, file, text) =>
-    shareFolders(sharer, placed(wanted, file, (absolute) => (text.includes(absolute) ? [absolute] : [])));
+  return (wanted, file, text) => shareFolders(sharer,
+    placed(needed(sharer, wanted), file, (absolute) => (text.includes(absolute) ? [absolute] : [])));
 }
 
 /** Reads the folders of a live lab. They always appear at their absolute paths too, which Docker clients send. */
 export function liveSharing(sharer: Sharer): ShareFolders {
-  return (wanted, file) => shareFolders(sharer, placed(wanted, file, absolutePaths));
+  return (wanted, file) => shareFolders(sharer, placed(needed(sharer, wanted), file, absolutePaths));
+}
+
+/** The folders without those that a Compose project implies and a run does not need. */
+function needed({ paths }: Sharer, wanted: readonly WantedFolder[]): readonly WantedFolder[] {
+  const used = wanted.filter(({ isImplied, image }) => isImplied && !(image && isStoredImage(image, paths.home)));
+  const implied = [...new Map(used.map((folder) => [folder.source, folder])).values()];
+  const isOutermost = ({ source }: WantedFolder): boolean =>
+    !implied.some((other) => source.startsWith(`${other.source}/`));
+  return [...wanted.filter(({ isImplied }) => !isImplied), ...implied.filter(isOutermost)];
 }
 
 function placed(wanted: readonly WantedFolder[], file: string, more: (absolute: string) => readonly string[]):

@@ -3,6 +3,7 @@
 import { existsSync, lstatSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { EXIT, UserError, pathError } from '@netreel/errors';
+import { netreelLine } from '@netreel/lab';
 import { composeFileIn, surveyProject } from '@netreel/scenario';
 import { githubJob } from '../init/github-job.js';
 import { planImages } from '../init/images.js';
@@ -27,16 +28,17 @@ const WORKFLOW = '.github/workflows/netreel.yml';
 const ENGINE = '28';
 
 /** `files`: compose files as with `-f`, or one folder. */
-export async function initCommand(context: CommandContext, files: readonly string[], options: InitOptions): Promise<void> {
+export async function initCommand(context: CommandContext, files: readonly string[], options: InitOptions):
+  Promise<void> {
   const top = repositoryOf(process.cwd());
   const workflow = options.ci === undefined ? undefined : relative('.', join(top, WORKFLOW));
   const isKept = exists(FILE) && workflow !== undefined;
-  for (const file of [isKept ? undefined : FILE, workflow]) {
-    if (file !== undefined && exists(file)) throw new UserError(EXIT.wrong, `${file} exists, and init overwrites nothing`);
-  }
+  const written = [isKept ? undefined : FILE, workflow].filter((file) => file !== undefined);
+  const taken = written.find(exists);
+  if (taken !== undefined) throw new UserError(EXIT.wrong, `${taken} exists, and init overwrites nothing`);
   const compose = composeKey(files, options);
   const survey = surveyProject(compose, '.', process.env);
-  if (survey.services.length === 0) throw new UserError(EXIT.wrong, 'the project has no service to start; try --profile');
+  if (survey.services.length === 0) throw new UserError(EXIT.wrong, 'no service would start; choose a --profile');
   const writeJob = (file: string): void =>
     create(file, githubJob(survey, relative(top, process.cwd()), composeOptions(files, options)));
   if (isKept) {
@@ -54,14 +56,14 @@ export async function initCommand(context: CommandContext, files: readonly strin
     : new Map(endpoints.map((endpoint) => [endpoint, guessedAnswers(endpoint)])));
   create(FILE, scenarioText(survey, setting, new Senders(survey, requests.map(({ endpoint }) => endpoint)), requests));
   if (workflow !== undefined) writeJob(workflow);
-  context.out(`\n${reportText({ survey, images, trial, requests }, workflow === undefined ? [FILE] : [FILE, workflow])}`);
+  context.out(`\n${reportText({ survey, images, trial, requests }, written)}`);
 }
 
 function composeKey(files: readonly string[], { profile, envFile }: InitOptions): object {
   const found = files.length > 0 ? undefined : composeFileIn('.');
   if (files.length === 0 && found === undefined) {
-    throw new UserError(EXIT.missing, 'this folder has no compose.yaml or docker-compose.yml; name the project\'s file, '
-      + 'as in: netreel init deploy/compose.yaml');
+    throw new UserError(EXIT.missing, 'this folder has no compose.yaml or docker-compose.yml; name the file, as in: '
+      + netreelLine('init', 'deploy/compose.yaml'));
   }
   // With the folder, Compose's own rules apply, such as COMPOSE_FILE in .env.
   return { files: files.length > 1 ? files : files[0] ?? '.', ...(profile && { profiles: profile }),
@@ -78,7 +80,9 @@ function composeOptions(files: readonly string[], { profile = [], envFile = [] }
 
 /** The top of the Git repository that has a folder, else the folder. */
 function repositoryOf(folder: string): string {
-  for (let top = resolve(folder); top !== dirname(top); top = dirname(top)) if (existsSync(join(top, '.git'))) return top;
+  for (let top = resolve(folder); top !== dirname(top); top = dirname(top)) {
+    if (existsSync(join(top, '.git'))) return top;
+  }
   return folder;
 }
 

@@ -1,5 +1,6 @@
 // The workflow that `netreel init --ci github` writes.
 
+import { posix } from 'node:path';
 import { CODE_VERSION } from '@netreel/lab';
 import type { Survey } from '@netreel/scenario';
 import { stringify } from 'yaml';
@@ -10,13 +11,13 @@ import { stringify } from 'yaml';
  */
 export function githubJob({ name, services }: Survey, folder: string, options: string): string {
   const built = services.some(({ settings }) => settings.build !== undefined);
+  const reports = ['drill.xml', 'drill.html'].map((file) => `${posix.join(folder, file)}\n`);
   const steps = [
     { uses: 'actions/checkout@v5' },
     { uses: 'actions/setup-node@v5', with: { 'node-version': 22, 'package-manager-cache': false } },
     ...built ? [{ run: `docker compose ${options}build` }] : [],
     { run: `npx --yes netreel@${CODE_VERSION} drill --junit drill.xml --html drill.html` },
-    { if: 'always()', uses: 'actions/upload-artifact@v5',
-      with: { name: 'drill', path: ['drill.xml', 'drill.html'].map((file) => `${folder === '' ? '' : `${folder}/`}${file}\n`).join('') } },
+    { if: 'always()', uses: 'actions/upload-artifact@v5', with: { name: 'drill', path: reports.join('') } },
   ];
   // The names of built images follow from the project's, which must not depend on the name of the checkout.
   const env = { COMPOSE_PROJECT_NAME: name, NETREEL_FROM_ENGINE: 'unix:///var/run/docker.sock' };

@@ -29,41 +29,48 @@ export interface ImagePlan {
 const RUNTIMES: Readonly<Record<string, string>> = { node: 'Node.js', python: 'Python' };
 /** The images of these servers have no entry among the stand-ins, but their imitations speak no SQL. */
 const WITHOUT_PROTOCOL = ['mysql', 'mariadb'];
-const TOOLS = 'apk apt apt-get bundle cargo composer curl dnf dotnet gem git go gradle gradlew mix mvn mvnw npm pip pip3 '
-  + 'pnpm poetry uv wget yarn yum';
-const NEEDS_TOOLS = new RegExp(`^\\s*RUN\\s(?:<<|.*\\b(?:${TOOLS.replaceAll(' ', '|')})\\s)`, 'im');
+const TOOLS = ['apk', 'apt', 'apt-get', 'bundle', 'cargo', 'composer', 'curl', 'dnf', 'dotnet', 'gem', 'git', 'go',
+  'gradle', 'gradlew', 'mix', 'mvn', 'mvnw', 'npm', 'pip', 'pip3', 'pnpm', 'poetry', 'uv', 'wget', 'yarn', 'yum'];
+/** A step that downloads or compiles. */
+const NEEDS_TOOLS = new RegExp(`^[ \\t]*RUN\\s(?:<<|.*\\b(?:${TOOLS.join('|')})\\s)`, 'im');
 
 /** Fetches the images that the store lacks. `wantsReal`: false if the user has chosen simulated images. */
-export async function planImages(context: CommandContext, { services }: Survey, wantsReal: boolean): Promise<ImagePlan> {
+export async function planImages(context: CommandContext, { services }: Survey, wantsReal: boolean):
+  Promise<ImagePlan> {
   const obstacle = wantsReal ? realImagesObstacle() : undefined;
-  const finder = wantsReal && obstacle === undefined ? new ImageFinder(context) : undefined;
+  const finder = new ImageFinder(context, wantsReal && obstacle === undefined);
   const fidelity = new Map<string, Fidelity>();
-  const simulated = new Set<string>();
-  const asksEngine = (await loadStoreCode()).engineAddress() !== '';
+  const choices: Record<string, string> = {};
   for (const service of services) {
-    const { image, settings: { build, image: written } } = service;
-    const isOwn = await finder?.has(image, written !== undefined || asksEngine) === true;
-    const bases = build === undefined ? [image] : basesOf(service);
-    const lacking: string[] = [];
-    // A base is not worth its download if the build needs the internet or a compiler anyway.
-    const fetches = !NEEDS_TOOLS.test((service.dockerfile ?? '').replace(/\\\r?\n/g, ' '));
-    for (const base of isOwn ? [] : bases) if (await finder?.has(base, fetches) !== true) lacking.push(base);
-    for (const base of lacking) simulated.add(base);
-    const last = bases.at(-1) ?? 'scratch';
-    fidelity.set(service.name, isOwn ? { isReal: true, kind: 'real', detail: image }
-      : lacking.length === 0 && finder !== undefined ? { isReal: true, kind: 'real', detail: `built in the lab from ${last}` }
-        : simulatedFidelity(lacking.at(-1) ?? last));
+    const { real, lacking } = await sourceOf(service, finder);
+    for (const name of lacking) choices[familiarName(name).split('@')[0]!] = 'simulated';
+    fidelity.set(service.name, real === undefined ? simulatedFidelity(lacking.at(-1) ?? 'scratch')
+      : { isReal: true, kind: 'real', detail: real });
   }
-  const hasReal = [...fidelity.values()].some(({ isReal }) => isReal);
-  const choices = [...simulated].map((name) => [familiarName(name).split('@')[0]!, 'simulated']);
-  return { fidelity, obstacle, missing: finder?.missing ?? new Map(),
-    key: !hasReal ? 'any' : choices.length === 0 ? 'real' : ['real', 'any', Object.fromEntries(choices)] };
+  const realCount = [...fidelity.values()].filter(({ isReal }) => isReal).length;
+  const key = realCount === 0 ? 'any' : realCount === services.length ? 'real' : ['real', 'any', choices];
+  return { key, fidelity, obstacle, missing: finder.missing };
+}
+
+/** How a service gets a real image, or else the images that it lacks for one. */
+async function sourceOf(service: SurveyedService, finder: ImageFinder): Promise<{ real?: string; lacking: string[] }> {
+  const { image, dockerfile = '', settings } = service;
+  const asksEngine = (await loadStoreCode()).engineAddress() !== '';
+  if (await finder.has(image, settings.image !== undefined || asksEngine)) return { real: image, lacking: [] };
+  if (settings.build === undefined) return { lacking: [image] };
+  // A base is not worth its download if the lab's builder would fail on it.
+  const fetches = !NEEDS_TOOLS.test(dockerfile.replace(/\\\r?\n/g, ' '));
+  const bases = basesOf(service);
+  const lacking: string[] = [];
+  for (const base of bases) if (!await finder.has(base, fetches)) lacking.push(base);
+  if (lacking.length > 0 || !finder.isEnabled) return { lacking };
+  return { real: `built in the lab from ${bases.at(-1) ?? 'scratch'}`, lacking };
 }
 
 function simulatedFidelity(image: string): Fidelity {
   const { repository } = parseReference(image);
   if (Object.hasOwn(RUNTIMES, repository)) {
-    return { isReal: false, kind: 'your code', detail: `on Netreel's ${RUNTIMES[repository]}, in an imitation of ${image}` };
+    return { isReal: false, kind: 'your code', detail: `on Netreel's ${RUNTIMES[repository]}, not in ${image}` };
   }
   const isStandIn = catalogueImage(image, true) === undefined || WITHOUT_PROTOCOL.includes(repository)
     || STAND_INS.some(({ names, programs }) => names.includes(repository) && programs === undefined);
@@ -95,17 +102,18 @@ function basesOf({ dockerfile = '', settings: { build } }: SurveyedService): rea
 class ImageFinder {
   readonly missing = new Map<string, string>();
 
-  constructor(private readonly context: CommandContext) {}
+  constructor(private readonly context: CommandContext, readonly isEnabled: boolean) {}
 
   /** Whether the store has the image, or with `fetches`, can get it. */
   async has(name: string, fetches: boolean): Promise<boolean> {
     const { openStoreOf, progressPrinter, pullImage } = await loadStoreCode();
     const store = openStoreOf(this.context.paths.home);
-    if (referenceFlaw(name) !== undefined || this.missing.has(name)) return false;
+    if (!this.isEnabled || referenceFlaw(name) !== undefined || this.missing.has(name)) return false;
     if (store.idOf(fullReference(name)) !== undefined) return true;
     if (!fetches) return false;
     try {
-      const { source } = await pullImage(store, name, process.stderr.isTTY ? progressPrinter(this.context.raw.err) : undefined);
+      const progress = process.stderr.isTTY ? progressPrinter(this.context.raw.err) : undefined;
+      const { source } = await pullImage(store, name, progress);
       this.context.err(`Fetched ${name} from ${source}\n`);
       return true;
     } catch (error) {
@@ -118,10 +126,10 @@ class ImageFinder {
 
 /** The shell line that brings the images of these services from the user's engine into the store. */
 export function loadLine(services: readonly SurveyedService[]): string {
-  const named = (isBuilt: boolean): string[] =>
-    services.filter(({ settings }) => (settings.build !== undefined) === isBuilt).map(({ name }) => name);
-  const steps = [['build', named(true)], ['pull', named(false)]] as const;
-  return [...steps.flatMap(([verb, names]) => (names.length === 0 ? [] : [`docker compose ${verb} ${names.join(' ')}`])),
-    `docker save ${[...new Set(services.map(({ image }) => image))].join(' ')} | ${netreelLine('image', 'load', '-')}`]
-    .join(' && ');
+  const fetching = ['build', 'pull'].flatMap((verb) => {
+    const own = services.filter(({ settings }) => (settings.build === undefined ? 'pull' : 'build') === verb);
+    return own.length === 0 ? [] : [`docker compose ${verb} ${own.map(({ name }) => name).join(' ')}`];
+  });
+  const images = [...new Set(services.map(({ image }) => image))].join(' ');
+  return [...fetching, `docker save ${images} | ${netreelLine('image', 'load', '-')}`].join(' && ');
 }

@@ -16,6 +16,8 @@ export interface Findings {
   readonly requests: readonly Requests[];
 }
 
+const REASONS_SHOWN = 3;
+
 /** Paragraphs for the terminal. `written`: the new files. */
 export function reportText(findings: Findings, written: readonly string[]): string {
   const { survey, requests, trial } = findings;
@@ -25,9 +27,10 @@ export function reportText(findings: Findings, written: readonly string[]): stri
     return [service.name, [...new Set(service.hosts)].join(', '), kind, detail,
       own.map(({ endpoint, path }) => urlOf(endpoint, path)).join(', ')];
   })]);
-  const next = trial?.failure === undefined && requests.length > 0 ? ` Next: ${netreelLine('drill')}` : '';
-  return `${[table.trimEnd(), ...imageAdvice(findings), ...trialAdvice(findings), ...survey.warnings.map((each) => `! ${each}`),
-    `Wrote ${written.join(' and ')}.${next}`].join('\n\n')}\n`;
+  const isReady = trial?.failure === undefined && requests.length > 0;
+  const ending = `Wrote ${written.join(' and ')}.${isReady ? ` Next: ${netreelLine('drill')}` : ''}`;
+  const paragraphs = [table.trimEnd(), unrealAdvice(findings), storedAdvice(findings), trialAdvice(findings), ending];
+  return `${paragraphs.filter((each) => each !== '').join('\n\n')}\n`;
 }
 
 /** A trial knows better than the Dockerfile whether a build has worked. */
@@ -43,38 +46,45 @@ function fidelityOf({ images, trial, survey }: Findings, { name, image, settings
     ? { isReal: false, kind: 'stand-in', detail: 'the lab lacks its program or its packages' } : planned;
 }
 
-function imageAdvice(findings: Findings): readonly string[] {
+function unrealAdvice(findings: Findings): string {
   const { survey: { services }, images: { obstacle, missing } } = findings;
   const unreal = services.filter((service) => !fidelityOf(findings, service).isReal);
-  const stored = services.filter((service) => service.settings.build !== undefined
-    && fidelityOf(findings, service).detail === service.image);
-  const reasons = [...new Set(missing.values())].slice(0, 3).map((reason) => `\n  (${reason})`).join('');
-  return [
-    ...unreal.length === 0 ? [] : [`! Not real: ${unreal.map(({ name }) => name).join(', ')}. Results say little about a `
-      + `stand-in. ${obstacle === undefined ? 'To run the real images, load them, and set "images: real" in netreel.yaml:\n'
-        + `    ${loadLine(unreal)}${reasons}` : `Real images do not run on this machine: ${obstacle}`}`],
-    ...stored.length === 0 ? [] : ['Netreel keeps its copy of the images that you build. After a change, load them again:\n'
-      + `    ${loadLine(stored)}`],
-  ];
+  if (unreal.length === 0) return '';
+  const hasStandIn = unreal.some((service) => fidelityOf(findings, service).kind === 'stand-in');
+  const remedy = obstacle !== undefined ? [`Real images do not run on this machine: ${obstacle}`]
+    : [...[...new Set(missing.values())].slice(0, REASONS_SHOWN).map((reason) => `An image was not fetched: ${reason}`),
+      'To run the real images, load them, remove netreel.yaml, and run init again:', `  ${loadLine(unreal)}`];
+  return [`! Not real: ${unreal.map(({ name }) => name).join(', ')}`,
+    ...hasStandIn ? ['A stand-in does none of its program\'s work, so a drill says nothing about that program.'] : [],
+    ...remedy].join('\n  ');
 }
 
-function trialAdvice({ trial, requests, survey }: Findings): readonly string[] {
-  if (trial === undefined) return ['The requests are guesses, as no trial has checked them.'];
+function storedAdvice(findings: Findings): string {
+  const stored = findings.survey.services.filter((service) => service.settings.build !== undefined
+    && fidelityOf(findings, service).detail === service.image);
+  if (stored.length === 0) return '';
+  return `Netreel keeps a copy of the images that you build. After a change, load them again:\n  ${loadLine(stored)}`;
+}
+
+function trialAdvice({ trial, requests, survey }: Findings): string {
+  const warnings = survey.warnings.map((warning) => `! ${warning}`);
+  if (trial === undefined) return [...warnings, 'The requests are guesses, as no trial has checked them.'].join('\n');
   if (trial.failure !== undefined) {
     const built = survey.services.filter(({ settings }) => settings.build !== undefined);
-    const all = built.length > 1 && trial.failure.includes('the lab cannot build') ? `\nFor all builds: ${loadLine(built)}` : '';
-    return [`✗ The project did not start (run ${trial.run}):\n${trial.failure.replace(/^/gm, '    ')}${all}\n`
-      + 'The requests in netreel.yaml are therefore guesses. To have them checked, remove the file and run init again.'];
+    const isUnbuilt = built.length > 1 && trial.failure.includes('the lab cannot build');
+    return [...warnings, `✗ The project did not start (run ${trial.run}):`, trial.failure.replace(/^/gm, '    '),
+      ...isUnbuilt ? [`For all builds: ${loadLine(built)}`] : [],
+      'The requests are therefore guesses. To have them checked, remove netreel.yaml and run init again.'].join('\n');
   }
-  const silent = [...trial.answers].filter(([{ service }]) => requests.every(({ endpoint }) => endpoint.service !== service));
+  const asked = new Set(requests.map(({ endpoint }) => endpoint.service));
+  const closed = [...trial.answers.keys()].filter(({ service }) => !asked.has(service));
   const plain = requests.filter(({ endpoint, path }) => path === undefined && endpoint.isHttp === true);
   // The table has the stand-ins, and overlay networks are how a project is spread.
   const caveats = trial.caveats.filter(({ kind, detail }) => kind !== 'stand-in' && !detail.includes('coordinator'));
-  const lines = [
-    ...silent.map(([endpoint]) => `! ${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`),
-    ...plain.map(({ name }) => `! ${name} answered no usual path with a status below 400, so it only gets connections; `
+  return [...warnings,
+    ...closed.map((endpoint) => `! ${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`),
+    ...plain.map(({ name }) => `! ${name} gets only connections, as no usual path gave a status below 400; `
       + 'put a URL into its workload'),
     ...requests.length === 0 ? ['! No requests were found; add a workload to netreel.yaml before a drill'] : [],
-    ...caveats.map((caveat) => `! ${describeCaveat(caveat, 3)}`)];
-  return lines.length === 0 ? [] : [lines.join('\n')];
+    ...caveats.map((caveat) => `! ${describeCaveat(caveat, REASONS_SHOWN)}`)].join('\n');
 }

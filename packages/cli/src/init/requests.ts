@@ -5,6 +5,7 @@ import type { Survey, SurveyedService } from '@netreel/scenario';
 
 /** The container that sends requests to ports which the router cannot reach. */
 export const CLIENT = 'netreel-client';
+const CLIENT_IMAGE = 'netreel/simulated/nicolaka/netshoot';
 
 /** A TCP port of a service, as a sender reaches it. */
 export interface Endpoint {
@@ -35,8 +36,8 @@ export interface Requests {
   readonly rate: string;
 }
 
-const OTHER_PROTOCOLS = new Set([21, 22, 25, 53, 389, 443, 465, 587, 636, 1025, 1433, 1521, 1883, 2181, 3306, 4222, 5432,
-  5671, 5672, 6379, 8443, 8883, 9042, 9092, 9443, 11211, 26379, 27017, 50051]);
+const OTHER_PROTOCOLS = new Set([21, 22, 25, 53, 389, 443, 465, 587, 636, 1025, 1433, 1521, 1883, 2181, 3306, 4222,
+  5432, 5671, 5672, 6379, 8443, 8883, 9042, 9092, 9443, 11211, 26379, 27017, 50051]);
 const DEBUGGERS = new Set([2345, 5005, 5678, 9003, 9229, 9230, 35729]);
 const USUAL_HTTP = /^(?:80|[345]00\d|4200|5173|80\d\d|8888)$/;
 const HEALTH_URL = /(?:^|[\s"']|http:\/\/)(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?(\/[\w./-]*)?(?=$|[\s"'?;|])/;
@@ -52,10 +53,11 @@ export function endpointsOf({ services }: Survey): readonly Endpoint[] {
 
 function publishedOf(service: SurveyedService): readonly Endpoint[] {
   if (service.settings.network_mode === 'host') return unpublishedOf(service);
-  const ports = (service.settings.ports ?? []).filter(({ protocol, target }) => protocol === 'tcp' && !DEBUGGERS.has(target));
+  const ports = (service.settings.ports ?? [])
+    .filter(({ protocol, target }) => protocol === 'tcp' && !DEBUGGERS.has(target));
   return [...new Map(ports.map((port) => [port.target, port])).values()].flatMap((port): Endpoint[] => {
     const { host_ip: address = '0.0.0.0', published = '', target, app_protocol: protocol } = port;
-    const inner = { ...endpointOf(service, target), ...(protocol === undefined ? {} : { isHttp: protocol === 'http' }) };
+    const inner = { ...endpointOf(service, target), ...(protocol && { isHttp: protocol === 'http' }) };
     if (address === '0.0.0.0' && /^[1-9]\d*$/.test(published)) {
       return [{ ...inner, host: service.hosts[0]!, port: Number(published), network: undefined }];
     }
@@ -65,7 +67,8 @@ function publishedOf(service: SurveyedService): readonly Endpoint[] {
 
 function unpublishedOf(service: SurveyedService): readonly Endpoint[] {
   const { settings: { expose = [], network_mode: mode }, image, networks, hosts } = service;
-  const known = [healthOf(service)?.port, ...expose, ...Object.keys(catalogueImage(image, true)?.row.config.ExposedPorts ?? {})];
+  const ofImage = Object.keys(catalogueImage(image, true)?.row.config.ExposedPorts ?? {});
+  const known = [healthOf(service)?.port, ...expose, ...ofImage];
   const [port] = known.map((each) => Number(/^(\d+)(?:\/tcp)?$/.exec(String(each))?.[1])).filter((each) => each > 0);
   if (port === undefined || (mode !== 'host' && networks.length === 0)) return [];
   return [{ ...endpointOf(service, port), ...(mode === 'host' ? { host: hosts[0]! } : {}) }];
@@ -74,8 +77,9 @@ function unpublishedOf(service: SurveyedService): readonly Endpoint[] {
 function endpointOf(service: SurveyedService, port: number): Endpoint {
   const health = healthOf(service);
   const healthPath = health?.port === port ? health.path : undefined;
-  return { service: service.name, host: service.name, port, network: service.networks[0], healthPath,
-    isHttp: healthPath !== undefined || USUAL_HTTP.test(String(port)) || (OTHER_PROTOCOLS.has(port) ? false : undefined) };
+  const isHttp = healthPath !== undefined || USUAL_HTTP.test(String(port)) ? true
+    : OTHER_PROTOCOLS.has(port) ? false : undefined;
+  return { service: service.name, host: service.name, port, network: service.networks[0], healthPath, isHttp };
 }
 
 function healthOf({ settings }: SurveyedService): { readonly port: number; readonly path: string } | undefined {
@@ -129,13 +133,17 @@ export class Senders {
 
   /** The steps that start the client. */
   setUp(): readonly Record<string, string>[] {
-    return this.networks.map((network, place) => ({ [`host${this.hostCount}`]: place > 0
+    return this.networks.map((network, place) => this.onClientHost(place > 0
       ? `docker network connect ${network} ${CLIENT}`
-      : `docker run -dq --name ${CLIENT} --restart always --network ${network} netreel/simulated/nicolaka/netshoot sleep 1000d` }));
+      : `docker run -ditq --name ${CLIENT} --restart always --network ${network} ${CLIENT_IMAGE}`));
   }
 
   /** A step that runs a command where the endpoint can be reached. */
   step({ network }: Endpoint, command: string): Record<string, string> {
-    return network === undefined ? { router: command } : { [`host${this.hostCount}`]: `docker exec ${CLIENT} ${command}` };
+    return network === undefined ? { router: command } : this.onClientHost(`docker exec ${CLIENT} ${command}`);
+  }
+
+  private onClientHost(command: string): Record<string, string> {
+    return { [`host${this.hostCount}`]: command };
   }
 }

@@ -13,16 +13,18 @@ const flow = (value: unknown): string =>
 const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
 
 /** `setting.compose` is a mapping without placement. */
-export function scenarioText(survey: Survey, setting: Setting, senders: Senders, requests: readonly Requests[]): string {
+export function scenarioText(survey: Survey, setting: Setting, senders: Senders, requests: readonly Requests[]):
+  string {
   const placement = survey.services.map(({ name, hosts }) =>
     `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`);
   const asked = requests.length > 0;
   return `${[
-    '# netreel drill     tries each service against each fault, under the requests below',
-    '# netreel run netreel.yaml     runs it without faults; netreel explore netreel.yaml searches combinations of them',
+    '# netreel run netreel.yaml        runs the project without faults',
+    '# netreel drill                   tries each service against each fault',
+    '# netreel explore netreel.yaml    searches combinations of faults',
     `name: ${flow(setting.name)}`,
     `engine: ${setting.engine}`,
-    `images: ${flow(setting.images)}${setting.images === 'real' ? '' : '   # with "real", every service runs its own image'}`,
+    `images: ${flow(setting.images)}${setting.images === 'real' ? '' : '   # real: each service runs its own image'}`,
     `hosts: ${senders.hostCount}`,
     'compose:',
     ...Object.entries(setting.compose as object).map(([key, value]) => `  ${key}: ${flow(value)}`),
@@ -32,7 +34,7 @@ export function scenarioText(survey: Survey, setting: Setting, senders: Senders,
     '',
     'steps:',
     ...senders.setUp().map((step) => `  - ${stepLine(step)}`),
-    ...asked ? ['  - use: answers', '  # Steady requests. They show most when their paths use the database and the other services.']
+    ...asked ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.']
       : ['  # No port was found to send requests to, and netreel drill needs some, such as:',
         '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }'],
     ...requests.map(({ name, endpoint, path, rate }) => `  - workload: ${flow({ name,

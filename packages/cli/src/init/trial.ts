@@ -45,7 +45,8 @@ export async function tryProject(context: CommandContext, file: string, setting:
     const results: StepResult[] = [];
     const { run, caveats = [] } = await runAndRecord(context, scenario, text,
       { notice: context.notice, result: (result) => { results.push(result); } });
-    const failed = results.find(({ index, complaints }) => index < scenario.compose!.stepCount && complaints.length > 0);
+    const { stepCount } = scenario.compose!;
+    const failed = results.find(({ index, complaints }) => index < stepCount && complaints.length > 0);
     const printed = results.map(({ stdout }) => stdout).join('').split(/\r?\n/);
     return { run, caveats, failure: failed && withoutProgress(failed.stdout + failed.stderr),
       answers: new Map(endpoints.map((endpoint, place) => [endpoint, { accepts: printed.includes(`open ${place}`),
@@ -64,9 +65,11 @@ function probeOf(endpoint: Endpoint, place: number): string {
   const retried = (times: number, test: string): string => `for try in $(seq ${times}); do ${test}; sleep 1; done`;
   const paths = pathsToTry(endpoint);
   const connects = `nc -z -w 1 ${host} ${port}`;
-  return [retried(PATIENCE_SECONDS, `${connects} && break`), `${connects} || exit 0`, `echo open ${place}`,
-    ...paths.length === 0 ? [] : [
-      retried(isHttp === true ? PATIENCE_SECONDS : 2, `case ${status('/')} in [1-4]*) break;; esac`),
-      `for path in ${paths.join(' ')}; do case ${status('$path')} in [1-3]*) echo good ${place} $path; ${
-        healthPath === undefined ? 'break' : `test $path = ${healthPath} && break`};; 0*) break;; esac; done`], 'exit 0'].join('; ');
+  const opening = [retried(PATIENCE_SECONDS, `${connects} && break`), `${connects} || exit 0`, `echo open ${place}`];
+  const warming = retried(isHttp === true ? PATIENCE_SECONDS : 2, `case ${status('/')} in [1-4]*) break;; esac`);
+  // The search ends at the first good path, unless the health check's is still to come, or when HTTP is not spoken.
+  const found = `echo good ${place} $path; test $path = ${healthPath ?? '$path'} && break`;
+  const asking = `case ${status('$path')} in [1-3]*) ${found};; 0*) break;; esac`;
+  const search = `for path in ${paths.join(' ')}; do ${asking}; done`;
+  return [...opening, ...paths.length === 0 ? [] : [warming, search], 'exit 0'].join('; ');
 }

@@ -37,8 +37,9 @@ export function isNamed({ id, name, spec: { labels } }: ContainerRow, reference:
 /** The names by which a fault reaches a container with these labels, beside its own. */
 export function serviceNamesOf(labels: { readonly [key: string]: unknown }): readonly string[] {
   const task = labels['com.docker.swarm.task.name'];
+  const [service, number] = ['service', 'container-number'].map((key) => labels[`com.docker.compose.${key}`]);
   const names = typeof task === 'string' ? [labels['com.docker.swarm.service.name'], task.replace(/\.[^.]*$/, '')]
-    : [labels['com.docker.compose.service']];
+    : [service, number === undefined ? undefined : `${String(service)}.${String(number)}`];
   return names.filter((name) => typeof name === 'string');
 }
 

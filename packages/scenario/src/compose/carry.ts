@@ -1,12 +1,16 @@
 // How a scenario gets its project from this machine: the snapshot as an included file, its folders as shared ones.
 
 import { dirname } from 'node:path';
+import { imageOf } from '@netreel/docker-cli';
+import { fullReference, isRealName } from '@netreel/engine';
 import { checked } from '../checked.js';
 import { ScenarioData, type ScenarioSource } from '../position.js';
+import { readImages } from '../read-images.js';
+import type { ScenarioShape } from '../shape.js';
 import type { WantedFolder } from '../share.js';
 import { snapshotOf } from './deploy.js';
 import { composeShape } from './shape.js';
-import { isWithin, SNAPSHOT_FILE, takeSnapshot } from './snapshot.js';
+import { SNAPSHOT_FILE, takeSnapshot } from './snapshot.js';
 
 /** The files of a scenario that a program has put together, for `ScenarioData`. `file`: beside which paths count. */
 export function composeFiles(value: object, file: string, environment: NodeJS.ProcessEnv): Record<string, string> {
@@ -24,10 +28,14 @@ export function snapshotText(source: ScenarioSource, file: string, environment: 
 const textsIn = (value: unknown): string[] => (typeof value === 'string' ? [value]
   : typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : []);
 
-/** The files and folders that the project binds or builds from, without those that lie in another one. */
-export function composeFolders(source: ScenarioSource): readonly WantedFolder[] {
-  if ((source.value as Record<string, unknown>)['compose'] === undefined) return [];
-  const used = [...new Map(snapshotOf(source).used.map((path) => [path.source, path])).values()];
-  return used.filter((path) => !used.some((other) => other !== path && isWithin(path.source, other.source)))
-    .map(({ source: from, place }) => ({ source: from, place }));
+/** The files and folders that the project binds or builds from. */
+export function composeFolders(source: ScenarioSource, shape: ScenarioShape): readonly WantedFolder[] {
+  if (shape.compose === undefined) return [];
+  const images = shape.images === undefined ? undefined : readImages(source, shape.images);
+  const { project, used } = snapshotOf(source);
+  return used.map(({ source: path, place, builds }) => {
+    const image = builds === undefined ? undefined : imageOf(project, builds);
+    const isReal = image !== undefined && isRealName(image, images);
+    return { source: path, place, isImplied: true, ...(isReal && { image: fullReference(image) }) };
+  });
 }

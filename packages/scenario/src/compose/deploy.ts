@@ -6,7 +6,7 @@ import { type LabImages, MINUTE, writeDuration } from '@netreel/sim';
 import type { CommandStep, DeployedService, Deployment, Step } from '@netreel/world';
 import type { ScenarioSource } from '../position.js';
 import type { ScenarioShape } from '../shape.js';
-import { type Placement, place } from './placement.js';
+import { hostsOf, type Placement, place } from './placement.js';
 import { SNAPSHOT_FILE, type Snapshot } from './snapshot.js';
 import { spreadProject } from './spread.js';
 
@@ -38,7 +38,8 @@ function atKey<T>(source: ScenarioSource, read: () => T): T {
 }
 
 /** Undefined for a scenario without the key. */
-export function deploy(source: ScenarioSource, shape: ScenarioShape, images: LabImages | undefined): Deployed | undefined {
+export function deploy(source: ScenarioSource, shape: ScenarioShape, images: LabImages | undefined):
+  Deployed | undefined {
   const { compose, coordinator, files = {} } = shape;
   if (compose === undefined) return undefined;
   if (Object.keys(files).some((path) => path.replace(/^\.?\//, '') === HOST_FILE)) {
@@ -47,11 +48,12 @@ export function deploy(source: ScenarioSource, shape: ScenarioShape, images: Lab
   const snapshot = snapshotOf(source);
   const hosts = Object.keys(shape.hosts);
   const placement = atKey(source, () => place(snapshot, hosts, compose.placement));
-  if (!coordinator && new Set([...placement.values()].flat()).size > 1) {
+  if (!coordinator && hostsOf(placement, [...placement.keys()]).length > 1) {
     throw source.error(['coordinator'], 'a project on several hosts needs the coordinator for its overlay networks');
   }
   const project = spreadProject(snapshot, placement, images, coordinator && hosts.length > 1);
-  const names = [...placement.keys()].filter((name) => placement.get(name)!.length > 0 && !snapshot.onDemand.includes(name));
+  const names = [...placement.keys()]
+    .filter((name) => placement.get(name)!.length > 0 && !snapshot.onDemand.includes(name));
   if (names.length === 0) throw source.error(['compose'], 'the project has no service to start; choose profiles');
   const line = source.lineOf(['compose']);
   const steps = roundsOf(project, names, placement, compose.wait).flatMap((round) => stepsOf(round, line));
@@ -63,15 +65,14 @@ export function deploy(source: ScenarioSource, shape: ScenarioShape, images: Lab
 
 function roundsOf(project: ComposeProject, names: readonly string[], placement: Placement, waitNs: number | false):
   readonly Round[] {
-  const hostsOf = (services: readonly string[]): string[] => [...new Set(services.flatMap((name) => placement.get(name)!))];
   const round = (hosts: readonly string[], verb: (host: string) => string): Round =>
     new Map(hosts.map((host) => [host, `docker compose ${verb(host)}`]));
-  const hosts = hostsOf(names);
+  const hosts = hostsOf(placement, names);
   const timeout = waitNs === false || waitNs === 5 * MINUTE ? '' : ` --timeout ${writeDuration(waitNs)}`;
   const starts = startOrder(project, names).map((action) => (action.kind === 'start'
-    ? round(hostsOf(action.services), (host) =>
+    ? round(hostsOf(placement, action.services), (host) =>
       `start ${action.services.filter((name) => placement.get(name)!.includes(host)).join(' ')}`)
-    : round(hostsOf([action.service]), () =>
+    : round(hostsOf(placement, [action.service]), () =>
       `await --condition ${action.condition}${action.required ? '' : ' --optional'}${timeout} ${action.service}`)));
   // The first host creates the networks for all.
   return [round(hosts.slice(0, 1), () => 'create'), round(hosts.slice(1), () => 'create'), ...starts,

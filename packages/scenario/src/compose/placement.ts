@@ -17,6 +17,10 @@ interface Unit {
   readonly ties: readonly Tie[];
 }
 
+/** The hosts that have a container of these services. */
+export const hostsOf = (placement: Placement, services: readonly string[]): readonly string[] =>
+  [...new Set(services.flatMap((name) => placement.get(name)!))];
+
 /** The number of hosts that gives every unit of long-running containers its own. */
 export const unitCount = (snapshot: Snapshot): number =>
   unitsOf(snapshot, {}).filter((unit) => weightOf(snapshot, unit) > 0).length;
@@ -27,7 +31,7 @@ export function place(snapshot: Snapshot, hosts: readonly string[], wishes: Wish
   for (const [name, wanted] of Object.entries(wishes)) {
     if (!names.includes(name)) wrong(`no service ${name} in the project${didYouMean(name, names)}`);
     const unknown = wanted.find((host) => !hosts.includes(host));
-    if (unknown !== undefined) wrong(`no host ${JSON.stringify(unknown)} in this scenario; there are ${choices(hosts)}`);
+    if (unknown !== undefined) wrong(`no host ${unknown} in this scenario; there are ${choices(hosts)}`);
   }
   const placement = new Map(names.map((name): [string, string[]] => [name, []]));
   const load = new Map(hosts.map((host) => [host, 0]));
@@ -57,7 +61,8 @@ function wishOf({ containers, ties }: Unit, wishes: Wishes): string | undefined 
 
 function unitsOf(snapshot: Snapshot, wishes: Wishes): readonly Unit[] {
   const { services } = snapshot.project;
-  const ties = tiesOf(snapshot).filter((tie) => tie.isStrict || !tie.services.every((name) => Object.hasOwn(wishes, name)));
+  const isOverruled = (tie: Tie): boolean => !tie.isStrict && tie.services.every((name) => Object.hasOwn(wishes, name));
+  const ties = tiesOf(snapshot).filter((tie) => !isOverruled(tie));
   const seen = new Set<string>();
   return Object.keys(services).flatMap((first): readonly Unit[] => {
     if (seen.has(first)) return [];

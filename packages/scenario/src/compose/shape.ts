@@ -9,7 +9,8 @@ const words = word.transform((one) => [one]).or(z.array(word).min(1));
 const files = word.or(z.array(word).min(1));
 
 const settings = z.strictObject({
-  files: files.default('.').describe('A file with its override file, a folder, or a list of files as with -f (default: .)'),
+  files: files.default('.')
+    .describe('A file with its override file, a folder, or a list of files as with -f (default: .)'),
   project: word.optional().describe('Name of the project (default: its name:, else its folder\'s)'),
   profiles: words.optional().describe('Profiles to enable'),
   'env-file': words.optional().describe('Files with variables, instead of .env'),

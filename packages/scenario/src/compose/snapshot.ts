@@ -4,23 +4,14 @@
 import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
-import { COMPOSE_FILES, type ComposeProject, type ComposeService, type LoadedProject, loadProject, mapNamed,
-  type ProjectFiles, Refusal, withOverride } from '@netreel/docker-cli';
+import { COMPOSE_FILES, type ComposeProject, type LoadedProject, loadProject, type ProjectFiles, Refusal, withOverride }
+  from '@netreel/docker-cli';
 import { EXIT, UserError, pathError } from '@netreel/errors';
+import { HostPaths, type UsedPath } from './host-paths.js';
 import type { ComposeShape } from './shape.js';
 
 /** The name under which a scenario carries the snapshot among its included files. */
 export const SNAPSHOT_FILE = '<compose project>';
-
-/** A file or a folder of this machine that the project uses. */
-export interface UsedPath {
-  readonly source: string;
-  /** Where the hosts have it. */
-  readonly place: string;
-  readonly isFile: boolean;
-  /** Set if only the build of this service needs it. */
-  readonly builds?: string;
-}
 
 /** A project with the paths that it has on the hosts. */
 export interface Snapshot {
@@ -36,8 +27,6 @@ export interface Snapshot {
 }
 
 const FILE_BYTES_MAX = 8_000_000;
-/** Paths of a host that mean the same in a lab. */
-const SYSTEM_PATH = /^\/(?:(?:var\/)?run\/docker\.sock|etc\/(?:localtime|timezone)|tmp|dev\/(?:null|u?random))$/;
 
 const kindOf: ProjectFiles['kindOf'] = (path) => {
   try {
@@ -75,10 +64,12 @@ export function takeSnapshot(shape: ComposeShape, folder: string, environment: N
       name: shape.project, profiles: shape.profiles, envFiles: shape['env-file']?.map((path) => resolve(folder, path)),
       environment: lookUp }, DISK);
     const active = load([]);
-    const named = new Set(lines.filter((line) => /\bcompose\b[^]*\brun\b/.test(line)).flatMap((line) => line.split(/\s+/)));
+    const runs = lines.filter((line) => line.includes('docker compose') && /\srun\s/.test(line));
+    const named = new Set(runs.flatMap((line) => line.split(/[\s;]+/)));
     const wanted = active.inactive.filter((name) => named.has(name));
     const loaded = wanted.length === 0 ? active : load(wanted);
-    return { ...onHosts(loaded), files: loaded.files.map((file) => relative(loaded.folder, file)),
+    const paths = new HostPaths(loaded, kindOf);
+    return { project: paths.project, used: paths.used, files: loaded.files.map((file) => relative(loaded.folder, file)),
       onDemand: active.inactive.filter((name) => !loaded.inactive.includes(name)), variables: [...variables].sort(),
       warnings: loaded.warnings };
   } catch (error) {
@@ -92,40 +83,4 @@ function filesOf(given: ComposeShape['files'], folder: string): { folder: string
   const path = resolve(folder, given);
   if (kindOf(path) === 'folder') return { folder: path };
   return { folder: resolve(folder), files: withOverride(path, (each) => kindOf(each) === 'file') };
-}
-
-/** Whether `path` is `folder` or lies in it. */
-export const isWithin = (path: string, folder: string): boolean => !/^\.\.(?:\/|$)/.test(relative(folder, path));
-
-/** The project's folder, and what its files name by relative paths, move to /srv/PROJECT. */
-function onHosts({ project, folder, relativePaths }: LoadedProject): Pick<Snapshot, 'project' | 'used'> {
-  let root = folder;
-  for (const path of relativePaths) while (!isWithin(path, root)) root = dirname(root);
-  const used: UsedPath[] = [];
-  const isOwn = (path: string): boolean => isWithin(path, folder) || relativePaths.has(path);
-  const moved = (source: string, builds?: string): string => {
-    const place = isWithin(source, root) ? join('/srv', project.name, relative(root, source)) : source;
-    const kind = kindOf(source);
-    if (kind !== undefined) used.push({ source, place, isFile: kind === 'file', ...(builds ? { builds } : {}) });
-    return place;
-  };
-  const services = mapNamed(project.services, (service, name): ComposeService => {
-    const { build, volumes } = service;
-    const foreign = (volumes ?? []).filter(({ type, source = '' }) => type === 'bind' && !isOwn(source)
-      && !SYSTEM_PATH.test(source));
-    const isBuilt = build?.context.startsWith('/') === true;
-    return { ...service,
-      ...(volumes && { volumes: volumes.map((mount) =>
-        (mount.type === 'bind' && isOwn(mount.source!) ? { ...mount, source: moved(mount.source!) } : mount)) }),
-      ...(isBuilt && { build: { ...build, context: moved(build.context, name),
-        ...(build.dockerfile && { dockerfile: moved(resolve(build.context, build.dockerfile), name) }) } }),
-      'x-netreel-caveats': foreign.map(({ source }) => `${source} lies outside the project, so the simulated host's is bound`) };
-  });
-  const withFiles = (section: ComposeProject['secrets']): ComposeProject['secrets'] =>
-    mapNamed(section, ({ environment, ...source }) => {
-      if (source.file === undefined) return source.content === undefined && environment ? { ...source, environment } : source;
-      if (kindOf(source.file) === undefined) throw new Refusal(`the file ${source.file} of ${source.name} does not exist`);
-      return { ...source, file: moved(source.file) };
-    });
-  return { project: { ...project, services, secrets: withFiles(project.secrets), configs: withFiles(project.configs) }, used };
 }

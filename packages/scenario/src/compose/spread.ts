@@ -1,40 +1,45 @@
 // The project that the hosts get: the user's, with its placement, and with networks that span the hosts.
 
 import { type ComposeProject, type ComposeService, imageOf, isJob, mapNamed } from '@netreel/docker-cli';
-import { hasRealImages, type LabImages } from '@netreel/sim';
-import type { Placement } from './placement.js';
+import { isRealName, STAND_IN_LABEL } from '@netreel/engine';
+import type { LabImages } from '@netreel/sim';
+import { hostsOf, type Placement } from './placement.js';
 import type { Snapshot } from './snapshot.js';
 import { tiesOf, usesEngine } from './ties.js';
 
 /** The profile of the services that only `docker compose run` starts. */
 const ON_DEMAND = 'netreel-on-demand';
 
-/** `overlays`: whether bridge networks become overlay networks. */
+/** `overlays`: whether bridge networks become overlay networks. What is external is created like the rest. */
 export function spreadProject(snapshot: Snapshot, placement: Placement, images: LabImages | undefined,
   overlays: boolean): ComposeProject {
   const { project, onDemand } = snapshot;
-  const hostsOf = (names: readonly string[]): ReadonlySet<string> => new Set(names.flatMap((name) => placement.get(name)!));
-  const isSpread = hostsOf([...placement.keys()]).size > 1;
-  const broken = tiesOf(snapshot).filter(({ services }) => hostsOf(services).size > 1);
-  const services = mapNamed(project.services, ({ profiles: _profiles, ...rest }, name): ComposeService => {
-    const service = rest as ComposeService;
-    const external = [...Object.keys(service.networks ?? {}).map((key) => project.networks[key]!),
-      ...(service.volumes ?? []).flatMap(({ type, source }) => (type === 'volume' && source ? [project.volumes[source]!] : []))]
-      .filter((resource) => resource.external === true);
+  const isSpread = hostsOf(placement, [...placement.keys()]).length > 1;
+  const broken = tiesOf(snapshot).filter(({ services }) => hostsOf(placement, services).length > 1);
+  const services = mapNamed(project.services, (service, name): ComposeService => {
     const caveats = [...service['x-netreel-caveats'] ?? [],
-      ...external.map((resource) => `the external ${resource.name} was created anew, and is empty`),
+      ...externalsOf(project, service).map((external) => `the external ${external} was created anew, and is empty`),
       ...broken.filter((tie) => tie.services[0] === name)
         .map((tie) => `${tie.services.join(', ')} ${tie.reason}, but their containers are on several hosts`),
       ...isSpread && usesEngine(service) ? ['the Docker socket shows only the containers of one host'] : []];
     // A stand-in finds out that it is a job from the containers beside it, which may now be elsewhere.
-    const labels = isSpread && isJob(project, name) ? { labels: { 'netreel.stand-in': 'job', ...service.labels } } : {};
-    return { ...service, ...imageChoice(project, name, images), ...labels, 'x-netreel-hosts': placement.get(name)!,
-      'x-netreel-caveats': caveats, ...(onDemand.includes(name) ? { profiles: [ON_DEMAND] } : {}) };
+    const labels = { ...(isSpread && isJob(project, name) && { [STAND_IN_LABEL]: 'job' }), ...service.labels };
+    return { ...service, ...imageChoice(project, name, images), labels,
+      'profiles': onDemand.includes(name) ? [ON_DEMAND] : [],
+      'x-netreel-hosts': placement.get(name)!, 'x-netreel-caveats': caveats };
   });
-  const networks = mapNamed(project.networks, ({ external: _external, ...network }) =>
-    (overlays && ['bridge', 'overlay'].includes(network.driver ?? 'bridge')
-      ? { ...network, driver: 'overlay', attachable: true } : network));
-  return { ...project, services, networks, volumes: mapNamed(project.volumes, ({ external: _external, ...volume }) => volume) };
+  const networks = mapNamed(project.networks, (network) => {
+    const spans = overlays && ['bridge', 'overlay'].includes(network.driver ?? 'bridge');
+    return { ...network, external: false, ...(spans && { driver: 'overlay', attachable: true }) };
+  });
+  const volumes = mapNamed(project.volumes, (volume) => ({ ...volume, external: false }));
+  return { ...project, services, networks, volumes };
+}
+
+function externalsOf(project: ComposeProject, { networks = {}, volumes = [] }: ComposeService): readonly string[] {
+  const mounted = volumes.flatMap(({ type, source }) => (type === 'volume' && source ? [source] : []));
+  return [...Object.keys(networks).map((key) => project.networks[key]!), ...mounted.map((key) => project.volumes[key]!)]
+    .filter(({ external }) => external === true).map(({ name }) => name);
 }
 
 /**
@@ -43,6 +48,7 @@ export function spreadProject(snapshot: Snapshot, placement: Placement, images: 
  */
 function imageChoice(project: ComposeProject, name: string, images: LabImages | undefined): ComposeService {
   const image = imageOf(project, name);
-  const isKnown = hasRealImages(images) || Object.hasOwn(images?.described ?? {}, image.replace(/:latest$/, ''));
-  return { image, pull_policy: project.services[name]!.build === undefined || isKnown ? 'missing' : 'never' };
+  const isDescribed = [image, image.replace(/:[^:/]+$/, '')].some((key) => Object.hasOwn(images?.described ?? {}, key));
+  const isPulled = project.services[name]!.build === undefined || isDescribed || isRealName(image, images);
+  return { image, pull_policy: isPulled ? 'missing' : 'never' };
 }

@@ -10,11 +10,13 @@ import type { CliContext, Conversation } from '../../step.js';
 import { baseOf } from '../path.js';
 import { type LoadedProject, loadProject } from '../project/load.js';
 import { COMPOSE_VERSION } from './create.js';
-import { EVERYDAY_VERBS } from './everyday-verbs.js';
 import { LIFECYCLE_VERBS } from './lifecycle-verbs.js';
+import { PROCESS_VERBS } from './process-verbs.js';
 import { ComposeSession } from './session.js';
+import { SHOWING_VERBS } from './showing-verbs.js';
 
-const VERBS = new Map(Object.entries({ ...LIFECYCLE_VERBS, ...EVERYDAY_VERBS }).sort(([a], [b]) => (a < b ? -1 : 1)));
+const VERBS = new Map(Object.entries({ ...LIFECYCLE_VERBS, ...SHOWING_VERBS, ...PROCESS_VERBS })
+  .sort(([a], [b]) => (a < b ? -1 : 1)));
 
 const DETAILS = `Define and run multi-container applications\n\nCommands:${
   [...VERBS].map(([name, { about }]) => `\n  ${name.padEnd(12)}${about}`).join('')}`;

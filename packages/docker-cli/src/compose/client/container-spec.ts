@@ -11,7 +11,7 @@ import type { CliContext } from '../../step.js';
 import { nanosecondsOf } from '../project/forms.js';
 import { containerNameOf, type FileSource, type FileUse, imageOf, type Mount, type Port, type Project, type Service,
   serviceIn } from '../project/model.js';
-import { option } from './session.js';
+import { options } from './session.js';
 
 /** Keys whose option has the same name, with hyphens. */
 const SAME_NAME = 'cap_add cap_drop cgroup_parent cpu_count cpu_percent cpu_period cpu_quota cpu_shares dns dns_search '
@@ -38,21 +38,30 @@ export interface Wanted {
 
 /** The container's endpoints by the engine's names of their networks, the one with the highest priority first. */
 export function endpointsOf({ project, service, aliases }: Wanted): readonly (readonly [string, Json])[] {
-  const linked = (service.links ?? []).map((link) => link.split(':'))
-    .map(([name = '', alias = name]) => `${containerNameOf(project, name, 1)}:${alias}`);
-  const links = [...linked, ...(service.external_links ?? []).map((link) => (link.includes(':') ? link : `${link}:${link}`))];
+  const links = linksOf(project, service);
   return Object.entries(service.networks ?? {})
     .sort(([a, one], [b, other]) => (other?.priority ?? 0) - (one?.priority ?? 0) || (a < b ? -1 : 1))
     .map(([key, given], place) => {
       const wish = given ?? {};
       const ipam = endpointAddresses(wish.ipv4_address ?? '', wish.ipv6_address ?? '', wish.link_local_ips ?? []);
-      const options = { ...wish.driver_opts,
+      const driverOptions = { ...wish.driver_opts,
         ...(wish.interface_name ? { 'com.docker.network.endpoint.ifname': wish.interface_name } : {}) };
       return [project.networks[key]!.name, endpointSettings({ ipam: Object.keys(ipam).length > 0 ? ipam : null,
         links: links.length > 0 ? links : null, aliases: [...new Set([...aliases, ...wish.aliases ?? []])],
-        driverOptions: Object.keys(options).length > 0 ? options : null, gatewayPriority: wish.gw_priority ?? 0,
+        driverOptions: Object.keys(driverOptions).length > 0 ? driverOptions : null,
+        gatewayPriority: wish.gw_priority ?? 0,
         macAddress: wish.mac_address ?? (place === 0 ? String(service['mac_address'] ?? '') : '') })] as const;
     });
+}
+
+/** `CONTAINER:ALIAS` for each of `links` and `external_links`. */
+function linksOf(project: Project, { links = [], external_links: external = [] }: Service): readonly string[] {
+  const written = (link: string, containerOf: (name: string) => string): string => {
+    const [name = '', alias = name] = link.split(':');
+    return `${containerOf(name)}:${alias}`;
+  };
+  return [...links.map((link) => written(link, (name) => containerNameOf(project, name, 1))),
+    ...external.map((link) => written(link, String))];
 }
 
 /** The body of POST /containers/create, with the first network only. */
@@ -79,9 +88,8 @@ function optionsOf(project: Project, service: Service): readonly string[] {
   const usesGpu = service['gpus'] !== undefined || (reservations.devices ?? []).length > 0;
   const borrowed = (service.volumes_from ?? []).map((each) => (each.startsWith('container:') ? each.slice(10)
     : each.replace(/^[^:]+/, (name) => containerNameOf(project, name, 1))));
-  const links = service.network_mode === 'bridge' ? service.links?.map((link) => link.split(':'))
-    .map(([name = '', alias = name]) => `${containerNameOf(project, name, 1)}:${alias}`) : undefined;
-  return Object.entries({
+  const links = service.network_mode === 'bridge' ? linksOf(project, service) : undefined;
+  return options({
     ...Object.fromEntries(Object.entries(OPTIONS).map(([key, name]) => [name, service[key]])),
     cpus: service['cpus'] ?? limits.cpus, memory: service['mem_limit'] ?? limits.memory,
     'memory-reservation': service['mem_reservation'] ?? reservations.memory,
@@ -95,7 +103,7 @@ function optionsOf(project: Project, service: Service): readonly string[] {
       `${source}:${target}:${permissions}`).filter((each) => each.startsWith('/')),
     ulimit: Object.entries(service.ulimits ?? {}).map(([kind, limit]) =>
       `${kind}=${typeof limit === 'number' ? limit : `${limit.soft}:${limit.hard}`}`),
-  }).flatMap(([name, value]) => option(name, value));
+  });
 }
 
 function modeOf(project: Project, mode: unknown): string | undefined {
@@ -120,12 +128,13 @@ const isPlain = ({ type, source, bind, volume }: Mount): boolean => (type === 'b
   : type === 'volume' && source !== undefined && volume?.subpath === undefined);
 
 function bindText(project: Project, { type, source = '', target, read_only: isReadOnly, bind, volume }: Mount): string {
-  const options = [isReadOnly ? 'ro' : 'rw', bind?.selinux, bind?.propagation, volume?.nocopy && 'nocopy'];
-  return `${type === 'bind' ? source : volumeName(project, source)}:${target}:${options.filter(Boolean).join(',')}`;
+  const modes = [isReadOnly ? 'ro' : 'rw', bind?.selinux, bind?.propagation, volume?.nocopy && 'nocopy'];
+  return `${type === 'bind' ? source : volumeName(project, source)}:${target}:${modes.filter(Boolean).join(',')}`;
 }
 
 /** A name that the project does not declare is that of an anonymous volume which a new container takes over. */
-const volumeName = ({ volumes }: Project, key: string): string => (Object.hasOwn(volumes, key) ? volumes[key]!.name : key);
+const volumeName = ({ volumes }: Project, key: string): string =>
+  (Object.hasOwn(volumes, key) ? volumes[key]!.name : key);
 
 function mountOf(project: Project, { type, source = '', target, read_only: isReadOnly = false, ...rest }: Mount): Json {
   const { bind, volume, tmpfs } = rest;

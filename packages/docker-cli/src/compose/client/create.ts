@@ -39,7 +39,8 @@ export function* createServices(session: ComposeSession, names: readonly string[
       const old = own.find((member) => member.number === number);
       const isCurrent = dig(old?.summary, 'Labels', `${LABEL}.config-hash`) === hashOf(project.services[name]!)
         && dig(old?.summary, 'ImageID') === image;
-      if (old !== undefined && (options.recreates === 'never' || (options.recreates === 'changed' && isCurrent))) continue;
+      const isKept = options.recreates === 'never' || (options.recreates === 'changed' && isCurrent);
+      if (old !== undefined && isKept) continue;
       if (old !== undefined) yield* removeMember(session, old);
       const container = containerNameOf(project, name, number);
       yield* createContainer(session, container, { project, name, aliases: [container, name],
@@ -55,7 +56,7 @@ export function* prepare(session: ComposeSession, name: string, rebuilds: boolea
   const { project } = session;
   const service = project.services[name]!;
   if ('provider' in service) refuse(`service ${name}: a lab has no provider plugins; give the service an image`);
-  for (const key of keysWithoutEffect(project, name)) session.caveat('no-effect', `service ${name}`, `${key} has no effect`);
+  session.reportUnused(name, keysWithoutEffect(project, name, session.context));
   for (const detail of service['x-netreel-caveats'] ?? []) session.caveat('approximation', `service ${name}`, detail);
   for (const { type, source: key } of service.volumes ?? []) {
     if (type !== 'volume' || key === undefined) continue;
@@ -83,7 +84,8 @@ export function* createNetworks(session: ComposeSession): Conversation<void> {
 function networkSettings({ name, driver = '', driver_opts: options = {}, ipam = {}, ...flags }: Network):
   { readonly [member: string]: Json } {
   return { Name: name, CheckDuplicate: true, Driver: driver, Options: options, Internal: flags.internal ?? false,
-    Attachable: flags.attachable ?? false, ...(flags.enable_ipv4 === undefined ? {} : { EnableIPv4: flags.enable_ipv4 }),
+    Attachable: flags.attachable ?? false,
+    ...(flags.enable_ipv4 === undefined ? {} : { EnableIPv4: flags.enable_ipv4 }),
     ...(flags.enable_ipv6 === undefined ? {} : { EnableIPv6: flags.enable_ipv6 }),
     IPAM: { Driver: ipam.driver ?? 'default', Options: ipam.options ?? null, Config: (ipam.config ?? []).map((pool) =>
       ({ Subnet: pool.subnet ?? '', IPRange: pool.ip_range ?? '', Gateway: pool.gateway ?? '',
@@ -97,8 +99,8 @@ export function* createContainer(session: ComposeSession, name: string, wanted: 
 }
 
 function* create({ context }: ComposeSession, name: string, wanted: Wanted): Conversation<string> {
-  const id = textOf(dig((yield* command('POST', '/containers/create', { name }, creationOf(wanted, context) as Json)).body,
-    'Id'));
+  const { body } = yield* command('POST', '/containers/create', { name }, creationOf(wanted, context) as Json);
+  const id = textOf(dig(body, 'Id'));
   for (const [network, EndpointConfig] of endpointsOf(wanted).slice(1)) {
     yield* command('POST', `/networks/${network}/connect`, {}, { Container: id, EndpointConfig });
   }
@@ -139,8 +141,9 @@ function withVolumesOf(old: Member | undefined, service: Service): Service {
   const own = service.volumes ?? [];
   const isAnonymous = ({ type, source }: Mount): boolean => type === 'volume' && source === undefined;
   const kept = listOf(dig(old?.summary, 'Mounts'))
-    .map((mount): Mount => ({ type: 'volume', source: textOf(dig(mount, 'Name')), target: textOf(dig(mount, 'Destination')) }))
-    .filter(({ source, target }) => /^[0-9a-f]{64}$/.test(source!)
+    .map((mount) => ({ type: 'volume', source: textOf(dig(mount, 'Name')), target: textOf(dig(mount, 'Destination')) }))
+    .filter(({ source, target }) => /^[0-9a-f]{64}$/.test(source)
       && own.every((mount) => mount.target !== target || isAnonymous(mount)));
-  return { ...service, volumes: [...own.filter(({ target }) => !kept.some((each) => each.target === target)), ...kept] };
+  const others = own.filter(({ target }) => !kept.some((each) => each.target === target));
+  return { ...service, volumes: [...others, ...kept] };
 }

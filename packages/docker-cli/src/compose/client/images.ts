@@ -14,7 +14,7 @@ import { resolved } from '../path.js';
 import { imageOf } from '../project/model.js';
 import { isRemote } from '../project/short-forms.js';
 import { buildKeysWithoutEffect } from './no-effect.js';
-import { ComposeSession, LABEL, option } from './session.js';
+import { ComposeSession, LABEL, options } from './session.js';
 
 /** The name in the context of a Dockerfile that does not lie in it. */
 const ADDED_DOCKERFILE = '.dockerfile.compose';
@@ -52,9 +52,9 @@ export function* buildImage(session: ComposeSession, name: string): Conversation
   const built = yield* attempted(build(session, name, output));
   const lines = output.text('stdout').split('\n').filter((line) => line !== '');
   if (built instanceof Refusal) {
-    refuse([...lines.slice(-LINES_SHOWN), built.text, `service ${name}: the lab cannot build ${image}. Build it with `
-      + 'your own engine, and run it as a real image:', `  docker compose build ${name} && docker save ${image} | `
-      + 'netreel image load -'].join('\n'));
+    const advice = `service ${name}: the lab cannot build ${image}. Build it with your own engine, and run it with `
+      + `images: real after: docker compose build ${name} && docker save ${image} | netreel image load -`;
+    refuse([advice, ...lines.slice(-LINES_SHOWN), built.text].join('\n'));
   }
   for (const line of lines) if (line.startsWith('netreel: ')) session.output.complain(line);
   session.progress(`Image ${image}`, 'Built');
@@ -64,27 +64,28 @@ function* build(session: ComposeSession, name: string, output: Output): Conversa
   const { project, context } = session;
   const { context: folder, dockerfile = '', dockerfile_inline: inline, ...wish } = project.services[name]!.build!;
   if (isRemote(folder)) refuse(`the context ${folder} is no folder`);
-  for (const key of buildKeysWithoutEffect(project, name)) {
-    session.caveat('no-effect', `service ${name}`, `${key} has no effect`);
-  }
+  session.reportUnused(name, buildKeysWithoutEffect(project, name));
   const file = resolved(folder, dockerfile);
   const added = inline !== undefined ? bytesOf(inline) : file.startsWith(`${folder}/`) ? undefined
     : readFile(context, file);
   const builder = added === undefined ? session
     : new ComposeSession(session.loaded, { ...context, files: withDockerfile(filesOf(context), added) }, output);
-  return yield* builder.docker(imageBuild, [...Object.entries({ tag: [imageOf(project, name), ...wish.tags ?? []],
-    file: added === undefined ? file : ADDED_DOCKERFILE, target: wish.target, network: wish.network,
-    'build-arg': Object.entries(wish.args ?? {}).flatMap(([key, value]) => (value === null ? [] : [`${key}=${value}`])),
-    label: { ...wish.labels, [`${LABEL}.project`]: project.name, [`${LABEL}.service`]: name },
-    'add-host': wish.extra_hosts, 'no-cache': wish.no_cache }).flatMap(([key, value]) => option(key, value)), folder],
-  output);
+  const line = options({
+    'tag': [imageOf(project, name), ...wish.tags ?? []],
+    'file': added === undefined ? file : ADDED_DOCKERFILE,
+    'build-arg': Object.fromEntries(Object.entries(wish.args ?? {}).filter(([, value]) => value !== null)),
+    'label': { ...wish.labels, [`${LABEL}.project`]: project.name, [`${LABEL}.service`]: name },
+    'target': wish.target, 'network': wish.network, 'add-host': wish.extra_hosts, 'no-cache': wish.no_cache,
+  });
+  return yield* builder.docker(imageBuild, [...line, folder], output);
 }
 
 /** The same files, with one more in every folder that is packed. */
 function withDockerfile(files: ClientFiles, bytes: Uint8Array): ClientFiles {
   const pack = (path: string): readonly ArchiveEntry[] | undefined => {
     const [root, ...entries] = files.pack(path) ?? [];
-    return root && [root, ...entries, { ...root, name: `${root.name}/${ADDED_DOCKERFILE}`, kind: 'file', mode: 0o644, bytes }];
+    if (root === undefined) return undefined;
+    return [root, ...entries, { ...root, name: `${root.name}/${ADDED_DOCKERFILE}`, kind: 'file', mode: 0o644, bytes }];
   };
   return Object.assign(Object.create(files) as ClientFiles, { pack });
 }

@@ -8,14 +8,16 @@ import type { ComposeSession, Member } from './session.js';
 /** Starts to print logs; the result waits for their end. `query`: that of GET /containers/ID/logs. */
 export function* beginLogs({ project, output }: ComposeSession, members: readonly Member[],
   query: Readonly<Record<string, string>>, hasPrefix = true): Conversation<Conversation<void>> {
-  const names = members.map(({ name }) => (name.startsWith(`${project.name}-`) ? name.slice(project.name.length + 1) : name));
+  const prefix = `${project.name}-`;
+  const names = members.map(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length) : name));
   const width = Math.max(...names.map(({ length }) => length)) + 1;
   const printers = names.map((name) => new LinePrinter(hasPrefix ? `${name.padEnd(width)} | ` : '',
     (line) => output.line(line)));
   const begin = function* (handle: number): Conversation<void> {
     const { id, service } = members[handle]!;
-    yield { kind: 'begin', handle, request: request('GET', `/containers/${id}/logs`, { stdout: '1', stderr: '1', ...query }),
-      streams: { bare: project.services[service]?.['tty'] === true, piece: (chunk) => printers[handle]!.take(chunk) } };
+    const asked = request('GET', `/containers/${id}/logs`, { stdout: '1', stderr: '1', ...query });
+    const bare = project.services[service]?.['tty'] === true;
+    yield { kind: 'begin', handle, request: asked, streams: { bare, piece: (chunk) => printers[handle]!.take(chunk) } };
   };
   const follows = query['follow'] === '1';
   if (follows) for (const handle of members.keys()) yield* begin(handle);

@@ -1,36 +1,54 @@
 // Keys of a service that this client reads and does not pass on. The engine reports the settings that it ignores.
 
-import { dig } from '../../json.js';
 import type { Json } from '@netreel/sim';
-import type { Project } from '../project/model.js';
-import { filesOf } from './container-spec.js';
+import { speaks } from '../../api-version.js';
+import { dig } from '../../json.js';
+import type { CliContext } from '../../step.js';
+import type { Project, Service } from '../project/model.js';
+import { filesOf, type PlacedFile } from './container-spec.js';
 
-const OF_SERVICE = ('blkio_config cpu_rt_period cpu_rt_runtime credential_spec develop models pre_start '
-  + 'pull_refresh_after deploy.endpoint_mode deploy.labels deploy.placement deploy.rollback_config '
-  + 'deploy.update_config deploy.restart_policy.delay deploy.restart_policy.window '
-  + 'deploy.resources.reservations.cpus deploy.resources.reservations.generic_resources').split(' ');
-const OF_BUILD = 'additional_contexts entitlements isolation privileged secrets shm_size ssh ulimits'.split(' ');
+/** `*` stands for every item of a list or a mapping. */
+const OF_SERVICE = ['blkio_config', 'cpu_rt_period', 'cpu_rt_runtime', 'credential_spec', 'develop', 'models',
+  'pre_start', 'pull_refresh_after', 'deploy.endpoint_mode', 'deploy.labels', 'deploy.placement',
+  'deploy.rollback_config', 'deploy.update_config', 'deploy.restart_policy.delay', 'deploy.restart_policy.window',
+  'deploy.resources.reservations.cpus', 'deploy.resources.reservations.generic_resources', 'volumes.*.bind.recursive',
+  'volumes.*.volume.labels', 'volumes.*.image.subpath'];
+const OF_BUILD = ['additional_contexts', 'entitlements', 'isolation', 'privileged', 'secrets', 'shm_size', 'ssh',
+  'ulimits'];
+
+/** Keys that engines know only from an API version on. */
+const SINCE: Readonly<Record<string, string>> = { 'healthcheck.start_interval': '1.44', 'mac_address': '1.44',
+  'networks.*.mac_address': '1.44', 'volumes.*.volume.subpath': '1.45', 'networks.*.gw_priority': '1.48',
+  'networks.*.interface_name': '1.48' };
+
+/** Keys that have no effect unless their value says what a lab does anyway. */
+const USUAL_VALUES: Readonly<Record<string, RegExp>> = { 'deploy.mode': /^replicated$/,
+  'platform': /^linux(?:\/(?:amd64|x86_64))?$/, 'devices.*.source': /^\// };
 
 /** The keys without effect when a service's containers are created. */
-export function keysWithoutEffect(project: Project, name: string): readonly string[] {
+export function keysWithoutEffect(project: Project, name: string, context: CliContext): readonly string[] {
   const service = project.services[name]!;
-  const at = (key: string): Json | undefined => dig(service as Json, ...key.split('.'));
-  const files = filesOf(project, service).flatMap(({ use, source }) => {
-    // A file is bound as it is. One with `content` is copied in by the client, whose archives have no owners.
-    const keys = source.file === undefined ? ['uid', 'gid'] as const : ['uid', 'gid', 'mode'] as const;
-    return [...keys.filter((key) => use[key] !== undefined), ...['driver', 'template_driver'].filter((key) => key in source)]
-      .map((key) => `${key} of ${use.source}`);
-  });
-  const mounts = ['bind.recursive', 'volume.labels', 'image.subpath'].filter((key) =>
-    service.volumes?.some((mount) => dig(mount as unknown as Json, ...key.split('.')) !== undefined));
-  const devices = (service.devices ?? []).filter(({ source }) => !source.startsWith('/'));
-  return [...OF_SERVICE.filter((key) => at(key) !== undefined), ...files, ...mounts,
-    ...devices.map(({ source }) => `the device ${source}`),
-    ...[undefined, 'replicated'].includes(at('deploy.mode') as string) ? [] : ['deploy.mode'],
-    ...[undefined, 'linux', 'linux/amd64', 'linux/x86_64'].includes(at('platform') as string) ? [] : ['platform']];
+  const tooNew = Object.keys(SINCE).filter((key) => !speaks(context, SINCE[key]!));
+  const unusual = Object.entries(USUAL_VALUES)
+    .filter(([key, usual]) => valuesAt(service, key).some((value) => !usual.test(String(value))));
+  return [...[...OF_SERVICE, ...tooNew].filter((key) => valuesAt(service, key).length > 0),
+    ...unusual.map(([key]) => key), ...filesOf(project, service).flatMap(unusedOfFile)];
 }
 
 /** The keys without effect when a service's image is built. */
 export function buildKeysWithoutEffect({ services }: Project, name: string): readonly string[] {
-  return OF_BUILD.filter((key) => key in services[name]!.build!).map((key) => `build.${key}`);
+  return OF_BUILD.map((key) => `build.${key}`).filter((key) => valuesAt(services[name]!, key).length > 0);
+}
+
+/** A file is bound as it is. Other content is copied in by the client, whose archives have no owners. */
+function unusedOfFile({ use, source }: PlacedFile): readonly string[] {
+  const ofUse = ['uid', 'gid', ...source.file === undefined ? [] : ['mode']].filter((key) => key in use);
+  const ofSource = ['driver', 'template_driver'].filter((key) => key in source);
+  return [...ofUse, ...ofSource].map((key) => `${key} of ${use.source}`);
+}
+
+function valuesAt(service: Service, path: string): readonly Json[] {
+  const below = (value: Json, key: string): Json[] =>
+    (key === '*' ? Object.values(value ?? {}) : [dig(value, key)]).filter((each) => each !== undefined);
+  return path.split('.').reduce((values, key) => values.flatMap((value) => below(value, key)), [service as Json]);
 }

@@ -1,4 +1,4 @@
-// What every verb of `docker compose` works with: the project, its containers on this engine, and plain docker commands.
+// What the verbs of `docker compose` work with: the project, its containers on this engine, and docker's commands.
 
 import { type Json, reportCaveat } from '@netreel/sim';
 import type { Command } from '../../command.js';
@@ -26,6 +26,7 @@ export interface Member {
   readonly summary: Json;
 }
 
+/** One command on one project. */
 export class ComposeSession {
   readonly project: Project;
   private hostName: string | undefined;
@@ -99,13 +100,21 @@ export class ComposeSession {
     this.output.complain(`WARNING: ${subject}: ${detail}`);
   }
 
+  /** Says that these keys of a service have no effect. */
+  reportUnused(service: string, keys: readonly string[]): void {
+    for (const key of keys) this.caveat('no-effect', `service ${service}`, `${key} has no effect`);
+  }
+
   private errorsOnly(): Output {
     return new Output(({ stream, text }) => this.output.write('stderr', stream === 'stderr' ? text : ''));
   }
 }
 
-/** `--NAME=VALUE` for a value, for each item of a list, or for each `KEY=VALUE` of a mapping. */
-export function option(name: string, value: unknown): readonly string[] {
+/** Options by name: `--NAME=VALUE` for a value, for each item of a list, or for each `KEY=VALUE` of a mapping. */
+export const options = (values: Named<unknown>): readonly string[] =>
+  Object.entries(values).flatMap(([name, value]) => option(name, value));
+
+function option(name: string, value: unknown): readonly string[] {
   if (value === undefined || value === null || value === '') return [];
   if (Array.isArray(value)) return value.flatMap((each) => option(name, each));
   if (typeof value !== 'object') return [`--${name}=${String(value)}`];

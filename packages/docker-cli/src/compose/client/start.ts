@@ -10,7 +10,7 @@ import { attempted, refuse } from '../../refusal.js';
 import type { Conversation } from '../../step.js';
 import { type Condition, isJob } from '../project/model.js';
 import { startOrder } from '../project/start-order.js';
-import { type ComposeSession, type Member, option } from './session.js';
+import { type ComposeSession, type Member, options } from './session.js';
 
 /** Compose asks this often. */
 const POLL_NS = 500 * MILLISECOND;
@@ -45,52 +45,79 @@ function* startMember(session: ComposeSession, member: Member): Conversation<voi
 /** Runs a service's hooks in one of its containers. */
 export function* runHooks(session: ComposeSession, member: Member, key: 'post_start' | 'pre_stop'): Conversation<void> {
   for (const hook of session.project.services[member.service]?.[key] ?? []) {
-    const exit = yield* session.docker(containerExec, [...option('user', hook.user), ...option('env', hook.environment),
-      ...option('privileged', hook.privileged), ...option('workdir', hook.working_dir), member.id,
-      ...hook.command ?? refuse(`service ${member.service}: a hook of ${key} needs a command`)]);
+    const { user, privileged, environment: env, working_dir: workdir } = hook;
+    const line = hook.command ?? refuse(`service ${member.service}: a hook of ${key} needs a command`);
+    const exit = yield* session.docker(containerExec,
+      [...options({ user, privileged, env, workdir }), member.id, ...line]);
     if (exit !== 0) refuse(`${member.service} hook exited with status ${exit}`);
   }
 }
 
+/** How long a wait may take, and whether its failure ends the command. */
+interface Patience {
+  readonly limitNs: number;
+  readonly required: boolean;
+}
+
+/** A container at one look. */
+interface Look {
+  readonly member: Member;
+  readonly state: Json;
+  /** `met`, `pending`, or why the condition can no longer be met. */
+  readonly verdict: string;
+}
+
+const MET: Readonly<Record<Awaited, string>> = { ready: 'Ready', service_started: 'Started', service_healthy: 'Healthy',
+  service_completed_successfully: 'Exited' };
+
 /** Waits until all containers of the services meet a condition. A failure shows the end of the container's log. */
 export function* awaitServices(session: ComposeSession, names: readonly string[], condition: Awaited,
-  { limitNs, required }: { readonly limitNs: number; readonly required: boolean }): Conversation<void> {
+  { limitNs, required }: Patience): Conversation<void> {
   const members = yield* session.membersOf(names);
   const missing = names.find((name) => !members.some(({ service }) => service === name));
   if (missing !== undefined) refuse(`service "${missing}" has no container`);
-  // A program that fails at its start runs for a moment, so `ready` must hold at two looks in a row.
-  let before = '';
-  for (let waitedNs = 0; ; waitedNs += POLL_NS) {
-    const states: Json[] = [];
-    for (const { id } of members) states.push(dig((yield* command('GET', `/containers/${id}/json`)).body, 'State') ?? {});
-    const verdicts = members.map(({ service }, place) => judge(states[place]!,
-      condition === 'ready' && isJob(session.project, service) ? 'service_completed_successfully' : condition));
-    const seen = JSON.stringify([verdicts, states.map((state) => dig(state, 'StartedAt'))]);
-    if (verdicts.every((each) => each === 'met') && (condition !== 'ready' || seen === before)) break;
-    before = seen;
-    const isOver = waitedNs >= limitNs;
-    const place = verdicts.findIndex((each) => each !== 'met' && (each !== 'pending' || isOver));
-    if (place >= 0) {
-      const why = verdicts[place] === 'pending' ? `is still ${stateText(states[place]!)} after ${writeDuration(limitNs)}`
-        : verdicts[place]!;
-      const failure = `container ${members[place]!.name} ${why}${yield* evidence(session, members[place]!, states[place]!)}`;
-      if (required) refuse(condition === 'ready' ? failure : `dependency failed to start: ${failure}`);
-      return session.output.complain(`WARNING: optional dependency failed to start: ${failure}`);
-    }
-    yield { kind: 'pause', ns: POLL_NS };
+  const failed = yield* firstFailure(session, members, condition, limitNs);
+  if (failed === undefined) {
+    for (const { name } of members) session.progress(`Container ${name}`, MET[condition]);
+    return;
   }
-  const done = { ready: 'Ready', service_started: 'Started', service_healthy: 'Healthy',
-    service_completed_successfully: 'Exited' }[condition];
-  for (const { name } of members) session.progress(`Container ${name}`, done);
+  const { member, state, verdict } = failed;
+  const why = verdict === 'pending' ? `is still ${stateText(state)} after ${writeDuration(limitNs)}` : verdict;
+  const failure = `container ${member.name} ${why}${yield* evidence(session, failed)}`;
+  if (required) refuse(condition === 'ready' ? failure : `dependency failed to start: ${failure}`);
+  session.output.complain(`WARNING: optional dependency failed to start: ${failure}`);
 }
 
-/** `met`, `pending`, or why the condition can no longer be met. */
-function judge(state: Json, condition: Awaited): string {
+function* firstFailure(session: ComposeSession, members: readonly Member[], condition: Awaited, limitNs: number):
+  Conversation<Look | undefined> {
+  let before = '';
+  for (let waitedNs = 0; ; waitedNs += POLL_NS) {
+    const looks: Look[] = [];
+    for (const member of members) {
+      const { body } = yield* command('GET', `/containers/${member.id}/json`);
+      const state = dig(body, 'State') ?? {};
+      const mustEnd = condition === 'ready' && isJob(session.project, member.service);
+      looks.push({ member, state, verdict: judge(state, mustEnd ? 'service_completed_successfully' : condition) });
+    }
+    const unmet = looks.filter(({ verdict }) => verdict !== 'met');
+    // A program that fails at its start runs for a moment, so `ready` must hold at two looks in a row.
+    const seen = JSON.stringify(looks.map(({ state, verdict }) => [verdict, dig(state, 'StartedAt')]));
+    if (unmet.length === 0 && (condition !== 'ready' || seen === before)) return undefined;
+    const failed = unmet.find(({ verdict }) => verdict !== 'pending' || waitedNs >= limitNs);
+    if (failed !== undefined) return failed;
+    before = seen;
+    yield { kind: 'pause', ns: POLL_NS };
+  }
+}
+
+function judge(state: Json, condition: Awaited): Look['verdict'] {
   const [status, health] = [dig(state, 'Status'), dig(state, 'Health', 'Status')].map(textOf);
   const exit = numberOf(dig(state, 'ExitCode'));
   if (status === 'created') return 'was not started';
   if (condition === 'service_started') return 'met';
-  if (status === 'exited' || status === 'dead') return exit === 0 && condition !== 'service_healthy' ? 'met' : `exited (${exit})`;
+  if (status === 'exited' || status === 'dead') {
+    return exit === 0 && condition !== 'service_healthy' ? 'met' : `exited (${exit})`;
+  }
   if (condition === 'service_completed_successfully' || status === 'restarting') return 'pending';
   if (health === '') return condition === 'ready' ? 'met' : 'has no healthcheck configured';
   return health === 'healthy' ? 'met' : health === 'unhealthy' ? 'is unhealthy' : 'pending';
@@ -101,11 +128,12 @@ function stateText(state: Json): string {
   return (status === 'running' && textOf(dig(state, 'Health', 'Status'))) || status;
 }
 
-function* evidence(session: ComposeSession, { id }: Member, state: Json): Conversation<string> {
+function* evidence(session: ComposeSession, { member, state }: Look): Conversation<string> {
   const output = new Output();
-  yield* attempted(session.docker(containerLogs, [`--tail=${LOG_LINES}`, id], output));
+  yield* attempted(session.docker(containerLogs, [`--tail=${LOG_LINES}`, member.id], output));
+  const log = output.chunks.map(({ text }) => text).join('');
   const check = textOf(dig(listOf(dig(state, 'Health', 'Log')).at(-1), 'Output'));
   const quoted = (title: string, text: string): string =>
     (text.trim() === '' ? '' : `\n${title}:\n${text.trimEnd().replace(/^/gm, '  ')}`);
-  return quoted('Its last health check', check) + quoted('The end of its log', output.chunks.map(({ text }) => text).join(''));
+  return quoted('Its last health check', check) + quoted('The end of its log', log);
 }

@@ -91,11 +91,12 @@ function withKnownDependencies(service: Service, name: string, active: Named<Ser
 function withFiles({ env_file: envFiles = [], label_file: labelFiles = [], ...given }: Service, name: string,
   { reader, variables }: Choices): Service {
   const service = given as Service;
-  const outer: Variables = { ...variables, get: (key) => variables.get(key) ?? service.environment?.[key] ?? undefined };
+  const own = new Map(Object.entries(service.environment ?? {}));
+  const outer: Variables = { ...variables, get: (key) => variables.get(key) ?? own.get(key) ?? undefined };
   const [environment, labels] = [new Map<string, string>(), new Map<string, string>()];
   for (const { path, required = true, format } of envFiles) {
     if (!required && !reader.has(path)) continue;
-    const text = reader.text(path, `service ${name}: the env file`);
+    const text = reader.envText(path, `service ${name}: the env file`);
     if (format === 'raw') readRawEnv(text, outer, environment);
     else readDotenv(path, text, outer, environment);
   }

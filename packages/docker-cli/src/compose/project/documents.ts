@@ -23,8 +23,16 @@ const MARK = '\0';
 const TAGS = ['!reset', '!override'];
 const EXPANDED_VALUES_MAX = 500_000;
 
+/** The file that was read last. A deployment runs many commands on the same one, in every trial of a search. */
+let recent: { readonly text: string; readonly documents: readonly ComposeDocument[] } | undefined;
+
 /** Reads the documents of a file; each overrides those before it. */
-export function readDocuments(path: string, given: string): readonly ComposeDocument[] {
+export function readDocuments(path: string, text: string): readonly ComposeDocument[] {
+  if (recent?.text !== text) recent = { text, documents: parsed(path, text) };
+  return recent.documents;
+}
+
+function parsed(path: string, given: string): readonly ComposeDocument[] {
   const text = given.replace(/\r(?!\n)/g, '\n');
   const wrongAt = (offset: number, problem: string): never => {
     const { line, column } = flawAt(text, offset, '');

@@ -22,9 +22,12 @@ const SECTIONS = ['services', 'networks', 'volumes', 'secrets', 'configs'] as co
 const CHAIN_MAX = 30;
 const READS_MAX = 2000;
 
+/** Reads the files of one project, each once. */
 export class FileReader {
   /** The absolute form of every path that a file wrote as a relative one. */
   readonly relativePaths = new Set<string>();
+  /** The files of variables that were read. */
+  readonly envFiles = new Set<string>();
   private readonly parsed = new Map<string, readonly ComposeDocument[]>();
   private reads = 0;
 
@@ -41,6 +44,12 @@ export class FileReader {
     return typeof text === 'string' ? text : refuse(`${path}:${text.line}:${text.column}: ${text.problem}`);
   }
 
+  /** The text of a file of variables. */
+  envText(path: string, what: string): string {
+    this.envFiles.add(path);
+    return this.text(path, what);
+  }
+
   /** The documents of a file as they are written. */
   documents(path: string): readonly ComposeDocument[] {
     const documents = this.parsed.get(path) ?? readDocuments(path, this.text(path, 'the compose file'));
@@ -53,7 +62,7 @@ export class FileReader {
     const usual = [resolved(folder, '.env')].filter((path) => this.has(path));
     const own = new Map<string, string>();
     for (const path of named.length > 0 ? named : usual) {
-      if (path !== '/dev/null') readDotenv(path, this.text(path, 'the env file'), outer, own);
+      if (path !== '/dev/null') readDotenv(path, this.envText(path, 'the env file'), outer, own);
     }
     return { get: (name) => outer.get(name) ?? own.get(name), unset: outer.unset };
   }
@@ -77,9 +86,9 @@ export class FileReader {
   private longForms(file: string, folder: string, variables: Variables): readonly ComposeDocument[] {
     if (++this.reads > READS_MAX) refuse(`${file}: extends and include read files more than ${READS_MAX} times`);
     const located = (path: string): string => {
-      if (/^[a-zA-Z]:[\\/]/.test(path)) return path;
+      if (/^(?:\/|[a-zA-Z]:[\\/])/.test(path)) return path;
       if (/^~(?:\/|$)/.test(path)) return resolved(variables.get('HOME') ?? '/root', `.${path.slice(1)}`);
-      if (!path.startsWith('/')) this.relativePaths.add(resolved(folder, path));
+      this.relativePaths.add(resolved(folder, path));
       return resolved(folder, path);
     };
     return this.documents(file).map(({ value, dropped }) =>

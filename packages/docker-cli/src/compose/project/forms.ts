@@ -56,7 +56,8 @@ export const text: Form<string> = (value, at) => (typeof value === 'object' ? ex
 /** `true` or `false`, also in the spellings of YAML 1.1. */
 export const flag: Form<boolean> = (value, at) => {
   const word = text(value, at);
-  return /^(?:true|y|yes|on)$/i.test(word) || (!/^(?:false|n|no|off)$/i.test(word) && expected('true or false', word, at));
+  if (/^(?:true|y|yes|on)$/i.test(word)) return true;
+  return /^(?:false|n|no|off)$/i.test(word) ? false : expected('true or false', word, at);
 };
 
 /** An integer. */
@@ -102,8 +103,10 @@ export const oneOf = (...words: readonly string[]): Form<string> => (value, at) 
 };
 
 /** A list. */
-export const list = <T extends Json>(item: Form<T>): Form<T[]> => (value, at) =>
-  (Array.isArray(value) ? value.map((each: Json, place) => item(each, below(at, place))) : expected('a list', value, at));
+export const list = <T extends Json>(item: Form<T>): Form<T[]> => (value, at) => {
+  if (!Array.isArray(value)) return expected('a list', value, at);
+  return value.map((each: Json, place) => item(each, below(at, place)));
+};
 
 /** A list of texts. */
 export const texts = list(text);
@@ -117,7 +120,7 @@ export const named = (member: Form): Form => (value, at) => (isMapping(value)
   ? jsonRecord(Object.entries(value).map(([key, each]) => [key, member(each, below(at, key))])) as Json
   : expected('a mapping', value, at));
 
-/** A mapping with these keys. Keys without a value are left out, and so are extensions (`x-…`) that are not listed. */
+/** A mapping with these keys. Keys without a value are left out, and so are other extensions (`x-…`). */
 export const object = (keys: { readonly [key: string]: Form }): Form => (value, at) => {
   if (value !== null && !isMapping(value)) return expected('a mapping', value, at);
   return jsonRecord(Object.entries(value ?? {}).flatMap(([key, each]): [string, Json][] => {

@@ -35,6 +35,8 @@ export interface LoadedProject {
   readonly warnings: readonly string[];
   /** The absolute form of every path that was written as a relative one. */
   readonly relativePaths: ReadonlySet<string>;
+  /** The files of variables that were read. */
+  readonly envFiles: ReadonlySet<string>;
   /** The services that no profile selects, except the wanted ones. */
   readonly inactive: readonly string[];
 }
@@ -60,7 +62,8 @@ export function loadProject(options: ProjectOptions, machine: ProjectFiles): Loa
   const document = reader.read(files, folder, variables);
   const project = completed(document, { name, profiles, wanted: options.wanted ?? [], reader, variables });
   const inactive = Object.keys(recordOf(document['services'])).filter((each) => !Object.hasOwn(project.services, each));
-  return { project, folder, files, warnings: [...warnings], relativePaths: reader.relativePaths, inactive };
+  return { project, folder, files, inactive, warnings: [...warnings], relativePaths: reader.relativePaths,
+    envFiles: reader.envFiles };
 }
 
 /** The compose file of the folder or of the nearest one above it, and its override file. */

@@ -171,11 +171,11 @@ export const replicasOf = (service: Service): number => service.scale ?? service
 
 /** The image that a service runs. */
 export const imageOf = (project: Project, name: string): string =>
-  project.services[name]!.image ?? `${project.name}-${name}`;
+  project.services[name]!.image || `${project.name}-${name}`;
 
 /** The name of a service's container; `number` counts from 1. */
 export const containerNameOf = (project: Project, name: string, number: number): string =>
-  project.services[name]!.container_name ?? `${project.name}-${name}-${number}`;
+  project.services[name]!.container_name || `${project.name}-${name}-${number}`;
 
 /** Whether another service waits for this one to end. */
 export const isJob = (project: Project, name: string): boolean => Object.values(project.services)

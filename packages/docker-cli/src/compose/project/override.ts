@@ -31,10 +31,12 @@ export function merged(before: Json | undefined, after: Json | undefined, path: 
   if (path[2] === 'logging' && path.length === 3 && !drivers.includes(undefined) && drivers[0] !== drivers[1]) {
     return value;
   }
-  const own = (record: JsonRecord, key: string): Json | undefined => (Object.hasOwn(record, key) ? record[key] : undefined);
   return jsonRecord(Object.keys({ ...earlier, ...later })
     .map((key) => [key, merged(own(earlier, key), own(later, key), [...path, key])])) as Json;
 }
+
+const own = (record: JsonRecord, key: string): Json | undefined =>
+  (Object.hasOwn(record, key) ? record[key] : undefined);
 
 /** A variable without a value takes the environment's, whatever an earlier file said. */
 const isVariable = (path: KeyPath): boolean => path[2] === 'environment' || path[3] === 'args';

@@ -1,0 +1,85 @@
+// Moves the paths of a project from this machine to the hosts, below /srv/PROJECT.
+
+import { dirname, join, relative, resolve } from 'node:path';
+import { type ComposeProject, type ComposeService, type LoadedProject, mapNamed, type ProjectFiles, Refusal }
+  from '@netreel/docker-cli';
+
+/** A file or a folder of this machine that the project uses. */
+export interface UsedPath {
+  readonly source: string;
+  /** Where the hosts have it. */
+  readonly place: string;
+  readonly isFile: boolean;
+  /** Set if only the build of this service needs it. */
+  readonly builds?: string;
+}
+
+type FileSource = ComposeProject['secrets'][string];
+
+/** Paths of a host that mean the same in a lab. */
+const SYSTEM_PATH = /^\/(?:(?:var\/)?run\/docker\.sock|etc\/(?:localtime|timezone)|tmp|dev\/(?:null|u?random))\/?$/;
+
+/** Whether `path` is `folder` or lies in it. */
+export const isWithin = (path: string, folder: string): boolean => !/^\.\.(?:\/|$)/.test(relative(folder, path));
+
+/** The project's own paths are those in its folder, and those that its files write as relative ones. */
+export class HostPaths {
+  /** The project with the paths that the hosts have. */
+  readonly project: ComposeProject;
+  readonly used: UsedPath[] = [];
+  /** The folder of this machine that becomes /srv/PROJECT. */
+  private root: string;
+
+  constructor(private readonly loaded: LoadedProject, private readonly kindOf: ProjectFiles['kindOf']) {
+    const { project, folder, relativePaths, envFiles } = loaded;
+    this.root = folder;
+    for (const path of relativePaths) while (!isWithin(path, this.root)) this.root = dirname(this.root);
+    // No container needs these. As shared files, they are named as secrets and masked in an export without secrets.
+    for (const path of envFiles) this.moved(path);
+    this.project = { ...project,
+      services: mapNamed(project.services, (service, name) => this.withBuild(this.withBinds(service), name)),
+      secrets: mapNamed(project.secrets, (source) => this.withFile(source)),
+      configs: mapNamed(project.configs, (source) => this.withFile(source)) };
+  }
+
+  private withBinds(service: ComposeService): ComposeService {
+    const caveats: string[] = [];
+    const volumes = (service.volumes ?? []).map((mount) => {
+      const { type, source = '' } = mount;
+      if (type !== 'bind') return mount;
+      if (this.isOwn(source)) return { ...mount, source: this.moved(source) };
+      if (!SYSTEM_PATH.test(source)) caveats.push(`${source} is outside the project, so the hosts lack its files`);
+      return mount;
+    });
+    return { ...service, volumes, 'x-netreel-caveats': caveats };
+  }
+
+  private withBuild(service: ComposeService, name: string): ComposeService {
+    const { build } = service;
+    if (build === undefined || !build.context.startsWith('/')) return service;
+    const dockerfile = build.dockerfile && this.moved(resolve(build.context, build.dockerfile), name);
+    const context = this.moved(build.context, name);
+    return { ...service, build: { ...build, context, ...(dockerfile && { dockerfile }) } };
+  }
+
+  private withFile(source: FileSource): FileSource {
+    const { environment: _variable, ...rest } = source;
+    if (source.content !== undefined) return rest;
+    if (source.file === undefined) return source;
+    if (this.kindOf(source.file) === undefined) throw new Refusal(`${source.name}: ${source.file} does not exist`);
+    return { ...source, file: this.moved(source.file) };
+  }
+
+  private isOwn(path: string): boolean {
+    return path.startsWith('/') && (isWithin(path, this.loaded.folder) || this.loaded.relativePaths.has(path));
+  }
+
+  private moved(path: string, builds?: string): string {
+    const source = resolve(path);
+    const { root, loaded: { project } } = this;
+    const place = isWithin(source, root) ? join('/srv', project.name, relative(root, source)) : source;
+    const kind = this.kindOf(source);
+    if (kind !== undefined) this.used.push({ source, place, isFile: kind === 'file', ...(builds && { builds }) });
+    return place;
+  }
+}
