@@ -112,8 +112,8 @@ export const scenarioShape = z.strictObject({
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),
   'share-ignore': ignoreShape.optional().describe('Files to leave out of every shared folder, as in .dockerignore'),
   shared: sharedShape.optional().describe('Digests of the shared folders; written by netreel into recorded runs'),
-  assertions: flag.optional().describe('Whether programs get a file for assertions (default: if the scenario has share, '
-    + 'compose or images, or names an ANTITHESIS_ variable)'),
+  assertions: flag.optional().describe('Whether programs get a file for assertions (default: if the scenario has '
+    + 'share, compose or images, or names an ANTITHESIS_ variable)'),
   hosts: hostsShape,
   underlay: underlayShape,
   daemon: daemonShape.optional().describe('Settings of every host\'s Docker daemon, named as in daemon.json'),
