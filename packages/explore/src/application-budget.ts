@@ -83,11 +83,14 @@ function whyNot(kind: Pattern, { cluster }: Budget): string {
 const up = (ns: number): number => Math.ceil(ns / GRAIN_NS) * GRAIN_NS;
 const down = (ns: number): number => Math.floor(ns / GRAIN_NS) * GRAIN_NS;
 
-/** By default the last third of the span is quiet, and faults begin in the first three quarters of the rest. */
+/**
+ * By default the last third of the span is quiet, or a fifth if no step follows. Faults begin in the first three
+ * quarters of the rest.
+ */
 function timesOf(base: Budget, { stated, span, survey, hasPrograms }: ApplicationFacts):
 Pick<Budget, 'between' | 'lastingNs'> & { readonly healedAt: SimTime; readonly longerWaitNs: number } {
   const from = up(survey.readyAt);
-  const quietNs = stated.quiet ?? (span.to - from) / 3;
+  const quietNs = stated.quiet ?? (span.to - from) / (span.hasFinalSteps ? 3 : 5);
   const isInWait = span.wait !== undefined && (span.hasFinalSteps || span.to <= span.wait[1]);
   // A workload that ends before the wait does leaves the rest of the wait to the quiet phase.
   const calmAt = Math.min(span.to - (stated.quiet === undefined ? (span.to - from) / 5 : 0),

@@ -46,7 +46,7 @@ export class Series {
     // Schedules can follow each other only if the set-up is over before the first fault, and no step or final check
     // follows the wait.
     const hasRoom = isLast && from <= budget.between[0] && budget.between[1] < to && meanwhile.length === 0
-      && !written.hasFinalChecks && !steps.some((step) => 'workload' in step);
+      && !written.hasFinalChecks;
     // A fault may be longer than the scenario's own wait.
     const settledAt = Math.max(to, budget.between[1] + budget.lastingNs[1] + written.settlingNs);
     this.waitsAt = from;

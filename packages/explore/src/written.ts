@@ -42,7 +42,8 @@ export class WrittenScenario {
 
   /** Whether a check applies to the whole run or to its end. */
   get hasFinalChecks(): boolean {
-    return ['eventually', 'never', 'availability'].some((key) => this.file[key] !== undefined);
+    return ['eventually', 'never', 'availability'].some((key) => this.file[key] !== undefined)
+      || this.trial.steps.some((step) => 'workload' in step);
   }
 
   /** Adds `no-crashes`, and all built-in checks if the scenario has none and ends with a wait. Returns the latter. */

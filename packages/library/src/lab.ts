@@ -3,7 +3,7 @@
 import { type AnyRecord, NEVER, type SimTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
 import { LAB_CHECKS, anomalyLines } from '@netreel/views';
-import { Driver } from './driver.js';
+import { Driver, type StageMaker } from './driver.js';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
 import { CheckFailed, CommandFailed, type FailurePlace, type Result } from './failures.js';
 import { type Fault, readFault } from './fault.js';
@@ -330,8 +330,16 @@ export class Lab implements AsyncDisposable {
 export async function startLab(options: LabOptions = {}): Promise<Lab> {
   const test = runningTest();
   const planned = planLab(options, options.name ?? (test.name || 'lab'));
-  const recording = await Recording.begin(planned.lab);
-  const driver = await Driver.open(planned, recording.run, recording.journal);
+  return openLab(planned, await Recording.begin(planned.lab), test);
+}
+
+/**
+ * Starts a planned lab, and deploys its Compose project.
+ * @internal
+ */
+export async function openLab(planned: PlannedLab, recording: Recording, test: RunningTest, stage?: StageMaker):
+Promise<Lab> {
+  const driver = await Driver.open(planned, recording.run, recording.journal, stage);
   const lab = new Lab(planned, driver, recording, test);
   try {
     // Each command waits for the one before it, which is a valid order of those that a scenario runs side by side.

@@ -58,6 +58,12 @@ function ownStepOf({ step, seed, at }: Extract<Action, { step: WrittenStep }>, b
   return { ...drawn, undo: [pinned({ [hostOf(drawn, budget.cluster)!]: undo }, undoneAt)] };
 }
 
+/** For programs long faults are preferred: TCP and time-outs turn most short ones into a mere delay. */
+export function faultLength(stream: RandomStream, { lastingNs, application }: Budget): number {
+  const lengthNs = lengthOf(stream, lastingNs);
+  return application?.hasPrograms === true ? Math.max(lengthNs, lengthOf(stream, lastingNs)) : lengthNs;
+}
+
 /** The length of a fault that begins at `at`, cut so that it ends in time. */
 export function healing(lengthNs: number, at: SimTime, { application }: Budget): number {
   const leftNs = Math.floor(((application?.healedAt ?? Infinity) - at) / GRAIN_NS) * GRAIN_NS;
@@ -69,7 +75,7 @@ function faultOf(action: Extract<Action, { fault: Pattern }>, budget: Budget,
   operations: readonly (readonly WrittenStep[])[]): WrittenStep {
   const { fault, victims, at, seed } = action;
   const stream = new RandomStream(seed, 'explore/fault');
-  const lengthNs = lengthOf(stream, budget.lastingNs);
+  const lengthNs = faultLength(stream, budget);
   const step = (from: number, hosts: readonly string[], ns: number): WrittenStep => pinned({ fault: {
     ...drawFault(fault, stream, budget, { ...action, victims: hosts }),
     for: writeDuration(healing(ns, from, budget)) } }, from);

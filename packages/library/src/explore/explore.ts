@@ -1,0 +1,93 @@
+// A search from a test: runs a scenario file or a function under many fault schedules, and throws what it finds.
+
+import { join, relative } from 'node:path';
+import { EXIT, UserError } from '@netreel/errors';
+import { FindingWriter, Search, type WorkerPool, WrittenScenario, fastPool, slugOf, withRecordedRun,
+  type Finding as Shrunk } from '@netreel/explore';
+import { fileWord, machineFor, shellWord } from '@netreel/lab';
+import { ScenarioText, type ScenarioSource, readScenarioFile, scenarioOf } from '@netreel/scenario';
+import { sharing } from '@netreel/share';
+import { millisecondsOf, nanosecondsOf } from '../duration.js';
+import { warn } from '../options.js';
+import { nearestPlaces } from '../recording.js';
+import { asTexts } from '../scenario-run.js';
+import { ExploredFunction } from './explored-function.js';
+import { findingOf } from './finding.js';
+import { callerOf } from './thrown.js';
+import { ExploreFailed, type ExploreOptions, type ExploreOutcome, type Experiment, type Finding } from './types.js';
+
+/** What is searched, and how its findings are reported. */
+interface Subject {
+  readonly source: ScenarioSource;
+  readonly written: WrittenScenario;
+  readonly pool: WorkerPool;
+  report(finding: Shrunk): Promise<Finding>;
+}
+
+const KEYS = ['runs', 'seed', 'stopAtFirst', 'time', 'vars', 'lab', 'explore'];
+
+/**
+ * Runs a scenario file, or a function that gets a lab, under many fault schedules. Faults come during the longest wait.
+ * Throws {@link ExploreFailed} with each failure shrunk to the few faults that cause it, and the line that repeats it.
+ */
+export async function explore(subject: string | Experiment, options: ExploreOptions = {}): Promise<ExploreOutcome> {
+  checkOptions(subject, options);
+  if (typeof subject === 'string') return searched(fileSubject(subject, options), options);
+  const explored = await ExploredFunction.of(subject, options, callerOf(explore));
+  const repeated = process.env['NETREEL_SCHEDULE'] ?? '';
+  if (repeated === '') return searched(explored, options);
+  const findings = await explored.repeat(repeated);
+  if (findings.length > 0) throw new ExploreFailed(findings, 1);
+  return { runs: 1, notes: [], neverReached: [], caveats: [] };
+}
+
+function checkOptions(subject: unknown, options: ExploreOptions): void {
+  const refuse = (problem: string): never => { throw new UserError(EXIT.wrong, problem); };
+  const isFile = typeof subject === 'string';
+  if (!isFile && typeof subject !== 'function') refuse('explore takes a scenario file or a function');
+  const unknown = Object.keys(options).find((key) => !KEYS.includes(key));
+  if (unknown !== undefined) refuse(`${unknown}: explore has no such option; there are ${KEYS.join(', ')}`);
+  const misplaced = (['lab', 'explore'] as const).find((key) => isFile && options[key] !== undefined);
+  if (misplaced !== undefined) refuse(`${misplaced}: this option is for a function; a scenario says that in its file`);
+  for (const [key, least] of [['runs', 1], ['seed', 0]] as const) {
+    const value = options[key] ?? least;
+    if (!Number.isSafeInteger(value) || value < least) refuse(`${key}: expected a whole number, ${least} or more`);
+  }
+}
+
+async function searched(subject: Subject, { runs = 100, seed = 1, stopAtFirst = true, time }: ExploreOptions):
+Promise<ExploreOutcome> {
+  const { source, written, pool } = subject;
+  const search = new Search(written, { pool, cache: undefined, isOver: () => false, isInterrupted: () => false,
+    ran: () => undefined, shrinking: () => undefined },
+  { stopAtFirst, timeMs: time === undefined ? undefined : millisecondsOf(nanosecondsOf('time', time)) });
+  const notes: string[] = [];
+  const findings: Finding[] = [];
+  try {
+    const budget = await search.prepare(source, (note) => notes.push(note));
+    await search.run(budget, { from: seed, count: runs }, async (each) => findings.push(await subject.report(each)));
+  } finally {
+    await pool.close();
+  }
+  if (findings.length > 0) throw new ExploreFailed(findings, search.runs);
+  search.lateLines().forEach(warn);
+  const { sometimes } = search.coverage;
+  return { runs: search.runs, notes: [...notes, ...search.lateLines()], caveats: search.caveats,
+    neverReached: Object.keys(sometimes).filter((name) => !sometimes[name]) };
+}
+
+function fileSubject(file: string, { vars }: ExploreOptions): Subject {
+  const context = { paths: nearestPlaces(), notice: warn };
+  const { text } = readScenarioFile(file, undefined, sharing(context), { vars: asTexts(vars) });
+  const source = new ScenarioText(file, text);
+  const { lab, name } = scenarioOf(source);
+  const written = new WrittenScenario(source, lab);
+  written.ensureChecks();
+  machineFor(lab);
+  const writer = new FindingWriter(join(context.paths.home, 'found', slugOf(name) || 'scenario'), file, written);
+  return { source, written, pool: fastPool(lab, () => undefined), async report(finding) {
+    const record = await withRecordedRun(context, writer.write(finding));
+    return findingOf(finding, `npx netreel run ${shellWord(fileWord(relative(process.cwd(), record.file)))}`,
+      record.recordedRun);
+  } };
+}

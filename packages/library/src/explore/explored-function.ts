@@ -1,0 +1,150 @@
+// A test's function as the subject of a search. A first call gives its lines and waits, which stand for a scenario.
+// Each trial then calls it again, in a lab to which the trial's faults come.
+
+import { EXIT, UserError } from '@netreel/errors';
+import { type Failure, type Finding as Shrunk, type Job, type Report, TrialRun, type Verdict, type WorkerPool,
+  WrittenScenario, faultSpanOf, longestWait, poolOf, waitOf } from '@netreel/explore';
+import { shellWord } from '@netreel/lab';
+import { ScenarioData, type ScenarioSource, scenarioOf } from '@netreel/scenario';
+import type { Scenario, Trial, WrittenStep } from '@netreel/world';
+import type { StageMaker } from '../driver.js';
+import { openLab } from '../lab.js';
+import { type PlannedLab, planLab } from '../options.js';
+import { Recording } from '../recording.js';
+import { type RunningTest, runningTest } from '../test-runner.js';
+import { findingOf } from './finding.js';
+import { failureOf } from './thrown.js';
+import { type LongerWait, TracedOperator } from './traced-operator.js';
+import type { Experiment, ExploreOptions, Finding } from './types.js';
+
+/** One call of the function. */
+interface Call {
+  readonly verdict: Verdict;
+  readonly steps: readonly WrittenStep[];
+  readonly run: string;
+}
+
+/** What `NETREEL_SCHEDULE` holds, as JSON. */
+interface Repeated {
+  readonly bugs?: readonly string[];
+  readonly longerNs: number;
+  readonly meanwhile: readonly WrittenStep[];
+}
+
+export class ExploredFunction {
+  source!: ScenarioSource;
+  written!: WrittenScenario;
+  readonly pool: WorkerPool = poolOf({ concurrency: 1, batchSize: 1, close: async () => {},
+    execute: async ({ jobs }) => [await this.run(jobs[0]!)] });
+  /** The function's own waits. */
+  private waits: readonly number[] = [];
+
+  private constructor(private readonly experiment: Experiment, private readonly options: ExploreOptions,
+    private readonly test: RunningTest, private readonly planned: PlannedLab, private readonly callerFile: string) {}
+
+  /** Calls the function once, without faults. What it throws then is thrown here. */
+  static async of(experiment: Experiment, options: ExploreOptions, callerFile: string): Promise<ExploredFunction> {
+    const test = runningTest();
+    const planned = planLab(options.lab ?? {}, options.lab?.name ?? (test.name || 'lab'));
+    const explored = new ExploredFunction(experiment, options, test, planned, callerFile);
+    const { name, seed, nodes } = planned.lab;
+    const { behaviour } = options.lab ?? {};
+    const keys = { name, seed, hosts: nodes.filter(({ kind }) => kind === 'host').map((host) => host.name),
+      ...(behaviour && { behaviour }) };
+    const { steps } = await explored.call(scenarioOf(new ScenarioData(keys)), undefined, true);
+    const value = { ...keys, steps, always: [], ...(options.explore && { explore: options.explore }) };
+    explored.source = new ScenarioData(value);
+    explored.written = new WrittenScenario({ file: 'the function', value, included: new Map() }, planned.lab);
+    explored.written.ensureChecks();
+    explored.waits = waitsOf(steps);
+    return explored;
+  }
+
+  /** Records a run of the finding. */
+  async report(finding: Shrunk): Promise<Finding> {
+    const { trial } = finding;
+    const { run } = await this.recorded(trial);
+    const repeated: Repeated = { ...(trial.bugs.length === this.written.trial.bugs.length ? {} : { bugs: trial.bugs }),
+      longerNs: this.longerWaitOf(trial.steps).ns, meanwhile: trial.meanwhile.map(({ aim: _aim, ...step }) => step) };
+    return findingOf(finding, `NETREEL_SCHEDULE=${shellWord(JSON.stringify(repeated))} ${this.test.command}`, run);
+  }
+
+  /** Runs the one schedule that a finding has named. */
+  async repeat(text: string): Promise<Finding[]> {
+    const { bugs = this.written.trial.bugs, longerNs, meanwhile } = readRepeated(text);
+    const trial = this.written.withLongerWait({ ...this.written.trial, bugs, meanwhile }, longerNs);
+    const { verdict, run } = await this.recorded(trial);
+    return verdict.failures.map((failure) => findingOf({ failure, trial, run: 1, seed: this.written.seed, causes: [],
+      drawn: 0, after: 1, shrinkRuns: 0 }, `NETREEL_SCHEDULE=${shellWord(text)} ${this.test.command}`, run));
+  }
+
+  private recorded(trial: Trial): Promise<Call> {
+    const job = { scenario: this.written.with(trial, this.written.seed), files: {} };
+    return this.call(scenarioOf(new ScenarioData(job.scenario)), job, true);
+  }
+
+  private async run(job: Job): Promise<Report> {
+    let scenario: Scenario;
+    try {
+      scenario = scenarioOf(new ScenarioData(job.scenario));
+    } catch (error) {
+      if (error instanceof UserError) return { refused: error.message };
+      throw error;
+    }
+    return (await this.call(scenario, job, false)).verdict;
+  }
+
+  /** Without a job, what the function throws is passed on. */
+  private async call(scenario: Scenario, job: Job | undefined, isKept: boolean): Promise<Call> {
+    // Of the lab, a trial changes only which known bugs are fixed.
+    const { fixed: _fixed, ...rest } = this.planned.lab;
+    const { fixed } = scenario.lab;
+    const planned = { ...this.planned, lab: { ...rest, ...(fixed === undefined ? {} : { fixed }) } };
+    const operator = new TracedOperator(planned,
+      this.longerWaitOf((job?.scenario as Partial<Trial> | undefined)?.steps ?? []));
+    let verdict!: Verdict;
+    const stage: StageMaker = (guests, sink) => {
+      const trial = new TrialRun({ ...scenario, lab: planned.lab, steps: [] }, { guests, sink, beside: operator });
+      trial.begin(job ?? {});
+      return { operator, maker: trial.maker, world: trial.world, step: () => trial.advance(), close() {
+        verdict = trial.finish(job ?? {});
+        trial.close();
+      } };
+    };
+    const recording = await Recording.begin(planned.lab, isKept);
+    const lab = await openLab(planned, recording, this.test, stage);
+    const failures: Failure[] = [];
+    try {
+      await this.experiment(lab, this.options.vars ?? {});
+    } catch (error) {
+      if (error instanceof Error) recording.note(error);
+      if (job === undefined) throw error;
+      failures.push(failureOf(error, this.callerFile, operator.until));
+    } finally {
+      await lab.end();
+    }
+    const results = operator.results();
+    // What follows the wait in a function always judges the run.
+    return { steps: operator.steps(), run: recording.run, verdict: { ...verdict, quiet: longestWait(results),
+      span: { ...faultSpanOf(results), hasFinalSteps: true }, failures: [...verdict.failures, ...failures] } };
+  }
+
+  /** How the waits among `steps` differ from the function's own. */
+  private longerWaitOf(steps: readonly WrittenStep[]): LongerWait {
+    const waits = waitsOf(steps);
+    const place = waits.findIndex((ns, each) => ns !== this.waits[each]);
+    return { place, ns: place < 0 ? 0 : waits[place]! - this.waits[place]! };
+  }
+}
+
+const waitsOf = (steps: readonly WrittenStep[]): number[] => steps.filter((step) => 'wait' in step).map(waitOf);
+
+function readRepeated(text: string): Repeated {
+  try {
+    const repeated = JSON.parse(text) as Repeated;
+    if (Number.isSafeInteger(repeated.longerNs) && Array.isArray(repeated.meanwhile)) return repeated;
+  } catch {
+    // The message below names what is expected.
+  }
+  throw new UserError(EXIT.wrong, 'NETREEL_SCHEDULE: expected the value that a finding of explore has printed');
+}

@@ -1,0 +1,69 @@
+// What a test gives to `explore`, and what it gets back.
+
+import type { Duration } from '../duration.js';
+import type { Lab } from '../lab.js';
+import type { LabOptions } from '../options.js';
+import type { ScenarioOutcome, Vars } from '../scenario-run.js';
+
+/**
+ * Sets an application up, waits with {@link Lab.wait}, and throws if it is then not as it must be. It is called once
+ * for each run, and may depend on nothing but its lab and `vars`.
+ */
+export type Experiment = (lab: Lab, vars: Vars) => Promise<unknown>;
+
+/** Options of {@link explore}. */
+export interface ExploreOptions {
+  /** The number of schedules: 100 by default. */
+  readonly runs?: number;
+  /** The seed of the first schedule; later ones count up from it. 1 by default. */
+  readonly seed?: number;
+  /** Whether the first finding ends the search: true by default. */
+  readonly stopAtFirst?: boolean;
+  /** A limit of wall time, shrinking included. */
+  readonly time?: Duration;
+  /** Values for the variables of a scenario, or for the second parameter of a function. */
+  readonly vars?: Vars;
+  /** For a function: the lab that it gets. */
+  readonly lab?: LabOptions;
+  /** For a function: what a scenario says under its key `explore`, such as `{ targets: ['db'] }`. */
+  readonly explore?: Readonly<Record<string, unknown>>;
+}
+
+/** The result of a search that found nothing. */
+export interface ExploreOutcome {
+  /** The number of schedules that ran. */
+  readonly runs: number;
+  /** What was hit and spared, and which checks held only late. */
+  readonly notes: readonly string[];
+  /** The `sometimes` and `reachable` assertions that held in no run. */
+  readonly neverReached: readonly string[];
+  /** What the verdicts do not cover. */
+  readonly caveats: NonNullable<ScenarioOutcome['caveats']>;
+}
+
+/** A failure with the smallest schedule that has it. */
+export interface Finding {
+  /** The check, step or assertion that failed. */
+  readonly check: string;
+  /** What was wrong. */
+  readonly detail: string;
+  /** The faults and commands, one line each. */
+  readonly schedule: readonly string[];
+  /** The command that repeats it. */
+  readonly again: string;
+  /** Name of its recording. */
+  readonly run?: string;
+  /** All of this, for people. */
+  readonly text: string;
+}
+
+/** A search that found something. Thrown by {@link explore}. */
+export class ExploreFailed extends Error {
+  override readonly name = 'ExploreFailed';
+
+  /** `runs`: the number of schedules that ran. */
+  constructor(readonly findings: readonly Finding[], readonly runs: number) {
+    super([`${findings.length} found in ${runs} ${runs === 1 ? 'run' : 'runs'}`, ...findings.map(({ text }) => text)]
+      .join('\n'));
+  }
+}
