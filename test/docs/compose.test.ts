@@ -15,10 +15,12 @@ if (!present) console.warn(`docker-compose is not installed: the test of ${PAGE}
     writeFileSync(join(folder, 'shop', info.split(' ')[1]!), blocksOf(PAGE, info)[0]!);
   }
   writeFileSync(join(folder, 'images.yaml'), blocksOf('docs/images.md', 'yaml images.yaml')[0]!);
-  const output = await type(`cd shop\n${blocksOf(PAGE, 'sh')[0]!}`,
+  const output = await type(`cd shop\n${blocksOf(PAGE, 'sh').at(-1)!}`,
     { '--detach': '--detach --no-ports --images ../images.yaml' });
   expect(output).toMatch(/"standIn":"shop.api",.*"port":3000/);
   expect(output).toContain('a stand-in listens on 3000/tcp');
+  writeFileSync(join(folder, 'shop/netreel.yaml'), blocksOf(PAGE, 'yaml netreel.yaml')[0]!);
+  expect(await type('cd shop; netreel run netreel.yaml')).toMatch(/"standIn":"shop.api"/);
 }, 300_000);
 
 test('a container reaches the engine as docs/programs.md shows', () => {

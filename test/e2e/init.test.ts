@@ -1,0 +1,31 @@
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT, temporaryFolder } from './command.js';
+
+const top = temporaryFolder();
+const folder = join(top, 'guestbook');
+
+const netreel = (...words: readonly string[]): SpawnSyncReturns<string> =>
+  spawnSync(process.execPath, [join(ROOT, 'netreel'), ...words],
+    { cwd: folder, encoding: 'utf8', env: { ...process.env, NETREEL_HOME: join(top, 'home') } });
+
+test('init leads from the example to a drill that finds its flaw, whose cell shows the fix', () => {
+  cpSync(join(ROOT, 'examples/guestbook'), folder, { recursive: true });
+  const { stdout } = netreel('init', '--images', 'simulated', '--ci', 'github');
+  expect(stdout).toMatch(/web +host1 +imitation .*http:\/\/host1:8080\/\napi +host2 +your code/);
+  expect(readFileSync(join(folder, '.github/workflows/netreel.yml'), 'utf8')).toContain('drill --junit');
+  const scenario = readFileSync(join(folder, 'netreel.yaml'), 'utf8');
+  expect(netreel('init')).toMatchObject({ status: 2, stderr: expect.stringContaining('netreel.yaml exists') });
+  expect(readFileSync(join(folder, 'netreel.yaml'), 'utf8')).toBe(scenario);
+
+  const drill = netreel(...'drill --service redis --fault kill --within 10s --parallel 0 --json'.split(' '));
+  expect(drill.status).toBe(1);
+  const { cells: [cell] } = JSON.parse(drill.stdout) as { cells: [{ file: string; run: string }] };
+
+  const compose = join(folder, 'compose.yaml');
+  writeFileSync(compose, readFileSync(compose, 'utf8').replace('build: api', '$&\n    restart: unless-stopped'));
+  expect(netreel('run', cell.file).status).toBe(0);
+  for (const name of ['compose.yaml', 'nginx.conf', 'api']) rmSync(join(folder, name), { recursive: true });
+  expect(netreel('verify', cell.run).status).toBe(0);
+}, 600_000);
