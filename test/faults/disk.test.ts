@@ -1,4 +1,4 @@
-// The disk under faults, for simulated programs, Node.js and Python. real-images.test.ts has real programs.
+// The disk under faults, for simulated programs, Node.js and Python. real-programs.test.ts has real programs.
 
 import type { Activity } from '@netreel/host';
 import { FaultLab } from './lab.js';

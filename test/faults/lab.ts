@@ -10,8 +10,7 @@ export class FaultLab extends TestLab {
   private faults = 0;
 
   /** `given`: what typed lines can mount and copy. */
-  constructor(private readonly hosts: number, seed = 1,
-    private readonly given: Readonly<Record<string, string>> = {}) {
+  constructor(hosts: number, seed = 1, private readonly given: Readonly<Record<string, string>> = {}) {
     super(labOf(hosts, seed, false));
   }
 
@@ -29,12 +28,7 @@ export class FaultLab extends TestLab {
 
   /** Starts a fault, and returns the function that lifts it. */
   fault(text: string): () => void {
-    const id = `fault-${++this.faults}`;
-    const scenario = `hosts: ${this.hosts}\nsteps:\n  - fault: { ${text}, id: ${id} }`;
-    const step = readScenario('fault.yaml', scenario).steps.find((each) => each.kind === 'fault')!;
-    const until = step.forNs === undefined ? NEVER : this.now + step.forNs;
-    for (const rule of step.rules) this.orderAll({ type: 'FaultOrdered', rule: { ...rule, until } });
-    return () => this.orderAll({ type: 'FaultLifted', id });
+    return startFault(this, `fault-${++this.faults}`, text);
   }
 
   seconds(count: number): void {
@@ -55,8 +49,16 @@ export class FaultLab extends TestLab {
       if (kind === 'host' && name !== 'host1') this.type(`docker swarm join --token ${token} 192.168.65.11:2377`, name);
     }
   }
+}
 
-  private orderAll(body: object): void {
-    for (const { name } of this.lab.nodes) this.order(name, body as AnyRecord);
-  }
+/** Starts a fault in any lab, and returns the function that lifts it. */
+export function startFault(lab: TestLab, id: string, text: string): () => void {
+  const { nodes } = lab.lab;
+  const orderAll = (body: object): void => { for (const { name } of nodes) lab.order(name, body as AnyRecord); };
+  const hosts = nodes.filter(({ kind }) => kind === 'host').length;
+  const { steps } = readScenario('fault.yaml', `hosts: ${hosts}\nsteps:\n  - fault: { ${text}, id: ${id} }`);
+  const step = steps.find((each) => each.kind === 'fault')!;
+  const until = step.forNs === undefined ? NEVER : lab.now + step.forNs;
+  for (const rule of step.rules) orderAll({ type: 'FaultOrdered', rule: { ...rule, until } });
+  return () => orderAll({ type: 'FaultLifted', id });
 }

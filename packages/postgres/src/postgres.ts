@@ -17,6 +17,8 @@ const DEFAULT_PORT = 5432;
 const DEFAULT_CONNECTIONS = 100;
 const MAJOR = '19';
 const VERSION = '19.0 (PGlite 0.6.3)';
+/** How a boolean setting is false. */
+const OFF = /^(?:off?|f(?:alse)?|no?|0)$/i;
 const READY = 'database system is ready to accept connections';
 
 async function main(words: readonly string[]): Promise<void> {
@@ -43,7 +45,7 @@ async function serve({ settings, folder = '' }: CommandLine, wishes: Wishes): Pr
   const port = Number(settings.get('port') ?? process.env['PGPORT'] ?? DEFAULT_PORT);
   mkdirSync(databases, { recursive: true });
   const server = new PostgresServer({ folder: databases, superuser: wishes.user, method: wishes.method, log, hear,
-    parts: engineParts(__dirname), settings: engineSettings(settings),
+    parts: engineParts(__dirname), settings: engineSettings(settings), syncs: !OFF.test(settings.get('fsync') ?? ''),
     connectionsMax: Number(settings.get('max_connections') ?? DEFAULT_CONNECTIONS) });
   const { isNew } = server;
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGQUIT'] as const) process.on(signal, () => end(server));

@@ -75,9 +75,9 @@ describe('settings without effect', () => {
       .toEqual(['ping_interval', 'authorization.users.permissions', 'jetstream.max_file_store']);
   });
 
-  it('of JetStream, and the messages that a killed server loses', () => {
+  it('of JetStream', () => {
     const lab = twoContainers();
-    const server = lab.start('a', ['nats-server', '-js']);
+    lab.start('a', ['nats-server', '-js']);
     lab.pass(SECOND);
     const requests = [['STREAM.CREATE.s', { num_replicas: 3, max_consumers: -1, sealed: false, max_msgs: 9 }],
       ['CONSUMER.CREATE.s.c', { config: { replay_policy: 'instant', rate_limit_bps: 8, max_deliver: 2 } }],
@@ -85,10 +85,8 @@ describe('settings without effect', () => {
       .map(([subject, body]) => [subject, JSON.stringify(body)] as const)
       .map(([subject, json]) => `PUB $JS.API.${subject} inbox ${json.length}\r\n${json}`);
     lab.files.put('/requests', ['CONNECT {}', ...requests, ''].join('\r\n'));
-    const script = `(cat /requests; sleep 1) | nc 127.0.0.1 4222; kill -9 ${server.pid}; nats-server -js`;
-    lab.run('a', ['sh', '-c', script], {}, 5);
-    expect(caveatsOf(lab)).toEqual([...['num_replicas of a stream', 'rate_limit_bps of a consumer',
-      'max_deliver in the update of a consumer'].map((setting) => `nats-server setting ${setting} has no effect`),
-    'nats-server was killed and lost what JetStream had stored since its start']);
+    lab.run('a', ['sh', '-c', '(cat /requests; sleep 1) | nc 127.0.0.1 4222'], {}, 5);
+    expect(caveatsOf(lab)).toEqual(['num_replicas of a stream', 'rate_limit_bps of a consumer',
+      'max_deliver in the update of a consumer'].map((setting) => `nats-server setting ${setting} has no effect`));
   });
 });

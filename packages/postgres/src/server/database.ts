@@ -21,6 +21,8 @@ export interface DatabaseOptions {
   readonly path: string;
   readonly parts: EngineParts;
   readonly settings: readonly string[];
+  /** The setting `fsync`. */
+  readonly syncs: boolean;
   readonly log: Log;
   /** Takes a line of PostgreSQL's own log. */
   readonly hear: (line: string) => void;
@@ -45,10 +47,13 @@ export class Database {
   parameters: ReadonlyMap<string, string> = new Map();
   /** `idle_session_timeout` of a session that sets none. */
   idleSessionTimeout = '';
+  /** Whether `synchronous_commit` was on after the last statement. */
+  private wasSynchronous = true;
 
   private constructor(readonly name: string, private readonly engine: Engine, private readonly file: DataFile,
     { superuser, log, changedShared, postmaster, alteredSystem }: DatabaseOptions) {
-    this.backend = new Backend({ engine, superuser, log, save: file.save, waiting: new Waiting(WAITING, log),
+    const save = (): void => this.saveCommits();
+    this.backend = new Backend({ engine, superuser, log, save, waiting: new Waiting(WAITING, log),
       changedShared: () => changedShared(this), rested: () => this.keepLogShort(), postmaster,
       alteredSystem: () => alteredSystem(engine.systemSettings) });
     for (const [name] of this.rows('select extname from pg_extension')) engine.extensions.add(name!);
@@ -57,12 +62,24 @@ export class Database {
 
   static async start(options: DatabaseOptions): Promise<Database> {
     const { path, parts, knownAs, settings, systemSettings, hear } = options;
-    const file = new DataFile(path, parts.image);
+    const file = new DataFile(path, parts.image, options.syncs);
     const engine = await Engine.start({ parts, data: file.data, database: knownAs, settings, systemSettings,
       log: hear });
     const database = new Database(options.name, engine, file, options);
     file.save();
     return database;
+  }
+
+  /** Called when a new database is complete: from now on it is on the disk. */
+  create(): void {
+    this.file.create();
+  }
+
+  /** A commit ends SET LOCAL, so the setting before the statement counts as well as that after it. */
+  private saveCommits(): void {
+    const isSynchronous = this.engine.builtins.setting('synchronous_commit') !== 'off';
+    this.file.save(isSynchronous || this.wasSynchronous);
+    this.wasSynchronous = isSynchronous;
   }
 
   get shared(): SharedCatalogue {
@@ -112,5 +129,6 @@ export class Database {
   stop(): void {
     this.engine.stop();
     this.file.save();
+    this.file.sync();
   }
 }

@@ -4,14 +4,13 @@ import { reportCaveat } from '../caveat.js';
 
 /** Settings of the postmaster, of sockets, and of processes beside the sessions. */
 const SETTINGS = new RegExp(`^(?:${['ssl', '(?:config|hba|ident)_file', 'shared_preload_libraries', 'wal_level',
-  'archive_mode', 'fsync', 'synchronous_standby_names', 'primary_conninfo', 'tcp_keepalives_\\w+', 'tcp_user_timeout',
+  'archive_mode', 'synchronous_standby_names', 'primary_conninfo', 'tcp_keepalives_\\w+', 'tcp_user_timeout',
   'client_connection_check_interval', 'authentication_timeout', '(?:superuser_)?reserved_connections',
   'listen_addresses'].join('|')})$`);
 /** These values say what the server does anyway. */
-const USUAL =
-  /^(?:ssl=off|archive_mode=off|fsync=on|wal_level=(?:replica|minimal)|listen_addresses=(?:\*|0\.0\.0\.0))$/;
+const USUAL = /^(?:ssl=off|archive_mode=off|wal_level=(?:replica|minimal)|listen_addresses=(?:\*|0\.0\.0\.0))$/;
 /** The server reads these from its command line alone. */
-const COMMAND_LINE_ONLY = /^(?:max_connections|port)$/;
+const COMMAND_LINE_ONLY = /^(?:max_connections|port|fsync)$/;
 const SET = /\b(alter\s+system\s+)?set\s+(?:session\s+|local\s+)?(\w+)\s*(?:=|\sto\s)\s*'?([^\s';]*)/gi;
 const DEFINES_LOGIN = /^\s*(?:create|alter)\s+(?:role|user|database)\b/i;
 const LOGIN_LIMITS = /\b(?:connection\s+limit|allow_connections|valid\s+until)\b/gi;

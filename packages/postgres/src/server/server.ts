@@ -1,17 +1,19 @@
 // The server: its databases, who is connected, and who may connect.
 
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { type Postmaster, TERMINATED } from './administration.js';
 import type { Client } from './client.js';
 import { Database, type DatabaseOptions } from './database.js';
+import { replaceFile } from './durable.js';
 import { greet, type Host } from './greeting.js';
 import type { Method } from './proof.js';
 import { type Role, ROLES, rolesFrom } from './roles.js';
 import type { SharedCatalogue } from './shared-catalogue.js';
 
-export interface ServerOptions extends Pick<DatabaseOptions, 'parts' | 'superuser' | 'settings' | 'log' | 'hear'> {
+export interface ServerOptions
+  extends Pick<DatabaseOptions, 'parts' | 'superuser' | 'settings' | 'syncs' | 'log' | 'hear'> {
   /** Where databases are kept: a file for each, and one for what they share. */
   readonly folder: string;
   readonly connectionsMax: number;
@@ -77,11 +79,12 @@ export class PostgresServer implements Host, Postmaster {
       changedShared: (by) => this.tellAll(by), postmaster: this,
       systemSettings: existsSync(settingsPath) ? readFileSync(settingsPath) : undefined,
       alteredSystem: (bytes) => {
-        writeFileSync(settingsPath, bytes);
+        replaceFile(settingsPath, bytes, this.options.syncs);
         for (const each of this.started.values()) each.keepSystemSettings(bytes);
       } });
     this.started.set(name, database);
     if (this.shared !== undefined) database.learn(this.shared);
+    database.create();
     return database;
   }
 
@@ -96,7 +99,7 @@ export class PostgresServer implements Host, Postmaster {
     if (JSON.stringify(shared) === JSON.stringify(this.shared)) return;
     for (const name of this.shared?.databases ?? []) if (!shared.databases.includes(name)) this.forget(name);
     this.shared = shared;
-    writeFileSync(join(this.options.folder, SHARED), JSON.stringify(shared));
+    replaceFile(join(this.options.folder, SHARED), JSON.stringify(shared), this.options.syncs);
     for (const other of this.started.values()) if (other !== by) other.learn(shared);
   }
 

@@ -119,6 +119,17 @@ export class FileSystem {
     return this.at(typed, (path) => errnoOf(this.sys.files.resize(path, sizeBytes)));
   }
 
+  /** fsync(2) by path. `isBackground`: another thread does it, so a slow disk does not hold up the program. */
+  sync(typed: string, isBackground = false): Errno | undefined {
+    return this.at(typed, (path) => {
+      const inode = this.sys.files.open(path);
+      if (typeof inode === 'string') return errnoOf(inode);
+      const refused = inode.sync(isBackground);
+      inode.close();
+      return errnoOf(refused);
+    });
+  }
+
   /** chmod(2). */
   setMode(typed: string, mode: number): Errno | undefined {
     return this.at(typed, (path) => this.missing(path) ?? errnoOf(this.sys.files.setMode(path, mode)));

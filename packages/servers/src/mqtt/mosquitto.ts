@@ -1,10 +1,11 @@
 // mosquitto: the process that connects the broker to sockets, files and the clock.
 
 import { type Sys, calendarAt } from '@netreel/process';
-import { type Operation, type SimTime } from '@netreel/sim';
+import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { parseAddress } from '@netreel/wire';
 import { type Connection, type ConnectionService, Connections, type Talk } from '@netreel/programs';
 import { packed, unpacked } from '../redis/bytes.js';
+import { replaceFile } from '../storage.js';
 import { Broker } from './broker.js';
 import type { MqttClient } from './client.js';
 import { type MosquittoSettings, readMosquittoSettings } from './settings.js';
@@ -35,12 +36,17 @@ class MosquittoProgram implements ConnectionService {
   private readonly broker: Broker;
   private readonly connections: Connections;
   private readonly byClient = new Map<MqttClient, Connection>();
+  /** For `autosave_interval`: the time of the last save, and the state and the number of changes since. */
+  private savedAt: SimTime;
+  private state = '';
+  private changes = 0;
 
   constructor(private readonly sys: Sys, private readonly settings: MosquittoSettings,
     private readonly version: string) {
     this.broker = new Broker({ now: () => sys.now(), below: (bound) => sys.random.below(bound), log: (text) =>
       this.log(text) }, settings);
     this.connections = new Connections(sys, this);
+    this.savedAt = sys.now();
   }
 
   private log(text: string): void {
@@ -72,12 +78,30 @@ class MosquittoProgram implements ConnectionService {
     connections.stopOn(['SIGTERM', 'SIGINT']);
     yield* connections.serve();
     this.log(`mosquitto version ${this.version} terminating`);
-    if (settings.persists) {
-      const refused = sys.files.write(this.databasePath, stored(this.broker));
-      if (refused !== undefined) this.log(`Error saving in-memory database, unable to open ${this.databasePath} for `
-        + `writing.`);
-    }
+    if (settings.persists) this.save();
     return 0;
+  }
+
+  private save(): void {
+    const { sys, databasePath } = this;
+    this.savedAt = sys.now();
+    this.changes = 0;
+    if (replaceFile(sys, databasePath, stored(this.broker)) === undefined) return;
+    this.log(`Error saving in-memory database, unable to open ${databasePath}.new for writing.`);
+  }
+
+  /** Saves if `autosave_interval` says so. Returns when it will next. */
+  private autosave(): SimTime {
+    const { persists, autosaveInterval, savesOnChanges } = this.settings;
+    if (!persists || autosaveInterval === 0) return Infinity;
+    if (!savesOnChanges) {
+      if (this.sys.now() >= this.savedAt + autosaveInterval * SECOND) this.save();
+      return this.savedAt + autosaveInterval * SECOND;
+    }
+    const state = stored(this.broker);
+    if (state !== this.state && ++this.changes >= autosaveInterval) this.save();
+    this.state = state;
+    return Infinity;
   }
 
   open(connection: Connection): Talk {
@@ -92,6 +116,7 @@ class MosquittoProgram implements ConnectionService {
   goOn(): SimTime {
     const { broker, sys } = this;
     if (broker.wakesAt <= sys.now()) broker.wake();
+    const savesAt = this.autosave();
     for (const client of broker.withOutput) {
       const connection = this.byClient.get(client);
       connection?.send(unpacked(client.takeOutput()));
@@ -104,6 +129,6 @@ class MosquittoProgram implements ConnectionService {
     let waiting = broker.heldBytes;
     for (const { pendingBytes } of this.byClient.values()) waiting += pendingBytes;
     sys.memory.hold(broker, waiting);
-    return broker.wakesAt;
+    return Math.min(broker.wakesAt, savesAt);
   }
 }

@@ -11,7 +11,7 @@ export interface Listener { readonly port: number; readonly address: string }
 const IDLE: ReadonlySet<string> = new Set(['user', 'pid_file', 'connection_messages', 'sys_interval', 'set_tcp_nodelay',
   'retain_available', 'persistent_client_expiration', 'allow_zero_length_clientid', 'queue_qos0_messages',
   'per_listener_settings', 'socket_domain', 'message_size_limit', 'memory_limit', 'upgrade_outgoing_qos']);
-const IDLE_FAMILY = /^(?:log|autosave|max)_/;
+const IDLE_FAMILY = /^(?:log|max)_/;
 /** Those lines among them that no client could notice, or that say what the broker does anyway. */
 const HARMLESS = anyOf('(?:user|pid_file|connection_messages|sys_interval|set_tcp_nodelay|socket_domain|log_\\w+) .*',
   'max_connections -1', 'max_inflight_messages 20', 'max_queued_messages 1000', 'max_qos 2', 'retain_available true',
@@ -23,6 +23,9 @@ export class MosquittoSettings {
   allowsAnonymous: boolean | undefined = undefined;
   persists = false;
   folder = '/mosquitto/data/';
+  /** Seconds between saves, or the number of changes with `savesOnChanges`; 0 saves only at the end. */
+  autosaveInterval = 1800;
+  savesOnChanges = false;
   /** Password hashes, by user. */
   readonly passwords = new Map<string, string>();
   hasPasswords = false;
@@ -71,6 +74,10 @@ function follow(sys: Sys, settings: MosquittoSettings, name: string, words: read
     case 'allow_anonymous': settings.allowsAnonymous = first === 'true'; return undefined;
     case 'persistence': settings.persists = first === 'true'; return undefined;
     case 'persistence_location': settings.folder = first; return undefined;
+    case 'autosave_interval':
+      settings.autosaveInterval = Number(first);
+      return /^\d+$/.test(first) ? undefined : `Invalid ${name} value (${first}).`;
+    case 'autosave_on_changes': settings.savesOnChanges = first === 'true'; return undefined;
     case 'protocol': return first === 'mqtt' ? undefined : `protocol ${first} is not part of the simulated mosquitto`;
     case 'password_file': return readPasswords(sys, settings, first);
     default:

@@ -1,6 +1,6 @@
 // nats-server: the process that connects the server to sockets, the clock and other servers.
 
-import type { Sys } from '@netreel/process';
+import { ProgramFailure, type Sys } from '@netreel/process';
 import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { formatAddress, parseAddress } from '@netreel/wire';
 import { makeFolders, type Connection, type ConnectionService, Connections, type Talk } from '@netreel/programs';
@@ -9,7 +9,7 @@ import { packed, unpacked } from '../redis/bytes.js';
 import type { NatsClient } from './client.js';
 import { Cluster } from './cluster.js';
 import { JetStream } from './jetstream/jetstream.js';
-import { restoreStreams, storedStreams } from './jetstream/storage.js';
+import { StreamStorage } from './jetstream/storage.js';
 import { logMoment } from './moment.js';
 import { monitorAnswer } from './monitor.js';
 import { NatsServer } from './nats.js';
@@ -51,6 +51,7 @@ class NatsProgram implements ConnectionService {
   private readonly bySpeaker = new Map<object, Connection>();
   /** The servers that this one dials. */
   private readonly neighbours: Neighbour[] = [];
+  private storage: StreamStorage | undefined = undefined;
 
   constructor(private readonly sys: Sys, private readonly options: NatsOptions, version: string) {
     this.server = new NatsServer({ now: () => sys.now(), wallTime: (at) => sys.wallTime(at),
@@ -92,9 +93,7 @@ class NatsProgram implements ConnectionService {
     this.log(`  Name:     ${server.name}`);
     this.log(`  ID:       ${server.id}`);
     if (server.jetStream !== undefined) {
-      const before = this.sys.files.read(this.streamsPath);
-      if (before !== undefined) restoreStreams(server.jetStream, before);
-      this.markRunning();
+      this.loadStreams(server.jetStream);
       this.log(`Starting JetStream, Store Directory: "${options.storeFolder}"`);
     }
     const ports: (readonly [string, number, string])[] = [];
@@ -117,32 +116,24 @@ class NatsProgram implements ConnectionService {
     connections.stopOn(['SIGTERM', 'SIGINT', 'SIGUSR2']);
     yield* connections.serve();
     this.log('Initiating Shutdown...');
-    if (server.jetStream !== undefined) this.keepStreams(server.jetStream);
+    this.mustBeStored(this.storage?.save(0));
     this.log('Server Exiting..');
     return 0;
   }
 
-  private get streamsPath(): string {
-    return `${this.options.storeFolder.replace(/\/$/, '')}/streams.json`;
+  private loadStreams(jetStream: JetStream): void {
+    const { sys, options: { storeFolder } } = this;
+    makeFolders(sys.files, storeFolder);
+    this.storage = new StreamStorage(sys, jetStream, `${storeFolder.replace(/\/$/, '')}/streams.json`);
+    this.mustBeStored(this.storage.load());
   }
 
-  private get runningPath(): string {
-    return `${this.streamsPath}.running`;
-  }
-
-  /** A mark that is still there at a start shows that the last server was killed, and wrote no streams. */
-  private markRunning(): void {
-    const { files } = this.sys;
-    if (files.read(this.runningPath) === 'yes') {
-      this.sys.caveat('approximation', 'nats-server was killed and lost what JetStream had stored since its start');
-    }
-    makeFolders(files, this.options.storeFolder);
-    files.write(this.runningPath, 'yes');
-  }
-
-  private keepStreams(jetStream: JetStream): void {
-    this.sys.files.write(this.runningPath, 'no');
-    this.sys.files.write(this.streamsPath, storedStreams(jetStream));
+  /** No client may get an acknowledgement for what the disk has refused. */
+  private mustBeStored(failure: string | undefined): void {
+    if (failure === undefined) return;
+    this.log(`JetStream cannot write to its store: ${failure.toLowerCase()}`, 'FTL');
+    this.sys.caveat('approximation', 'nats-server ended as its disk failed, where a real one goes on without storing');
+    throw new ProgramFailure(undefined, 1);
   }
 
   open(connection: Connection, port: number): Talk {
@@ -194,12 +185,13 @@ class NatsProgram implements ConnectionService {
     this.isExhausted = sys.usesProcessor(Math.ceil(server.steps));
     server.steps = 0;
     const retryAt = this.dialNeighbours(now);
+    this.mustBeStored(this.storage?.save(this.options.syncEveryNs));
     let waiting = 0;
     for (const speaker of server.withOutput) waiting += this.tell(speaker as NatsClient | Route);
     server.withOutput.clear();
     sys.memory.hold(server, waiting + server.interests.size * 200 + (server.jetStream?.heldBytes ?? 0));
     const routesWake = [...server.cluster?.routes.values() ?? []].map(({ wakesAt }) => wakesAt);
-    return Math.min(server.wakesAt, retryAt, ...routesWake);
+    return Math.min(server.wakesAt, retryAt, this.storage?.dueAt ?? Infinity, ...routesWake);
   }
 
   private tell(speaker: NatsClient | Route): number {

@@ -1,18 +1,22 @@
 // Reads the command line and the configuration file of nats-server.
 
 import { type Sys, absolutePath } from '@netreel/process';
+import { HOUR, MILLISECOND, MINUTE, SECOND } from '@netreel/sim';
 import { anyOf, reportIgnored } from '../ignored.js';
 import { type Block, type Setting, ConfigSyntaxError, readSettings } from './settings-file.js';
 
 export interface Account { readonly user: string; readonly password: string }
 export interface Place { readonly host: string; readonly port: number }
 
+const UNITS_NS: Readonly<Record<string, number>> = { ms: MILLISECOND, s: SECOND, m: MINUTE, h: HOUR };
+
 const UNSUPPORTED: ReadonlySet<string> = new Set(['accounts', 'operator', 'resolver', 'leafnodes', 'gateway', 'tls',
   'mqtt', 'websocket', 'include']);
 
 /** The keys of a file that have their effect, then those of logs and labels. A dot leads into a block. */
 const KNOWN = anyOf('host|net|port|listen|server_name|http|http_port|monitor_port|max_payload',
-  'jetstream(?:\\.store_dir)?', 'authorization(?:\\.users)?(?:\\.(?:token|user|pass|password))?',
+  'jetstream(?:\\.(?:store_dir|sync|sync_interval))?',
+  'authorization(?:\\.users)?(?:\\.(?:token|user|pass|password))?',
   'cluster(?:\\.(?:name|listen|host|port|routes))?',
   'debug|trace\\w*|log\\w*|syslog|remote_syslog|pid_?file|prof_port|server_tags|max_traced_msg_len');
 
@@ -27,6 +31,8 @@ export class NatsOptions {
   maxPayload = 1_048_576;
   jetStream = false;
   storeFolder = '/tmp/nats/jetstream';
+  /** `sync_interval`; 0 for `always`. */
+  syncEveryNs = 2 * MINUTE;
   token = '';
   readonly accounts: Account[] = [];
   cluster: (Place & { readonly name: string }) | undefined = undefined;
@@ -136,12 +142,23 @@ function follow(options: NatsOptions, settings: Block): string | undefined {
       case 'jetstream':
         options.jetStream = value !== false && value !== 'disabled';
         options.storeFolder = String(blockOf(value)['store_dir'] ?? options.storeFolder);
+        options.syncEveryNs = syncIntervalOf(blockOf(value)) ?? options.syncEveryNs;
         break;
       case 'authorization': authorize(options, blockOf(value)); break;
       case 'cluster': join(options, blockOf(value)); break;
     }
   }
   return undefined;
+}
+
+/** `always`, a duration of Go such as `1m30s`, or a number of seconds. */
+function syncIntervalOf({ sync, sync_interval: interval = sync }: Block): number | undefined {
+  if (typeof interval === 'number') return interval * SECOND;
+  if (typeof interval !== 'string') return undefined;
+  if (interval.toLowerCase() === 'always') return 0;
+  const parts = [...interval.matchAll(/([\d.]+)(ms|s|m|h)/g)];
+  const totalNs = parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNITS_NS[unit!]!, 0);
+  return totalNs > 0 ? Math.round(totalNs) : undefined;
 }
 
 function authorize(options: NatsOptions, { token, user, password, pass, users }: Block): void {

@@ -1,6 +1,6 @@
 // redis-server: the process that connects the server in server.ts to sockets, files and the clock.
 
-import { MONTHS, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
+import { MONTHS, ProgramFailure, type Sys, calendarAt, clockText, twoDigits } from '@netreel/process';
 import { MICROSECOND, MILLISECOND, type Operation, SECOND, type SimTime, nanosecondsOf } from '@netreel/sim';
 import { parseAddress } from '@netreel/wire';
 import { type Connection, type ConnectionService, Connections, type Talk } from '@netreel/programs';
@@ -80,7 +80,7 @@ class RedisProgram implements ConnectionService {
   *run(): Operation<number> {
     const { server, connections, storage } = this;
     const { settings } = server;
-    const flaw = storage.load();
+    const flaw = storage.load((text) => this.log(text, '#'));
     if (flaw !== undefined) {
       this.sys.stdout(`Fatal error loading the DB, check server logs. Exiting.\n${flaw}\n`);
       return 1;
@@ -98,6 +98,7 @@ class RedisProgram implements ConnectionService {
     this.log('Ready to accept connections tcp');
     yield* connections.serve();
     if (this.savesAtEnd === undefined) this.log('Received SIGTERM scheduling shutdown...', '#');
+    storage.flushLog('always');
     if (this.savesAtEnd ?? settings.get('save') !== '') {
       this.log('Saving the final RDB snapshot before exiting.');
       server.save();
@@ -129,6 +130,7 @@ class RedisProgram implements ConnectionService {
   goOn(): SimTime {
     const { server, sys } = this;
     if (server.wakesAt <= server.nowMs) server.wake();
+    this.flushLog();
     for (const session of server.withOutput) this.send(session);
     server.withOutput.clear();
     const limitsAt = this.enforceLimits();
@@ -138,7 +140,17 @@ class RedisProgram implements ConnectionService {
     this.saveInTime();
     const epochMs = calendarAt(0).unixSeconds * 1000;
     const wakesAt = (Math.min(server.wakesAt, limitsAt) - epochMs) * MILLISECOND - sys.wallTime(0);
-    return Math.min(wakesAt, this.nextSave, this.link.goOn());
+    return Math.min(wakesAt, this.nextSave, this.storage.dueAt, this.link.goOn());
+  }
+
+  /** Comes before the replies. While the disk fails, writes are refused; under `always` the server ends instead. */
+  private flushLog(): void {
+    const { server } = this;
+    server.logFailure = this.storage.flushLog();
+    if (server.logFailure === undefined || server.settings.get('appendfsync') !== 'always') return;
+    this.sys.stdout(`Error writing to the AOF file: ${server.logFailure}\n`
+      + 'Can\'t recover from AOF write error when the AOF fsync policy is \'always\'. Exiting...\n');
+    throw new ProgramFailure(undefined, 1);
   }
 
   /** Disconnects clients that are idle or read too slowly. Returns when the next one will be due, in milliseconds. */

@@ -66,6 +66,8 @@ export class Replication {
   /** Why clients may not write now, if so. */
   get writeRefusal(): Refusal | undefined {
     if (this.master !== undefined) return READ_ONLY;
+    const { logFailure } = this.server;
+    if (logFailure !== undefined) return new Refusal(`MISCONF Errors writing to the AOF file: ${logFailure}`);
     return this.lacksReplicas ? NO_REPLICAS : undefined;
   }
 

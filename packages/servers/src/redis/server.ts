@@ -64,6 +64,8 @@ export class RedisServer implements Listener {
   savedDirty = 0;
   readonly counts = { connections: 0, commands: 0, expired: 0, evicted: 0, hits: 0, misses: 0, errors: 0 };
   readonly errorCounts = new Map<string, number>();
+  /** Why the append-only file cannot be written now. */
+  logFailure: string | undefined = undefined;
   /** Receives every change, encoded as commands. */
   onEffects: ((text: string) => void) | undefined = undefined;
   private readonly writer = new EffectWriter();

@@ -23,7 +23,7 @@ const DEFAULTS: Readonly<Record<string, string>> = data;
 /** Settings that the server acts on, and those that it reads only when it starts. */
 const EFFECTIVE: ReadonlySet<string> = new Set(['requirepass', 'dbfilename', 'save', 'maxclients', 'maxmemory',
   'maxmemory-policy', 'notify-keyspace-events', 'masterauth', 'timeout', 'tcp-keepalive', 'client-output-buffer-limit',
-  'min-replicas-to-write', 'min-replicas-max-lag']);
+  'min-replicas-to-write', 'min-replicas-max-lag', 'appendfsync']);
 const EFFECTIVE_AT_START: ReadonlySet<string> = new Set(['port', 'bind', 'dir', 'databases', 'appendonly',
   'appenddirname', 'appendfilename', 'replicaof']);
 /** Logs, memory layout, speed, and details of what the server refuses altogether: no client can tell. */
@@ -72,8 +72,6 @@ export class Settings {
     const value = this.get(name);
     // The official image turns this off, and the simulated server never has it.
     if (name === 'protected-mode') return value === 'yes' && this.get('requirepass') === '';
-    // Every change is in the file at once.
-    if (name === 'appendfsync') return value === 'no';
     if (EFFECTIVE_AT_START.has(name)) return when === 'later';
     const usual = DEFAULTS[name];
     return !EFFECTIVE.has(name) && !HARMLESS.test(name) && value !== usual && String(memoryBytes(value)) !== usual;

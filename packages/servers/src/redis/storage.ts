@@ -2,15 +2,22 @@
 // can read the second. https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/
 
 import { type Sys, absolutePath } from '@netreel/process';
+import { SECOND, type SimTime } from '@netreel/sim';
+import { AppendLog, replaceFile } from '../storage.js';
 import { packedText, shownText } from './bytes.js';
+import { ProtocolError, Requests } from './request.js';
 import type { RedisServer } from './server.js';
 import { Session } from './session.js';
 import { snapshotOf } from './snapshot.js';
 
 const REAL_SNAPSHOT = /^REDIS\d{4}/;
+/** By `appendfsync`. */
+const SYNC_EVERY_NS: Readonly<Record<string, number>> = { always: 0, everysec: SECOND, no: Infinity };
 
 export class Storage {
   private readonly folder: string;
+  /** Undefined without `appendonly`. */
+  private log: AppendLog | undefined = undefined;
 
   constructor(private readonly sys: Sys, private readonly server: RedisServer) {
     this.folder = absolutePath(sys.cwd, server.settings.get('dir'));
@@ -33,7 +40,7 @@ export class Storage {
   }
 
   /** Loads the stored data. Returns an error message if the server cannot start. */
-  load(): string | undefined {
+  load(warn: (text: string) => void): string | undefined {
     const { files } = this.sys;
     const keepsLog = this.server.settings.isOn('appendonly');
     const text = files.read(keepsLog ? this.logPath : this.snapshotPath);
@@ -42,11 +49,37 @@ export class Storage {
         + `append only `
         + 'files without a preamble';
     }
-    if (text !== undefined && text !== '') this.replay(packedText(text));
+    const commands = packedText(text ?? '');
+    const length = keepsLog ? completeLength(commands) : commands.length;
+    const flaw = length < commands.length ? this.truncateLog(length, warn) : undefined;
+    if (flaw !== undefined) return flaw;
+    if (length > 0) this.replay(commands.slice(0, length));
     if (!keepsLog) return undefined;
     if (files.stat(this.logFolder) === undefined) files.makeFolder(this.logFolder);
-    this.server.onEffects = (change) => { files.append(this.logPath, shownText(change)); };
+    const log = this.log = new AppendLog(this.sys, this.logPath);
+    this.server.onEffects = (change) => log.add(shownText(change));
     return undefined;
+  }
+
+  /** A crash has cut the last command or transaction short. Later ones must not be appended to that. */
+  private truncateLog(length: number, warn: (text: string) => void): string | undefined {
+    const { logPath } = this;
+    if (!this.server.settings.isOn('aof-load-truncated')) {
+      return `Unexpected end of file reading the append only file ${logPath}`;
+    }
+    warn(`!!! Warning: short read while loading the AOF file ${logPath}!!!`);
+    const refused = this.sys.files.resize(logPath, length);
+    return refused && `Error truncating the AOF file ${logPath}: ${refused}`;
+  }
+
+  /** When {@link flushLog} has to be called at the latest. */
+  get dueAt(): SimTime {
+    return this.log?.dueAt ?? Infinity;
+  }
+
+  /** Writes the changes so far, and syncs as `appendfsync` says. Returns a failure of the disk. */
+  flushLog(policy = this.server.settings.get('appendfsync')): string | undefined {
+    return this.log?.flush(SYNC_EVERY_NS[policy]!);
   }
 
   private replay(text: string): void {
@@ -58,9 +91,23 @@ export class Storage {
   }
 
   save(): boolean {
-    const { files } = this.sys;
     const text = shownText(snapshotOf(this.server.keyspace));
     this.sys.memory.ask(text.length);
-    return files.write(this.snapshotPath, text) === undefined;
+    return replaceFile(this.sys, this.snapshotPath, text, this.path(`temp-${this.sys.pid}.rdb`)) === undefined;
   }
+}
+
+/** The length of a log up to its last whole command outside a transaction. A log that is no commands is not cut. */
+function completeLength(commands: string): number {
+  const requests = new Requests();
+  requests.add(commands);
+  let length = 0;
+  let isInTransaction = false;
+  for (let words = requests.next(true); words !== undefined; words = requests.next(true)) {
+    if (words instanceof ProtocolError) return commands.length;
+    const name = words[0]?.toUpperCase();
+    isInTransaction = name === 'MULTI' || (isInTransaction && name !== 'EXEC');
+    if (!isInTransaction) length = commands.length - requests.length;
+  }
+  return length;
 }

@@ -102,12 +102,20 @@ export class ImpairedStream {
     const cut = this.impairment?.cutIn;
     this.shownBytes = Math.max(0, this.shownBytes - count);
     this.count('in', cut, count);
-    if (this.left('in', cut) > 0 || connection.receiveRing.length === 0) return void this.visibleBytes();
+    if (connection.receiveRing.length === 0) return;
+    if (this.left('in', cut) === 0) this.cutOff(cut!);
+    else if (this.visibleBytes() === 0 || this.impairment === undefined) return;
+    // After a short read a program may wait for a notice, although the rest or the error is there already.
+    if (count > 0) this.later(0, () => this.owner.onReadable?.());
+  }
+
+  private cutOff(cut: Cut): void {
+    const { connection } = this;
     connection.receiveRing.clear();
     connection.finReceived = false;
     if (connection.state.name === 'CLOSED') this.owner.wasCut();
     else resetBothEnds(connection);
-    cut!.struck();
+    cut.struck();
   }
 
   /** Queues as many of the bytes as there is room for and no cut forbids, and returns their number. */
@@ -125,7 +133,9 @@ export class ImpairedStream {
     }
     if (!this.isCutting && count === left && bytes.length > left) {
       this.isCutting = connection.noDelay = true;
-      this.resetWhenDrained();
+      pushOut(connection);
+      // After a short write a program waits for a notice, so that must come later.
+      this.later(0, () => this.resetWhenDrained());
       cut!.struck();
     }
     return count;

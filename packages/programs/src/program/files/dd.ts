@@ -1,6 +1,6 @@
 // dd: blocks from one file to another. Busybox 1.35, as Debian builds it: without the line about speed.
 
-import { Pipe, type Sys, type TextSource, absolutePath } from '@netreel/process';
+import { FileSystem, Pipe, type Sys, type TextSource, absolutePath, errnoText } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { usage } from '../../usage.js';
 import { readFile } from '../text/input.js';
@@ -15,7 +15,7 @@ const FILE_BYTES_MOST = 256 * 1_048_576;
 const KEYS: ReadonlySet<string> = new Set(['if', 'of', 'bs', 'ibs', 'obs', 'count', 'skip', 'seek', 'conv', 'iflag',
   'oflag', 'status']);
 
-const SIMULATED_WORDS: ReadonlySet<string> = new Set(['append', 'count_bytes', 'fullblock', 'noerror', 'none',
+const SIMULATED_WORDS: ReadonlySet<string> = new Set(['append', 'count_bytes', 'fsync', 'fullblock', 'noerror', 'none',
   'notrunc', 'noxfer']);
 
 /** Where blocks come from; undefined: standard input. */
@@ -85,7 +85,7 @@ function* copy(sys: Sys, { to, sizes, words }: Wanted, { source }: Opened): Oper
       kept.push(piece);
     }
   }
-  const refused = path === undefined ? undefined : write(sys, path, kept.join(''), copied, sizes, words);
+  const refused = path && (write(sys, path, kept.join(''), copied, sizes, words) ?? sync(sys, path, words));
   if (refused !== undefined) sys.stderr(`dd: error writing '${to}': ${refused}\n`);
   const full = Math.floor(copied / blockBytes);
   const rest = copied % blockBytes === 0 ? 0 : 1;
@@ -93,6 +93,11 @@ function* copy(sys: Sys, { to, sizes, words }: Wanted, { source }: Opened): Oper
     sys.stderr(`${full}+${rest} records in\n${refused === undefined ? `${full}+${rest}` : '0+0'} records out\n`);
   }
   return refused === undefined ? 0 : 1;
+}
+
+function sync(sys: Sys, path: string, words: ReadonlySet<string>): string | undefined {
+  const errno = words.has('fsync') ? new FileSystem(sys).sync(path) : undefined;
+  return errno && errnoText(errno);
 }
 
 function write(sys: Sys, path: string, text: string, copied: number, sizes: ReadonlyMap<string, number>,

@@ -36,6 +36,8 @@ export class Stream {
   lastSequence = 0;
   lastAt: SimTime = 0;
   bytes = 0;
+  /** The messages that came and the sequences that went since the stream was stored; undefined if it never was. */
+  changes: (StreamMessage | number)[] | undefined = undefined;
 
   constructor(public config: StreamConfig, readonly createdAt: SimTime) {}
 
@@ -74,7 +76,6 @@ export class Stream {
     this.lastAt = now;
     const { subject, payload, headerLength } = message;
     this.put({ sequence, subject, payload, headerLength, at: now });
-    if (id !== undefined) this.ids.set(id, { sequence, until: now + config.duplicate_window });
     if (rollup === 'all') this.removeWhere((each) => each.sequence < sequence);
     if (rollup === 'sub') this.removeWhere((each) => each.sequence < sequence && each.subject === subject);
     this.keepLimits(subject, now);
@@ -84,6 +85,9 @@ export class Stream {
   put(message: StreamMessage): void {
     const { sequence, subject, payload } = message;
     this.messages.set(sequence, message);
+    this.changes?.push(message);
+    const id = headerOf(message, 'Nats-Msg-Id');
+    if (id !== undefined) this.ids.set(id, { sequence, until: message.at + this.config.duplicate_window });
     this.bytes += subject.length + payload.length + MESSAGE_BYTES;
     const sequences = this.subjects.get(subject);
     if (sequences === undefined) this.subjects.set(subject, new Set([sequence]));
@@ -151,6 +155,7 @@ export class Stream {
     const message = this.messages.get(sequence);
     if (message === undefined) return false;
     this.messages.delete(sequence);
+    this.changes?.push(sequence);
     this.bytes -= message.subject.length + message.payload.length + MESSAGE_BYTES;
     const sequences = this.subjects.get(message.subject)!;
     sequences.delete(sequence);

@@ -1,0 +1,51 @@
+// The faults of files and connections, for real programs.
+
+import { SECOND } from '@netreel/sim';
+import { GuestLab } from '../supervisor/guest.js';
+import { startFault } from './lab.js';
+
+function setUp() {
+  const guests = new GuestLab(['/bin/dd', '/bin/mv', '/bin/dash', '/bin/bash']);
+  guests.run('sh -c "printf old > /tmp/state; sync"');
+  const real = (line: string) => guests.docker(`exec guest /app/dash -c '${line.replace(/\b(dd|mv)\b/g, '/app/$1')}'`);
+  const files = (): string => guests.docker('exec guest sh -c "grep -H ^ *"').stdout;
+  const fault = (text: string) => startFault(guests.lab, 'fault', text);
+  return { lab: guests.lab, real, files, fault };
+}
+
+const SAVE = 'printf new | dd of=new conv=fsync status=none; mv new state; echo saved';
+
+it.each([['kept', 'state:new\n'], ['lost', 'new:new\nstate:old\n']])('unsynced: %s leaves %j', (fate, left) => {
+  const { lab, real, files, fault } = setUp();
+  real(SAVE);
+  fault(`power-loss: host1, unsynced: ${fate}, restore: true, for: 1s`);
+  lab.wait(2 * SECOND);
+  expect(files()).toBe(left);
+});
+
+it('a kill strikes inside the file call that it counts to', () => {
+  const { lab, real, files, fault } = setUp();
+  fault('kill: guest, after-file-calls: 2, restore: true, for: 1s');
+  expect(real(SAVE)).toMatchObject({ exit: 137, stdout: '' });
+  lab.wait(2 * SECOND);
+  expect(files()).toBe('new:new\nstate:old\n');
+});
+
+it('a blocking write learns that its connection was cut', () => {
+  const { real, fault } = setUp();
+  fault('cut: 3, container: guest');
+  real('httpd -p 80');
+  expect(real('/app/bash -c "echo too long > /dev/tcp/127.0.0.1/80" 2>&1').exit).not.toBe(0);
+});
+
+it('the disk is full, fails, or syncs slowly', () => {
+  const { lab, real, fault } = setUp();
+  fault('disk: full');
+  expect(real(SAVE).stderr).toContain('No space left on device');
+  fault('disk: error');
+  expect(real(SAVE).stderr).toContain('Input/output error');
+  fault('disk: slow, by: 3s');
+  const from = lab.now;
+  real(SAVE);
+  expect(Math.floor((lab.now - from) / SECOND)).toBe(3);
+});
