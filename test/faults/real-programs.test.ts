@@ -31,11 +31,12 @@ it('a kill strikes inside the file call that it counts to', () => {
   expect(files()).toBe('new:new\nstate:old\n');
 });
 
-it('a blocking write learns that its connection was cut', () => {
+it('a blocking read learns that its connection was cut', () => {
   const { real, fault } = setUp();
   fault('cut: 3, container: guest');
   real('httpd -p 80');
-  expect(real('/app/bash -c "echo too long > /dev/tcp/127.0.0.1/80" 2>&1').exit).not.toBe(0);
+  expect(real('/app/bash -c "exec 3<> /dev/tcp/127.0.0.1/80; echo too long >&3; read <&3"').stderr)
+    .toContain('Connection reset by peer');
 });
 
 it('the disk is full, fails, or syncs slowly', () => {

@@ -118,12 +118,13 @@ export class ImpairedStream {
     cut.struck();
   }
 
-  /** Queues as many of the bytes as there is room for and no cut forbids, and returns their number. */
+  /** Returns how many of the bytes it takes. Those beyond a cut are taken and never leave. */
   send(bytes: Uint8Array): number {
     const { connection } = this;
     const cut = this.impairment?.cutOut;
     const left = this.left('out', cut);
-    const count = this.isCutting ? 0 : Math.max(0, Math.min(bytes.length, connection.sendRoom, left));
+    const taken = this.isCutting ? 0 : Math.max(0, Math.min(bytes.length, connection.sendRoom));
+    const count = Math.min(taken, left);
     if (count > 0) {
       this.hold(this.faults?.heldNs(connection.side.netns) ?? 0);
       connection.sendRing.append(bytes, 0, count);
@@ -131,14 +132,13 @@ export class ImpairedStream {
       this.faults?.sent(connection.side.netns, connection.remotePort, bytes.subarray(0, count));
       pushOut(connection);
     }
-    if (!this.isCutting && count === left && bytes.length > left) {
+    if (taken > left) {
       this.isCutting = connection.noDelay = true;
       pushOut(connection);
-      // After a short write a program waits for a notice, so that must come later.
       this.later(0, () => this.resetWhenDrained());
       cut!.struck();
     }
-    return count;
+    return taken;
   }
 
   /** The program closes or shuts down the socket. Returns whether that ended the connection. */
