@@ -52,6 +52,8 @@ export interface Thread {
    * each {@link wake}. `ready` goes before `timeout`, and that before `signal`.
    */
   wait(isReady: () => boolean, options?: WaitOptions, heedsSignals?: boolean): Blocking<WaitEnd>;
+  /** False while it waits. */
+  canRun(now: SimTime): boolean;
   /** Has a waiting thread ask its `isReady` again. It runs no guest, so any listener may call it. */
   wake(): void;
 

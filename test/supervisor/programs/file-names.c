@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <grp.h>
+#include <sys/epoll.h>
 #include <sys/inotify.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
@@ -94,8 +95,12 @@ static void watching(void) {
   int watcher = inotify_init1(IN_NONBLOCK);
   mkdir("watched", 0755);
   SHOW(inotify_add_watch(watcher, "watched", IN_ALL_EVENTS));
+  int poller = epoll_create1(0);
+  struct epoll_event ready = { EPOLLIN };
+  SHOW(epoll_ctl(poller, EPOLL_CTL_ADD, watcher, &ready) + epoll_wait(poller, &ready, 1, 0));
   int file = open("watched/a", O_WRONLY | O_CREAT, 0644);
   SHOW(write(file, "x", 1) + close(file) + rename("watched/a", "watched/b") + unlink("watched/b") + rmdir("watched"));
+  SHOW(epoll_wait(poller, &ready, 1, 0));
   for (char *at = text, *end = text + read(watcher, text, sizeof text); at < end;) {
     struct inotify_event *event = (struct inotify_event *)at;
     dprintf(1, "%d %#x %d %s\n", event->wd, event->mask, event->cookie != 0, event->len > 0 ? event->name : "");

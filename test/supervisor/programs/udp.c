@@ -42,6 +42,10 @@ int main(void) {
   SHOW(recvfrom(other, buffer, 2, 0, (struct sockaddr *) &sender, &size));
   SHOW(sender.sin_port == first.sin_port);
   SHOW(recv(other, buffer, 2, 0));
+  SHOW(sendto(one, "he", 2, MSG_MORE, NAME(second)));
+  SHOW(recv(other, buffer, 9, MSG_DONTWAIT));
+  SHOW(sendto(one, "llo", 3, 0, NAME(second)));
+  SHOW(recv(other, buffer, 9, 0));
 
   set(other, IPPROTO_IP, IP_PKTINFO, 1);
   connect(one, NAME(second));

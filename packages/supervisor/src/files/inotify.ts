@@ -1,10 +1,11 @@
 // inotify(7). Changes are reported whoever makes them; opening, reading and closing only when a real program does it.
 
-import { ACCESS, Description, type Errno, type FileChange, type FileStatus, OPEN, POLL, type RealProgramFiles, bytesOf,
+import { ACCESS, type Errno, type FileChange, type FileStatus, OPEN, POLL, type RealProgramFiles, bytesOf,
   errnoOf } from '@netreel/process';
 import { ints } from '../abi/structs.js';
-import { CallError, type CallTable, type Result, type Thread } from '../contract.js';
-import { type GuestFile, install, usable } from './guest-file.js';
+import type { CallTable, Result, Thread } from '../contract.js';
+import { AnonymousDescription, addAnonymous, anonymousOf } from '../events/anonymous.js';
+import type { GuestFile } from './guest-file.js';
 import { permits } from './permissions.js';
 import { AT, type Existing, existing, folderOf } from './resolve.js';
 import { keyOf, treeOf } from './trees.js';
@@ -34,7 +35,7 @@ export const INOTIFY_CALLS: CallTable = {
   inotify_init: (thread) => start(thread, 0),
   inotify_init1: (thread) => start(thread, thread.int(0)),
   inotify_add_watch(thread) {
-    const [inotify, mask] = [inotifyAt(thread), thread.int(2)];
+    const [inotify, mask] = [anonymousOf(thread, Inotify), thread.int(2)];
     if ((mask & IN.ALL) === 0) return 'EINVAL';
     const found = existing(thread, AT.FDCWD, thread.memory.readText(thread.long(1)),
       (mask & IN.DONT_FOLLOW) === 0 ? 0 : AT.SYMLINK_NOFOLLOW);
@@ -42,20 +43,11 @@ export const INOTIFY_CALLS: CallTable = {
     if ((mask & IN.ONLYDIR) !== 0 && found.status.kind !== 'folder') return 'ENOTDIR';
     return permits(thread.process.identity, found.status, ACCESS.READ) ? inotify.add(found, mask) : 'EACCES';
   },
-  inotify_rm_watch: (thread) => inotifyAt(thread).remove(thread.int(1)),
+  inotify_rm_watch: (thread) => anonymousOf(thread, Inotify).remove(thread.int(1)),
 };
 
 function start(thread: Thread, flags: number): Result {
-  if ((flags & ~(OPEN.CLOEXEC | OPEN.NONBLOCK)) !== 0) return 'EINVAL';
-  const inotify = new Inotify(treeOf(thread.sys));
-  inotify.nonblocking = (flags & OPEN.NONBLOCK) !== 0;
-  return install(thread, inotify, flags);
-}
-
-function inotifyAt(thread: Thread): Inotify {
-  const description = usable(thread, thread.int(0));
-  if (!(description instanceof Inotify)) throw new CallError('EINVAL');
-  return description;
+  return addAnonymous(thread, new Inotify(treeOf(thread.sys)), flags);
 }
 
 /** Reports that a file was opened, and from now on that it is read and closed. */
@@ -77,8 +69,8 @@ export function reportUse({ sys }: Thread, file: GuestFile): void {
       : IN.CLOSE_WRITE);
 }
 
-class Inotify extends Description {
-  readonly kind = 'device';
+class Inotify extends AnonymousDescription {
+  readonly linkText = 'anon_inode:inotify';
   private readonly watches = new Map<number, Watch>();
   private readonly byFile: Map<string, readonly Watch[]>;
   private queue: Buffer[] = [];
@@ -142,7 +134,7 @@ class Inotify extends Description {
   protected send(): Errno { return 'EBADF'; }
   protected readiness(): number { return this.queue.length > 0 ? POLL.IN : 0; }
 
-  protected close(): void {
+  protected override close(): void {
     for (const number of [...this.watches.keys()]) this.remove(number);
     this.queue = [];
   }

@@ -72,8 +72,10 @@ function descriptorNode(reader: Thread, { sys: { descriptors } }: GuestProcess, 
     statusFlags(description).toString(8)}\nmnt_id:\t2\n`);
 }
 
-function stat(common: string, { tid, name, process }: Thread): string {
+function stat(common: string, thread: Thread): string {
+  const { tid, name, process } = thread;
   const fields = common.slice(common.lastIndexOf(')') + 2).split(' ');
+  if (fields[0] === 'S' && thread.canRun(thread.container.clock.now)) fields[0] = 'R';
   fields.splice(2, 2, String(process.groupId), String(process.sessionId));
   fields[THREADS_FIELD] = String(process.threads.length);
   return `${tid} (${name}) ${fields.join(' ')}`;

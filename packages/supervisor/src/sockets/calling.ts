@@ -3,13 +3,14 @@
 import { type SocketCaller, SocketDescription } from '@netreel/process';
 import { NEVER, type SimTime } from '@netreel/sim';
 import { type Blocking, CallError, type Result, type Thread, type WakeSource } from '../contract.js';
+import { usable } from '../files/guest-file.js';
 import { makeSocketFile, socketNameAt } from '../files/socket-file.js';
 
 /** The socket that the first argument names. */
 export function socketOf(thread: Thread): SocketDescription {
-  const description = thread.sys.descriptors.get(thread.int(0));
+  const description = usable(thread, thread.int(0));
   if (description instanceof SocketDescription) return description;
-  throw new CallError(description === undefined ? 'EBADF' : 'ENOTSOCK');
+  throw new CallError('ENOTSOCK');
 }
 
 /** A thread as Unix sockets know it. */

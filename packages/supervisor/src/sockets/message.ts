@@ -5,7 +5,7 @@ import { CallError, type Span, type Thread } from '../contract.js';
 
 /** MSG_OOB and its relatives. */
 export const MSG = { OOB: 0x1, PEEK: 0x2, CTRUNC: 0x8, TRUNC: 0x20, DONTWAIT: 0x40, WAITALL: 0x100, ERRQUEUE: 0x2000,
-  NOSIGNAL: 0x4000, WAITFORONE: 0x1_0000, FASTOPEN: 0x2000_0000, CMSG_CLOEXEC: 0x4000_0000 } as const;
+  NOSIGNAL: 0x4000, MORE: 0x8000, WAITFORONE: 0x1_0000, FASTOPEN: 0x2000_0000, CMSG_CLOEXEC: 0x4000_0000 } as const;
 
 /** Offsets in `struct msghdr`, and in `struct mmsghdr`, which adds the size that was transferred. */
 export const HEADER = { NAME: 0, NAME_SIZE: 8, SPANS: 16, SPAN_COUNT: 24, CONTROL: 32, CONTROL_SIZE: 40, FLAGS: 48,

@@ -11,6 +11,17 @@ import { HEADER, MSG, type MessagePlaces, VECTOR_MAX, plainMessage, readHeader }
 /** A stream is copied out of the guest in pieces of this size. No datagram is as large. */
 const PIECE_BYTES = 256 * 1024;
 
+const DATAGRAM_BYTES_MAX = 0xffff;
+
+/** A part of a datagram. The first part decides where it goes. */
+interface Part {
+  readonly bytes: Buffer;
+  readonly sending: Sending;
+}
+
+/** What was sent with MSG_MORE so far. */
+const begunDatagrams = new WeakMap<SocketDescription, Part>();
+
 /** Their handlers. */
 export const SEND_CALLS: CallTable = {
   sendto: (thread) => send(thread, socketOf(thread),
@@ -48,6 +59,9 @@ function send(thread: Thread, socket: SocketDescription, message: MessagePlaces,
   const to = isAddressed ? readAddress(thread, socket.family, name.address, name.sizeBytes) : undefined;
   let sending: Sending = { to, caller: isAddressed ? callerOf(thread) : thread.sys,
     ...readControl(thread, message.control) };
+  if (!isStream && socket.family !== 'unix' && ((flags & MSG.MORE) !== 0 || begunDatagrams.has(socket))) {
+    return addToDatagram(thread, socket, { bytes: thread.memory.gather(spans, 0, sizeBytes), sending }, flags);
+  }
   let sentBytes = 0;
   const waits = !socket.nonblocking && (flags & MSG.DONTWAIT) === 0;
   return andThen(retried(thread, socket, waits ? socket.options.sendTimeoutNs : undefined, () => {
@@ -67,4 +81,20 @@ function send(thread: Thread, socket: SocketDescription, message: MessagePlaces,
     if (result === 'EPIPE' && isStream && (flags & MSG.NOSIGNAL) === 0) thread.raise(SIGNAL.PIPE);
     return result;
   });
+}
+
+/** udp(7): the parts leave as one datagram, with the first one that lacks MSG_MORE. */
+function addToDatagram(thread: Thread, socket: SocketDescription, part: Part, flags: number): Result {
+  const begun = begunDatagrams.get(socket);
+  const bytes = begun === undefined ? part.bytes : Buffer.concat([begun.bytes, part.bytes]);
+  const { sending } = begun ?? part;
+  begunDatagrams.delete(socket);
+  if (bytes.length > DATAGRAM_BYTES_MAX) return 'EMSGSIZE';
+  thread.digest(part.bytes);
+  if ((flags & MSG.MORE) !== 0) {
+    begunDatagrams.set(socket, { bytes, sending });
+    return part.bytes.length;
+  }
+  const count = socket.sendMessage(bytes, sending);
+  return typeof count === 'string' ? count : part.bytes.length;
 }
