@@ -60,6 +60,8 @@ test('verify takes the recorded image after its name has moved, and refuses anot
   const refused = { status: 3, stderr: expect.stringMatching(`used app:latest with the id ${first}.*${second}`) };
   expect(await command('verify', 'last')).toMatchObject(refused);
   expect(await command('at', 'last', 'end', '--', 'docker', 'ps', '-a')).toMatchObject(HELD);
+  expect((await command('at', 'last', 'end', '--', 'docker', 'exec', 'box', 'ls')).stderr)
+    .toContain('the programs of a real image do not run in it');
 });
 
 test('docker load at a live lab records the id of the image, and not its files', async () => {

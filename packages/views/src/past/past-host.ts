@@ -1,8 +1,8 @@
 // One host at a recorded moment, standing still: its engine answers what only reads, and programs may look around in
 // its namespaces. Where an answer would need time to pass or a packet to move, it says so instead of guessing.
 
-import { DockerApi, PatientCall, type ApiAnswer, type ApiRequest } from '@netreel/docker-api';
-import { Engine, usageOf, type EngineEvent, type EnginePort, evolveEngine } from '@netreel/engine';
+import { DockerApi, PatientCall, type ApiAnswer, type ApiCall, type ApiRequest } from '@netreel/docker-api';
+import { Engine, usageOf, type EngineEvent, type EnginePort, evolveEngine, findContainer } from '@netreel/engine';
 import { DockerSocket, HOST_PACKAGES, EMBEDDED_DNS, HOST_NETNS, type HostTables, ProcessDriver, hostPrograms, gatewayOf,
   overlayPeers, overlayTasks, catalogue, netnsDirectory } from '@netreel/host';
 import { linkNamed } from '@netreel/kernel';
@@ -21,6 +21,7 @@ import { pastStore } from './store.js';
 const DNS_PORT = 53;
 /** Execs are calls that act, but in a moment that stands still they can only look. */
 const EXEC = /^\/(containers\/[^/]+\/exec|exec\/[^/]+\/(start|resize))$/;
+const EXEC_IN = /^\/containers\/([^/]+)\/exec$/;
 const STARTED = /^\/exec\/([^/]+)\/start$/;
 
 export interface LineResult {
@@ -71,7 +72,7 @@ export class PastHost {
     this.api = new DockerApi(this.engine);
     this.driver = new ProcessDriver(this.processes, this.engine, tables.engine);
     this.socket = new DockerSocket({ handle: (request, call) =>
-      (reads(request) ? this.api.handle(request, call) : refused()) }, () => true);
+      (reads(request) ? this.handle(request, call) : refused()) }, () => true);
   }
 
   /** The engine's version at this moment. */
@@ -93,10 +94,17 @@ export class PastHost {
     return inCalendarOf(this.lab, () => whileListening(() => undefined, action));
   }
 
+  private handle(request: ApiRequest, call: ApiCall): Operation<ApiAnswer> {
+    const reference = EXEC_IN.exec(request.path)?.[1];
+    const row = reference === undefined ? undefined : findContainer(this.tables.engine, reference);
+    const isReal = row !== undefined && 'spec' in row && this.engine.images.isReal(row.spec.imageId);
+    return isReal ? refused(REAL_PROGRAM_BODY) : this.api.handle(request, call);
+  }
+
   private read(request: ApiRequest): ApiAnswer {
     const call = new PatientCall();
     let answer: ApiAnswer | undefined;
-    const abandon = startOperation(this.api.handle(request, call), (value) => { answer = value; },
+    const abandon = startOperation(this.handle(request, call), (value) => { answer = value; },
       (error) => { answer = crashed(error); });
     this.time.settle();
     if (answer === undefined) {
@@ -117,7 +125,7 @@ export class PastHost {
       return { given: () => undefined, inputEnded: () => undefined, abandon: () => undefined };
     }
     const abandon = this.living(() =>
-      startOperation(this.api.handle(request, conversation), (value) => conversation.ended(value),
+      startOperation(this.handle(request, conversation), (value) => conversation.ended(value),
         (error) => conversation.ended(crashed(error))));
     const end = (): void => {
       abandon();
@@ -256,9 +264,11 @@ function reads({ method, path }: ApiRequest): boolean {
   return method === 'GET' || method === 'HEAD' || (method === 'POST' && EXEC.test(path));
 }
 
-function* refused(): Operation<ApiAnswer> {
-  return { status: 409, body: REFUSED_BODY };
+function* refused(body = REFUSED_BODY): Operation<ApiAnswer> {
+  return { status: 409, body };
 }
 
 /** The body of an answer to a call that the past refuses. */
 export const REFUSED_BODY: Json = { message: `${STANDS_STILL}only commands that read can be asked of it` };
+const REAL_PROGRAM_BODY: Json = { message: `${STANDS_STILL}the programs of a real image do not run in it. `
+  + 'netreel fork with --add or --live goes on from here, and runs them' };
