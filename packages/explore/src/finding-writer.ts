@@ -22,11 +22,8 @@ export class FindingWriter {
     const name = this.nameOf(finding);
     const file = resolve(this.folder, `${name}.yaml`);
     const bugs = causes.map((bug) => ({ name: bug, source: quirks[bug].source, description: quirks[bug].faithful }));
-    // Shared folders are read again when the file is run, so that it can confirm a fix.
-    const { shared: _shared, share, compose, ...content } = this.written.with(trial, seed);
-    const folders = share === undefined ? {} : { share: shareElsewhere(share, this.scenario, file) };
-    const project = compose === undefined ? {} : { compose: composeElsewhere(compose, this.scenario, file) };
-    const scenario = writeScenario({ ...content, ...folders, ...project }, [
+    const content = movedTo(file, this.scenario, this.written.with(trial, seed), this.written.files);
+    const scenario = writeScenario(content, [
       `${failure.check}: ${failure.detail}`.split('\n')[0]!.slice(0, 300),
       ...bugs.map((bug) => `Known bug ${bug.name} (${bug.source}): ${bug.description}.`),
       `Found by netreel explore ${this.scenario} in run ${run}; shrunk from ${drawn} steps in ${shrinkRuns} runs.`,
@@ -46,6 +43,21 @@ export class FindingWriter {
     this.names.add(free);
     return free;
   }
+}
+
+type Content = ReturnType<WrittenScenario['with']>;
+
+/**
+ * The contents of the scenario `source` for the file `copy`. Folders and a Compose project are read again, so that the
+ * copy can show a fix. Of `files` it carries those that it names, such as custom checks.
+ */
+export function movedTo(copy: string, source: string, content: Content, files: WrittenScenario['files']): Content {
+  const { shared: _shared, share, compose, ...rest } = content;
+  const text = JSON.stringify(rest);
+  const named = Object.entries(files).filter(([path]) => text.includes(JSON.stringify(path).slice(0, -1)));
+  return { ...rest, ...(share === undefined ? {} : { share: shareElsewhere(share, source, copy) }),
+    ...(compose === undefined ? {} : { compose: composeElsewhere(compose, source, copy) }),
+    ...(named.length === 0 ? {} : { included: Object.fromEntries(named) }) };
 }
 
 /** Text as a file name; empty if it has no Latin letter or digit. */

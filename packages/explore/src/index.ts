@@ -1,4 +1,4 @@
-export { FindingWriter, slugOf } from './finding-writer.js';
+export { FindingWriter, movedTo, slugOf } from './finding-writer.js';
 export { likelihoods } from './likelihood.js';
 export type { Likelihood } from './likelihood.js';
 export { ResultCache } from './result-cache.js';

@@ -119,9 +119,10 @@ export function hostFiles(lab: LabSpec, node: number): readonly (readonly [path:
   const spec = lab.nodes[node]!;
   // The router is the client outside, which reaches the hosts by name.
   const known = spec.kind === 'router' ? [spec, ...lab.nodes.filter(({ kind }) => kind === 'host')] : [spec];
+  const lines = known.map(({ address, name }) => `${formatIpv4(address)}\t${name}\n`);
   return [
     ['/etc/hostname', `${spec.name}\n`],
-    ['/etc/hosts', `127.0.0.1\tlocalhost\n${known.map((each) => `${formatIpv4(each.address)}\t${each.name}\n`).join('')}`],
+    ['/etc/hosts', `127.0.0.1\tlocalhost\n${lines.join('')}`],
     ['/etc/resolv.conf', `nameserver ${formatIpv4(gatewayOf(lab, node))}\n`],
   ];
 }

@@ -42,7 +42,8 @@ export async function run(variant, options) {
   return WORKS[variant](options);
 }
 
-async function storeWith(...names) {
+/** Makes these test images, and returns the folder of a store that has them. */
+export async function storeWith(...names) {
   const folders = execFileSync(process.execPath, [MAKE, ...names], { encoding: 'utf8' }).trim().split('\n');
   const store = new ImageStore(join(dirname(folders[0]), 'store'));
   for (const folder of folders) await loadPath(store, folder);

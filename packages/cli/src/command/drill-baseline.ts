@@ -14,6 +14,7 @@ const savedTable = z.object({
     state: z.enum(['unaffected', 'unnoticed', 'recovered', 'not-recovered', 'check-failed', 'unfinished', 'skipped']),
     isStillFailing: z.boolean(), recoveryNs: z.number().optional(), doubts: z.array(z.string()),
     requests: z.array(z.object({ workload: z.string(), outageNs: z.number() })),
+    troubled: z.array(z.object({ service: z.string() })),
     failedChecks: z.array(z.object({ check: z.string() })),
   })),
 });
@@ -31,7 +32,8 @@ export function readBaseline({ notice }: CommandContext, file: string, settings:
   }
   for (const key of Object.keys(OPTIONS) as (keyof typeof OPTIONS)[]) {
     if (parsed.data[key] === settings[key]) continue;
-    notice(`${file} was made with ${OPTIONS[key]} ${writeDuration(parsed.data[key])}, so its cells may differ for that`);
+    const option = `${OPTIONS[key]} ${writeDuration(parsed.data[key])}`;
+    notice(`${file} was made with ${option}, so cells may differ for that reason alone`);
   }
   return parsed.data.cells.filter(({ service, fault }) => chosen.service?.includes(service) !== false
     && settings.excluded?.includes(service) !== true && settings.faults?.some((each) => each === fault) !== false);

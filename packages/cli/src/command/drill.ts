@@ -1,18 +1,19 @@
 // netreel drill [FILE]: tries each service against each fault, and reports the table.
 
 import { existsSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { basename, join, relative, resolve } from 'node:path';
 import { EXIT, UserError, mustBeWritable } from '@netreel/errors';
 import { DRILL_FAULTS, Drill, type DrillFaultName, type DrillOptions, type DrillResult, DrillScript, WrittenScenario,
   compareTables, slugOf } from '@netreel/explore';
 import { netreelLine } from '@netreel/lab';
-import { ScenarioText, type Variables, didYouMean, readBudget, readScenarioFile, scenarioOf } from '@netreel/scenario';
+import { ScenarioText, type Variables, didYouMean, exploreShape, readScenarioFile,
+  scenarioOf } from '@netreel/scenario';
 import { missedFolders, sharing } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
 import { drillJunit } from '../report/drill/junit.js';
 import { explanationLines, tableLines } from '../report/drill/terminal.js';
-import { type DrillReport, failsDrill } from '../report/drill/words.js';
+import { type DrillReport, failsDrill, reportOf } from '../report/drill/words.js';
 import { ProgressLine, bar, timeLeft } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { readBaseline } from './drill-baseline.js';
@@ -67,31 +68,26 @@ export async function drillCommand(context: CommandContext, given: string | unde
   try {
     const result = await runDrill(context, scenario, source, settings, options, control.signal);
     const folder = join(context.paths.home, 'drills', slugOf(scenario.name) || 'scenario');
-    const judged = { strict: options.strict === true, ...(saved && { changes: compareTables(saved, result.table) }) };
-    const { table } = result;
-    const interrupted = table.cells.length < table.services.length * table.faults.length;
-    const hasFailed = table.cells.some((cell) => failsDrill(judged, cell)) || (judged.strict && table.caveats.length > 0);
-    let report: DrillReport = { verdict: hasFailed || interrupted ? 'failed' : 'held', interrupted, wallMs: 0, ...judged,
-      ...table, cells: withFiles(result, file, folder) };
-    const { colour } = context;
-    (options.json === true ? context.raw.err : context.raw.out)(`${tableLines(report, colour && options.json !== true,
-      process.stdout.columns ?? Infinity).join('\n')}\n`);
-    const cells = await withRuns(context, scenario, report, result.scenarios, options, control.signal);
-    report = { ...report, cells, wallMs: Date.now() - startedMs };
-    await conclude(context, report, folder, options);
+    const table = { ...result.table, cells: withFiles(result, file, folder) };
+    const report = reportOf(table, saved && compareTables(saved, table), options.strict === true);
+    const lines = tableLines(report, context.colour && options.json !== true, process.stdout.columns || Infinity);
+    (options.json === true ? context.raw.err : context.raw.out)(`${lines.join('\n')}\n`);
+    const cells = await withRuns(context, scenario, report, result, options, control.signal);
+    await conclude(context, { ...report, cells, wallMs: Date.now() - startedMs }, folder, options);
   } finally {
     process.off('SIGINT', interrupt);
   }
 }
 
+/** The file to drill. Who has only a compose file is sent to `init`. */
 function scenarioFile(given: string | undefined): string {
-  if (given !== undefined ? !COMPOSE_FILES.includes(given.replace(/^.*\//, '')) : existsSync(DEFAULT_FILE)) {
-    return given ?? DEFAULT_FILE;
-  }
+  const init = `\`${netreelLine('init')}\``;
+  if (given !== undefined && !COMPOSE_FILES.includes(basename(given))) return given;
+  if (given === undefined && existsSync(DEFAULT_FILE)) return DEFAULT_FILE;
   const compose = given ?? COMPOSE_FILES.find((name) => existsSync(name));
-  throw new UserError(given === undefined ? EXIT.missing : EXIT.wrong, compose === undefined
-    ? `there is no ${DEFAULT_FILE} here; name a scenario, or run \`${netreelLine('init')}\` beside a compose file`
-    : `a drill needs a scenario; \`${netreelLine('init')}\` writes ${DEFAULT_FILE} from ${compose}`);
+  throw new UserError(EXIT.wrong, compose === undefined
+    ? `there is no ${DEFAULT_FILE} here; name a scenario, or run ${init} beside a compose file`
+    : `a drill needs a scenario; ${init} writes ${DEFAULT_FILE} from ${compose}`);
 }
 
 function drillOptions(source: ScenarioText, options: DrillCommandOptions): DrillOptions {
@@ -101,11 +97,10 @@ function drillOptions(source: ScenarioText, options: DrillCommandOptions): Drill
     throw new UserError(EXIT.wrong,
       `no fault ${JSON.stringify(unknown)} in a drill; there are ${known.join(', ')}${didYouMean(unknown, known)}`);
   }
-  const { explore } = source.value as { readonly explore?: { readonly targets?: string | readonly string[] } };
+  const { targets, hosts } = exploreShape.parse((source.value as { readonly explore?: unknown }).explore ?? {});
   return { lastingNs: options.lasting, withinNs: options.within, delayNs: options.delay,
-    faults: options.fault as readonly DrillFaultName[] | undefined, excluded: options.exclude,
-    services: options.service ?? (explore?.targets === undefined ? undefined : [explore.targets].flat()),
-    hosts: explore ? readBudget(source, [0, 0]).hosts : undefined, runTimeMs: options.runTime && options.runTime * 1000 };
+    faults: options.fault as readonly DrillFaultName[] | undefined, services: options.service ?? targets,
+    excluded: options.exclude, hosts, runTimeMs: options.runTime && options.runTime * 1000 };
 }
 
 async function runDrill(context: CommandContext, { name, lab }: Scenario, source: ScenarioText, settings: DrillOptions,
@@ -140,10 +135,12 @@ async function conclude(context: CommandContext, report: DrillReport, folder: st
   const json = `${JSON.stringify(report)}\n`;
   write(`${explanationLines(report).join('\n')}\n`);
   context.exit(status);
-  await writeReport(context, status, table, () => json);
+  // A baseline that was replaced by a worse table would accept it at the next drill.
+  const isBaseline = options.baseline !== undefined && resolve(options.baseline) === resolve(table);
+  if (!isBaseline) await writeReport(context, status, table, () => json);
   await writeReport(context, status, options.junit, () => drillJunit(report));
   await writeReport(context, status, page, () => pageOf(context, report));
-  write(`page     ${page}\ntable    ${table}\n`);
+  write(`page     ${page}\n${isBaseline ? '' : `table    ${table}\n`}`);
   if (options.json === true) context.out(json);
 }
 

@@ -1,12 +1,12 @@
 // Judges one run with a fault against the run without it.
 
-import { MILLISECOND, writeDuration } from '@netreel/sim';
+import { MILLISECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { Verdict } from '../verdict.js';
-import { byService, isRunning, serviceTrouble, staysDown } from './containers.js';
+import { type ContainerState, byService, isRunning, serviceTrouble, staysDown } from './containers.js';
 import { type Control, STEADY_NS } from './control.js';
 import { DRILL_FAULTS, type DrillFaultName, type Target, hostsOf } from './faults.js';
-import { countRequests, endOf, lastFailure, totalOf } from './requests.js';
-import { type Cell, type DrillSettings, roughly } from './table.js';
+import { countRequests, endOf, lastFailure, nextRequestAt, totalOf } from './requests.js';
+import type { Cell, DrillSettings } from './table.js';
 import type { Observation } from './watch.js';
 
 /** What a cell is about. */
@@ -20,13 +20,22 @@ export interface Subject {
 const RECOVERY_GRAIN_NS = 100 * MILLISECOND;
 
 /** A cell that has no run to show. */
-export function emptyCell({ target, fault, settings }: Subject, { seen: { faultAt } }: Control,
+export function emptyCell({ target, fault, settings }: Subject, control: Control,
   state: Cell['state'], problems: readonly string[]): Cell {
   const row = DRILL_FAULTS[fault];
   const lastingNs = row.isInstant === true ? 0 : settings.lastingNs;
+  const faultAt = faultMoment(fault, control);
   return { service: target.name, fault, state, faultAt, lastingNs, problems,
     action: `${row.words(target, settings)}${lastingNs === 0 ? '' : ` for ${writeDuration(lastingNs)}`}`,
     requests: [], troubled: [], isStillFailing: false, failedChecks: [], doubts: [], notes: [], logs: [], losses: [] };
+}
+
+/** When a fault begins. A crash comes just before a request, or a quick restart could fall between two. */
+export function faultMoment(fault: DrillFaultName, { seen: { workloads, faultAt } }: Control): SimTime {
+  if (DRILL_FAULTS[fault].isInstant !== true) return faultAt;
+  const load = workloads.find((each) => each.load !== undefined)?.load;
+  const dueAt = load && nextRequestAt(load, faultAt + MILLISECOND);
+  return dueAt === undefined ? faultAt : (Math.floor(dueAt / MILLISECOND) - 1) * MILLISECOND;
 }
 
 /** The cell of a run. A service's other cells decide later whether `unaffected` is really `unnoticed`. */
@@ -40,7 +49,7 @@ export function cellOf(subject: Subject, control: Control, verdict: Verdict): Ce
   const usual = control.seen.workloads.flatMap(({ name, load }) => (load === undefined ? [] : [{ name, load }]));
   const requests = usual.flatMap(({ name, load }) => {
     const own = seen.workloads.find((each) => each.name === name)?.load;
-    return own === undefined ? [] : [countRequests(name, own, load, seen.faultAt)];
+    return own === undefined ? [] : [countRequests(name, own, load, empty.faultAt)];
   });
   const { problems, recoveryNs, ...end } = recoveryOf(control, seen, empty, subject.settings);
   const { errors, hangs } = totalOf(requests);
@@ -51,25 +60,28 @@ export function cellOf(subject: Subject, control: Control, verdict: Verdict): Ce
   return { ...cell, doubts: doubtsOf(subject, control, verdict, cell), notes: notesOf(subject, control, seen, cell) };
 }
 
-/** Whether a longer run could not end better: a service has exited, and nothing is there to start it. */
-export function isHopeless({ wanted }: Control, { containers }: Observation): boolean {
-  return containers.some((each) => staysDown(each) && wanted.has(each.service))
-    && !containers.some((each) => each.reachesEngine && isRunning(each));
+/** Whether a longer run could not end better: a service has exited, and no container could start it. */
+export function isHopeless({ troubled }: Cell, { containers }: Observation): boolean {
+  return troubled.some((each) => each.staysDown) && !containers.some((each) => each.reachesEngine && isRunning(each));
 }
 
 function recoveryOf(control: Control, seen: Observation, { faultAt, lastingNs }: Cell, { withinNs }: DrillSettings):
   Pick<Cell, 'problems' | 'troubled' | 'isStillFailing'> & { readonly recoveryNs: number } {
   const overAt = faultAt + lastingNs;
   const { timing } = control;
-  const deadline = Math.min(overAt + withinNs, faultAt + timing.lastingNs + timing.afterNs - STEADY_NS);
-  const services = byService(seen.containers);
+  const deadline = Math.min(overAt + withinNs, seen.faultAt + timing.lastingNs + timing.afterNs - STEADY_NS);
+  const usual = control.seen.containers;
+  const hadExited = ({ host, name }: ContainerState): boolean =>
+    usual.some((each) => each.host === host && each.name === name && !isRunning(each));
+  const services = byService(seen.containers.filter((each) => !hadExited(each)));
   const problems: string[] = [];
   const troubled = [...control.wanted].flatMap(([service, count]) => {
     const containers = services.get(service) ?? [];
     const trouble = serviceTrouble(service, containers, count, { runningSince: deadline, checkedSince: overAt });
     if (trouble === undefined) return [];
     problems.push(trouble);
-    return [{ service, staysDown: containers.length === 0 || containers.some(staysDown) }];
+    const isOfSwarm = usual.some((each) => each.service === service && each.owner === 'swarm');
+    return [{ service, staysDown: !isOfSwarm && (containers.length < count || containers.some(staysDown)) }];
   });
   let backAt = seen.containers.filter((each) => isRunning(each) && control.wanted.has(each.service))
     .reduce((last, { startedAt }) => Math.max(last, startedAt), overAt);
@@ -78,8 +90,7 @@ function recoveryOf(control: Control, seen: Observation, { faultAt, lastingNs }:
     const failure = load && lastFailure(load);
     if (load === undefined) problems.push(`the workload ${name} ended without a result`);
     else if (failure !== undefined && failure.overAt > Math.min(deadline, endOf(load) - load.intervalNs)) {
-      problems.push(`requests of ${name} still fail ${roughly(Math.max(0, failure.overAt - overAt))} after the fault: ${
-        failure.reason}`);
+      problems.push(`requests of ${name} still fail at the end: ${failure.reason}`);
     }
     backAt = Math.max(backAt, failure?.overAt ?? 0);
   }
@@ -90,8 +101,9 @@ function recoveryOf(control: Control, seen: Observation, { faultAt, lastingNs }:
 function doubtsOf({ target, fault }: Subject, control: Control, { caveats = [] }: Verdict, cell: Cell): string[] {
   const { name, containers } = target;
   const subjects = containers.map((each) => `container ${each.name} on ${each.host}`);
-  const doubts = caveats.filter((each) => each.kind === 'stand-in' && each.subjects.some((one) => subjects.includes(one)))
-    .map(({ detail }) => `${name} is not the real program: ${detail}`);
+  const standIns = caveats.filter(({ kind }) => kind === 'stand-in')
+    .filter((caveat) => caveat.subjects.some((subject) => subjects.includes(subject)));
+  const doubts = standIns.map(({ detail }) => `${name} is not all real: ${detail}`);
   if (cell.requests.length === 0) doubts.push('no workload gave a result for each request, so callers were not seen');
   const { errors, hangs, slow } = totalOf(cell.requests);
   if (errors + hangs + slow > 0) return doubts;
@@ -110,13 +122,16 @@ function doubtsOf({ target, fault }: Subject, control: Control, { caveats = [] }
 
 function notesOf({ target, fault }: Subject, control: Control, seen: Observation, cell: Cell): string[] {
   const own = new Set(target.containers.map(({ service }) => service));
-  const others = (containers: Observation['containers']): string[] => [...byService(containers).keys()]
+  const others = (containers: readonly ContainerState[]): string[] => [...byService(containers).keys()]
     .filter((service) => control.wanted.has(service) && !own.has(service));
   const hosts = DRILL_FAULTS[fault].hits === 'hosts' ? hostsOf(target) : [];
   const alsoHit = others(control.seen.containers.filter((each) => isRunning(each) && hosts.includes(each.host)));
   const restarted = others(seen.containers.filter(({ startedAt }) => startedAt > seen.faultAt))
     .filter((service) => !alsoHit.includes(service));
+  const moved = seen.containers.filter((each) => isRunning(each) && control.seen.containers.some((usual) =>
+    usual.host === each.host && usual.name === each.name && usual.addresses.join() !== each.addresses.join()));
   return [
+    ...(cell.isStillFailing ? moved : []).map(({ name }) => `${name} came back with another address`),
     ...(alsoHit.length === 0 ? [] : [`the power loss of ${hosts.join(', ')} also hit ${alsoHit.join(', ')}`]),
     ...restarted.map((service) => `${service} ended too, and was started again`),
     ...cell.requests.filter(({ timeline }) => /^s+$/.test(timeline.slice(-4)))

@@ -9,6 +9,7 @@ export interface SavedCell extends Pick<Cell, 'service' | 'state' | 'isStillFail
   readonly fault: string;
   readonly recoveryNs?: number | undefined;
   readonly requests: readonly Pick<RequestCounts, 'workload' | 'outageNs'>[];
+  readonly troubled: readonly { readonly service: string }[];
   readonly failedChecks: readonly { readonly check: string }[];
 }
 
@@ -51,6 +52,8 @@ function worsening(old: SavedCell, now: SavedCell): string | undefined {
     return `it fails, and was ${stateWords(old)}`;
   }
   if (now.isStillFailing && !old.isStillFailing) return 'requests now fail until the end';
+  const troubled = now.troubled.find((each) => old.troubled.every((known) => known.service !== each.service));
+  if (troubled !== undefined) return `${troubled.service} is now down or unhealthy at the end`;
   const check = now.failedChecks.find((each) => old.failedChecks.every((known) => known.check !== each.check));
   if (check !== undefined) return `${check.check} now fails`;
   if (old.state === 'skipped' || old.state === 'unfinished') return undefined;

@@ -19,6 +19,8 @@ export interface ContainerState {
   readonly exitCode: number;
   readonly startedAt: SimTime;
   readonly restartPolicy: string;
+  /** The IPv4 addresses that its names lead to, as numbers in rising order. */
+  readonly addresses: readonly number[];
   /** False if it uses the network of its host or of another container. */
   readonly hasOwnNetwork: boolean;
   /** Whether it has the engine's socket, and so could start other containers. */
@@ -49,10 +51,12 @@ function stateOf(host: string, row: ContainerRow): ContainerState {
   const services = serviceNamesOf(spec.labels);
   const owner = 'com.docker.swarm.task.name' in spec.labels ? 'swarm' : services.length > 0 ? 'compose' : 'none';
   const intervalNs = spec.healthcheck?.intervalNs || HEALTH_INTERVAL_NS;
+  const named = row.endpoints.filter(({ names }) => names.length > 0);
   const last = row.health?.log.at(-1);
   return { name, host, service: services[0] ?? name, names: [name, ...services], owner, status, exitCode, startedAt,
     labels: Object.entries(spec.labels).map(([key, value]) => `${key}=${value}`),
     restartPolicy: spec.host.restartPolicy.name || 'no', hasOwnNetwork: !row.sharesNetns,
+    addresses: named.map(({ address }) => address).sort((a, b) => a - b),
     reachesEngine: JSON.stringify(spec.mounts).includes('docker.sock'),
     ...(row.health === undefined || intervalNs > HEALTH_INTERVAL_MAX_NS ? {} : { health: { intervalNs,
       ...(last === undefined ? {} : { last: { startedAt: last.startedAt, hasPassed: last.exitCode === 0,

@@ -1,7 +1,7 @@
 // The run without a fault, which every cell is compared with. It has to be healthy, or a cell would blame its fault.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { SECOND, writeDuration } from '@netreel/sim';
 import type { Verdict } from '../verdict.js';
 import { type ContainerState, byService, isRunning, serviceTrouble } from './containers.js';
 import { SHOWN_CALM_NS, endOf, lastFailure } from './requests.js';
@@ -71,7 +71,7 @@ export function fittedTo(timing: Timing, { workloads, containers, waitAt }: Obse
 
 /** The calm that a slow start needs, in whole seconds. Undefined if requests still fail at the end of the run. */
 export function calmFor({ workloads, containers, waitAt }: Observation): number | undefined {
-  let readyAt: SimTime = containers.filter(isRunning).reduce((last, { startedAt }) => Math.max(last, startedAt), waitAt);
+  let readyAt = containers.filter(isRunning).reduce((last, { startedAt }) => Math.max(last, startedAt), waitAt);
   for (const { load } of workloads) {
     if (load === undefined) continue;
     const overAt = lastFailure(load)?.overAt ?? 0;

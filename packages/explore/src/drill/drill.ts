@@ -6,7 +6,7 @@ import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
 import { type CaveatGroup, mergeCaveats } from '@netreel/views';
 import type { WorkerPool } from '../pool/worker-pool.js';
 import type { Verdict } from '../verdict.js';
-import { type Subject, cellOf, emptyCell, isHopeless, withDependence } from './cell.js';
+import { type Subject, cellOf, emptyCell, faultMoment, isHopeless, withDependence } from './cell.js';
 import { type Control, STEADY_NS, calmFor, controlOf, fittedTo } from './control.js';
 import { DRILL_FAULTS, type DrillFaultName } from './faults.js';
 import { SHOWN_CALM_NS } from './requests.js';
@@ -32,6 +32,8 @@ export interface DrillResult {
   readonly table: DrillTable;
   /** For each cell of the table, the contents of its scenario file. Cells that share a run share the object. */
   readonly scenarios: readonly (Written | undefined)[];
+  /** The texts of the files that those scenarios name. */
+  readonly files: Readonly<Record<string, string>>;
 }
 
 interface Run {
@@ -62,7 +64,7 @@ export class Drill {
     this.interrupted = new Promise((resolve) => { host.signal?.addEventListener('abort', () => resolve(undefined)); });
   }
 
-  /** Throws a `UserError` if the system is not healthy without a fault, or if it is interrupted before that is known. */
+  /** Throws a `UserError` unless the system has proved healthy without a fault. */
   async run(name: string): Promise<DrillResult> {
     const { lastingNs, delayNs, withinNs } = this.options;
     const settings = { lastingNs, delayNs, withinNs };
@@ -84,7 +86,7 @@ export class Drill {
     })))).flat();
     const caveats: CaveatGroup[] = [control.verdict, ...done.map(({ run }) => run?.verdict)]
       .flatMap((verdict) => verdict?.caveats ?? []);
-    return { scenarios: done.map(({ run }) => run?.content),
+    return { scenarios: done.map(({ run }) => run?.content), files: this.script.written.files,
       table: { name, seed: this.script.written.seed, ...settings, services: targets.map((each) => each.name), faults,
         cells: withDependence(done.map(({ cell }) => cell)), notes, caveats: mergeCaveats(caveats) } };
   }
@@ -115,22 +117,23 @@ export class Drill {
 
   private async judge(subject: Subject, control: Control): Promise<{ readonly cell: Cell; readonly run?: Run }> {
     const { target, fault, settings } = subject;
-    const obstacle = obstacleTo(fault, target, control, this.options);
+    const obstacle = obstacleTo(fault, target, control);
     if (obstacle !== undefined) return { cell: emptyCell(subject, control, 'skipped', [obstacle]) };
     const row = DRILL_FAULTS[fault];
-    const strike = { at: control.seen.faultAt, fault: { ...row.written(target, settings),
+    const strike = { at: faultMoment(fault, control), fault: { ...row.written(target, settings),
       for: writeDuration(row.isInstant === true ? INSTANT_NS : settings.lastingNs), id: 'drill' } };
     const short = await this.runOnce(control.timing, strike);
     const cell = cellOf(subject, control, short.verdict);
     const { observation: seen } = short.verdict;
-    if (seen === undefined || (cell.state === 'not-recovered' ? isHopeless(control, seen) : seen.isSettled)
-      || cell.state === 'check-failed') return { cell, run: short };
+    const isFinal = seen === undefined || cell.state === 'check-failed'
+      || (cell.state === 'not-recovered' ? isHopeless(cell, seen) : seen.isSettled);
+    if (isFinal) return { cell, run: short };
     const timing = { ...control.timing, afterNs: settings.withinNs + STEADY_NS };
     const [calm, long] = await Promise.all([this.runOnce(timing), this.runOnce(timing, strike)]);
     const longControl = this.controlOf(timing, calm.verdict);
-    return { run: long, cell: Array.isArray(longControl)
-      ? emptyCell(subject, control, 'unfinished', longControl.map((each) => `a long run fails without a fault: ${each}`))
-      : cellOf(subject, longControl, long.verdict) };
+    if (!Array.isArray(longControl)) return { cell: cellOf(subject, longControl, long.verdict), run: long };
+    const problems = longControl.map((each) => `a longer run fails even without a fault: ${each}`);
+    return { cell: emptyCell(subject, control, 'unfinished', problems), run: long };
   }
 
   private runOnce(timing: Timing, strike?: Parameters<DrillScript['content']>[1]): Promise<Run> {
@@ -155,8 +158,9 @@ export class Drill {
   }
 
   private unhealthy(problems: readonly string[]): UserError {
-    return new UserError(EXIT.failed, ['the system is not healthy even without a fault:', ...problems.map((each) =>
-      `  ${each}`), this.script.hasOwnFaults ? 'The scenario has faults of its own, which a drill keeps.'
-      : 'Mend that first, or leave a broken service out with --exclude NAME.'].join('\n'));
+    const hint = this.script.hasOwnFaults ? 'The scenario has faults of its own, which a drill keeps.'
+      : 'Mend that first. --within gives a slow start more time, and --exclude leaves a broken service out.';
+    const lines = ['the system is not healthy even without a fault:', ...problems.map((each) => `  ${each}`), hint];
+    return new UserError(EXIT.failed, lines.join('\n'));
   }
 }

@@ -23,7 +23,7 @@ interface DrillFault {
   readonly isInstant?: true;
   /** The fault as a scenario writes it, without its duration. */
   written(target: Target, settings: FaultSettings): Written;
-  /** What happens, as a sentence without its duration. */
+  /** What happens, without its duration. */
   words(target: Target, settings: FaultSettings): string;
 }
 
@@ -37,11 +37,11 @@ const TABLE = {
   partition: { hits: 'packets', written: ({ name }) => ({ isolate: name }),
     words: ({ name }) => `${name} is cut off from the network` },
   delay: { hits: 'packets', written: ({ name }, { delayNs }) => ({ delay: writeDuration(delayNs), container: name }),
-    words: ({ name }, { delayNs }) => `Packets to and from ${name} are ${writeDuration(delayNs)} late` },
+    words: ({ name }, { delayNs }) => `packets to and from ${name} are ${writeDuration(delayNs)} late` },
   dns: { hits: 'lookups', written: ({ name }) => ({ dns: 'servfail', container: name }),
-    words: ({ name }) => `The name lookups of ${name} fail` },
+    words: ({ name }) => `the name lookups of ${name} fail` },
   'power-loss': { hits: 'hosts', written: (target) => ({ 'power-loss': hostsOf(target) }),
-    words: (target) => `The power of ${hostsOf(target).join(', ')} is off` },
+    words: (target) => `the power of ${hostsOf(target).join(', ')} is off` },
 } satisfies Record<string, DrillFault>;
 
 export type DrillFaultName = keyof typeof TABLE;

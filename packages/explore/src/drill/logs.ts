@@ -25,7 +25,9 @@ export function newLogLines(fold: LabFold, calmAt: SimTime, faultAt: SimTime): L
     .flatMap((row) => newLinesOf(row, calmAt, faultAt)).sort((a, b) => a.at - b.at).slice(0, LINES_MAX);
 }
 
-function newLinesOf({ name, output }: ContainerRow, calmAt: SimTime, faultAt: SimTime): LogLine[] {
+/** The same for one container. */
+export function newLinesOf({ name, output }: Pick<ContainerRow, 'name' | 'output'>, calmAt: SimTime, faultAt: SimTime):
+  LogLine[] {
   const usual = new Set<string>();
   const lines = new Map<string, LogLine>();
   for (const { at, text } of wholeLines(output.filter((row) => row.at >= calmAt))) {

@@ -49,6 +49,9 @@ function requestsOf({ beganAt, intervalNs, requests, reasons, sentAt }: Load, fr
     .filter(({ dueAt }) => dueAt >= from);
 }
 
+/** When the first request from `from` on is due; undefined if there is none. */
+export const nextRequestAt = (load: Load, from: SimTime): SimTime | undefined => requestsOf(load, from)[0]?.dueAt;
+
 /** When the workload would have sent its next request. */
 export function endOf({ beganAt, intervalNs, requests, sentAt }: Load): SimTime {
   return sentAt === undefined ? beganAt + requests.length * intervalNs : (sentAt.at(-1) ?? beganAt) + intervalNs;

@@ -2,10 +2,9 @@
 // a fault. Each run is an ordinary scenario.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { readDuration } from '@netreel/scenario';
 import { type Json, SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { WrittenStep } from '@netreel/world';
-import type { WrittenScenario } from '../written.js';
+import { type WrittenScenario, waitOf } from '../written.js';
 import { DRILL_WAIT } from './watch.js';
 
 /** A mapping of a scenario file. */
@@ -48,7 +47,7 @@ export class DrillScript {
     this.before = steps.slice(0, cut);
     this.after = steps.slice(longestNs > 0 ? cut + 1 : cut);
     this.leastWaitNs = this.after.length > 0 || meanwhile.length > 0 || written.hasFinalChecks ? longestNs : 0;
-    this.senders = this.before.flatMap((step) => workloadOf(step)?.['from'] ?? [])
+    this.senders = [...steps, ...meanwhile].flatMap((step) => workloadOf(step)?.['from'] ?? [])
       .map((from) => String(from).replace(/^.*\//, ''));
     this.hasOwnFaults = [...steps, ...meanwhile].some((step) => step['fault'] !== undefined);
   }
@@ -72,8 +71,3 @@ export class DrillScript {
 }
 
 const workloadOf = (step: WrittenStep): Written | undefined => step['workload'] as Written | undefined;
-
-function waitOf(step: WrittenStep): number {
-  const ns = step['wait'] === undefined ? 0 : readDuration(String(step['wait']));
-  return typeof ns === 'number' ? ns : 0;
-}

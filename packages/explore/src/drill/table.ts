@@ -28,7 +28,7 @@ export interface Cell {
   readonly service: string;
   readonly fault: DrillFaultName;
   readonly state: CellState;
-  /** What was done to the service, as a sentence. */
+  /** What was done to the service, such as `db is frozen for 10s`. */
   readonly action: string;
   readonly faultAt: SimTime;
   /** 0 for a kill. */

@@ -11,7 +11,7 @@ export interface TargetChoice {
   /** Services, containers, slots such as `web.1`, or labels as `key=value`. All services if absent. */
   readonly services?: readonly string[] | undefined;
   readonly excluded?: readonly string[] | undefined;
-  /** The hosts that may lose power. All if absent. */
+  /** The hosts that may be hit, with their containers. All if absent. */
   readonly hosts?: readonly string[] | undefined;
 }
 
@@ -38,13 +38,16 @@ export function targetsOf(control: Control, choice: TargetChoice, senders: reado
   const chosen = [...new Set(services.flatMap((name) => (name.includes('=') ? labelled(name) : [name])))]
     .map((name) => ({ name, containers: running.filter(({ names }) => names.includes(name)) }))
     .filter(({ containers }) => !isAmong(excluded, containers));
-  const spared = chosen.filter(({ containers }) => isAmong(senders, containers));
-  const notes = [...spared.map(({ name }) => `${name} sends the requests, and is spared`),
-    ...control.ignored.map((trouble) => `left out, since even without a fault ${trouble}`)];
-  if (spared.length === chosen.length) {
-    throw new UserError(EXIT.wrong, ['there is no running service or named container to drill', ...notes].join('; '));
+  const targets: Target[] = [];
+  const notes = control.ignored.map((trouble) => `left out, since even without a fault ${trouble}`);
+  for (const target of chosen) {
+    const barred = hostsOf(target).find((host) => choice.hosts?.includes(host) === false);
+    if (isAmong(senders, target.containers)) notes.push(`${target.name} sends the requests, and is spared`);
+    else if (barred !== undefined) notes.push(`${target.name} is spared, since explore.hosts leaves out ${barred}`);
+    else targets.push(target);
   }
-  return { targets: chosen.filter((each) => !spared.includes(each)), notes };
+  if (targets.length > 0) return { targets, notes };
+  throw new UserError(EXIT.wrong, ['there is no running service or named container to drill', ...notes].join('; '));
 }
 
 function mustBeAmong(names: readonly string[], containers: readonly ContainerState[]): void {
@@ -56,8 +59,7 @@ function mustBeAmong(names: readonly string[], containers: readonly ContainerSta
 }
 
 /** Why this fault cannot be applied to the target; undefined if it can. */
-export function obstacleTo(fault: DrillFaultName, target: Target, { seen }: Control, choice: TargetChoice):
-  string | undefined {
+export function obstacleTo(fault: DrillFaultName, target: Target, { seen }: Control): string | undefined {
   const { hits } = DRILL_FAULTS[fault];
   if (hits === 'processes') return undefined;
   if (hits !== 'hosts') {
@@ -65,8 +67,6 @@ export function obstacleTo(fault: DrillFaultName, target: Target, { seen }: Cont
       : `${target.name} uses the network of its host or of another container`;
   }
   const hosts = hostsOf(target);
-  const barred = hosts.find((host) => choice.hosts?.includes(host) === false);
-  if (barred !== undefined) return `explore.hosts leaves out ${barred}`;
   const sender = seen.workloads.find(({ host }) => hosts.includes(host));
   return sender && `the requests of ${sender.name} are sent on ${sender.host}, and would end with its power; ` +
     'send them from the router or from another host';

@@ -5,7 +5,9 @@ import { SECOND } from '@netreel/sim';
 import { escaped } from '../junit.js';
 
 /** The class of each mark of a timeline, from best to worst, and its meaning. */
-const SLOTS = [['.', 'ok', 'answered'], ['s', 'slow', 'slow'], ['e', 'error', 'error'], ['h', 'hang', 'no answer']] as const;
+const SLOTS = [
+  ['.', 'ok', 'answered'], ['s', 'slow', 'slow'], ['e', 'error', 'error'], ['h', 'hang', 'no answer in time'],
+] as const;
 
 /** One strip for all workloads: the worst of them in each slot. */
 export function smallStrip({ requests }: Cell): string {
@@ -33,7 +35,9 @@ export function requestChart({ requests, lastingNs, fault }: Cell): string {
 }
 
 function strip(timeline: string, length: number): string {
-  const stretches = [...timeline.matchAll(/(.)\1*/g)].map(([stretch, mark]) =>
-    `<i class="${SLOTS.find(([each]) => each === mark)![1]}" style="width:${(100 * stretch.length / length).toFixed(2)}%"></i>`);
+  const stretches = [...timeline.matchAll(/(.)\1*/g)].map(([stretch, mark]) => {
+    const [, name] = SLOTS.find(([each]) => each === mark)!;
+    return `<i class="${name}" style="width:${(100 * stretch.length / length).toFixed(2)}%"></i>`;
+  });
   return `<span class="strip">${stretches.join('')}</span>`;
 }

@@ -21,8 +21,9 @@ export function drillJunit(report: DrillReport): string {
   })]);
   const remarks = [...report.notes, ...report.caveats.map((caveat) => describeCaveat(caveat))];
   if (remarks.length > 0) {
+    const element = report.strict && report.caveats.length > 0 ? 'failure' : 'skipped';
     suites.push(['coverage', [{ name: 'what the verdict does not cover', text: remarks.join('\n'),
-      result: { element: report.strict && report.caveats.length > 0 ? 'failure' : 'skipped', message: remarks[0]! } }]]);
+      result: { element, message: remarks[0]! } }]]);
   }
   return ['<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites ${counts(suites.flatMap(([, cases]) => cases))} time="${(report.wallMs / 1000).toFixed(3)}">`,

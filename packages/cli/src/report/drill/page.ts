@@ -20,8 +20,9 @@ const text = (given: string): string => escaped(visible(given));
 export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown: readonly string[]): string {
   const { name, cells, seed, lastingNs, withinNs, changes = [] } = report;
   const verdict = verdictWords(report);
-  const first = cells.find((cell) => changeOf(report, cell)?.kind === 'worse')
-    ?? (['bad', 'hurt', 'good', 'unknown'] as const).flatMap((tone) => cells.filter((cell) => toneOf(cell) === tone))[0];
+  const worstFirst = (['bad', 'hurt', 'good', 'unknown'] as const)
+    .flatMap((tone) => cells.filter((cell) => toneOf(cell) === tone));
+  const first = cells.find((cell) => changeOf(report, cell)?.kind === 'worse') ?? worstFirst[0];
   const tones = (Object.keys(MARKS) as Tone[]).map((tone) => `<span>${badge(tone)} ${LEGEND[tone]}</span>`);
   return htmlPage(`${name}: ${verdict}`, embedded.theme + STYLE + DRILL_STYLE, `<header>
 <p class="eyebrow">Netreel drill</p>
@@ -51,7 +52,8 @@ function matrix(report: DrillReport): string {
   const { services, faults, cells } = report;
   const rows = services.map((service) => `<tr><th scope="row">${text(service)}</th>${faults.map((fault) => {
     const cell = cells.find((each) => each.service === service && each.fault === fault);
-    return `<td data-fault="${fault}">${cell === undefined ? '<span class="tile">not run</span>' : tile(report, cell)}</td>`;
+    const content = cell === undefined ? '<span class="tile">not run</span>' : tile(report, cell);
+    return `<td data-fault="${fault}">${content}</td>`;
   }).join('')}</tr>`);
   // The tile of the cell whose details are shown is outlined.
   const chosen = cells.map((cell) => `main:has(#${idOf(report, cell)}:target) [href="#${idOf(report, cell)}"]`);
@@ -64,9 +66,10 @@ function matrix(report: DrillReport): string {
 function tile(report: DrillReport, cell: Cell): string {
   const tone = toneOf(cell);
   const change = changeOf(report, cell)?.kind;
-  return `<a class="tile ${tone}" href="#${idOf(report, cell)}"><strong>${badge(tone)} ${text(headlineOf(cell))
-  }</strong><small>${harmOf(cell).join(', ')}${change === undefined || change === 'vanished' ? '' : ` <mark>${change}</mark>`}</small>${
-    smallStrip(cell)}</a>`;
+  const mark = change === undefined || change === 'vanished' ? '' : ` <mark>${change}</mark>`;
+  return `<a class="tile ${tone}" href="#${idOf(report, cell)}">
+<strong>${badge(tone)} ${text(headlineOf(cell))}</strong>
+<small>${harmOf(cell).join(', ')}${mark}</small>${smallStrip(cell)}</a>`;
 }
 
 function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: readonly string[]): string {
@@ -80,7 +83,7 @@ function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: reado
   const link = run === undefined || !shown.includes(run) ? ''
     : `<a class="open" href="#${idOf(report, cell)}" data-run="${text(run)}" data-at="${faultAt}">Show the run</a>`;
   return `<article id="${idOf(report, cell)}" class="cell${isFirst ? ' first' : ''}">
-<h2>${badge(toneOf(cell))} ${text(action)}</h2>
+<h2>${badge(toneOf(cell))} ${text(`${cell.service}, ${cell.fault}`)} <small>${text(action)}</small></h2>
 <ul class="story">${lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul>
 ${requestChart(cell)}
 ${evidence('New log lines', logs.map((line) =>

@@ -30,7 +30,8 @@ i.error { background: var(--bad); } i.hang { background: #d9930d; }
 .cell { display: none; padding: 20px 24px; border: 1px solid var(--line); border-radius: 10px; background: var(--panel);
   overflow-wrap: anywhere; scroll-margin-top: 45vh; }
 .cell:target, .cell.first { display: block; } .details:has(:target) .first:not(:target) { display: none; }
-.cell h2 { margin: 0 0 8px; } .cell h3 { margin: 22px 0 6px; font-size: 14px; font-weight: 600; }
+.cell h2 { margin: 0 0 8px; } .cell h2 small { margin-left: 8px; color: var(--muted); font-weight: 400; }
+.cell h3 { margin: 22px 0 6px; font-size: 14px; font-weight: 600; }
 .story { margin: 0; padding-left: 28px; white-space: pre-wrap; } .story li::marker { color: var(--muted); }
 .chart { display: grid; grid-template-columns: fit-content(25%) 1fr; gap: 4px 14px; align-items: center;
   margin: 18px 0 0; font-size: 13px; }

@@ -11,37 +11,52 @@ const GAP = 2;
 /** For each failed cell, so many lines of its story. */
 const STORY_MAX = 4;
 
+/** The cells of one fault, each as its lines. A cell that an interrupted drill did not reach has no tone. */
+interface Column {
+  readonly fault: string;
+  readonly cells: readonly { readonly lines: readonly string[]; readonly tone?: Tone }[];
+  readonly width: number;
+}
+
 /** The table, with colours if asked. Columns that do not fit into `width` continue in a second table. */
 export function tableLines(report: DrillReport, colour: boolean, width: number): string[] {
   const services = report.services.map(visible);
   const nameWidth = Math.max(...services.map(({ length }) => length)) + GAP;
-  const columns = report.faults.map((fault) => {
-    const cells = report.services.map((service) =>
-      report.cells.find((cell) => cell.service === service && cell.fault === fault));
-    const texts = cells.map((cell) => (cell === undefined ? ['-'] : cellLines(report, cell)));
-    return { fault, cells, texts, width: Math.max(fault.length, ...texts.flat().map(({ length }) => length)) + GAP };
-  });
-  const groups: (typeof columns)[] = [];
-  for (const column of columns) {
+  const groups: Column[][] = [];
+  for (const column of report.faults.map((fault) => columnOf(report, fault))) {
     const used = groups.at(-1)?.reduce((sum, each) => sum + each.width, nameWidth);
     if (used === undefined || used + column.width - GAP > width) groups.push([column]);
     else groups.at(-1)!.push(column);
   }
-  const painted = (text: string, cell: Cell | undefined): string =>
-    (colour && cell !== undefined ? text.replace(/^.*\S/, `\u001b[${COLOURS[toneOf(cell)]}m$&\u001b[0m`) : text);
-  return groups.flatMap((group) => [
-    ' '.repeat(nameWidth) + group.map((column) => column.fault.padEnd(column.width)).join(''),
-    ...services.flatMap((service, row) =>
-      Array.from({ length: Math.max(...group.map(({ texts }) => texts[row]!.length)) }, (_, line) =>
-        (line === 0 ? service : '').padEnd(nameWidth) + group.map((column) => painted(
-          (column.texts[row]![line] ?? '').padEnd(column.width), line === 0 ? column.cells[row] : undefined)).join(''))),
-    '']).map((line) => line.trimEnd());
+  return groups.flatMap((columns) => [
+    ' '.repeat(nameWidth) + columns.map((column) => column.fault.padEnd(column.width)).join(''),
+    ...services.flatMap((service, row) => rowLines(columns, row, colour)
+      .map((line, place) => (place === 0 ? service : '').padEnd(nameWidth) + line)),
+    '',
+  ]).map((line) => line.trimEnd());
 }
 
-function cellLines(report: DrillReport, cell: Cell): string[] {
-  const change = changeOf(report, cell)?.kind;
-  return [`${MARKS[toneOf(cell)]} ${visible(headlineOf(cell))}`,
-    ...[...harmOf(cell), ...(change === 'worse' || change === 'better' ? [`(${change})`] : [])].map((each) => `  ${each}`)];
+function columnOf(report: DrillReport, fault: string): Column {
+  const cells = report.services.map((service) => {
+    const cell = report.cells.find((each) => each.service === service && each.fault === fault);
+    if (cell === undefined) return { lines: ['-'] };
+    const tone = toneOf(cell);
+    const change = changeOf(report, cell)?.kind;
+    const below = [...harmOf(cell), ...(change === 'worse' || change === 'better' ? [`(${change})`] : [])];
+    return { tone, lines: [`${MARKS[tone]} ${visible(headlineOf(cell))}`, ...below.map((line) => `  ${line}`)] };
+  });
+  const widths = cells.flatMap(({ lines }) => lines.map(({ length }) => length));
+  return { fault, cells, width: Math.max(fault.length, ...widths) + GAP };
+}
+
+function rowLines(columns: readonly Column[], row: number, colour: boolean): string[] {
+  const height = Math.max(...columns.map(({ cells }) => cells[row]!.lines.length));
+  return Array.from({ length: height }, (_, line) => columns.map(({ cells, width }) => {
+    const { lines, tone } = cells[row]!;
+    const text = lines[line] ?? '';
+    const shown = colour && line === 0 && tone !== undefined ? `\u001b[${COLOURS[tone]}m${text}\u001b[0m` : text;
+    return shown + ' '.repeat(width - text.length);
+  }).join(''));
 }
 
 /** The legend, the failed cells, what the table does not show, the changes, and the verdict. */
@@ -65,9 +80,11 @@ function failureBlocks(failed: readonly Cell[]): string[][] {
   return failed.filter((cell) => failed.find(({ action }) => action === cell.action) === cell).map((cell) => {
     const story = storyOf(cell);
     const more = story.length - STORY_MAX;
-    const open = consoleLineOf(cell);
-    return [`✗ ${cell.action}`, ...[...(more > 1 ? [...story.slice(0, STORY_MAX), `and ${more} more, on the page`] : story),
-      ...cell.notes, ...(open === undefined ? [] : [open])].map((line) => `    ${line.replaceAll('\n', '\n      ')}`)];
+    const shown = more > 1 ? [...story.slice(0, STORY_MAX), `and ${more} more, on the page`] : story;
+    const lines = [...shown, ...cell.notes, consoleLineOf(cell) ?? []].flat();
+    const services = failed.filter(({ action }) => action === cell.action).map(({ service }) => service);
+    return [`✗ ${services.join(', ')} (${cell.fault}): ${cell.action}`,
+      ...lines.map((line) => `    ${line.replaceAll('\n', '\n      ')}`)];
   });
 }
 

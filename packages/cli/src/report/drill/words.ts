@@ -24,8 +24,21 @@ export type Tone = 'good' | 'hurt' | 'bad' | 'unknown';
 export const MARKS: Readonly<Record<Tone, string>> = { good: '✓', hurt: '~', bad: '✗', unknown: '?' };
 
 /** What each tone means. */
-export const LEGEND: Readonly<Record<Tone, string>> = { good: 'no request failed',
-  hurt: 'requests failed, then it recovered', bad: 'no recovery, or a check failed', unknown: 'shows little or nothing' };
+export const LEGEND: Readonly<Record<Tone, string>> = {
+  good: 'no request failed',
+  hurt: 'requests failed, then it recovered',
+  bad: 'no recovery, or a check failed',
+  unknown: 'shows little or nothing',
+};
+
+/** Gives a table its verdict. `changes` are those against a baseline, if there is one. */
+export function reportOf(table: DrillTable, changes: readonly CellChange[] | undefined, strict: boolean): DrillReport {
+  const { cells, services, faults, caveats } = table;
+  const rules = { strict, ...(changes && { changes }) };
+  const interrupted = cells.length < services.length * faults.length;
+  const isFailed = interrupted || cells.some((cell) => failsDrill(rules, cell)) || (strict && caveats.length > 0);
+  return { verdict: isFailed ? 'failed' : 'held', interrupted, wallMs: 0, ...rules, ...table };
+}
 
 /** A good result that says little is not shown as good. */
 export function toneOf(cell: Cell): Tone {
@@ -79,8 +92,10 @@ export function storyOf(cell: Cell): string[] {
   const recovery = recoveryNs === undefined || (recoveryNs === 0 && errors + hangs === 0) ? []
     : [`it recovered by itself, ${recoveryNs === 0 ? 'as soon as the fault ended'
       : `${roughly(recoveryNs)} after the fault`}`];
-  return [...problems, ...failedChecks.map(({ check, detail }) => `${check} failed: ${detail}`),
-    ...(requests.length === 0 ? [] : [callers]),
+  const checks = failedChecks.map(({ check, detail }) => `failed: ${check}: ${detail}`);
+  // What makes the cell fail comes first.
+  const [before, after] = problems.length === 0 ? [checks, []] : [problems, checks];
+  return [...before, ...(requests.length === 0 ? [] : [callers]), ...after,
     ...(slow > 0 ? [`${counted(slow, 'request')} answered slowly, in up to ${roughly(slowestNs)}`] : []), ...recovery,
     ...(state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(service)] : [])];
 }
@@ -114,7 +129,8 @@ export function verdictWords(report: DrillReport): string {
   const main = worse !== undefined
     ? `${worse === 0 ? 'None' : worse} ${of} got worse than the baseline${bad === 0 ? '' : `; ${bad} failed`}`
     : `${bad === 0 ? 'None' : bad} ${of} failed`;
-  return [main, ...(unknown === 0 ? [] : [`${unknown} showed little or nothing`]),
-    ...(report.strict && (cells.some(isUntested) || report.caveats.length > 0) ? ['--strict refuses what is untested'] : []),
-    ...(interrupted ? [`interrupted with ${services.length * faults.length - cells.length} to go`] : [])].join('; ');
+  const isRefused = report.strict && (cells.some(isUntested) || report.caveats.length > 0);
+  const left = services.length * faults.length - cells.length;
+  return [main, unknown > 0 && `${unknown} showed little or nothing`, isRefused && '--strict refuses what is untested',
+    interrupted && `interrupted with ${left} to go`].filter(Boolean).join('; ');
 }
