@@ -23,10 +23,11 @@ steps:
       name: orders
       from: shop
       for: 8s
+      clients: 2
       rate: 1/s
       timeout: 5s
       add: POST http://127.0.0.1/orders/$value
-      read: GET http://127.0.0.1/mails
+      read: { http: "GET http://127.0.0.1/mails", weight: 0 }   # only before and after the orders
   - wait: 8s
 explore:
   targets: [orders1, orders2, db]
