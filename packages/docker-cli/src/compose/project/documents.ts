@@ -36,7 +36,8 @@ function parsed(path: string, given: string): readonly ComposeDocument[] {
   const text = given.replace(/\r(?!\n)/g, '\n');
   const wrongAt = (offset: number, problem: string): never => {
     const { line, column } = flawAt(text, offset, '');
-    return refuse(`${path}:${line}:${column}: ${problem}`);
+    const hint = text.split('\n')[line - 1]?.includes('\u00a0') ? '; this line has a no-break space' : '';
+    return refuse(`${path}:${line}:${column}: ${problem}${hint}`);
   };
   const yaml = readYaml(text, GO_YAML, VALUES_MAX);
   if ('problem' in yaml) return wrongAt(yaml.offset, yaml.problem);

@@ -47,7 +47,9 @@ export class FileReader {
   /** The text of a file of variables. */
   envText(path: string, what: string): string {
     this.envFiles.add(path);
-    return this.text(path, what);
+    const text = this.text(path, what);
+    // A carriage return alone ends a line only in a file that has no other line ends.
+    return text.includes('\n') ? text : text.replaceAll('\r', '\n');
   }
 
   /** The documents of a file as they are written. */

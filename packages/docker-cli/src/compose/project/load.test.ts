@@ -49,6 +49,10 @@ describe('variables', () => {
   });
 });
 
+test('an env file may end its lines with carriage returns alone', () => {
+  expect(serviceOf('env_file: a.env', { 'a.env': '# comment\rA=1\rB=2' }).environment).toEqual({ A: '1', B: '2' });
+});
+
 describe('short forms', () => {
   it('are written out', () => {
     expect(serviceOf('ports: ["127.0.0.1:81-82:91-92/udp", 80], volumes: ["../x:/x/:ro"], links: ["a2:b"], '

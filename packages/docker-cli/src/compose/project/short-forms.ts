@@ -17,6 +17,7 @@ export const command: Form = (value, at) => {
   const line = text(value, at);
   const { words, dropped } = placed(at, () => commandWords(line));
   if (dropped !== '') at.warn(`${at.path}: Compose runs no shell, and drops ${JSON.stringify(dropped.slice(0, 60))}`);
+  if (words[0]?.includes('\u00a0')) at.warn(`${at.path}: a no-break space does not separate words`);
   return words;
 };
 
