@@ -157,6 +157,10 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
 
 /** The file by its shape. What is wrong under one key is no reason not to look at the others. */
 function shapeOf(source: ScenarioSource, mistakes: Mistakes): ScenarioShape {
+  const given = Object(source.value) as object;
+  if ('services' in given && !('hosts' in given)) {
+    throw source.error(['services'], 'this is a compose file; netreel init writes a scenario that deploys it');
+  }
   const found = mistakes.attempt(() => checked(source, [], scenarioShape, source.value));
   if (found !== undefined) return found;
   const keys = new Set(scenarioShape.safeParse(source.value).error?.issues

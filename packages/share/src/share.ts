@@ -65,7 +65,7 @@ function needed({ paths }: Sharer, wanted: readonly WantedFolder[]): readonly Wa
 function placed(wanted: readonly WantedFolder[], file: string, more: (absolute: string) => readonly string[]):
   readonly PlacedFolder[] {
   const taken = new Map<string, string>();
-  return wanted.map(({ source, place, ignored = [] }) => {
+  return wanted.map(({ source, place, ignored = [], isImplied }) => {
     const absolute = resolve(dirname(file), source);
     const first = place ?? placeOf(source, absolute);
     const other = taken.get(first);
@@ -74,7 +74,7 @@ function placed(wanted: readonly WantedFolder[], file: string, more: (absolute: 
         `{ ${source}: ${first}-2 }`);
     }
     taken.set(first, absolute);
-    return { source: absolute, places: [...new Set([first, ...more(absolute)])], ignored };
+    return { source: absolute, places: [...new Set([first, ...isImplied ? [] : more(absolute)])], ignored };
   });
 }
 

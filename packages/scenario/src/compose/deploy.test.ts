@@ -81,6 +81,10 @@ test('only the project\'s own paths are shared; another one is a caveat', () => 
   expect(scenario.files!['compose.yaml']).toContain(`${top} is outside the project`);
 });
 
+test('a compose file in the place of a scenario is told so', () => {
+  expect(() => readScenario('compose.yaml', 'services: {a: {image: x}}')).toThrow('netreel init writes a scenario');
+});
+
 test('a copy of a scenario elsewhere names the same files', () => {
   expect(composeElsewhere({ 'env-file': 'a.env', 'profiles': ['p'] }, '/shop/netreel.yaml', '/shop/found/x.yaml'))
     .toEqual({ 'files': '..', 'env-file': '../a.env', 'profiles': ['p'] });

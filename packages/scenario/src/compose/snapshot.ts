@@ -4,8 +4,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
-import { COMPOSE_FILES, type ComposeProject, type LoadedProject, loadProject, type ProjectFiles, Refusal, withOverride }
-  from '@netreel/docker-cli';
+import { COMPOSE_FILES, type ComposeProject, imageOf, type LoadedProject, loadProject, type ProjectFiles, Refusal,
+  withOverride } from '@netreel/docker-cli';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { HostPaths, type UsedPath } from './host-paths.js';
 import type { ComposeShape } from './shape.js';
@@ -19,6 +19,8 @@ export interface Snapshot {
   /** The compose files, from the project's folder. */
   readonly files: readonly string[];
   readonly used: readonly UsedPath[];
+  /** The images of all services. A worker gets those that the text of a scenario mentions. */
+  readonly images: readonly string[];
   /** Services that only `docker compose run` starts. */
   readonly onDemand: readonly string[];
   /** The variables that this machine's environment supplied. */
@@ -69,7 +71,9 @@ export function takeSnapshot(shape: ComposeShape, folder: string, environment: N
     const wanted = active.inactive.filter((name) => named.has(name));
     const loaded = wanted.length === 0 ? active : load(wanted);
     const paths = new HostPaths(loaded, kindOf);
-    return { project: paths.project, used: paths.used, files: loaded.files.map((file) => relative(loaded.folder, file)),
+    const images = Object.keys(loaded.project.services).map((name) => imageOf(loaded.project, name));
+    return { project: paths.project, used: paths.used, images,
+      files: loaded.files.map((file) => relative(loaded.folder, file)),
       onDemand: active.inactive.filter((name) => !loaded.inactive.includes(name)), variables: [...variables].sort(),
       warnings: loaded.warnings };
   } catch (error) {

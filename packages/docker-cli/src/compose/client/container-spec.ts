@@ -16,13 +16,16 @@ import { options } from './session.js';
 /** Keys whose option has the same name, with hyphens. */
 const SAME_NAME = 'cap_add cap_drop cgroup_parent cpu_count cpu_percent cpu_period cpu_quota cpu_shares dns dns_search '
   + 'domainname expose group_add hostname init isolation oom_kill_disable oom_score_adj privileged read_only runtime '
-  + 'security_opt shm_size stop_signal storage_opt tmpfs tty use_api_socket user uts';
+  + 'shm_size stop_signal storage_opt tmpfs tty use_api_socket user uts';
 const OPTIONS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(SAME_NAME.split(' ').map((key) => [key, key.replaceAll('_', '-')])),
   annotations: 'annotation', cgroup: 'cgroupns', cpuset: 'cpuset-cpus', device_cgroup_rules: 'device-cgroup-rule',
   dns_opt: 'dns-option', extra_hosts: 'add-host', mem_swappiness: 'memory-swappiness', memswap_limit: 'memory-swap',
   stdin_open: 'interactive', userns_mode: 'userns', working_dir: 'workdir',
 };
+
+/** Matches every item of `security_opt` but a file with a seccomp profile, which a lab could not apply. */
+export const NO_PROFILE_FILE = /^(?!seccomp[=:](?!(?:unconfined|builtin)$))/;
 
 /** One container of a service. */
 export interface Wanted {
@@ -97,6 +100,7 @@ function optionsOf(project: Project, service: Service): readonly string[] {
     ipc: modeOf(project, service['ipc']), pid: modeOf(project, service['pid']), restart: restartOf(service),
     'log-driver': service.logging?.driver, 'log-opt': service.logging?.options, link: links,
     'stop-timeout': grace === undefined ? undefined : Math.floor(nanosecondsOf(grace) / 1e9),
+    'security-opt': service.security_opt?.filter((each) => NO_PROFILE_FILE.test(each)),
     publish: service.ports?.map(portText), 'volumes-from': borrowed,
     volume: service.volumes?.filter(isPlain).map((mount) => bindText(project, mount)),
     device: service.devices?.map(({ source, target = source, permissions = 'rwm' }) =>

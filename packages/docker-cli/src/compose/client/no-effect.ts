@@ -5,7 +5,7 @@ import { speaks } from '../../api-version.js';
 import { dig } from '../../json.js';
 import type { CliContext } from '../../step.js';
 import type { Project, Service } from '../project/model.js';
-import { filesOf, type PlacedFile } from './container-spec.js';
+import { filesOf, NO_PROFILE_FILE, type PlacedFile } from './container-spec.js';
 
 /** `*` stands for every item of a list or a mapping. */
 const OF_SERVICE = ['blkio_config', 'cpu_rt_period', 'cpu_rt_runtime', 'credential_spec', 'develop', 'models',
@@ -23,7 +23,7 @@ const SINCE: Readonly<Record<string, string>> = { 'healthcheck.start_interval': 
 
 /** Keys that have no effect unless their value says what a lab does anyway. */
 const USUAL_VALUES: Readonly<Record<string, RegExp>> = { 'deploy.mode': /^replicated$/,
-  'platform': /^linux(?:\/(?:amd64|x86_64))?$/, 'devices.*.source': /^\// };
+  'platform': /^linux(?:\/(?:amd64|x86_64))?$/, 'devices.*.source': /^\//, 'security_opt.*': NO_PROFILE_FILE };
 
 /** The keys without effect when a service's containers are created. */
 export function keysWithoutEffect(project: Project, name: string, context: CliContext): readonly string[] {

@@ -124,6 +124,7 @@ export interface Service {
   readonly devices?: readonly { readonly source: string; readonly target?: string; readonly permissions?: string }[];
   readonly ulimits?: Named<number | { readonly soft: number; readonly hard: number }>;
   readonly logging?: { readonly driver?: string; readonly options?: Named<string> };
+  readonly security_opt?: readonly string[];
   readonly restart?: string;
   readonly stop_grace_period?: string;
   readonly scale?: number;
