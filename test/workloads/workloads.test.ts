@@ -70,7 +70,7 @@ describe('by commands', () => {
 
   it('writes that a crash loses are shown beside it', async () => {
     const { set } = await checksOf([...redis('--appendonly no'), workload('set', SET), ...crash]);
-    expect(set!.detail).toMatch(/^lost write: the final read of key 1 lacks (\d+) of \1 acknowledged values: 1, 2/);
+    expect(set!.detail).toMatch(/^lost write: the final read lacks (\d+) of \1 acknowledged values: 1, 2/);
     expect(set!.anomaly!.faults).toEqual([expect.objectContaining({ text: expect.stringContaining('db killed') })]);
   });
 
@@ -78,13 +78,15 @@ describe('by commands', () => {
     const checks = await checksOf([...redis(''), run('doomed', 'redis:7 sh'), run('other', 'redis:7'),
       // redis-cli exits with 0 after an error reply.
       workload('refused', { ...SET, add: 'redis-cli -h db sad s $value' }),
+      workload('piped', { ...SET, add: 'redis-cli -h nowhere sadd s $value | cat' }),
       workload('unread', { ...SET, read: 'redis-cli -h nowhere smembers s' }),
       workload('shapeless', { read: 'echo many', increment: 'true' }),
       workload('stuck', { read: 'redis-cli -h db get c', increment: 'sleep 100; redis-cli -h db incr c' }),
       workload('killed', { read: 'redis-cli -h db get d', increment: 'redis-cli -h db incr d', from: 'doomed' }),
       workload('gone', { read: 'redis-cli -h other get c', increment: 'redis-cli -h other incr c' }),
       { wait: '1s' }, { host1: 'docker kill doomed other' }]);
-    expect(kindsOf(checks)).toEqual({ refused: 'nothing succeeded', unread: 'no first read',
+    expect(kindsOf(checks)).toEqual({ refused: 'nothing succeeded', piped: 'nothing succeeded',
+      unread: 'no first read',
       shapeless: 'unreadable answer', stuck: 'nothing succeeded', killed: 'no history', gone: 'no final read' });
   });
 

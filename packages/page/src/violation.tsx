@@ -1,17 +1,20 @@
 // The operations of a workload that contradict each other, as bars of their clients beside the faults.
 
+import { useEffect, useRef } from 'preact/hooks';
 import type { Anomaly, ShownOperation } from '@netreel/views';
 import { go, run } from './state.js';
 import { t } from './words.js';
 
 /** Pixels: the names of the lanes, the times above them, a client's lane, a fault's, and one character of a label. */
-const SIDE = 76;
+const SIDE = 84;
 const TOP = 24;
 const LANE = 34;
 const FAULT_LANE = 24;
 const CHARACTER = 7.3;
 const PADDING = 9;
-const LABEL_MAX = 90;
+const FAULT_TEXT = 14;
+/** Characters of a fault's label. */
+const LABEL_MAX = 48;
 
 /** The dock's panel: all violations of the run. */
 export function Violations() {
@@ -32,28 +35,33 @@ export function Violation({ anomaly, show }:
   const lanesTop = TOP + faults.length * FAULT_LANE;
   const height = lanesTop + clients.length * LANE + 4;
   const right = Math.max(...x.values());
-  const width = Math.max(right + 48, ...faults.map(({ from, text }) => x.get(from)! + widthOf(clipped(text))));
+  const width = Math.max(right + 32, ...faults.map(({ from, text }) => x.get(from)! + widthOf(clipped(text))));
+  const middleOf = (row: number): number => lanesTop + (row + 0.5) * LANE;
+  // The impossible answer comes last, and must be in sight.
+  const chart = useRef<HTMLDivElement>(null);
+  useEffect(() => { chart.current!.scrollLeft = right + 32 - chart.current!.clientWidth; }, [right]);
   return <figure class="violation">
-    <div tabIndex={0} role="group" aria-label={t('violation')}><svg width={width} height={height}>
+    <svg class="lanes" width={SIDE} height={height}>
+      {faults.length > 0 && <text y={TOP + FAULT_TEXT}>{t('faults')}</text>}
+      {clients.map((client, row) => <text key={client} y={middleOf(row) + 4}>
+        {client === 0 ? t('checker') : `${t('client')} ${client}`}</text>)}
+    </svg>
+    <div ref={chart} tabIndex={0} role="group" aria-label={t('violation')}><svg width={width} height={height}>
       {ticksOf(x).map(({ left, text }) => <g key={left} class="tick">
         <line x1={left} x2={left} y1={TOP - 5} y2={height} /><text x={left} y={TOP - 11}>{text}</text></g>)}
       {faults.map(({ from, until, text }, row) => {
         const [left, top] = [x.get(from)!, TOP + row * FAULT_LANE];
-        const long = Math.max(3, (x.get(until) ?? right + 24) - left);
+        const long = Math.max(3, (x.get(until) ?? width) - left);
         return <g key={row} class="fault">
+          <title>{text}</title>
           <rect class="shade" x={left} y={top} width={long} height={height - top} />
-          <rect x={left} y={top} width={long} height={FAULT_LANE - 5} rx={3} />
-          <text x={left + PADDING} y={top + FAULT_LANE / 2 + 1.5}>{clipped(text)}</text></g>;
+          <rect x={left} y={top} width={long} height={FAULT_LANE - 4} rx={3} />
+          <text x={left + PADDING} y={top + FAULT_TEXT}>{clipped(text)}</text></g>;
       })}
-      {faults.length > 0 && <text class="lane" y={TOP + FAULT_LANE / 2 + 1.5}>{t('faults')}</text>}
-      {clients.map((client, row) => {
-        const middle = lanesTop + (row + 0.5) * LANE;
-        return <g key={client}>
-          <text class="lane" y={middle + 4}>{client === 0 ? t('checker') : `${t('client')} ${client}`}</text>
-          <line class="rail" x1={SIDE - 8} x2={width} y1={middle} y2={middle} />
-          {operations.filter((each) => each.client === client).map((each) =>
-            <Bar key={each.start} operation={each} x={x} middle={middle} show={show} />)}</g>;
-      })}
+      {clients.map((client, row) => <g key={client}>
+        <line x2={width} y1={middleOf(row)} y2={middleOf(row)} />
+        {operations.filter((each) => each.client === client).map((each) =>
+          <Bar key={each.start} operation={each} x={x} middle={middleOf(row)} show={show} />)}</g>)}
     </svg></div>
     <figcaption>
       <span><i class="wrong" />{t('impossible')}</span>
@@ -96,11 +104,13 @@ function placesOf({ operations, faults = [] }: Anomaly): Map<number, number> {
   const places = new Map<number, number>();
   moments.forEach((moment, index) => {
     const before = moments[index - 1];
-    const afterGap = before === undefined ? SIDE + 16
+    const afterGap = before === undefined ? 32
       : places.get(before)! + 8 + 18 * Math.log10(1 + (moment - before) / 1e6);
     const afterLabels = operations.filter(({ start, end }) => (start < end ? end === moment : end === before))
       .map((operation) => places.get(operation.start)! + widthOf(labelOf(operation)));
-    places.set(moment, Math.round(Math.max(afterGap, ...afterLabels)));
+    const afterFaults = faults.filter(({ from, until }) => from < until && until === moment)
+      .map(({ from, text }) => places.get(from)! + widthOf(clipped(text)));
+    places.set(moment, Math.round(Math.max(afterGap, ...afterLabels, ...afterFaults)));
   });
   return places;
 }
@@ -111,7 +121,7 @@ function ticksOf(places: ReadonlyMap<number, number>): { left: number; text: str
   const digits = moments.at(-1)! - moments[0]! < 20e6 ? 4 : 3;
   const ticks: { left: number; text: string }[] = [];
   for (const [moment, left] of places) {
-    const [text, before] = [`${(moment / 1e9).toFixed(digits)} s`, ticks.at(-1)];
+    const [text, before] = [`${(moment / 1e9).toFixed(9).slice(0, digits - 9)} s`, ticks.at(-1)];
     if (before === undefined || (left - before.left > text.length * CHARACTER && text !== before.text)) {
       ticks.push({ left, text });
     }

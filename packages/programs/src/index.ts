@@ -24,7 +24,7 @@ export { PERCENTILES, describeFailures, describeLoad, loadWithin, summarise, wor
 export type { LoadRecord, Percentile } from './program/load/record.js';
 export { type ClientHistory, type ClientOperation, DECLINED, sumOf } from './program/load/clients/history.js';
 export { type AnswerPattern, type ClientsPlan, type DataType, type OperationPlan, type Transport,
-  fillPlaceholders } from './program/load/clients/plan.js';
+  usesPlaceholder } from './program/load/clients/plan.js';
 export type { Reply } from './program/load/clients/answer.js';
 export { runClients } from './program/load/clients/clients.js';
 export type { ClientRuntime } from './program/load/clients/runtime.js';

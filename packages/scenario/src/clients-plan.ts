@@ -2,7 +2,7 @@
 
 import { flawOfLine } from '@netreel/host';
 import { SECOND } from '@netreel/sim';
-import { type ClientsPlan, type DataType, type OperationPlan, WORKLOAD_CHECKS, fillPlaceholders } from '@netreel/views';
+import { type ClientsPlan, type DataType, type OperationPlan, WORKLOAD_CHECKS, usesPlaceholder } from '@netreel/views';
 import type { WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { type WrittenOperation, headers, operationShape, patterns, transportOf } from './operation-shape.js';
@@ -81,7 +81,7 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
   if (!operations.some(({ type, weight }) => type !== 'read' && weight > 0)) {
     throw mistake([], 'all operations but read have the weight 0, so nothing would change');
   }
-  if (targets.length > 0 && !operations.some((each) => uses(each, 'target'))) {
+  if (targets.length > 0 && !operations.some((each) => usesPlaceholder(each, 'target'))) {
     throw mistake(['to'], 'no operation uses $target');
   }
   return { ...plan, operations };
@@ -146,21 +146,12 @@ function problemOf(plan: OperationPlan, { data, keys, targets }: Omit<ClientsPla
   if (transport.kind === 'function') return undefined;
   const flaw = transport.kind === 'command' ? flawOfLine(transport.line) : undefined;
   if (flaw !== undefined) return flaw.problem;
-  if (targets.length === 0 && uses(plan, 'target')) return '$target needs the key to, such as to: [n1, n2, n3]';
-  if (keys.length > 1 && data !== 'accounts' && !uses(plan, 'key')) return `with ${keys.length} keys it must use $key`;
+  const uses = (name: string): boolean => usesPlaceholder(plan, name);
+  if (targets.length === 0 && uses('target')) return '$target needs the key to, such as to: [n1, n2, n3]';
+  if (keys.length > 1 && data !== 'accounts' && !uses('key')) return `with ${keys.length} keys it must use $key`;
   if (data === 'custom' || type === 'read') return undefined;
-  const missing = CHANGES[type as Change].needs.find((name) => !uses(plan, name));
+  const missing = CHANGES[type as Change].needs.find((name) => !uses(name));
   if (missing !== undefined) return `${type} must use $${missing}`;
   return type === 'cas' && ok.length + declined.length === 0
     ? 'cas needs ok or declined, to tell whether it has set the value' : undefined;
-}
-
-/** A function gets all values, and is taken to use them. */
-function uses({ transport }: OperationPlan, placeholder: string): boolean {
-  const used = new Set<string>();
-  fillPlaceholders(JSON.stringify(transport), (name) => {
-    used.add(name);
-    return '';
-  });
-  return transport.kind === 'function' || used.has(placeholder);
 }

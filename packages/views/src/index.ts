@@ -14,7 +14,7 @@ export { findNonLinearizable } from './workload/linearizable.js';
 export { findLostWrites } from './workload/lost-writes.js';
 export type { Model } from './workload/models.js';
 export { type AnswerPattern, type ClientHistory, type ClientOperation, type ClientsPlan, type DataType,
-  type OperationPlan, type Transport, fillPlaceholders } from '@netreel/programs';
+  type OperationPlan, type Transport, usesPlaceholder } from '@netreel/programs';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
 export { CaveatCollector, describeCaveat, mergeCaveats } from './caveats.js';
 export type { CaveatGroup } from './caveats.js';

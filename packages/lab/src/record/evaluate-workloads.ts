@@ -52,7 +52,8 @@ function withFaults(anomaly: Anomaly, scenario: Scenario, results: readonly Step
   const faults = results.flatMap((result) => {
     const { step, index, startedAt: from, endedAt } = result;
     if (step.kind === 'fault') {
-      return [{ text: step.rules.map(describeFault).join('; '), from, until: endOfFault(result, results) }];
+      const text = step.rules.map((rule) => describeFault(rule).replace(/^on all hosts: /, '')).join('; ');
+      return [{ text, from, until: endOfFault(result, results) }];
     }
     const disturbs = step.kind === 'command' && step.workload === undefined && !step.command.startsWith('docker run ')
       && (index >= scenario.steps.length || DISTURBANCE.test(step.command));

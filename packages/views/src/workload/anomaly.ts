@@ -63,10 +63,11 @@ export function describeValue(value: Json): string {
   return `[…, ${text.slice(-VALUE_LENGTH_MAX / 2).replace(/^[^,]*, /, '')} (${value.length} values)`;
 }
 
-/** Such as `a read of key 1 on n2`. */
-export function nameRead({ type, key, target, phase }: ClientOperation): string {
-  return `${phase === 'final' ? 'the final' : 'a'} ${type}${key === undefined ? '' : ` of key ${key}`}${
-    target === undefined ? '' : ` on ${target}`}`;
+/** As the subject of a sentence: `a read of key 1 on n2`, or `cas 17 to 18`. */
+export function nameOperation(operation: ClientOperation): string {
+  const { type, key, target, phase, value } = operation;
+  const name = value === undefined ? `${phase === 'final' ? 'the final' : 'a'} ${type}` : describeOperation(operation);
+  return `${name}${key === undefined ? '' : ` of key ${key}`}${target === undefined ? '' : ` on ${target}`}`;
 }
 
 /** The anomaly's operations and faults as aligned lines, in the order of time. `timeOf` writes a moment. */

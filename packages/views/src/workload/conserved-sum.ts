@@ -1,7 +1,7 @@
 // The check `conserved-sum`: transfers move amounts between accounts, so every read finds the same total.
 
 import { type ClientOperation, sumOf } from '@netreel/programs';
-import { type Anomaly, anomalyOf, describeValue, isAnsweredRead, nameRead } from './anomaly.js';
+import { type Anomaly, anomalyOf, describeValue, isAnsweredRead, nameOperation } from './anomaly.js';
 
 /** Without `total`, the earliest read sets it. Undefined if nothing is wrong. */
 export function findChangedSum(history: readonly ClientOperation[], total?: number): Anomaly | undefined {
@@ -12,7 +12,7 @@ export function findChangedSum(history: readonly ClientOperation[], total?: numb
   if (wrong === undefined) return undefined;
   const sum = sumOf(wrong.result);
   if (sum === undefined) {
-    return anomalyOf('wrong sum', `${nameRead(wrong)} returned ${describeValue(wrong.result ?? null)}, which are no ` +
+    return anomalyOf('wrong sum', `${nameOperation(wrong)} returned ${describeValue(wrong.result ?? null)}, which are no ` +
       'balances', wrong, []);
   }
   const lastRight = reads.filter(({ end }) => end < wrong.start).at(-1);
@@ -20,6 +20,6 @@ export function findChangedSum(history: readonly ClientOperation[], total?: numb
     && start <= wrong.end && end >= (lastRight?.start ?? 0));
   const last = sumOf(reads.at(-1)!.result);
   const later = reads.at(-1) === wrong ? '' : `; the last read found ${String(last)}`;
-  return anomalyOf('wrong sum', `${nameRead(wrong)} found ${sum} in all, not ${wanted!}${later}`, wrong,
+  return anomalyOf('wrong sum', `${nameOperation(wrong)} found ${sum} in all, not ${wanted!}${later}`, wrong,
     [...between.slice(-8), ...(lastRight === undefined ? [] : [lastRight])]);
 }

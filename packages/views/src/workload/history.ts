@@ -24,8 +24,10 @@ export function readClientHistory(output: string): ClientHistory | undefined {
 }
 
 /** Undefined only if the workload came to its end and its history passes the check. */
-export function judgeClientHistory({ data, operations, unfinished }: ClientHistory,
+export function judgeClientHistory({ data, keys, operations: recorded, unfinished }: ClientHistory,
   { check, model, total }: HistoryQuestion): Anomaly | undefined {
+  // Messages need not name the only key, which the operations may not even use.
+  const operations = keys.length > 1 || model !== undefined ? recorded : recorded.map(({ key: _key, ...rest }) => rest);
   const found = check === 'linearizable' ? findNonLinearizable(operations, model ?? data as KnownType)
     : check === 'no-lost-writes' ? findLostWrites(operations) : findChangedSum(operations, total);
   if (unfinished === undefined) return found;

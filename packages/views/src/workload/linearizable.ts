@@ -3,9 +3,9 @@
 import type { ClientOperation } from '@netreel/programs';
 import { type Json, assert } from '@netreel/sim';
 import { type Anomaly, SHOWN_MAX, anomalyOf, byKey, describeOperation, describeValue, firstReadOf,
-  isAnsweredRead, nameRead } from './anomaly.js';
+  isAnsweredRead, nameOperation } from './anomaly.js';
 import { type Budget, type Specification, effectiveOperations, searchLinearization } from './linearization.js';
-import { type KnownType, type Model, canonical, specificationOf, specificationOfModel } from './models.js';
+import { type KnownType, type Model, canonical, itemsOf, specificationOf, specificationOfModel } from './models.js';
 import { suspectsOfRegister } from './unique-register.js';
 
 /** The work for the verdict on one key, and for making a violation small. */
@@ -65,7 +65,7 @@ function findUnwritten(operations: readonly ClientOperation[], initial: Json): A
   // A key that has lost its value is a matter of order.
   if (read === undefined || (read.result ?? null) === null) return undefined;
   const failed = writes.find(({ value }) => canonical(value) === canonical(read.result));
-  const found = `${nameRead(read)} returned ${describeValue(read.result ?? null)}`;
+  const found = `${nameOperation(read)} returned ${describeValue(read.result ?? null)}`;
   return failed === undefined ? anomalyOf('unwritten value', `${found}, which no client wrote`, read, [])
     : anomalyOf('failed write was read', `${found}, whose ${failed.type} had failed`, read, [failed]);
 }
@@ -76,9 +76,9 @@ function explained(history: readonly ClientOperation[], specification: Specifica
   const others = needed.filter((each) => each !== stuck).sort((a, b) => a.start - b.start);
   const cause = others.length === 0 || others.length > 2 ? 'in any order of the operations before it'
     : `given ${others.map(describeOperation).join(' and ')}`;
-  const what = stuck.result === undefined ? `succeed as ${describeOperation(stuck)}`
-    : `return ${describeValue(stuck.result)}`;
-  return anomalyOf('not linearizable', `${nameRead(stuck)} cannot ${what}, ${cause}`, stuck, others);
+  const { result, ...invocation } = stuck;
+  const what = result === undefined ? 'succeed' : `return ${describeValue(result)}`;
+  return anomalyOf('not linearizable', `${nameOperation(invocation)} cannot ${what}, ${cause}`, stuck, others);
 }
 
 /**
@@ -112,8 +112,9 @@ function minimised(history: readonly ClientOperation[], specification: Specifica
       }
     }
   }
-  // Writes whose values the kept operations saw belong to the picture.
-  const seen = new Set(specification.relevant === undefined ? [] : effectiveOperations(weakened(kept), specification));
-  const all = history.filter((each) => kept.has(each) || seen.has(doubtful.get(each)!));
+  // The writes whose values those operations saw belong to the picture.
+  const seen = new Set([...kept].flatMap(({ old, result }) => [...itemsOf(old), ...itemsOf(result)]));
+  const isSeen = ({ outcome, value }: ClientOperation): boolean => outcome !== 'failed' && seen.has(canonical(value));
+  const all = history.filter((each) => kept.has(each) || isSeen(each));
   return all.length > SHOWN_MAX ? [...kept] : all;
 }

@@ -3,7 +3,7 @@
 
 import type { ClientOperation } from '@netreel/programs';
 import type { Json } from '@netreel/sim';
-import { type Anomaly, anomalyOf, byKey, describeValue, firstReadOf, isAnsweredRead, nameRead } from './anomaly.js';
+import { type Anomaly, anomalyOf, byKey, describeValue, firstReadOf, isAnsweredRead, nameOperation } from './anomaly.js';
 import { canonical, itemsOf } from './models.js';
 
 /** How many lost values a detail names, and how many increments a drawing has. */
@@ -38,13 +38,13 @@ function lostItems(operations: readonly ClientOperation[]): Anomaly | undefined 
     const lost = acknowledged.filter(({ value }) => !found.has(canonical(value)));
     const examples = lost.slice(0, EXAMPLES_MAX);
     if (lost.length > 0) {
-      return anomalyOf('lost write', `${nameRead(read)} lacks ${lost.length} of ${acknowledged.length} acknowledged ` +
+      return anomalyOf('lost write', `${nameOperation(read)} lacks ${lost.length} of ${acknowledged.length} acknowledged ` +
         `values: ${examples.map(({ value }) => describeValue(value ?? null)).join(', ')}${
           lost.length > EXAMPLES_MAX ? ', …' : ''}`, read, examples);
     }
     const gone = itemsOf(first?.result).find((item) => !found.has(item));
     if (gone !== undefined) {
-      return anomalyOf('lost write', `${nameRead(read)} lacks ${gone}, which the first read had`, read, [first!]);
+      return anomalyOf('lost write', `${nameOperation(read)} lacks ${gone}, which the first read had`, read, [first!]);
     }
   }
   return undefined;
@@ -62,7 +62,7 @@ function strangeItems(operations: readonly ClientOperation[]): Anomaly | undefin
       const begun = (writes.get(item) ?? []).filter(({ start }) => start <= read.end);
       const most = (initial.get(item) ?? 0) + begun.filter(({ outcome }) => outcome !== 'failed').length;
       if (count <= most) continue;
-      const has = `${nameRead(read)} has ${describeValue(JSON.parse(item) as Json)}`;
+      const has = `${nameOperation(read)} has ${describeValue(JSON.parse(item) as Json)}`;
       if (most > 0) return anomalyOf('duplicated write', `${has} ${count} times`, read, begun);
       return begun.length === 0 ? anomalyOf('unwritten value', `${has}, which no client had written`, read, [])
         : anomalyOf('failed write was read', `${has}, whose ${begun[0]!.type} had failed`, read, begun);
@@ -91,7 +91,7 @@ function lostIncrements(operations: readonly ClientOperation[]): Anomaly | undef
   const lastRight = reads.map(isLow).lastIndexOf(false);
   const firstLow = reads[lastRight + 1] ?? final;
   const between = acknowledgedBefore(operations, firstLow).filter(({ end }) => end > (reads[lastRight]?.start ?? 0));
-  return anomalyOf('lost write', `${nameRead(final)} returned ${countOf(final)}, but ${count} increments from ${
+  return anomalyOf('lost write', `${nameOperation(final)} returned ${countOf(final)}, but ${count} increments from ${
     initial} were acknowledged`, final,
   [...reads.slice(Math.max(0, lastRight), lastRight + 1), ...between.slice(-EXAMPLES_MAX - 3), firstLow]);
 }
@@ -103,7 +103,7 @@ function excessIncrements(operations: readonly ClientOperation[]): Anomaly | und
   let begun = 0;
   for (const read of operations.filter(isAnsweredRead).sort((a, b) => a.end - b.end)) {
     while (begun < possible.length && possible[begun]!.start <= read.end) begun++;
-    const returned = `${nameRead(read)} returned ${describeValue(read.result ?? null)}`;
+    const returned = `${nameOperation(read)} returned ${describeValue(read.result ?? null)}`;
     if (Number.isNaN(countOf(read))) return anomalyOf('unwritten value', `${returned}, which is no number`, read, []);
     if (countOf(read) <= initial + begun) continue;
     return anomalyOf('duplicated write', `${returned}, but at most ${begun} increments from ${initial} can have ` +

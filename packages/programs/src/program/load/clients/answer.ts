@@ -64,7 +64,14 @@ function isSuccess(answer: Answer, { ok, transport }: OperationPlan): boolean {
   const hasStatus = statuses.length > 0 ? statuses.some(matches)
     : transport.kind === 'http' ? answer.status >= 200 && answer.status < 300 : answer.status === 0;
   if (!hasStatus || (transport.kind === 'command' && ERROR_REPLY.test(answer.text))) return false;
+  if (transport.kind === 'command' && ok.length === 0) return !hidesError(answer);
   return texts.length === 0 || texts.some(matches);
+}
+
+/** A pipeline, or psql with a script, exits with status 0 after an error too. */
+function hidesError({ text, errorText }: Answer): boolean {
+  const complaints = errorText.split('\n').filter((line) => line.trim() !== '' && !/warning|notice/i.test(line));
+  return complaints.some((line) => text.trim() === '' || /\b(ERROR|FATAL)\b/.test(line));
 }
 
 function reasonOf({ status, text, errorText }: Answer, { transport }: OperationPlan): string {

@@ -1,9 +1,10 @@
 // The reads around the clients' work: first ones that find the initial state, and final ones on every target.
 
 import { MILLISECOND, type Operation, writeDuration } from '@netreel/sim';
+import { LATE } from '../request.js';
 import { shortened } from './answer.js';
 import { type ClientOperation, sumOf } from './history.js';
-import { type ClientsPlan, type OperationPlan, fillPlaceholders } from './plan.js';
+import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 import type { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';
 
@@ -21,7 +22,7 @@ export class Audit {
   constructor(private readonly runtime: ClientRuntime, private readonly plan: ClientsPlan,
     private readonly read: OperationPlan, private readonly recorder: Recorder) {
     this.keys = plan.data === 'accounts' ? [undefined] : plan.keys;
-    this.targets = plan.targets.length > 0 && usesTarget(read) ? plan.targets : [undefined];
+    this.targets = plan.targets.length > 0 && usesPlaceholder(read, 'target') ? plan.targets : [undefined];
   }
 
   /** Reads each key until a target answers. This also waits for a system that is still starting. */
@@ -68,16 +69,16 @@ export class Audit {
     return latest.size === this.keys.length ? undefined : this.unanswered('final', lastFailure!);
   }
 
-  /** One pass. A target that fails twice in a row is not asked for the remaining keys. */
+  /** One pass. A target that is silent twice in a row is not asked for the remaining keys. */
   private *readAll(keys: readonly (string | undefined)[]): Operation<Map<string | undefined, ClientOperation[]>> {
     const reads = new Map(keys.map((key) => [key, [] as ClientOperation[]]));
     for (const target of this.targets) {
-      let failures = 0;
+      let silences = 0;
       for (const key of keys) {
         const read = yield* this.readOnce(key, target);
         reads.get(key)!.push(read);
-        failures = read.outcome === 'unknown' ? failures + 1 : 0;
-        if (failures === 2) break;
+        silences = read.reason === LATE ? silences + 1 : 0;
+        if (silences === 2) break;
       }
     }
     return reads;
@@ -117,11 +118,4 @@ export class Audit {
     return `no ${phase} read: no target answered within ${writeDuration(this.plan.recoverNs)}; the last attempt${
       target === undefined ? '' : `, on ${target},`} ended with: ${reason!}`;
   }
-}
-
-/** Whether the operation goes to the client's target, and not to a server that it names itself. */
-export function usesTarget({ transport }: OperationPlan): boolean {
-  const text = JSON.stringify(transport);
-  const filled = (target: string): string => fillPlaceholders(text, (name) => (name === 'target' ? target : ''));
-  return transport.kind === 'function' || filled('a') !== filled('b');
 }

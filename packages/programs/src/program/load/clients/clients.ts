@@ -1,10 +1,10 @@
 // Concurrent clients that read and write, and keep a history for the checkers.
 
 import { MICROSECOND, MINUTE, type Operation, RandomStream, type SimTime, formatTime } from '@netreel/sim';
-import { Audit, RETRY_NS, usesTarget } from './audit.js';
+import { Audit, RETRY_NS } from './audit.js';
 import { OperationGenerator } from './generator.js';
 import { type ClientHistory, type ClientOperation, DECLINED, type Invocation } from './history.js';
-import type { ClientsPlan, OperationPlan } from './plan.js';
+import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 import { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';
 
@@ -89,8 +89,8 @@ class Clients {
   private *operate(runtime: ClientRuntime, client: number, invocation: Invocation, targetIndex: number):
   Operation<ClientOperation> {
     const { targets, operations } = this.plan;
-    const target = usesTarget(operations.find(({ type }) => type === invocation.type)!) ? targets[targetIndex]
-      : undefined;
+    const operation = operations.find(({ type }) => type === invocation.type)!;
+    const target = usesPlaceholder(operation, 'target') ? targets[targetIndex] : undefined;
     const done = yield* this.recorder.perform(runtime, client,
       target === undefined ? invocation : { ...invocation, target });
     this.recorder.record(done);

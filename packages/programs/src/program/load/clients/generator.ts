@@ -2,7 +2,7 @@
 
 import type { Json, RandomStream } from '@netreel/sim';
 import type { ClientOperation, Invocation } from './history.js';
-import type { ClientsPlan, OperationPlan } from './plan.js';
+import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 
 const AMOUNT_MAX = 5;
 
@@ -17,14 +17,15 @@ export class OperationGenerator {
   draw(draws: RandomStream, choices: readonly OperationPlan[], keyIndex: number): Invocation {
     const { keys, data } = this.plan;
     let rest = draws.below(choices.reduce((sum, { weight }) => sum + weight, 0));
-    const { type } = choices.find(({ weight }) => (rest -= weight) < 0)!;
+    const operation = choices.find(({ weight }) => (rest -= weight) < 0)!;
+    const { type } = operation;
     const key = keys[keyIndex]!;
     if (data === 'accounts') {
       if (type === 'read') return { type };
       const to = keys[(keyIndex + 1 + draws.below(keys.length - 1)) % keys.length]!;
       return { type, from: key, to, amount: 1 + draws.below(AMOUNT_MAX) };
     }
-    if (type === 'read' || (type === 'increment' && data === 'counter')) return { type, key };
+    if (type === 'read' || data === 'counter' || !usesPlaceholder(operation, 'value')) return { type, key };
     const value = ++this.lastValue;
     if (type !== 'cas') return { type, key, value };
     const old = this.seen.get(key) ?? null;

@@ -69,3 +69,10 @@ export function fillPlaceholders(text: string, valueOf: (name: string) => string
   return text.replace(new RegExp(`\\$(?:\\{(${NAMES})\\}|(${NAMES})\\b)`, 'g'),
     (_, braced?: string, bare?: string) => valueOf((braced ?? bare)!));
 }
+
+/** Whether the operation's texts hold that placeholder. A function gets all values, and is taken to use them. */
+export function usesPlaceholder({ transport }: OperationPlan, name: string): boolean {
+  const text = JSON.stringify(transport);
+  const filled = (value: string): string => fillPlaceholders(text, (each) => (each === name ? value : ''));
+  return transport.kind === 'function' || filled('a') !== filled('b');
+}
