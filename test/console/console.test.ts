@@ -36,6 +36,14 @@ steps:
 explore: { faults: 2, between: [500ms, 1s], lasting: [10s, 20s], kinds: [partition] }
 `;
 
+/** A list that forgets its values, and whose reads hold markup. */
+const FORGETFUL = `name: forgetful
+hosts: 1
+steps:
+  - workload: { name: notes, from: host1, for: 2s, recover: 1s, read: echo '<img>', add: true $value }
+  - fault: { loss: 1%, for: 1s }
+`;
+
 const call = (...words: string[]): ReturnType<typeof netreel> => netreel(words, { home: folder });
 
 function written(name: string, text: string): string {
@@ -203,6 +211,20 @@ inBrowser('a report', () => {
     await see('.inspector li', /client → web partition/);
     expect(await page.evaluate('document.images.length + performance.getEntriesByType("resource").length')).toBe(0);
     expect(troubles).toEqual([]);
+  });
+
+  it('draws the operations that contradict each other beside the faults, as the console does', async () => {
+    const file = join(folder, 'forgetful.html');
+    const failed = lastObject<{ run: string }>(
+      await call('run', written('forgetful.yaml', FORGETFUL), '--json', '--html', file));
+    for (const url of [pathToFileURL(file).href, `${address.origin}/?run=${failed.run}${address.hash}`]) {
+      await visit(url);
+      await see('.violation .fault', 'loss');
+      await see('.violation .wrong', 'final read → ["<img>"]');
+      await page.locator('.violation .bar.ok').first().click();
+      await see('.clock', /^0\.\d+ s/);
+      await expectAccessible();
+    }
   });
 });
 
