@@ -70,7 +70,7 @@ describe('by commands', () => {
 
   it('writes that a crash loses are shown beside it', async () => {
     const { set } = await checksOf([...redis('--appendonly no'), workload('set', SET), ...crash]);
-    expect(set!.detail).toMatch(/^lost write: the final read lacks (\d+) of \1 acknowledged values: 1, 2/);
+    expect(set!.detail).toMatch(/^lost write: the final read lacks (\d+) of \1 acknowledged values: …, /);
     expect(set!.anomaly!.faults).toEqual([expect.objectContaining({ text: expect.stringContaining('db killed') })]);
   });
 

@@ -42,7 +42,7 @@ describe('Lab.workload', () => {
     const failure = await Promise.all([orders, crash()]).catch((error: unknown) => error);
     await lab.end();
     expect(failure).toBeInstanceOf(CheckFailed);
-    expect((failure as Error).message).toMatch(/^no-lost-writes of orders: lost write: .*\n.* client \d +add 1\n/);
+    expect((failure as Error).message).toMatch(/^no-lost-writes of orders: lost write: .*\n.* client \d +add \d+\n/);
   });
 
   it('runs lines in a container, and takes a model as an object', async () => {

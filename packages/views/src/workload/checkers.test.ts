@@ -143,6 +143,12 @@ it('a register whose writes all differ gets the same verdicts as by trying every
   expect(countOfRarer(verdicts)).toBeGreaterThan(500);
 });
 
+it('concurrent appends that only the last read puts in order are decided', () => {
+  const values = Array.from({ length: 40 }, (_, index) => index);
+  const appends = values.map((value) => operation('append', 0, 100 - value, { value }));
+  expect(findNonLinearizable([...appends, read(200, 201, values)], 'list', { stepsMax: 100_000 })).toBeUndefined();
+});
+
 it('refuses a model whose state is not JSON, or whose read changes it', () => {
   const history = [write(0, 1, 1), read(2, 3, 1)];
   expect(() => findNonLinearizable(history, { initial: new Set(), step: (state) => ({ state }) })).toThrow('not a Set');

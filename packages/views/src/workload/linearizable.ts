@@ -5,7 +5,8 @@ import { type Json, assert } from '@netreel/sim';
 import { type Anomaly, SHOWN_MAX, anomalyOf, byKey, describeOperation, describeValue, firstReadOf,
   isAnsweredRead, nameOperation } from './anomaly.js';
 import { type Budget, type Specification, effectiveOperations, searchLinearization } from './linearization.js';
-import { type KnownType, type Model, canonical, itemsOf, specificationOf, specificationOfModel } from './models.js';
+import { type KnownType, type Model, canonical, guidedList, itemsOf, specificationOf,
+  specificationOfModel } from './models.js';
 import { suspectsOfRegister } from './unique-register.js';
 
 /** The work for the verdict on one key, and for making a violation small. */
@@ -46,6 +47,8 @@ function judgeKey(history: readonly ClientOperation[], model: KnownType | Model,
   const specification = typeof model === 'string' ? specificationOf(model, atFirst) : specificationOfModel(model);
   const unwritten = model === 'register' ? findUnwritten(history, atFirst) : undefined;
   if (unwritten !== undefined) return unwritten;
+  const guided = model === 'list' ? searchLinearization(history, guidedList(atFirst, history), { steps }) : undefined;
+  if (guided?.verdict === 'linearizable') return undefined;
   const suspects = model === 'register' ? suspectsOfRegister(effectiveOperations(history, specification), atFirst)
     : undefined;
   if (suspects?.length === 0) return undefined;

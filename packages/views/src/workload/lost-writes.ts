@@ -6,8 +6,9 @@ import type { Json } from '@netreel/sim';
 import { type Anomaly, anomalyOf, byKey, describeValue, firstReadOf, isAnsweredRead, nameOperation } from './anomaly.js';
 import { canonical, itemsOf } from './models.js';
 
-/** How many lost values a detail names, and how many increments a drawing has. */
-const EXAMPLES_MAX = 5;
+/** How many lost values are shown, and how many increments. */
+const EXAMPLES_MAX = 3;
+const INCREMENTS_MAX = 6;
 
 /** For histories of `add`, `append` or `increment`, with reads. Undefined if nothing is wrong. */
 export function findLostWrites(history: readonly ClientOperation[]): Anomaly | undefined {
@@ -36,11 +37,12 @@ function lostItems(operations: readonly ClientOperation[]): Anomaly | undefined 
     const found = new Set(itemsOf(read.result));
     const acknowledged = acknowledgedBefore(operations, read);
     const lost = acknowledged.filter(({ value }) => !found.has(canonical(value)));
-    const examples = lost.slice(0, EXAMPLES_MAX);
+    // The last ones lie nearest to the fault that lost them.
+    const examples = lost.slice(-EXAMPLES_MAX);
     if (lost.length > 0) {
-      return anomalyOf('lost write', `${nameOperation(read)} lacks ${lost.length} of ${acknowledged.length} acknowledged ` +
-        `values: ${examples.map(({ value }) => describeValue(value ?? null)).join(', ')}${
-          lost.length > EXAMPLES_MAX ? ', …' : ''}`, read, examples);
+      const values = examples.map(({ value }) => describeValue(value ?? null)).join(', ');
+      return anomalyOf('lost write', `${nameOperation(read)} lacks ${lost.length} of ${acknowledged.length} ` +
+        `acknowledged values: ${lost.length > EXAMPLES_MAX ? '…, ' : ''}${values}`, read, examples);
     }
     const gone = itemsOf(first?.result).find((item) => !found.has(item));
     if (gone !== undefined) {
@@ -81,8 +83,11 @@ const countOf = (read: ClientOperation | undefined): number => Number(read?.resu
 
 function lostIncrements(operations: readonly ClientOperation[]): Anomaly | undefined {
   const initial = countOf(firstReadOf(operations));
+  const ends = operations.filter(({ type, outcome }) => type !== 'read' && outcome === 'ok').map(({ end }) => end)
+    .sort((a, b) => a - b);
+  // A read is too low if more increments than it counts had ended before it.
   const isLow = (read: ClientOperation): boolean =>
-    countOf(read) < initial + acknowledgedBefore(operations, read).length;
+    countOf(read) < initial || (ends[Math.floor(countOf(read) - initial)] ?? Infinity) <= read.start;
   const final = finalReadsOf(operations).find(isLow);
   if (final === undefined) return undefined;
   const count = acknowledgedBefore(operations, final).length;
@@ -93,7 +98,7 @@ function lostIncrements(operations: readonly ClientOperation[]): Anomaly | undef
   const between = acknowledgedBefore(operations, firstLow).filter(({ end }) => end > (reads[lastRight]?.start ?? 0));
   return anomalyOf('lost write', `${nameOperation(final)} returned ${countOf(final)}, but ${count} increments from ${
     initial} were acknowledged`, final,
-  [...reads.slice(Math.max(0, lastRight), lastRight + 1), ...between.slice(-EXAMPLES_MAX - 3), firstLow]);
+  [...reads.slice(Math.max(0, lastRight), lastRight + 1), ...between.slice(-INCREMENTS_MAX), firstLow]);
 }
 
 function excessIncrements(operations: readonly ClientOperation[]): Anomaly | undefined {
@@ -107,7 +112,7 @@ function excessIncrements(operations: readonly ClientOperation[]): Anomaly | und
     if (Number.isNaN(countOf(read))) return anomalyOf('unwritten value', `${returned}, which is no number`, read, []);
     if (countOf(read) <= initial + begun) continue;
     return anomalyOf('duplicated write', `${returned}, but at most ${begun} increments from ${initial} can have ` +
-      'happened', read, possible.slice(Math.max(0, begun - EXAMPLES_MAX), begun));
+      'happened', read, possible.slice(Math.max(0, begun - INCREMENTS_MAX), begun));
   }
   return undefined;
 }

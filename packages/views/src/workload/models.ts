@@ -99,6 +99,19 @@ function collection(initial: readonly string[], isOrdered: boolean): Specificati
   };
 }
 
+/**
+ * A list that only grows along the longest read. Each order that it allows is a linearization, and it finds one
+ * without trying every order of concurrent appends.
+ */
+export function guidedList(initial: Json, operations: readonly ClientOperation[]): Specification<readonly string[]> {
+  const list = collection(itemsOf(initial), true);
+  const longest = operations.filter(({ type }) => type === 'read').map(({ result }) => itemsOf(result))
+    .reduce((best, items) => (items.length > best.length ? items : best), []);
+  const isOnCourse = (state: readonly string[]): boolean =>
+    state.length > longest.length || state.at(-1) === longest[state.length - 1];
+  return { ...list, next: (state, operation) => list.next(state, operation).filter(isOnCourse) };
+}
+
 function counter(initial: number): Specification<number> {
   return {
     initial,
