@@ -219,10 +219,10 @@ inBrowser('a report', () => {
       await call('run', written('forgetful.yaml', FORGETFUL), '--json', '--html', file));
     for (const url of [pathToFileURL(file).href, `${address.origin}/?run=${failed.run}${address.hash}`]) {
       await visit(url);
-      await see('.violation .fault', 'loss');
+      await see('.violation .fault', 'loses 1%');
       await see('.violation .wrong', 'final read → ["<img>"]');
       await page.locator('.violation .bar.ok').first().click();
-      await see('.clock', /^0\.\d+ s/);
+      await see('.clock', /^1\.\d+ s/);
       await expectAccessible();
     }
   });
