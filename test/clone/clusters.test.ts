@@ -64,15 +64,32 @@ steps:
   - one: docker network connect back web`);
     const newer = engines.map((engine): EngineApi => ({ url: engine.url, name: engine.name,
       async get(path, query) {
-        const text = JSON.stringify(await engine.get(path, query)).replace('"Name":"back"', '$&,"EnableIPv4":false');
+        const text = JSON.stringify(await engine.get(path, query)).replace('"Name":"back"', '$&,"Zone":"a"');
         return JSON.parse(!text.includes('"Name":"/web"') ? text
-          : text.replace('"back":{', '$&"GwPriority":100,').replace('"Healthcheck":{', '$&"Jitter":5,')
+          : text.replace('"back":{', '$&"Weight":100,').replace('"Healthcheck":{', '$&"Jitter":5,')
             .replace('"ExposedPorts":{', '$&"80":{},'));
       } }));
     const { scenario, report } = await faithfulClone(newer);
     expect(scenario).toMatch(/--stop-timeout 0 .*--health-start-interval 1s/);
-    expect(report.notCloned).toEqual({ 'EnableIPv4': ['network one/back'], 'GwPriority': ['container one/web'],
+    expect(report.notCloned).toEqual({ 'Zone': ['network one/back'], 'Weight': ['container one/web'],
       'Healthcheck.Jitter': ['container one/web'], 'host address (the engine does not report one)': ['host one'] });
+  });
+
+  it('keeps the settings that decide who reaches whom', async () => {
+    const bridge = '-o com.docker.network.bridge';
+    const { scenario, report } = await faithfulClone(await enginesOf(`engine: 28
+hosts: [one]
+coordinator: false
+steps:
+  - one: docker network create ${bridge}.gateway_mode_ipv4=nat-unprotected open
+  - one: docker network create ${bridge}.trusted_host_interfaces=ens3 trusting
+  - one: docker network create --ipv6 --ipv4=false --subnet fd00:1::/64 six
+  - one: docker run -d --name web --network name=trusting,gw-priority=5,alias=www nginx
+  - one: docker network connect --gw-priority -1 open web
+  - one: docker network connect six web`));
+    for (const words of ['gateway_mode_ipv4=nat-unprotected', 'trusted_host_interfaces=eth0', '--ipv4=false',
+      'name=trusting,gw-priority=5', '--gw-priority -1']) expect(scenario).toContain(words);
+    expect(report.notCloned['trusted interfaces (simulated as eth0)']).toEqual(['network one/trusting']);
   });
 
   it('gives each host its own engine version, also one that only its manager reports', async () => {

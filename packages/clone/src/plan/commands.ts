@@ -25,9 +25,13 @@ export const createVolume = ({ host, name, options }: Item): Step =>
 export function createContainer(container: Container, verb: 'create' | 'run'): Step {
   const { host, name, mode, image, entrypoint: [program, ...rest], command } = container;
   const first = container.endpoints.find(({ network }) => network === mode)?.options ?? [];
+  // `docker run` takes a priority only in the long form of `--network`.
+  const priority = first.find(([flag]) => flag === 'gw-priority');
+  const network = priority === undefined ? mode : `name=${mode},${priority.join('=')}`;
   return docker(host, verb, ...(verb === 'run' ? ['-d'] : []), '--name', name,
-    ...(mode === 'bridge' ? [] : ['--network', mode]),
-    ...wordsOf(first.map(([flag, value = '']) => [flag === 'alias' ? 'network-alias' : flag, value])),
+    ...(network === 'bridge' ? [] : ['--network', network]),
+    ...wordsOf(first.filter((each) => each !== priority)
+      .map(([flag, value = '']) => [flag === 'alias' ? 'network-alias' : flag, value])),
     ...wordsOf(container.options), ...(program === undefined ? [] : ['--entrypoint', program]),
     image, ...rest, ...command);
 }

@@ -39,6 +39,7 @@ export interface ApiNetwork {
   Internal: boolean;
   Attachable: boolean;
   Ingress: boolean;
+  EnableIPv4?: boolean;
   EnableIPv6: boolean;
   ConfigOnly?: boolean;
   ConfigFrom?: { Network: string };
@@ -93,6 +94,7 @@ export interface ApiEndpoint {
   Aliases: List<string>;
   Links: List<string>;
   DriverOpts: Table;
+  GwPriority?: number;
   IPAMConfig?: { IPv4Address?: string; IPv6Address?: string; LinkLocalIPs: List<string> } | null;
 }
 

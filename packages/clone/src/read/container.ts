@@ -34,7 +34,7 @@ const FIELDS: Knowledge = {
   NetworkSettings: {
     ...known(`Bridge SandboxID SandboxKey Ports HairpinMode LinkLocalIPv6Address LinkLocalIPv6PrefixLen EndpointID
       SecondaryIPAddresses SecondaryIPv6Addresses`, ADDRESS_FIELDS),
-    Networks: { '*': { ...known('Aliases Links NetworkID EndpointID DNSNames', ADDRESS_FIELDS),
+    Networks: { '*': { ...known('Aliases Links NetworkID EndpointID DNSNames GwPriority', ADDRESS_FIELDS),
       IPAMConfig: known('IPv4Address IPv6Address LinkLocalIPs') } },
   },
 };
@@ -122,6 +122,7 @@ function endpointOf({ Id: id, Config: config }: ApiContainer, name: string, endp
   const aliases = [...new Set(endpoint.Aliases)].filter((each) => each !== id.slice(0, 12) && each !== config.Hostname);
   return { network: network.Name, address: endpoint.IPAddress, address6: endpoint.GlobalIPv6Address,
     options: [...option('alias', aliases.sort()), ...option('link', name !== 'bridge' && endpoint.Links),
+      ...option('gw-priority', endpoint.GwPriority),
       ...optionsOf(requested, { IPv4Address: 'ip', IPv6Address: 'ip6', LinkLocalIPs: 'link-local-ip' })] };
 }
 

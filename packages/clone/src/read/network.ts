@@ -4,17 +4,19 @@ import { formatIpv4, parseCidr } from '@netreel/wire';
 import type { Host, Item, Network } from '../cluster.js';
 import type { ApiInfo, ApiNetwork, ApiVolume } from './api.js';
 import { isSet, option, optionsOf, those } from './options.js';
-import { KNOWN, type Knowledge, known, unknownFields, usually } from './unknown-fields.js';
+import { KNOWN, type Knowledge, known, unknownFields } from './unknown-fields.js';
 
 export const VNI_OPTION = 'com.docker.network.driver.overlay.vxlanid_list';
 const BRIDGE = 'com.docker.network.bridge';
 /** Options of the built-in drivers. Those of plugins may hold credentials. */
 const KNOWN_OPTION = new RegExp('^(parent|encrypted|macvlan_mode|ipvlan_(mode|flag)|com\\.docker\\.network\\.'
-  + '(driver\\.mtu|bridge\\.(name|enable_icc|enable_ip_masquerade|host_binding_ipv4)))$');
+  + '(driver\\.mtu|bridge\\.(name|enable_icc|enable_ip_masquerade|host_binding_ipv4|inhibit_ipv4|gateway_mode_ipv[46]'
+  + '|trusted_host_interfaces)))$');
+const TRUSTED_OPTION = `${BRIDGE}.trusted_host_interfaces`;
 const NETWORK_FIELDS: Knowledge = {
   ...known(`Id Name Created Scope Driver EnableIPv6 Internal Attachable Ingress ConfigOnly Options Labels Containers
-    Peers Services Status`),
-  EnableIPv4: usually(true), IPAM: { Driver: KNOWN, Config: known('Subnet Gateway IPRange AuxiliaryAddresses') },
+    Peers Services Status EnableIPv4`),
+  IPAM: { Driver: KNOWN, Config: known('Subnet Gateway IPRange AuxiliaryAddresses') },
 };
 const VOLUME_FIELDS = known('Name Driver Options Labels CreatedAt Mountpoint Scope Status UsageData');
 
@@ -25,6 +27,8 @@ export function networkOf(raw: ApiNetwork, host: string): Network {
   // The simulated host's NIC is eth0; a VLAN suffix stays.
   const kept = Object.fromEntries(given.filter(([key]) => KNOWN_OPTION.test(key))
     .map(([key, value]) => [key, key === 'parent' ? value.replace(/^[^.]+/, 'eth0') : value]));
+  const trusted = kept[TRUSTED_OPTION];
+  if (trusted) kept[TRUSTED_OPTION] = 'eth0';
   const hasIpv6 = raw.EnableIPv6 && !isShared && raw.Name !== 'bridge';
   const pools = (raw.IPAM.Config ?? []).filter(({ Subnet = '' }) => hasIpv6 || !Subnet.includes(':'))
     .sort((a, b) => Number(a.Subnet?.includes(':')) - Number(b.Subnet?.includes(':')));
@@ -32,7 +36,7 @@ export function networkOf(raw: ApiNetwork, host: string): Network {
     id: isShared ? raw.Id : `${host}/${raw.Name === 'bridge' ? raw.Name : raw.Id}`,
     name: raw.Name, host: isShared ? '' : host, driver,
     options: [...optionsOf(raw, { Internal: 'internal', Attachable: 'attachable', Ingress: 'ingress' }),
-      ...option('ipv6', hasIpv6),
+      ...option('ipv6', hasIpv6), ...option('ipv4=false', hasIpv6 && raw.EnableIPv4 === false),
       ...pools.flatMap((pool) => optionsOf({ ...pool, Gateway: pool.Gateway?.split('/')[0] },
         { Subnet: 'subnet', Gateway: 'gateway', IPRange: 'ip-range', AuxiliaryAddresses: 'aux-address' })),
       ...option('opt', kept), ...option('label', raw.Labels)],
@@ -42,6 +46,7 @@ export function networkOf(raw: ApiNetwork, host: string): Network {
       'IPv6': raw.EnableIPv6 && !hasIpv6,
       'driver options': given.length > Object.keys(kept).length,
       'parent interface (simulated as eth0)': kept['parent'] !== raw.Options?.['parent'],
+      'trusted interfaces (simulated as eth0)': trusted !== kept[TRUSTED_OPTION],
     })],
   };
 }
