@@ -252,6 +252,16 @@ describe('the steps reachable and unreachable', () => {
         'nothing to probe: db is the only sender']);
   });
 
+  it('excuse a stopped party only in unreachable, and only under the faults of a search', () => {
+    const steps = ['unreachable: { from: outside, to: db }', 'unreachable: { from: outside, to: [db, web] }',
+      'reachable: { from: api, to: db, port: 6379 }'];
+    expect(failuresOf('host1: docker stop db', steps[0]!)).toEqual(['not running: db']);
+    const text = `${shop('20.10')}${steps.map((step) => `  - ${step}\n`).join('')}`
+      + 'meanwhile:\n  - { at: 2s, fault: { kill: db } }\n';
+    expect(runTrial(readScenario('reach.yaml', text)).failures.map(({ detail }) => detail.split(':')[0]))
+      .toEqual(['port open', 'not running']);
+  });
+
   it('take a port without an address for closed', () => {
     expect(failuresOf('host1: docker run -d --name lone --network none nginx', 'wait: 1s',
       'unreachable: { from: [outside, api], to: lone }', 'reachable: { from: [lone, api], to: lone, port: 80 }'))

@@ -164,7 +164,7 @@ export class TrialRun {
     for (const moment of questionsOf(scenario, [], world.until).moments) judge.add(moment);
     if (phases === undefined) {
       const judgements = [...judge.end(world.until),
-        ...judgeReach(operator.results, (at, filter) => this.reachAt(at, filter))];
+        ...judgeReach(operator.results, (at, filter) => this.reachAt(at, filter), this.meanwhile.length > 0)];
       return verdictOf(scenario, operator.results, ending ?? 'done', judgements, world.until);
     }
     if (ending !== undefined) phases.isOver(world.until);

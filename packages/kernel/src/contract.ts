@@ -67,8 +67,8 @@ export interface KernelCore {
   readonly socketFaults?: SocketFaults | undefined;
   /** How many rows of neighbours all namespaces have together at most (gc_thresh3). */
   readonly neighboursMost: number;
-  /** The sysctl arp_accept of all links: an announcement creates a neighbour. */
-  readonly arpAccept?: boolean;
+  /** Whether an ARP announcement makes a PERMANENT row: for a copy of a lab that is probed. */
+  readonly keepsAnnouncements?: boolean;
   /** Whether a packet that came in ESP passes the rules again once it is decrypted. */
   readonly filtersDecrypted: boolean;
   /** What reached links that nobody has needed yet. */

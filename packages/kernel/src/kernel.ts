@@ -61,7 +61,7 @@ export class Kernel implements KernelCore {
   crossing: Crossing | undefined = undefined;
   socketFaults: KernelCore['socketFaults'] = undefined;
   neighboursMost = Infinity;
-  arpAccept = false;
+  keepsAnnouncements = false;
   filtersDecrypted = false;
   onAwake: ((netns: string) => void) | undefined = undefined;
   /** For the files of control/ alone. Only of links and namespaces that have been needed. */

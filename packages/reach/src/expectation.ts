@@ -10,21 +10,30 @@ type Surveyed = Omit<ReachMatrix, 'at'>;
 /** Whether a step is judged by `judgeReach`. */
 export const probesPorts = (step: Step): boolean => step.kind === 'check' && step.checks[0]?.reach !== undefined;
 
-/** Judges each such step by a survey of the moment at which it ended. */
-export function judgeReach(results: readonly StepResult[], survey: (at: SimTime, filter: ReachFilter) => Surveyed):
-Judgement[] {
+/**
+ * Judges each such step by a survey of the moment at which it ended. `isDisturbed`: a search has added faults, which
+ * may stop or remove a sender or a target. That opens no port, so `unreachable` holds for them.
+ */
+export function judgeReach(results: readonly StepResult[], survey: (at: SimTime, filter: ReachFilter) => Surveyed,
+  isDisturbed = false): Judgement[] {
   return results.flatMap(({ step, index, endedAt }) => (step.kind === 'check' ? step.checks : []).flatMap((check) => {
     if (check.reach === undefined) return [];
     const name = `step ${index + 1}: ${check.name}`;
-    const detail = complaintOf(survey(endedAt, check.reach), check.reach);
+    const detail = complaintOf(survey(endedAt, check.reach), check.reach, isDisturbed && !check.reach.isReachable);
     return [detail === undefined ? { name, held: true, detail: '' } : { name, held: false, detail, at: endedAt }];
   }));
 }
 
-function complaintOf(surveyed: Surveyed, expected: ReachExpectation): string | undefined {
+function complaintOf(surveyed: Surveyed, expected: ReachExpectation, mayBeGone: boolean): string | undefined {
+  if (mayBeGone) {
+    const open = surveyed.cells.find(({ state }) => state !== 'closed');
+    return open && describe(open);
+  }
   const { from, to } = expected;
-  const missing = [...from, ...to].find((name) => !surveyed.parties.some((party) => isSelected(party, [name])));
-  if (missing !== undefined) return `nothing to probe: no running container, service or host is called ${missing}`;
+  const missing = [...from, ...to].filter((name) => !surveyed.parties.some((party) => isSelected(party, [name])));
+  const unknown = missing.find((name) => !surveyed.stopped.includes(name));
+  if (unknown !== undefined) return `nothing to probe: no running container, service or host is called ${unknown}`;
+  if (missing.length > 0) return `not running: ${missing.join(', ')}`;
   return to.map((target) => complaintAbout(target, surveyed, expected)).find((each) => each !== undefined);
 }
 

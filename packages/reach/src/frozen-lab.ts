@@ -48,7 +48,7 @@ export class FrozenLab {
   private announceAddresses(): void {
     if ([...this.nodes.values()].some(({ faults }) => faults.rules.size > 0)) return;
     for (const [node, { kernel }] of this.nodes) {
-      kernel.arpAccept = true;
+      kernel.keepsAnnouncements = true;
       this.act(node, () => {
         for (const link of kernel.tables.links.values()) {
           if (link.kind !== 'veth' || !link.up) continue;

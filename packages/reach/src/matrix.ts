@@ -41,6 +41,8 @@ export interface ReachMatrix {
   readonly at: SimTime;
   readonly parties: readonly Party[];
   readonly cells: readonly ReachCell[];
+  /** Names of containers, services and hosts that exist, but are stopped or have no power. */
+  readonly stopped: readonly string[];
 }
 
 /** Limits a survey or a matrix. What is absent does not limit. */

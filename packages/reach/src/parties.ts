@@ -34,6 +34,19 @@ export function residentsOf(lab: LabSpec, nodes: ReadonlyMap<number, LiveNode>):
   return [...withUniqueNames(containers, machines, lab), ...machines];
 }
 
+/** The names that would select a party if all hosts had power and all containers ran, and that select none now. */
+export function stoppedNames(lab: LabSpec, nodes: ReadonlyMap<number, LiveNode>, parties: readonly Party[]): string[] {
+  const namesOf = ({ name, aliases }: Party): string[] => [name, ...aliases];
+  const present = new Set(parties.flatMap(namesOf));
+  const known = [...nodes].flatMap(([node, live]) => {
+    if (!(live instanceof HostNode)) return [];
+    const host = lab.nodes[node]!.name;
+    const containers = [...live.tables.engine.containers.values()];
+    return [host, ...containers.flatMap((container) => namesOf(containerResident(container, node, host)))];
+  });
+  return [...new Set(known)].filter((name) => !present.has(name));
+}
+
 /** The swarm service of which the resident is a task. */
 export const serviceOf = ({ container }: Resident): string | undefined => container?.spec.labels[SWARM_SERVICE];
 

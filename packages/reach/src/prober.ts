@@ -87,9 +87,9 @@ export class Prober {
   private awaitToken(listener: ListeningSocket, peer: TcpSocket): void {
     peer.onReadable = () => {
       const bytes = peer.receive();
-      if (bytes === undefined && peer.takeError() === undefined) return;
-      if (bytes !== undefined) this.read(listener, bytes);
-      peer.abort();
+      // The sender resets the connection after the token, which is cheaper than a reset from both ends.
+      if (bytes !== undefined && bytes.length > 0) this.read(listener, bytes);
+      else if (bytes !== undefined || peer.takeError() !== undefined) peer.abort();
     };
     peer.onReadable();
   }

@@ -10,7 +10,7 @@ import { FrozenLab } from './frozen-lab.js';
 import { type Party, type ProbeResult, type ReachCell, type ReachFilter, type ReachMatrix, type ReachState,
   isSelected } from './matrix.js';
 import { type Approach, Neighbour } from './neighbour.js';
-import { type Resident, residentsOf } from './parties.js';
+import { type Resident, residentsOf, stoppedNames } from './parties.js';
 import { type Destination, type ListeningPort, listeningPorts, translatedPorts } from './ports.js';
 import { type Probe, type ProbeOutcome, Prober } from './prober.js';
 
@@ -35,7 +35,8 @@ Omit<ReachMatrix, 'at'> {
   const services = survey.ports.map(({ owner }) => owner).filter(({ kind }) => kind === 'service');
   const parties = [...new Set<Party>([...services, ...survey.residents])]
     .map(({ name, kind, aliases }) => ({ name, kind, aliases }));
-  return { parties, cells: senders.flatMap((sender) => cells.get(sender)!) };
+  return { parties, cells: senders.flatMap((sender) => cells.get(sender)!),
+    stopped: stoppedNames(lab.lab, nodes, parties) };
 }
 
 class Survey {

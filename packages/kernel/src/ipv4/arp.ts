@@ -48,8 +48,8 @@ export class Arp {
     // RFC 826: an entry that exists is updated by any packet. An announcement names one address twice.
     const asked = operation === ARP_OPERATION.reply && toUs;
     const isAnnouncement = sender === target;
-    this.neighbours!.learn(device.row, device, sender, senderMac, asked,
-      isAnnouncement && this.core.arpAccept === true, isAnnouncement);
+    if (isAnnouncement && this.core.keepsAnnouncements === true) this.neighbours!.keep(device.row, sender, senderMac);
+    else this.neighbours!.learn(device.row, device, sender, senderMac, asked, false, isAnnouncement);
   }
 
   /** Asks for `address`, from the address that the waiting packet comes from if it is ours (arp_announce 0). */

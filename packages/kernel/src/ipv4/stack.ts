@@ -227,9 +227,9 @@ class Protocols {
     const arp = new Arp(core, routes);
     this.neighbours = new Neighbours(core, netns, {
       solicit: (link, device, address, target, waiting) => arp.solicit(link, device, address, target, waiting),
-      undeliverable: (place, frame) => {
+      undeliverable: (link, frame) => {
         icmp.sendError(frame, ICMP_TYPE.unreachable, ICMP_UNREACHABLE.host, 0);
-        core.drop(place, 'neighbour-failed', frame);
+        core.drop(placeOf(link), 'neighbour-failed', frame);
       },
     });
     output.use(this.neighbours);

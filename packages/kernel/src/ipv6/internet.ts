@@ -5,7 +5,7 @@ import type { Device, KernelCore } from '../contract.js';
 import type { Conntrack } from '../filter/conntrack.js';
 import { FAMILY6 } from '../filter/family.js';
 import { Filter } from '../filter/filter.js';
-import { Neighbours } from '../network/neighbour.js';
+import { Neighbours, placeOf } from '../network/neighbour.js';
 import type { LinkRow } from '../tables.js';
 import { Pings } from '../transport/icmp-socket.js';
 import type { Tcp } from '../transport/tcp/tcp.js';
@@ -42,9 +42,9 @@ export class Internet6 {
     const discovery = this.discovery = new NeighbourDiscovery(core, routes, output);
     this.neighbours = new Neighbours<Ipv6>(core, netns, {
       solicit: (link, device, address, target, waiting) => discovery.solicit(link, device, address, target, waiting),
-      undeliverable: (place, frame) => {
-        icmp.sendError(frame, ICMPV6_TYPE.unreachable, ICMPV6_UNREACHABLE.address, 0);
-        core.drop(place, 'neighbour-failed', frame);
+      undeliverable: (link, frame) => {
+        icmp.sendError(frame, ICMPV6_TYPE.unreachable, ICMPV6_UNREACHABLE.address, 0, true, link.index);
+        core.drop(placeOf(link), 'neighbour-failed', frame);
       },
     }, true);
     this.detection = new DuplicateDetection(core, netns, discovery);

@@ -27,8 +27,8 @@ const INDEX_SPAN = 0x1_0000_0000;
 export interface NeighbourHooks<A extends Address> {
   /** Asks for `address` on `link`: everybody when `target` is the broadcast MAC, else one station. */
   solicit(link: LinkRow, device: Device, address: A, target: Mac, waiting: Frame | undefined): void;
-  /** A packet that could not be sent to its next hop by `place`. Owns the frame, which starts at its network header. */
-  undeliverable(place: string, frame: Frame): void;
+  /** A packet that could not be sent to its next hop on `link`. Owns the frame, which starts at its network header. */
+  undeliverable(link: LinkRow, frame: Frame): void;
 }
 
 /** What of a link its neighbours depend on, in one number: its MAC, doubled, and 1 while it has a carrier. */
@@ -111,6 +111,12 @@ export class Neighbours<A extends Address = Ipv4> {
     }
     resolution.updatedAt = now;
     this.flush(resolution, mac);
+  }
+
+  /** Writes a PERMANENT row for an unknown neighbour. Such a row costs no timers and no further requests. */
+  keep(link: LinkRow, address: Ipv4, mac: Mac): void {
+    if (link.neighbours.has(address) || !this.hasRoom()) return;
+    this.core.port.emit({ type: 'NeighbourChanged', link: link.index, address, mac, state: 'PERMANENT' });
   }
 
   /** RFC 4861 section 7.2.5: whether a known neighbour calls itself a router, told before {@link learn}. */
@@ -289,7 +295,7 @@ export class Neighbours<A extends Address = Ipv4> {
   }
 
   private giveUp(resolution: Resolution<A>): void {
-    for (const frame of resolution.queue.splice(0)) this.hooks.undeliverable(placeOf(resolution.link), frame);
+    for (const frame of resolution.queue.splice(0)) this.hooks.undeliverable(resolution.link, frame);
   }
 
   private flush(resolution: Resolution<A>, mac: Mac): void {
