@@ -56,7 +56,7 @@ export class DockerApi {
   private *route(request: ApiRequest, call: ApiCall): Operation<ApiAnswer> {
     const { engine } = this;
     if (request.method === 'GET' && request.path === '/system/df') {
-      return yield* diskUsage(engine.tables, request, (path, query) => this.route({ ...request, path, query }, call));
+      return yield* diskUsage(engine, request, (path, query) => this.route({ ...request, path, query }, call));
     }
     const refusal = requestRefusal(request);
     if (refusal !== undefined) return refusal;

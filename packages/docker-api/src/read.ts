@@ -13,6 +13,7 @@ import type { ApiAnswer, ApiRequest } from './http.js';
 import { queryFlag } from './json.js';
 import { historyShape } from './image/history.js';
 import { listImages } from './image/list.js';
+import { platformMismatch } from './image/platform.js';
 import { imageShape } from './image/shape.js';
 import { listNetworks } from './network/list.js';
 import { networkShape, overlayShape, type PeersOf } from './network/shape.js';
@@ -108,17 +109,18 @@ function readExec(tables: EngineTables, _request: ApiRequest, _context: ReadCont
   return exec === undefined ? failure(404, `No such exec instance: ${reference}`) : answer(200, execShape(exec));
 }
 
-function readImage(tables: EngineTables, _request: ApiRequest, _context: ReadContext, reference: string): ApiAnswer {
+function readImage(tables: EngineTables, request: ApiRequest, _context: ReadContext, reference: string): ApiAnswer {
   const image = findImage(tables, reference);
   const flaw = image === undefined ? referenceFlaw(reference) : undefined;
   if (flaw !== undefined) return failure(400, `no such image: ${reference}: ${flaw}`);
   return image === undefined ? failure(404, `no such image: ${reference}: No such image: ${fullReference(reference)}`)
-    : answer(200, imageShape(tables, image));
+    : platformMismatch(tables, request, reference) ?? answer(200, imageShape(tables, image));
 }
 
-function readHistory(tables: EngineTables, _request: ApiRequest, _context: ReadContext, reference: string): ApiAnswer {
+function readHistory(tables: EngineTables, request: ApiRequest, _context: ReadContext, reference: string): ApiAnswer {
   const image = findImage(tables, reference);
-  return image === undefined ? noImage(reference) : answer(200, historyShape(tables, image));
+  return image === undefined ? noImage(reference)
+    : platformMismatch(tables, request, reference) ?? answer(200, historyShape(tables, image));
 }
 
 function noImage(reference: string): ApiAnswer {

@@ -31,6 +31,8 @@ export type WaitKind = 'exit' | 'removed' | 'exec';
 export class EngineCore {
   /** Containers being stopped or killed by hand: their restart policy does not apply. */
   readonly stoppedByHand = new Set<string>();
+  /** Containers whose end is to give the event `stop` before the event `die`. */
+  readonly stopping = new Set<string>();
   /** Containers whose processes have written /etc/resolv.conf since they started. */
   readonly editedResolvConfs = new WeakSet<ContainerRow>();
   /** How many joins to an overlay are under way, so that its last leaver does not take it away under a newcomer. */

@@ -46,7 +46,7 @@ export { overlayIpam, overlayOptions } from './network/overlay.js';
 export { type BridgeSettings, bridgeSettings, knownBridgeOptions } from './network/bridge-settings.js';
 export { targetOf } from './publish/bindings.js';
 export { endpointsInOrder } from './network/connectivity.js';
-export { INGRESS_SANDBOX, gatewayName, sandboxId } from './network/gateway-bridge.js';
+export { INGRESS_SANDBOX, gatewayName, ingressSandboxMac, sandboxId } from './network/gateway-bridge.js';
 export { nextHostPorts } from './publish/host-port.js';
 export { readPort } from './publish/wanted.js';
 export type { ProxyRefusal, PublishedPort } from './publish/publish.js';

@@ -31,6 +31,8 @@ export interface EnginePort {
   readonly settings?: DaemonSettings | undefined;
   /** Whether nothing is to be had any more: `ports` that nobody chose, or addresses of a network (its name). */
   isUsedUp?(resource: string): boolean;
+  /** The host's ephemeral ports as the daemon read them when it started; absent: Linux's defaults. */
+  ephemeralPorts?(): { readonly first: number; readonly last: number; isReserved: (port: number) => boolean };
   /** Whether this lab has a bug of Docker; absent: none. */
   hasQuirk?(name: QuirkName): boolean;
   /** The monotonic clock. Events carry its moments; the tables hold them as the wall clock showed them. */

@@ -4,7 +4,7 @@
 import { DockerApi } from '@netreel/docker-api';
 import { type ContainerRow, type ContainerUsage, ENGINE_SOCKET, ENGINE_SOCKET_MODE, Engine, type EngineEvent,
   netnsName } from '@netreel/engine';
-import type { Kernel } from '@netreel/kernel';
+import { DEFAULT_TUNABLES, type Kernel, type Tunables } from '@netreel/kernel';
 import type { Gossip } from '@netreel/networkdb';
 import type { PluginMessage } from '@netreel/network-plugins';
 import type { Catalogue, ProcessTable } from '@netreel/process';
@@ -89,6 +89,8 @@ export class Dockerd {
   readonly plugins: Plugins;
   /** Whoever waits for an answer will get none. */
   onGone: (() => void) | undefined = undefined;
+  /** The host's sysctls when the daemon started, which is when it reads the ephemeral ports. */
+  tunables: Tunables = DEFAULT_TUNABLES;
   /** What an orderly end left to be started. */
   private stopped: readonly ContainerRow[] = [];
   /** Whether the engine looks through what an earlier life left behind. */
@@ -132,7 +134,7 @@ export class Dockerd {
       sandbox: new SandboxDriver(kernel, () => this.profile()),
       bridge,
       overlay,
-      balancer: new BalancerDriver(kernel, life, tables.gossip, { overlay, bridge, ingress }),
+      balancer: new BalancerDriver(kernel, life, tables.gossip, { overlay, bridge, ingress, profile: this.profile }),
       parent: new ParentDriver(kernel, () => this.profile()),
       process: this.processDriver,
       names: this.names,
@@ -163,6 +165,7 @@ export class Dockerd {
 
   /** Takes up what it finds on the disk of a machine that has power again. Returns what {@link goOn} starts. */
   find(): ReturnType<Engine['find']> {
+    this.tunables = DEFAULT_TUNABLES;
     this.firewall.boot();
     // What ran has left nothing in this kernel that could be taken away.
     this.finding = true;
@@ -198,6 +201,7 @@ export class Dockerd {
     const { stopped } = this;
     this.stopped = [];
     this.restarting = true;
+    this.tunables = this.ground.kernel.tables.netns.get(HOST_NETNS)!.tunables;
     this.firewall.restart();
     if (this.engine.port.settings?.liveRestore === true) {
       this.names.restore();

@@ -2,7 +2,8 @@
 // the other hosts.
 
 import type { EngineEvent, EnginePort } from '@netreel/engine';
-import { DEFAULT_TUNABLES, isTunable, parentRefusal, parseLinkSysctl, withTunable } from '@netreel/kernel';
+import { DEFAULT_TUNABLES, isReservedPort, isTunable, parentRefusal, parseLinkSysctl,
+  withTunable } from '@netreel/kernel';
 import { canRun } from '@netreel/process';
 import { isFixed } from '@netreel/sim';
 import type { Dockerd } from './dockerd.js';
@@ -36,6 +37,10 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     },
     usage: (container) => dockerd.usageOf(container),
     isUsedUp: (resource) => isUsedUp(tables.faults, name, resource),
+    ephemeralPorts: () => {
+      const [first, last] = dockerd.tunables['net.ipv4.ip_local_port_range'];
+      return { first, last, isReserved: (port) => isReservedPort(dockerd.tunables, port) };
+    },
     hostRoutes: () => tables.kernel.netns.get(HOST_NETNS)!.routes.filter((route) => route.prefix > 0)
       .map((route) => ({ address: route.destination, prefix: route.prefix })),
     refusesSysctl: (key, value) => isTunable(key) && withTunable(DEFAULT_TUNABLES, key, value) === undefined,

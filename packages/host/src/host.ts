@@ -279,7 +279,7 @@ export class HostNode implements Behaviour {
 
   /** The ports that its engine publishes next where nobody chooses. */
   nextPorts(address: string, protocol: string, count: number): readonly number[] {
-    return nextHostPorts(this.tables.engine, address, protocol, count);
+    return nextHostPorts(this.dockerd.engine, address, protocol, count);
   }
 
   /** Calls of the Docker API that are not answered yet. */

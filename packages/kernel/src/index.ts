@@ -17,7 +17,7 @@ export type { MacvlanMode } from './device/macvlan.js';
 export type { RouteSpec } from './control/routes.js';
 export type { Route6Spec } from './control/ipv6.js';
 export { isEffectiveSysctl } from './control/sysctl.js';
-export { DEFAULT_TUNABLES, formatTunable, isTunable, withTunable } from './tunables.js';
+export { DEFAULT_TUNABLES, type Tunables, formatTunable, isReservedPort, isTunable, withTunable } from './tunables.js';
 export { isRefused } from './refusal.js';
 export type { Refused } from './refusal.js';
 export { VETH_DELAY_NS, VethDevice } from './device/veth.js';

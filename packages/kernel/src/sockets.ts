@@ -32,6 +32,8 @@ export interface UdpNotice {
   /** Where the datagram was going. */
   readonly target: Address;
   readonly targetPort: number;
+  /** Of the ICMP message, when it arrived. */
+  readonly ttl: number;
   readonly sizeBytes: number;
   readonly error: Errno;
   /** The size that would have fitted, else 0. */

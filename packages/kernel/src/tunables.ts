@@ -2,8 +2,9 @@
 // (Documentation/networking/ip-sysctl.rst). A new namespace has the defaults, not the values of its host.
 
 /** The values of one namespace. */
-export type Tunables = { readonly [Key in TunableKey]: number } & { readonly [PORT_RANGE]: PortRange };
-/** The first and the last ephemeral port. */
+export type Tunables = { readonly [Key in TunableKey]: number }
+  & { readonly [PORT_RANGE]: PortRange; readonly [RESERVED_PORTS]?: readonly PortRange[] };
+/** The first and the last port. */
 export type PortRange = readonly [first: number, last: number];
 type TunableKey = keyof typeof INTEGERS;
 
@@ -13,6 +14,7 @@ const INT_MAX = 2_147_483_647;
 const SECONDS_MAX = Math.floor(INT_MAX / 250);
 const PORT_MAX = 65_535;
 const PORT_RANGE = 'net.ipv4.ip_local_port_range';
+const RESERVED_PORTS = 'net.ipv4.ip_local_reserved_ports';
 
 const INTEGERS = {
   'net.core.somaxconn': { initial: 4096, min: 0, max: INT_MAX },
@@ -36,6 +38,7 @@ const INTEGERS = {
 export const DEFAULT_TUNABLES = {
   ...Object.fromEntries(Object.entries(INTEGERS).map(([key, { initial }]) => [key, initial])),
   [PORT_RANGE]: [32_768, 60_999] as PortRange,
+  [RESERVED_PORTS]: [] as readonly PortRange[],
 } as Tunables;
 
 /** Whether `key`, as sysctl(8) writes it, is one of the tunables. */
@@ -45,11 +48,18 @@ export function isTunable(key: string): key is keyof Tunables {
 
 /** A value as /proc/sys shows it, without the newline. */
 export function formatTunable(tunables: Tunables, key: keyof Tunables): string {
+  if (key === RESERVED_PORTS) {
+    return (tunables[key] ?? []).map(([first, last]) => (first === last ? first : `${first}-${last}`)).join(',');
+  }
   return key === PORT_RANGE ? tunables[key].join('\t') : String(tunables[key]);
 }
 
 /** `tunables` after `text` was written to the file of `key`; undefined where Linux answers EINVAL. */
 export function withTunable(tunables: Tunables, key: keyof Tunables, text: string): Tunables | undefined {
+  if (key === RESERVED_PORTS) {
+    const ranges = parsePortList(text.trim());
+    return ranges && { ...tunables, [key]: ranges };
+  }
   // Linux reads as many numbers as it needs, and ignores the rest.
   const [first = NaN, second] = text.trim().split(/\s+/, 2).map(parseUnsigned);
   if (key === PORT_RANGE) {
@@ -58,6 +68,24 @@ export function withTunable(tunables: Tunables, key: keyof Tunables, text: strin
   }
   const { min, max } = INTEGERS[key];
   return first >= min && first <= max ? { ...tunables, [key]: first } : undefined;
+}
+
+/** Whether ip_local_reserved_ports keeps a port from being chosen automatically. */
+export function isReservedPort(tunables: Tunables, port: number): boolean {
+  return tunables[RESERVED_PORTS]?.some(([first, last]) => port >= first && port <= last) === true;
+}
+
+/** `8080,9000-9010`. Linux keeps a bitmap, so the ranges come out sorted and joined. */
+function parsePortList(text: string): PortRange[] | undefined {
+  const typed = text === '' ? [] : text.split(',').map((item) => item.split('-').map(parseUnsigned));
+  const ranges: [number, number][] = [];
+  for (const [first = NaN, last = first, extra] of typed.sort((a, b) => a[0]! - b[0]!)) {
+    if (!(first <= last && last <= PORT_MAX) || extra !== undefined) return undefined;
+    const before = ranges.at(-1);
+    if (before !== undefined && first <= before[1] + 1) before[1] = Math.max(before[1], last);
+    else ranges.push([first, last]);
+  }
+  return ranges;
 }
 
 /** strtoul(3) with base 0. */

@@ -52,7 +52,8 @@ export { type NetnsDirectory, netnsAt, netnsFileText } from './netns-files.js';
 export { linkMtuTowards, listedRoutes, routeTowards } from './interface/routes.js';
 export type { ListedRoute6 } from './interface/routes6.js';
 export { leadsTo6, listedRoutes6, routeTowards6 } from './interface/routes6.js';
-export { isRunning, linkFlags, linkNumber, lowerLink, lowerNumber, operState, queueLength } from './interface/state.js';
+export { busyboxLowerLink, isRunning, linkFlags, linkNumber, lowerLink, lowerNumber, operState,
+  queueLength } from './interface/state.js';
 export type { Catalogue } from './loader.js';
 export { DEFAULT_SEARCH_PATH, canRun, executableText, locate, programAt } from './loader.js';
 export { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS } from './machine.js';

@@ -48,6 +48,66 @@ describe('engine 29', () => {
   });
 });
 
+it.each([['28', [40_000, 40_001]], ['29', [40_003, 40_005]]] as const)(
+  'engine %s takes random ports from the sysctls that it read at its start', (engine, ports) => {
+    const { lab, docker } = hostOf(engine);
+    const publish = (name: string): number => {
+      docker(`run -d --name ${name} -p 127.0.0.1::80 nginx`);
+      return Number(docker(`port ${name} 80`).split(':')[1]);
+    };
+    lab.shell('host1', 'sysctl -w net.ipv4.ip_local_port_range="40000 40100"');
+    lab.shell('host1', 'sysctl -w net.ipv4.ip_local_reserved_ports=40004,40002,40000-40001');
+    expect(lab.shell('host1', 'sysctl -n net.ipv4.ip_local_reserved_ports').stdout).toBe('40000-40002,40004\n');
+    expect(publish('early')).toBe(32_768);
+    lab.shell('host1', 'systemctl restart docker');
+    expect([publish('first'), publish('second')]).toEqual(ports);
+  });
+
+describe('the API from 1.48 on', () => {
+  const { lab, docker } = hostOf('29');
+  const ask = (line: string): string =>
+    lab.shell('host1', `curl -sg --unix-socket /var/run/docker.sock ${line}`).stdout;
+  const platform = (architecture: string): string => encodeURIComponent(JSON.stringify({ os: 'linux', architecture }));
+
+  it('counts the addresses of an overlay', () => {
+    docker('swarm init');
+    docker('network create -d overlay --subnet 10.9.0.0/24 --ip-range 10.9.0.0/28 ov');
+    docker('service create --name web --replicas 2 --network ov nginx');
+    // Both ends, the gateway, the virtual address, two tasks and the host.
+    expect(ask('http://d/networks/ov')).toContain('{"10.9.0.0/24":{"IPsInUse":7,"DynamicIPsAvailable":10}}');
+    expect(ask('http://d/v1.51/networks/ov')).not.toContain('Status');
+  });
+
+  it('checks the platform of an image', () => {
+    const mismatch = 'its platform (linux/amd64) does not match the specified platform (linux/arm64)';
+    for (const route of ['json', 'history', 'get']) {
+      expect(ask(`http://d/images/redis/${route}?platform=${platform('arm64')}`)).toContain(mismatch);
+    }
+    expect(ask(`-X DELETE http://d/images/redis?platforms=${platform('arm64')}`)).toContain(mismatch);
+    expect(ask(`http://d/images/redis/json?platform=${platform('amd64')}`)).toContain('"Architecture":"amd64"');
+    expect(ask(`http://d/v1.48/images/redis/json?platform=${platform('arm64')}`)).toContain('"Architecture":"amd64"');
+    expect(ask('http://d/images/redis/json?platform=linux')).toContain('failed to parse platform');
+  });
+
+  it('counts the containers of an image, and drops the old fields of events', () => {
+    docker('create redis');
+    const filter = encodeURIComponent('{"reference":["redis:latest"]}');
+    expect(['1.50', '1.51'].map((api) => JSON.parse(ask(`http://d/v${api}/images/json?filters=${filter}`)) as unknown))
+      .toMatchObject([[{ Containers: -1 }], [{ Containers: 1 }]]);
+    expect(['1.51', '1.52'].map((api) => ask(`-m 1 http://d/v${api}/events?since=1`).includes('"from":"redis"')))
+      .toEqual([true, false]);
+  });
+
+  it.each([['1.53', false], ['1.54', true]])('connect of API %s uses the MAC: %s', (api, isUsed) => {
+    const [name, mac] = [`box${api}`, '02:00:00:00:00:07'];
+    docker(`network create ${name}`);
+    docker(`run -d --name ${name} busybox sleep 1d`);
+    const body = JSON.stringify({ Container: name, EndpointConfig: { MacAddress: mac } });
+    ask(`-H 'Content-Type: application/json' -d '${body}' http://d/v${api}/networks/${name}/connect`);
+    expect(docker(`exec ${name} cat /sys/class/net/eth1/address`) === mac).toBe(isUsed);
+  });
+});
+
 it('default-network-opts hold where a network does not set the option', () => {
   const { docker } = hostOf('28', { networkOptions: { bridge: { 'com.docker.network.driver.mtu': '1400' } } });
   docker('network create plain');

@@ -20,6 +20,8 @@ export const ELSEWHERE_ACTIONS: readonly Route<Actor>[] = [
   { method: 'POST', path: '/grpc', answer: () => said(500, 'no upgrade proto in request') },
   { method: 'GET', path: '/distribution/{name}/json', answer: distribution },
   { method: 'GET', path: '/images/search', answer: search },
+  { method: 'GET', path: '/images/{name}/attestations',
+    answer: () => said(501, 'the legacy image store does not support attestations') },
   { method: 'GET', path: '/plugins', answer: (_engine, { query }) => {
     const filters = Filters.parse(query['filters']);
     return typeof filters === 'string' ? said(500, filters) : same(answer(200, []));

@@ -12,7 +12,7 @@ import type { ApiAnswer, ApiRequest } from '../http.js';
 import { queryFlag } from '../json.js';
 import { pruned } from '../notice/pruned.js';
 import type { Route } from '../route.js';
-import { platformOf } from './platform.js';
+import { jsonPlatformOf, platformMismatch, platformOf } from './platform.js';
 import { Progress } from './progress.js';
 
 /** Routes of /images, /commit, and the build cache, which is the images themselves. */
@@ -25,7 +25,7 @@ export const IMAGE_ACTIONS: readonly Route<Actor>[] = [
     return answer(200, { CachesDeleted: null, SpaceReclaimed: 0 });
   } },
   { method: 'GET', path: '/images/get', answer: saveAll },
-  { method: 'GET', path: '/images/{name}/get', answer: (engine, _request, name) => save(engine, [name]) },
+  { method: 'GET', path: '/images/{name}/get', answer: (engine, request, name) => save(engine, request, [name]) },
   { method: 'POST', path: '/images/{name}/tag', answer: tag },
   { method: 'POST', path: '/images/{name}/push', answer: function* () {
     return failure(500, 'pushing is not possible: no registry here takes images');
@@ -71,6 +71,9 @@ function storedImagesIn(body: unknown): readonly StoredImage[] | undefined {
 }
 
 function* load(engine: Engine, request: ApiRequest, _name: string, call: ApiCall): Operation<ApiAnswer> {
+  const platform = jsonPlatformOf(request);
+  if (typeof platform !== 'string') return platform;
+  if (!['', 'linux/amd64'].includes(platform)) return failure(501, `loading for ${platform} is not simulated`);
   // Only a socket of the lab gives an upload a body: the images that it has put into the image store.
   const stored = storedImagesIn(request.body);
   const loaded = yield* stored !== undefined ? engine.images.loadStored(stored)
@@ -104,10 +107,12 @@ function* prune(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
 /** `names` may stand in a query several times, or once with commas. */
 function* saveAll(engine: Engine, request: ApiRequest): Operation<ApiAnswer> {
   const names = request.repeated?.['names'] ?? (request.query['names'] ?? '').split(',');
-  return yield* save(engine, names.filter((name) => name !== ''));
+  return yield* save(engine, request, names.filter((name) => name !== ''));
 }
 
-function* save(engine: Engine, names: readonly string[]): Operation<ApiAnswer> {
+function* save(engine: Engine, request: ApiRequest, names: readonly string[]): Operation<ApiAnswer> {
+  const mismatch = names.map((name) => platformMismatch(engine.tables, request, name)).find(Boolean);
+  if (mismatch !== undefined) return mismatch;
   const archive = engine.images.save(names);
   if (isRefusal(archive)) return refused(archive);
   for (const name of names) tellImage(engine, name, 'save');
@@ -129,6 +134,8 @@ function* tag(engine: Engine, request: ApiRequest, reference: string): Operation
 }
 
 function* remove(engine: Engine, request: ApiRequest, reference: string): Operation<ApiAnswer> {
+  const mismatch = platformMismatch(engine.tables, request, reference, 'platforms');
+  if (mismatch !== undefined) return mismatch;
   const removed = yield* engine.images.remove(reference, queryFlag(request.query, 'force'),
     !queryFlag(request.query, 'noprune'));
   return isRefusal(removed) ? refused(removed) : answer(200, removed);

@@ -52,9 +52,17 @@ export function listImages(tables: EngineTables, request: ApiRequest, now: SimTi
   const ordered = [...rows].sort((one, other) => secondsOf(other.created) - secondsOf(one.created));
   const effort = new Steps(REQUEST_STEPS_MAX);
   const listed = ordered.map((image) => imageRow(tables, image, patterns, effort)).filter((row) => row !== undefined);
-  if (!queryFlag(request.query, 'shared-size')) return answer(200, listed.map(({ row }) => row));
-  const { sharedBytes } = layerUsage(tables, listed.map(({ row }) => tables.images.get(row['Id'] as string)!));
-  return answer(200, listed.map(({ row }, place) => ({ ...row, SharedSize: sharedBytes[place]! })));
+  return answer(200, withUsage(tables, listed.map(({ row }) => row), request));
+}
+
+/** Fills in the shared sizes and the numbers of containers, as far as the request asks for them. */
+function withUsage(tables: EngineTables, rows: readonly JsonObject[], { query }: ApiRequest): JsonObject[] {
+  const shared = !queryFlag(query, 'shared-size') ? undefined
+    : layerUsage(tables, rows.map((row) => tables.images.get(row['Id'] as string)!), [...tables.images.values()])
+      .sharedBytes;
+  const users = queryFlag(query, 'container-count') ? [...tables.containers.values()] : undefined;
+  return rows.map((row, place) => ({ ...row, SharedSize: shared?.[place] ?? -1,
+    Containers: users?.filter(({ spec }) => spec.imageId === row['Id']).length ?? -1 }));
 }
 
 /** Newest first is by the time of making; of one time those that came later. */

@@ -1,7 +1,10 @@
 // The `platform` parameter of builds, pulls and container creation: OS[/ARCHITECTURE[/VARIANT]], or an architecture.
+// From API 1.48 on, other routes of images take one as JSON.
 
+import { type EngineTables, architectureOf, findImage } from '@netreel/engine';
 import { failure } from '../answer.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
+import { asObject, textOf } from '../json.js';
 
 /** A platform in Go's names. Both parts are empty if the request names none. */
 export interface Platform {
@@ -24,4 +27,30 @@ export function platformOf({ query: { platform = '' } }: ApiRequest): Platform |
   if (SYSTEMS.includes(first)) return { os: first, architecture: 'amd64' };
   return ARCHITECTURES.includes(first) ? { os: 'linux', architecture: first }
     : invalid('unknown operating system or architecture');
+}
+
+/** `linux/amd64` for the JSON in a parameter; empty if there is none. An engine's image has one platform. */
+export function jsonPlatformOf({ query, repeated }: ApiRequest, parameter = 'platform'): string | ApiAnswer {
+  const [text = '', other] = repeated?.[parameter] ?? [query[parameter]];
+  if (other !== undefined) return failure(400, 'multiple platforms are not supported');
+  if (text === '') return '';
+  try {
+    const platform = asObject(JSON.parse(text));
+    const [os, architecture] = [textOf(platform, 'os'), textOf(platform, 'architecture')];
+    return os === '' || architecture === '' ? failure(400, 'both OS and Architecture must be provided')
+      : `${os}/${SYNONYMS.get(architecture) ?? architecture}`;
+  } catch {
+    return failure(400, 'failed to parse platform: it is no JSON document');
+  }
+}
+
+/** Docker's answer if the request names another platform than that of the image. */
+export function platformMismatch(tables: EngineTables, request: ApiRequest, reference: string,
+  parameter?: string): ApiAnswer | undefined {
+  const wanted = jsonPlatformOf(request, parameter);
+  if (typeof wanted !== 'string') return wanted;
+  const image = findImage(tables, reference);
+  const actual = `linux/${architectureOf(image)}`;
+  return wanted === '' || image === undefined || wanted === actual ? undefined : failure(404, 'image with reference '
+    + `${reference} was found but its platform (${actual}) does not match the specified platform (${wanted})`);
 }

@@ -5,7 +5,7 @@ import { isRefusal, type Engine, type Refusal } from '@netreel/engine';
 import { NO_CONTENT, answer, failure, refused } from '../answer.js';
 import { Filters, readFilters } from '../filters.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
-import { asObject, flagOf, textOf } from '../json.js';
+import { type JsonObject, asObject, flagOf, queryFlag, textOf } from '../json.js';
 import { untilOf } from '../until.js';
 import { boolOf } from '../bool.js';
 import { pruned } from '../notice/pruned.js';
@@ -50,10 +50,18 @@ function* inspect(engine: Engine, request: ApiRequest, reference: string): Opera
   if (scope !== '' && scope !== ('ipam' in network ? network.scope : 'swarm')) {
     return failure(404, `network ${reference} not found`);
   }
-  if (!('ipam' in network)) return answer(200, overlayShape(network));
+  const isCounted = queryFlag(request.query, 'status') && (!('ipam' in network) || network.scope === 'swarm');
+  const status = isCounted ? yield* swarmStatus(engine, network.id) : {};
+  if (!('ipam' in network)) return answer(200, { ...overlayShape(network), ...status });
   const services = verbose ? servicesShape(network.id, engine.port.overlayTasks(network.id)) : {};
   return answer(200, { ...networkShape(engine.tables, network, peersOf(engine)),
-    ...(Object.keys(services).length === 0 ? {} : { Services: services }) });
+    ...(Object.keys(services).length === 0 ? {} : { Services: services }), ...status });
+}
+
+/** `Status` of a swarm's network. Only managers tell it, and only while they have a leader. */
+function* swarmStatus({ port: { swarm } }: Engine, network: string): Operation<JsonObject> {
+  const counts = swarm.membership().role === 'worker' ? undefined : yield* swarm.ask('CountAddresses', { network });
+  return counts?.ok === true ? { Status: { IPAM: { Subnets: counts.value } } } : {};
 }
 
 function peersOf(engine: Engine): PeersOf {

@@ -44,7 +44,7 @@ function sentEmpty(settings: JsonObject): Pick<EndpointConfig, 'sentEmpty'> {
   return empty.length === 0 ? {} : { sentEmpty: empty };
 }
 
-/** Before API 1.44 an endpoint shows the MAC that it was sent until it is joined, and does not use it. */
+/** Under older APIs an endpoint shows the MAC that it was sent until it is joined, and does not use it. */
 export function withUnusedMac({ MacAddress: mac = null, ...settings }: JsonObject): JsonObject {
   return { ...settings, UnusedMacAddress: mac };
 }

@@ -7,6 +7,7 @@ import { NOTHING_MORE, failure } from '../answer.js';
 import { DOCUMENTS_HEAD, type ApiCall } from '../call.js';
 import { Filters } from '../filters.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
+import { queryFlag } from '../json.js';
 import type { Route } from '../route.js';
 import { isWanted } from './filter.js';
 import { clientLagNs, isFlaw, readMoment } from './moment.js';
@@ -20,6 +21,7 @@ export const NOTICE_ACTIONS: readonly Route<Actor>[] = [
 interface Wish {
   readonly span: NoticeSpan;
   readonly wanted: (row: NoticeRow) => boolean;
+  readonly lineOf: (row: NoticeRow) => string;
 }
 
 /** Tells what is remembered, then what comes, as it comes. Without an end it goes on until the client goes away. */
@@ -27,7 +29,7 @@ function* watch(engine: Engine, request: ApiRequest, _reference: string, call: A
   const wish = readWish(request, engine.wallTime());
   if ('status' in wish) return wish;
   call.begin(DOCUMENTS_HEAD);
-  yield* engine.tellNotices(wish.span, (row) => { if (wish.wanted(row)) call.write('stdout', noticeLine(row)); });
+  yield* engine.tellNotices(wish.span, (row) => { if (wish.wanted(row)) call.write('stdout', wish.lineOf(row)); });
   return NOTHING_MORE;
 }
 
@@ -36,11 +38,8 @@ export function readNotices(tables: EngineTables, request: ApiRequest, now: SimT
   const wish = readWish(request, now);
   if ('status' in wish) return wish;
   const until = wish.span.until > now ? now : wish.span.until;
-  return told(pastNotices(tables.notices, { ...wish.span, until }).filter(wish.wanted));
-}
-
-function told(rows: readonly NoticeRow[]): ApiAnswer {
-  return { status: 200, body: null, output: rows.map((row) => ({ stream: 'stdout', text: noticeLine(row) })) };
+  const rows = pastNotices(tables.notices, { ...wish.span, until }).filter(wish.wanted);
+  return { status: 200, body: null, output: rows.map((row) => ({ stream: 'stdout', text: wish.lineOf(row) })) };
 }
 
 /** What a request asks for; Docker's refusal when it cannot be read. */
@@ -58,5 +57,6 @@ export function readWish(request: ApiRequest, now: SimTime): Wish | ApiAnswer {
   if (typeof filters === 'string') return failure(500, filters);
   // With an end alone, all that is remembered is told first.
   const from = since ?? (until === undefined ? undefined : 0);
-  return { span: { since: from, until: until ?? NEVER }, wanted: (row) => isWanted(filters, row) };
+  return { span: { since: from, until: until ?? NEVER }, wanted: (row) => isWanted(filters, row),
+    lineOf: (row) => noticeLine(row, !queryFlag(query, 'plain')) };
 }

@@ -45,6 +45,7 @@ POST /exec/{id}/start                 done
 POST /exec/{id}/resize                done
 GET /exec/{id}/json                   done
 GET /images/json                      done
+GET /images/{name}/attestations       refused  from 1.55 on, as by an engine without containerd's image store
 GET /images/{name}/json               done
 GET /images/{name}/history            done
 GET /images/{name}/get                done     the layers as an archive

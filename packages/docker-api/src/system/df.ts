@@ -1,6 +1,6 @@
 // GET /system/df: what images, containers, volumes and the build cache take up, as their own lists tell.
 
-import { layerUsage, volumeSize, type EngineTables } from '@netreel/engine';
+import { layerUsage, volumeSize, type Engine, type EngineTables } from '@netreel/engine';
 import type { Json, Operation } from '@netreel/sim';
 import { answer, failure } from '../answer.js';
 import type { ApiAnswer, ApiRequest } from '../http.js';
@@ -12,7 +12,7 @@ export type AskRoute = (path: string, query: { readonly [name: string]: string }
 const TYPES = ['container', 'image', 'volume', 'build-cache'];
 
 /** The answer, from those of other routes; of some types alone where a client names them. */
-export function* diskUsage(tables: EngineTables, { query, repeated }: ApiRequest,
+export function* diskUsage({ tables, port }: Engine, { query, repeated }: ApiRequest,
   ask: AskRoute): Operation<ApiAnswer> {
   const types = repeated?.['type'] ?? (query['type'] === undefined ? TYPES : [query['type']]);
   const odd = types.find((type) => !TYPES.includes(type));
@@ -23,7 +23,8 @@ export function* diskUsage(tables: EngineTables, { query, repeated }: ApiRequest
   const used = (image: Json): number => containers.filter((each) =>
     textOf(asObject(each), 'ImageID') === textOf(asObject(image), 'Id')).length;
   const { sizeBytes, sharedBytes } = layerUsage(tables, images.map((image) =>
-    tables.images.get(textOf(asObject(image), 'Id'))!));
+    tables.images.get(textOf(asObject(image), 'Id'))!),
+  port.profile().has('parents-share-layers') ? [...tables.images.values()] : undefined);
   const rows = images.map((image, place) =>
     ({ ...asObject(image), Containers: used(image), SharedSize: sharedBytes[place]! }));
   const only = (type: string, list: readonly Json[] | null): Json => (types.includes(type) ? list : null);

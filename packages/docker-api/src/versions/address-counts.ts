@@ -8,7 +8,7 @@ interface Block {
   holds(address: Address): boolean;
 }
 
-/** A manager counts the addresses of an overlay over all hosts, which this document does not show. */
+/** Counts for a network of one host. Those of a swarm are counted by its leader, over all hosts. */
 export function withAddressCounts(network: JsonObject): JsonObject {
   const configs = asObject(network['IPAM'])['Config'];
   if (network['Scope'] !== 'local' || !Array.isArray(configs)) return network;

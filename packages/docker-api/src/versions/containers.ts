@@ -49,9 +49,10 @@ function refuseNetworks(request: ApiRequest): ReturnType<Asking> {
     : failure(400, `Container cannot be connected to network endpoints: ${networks.sort().join(', ')}`);
 }
 
-const withUnusedMacs = withBody(inside(['NetworkingConfig', 'EndpointsConfig'], (endpoints) =>
-  Object.fromEntries(Object.keys(endpoints).map((network) => [network,
-    within(endpoints, network, withUnusedMac)[network]]))));
+/** A request with each of its endpoints changed. */
+const withEndpoints = (change: (endpoint: JsonObject) => JsonObject): Asking =>
+  withBody(inside(['NetworkingConfig', 'EndpointsConfig'], (endpoints) =>
+    Object.fromEntries(Object.keys(endpoints).map((name) => [name, within(endpoints, name, change)[name]]))));
 
 /** A check says how often it runs at the start; 0 stands for the engine's own interval. */
 const withStartInterval = withBody(inside(['Healthcheck'], (check) => ({ StartInterval: 0, ...check })));
@@ -112,10 +113,12 @@ export const CONTAINER_CHANGES: readonly Change[] = [
   { since: '1.44', routes: CREATE, asked: { before: withBody(inside(['Healthcheck'], lacking('StartInterval'))),
     from: withStartInterval } },
   { since: '1.44', routes: CREATE, asked: { before: refuseNetworks } },
-  { since: '1.44', routes: CREATE, asked: { before: withUnusedMacs }, told: { from: (answer, request) => {
+  { since: '1.44', routes: CREATE, asked: { before: withEndpoints(withUnusedMac) }, told: { from: (answer, request) => {
     const body = asObject(answer.body);
     const warnings = Array.isArray(body['Warnings']) ? body['Warnings'] as readonly Json[] : [];
     return textOf(asObject(request.body), 'MacAddress') === '' ? answer
       : { ...answer, body: { ...body, Warnings: [...warnings, MAC_WARNING] } };
   } } },
+  // An engine with MACs of endpoints drops those of older clients.
+  { since: '1.44', routes: CREATE, by: 'engine', asked: { from: withEndpoints(lacking('UnusedMacAddress')) } },
 ];

@@ -12,6 +12,10 @@ export const withoutQuery = (...names: readonly string[]): Asking => (request) =
     repeated: omit(repeated, names) as typeof repeated };
 };
 
+/** Tells a route by a parameter of Netreel's own whether the client's version has a feature. */
+export const flagged = (name: string): { readonly before: Asking; readonly from: Asking } =>
+  ({ before: withoutQuery(name), from: (request) => ({ ...request, query: { ...request.query, [name]: '1' } }) });
+
 /** A request with another body. */
 export const withBody = (change: (body: JsonObject) => JsonObject): Asking => (request) =>
   (isObject(request.body) ? { ...request, body: change(asObject(request.body)) as Json } : request);

@@ -6,7 +6,7 @@ import { Filters } from '../filters.js';
 import type { ApiRequest } from '../http.js';
 import type { JsonObject } from '../json.js';
 import type { Asking, Change } from './change.js';
-import { eachOf, inside, lacking, omit, tell, tellEach, within, withoutQuery } from './edit.js';
+import { eachOf, flagged, inside, lacking, omit, tell, tellEach, within, withoutQuery } from './edit.js';
 
 const LIST = ['GET /images/json'];
 const INSPECT = ['GET /images/{name}/json'];
@@ -48,6 +48,13 @@ export const IMAGE_CHANGES: readonly Change[] = [
   { since: '1.44', routes: ['GET /system/df'], told: { from: tell((body) =>
     ({ ...body, Images: eachOf(body['Images'], lacking('VirtualSize')) })) } },
   { since: '1.45', routes: INSPECT, told: { from: tell(lacking('Container', 'ContainerConfig')) } },
+  { since: '1.48', routes: ['GET /images/{name}/history', 'GET /images/{name}/get', 'GET /images/get',
+    'POST /images/load'], asked: { before: withoutQuery('platform') } },
+  { since: '1.49', routes: INSPECT, asked: { before: withoutQuery('platform') } },
+  { since: '1.50', routes: ['DELETE /images/{name}'], asked: { before: withoutQuery('platforms') } },
+  { since: '1.51', routes: LIST, asked: flagged('container-count') },
+  { since: '1.55', routes: ['GET /images/{name}/attestations'],
+    asked: { before: () => failure(404, 'page not found') } },
   { since: '1.50', routes: INSPECT, told: { from: tell(inside(['Config'], lacking('Hostname', 'Domainname',
     'AttachStdin', 'AttachStdout', 'AttachStderr', 'Tty', 'OpenStdin', 'StdinOnce', 'Image'))) } },
   { since: '1.52', routes: INSPECT, told: { from: tell((body) => within(

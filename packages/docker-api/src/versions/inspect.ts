@@ -38,7 +38,9 @@ function aliasesOf(endpoint: JsonObject, body: JsonObject): readonly string[] {
   return (textsOf(endpoint, 'Aliases') ?? []).filter((alias) => !added.includes(alias));
 }
 
-const withPriority = endpoints((endpoint) => ({ ...endpoint, GwPriority: endpoint['GwPriority'] ?? 0 }));
+/** With the priority, what was asked for has moved before what the engine gave. */
+const withPriority = endpoints(({ IPAMConfig, Links, Aliases, MacAddress, DriverOpts, GwPriority = 0, ...given }) =>
+  ({ IPAMConfig, Links, Aliases, MacAddress, DriverOpts, GwPriority, ...given }));
 const withoutPriority = endpoints((endpoint) => omit(endpoint, ['GwPriority']));
 
 const withRestartPolicy = inside(['HostConfig', 'RestartPolicy'], (policy) =>
@@ -57,6 +59,10 @@ function withoutOldSandbox(body: JsonObject): JsonObject {
   return asObject(body['State'])['Running'] === true ? body
     : within(body, 'NetworkSettings', (settings) => ({ ...settings, SandboxID: '', SandboxKey: '' }));
 }
+
+/** The MAC that was asked for on the default bridge stands at the top before the first start too. */
+const withDefaultMac = inside(['NetworkSettings'], (settings) =>
+  ({ ...settings, MacAddress: textOf(asObject(asObject(settings['Networks'])['bridge']), 'MacAddress') }));
 
 /** The default bridge's endpoint stood at the top of NetworkSettings too. */
 function withoutDefaultNetwork(body: JsonObject): JsonObject {
@@ -81,6 +87,7 @@ export const INSPECT_CHANGES: readonly Change[] = [
     })) } },
   { since: '1.44', routes: INSPECT, by: 'engine', told: { from: tell(withRestartPolicy) } },
   { since: '1.44', routes: INSPECT, by: 'engine', told: { from: tell(withoutOldSandbox) } },
+  { since: '1.44', routes: INSPECT, by: 'engine', told: { from: tell(withDefaultMac) } },
   { since: '1.44', routes: INSPECT, by: 'engine', told: { from: tell(masking('/sys/devices/virtual/powercap')) } },
   { since: '1.48', routes: INSPECT, by: 'engine', told: { from: tell(masking('/proc/interrupts', '/proc/kcore')) } },
   { since: '1.52', routes: INSPECT, told: { from: tell(withoutDefaultNetwork) } },

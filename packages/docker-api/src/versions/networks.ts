@@ -1,10 +1,12 @@
 // How versions differ in networks.
 
-import type { JsonObject } from '../json.js';
+import { INGRESS_SANDBOX, ingressSandboxMac } from '@netreel/engine';
+import { formatMac } from '@netreel/wire';
+import { type JsonObject, textOf } from '../json.js';
 import { withUnusedMac } from '../network/request.js';
 import { withAddressCounts } from './address-counts.js';
 import type { Change } from './change.js';
-import { inside, tell, tellEach, withBody } from './edit.js';
+import { flagged, inside, tell, tellEach, withBody } from './edit.js';
 
 /** Of an overlay a manager never told them. */
 function withoutContainers(network: JsonObject): JsonObject {
@@ -22,17 +24,23 @@ const withoutEmptyPools = inside(['IPAM'], (ipam) =>
   (Array.isArray(ipam['Config']) && ipam['Config'].length === 0 && ipam['Driver'] !== ''
     ? { ...ipam, Config: null } : ipam));
 
+/** The tables do not hold the MAC of the routing mesh's sandbox, which no longer follows from its address. */
+const withRandomMac = (network: JsonObject): JsonObject => inside(['Containers', INGRESS_SANDBOX], (endpoint) =>
+  (textOf(network, 'Driver') !== 'bridge' ? endpoint
+    : { ...endpoint, MacAddress: formatMac(ingressSandboxMac(textOf(network, 'Id'))) }))(network);
+
 export const NETWORK_CHANGES: readonly Change[] = [
   { since: '1.44', routes: ['GET /networks'], by: 'engine', told: { from: tellEach(withoutEmptyPools) } },
   { since: '1.44', routes: ['GET /networks/{id}'], by: 'engine', told: { from: tell(withoutEmptyPools) } },
-  { since: '1.52', routes: ['GET /networks/{id}'], told: { from: tell(withAddressCounts) } },
+  { since: '1.52', routes: ['GET /networks/{id}'], asked: flagged('status'), told: { from: tell(withAddressCounts) } },
   // Who is on a network is told of that network alone.
   { since: '1.28', routes: ['GET /networks'], told: { from: tellEach(withoutContainers) } },
-  { since: '1.44', routes: ['POST /networks/{id}/connect'],
+  { since: '1.54', routes: ['POST /networks/{id}/connect'],
     asked: { before: withBody(inside(['EndpointConfig'], withUnusedMac)) } },
   // Clients no longer ask for it; a name is taken once it is taken.
   { since: '1.44', routes: ['POST /networks/create'], by: 'either',
     asked: { from: withBody((body) => ({ ...body, CheckDuplicate: true })) } },
   { since: '1.48', routes: ['GET /networks'], by: 'engine', told: { from: tellEach(withIpv4) } },
   { since: '1.48', routes: ['GET /networks/{id}'], by: 'engine', told: { from: tell(withIpv4) } },
+  { since: '1.48', routes: ['GET /networks/{id}'], by: 'engine', told: { from: tell(withRandomMac) } },
 ];

@@ -6,7 +6,7 @@ import type { ApiRequest } from '../http.js';
 import { asObject, textOf, textsOf, type JsonObject } from '../json.js';
 import type { Change, Telling } from './change.js';
 import { withSummaries } from './disk-usage.js';
-import { inside, lacking, omit, tell, within, withoutQuery } from './edit.js';
+import { flagged, inside, lacking, omit, tell, within, withoutQuery } from './edit.js';
 
 const INFO = ['GET /info'];
 const DISK_USAGE = ['GET /system/df'];
@@ -73,5 +73,6 @@ export const SYSTEM_CHANGES: readonly Change[] = [
   { since: '1.52', routes: INFO, told: { from: tell(lacking('KernelMemoryTCP')) } },
   { since: '1.44', routes: DISK_USAGE, by: 'engine',
     told: { from: tell((body) => ({ ...body, BuildCache: body['BuildCache'] ?? [] })) } },
+  { since: '1.52', routes: ['GET /events'], asked: flagged('plain') },
   { since: '1.52', routes: DISK_USAGE, told: { from: withSummaries } },
 ];

@@ -81,7 +81,7 @@ export function createContainer(core: EngineCore, request: ContainerRequest): Cr
     createdAt: core.port.now() });
   if (isReal) placeRealPrograms(core, id);
   if (spec.workingDir !== '') makeWorkingFolder(core, id, spec.workingDir);
-  for (const [network, config] of attachmentsOf(request)) {
+  for (const [network, config] of attachmentsOf(core, request)) {
     // A network that was given by its id is listed by its name.
     const found = isTask ? undefined : findNetwork(core.tables, network);
     const isById = found !== undefined && !isRefusal(found) && found.name !== network;
@@ -269,7 +269,7 @@ function checkLinks(core: EngineCore, request: ContainerRequest): Refusal | unde
 }
 
 /** The networks the container is to be on: that of its mode first, with what was asked for there. */
-function attachmentsOf(request: ContainerRequest): readonly (readonly [string, EndpointConfig])[] {
+function attachmentsOf(core: EngineCore, request: ContainerRequest): readonly (readonly [string, EndpointConfig])[] {
   const network = networkOfMode(request.host.networkMode);
   if (network === undefined || request.networkDisabled === true) return [];
   // A task is on the networks that its service asks for, and on no others.
@@ -280,6 +280,7 @@ function attachmentsOf(request: ContainerRequest): readonly (readonly [string, E
   const more = request.networks.size === 1 ? [] : [...request.networks]
     .filter(([name]) => name !== network && name !== 'default');
   const mine = request.macAddress === '' || asked.macAddress !== '' ? asked
-    : { ...asked, macAddress: request.macAddress };
+    : { ...asked, macAddress: request.macAddress, ...(core.port.profile().has('mac-per-endpoint')
+      ? { sentAddresses: { ...asked.sentAddresses, MacAddress: request.macAddress } } : {}) };
   return [[network, mine], ...more];
 }

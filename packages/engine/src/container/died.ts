@@ -3,6 +3,8 @@
 import { MILLISECOND, MINUTE, SECOND, startOperation } from '@netreel/sim';
 import type { EngineCore } from '../core.js';
 import { endChecks } from '../health/monitor.js';
+import { containerNotice } from '../notice/derive.js';
+import { postNotice } from '../notice/post.js';
 import { isRunning, type ContainerRow } from '../tables.js';
 import { removeContainerNow } from './remove.js';
 import { startLocked, takeDown } from './start.js';
@@ -24,6 +26,7 @@ export function mainProcessEnded(core: EngineCore, row: ContainerRow, exitCode: 
   const restarting = shouldRestart(core, row, exitCode);
   const leavesFirst = core.port.profile().has('die-after-disconnect');
   if (leavesFirst) takeDown(core, row);
+  if (core.stopping.delete(row.id)) postNotice(core, containerNotice(row, 'stop'));
   core.emit({ type: 'ContainerDied', id: row.id, exitCode, error: '', diedAt, restarting });
   if (!leavesFirst) takeDown(core, row);
   core.stoppedByHand.delete(row.id);

@@ -8,6 +8,7 @@ import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import { endpointsOf, isRunning, type ContainerRow } from '../tables.js';
 import { leaveAll, settleStarted } from '../network/connectivity.js';
 import { joinNetwork } from '../network/join.js';
+import { findNetwork } from '../network/lookup.js';
 import { spansHosts } from '../network/plugin.js';
 import { networkNotice } from '../notice/derive.js';
 import { postNotice } from '../notice/post.js';
@@ -17,7 +18,7 @@ import { commandLine, startFlaw, type StartFlaw } from './environment.js';
 import { rewriteLinks, writeFirstFiles } from './files.js';
 import { linkLines, linksOf, missingLink } from './link.js';
 import { findContainer, shortId } from './lookup.js';
-import { isContainerMode, isHostMode, namespaceFellows, sharedTarget } from './mode.js';
+import { isContainerMode, isHostMode, namespaceFellows, networkOfMode, sharedTarget } from './mode.js';
 import { sysctlFlaw } from './sysctl.js';
 import { placeMounts } from '../mount/place.js';
 import { removeContainerNow } from './remove.js';
@@ -131,8 +132,9 @@ function prefixed(core: EngineCore, part: string, refusal: Refusal): Refusal {
 function* joinAll(core: EngineCore, row: ContainerRow): Operation<Refusal | undefined> {
   // The default bridge comes first, as it alone knows links; then the others as they were connected.
   const names = [...row.attachments.keys()];
+  const first = names.length > 1 && isModeMissing(core, row) ? row.spec.host.networkMode : 'bridge';
   const inOrder = names.length < 2 ? names
-    : [...names.filter((one) => one === 'bridge'), ...names.filter((one) => one !== 'bridge')];
+    : [...names.filter((one) => one === first), ...names.filter((one) => one !== first)];
   for (const name of inOrder) {
     const config = row.attachments.get(name)!;
     const network = yield* joinNetwork(core, row, config.networkId === '' ? name : config.networkId, config, () =>
@@ -142,6 +144,12 @@ function* joinAll(core: EngineCore, row: ContainerRow): Operation<Refusal | unde
     if (network.name !== name) core.emit({ type: 'EndpointForgotten', container: row.id, network: name });
   }
   return undefined;
+}
+
+/** Later engines miss the network of the mode before they join any other. A swarm might still have it. */
+function isModeMissing({ port, tables }: EngineCore, { spec }: ContainerRow): boolean {
+  return port.profile().has('texts-of-25') && port.swarm.membership().managers.length === 0
+    && isRefusal(findNetwork(tables, networkOfMode(spec.host.networkMode) ?? 'bridge'));
 }
 
 /** Later engines look the network of the mode up by itself, once a container has others too. */

@@ -46,8 +46,12 @@ function signalFlaw(row: ContainerRow, signal: string): string | undefined {
 
 function* stopRow(core: EngineCore, row: ContainerRow, timeoutSeconds: number | undefined,
   signal: string): Operation<boolean> {
+  const isToldFirst = core.port.profile().has('stop-before-die') && isRunning(row) && row.status !== 'restarting';
+  if (isToldFirst) core.stopping.add(row.id);
   const stopped = yield* stopSilently(core, row, timeoutSeconds, signal);
-  if (stopped && core.tables.containers.get(row.id) === row) postNotice(core, containerNotice(row, 'stop'));
+  if (stopped && !isToldFirst && core.tables.containers.get(row.id) === row) {
+    postNotice(core, containerNotice(row, 'stop'));
+  }
   return stopped;
 }
 

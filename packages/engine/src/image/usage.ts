@@ -11,16 +11,17 @@ export interface LayerUsage {
   readonly sharedBytes: readonly number[];
 }
 
-export function layerUsage(tables: EngineTables, images: readonly ImageRow[]): LayerUsage {
-  const chains = images.map(({ layers }) => chainIds(layers).map((chain, place) =>
-    ({ chain, sizeBytes: layerOf(tables, layers[place]!).sizeBytes })));
+/** `among`: the images whose layers count, if they are more than `images`. */
+export function layerUsage(tables: EngineTables, images: readonly ImageRow[], among = images): LayerUsage {
+  const chainOf = ({ layers }: ImageRow): { chain: string; sizeBytes: number }[] =>
+    chainIds(layers).map((chain, place) => ({ chain, sizeBytes: layerOf(tables, layers[place]!).sizeBytes }));
   const users = new Map<string, number>();
   let sizeBytes = 0;
-  for (const layer of chains.flat()) {
+  for (const layer of among.flatMap(chainOf)) {
     const before = users.get(layer.chain) ?? 0;
     users.set(layer.chain, before + 1);
     if (before === 0) sizeBytes += layer.sizeBytes;
   }
-  return { sizeBytes, sharedBytes: chains.map((layers) => layers.reduce((sum, layer) =>
+  return { sizeBytes, sharedBytes: images.map((image) => chainOf(image).reduce((sum, layer) =>
     sum + (users.get(layer.chain)! > 1 ? layer.sizeBytes : 0), 0)) };
 }

@@ -8,7 +8,7 @@ import { isRefusal, refuse, type Refusal } from '../refusal.js';
 import type { EngineTables } from '../tables.js';
 import { freeRunsOf, isReserved } from './free.js';
 import { type Plan6, planIpv6 } from './plan6.js';
-import { DefaultPools, defaultPoolOfSize, nextDefaultPool, overlapsAny, poolsInUse } from './pools.js';
+import { DefaultPools, defaultPoolOfSize, globalPool, nextDefaultPool, overlapsAny, poolsInUse } from './pools.js';
 import { auxiliaryRefusal, gatewayRefusal, noPool, overlap } from './refusals.js';
 
 /** Address management of a new network of this host, of one subnet a family unless it may have `several`; a refusal as
@@ -22,7 +22,8 @@ export function planIpam(core: EngineCore, spec: NetworkSpec, several = false, l
   const four = typed.filter((config) => !config.subnet.includes(':'));
   const six = typed.filter((config) => config.subnet.includes(':'));
   const plan: Plan4 | Refusal = spec.ipv4 === false ? { config: four, pools: [], defaultPool: -1, withoutIpv4: true }
-    : four.length > 0 ? typedPlan(core, four, gatewayOptional) : defaultPlan(core, lowest, gatewayOptional);
+    : four.length > 0 ? typedPlan(core, four, gatewayOptional)
+      : spec.scope === 'global' ? globalPlan(core) : defaultPlan(core, lowest, gatewayOptional);
   if (isRefusal(plan)) return plan;
   // Without --ipv6 such subnets are shown, and nobody has them.
   const plan6 = spec.ipv6 ? planIpv6(core, six, gatewayOptional6) : { config: six, pools6: [] };
@@ -74,6 +75,11 @@ function defaultPlan(core: EngineCore, lowest: boolean, gatewayOptional: boolean
   const plan = planAround(pool.network + 1, pool.prefix, pool.place);
   return gatewayOptional
     ? { ...plan, config: [{ ...plan.config[0]!, gateway: '' }], pools: [{ ...plan.pools[0]!, gateway: 0 }] } : plan;
+}
+
+function globalPlan({ tables }: EngineCore): Plan4 | Refusal {
+  const pool = globalPool(tables);
+  return pool === undefined ? noPool('IPv4') : planAround(pool.network + 1, pool.prefix, -1);
 }
 
 /** The pools of docker0. With the daemon's `ipv6` it has `fixed-cidr-v6` too, or a default pool of IPv6. */

@@ -62,6 +62,13 @@ export function nextDefaultPool(core: EngineCore, from: number): (Pool & { reado
   return place === undefined ? undefined : { ...pools.at(place), place };
 }
 
+/** The lowest free /24 of 10.0.0.0/8: the default pools of a network that was created with `--scope global`. */
+export function globalPool(tables: EngineTables): Pool | undefined {
+  const pools = new DefaultPools([{ network: 0x0a00_0000, prefix: 8, size: 24 }]);
+  const place = pools.firstFree(poolsInUse(tables), 0);
+  return place === undefined ? undefined : pools.at(place);
+}
+
 /** The lowest free subnet with this prefix length in the ranges of the default pools. `before` counts as taken. */
 export function defaultPoolOfSize(core: EngineCore, prefix: number, before: readonly Pool[]): Pool | undefined {
   const taken = [...takenPools(core), ...before];

@@ -38,7 +38,8 @@ export function endpointsInOrder(tables: EngineTables, container: string, byPrio
 /** An endpoint has come: what leads out may be another one now. A refusal leaves all as it was, but for `endpoint`. */
 export function settleJoined(core: EngineCore, row: ContainerRow, endpoint: EndpointRow): Refusal | undefined {
   if (needsGateway(core.tables, row) && gatewayEndpoint(core.tables, row) === undefined) {
-    return core.comingUp.has(row.id) ? undefined : joinGateway(core, row);
+    const waits = core.comingUp.has(row.id) && !core.port.profile().has('gateway-bridge-at-once');
+    return waits ? undefined : joinGateway(core, row);
   }
   const before = gatewaysNow(core, row);
   const after = gatewaysOf(core, row);

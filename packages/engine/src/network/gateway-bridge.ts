@@ -29,6 +29,11 @@ export function gatewayName(sandbox: string): string {
   return `gateway_${sandbox.slice(0, NAME_DIGITS)}`;
 }
 
+/** The MAC that the sandbox of the routing mesh has there under engines with random MACs, by the network's id. */
+export function ingressSandboxMac(network: string): number {
+  return parseInt(`06${hexId(SANDBOX_KEY, `${network}/${INGRESS_SANDBOX}`, 10)}`, 16);
+}
+
 /** The network, made when it is first needed. */
 export function gatewayBridge(core: EngineCore): NetworkRow | Refusal {
   const found = [...core.tables.networks.values()].find((network) => network.name === GATEWAY_BRIDGE);

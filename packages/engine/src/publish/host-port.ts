@@ -2,10 +2,11 @@
 // asked for is gone through in turn, so that a port just given back is not the next one to be given.
 
 import type { EngineCore } from '../core.js';
+import type { EnginePort } from '../port.js';
 import { refuse, type Refusal } from '../refusal.js';
 import type { EngineTables } from '../tables.js';
 
-/** net.ipv4.ip_local_port_range, where ports come from that nobody chose. */
+/** The default of net.ipv4.ip_local_port_range, where ports come from that nobody chose. */
 const EPHEMERAL = { first: 32768, last: 60999 } as const;
 
 export interface PortRange {
@@ -34,8 +35,8 @@ export function takeHostPort(core: EngineCore, address: string, protocol: string
     return range.first;
   }
   if (core.port.isUsedUp?.('ports') === true) return refuse('System', 'all ports are allocated');
-  const { first, last } = range.first === 0 && range.last === 0 ? EPHEMERAL : range;
-  const [port] = nextHostPorts(tables, address, protocol, 1, { first, last });
+  const { first, last } = spanOf(core.port, range);
+  const [port] = nextHostPorts(core, address, protocol, 1, range);
   if (port === undefined) return refuse('System', 'all ports are allocated');
   core.emit({ type: 'HostPortTaken', address, protocol, port, first, last });
   return port;
@@ -58,10 +59,9 @@ export function takeSharedPort(core: EngineCore, addresses: readonly string[], p
     return holder === undefined ? take(range.first, { first: 0, last: 0 })
       : refuse('System', `Bind for ${holder}:${range.first} failed: port is already allocated`);
   }
-  const wanted = range.first === 0 && range.last === 0 ? EPHEMERAL : range;
   const [port] = core.port.isUsedUp?.('ports') === true ? []
-    : nextHostPorts(tables, own[0]!, protocol, 1, wanted, (each) => holderOf(each) === undefined);
-  return port === undefined ? refuse('System', 'all ports are allocated') : take(port, wanted);
+    : nextHostPorts(core, own[0]!, protocol, 1, range, (each) => holderOf(each) === undefined);
+  return port === undefined ? refuse('System', 'all ports are allocated') : take(port, spanOf(core.port, range));
 }
 
 /** With the addresses in use that a wildcard among them covers, and the wildcard that covers one of them. */
@@ -71,16 +71,24 @@ function withOverlapping(tables: EngineTables, own: readonly string[]): readonly
   return [...own, ...own.map(wildcardOf), ...known.filter((address) => own.includes(wildcardOf(address)))];
 }
 
-/** The next so many ports that will be given out of a range. */
-export function nextHostPorts(tables: EngineTables, address: string, protocol: string, wanted: number,
-  { first, last }: PortRange = EPHEMERAL,
+/** The ports that a range stands for. */
+function spanOf(host: EnginePort, range: PortRange): PortRange {
+  return range.first === 0 && range.last === 0 ? host.ephemeralPorts?.() ?? EPHEMERAL : range;
+}
+
+/** The next so many ports that will be given out of a range (0 to 0: of the ephemeral ones). */
+export function nextHostPorts({ tables, port: host }: Pick<EngineCore, 'tables' | 'port'>, address: string,
+  protocol: string, wanted: number, range: PortRange = { first: 0, last: 0 },
   isFree = (port: number): boolean => !isTaken(tables, address, protocol, port)): readonly number[] {
+  const { first, last } = spanOf(host, range);
+  const isReserved = range.last === 0 && host.profile().has('reserved-ports-skipped')
+    ? host.ephemeralPorts?.().isReserved : undefined;
   const count = last - first + 1;
   const before = tables.lastHostPorts.get(rangeKey(address, protocol, { first, last })) ?? last;
   const ports: number[] = [];
   for (let step = 1; step <= count && ports.length < wanted; step++) {
     const port = first + ((before - first + step) % count);
-    if (isFree(port)) ports.push(port);
+    if (isReserved?.(port) !== true && isFree(port)) ports.push(port);
   }
   return ports;
 }

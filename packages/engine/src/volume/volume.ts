@@ -52,7 +52,9 @@ export function createVolume(core: EngineCore, request: VolumeRequest, anonymous
   }
   const option = optionFlaw(request.options);
   if (option !== undefined) return refuse('InvalidParameter', `create ${name}: ${option}`);
-  core.emit({ type: 'VolumeCreated', name, driver: 'local', labels: request.labels, options: request.options,
+  const labels = anonymous && core.port.profile().has('anonymous-volume-label')
+    ? { ...request.labels, 'com.docker.volume.anonymous': '' } : request.labels;
+  core.emit({ type: 'VolumeCreated', name, driver: 'local', labels, options: request.options,
     anonymous, sentEmpty: request.sentEmpty ?? [] });
   return core.tables.volumes.get(name)!;
 }

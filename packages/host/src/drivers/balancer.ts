@@ -2,11 +2,11 @@
 // the virtual addresses of all services, and IPVS in it. That of the ingress network stands on docker_gwbridge too:
 // what comes to published ports enters there. Steps and rules are libnetwork's.
 
-import { type NetworkRow, INGRESS_SANDBOX, mtuOf } from '@netreel/engine';
+import { type NetworkRow, INGRESS_SANDBOX, ingressSandboxMac, mtuOf } from '@netreel/engine';
 import type { Kernel, VirtualServiceRow } from '@netreel/kernel';
 import { type GossipTables, type LoadBalancer, LoadBalancers, type RecordValue, type AnnouncedRecord, type TableEntry,
   isLive, liveNames, serviceRecordOf, weightOf } from '@netreel/networkdb';
-import { type MachinePort, isFixed } from '@netreel/sim';
+import { type EngineProfile, type MachinePort, isFixed } from '@netreel/sim';
 import { type Ipv4, formatIpv4, macFromIpv4, networkOf } from '@netreel/wire';
 import type { BridgeDriver } from './bridge.js';
 import { FirstWords } from './first-words.js';
@@ -35,6 +35,7 @@ export interface BalancerParts {
   readonly overlay: OverlayDriver;
   readonly bridge: BridgeDriver;
   readonly ingress: IngressRules;
+  profile(): EngineProfile;
 }
 
 export class BalancerDriver {
@@ -142,8 +143,9 @@ export class BalancerDriver {
     const address = [...gateway.addresses].find(([, owner]) => owner === INGRESS_SANDBOX)?.[0] ?? 0;
     const pool = gateway.ipam.pools[0];
     if (address === 0 || pool === undefined) return 0;
-    const link = parts.bridge.join(netns, { interface: 'eth1', mac: macFromIpv4(address), address, prefix: pool.prefix,
-      mtu: GATEWAY_MTU }, parts.bridge.plug(gateway));
+    const mac = parts.profile().has('random-macs') ? ingressSandboxMac(gateway.id) : macFromIpv4(address);
+    const link = parts.bridge.join(netns, { interface: 'eth1', mac, address, prefix: pool.prefix, mtu: GATEWAY_MTU },
+      parts.bridge.plug(gateway));
     made(kernel.addRoute({ netns, destination: 0, prefix: 0, gateway: pool.gateway, link }));
     return address;
   }

@@ -4,7 +4,7 @@
 import type { RandomStream } from '@netreel/sim';
 import { IPV6_UNSPECIFIED, ipv6Groups, type Address } from '@netreel/wire';
 import type { KernelCore } from '../contract.js';
-import { DEFAULT_TUNABLES, type Tunables } from '../tunables.js';
+import { DEFAULT_TUNABLES, type Tunables, isReservedPort } from '../tunables.js';
 import { Places } from './places.js';
 
 const EVERY = IPV6_UNSPECIFIED;
@@ -53,12 +53,13 @@ export class Ports<Holder extends PortHolder> {
 
   /** An ephemeral port that `fits`; undefined when there is none. */
   findEphemeral(fits: (port: number) => boolean): number | undefined {
-    const [first, last] = tunablesOf(this.core, this.netns)['net.ipv4.ip_local_port_range'];
+    const tunables = tunablesOf(this.core, this.netns);
+    const [first, last] = tunables['net.ipv4.ip_local_port_range'];
     const count = last - first + 1;
     const offset = this.random.below(count);
     for (let step = 0; step < count; step++) {
       const port = first + ((offset + step) % count);
-      if (fits(port)) return port;
+      if (!isReservedPort(tunables, port) && fits(port)) return port;
     }
     return undefined;
   }

@@ -324,8 +324,8 @@ export class Udp implements NetworkErrorReceiver {
     const socket = this.find(error.quotedSource, read16(buffer, quoted + UDP.SOURCE_PORT), error.quotedTarget,
       read16(buffer, quoted + UDP.TARGET_PORT));
     if (socket?.noticesWanted === true) {
-      const { source, type, code, sizeBytes, mtu, quotedTarget: target } = error;
-      return socket.notice({ source, type, code, sizeBytes, mtu, target,
+      const { source, type, code, ttl, sizeBytes, mtu, quotedTarget: target } = error;
+      return socket.notice({ source, type, code, ttl, sizeBytes, mtu, target,
         targetPort: read16(buffer, quoted + UDP.TARGET_PORT),
         error: error.tooBig ? 'EMSGSIZE' : error.unreachable ?? 'EHOSTUNREACH' });
     }

@@ -24,7 +24,7 @@ export function linkFlags(net: NetView, link: LinkRow): string {
   if (!hasArp(link)) flags.push('NOARP');
   if (link.up) flags.push('UP');
   if (isRunning(link)) flags.push('LOWER_UP');
-  if (lowerLinkIsElsewhere(net, link)) flags.push('M-DOWN');
+  if (lowerLink(link) !== 0 && busyboxLowerLink(net, link)?.up !== true) flags.push('M-DOWN');
   return flags.join(',');
 }
 
@@ -33,12 +33,10 @@ export function lowerLink(link: LinkRow): number {
   return link.peer === 0 ? link.base.parent : link.peer;
 }
 
-/** busybox looks the lower link's flags up in its own namespace only, and takes one that it cannot see for down. */
-function lowerLinkIsElsewhere(net: NetView, link: LinkRow): boolean {
-  const lower = lowerLink(link);
-  if (lower === 0) return false;
-  const row = net.link(lower);
-  return row === undefined || row.netns !== net.netns || !row.up;
+/** busybox looks the lower link up by its number in its own namespace, so it may find another link, or none. */
+export function busyboxLowerLink(net: NetView, link: LinkRow): LinkRow | undefined {
+  const number = lowerNumber(net, link);
+  return net.links().find((each) => linkNumber(each) === number);
 }
 
 /** Interface number. Every namespace counts its own from `lo`, which is 1 in all of them; the others keep here the

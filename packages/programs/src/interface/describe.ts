@@ -1,9 +1,8 @@
 // How `ip` and `ifconfig` write an interface. Text of busybox 1.35.
 
 import { type AddressRow, type LinkRow, hasArp } from '@netreel/kernel';
-import { type NetView, addresses6Of, isRunning, linkFlags, linkNumber, lowerLink, lowerNumber, queueDiscipline,
-  queueLength,
-  scopeOf } from '@netreel/process';
+import { type NetView, addresses6Of, busyboxLowerLink, isRunning, linkFlags, linkNumber, lowerLink, lowerNumber,
+  queueDiscipline, queueLength, scopeOf } from '@netreel/process';
 import { broadcastOf, formatIpv4, formatMac, inSubnet, isLoopbackIpv4, maskOf } from '@netreel/wire';
 
 const SCOPES = { host: 'Host', link: 'Link', global: 'Global' } as const;
@@ -12,10 +11,8 @@ const INDENT = ' '.repeat(NAME_COLUMNS);
 
 /** `eth0@if7`, or `veth0@eth1` when the other end is in the same namespace. */
 function ipName(net: NetView, link: LinkRow): string {
-  const lower = lowerLink(link);
-  if (lower === 0) return link.name;
-  const row = net.link(lower);
-  return `${link.name}@${row !== undefined && row.netns === net.netns ? row.name : `if${lowerNumber(net, link)}`}`;
+  if (lowerLink(link) === 0) return link.name;
+  return `${link.name}@${busyboxLowerLink(net, link)?.name ?? `if${lowerNumber(net, link)}`}`;
 }
 
 /** The line that both `ip link` and `ip addr` begin with; `plain` as `ip -6` has it. */

@@ -4,7 +4,7 @@ import type { Json, SimTime } from '@netreel/sim';
 import type { StoreEvent } from '../events.js';
 import { releaseAddress, takeAddress } from './address.js';
 import { getCluster, updateCluster } from './cluster/cluster.js';
-import { createNetwork, listNetworks, removeNetwork } from './network.js';
+import { countAddresses, createNetwork, listNetworks, removeNetwork } from './network.js';
 import { joinNode, leaveNode, listNodes, removeNode, updateNode } from './node/node.js';
 import type { StoreAnswer, StoreBodies, StoreOperation } from './objects.js';
 import { refusal } from './refusal.js';
@@ -42,6 +42,7 @@ const deciders: { readonly [K in StoreOperation]: Decider<K> } = {
   CreateNetwork: createNetwork,
   RemoveNetwork: (tables, body) => removeNetwork(tables, body.network),
   ListNetworks: listNetworks,
+  CountAddresses: (tables, body) => countAddresses(tables, body.network),
   TakeAddress: takeAddress,
   ReleaseAddress: releaseAddress,
   GetCluster: (tables) => getCluster(tables),
@@ -65,7 +66,7 @@ const deciders: { readonly [K in StoreOperation]: Decider<K> } = {
 };
 
 const READING: ReadonlySet<string> = new Set<StoreOperation>(['ListNetworks', 'GetCluster', 'ListNodes',
-  'ReadyToManage', 'ListServices', 'ListTasks', 'ListSecrets']);
+  'CountAddresses', 'ReadyToManage', 'ListServices', 'ListTasks', 'ListSecrets']);
 
 /** Operations that change nothing need no remembered answer. */
 export function isReading(operation: string): boolean {

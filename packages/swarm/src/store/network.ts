@@ -9,6 +9,7 @@ import { derivedFromNetworks } from './derived.js';
 import { swarmId } from './identity.js';
 import { networksOf, portsOf } from './service/spec.js';
 import type { OverlayNetwork, OverlayNetworkSpec, Sought, StoreRefusal } from './objects.js';
+import { usedAddresses } from './pool.js';
 import { grpcRefusal, refusal } from './refusal.js';
 import { findNetwork, rowsMeant, type StoreNetworkRow, type StoreTables } from './tables.js';
 
@@ -78,6 +79,18 @@ export function listNetworks(tables: StoreTables, sought: Sought): Decision {
   const value = sought === null ? overlayNetworks(tables)
     : rowsMeant(tables.networks, sought.reference, ({ name }) => name).map(shown);
   return { events: [], answer: { ok: true, value } };
+}
+
+/** How many addresses of each subnet are in use on all hosts, and how many are left to give in turn. */
+export function countAddresses(tables: StoreTables, id: string): Decision {
+  const row = tables.networks.get(id);
+  if (row === undefined) return { events: [], answer: grpcRefusal('NotFound', `network ${id} not found`) };
+  const counts = row.pools.map((pool) => {
+    const used = usedAddresses(row, pool);
+    const left = pool.last - pool.first + 1 - used.filter((each) => each >= pool.first && each <= pool.last).length;
+    return [pool.typed.subnet, { IPsInUse: used.length, DynamicIPsAvailable: left }] as const;
+  });
+  return { events: [], answer: { ok: true, value: Object.fromEntries(counts) } };
 }
 
 function shown(row: StoreNetworkRow): OverlayNetwork {

@@ -68,6 +68,8 @@ export type StoreBodies = {
   CreateNetwork: OverlayNetworkSpec;
   RemoveNetwork: { readonly network: string };
   ListNetworks: Sought;
+  /** Answers the API's `Status.IPAM.Subnets` of a network. */
+  CountAddresses: { readonly network: string };
   /** `wanted` null: the next in turn. */
   TakeAddress: { readonly network: string; readonly owner: string; readonly wanted: number | null };
   ReleaseAddress: { readonly network: string; readonly address: number };

@@ -47,6 +47,13 @@ export function isAvailable(row: StoreNetworkRow, address: Ipv4): boolean {
   return pool !== undefined && isFree(row, pool, address);
 }
 
+/** The addresses of a subnet that cannot be given: its two ends, its gateway, and those that are taken. */
+export function usedAddresses(row: StoreNetworkRow, pool: PoolRow): Ipv4[] {
+  const { network, prefix, gateway } = pool;
+  const candidates = new Set([network, broadcastOf(network, prefix), gateway, ...row.taken.keys()]);
+  return [...candidates].filter((address) => inSubnet(address, network, prefix) && !isFree(row, pool, address));
+}
+
 const NONE: ReadonlySet<Ipv4> = new Set();
 
 function scan(row: StoreNetworkRow, pool: PoolRow, from: Ipv4, to: Ipv4,

@@ -8,7 +8,7 @@ import { type InternetAddress, type Received, SocketDescription } from './socket
 const ERRORS_MAX = 256;
 
 /** An entry of the error queue. `quoted`: what is known of the datagram's payload. */
-export interface QueuedError extends UdpNotice { readonly quoted?: Uint8Array }
+export interface QueuedError extends Omit<UdpNotice, 'ttl'> { readonly quoted?: Uint8Array }
 
 export abstract class DatagramDescription extends SocketDescription {
   peerAddress: InternetAddress | undefined = undefined;

@@ -28,7 +28,7 @@ export function* ss(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stderr(`ss: ${parsed}\n${SS_USAGE}`);
     return 255;
   }
-  reportIgnored(sys, 'ss', parsed, 'EKfANDF');
+  reportIgnored(sys, 'ss', parsed, 'EKfANDFpeimo');
   const { flags } = parsed;
   if (flags.has('h')) sys.stdout(SS_USAGE);
   else if (flags.has('V')) sys.stdout('ss utility, iproute2-6.1.0\n');

@@ -11,5 +11,6 @@ export const ADDRESS_TRAITS = {
   'ports-bound-together': { since: '27.0', does: 'bindings of one container port share their random host port' },
   'engine-binds-ports': { since: '28.0', does: 'the engine binds a host port, and hands the socket to the proxy' },
   'wildcard-ports-conflict': { since: '28.2', does: 'a port at 0.0.0.0 conflicts with that port at any one address' },
+  'reserved-ports-skipped': { since: '29.6', does: 'random host ports leave out those of ip_local_reserved_ports' },
   'default-network-options': { since: '24.0', does: 'the daemon has the setting default-network-opts' },
 } as const satisfies Traits;
