@@ -30,6 +30,8 @@ type Moment = Parameters<PacketObserver['frame']>[4];
 type Filter = (bytes: Uint8Array) => boolean;
 
 const LOSSES_MAX = 12;
+/** The Ethernet header and the TCP options in a packet's text. */
+const NOISE = /^.*? ethertype .*?length \d+: |, options \[.*\]/g;
 const isTransport = compileFilter(['tcp', 'or', 'udp']) as Filter;
 const isLookup = compileFilter(['dst', 'host', '127.0.0.11']) as Filter;
 
@@ -54,7 +56,7 @@ export class PacketTally implements PacketObserver {
   }
 
   lost(node: number, where: string, reason: string, frame: FrameBytes | undefined, moment: Moment, by?: string): void {
-    this.tracerFor(`${node} ${where} ${reason}`)?.lost(node, where, reason, frame, moment, by);
+    this.tracerFor(`${node} ${where} ${reason}`)?.lost(node, where, reason, frame && asFrame(frame), moment, by);
   }
 
   faulted(node: number, rule: string, target: number, frame: FrameBytes, moment: Moment): void {
@@ -75,7 +77,7 @@ export class PacketTally implements PacketObserver {
     return [...this.groups.values()].flatMap(({ tracer, count }) => tracer.traces.losses().map(({ text, hops }) => {
       const { at, node, place, reason, by } = hops[0]!;
       return { at, host: this.nameOf(node), place, reason: by === undefined ? reason : `${reason} by ${by}`,
-        packet: text, count };
+        packet: text.replace(NOISE, ''), count };
     })).sort((a, b) => b.count - a.count).slice(0, LOSSES_MAX).sort((a, b) => a.at - b.at);
   }
 
@@ -91,4 +93,18 @@ export class PacketTally implements PacketObserver {
   private nameOf(node: number): string {
     return this.fold().lab.nodes[node]!.name;
   }
+}
+
+const ETHERNET = { type: 12, length: 14, ipv4: 0x0800, ipv6: 0x86dd, arp: 0x0806 } as const;
+
+/** A packet that is lost above the link has no Ethernet header any more, and cannot be described without one. */
+function asFrame(packet: FrameBytes): FrameBytes {
+  const bytes = Buffer.from(packet.buffer.subarray(packet.start, packet.end));
+  const { ipv4, ipv6, arp } = ETHERNET;
+  const type = { 4: ipv4, 6: ipv6 }[(bytes[0] ?? 0) >> 4];
+  if (type === undefined || bytes.length < ETHERNET.length
+    || ([ipv4, ipv6, arp] as number[]).includes(bytes.readUInt16BE(ETHERNET.type))) return packet;
+  const buffer = Buffer.concat([Buffer.alloc(ETHERNET.length), bytes]);
+  buffer.writeUInt16BE(type, ETHERNET.type);
+  return { buffer, start: 0, end: buffer.length };
 }

@@ -26,12 +26,16 @@ export function requestChart({ requests, lastingNs, fault }: Cell): string {
   const stepNs = 5 * SECOND * Math.ceil(spanNs / (40 * SECOND));
   const ticks = Array.from({ length: Math.ceil((spanNs * 0.97 - SHOWN_CALM_NS) / stepNs) }, (_, place) =>
     `<span style="left:${percent(SHOWN_CALM_NS + place * stepNs)}">${place * stepNs / SECOND}s</span>`);
-  const key = SLOTS.filter(([mark]) => requests.some(({ timeline }) => timeline.includes(mark)))
-    .map(([, name, words]) => `<span><i class="${name}"></i>${words}</span>`);
   return `<figure class="chart"><div class="span"><span style="margin-left:${percent(SHOWN_CALM_NS)};width:${
     percent(lastingNs)}">${fault}</span></div>${requests.map(({ workload, timeline }) =>
     `<b>${escaped(workload)}</b>${strip(timeline, length)}`).join('')}<div class="axis">${ticks.join('')}</div>
-<figcaption>${key.join('')}</figcaption></figure>`;
+<figcaption>${stripKey(requests)}</figcaption></figure>`;
+}
+
+/** What the colours in the strips of these requests mean. */
+export function stripKey(requests: Cell['requests']): string {
+  return SLOTS.filter(([mark]) => requests.some(({ timeline }) => timeline.includes(mark)))
+    .map(([, name, words]) => `<span><i class="${name}"></i>${words}</span>`).join('');
 }
 
 function strip(timeline: string, length: number): string {

@@ -9,7 +9,7 @@ import { escaped } from '../junit.js';
 import { htmlPage } from '../page.js';
 import { STYLE } from '../style.js';
 import { visible } from '../visible.js';
-import { requestChart, smallStrip } from './chart.js';
+import { requestChart, smallStrip, stripKey } from './chart.js';
 import { DRILL_STYLE } from './style.js';
 import { type DrillReport, LEGEND, MARKS, type Tone, changeOf, consoleLineOf, harmOf, headlineOf, storyOf, toneOf,
   verdictWords } from './words.js';
@@ -34,6 +34,7 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
 <main>
 ${matrix(report)}
 <p class="legend">${tones.join('')}</p>
+<p class="legend"><span>Requests over time:</span>${stripKey(cells.flatMap(({ requests }) => requests))}</p>
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
 ${list('Compared with the baseline', 'changes', changes.map(({ service, fault, kind, detail }) =>
     `${service}, ${fault} (${kind}): ${detail}`))}
@@ -88,7 +89,7 @@ function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: reado
 ${requestChart(cell)}
 ${evidence('New log lines', logs.map((line) =>
     [since(line.at), text(line.container), `<code>${text(line.text)}</code>${times(line.count)}`]))}
-${evidence('Lost packets', losses.map((loss) => [since(loss.at), text(`${loss.place} on ${loss.host}`),
+${evidence('Lost packets', losses.map((loss) => [since(loss.at), text(`${loss.host}: ${loss.place}`),
     `${text(loss.reason)}${times(loss.count)}<br><code>${text(loss.packet)}</code>`]))}
 ${open === undefined ? '' : `<p class="again">${link}<code>${text(open)}</code></p>`}
 </article>`;

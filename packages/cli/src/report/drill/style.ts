@@ -26,7 +26,7 @@ mark { padding: 0 5px; border-radius: 4px; background: var(--text); color: var(-
 i.ok { background: color-mix(in srgb, var(--good) 35%, var(--panel)); } i.slow { background: var(--accent); }
 i.error { background: var(--bad); } i.hang { background: #d9930d; }
 .legend, figcaption { display: flex; flex-wrap: wrap; gap: 4px 22px; color: var(--muted); font-size: 13px; }
-.legend { margin: 8px 0 24px; }
+.legend { margin: 6px 0 0; } .details { margin-top: 24px; }
 .cell { display: none; padding: 20px 24px; border: 1px solid var(--line); border-radius: 10px; background: var(--panel);
   overflow-wrap: anywhere; scroll-margin-top: 45vh; }
 .cell:target, .cell.first { display: block; } .details:has(:target) .first:not(:target) { display: none; }
@@ -41,7 +41,7 @@ i.error { background: var(--bad); } i.hang { background: #d9930d; }
   white-space: nowrap; }
 .axis { position: relative; height: 20px; color: var(--muted); }
 .axis span { position: absolute; transform: translateX(-50%); white-space: nowrap; }
-figcaption i { display: inline-block; width: 10px; height: 10px; margin-right: 6px; border-radius: 2px; }
+.legend i, figcaption i { display: inline-block; width: 10px; height: 10px; margin-right: 6px; border-radius: 2px; }
 .evidence { display: grid; grid-template-columns: max-content fit-content(28%) 1fr; margin: 0; padding: 0;
   list-style: none; font-size: 13px; }
 .evidence li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; gap: 0 16px; padding: 4px 0;
