@@ -1,4 +1,4 @@
-// The commands of docs/clone.md and docs/replay-an-incident.md, with a live lab in the role of the real cluster.
+// The commands of docs/clone.md, with a live lab in the role of the real cluster.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -93,8 +93,8 @@ const residentKb = (pid: number): number => residentIn(readFileSync(`/proc/${pid
 const idleKb = (): number => residentIn(execFileSync('node',
   ['-p', 'require("node:http"), fs.readFileSync("/proc/self/status", "utf8")'], { encoding: 'utf8' }));
 
-it('replays an incident as docs/replay-an-incident.md says', async () => {
-  const [record, replay, look, fork] = blocksOf('docs/replay-an-incident.md', 'sh');
+it('replays an incident as docs/clone.md says', async () => {
+  const [record, replay, look, fork] = blocksOf('docs/clone.md', 'sh').slice(-4);
   const recorder = spawn('sh', ['-c', `exec ./${record!.replace(HOSTS, sockets.join(' '))}`],
     { cwd: folder, env: { ...process.env, NETREEL_HOME: home } });
   const ended = once(recorder, 'exit');

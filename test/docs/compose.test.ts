@@ -28,7 +28,7 @@ test('a container reaches the engine as docs/programs.md shows', () => {
   expect(stdout).toContain('"Names":["/proxy"]');
 });
 
-test('Traefik routes as docs/proxies.md shows', () => {
-  expect(new TestLab(labOf(1)).shell('host1', blocksOf('docs/proxies.md', 'sh')[0]!).stdout)
+test('Traefik routes as docs/servers.md shows', () => {
+  expect(new TestLab(labOf(1)).shell('host1', blocksOf('docs/servers.md', 'sh')[1]!).stdout)
     .toContain('Welcome to nginx');
 });
