@@ -4,7 +4,7 @@ import { expectNone, files, read } from './tree.js';
 
 const manifests = files.filter((path) => path === 'package.json' || path.endsWith('/package.json'));
 /** `npm:NAME@VERSION`: a second version of a library, for a tool that cannot use the first. */
-const EXACT = /^(npm:[^@]+@)?\d+\.\d+\.\d+(-[0-9A-Za-z.-]+)?$/;
+const EXACT = /^(npm:@?[^@]+@)?\d+\.\d+\.\d+(-[0-9A-Za-z.-]+)?$/;
 const SECTIONS = ['dependencies', 'devDependencies', 'optionalDependencies', 'peerDependencies'] as const;
 
 type Manifest = Readonly<Partial<Record<(typeof SECTIONS)[number], Readonly<Record<string, string>>>>>;

@@ -9,6 +9,7 @@ const EVENTS_MAX = { failures: 1000, others: 10_000 } as const;
 const TEXT_LENGTH_MAX = 300;
 const DETAILS_LENGTH_MAX = 2000;
 const DETAILS_DEPTH_MAX = 16;
+const LINE_MAX = 0x7fff_ffff;
 
 type Fields = { readonly [key: string]: unknown };
 
@@ -73,7 +74,7 @@ function eventOf(container: string, line: string): AssertionEvent | 'other' | 'm
   return { type: 'AssertionReported', container, kind, outcome: hit ? String(holds) : 'declared',
     message: shortened(message, TEXT_LENGTH_MAX),
     file: typeof file === 'string' ? shortened(file, TEXT_LENGTH_MAX) : '',
-    line: typeof lineNumber === 'number' && lineNumber > 0 && lineNumber < 2 ** 31 ? Math.floor(lineNumber) : 0,
+    line: typeof lineNumber === 'number' && lineNumber > 0 && lineNumber <= LINE_MAX ? Math.floor(lineNumber) : 0,
     details: isEmpty(details) ? ''
       : shortened(JSON.stringify(pruned(details, DETAILS_DEPTH_MAX)), DETAILS_LENGTH_MAX) };
 }

@@ -8,9 +8,9 @@ vars:
 steps:
   - host4: docker network create -d overlay --attachable net
   - together:
-      - host1: docker run -d --name w1 -e BUG=${bug} ${node} /app/lock/worker.js
-      - host2: docker run -d --name w2 -e BUG=${bug} ${node} /app/lock/worker.js
-      - host3: docker run -d --name counter -e BUG=${bug} -v counter:/data ${node} /app/lock/counter.js
+      - host1: docker run -d --name w1 -e BUG=${bug} ${node} /app/lock/worker.cjs
+      - host2: docker run -d --name w2 -e BUG=${bug} ${node} /app/lock/worker.cjs
+      - host3: docker run -d --name counter -e BUG=${bug} -v counter:/data ${node} /app/lock/counter.cjs
       - host3: docker run -d --name redis --network net --restart always -v redis:/data redis:7
           redis-server --appendonly yes --appendfsync always
       - host4: docker run -d --name client --network net busybox sleep 3600

@@ -15,9 +15,9 @@ steps:
   - host3: docker exec db psql -h 127.0.0.1 -U postgres -f /app/outbox/schema.sql && docker exec db sync
     within: 60s
   - together:
-      - host1: docker run -d --name orders1 -e BUG=${bug} ${node} /app/outbox/orders.js
-      - host2: docker run -d --name orders2 -e BUG=${bug} ${node} /app/outbox/orders.js
-      - host4: docker run -d --name shop ${node} /app/outbox/shop.js orders1 orders2
+      - host1: docker run -d --name orders1 -e BUG=${bug} ${node} /app/outbox/orders.cjs
+      - host2: docker run -d --name orders2 -e BUG=${bug} ${node} /app/outbox/orders.cjs
+      - host4: docker run -d --name shop ${node} /app/outbox/shop.cjs orders1 orders2
   - wait: 1s
   - workload:
       name: orders

@@ -11,7 +11,7 @@ steps:
   - host1: docker network create -d overlay --attachable net
   - host2: docker run -d --name server --network net --restart always -v data:/data redis:7
       redis-server --appendonly yes
-  - host1: docker run -d --name app -e VERSION=${version} ${node} /app/app.js
+  - host1: docker run -d --name app -e VERSION=${version} ${node} /app/app.cjs
   - title: It works at first
     host1: docker logs app
     expect: { stdout: done }

@@ -9,8 +9,8 @@ vars:
   node: --network net --restart always -v /app:/app node:20 node
 steps:
   - host1: docker network create -d overlay --attachable net
-  - host2: docker run -d --name server -p 5000:5000 ${node} /app/server.js
-  - host1: docker run -d --name app -e VERSION=${version} ${node} /app/app.js
+  - host2: docker run -d --name server -p 5000:5000 ${node} /app/server.cjs
+  - host1: docker run -d --name app -e VERSION=${version} ${node} /app/app.cjs
   - title: It works at first
     host1: docker logs app
     expect: { stdout: done }

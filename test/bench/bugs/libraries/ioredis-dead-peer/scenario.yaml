@@ -11,7 +11,7 @@ steps:
   - host1: docker network create -d overlay --attachable net
   - host1: docker service create -d --no-resolve-image --name server --network net
       --constraint node.hostname!=host1 redis:7
-  - host1: docker run -d --name app -e VERSION=${version} ${node} /app/app.js
+  - host1: docker run -d --name app -e VERSION=${version} ${node} /app/app.cjs
   - title: It works at first
     host1: docker logs app
     expect: { stdout: done }

@@ -2,7 +2,7 @@
 
 const { always, sometimes } = require('netreel/assert');
 const { Pool } = require('pg');
-const { answerCalls, call, sleep } = require('../lib/calls.js');
+const { answerCalls, call, sleep } = require('../lib/calls.cjs');
 
 const { BUG } = process.env;
 const RELAY_PAUSE_MS = 2000;

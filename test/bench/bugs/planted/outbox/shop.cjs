@@ -1,7 +1,7 @@
 // What lies outside the order service: the front end, which repeats a request at the other server, and the mail
 // provider, which ignores a mail whose id it knows.
 
-const { answerCalls, call, serveHttp, sleep } = require('../lib/calls.js');
+const { answerCalls, call, serveHttp, sleep } = require('../lib/calls.cjs');
 
 const servers = process.argv.slice(2);
 const ATTEMPTS = 4;

@@ -1,8 +1,8 @@
-// One server of a key-value store on Raft. Usage: server.js OWN_NAME PEER PEER. The variable BUG plants a mistake.
+// One server of a key-value store on Raft. Usage: server.cjs OWN_NAME PEER PEER. The variable BUG plants a mistake.
 
 const { always, reachable } = require('netreel/assert');
-const { Refusal, answerCalls, call, serveHttp } = require('../lib/calls.js');
-const { openJournal } = require('../lib/journal.js');
+const { Refusal, answerCalls, call, serveHttp } = require('../lib/calls.cjs');
+const { openJournal } = require('../lib/journal.cjs');
 
 const { BUG } = process.env;
 const [self, ...peers] = process.argv.slice(2);

@@ -1,7 +1,7 @@
 // Increments a counter in another service under a lease in Redis, with a fencing token. BUG plants a mistake.
 
 const Redis = require('ioredis');
-const { Refusal, call, serveHttp, sleep } = require('../lib/calls.js');
+const { Refusal, call, serveHttp, sleep } = require('../lib/calls.cjs');
 
 const { BUG } = process.env;
 const LEASE_MS = 1000;

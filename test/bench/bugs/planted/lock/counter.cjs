@@ -1,8 +1,8 @@
 // A durable counter that refuses the holders of old fencing tokens. BUG plants a mistake.
 
 const { always, sometimes } = require('netreel/assert');
-const { answerCalls } = require('../lib/calls.js');
-const { openJournal } = require('../lib/journal.js');
+const { answerCalls } = require('../lib/calls.cjs');
+const { openJournal } = require('../lib/journal.cjs');
 
 const { BUG } = process.env;
 const journal = openJournal('/data/journal');
