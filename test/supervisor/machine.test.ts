@@ -15,7 +15,8 @@ const folder = temporaryFolder();
 it.each(['ptrace', 'process_vm_writev'] as const)('names the cause where a seccomp profile denies %s', (name) => {
   const { stdout } = spawnSync(compiled('deny.c'), [String(CALL[name]), process.execPath, '-p',
     'JSON.stringify(require("./supervisor/dist").whyGuestsCannotRun())'], { cwd: PACKAGES, encoding: 'utf8' });
-  expect(JSON.parse(stdout)).toEqual({ cause: `${name} is not allowed`, remedy: expect.stringMatching(/seccomp.*--on/) });
+  expect(JSON.parse(stdout))
+    .toEqual({ cause: `${name} is not allowed`, remedy: expect.stringMatching(/seccomp.*--on/) });
 });
 
 /** Starts a process in whose lab `suspended.c` sleeps, and which then runs `rest`. */
@@ -40,7 +41,8 @@ it('gives each fork its own copy of the guests, and leaves no guest behind after
   const child = supervising(`
     const finish = () => docker('wait guest') + docker('logs guest');
     const inCopy = () => {
-      const copy = from('explore/dist/pool/process-copy.js').ProcessCopy.of(from('native/dist').forkCalls.get(), finish);
+      const { ProcessCopy } = from('explore/dist/pool/process-copy.js');
+      const copy = ProcessCopy.of(from('native/dist').forkCalls.get(), finish);
       const answer = copy.ask('');
       copy.end();
       return answer;
@@ -51,7 +53,7 @@ it('gives each fork its own copy of the guests, and leaves no guest behind after
     process.stdin.resume();`);
   try {
     const [answers] = await once(child.stdout, 'data') as [Buffer];
-    expect(JSON.parse(answers.toString())).toEqual(Array(3).fill('0\n2 3 4 8, 15 16 17, 11 12, signal 11\n'));
+    expect(JSON.parse(answers.toString())).toEqual(Array<string>(3).fill('0\n2 3 4 8, 15 16 17, 11 12, signal 11\n'));
     const guests = readFileSync(`/proc/${child.pid!}/task/${child.pid!}/children`, 'latin1').trim().split(' ');
     expect(guests.every(isAlive)).toBe(true);
     child.kill('SIGKILL');

@@ -54,7 +54,7 @@ int main(void) {
   if (child == 0) _exit(wiped[0] == 0 ? hidden[0] : 99);
   waitpid(child, &status, 0);
   mprotect(hidden, PAGE, PROT_READ);
-  printf("%d %d %d %d, %d %d %d, %ld %ld, signal %d\n", hidden[0], wiped[0], copied[0], data, shared[0][0], shared[1][0],
-    shared[2][0], (long)other, own, WTERMSIG(status));
+  printf("%d %d %d %d, %d %d %d, %ld %ld, signal %d\n", hidden[0], wiped[0], copied[0], data,
+    shared[0][0], shared[1][0], shared[2][0], (long)other, own, WTERMSIG(status));
   return 0;
 }

@@ -29,7 +29,7 @@ export function saveMemory(pid: number): SavedMemory {
   const written: Area[] = [];
   for (const [, start, end, permissions, facts] of readFileSync(`/proc/${pid}/smaps`, 'latin1').matchAll(AREA)) {
     const area = { start: parseInt(start!, 16), end: parseInt(end!, 16), isWipedOnFork: / wf\b/.test(facts!),
-      protection: [...'rwx'].reduce((bits, letter, place) => bits | Number(permissions![place] === letter) << place, 0) };
+      protection: protectionOf(permissions!) };
     if (area.end > STACK_TOP) break;
     areas.push(area);
     // Runtimes reserve many gigabytes that they never touch.
@@ -39,6 +39,11 @@ export function saveMemory(pid: number): SavedMemory {
     .map(({ start, end }) => ({ address: start, bytes: Buffer.allocUnsafeSlow(end - start) }));
   movePages(pid, pages, readSync);
   return { areas, pages };
+}
+
+/** `rwx` stand in the order of the bits of mmap(2). */
+function protectionOf(permissions: string): number {
+  return [...'rwx'].reduce((bits, letter, place) => bits | Number(permissions[place] === letter) << place, 0);
 }
 
 /** Writes the saved pages into a process that has the areas mapped. */
