@@ -33,7 +33,7 @@ export async function withRuns(context: CommandContext, { name, lab }: Scenario,
   // A run that gave no verdict may never end.
   const isWanted = (cell: Cell): boolean => cell.state !== 'unfinished'
     && (options.record === 'all' || (options.record === 'failed' && failsDrill(report, cell)));
-  const wanted = new Set(report.cells.flatMap((cell, place) => (isWanted(cell) ? scenarios[place] ?? [] : [])));
+  const wanted = new Set(scenarios.filter((content, place) => content !== undefined && isWanted(report.cells[place]!)));
   if (wanted.size === 0 || signal.aborted) return report.cells;
   const { on, priority, wait, parallel } = options;
   const { openRunner } = await import('./runner.js');
