@@ -86,7 +86,7 @@ export const INSPECT_CHANGES: readonly Change[] = [
       return { ...endpoint, Aliases: asked.length > 0 || wasSent === true ? asked : null };
     })) } },
   { since: '1.44', routes: INSPECT, by: 'engine', told: { from: tell(withRestartPolicy) } },
-  { since: '1.44', routes: INSPECT, by: 'engine', told: { from: tell(withoutOldSandbox) } },
+  { since: '1.46', routes: INSPECT, by: 'engine', told: { from: tell(withoutOldSandbox) } },
   { since: '1.44', routes: INSPECT, by: 'engine', told: { from: tell(withDefaultMac) } },
   { since: '1.44', routes: INSPECT, by: 'engine', told: { from: tell(masking('/sys/devices/virtual/powercap')) } },
   { since: '1.48', routes: INSPECT, by: 'engine', told: { from: tell(masking('/proc/interrupts', '/proc/kcore')) } },
