@@ -1,6 +1,7 @@
 services:
   web:
     image: nginx:1.27
+    restart: unless-stopped
     ports: ["8080:80"]
     volumes: ["./nginx.conf:/etc/nginx/conf.d/default.conf:ro"]
     depends_on: [api]
@@ -11,6 +12,7 @@ services:
       redis: { condition: service_healthy }
   redis:
     image: redis:7
+    restart: unless-stopped
     command: redis-server --appendonly yes
     volumes: ["data:/data"]
     healthcheck: { test: redis-cli ping, interval: 2s }

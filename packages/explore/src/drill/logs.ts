@@ -1,5 +1,6 @@
 // Picks the log lines that explain a cell: those that the containers did not print in the calm before the fault.
 
+import { stripVTControlCharacters } from 'node:util';
 import type { SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import type { ContainerRow } from './containers.js';
@@ -17,7 +18,6 @@ export interface LogLine {
 const KEPT = { first: 10, last: 5 } as const;
 const LINES_MAX = 60;
 const TEXT_MAX = 300;
-const COLOUR_CODES = /\u001b\[[\d;]*m/g;
 
 /** The new lines of all containers from `faultAt` on, by time. Lines since `calmAt` show what is usual. */
 export function newLogLines(fold: LabFold, calmAt: SimTime, faultAt: SimTime): LogLine[] {
@@ -52,7 +52,7 @@ function wholeLines(pieces: ContainerRow['output']): { at: SimTime; text: string
       open[stream] = part.endsWith('\n') ? undefined : line;
     }
   }
-  return lines.map(({ at, text }) => ({ at, text: text.replace(COLOUR_CODES, '').trimEnd().slice(0, TEXT_MAX) }))
+  return lines.map(({ at, text }) => ({ at, text: stripVTControlCharacters(text).trimEnd().slice(0, TEXT_MAX) }))
     .filter(({ text }) => text !== '');
 }
 

@@ -64,9 +64,9 @@ export class DrillScript {
     });
     const waitNs = Math.max(Math.ceil((requestsNs + timing.tailNs) / SECOND) * SECOND, this.leastWaitNs);
     const added = strike === undefined ? [] : [{ at: writeDuration(strike.at), fault: strike.fault }];
-    const { explore: _explore, ...content } = this.written.with({ ...trial, meanwhile: [...trial.meanwhile, ...added],
+    const content = this.written.with({ ...trial, meanwhile: [...trial.meanwhile, ...added],
       steps: [...before, { wait: writeDuration(waitNs), title: DRILL_WAIT }, ...this.after] }, seed);
-    return content;
+    return Object.fromEntries(Object.entries(content).filter(([key]) => key !== 'explore'));
   }
 }
 
