@@ -9,7 +9,9 @@ const reader = terminal();
 
 it('the walk finds a bug, and the file that it writes fails again', async () => {
   writeFileSync(join(reader.folder, 'cluster.yaml'), blocksOf(PAGE, 'yaml cluster.yaml')[0]!);
+  writeFileSync(join(reader.folder, 'counter.yaml'), blocksOf(PAGE, 'yaml counter.yaml')[0]!);
   const output = await reader.type(blocksOf(PAGE, 'sh').join(''));
+  expect(output).toMatch(/✗ no-lost-writes of visits[^]*power-loss: \[host2\], unsynced: (lost|torn)/);
   expect(output).toMatch(/known bug old-service-names-stay[^]*Coverage: [1-9][^]*found something/);
   expect(output).toMatch(/found something[^]*✗ derived-state[^]*still fails[^]*100 %/);
 });

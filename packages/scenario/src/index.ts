@@ -10,7 +10,7 @@ export { faultShape } from './fault-shape.js';
 export type { FaultShape, WrittenFault } from './fault-shape.js';
 export { HOSTS_MAX } from './hosts-max.js';
 export { isCheckFile, ownCheck, ownModel } from './own-check.js';
-export { ScenarioData, ScenarioText, type Variables } from './position.js';
+export { ScenarioData, type ScenarioSource, ScenarioText, type Variables } from './position.js';
 export { knownOf, ownChecksOf, ownModelsOf, readScenario, readScenarioFile, readShared, scenarioOf } from './read.js';
 export { withImageOptions } from './read-images.js';
 export { scenarioSchema } from './schema.js';

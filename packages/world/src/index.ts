@@ -20,12 +20,12 @@ export type { AlwaysCheck, CheckStep, CommandStep, Expectation, FaultStep, Gathe
   WorkloadCheck } from './scenario/spec.js';
 export { LiveOperator } from './live-operator.js';
 export type { Heard } from './live-operator.js';
-export { asWritten, bare, endOf, inOrderOfTime, isSeed, momentOf, pinned, shifted,
-  undoOf } from './search/happening.js';
+export { asWritten, bare, endOf, inOrderOfTime, isSeed, momentOf, pinned, shifted, undoOf,
+  withoutKeys } from './search/happening.js';
 export type { Trial, WrittenStep } from './search/happening.js';
 export { drawSchedule, scheduleOf } from './search/draw.js';
 export { type Budget, type Plan, drawPlan, mutatePlan } from './search/plan.js';
-export { type Cluster, clusterAfter, clusterOf } from './search/cluster.js';
+export { type Cluster, type Subject, clusterAfter, clusterOf } from './search/cluster.js';
 export { DRIVERS } from './search/host-operations.js';
 export { kindsFor } from './search/kinds.js';
 export type { FaultPattern, Pattern } from './search/kinds.js';

@@ -6,7 +6,7 @@ import { type Failure, type Finding as Shrunk, type Job, type Report, TrialRun, 
   WrittenScenario, faultSpanOf, longestWait, poolOf, waitOf } from '@netreel/explore';
 import { shellWord } from '@netreel/lab';
 import { ScenarioData, type ScenarioSource, scenarioOf } from '@netreel/scenario';
-import type { Scenario, Trial, WrittenStep } from '@netreel/world';
+import { type Scenario, type Trial, type WrittenStep, withoutKeys } from '@netreel/world';
 import type { StageMaker } from '../driver.js';
 import { openLab } from '../lab.js';
 import { type PlannedLab, planLab } from '../options.js';
@@ -65,7 +65,7 @@ export class ExploredFunction {
     const { trial } = finding;
     const { run } = await this.recorded(trial);
     const repeated: Repeated = { ...(trial.bugs.length === this.written.trial.bugs.length ? {} : { bugs: trial.bugs }),
-      longerNs: this.longerWaitOf(trial.steps).ns, meanwhile: trial.meanwhile.map(({ aim: _aim, ...step }) => step) };
+      longerNs: this.longerWaitOf(trial.steps).ns, meanwhile: trial.meanwhile.map((step) => withoutKeys(step, 'aim')) };
     return findingOf(finding, `NETREEL_SCHEDULE=${shellWord(JSON.stringify(repeated))} ${this.test.command}`, run);
   }
 
@@ -97,9 +97,8 @@ export class ExploredFunction {
   /** Without a job, what the function throws is passed on. */
   private async call(scenario: Scenario, job: Job | undefined, isKept: boolean): Promise<Call> {
     // Of the lab, a trial changes only which known bugs are fixed.
-    const { fixed: _fixed, ...rest } = this.planned.lab;
     const { fixed } = scenario.lab;
-    const planned = { ...this.planned, lab: { ...rest, ...(fixed === undefined ? {} : { fixed }) } };
+    const planned = { ...this.planned, lab: { ...this.planned.lab, ...(fixed === undefined ? {} : { fixed }) } };
     const operator = new TracedOperator(planned,
       this.longerWaitOf((job?.scenario as Partial<Trial> | undefined)?.steps ?? []));
     let verdict!: Verdict;

@@ -1,7 +1,7 @@
 // Tells apart the schedules that lead to one symptom. Faults of one family on containers of one role are one cause: a
 // program cannot tell a frozen peer from a cut one, nor `n1` from `n2`.
 
-import { type WrittenStep, isSeed } from './happening.js';
+import { type WrittenStep, isSeed, withoutKeys } from './happening.js';
 
 const FAMILIES: Readonly<Record<string, readonly string[]>> = {
   crash: ['kill', 'restart', 'power-loss', 'kill-engine'],
@@ -17,10 +17,7 @@ export const roleOf = (name: string): string => name.replace(/[-_.]?\d+/g, '');
 export function causesOf(step: WrittenStep, rolesOn: (host: string) => readonly string[] | undefined): string[] {
   if (isSeed(step)) return [];
   const fault = step['fault'] as WrittenStep | undefined;
-  if (fault === undefined) {
-    const { at: _at, undo: _undo, title: _title, ...command } = step;
-    return [roleOf(String(Object.values(command)[0]))];
-  }
+  if (fault === undefined) return [roleOf(String(Object.values(withoutKeys(step, 'at', 'undo', 'title'))[0]))];
   const family = Object.keys(FAMILIES).find((name) => FAMILIES[name]!.some((kind) => kind in fault))
     ?? (['full', 'error'].includes(String(fault['disk'])) ? 'disk' : 'network');
   // Both ends of a connection feel what happens to it.

@@ -32,7 +32,7 @@ export function momentOf(step: WrittenStep): SimTime {
 /** The step at another moment: `at` comes first, as people read it. */
 export function pinned(step: WrittenStep, at: SimTime): WrittenStep {
   const text = at % MILLISECOND === 0 ? writeDuration(at) : formatTime(at);
-  return { at: text, ...Object.fromEntries(Object.entries(step).filter(([key]) => key !== 'at')) };
+  return { at: text, ...withoutKeys(step, 'at') };
 }
 
 /** In order of time; equal moments stay as they are. */
@@ -54,8 +54,12 @@ export function endOf(step: WrittenStep): SimTime {
   return momentOf(step) + (parseDuration(String((step['fault'] as WrittenStep | undefined)?.['for'] ?? '0')) ?? 0);
 }
 
+/** A copy of the step that lacks these keys. */
+export const withoutKeys = (step: WrittenStep, ...keys: readonly string[]): WrittenStep =>
+  Object.fromEntries(Object.entries(step).filter(([key]) => !keys.includes(key)));
+
 /** The step without the keys that only a search knows. */
-export const bare = ({ undo: _undo, aim: _aim, ...step }: WrittenStep): WrittenStep => step;
+export const bare = (step: WrittenStep): WrittenStep => withoutKeys(step, 'undo', 'aim');
 
 /** Steps as a scenario file has them. What a host undoes at one moment is one line, the last operation first. */
 export function asWritten(steps: readonly WrittenStep[]): WrittenStep[] {
