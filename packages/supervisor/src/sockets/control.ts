@@ -90,7 +90,7 @@ export class ControlWriter {
   }
 
   /** `struct sock_extended_err` and the address of who reported it. */
-  addError({ error, type, code, mtu, source }: UdpNotice): void {
+  addError({ error, type, code, mtu, source }: Omit<UdpNotice, 'ttl'>): void {
     const { family } = this.socket;
     const origin = typeof source === 'number' ? ORIGIN.ipv4 : ORIGIN.ipv6;
     const data = Buffer.concat([ints(errnoNumber(error), origin | type << 8 | code << 16, mtu, 0),
