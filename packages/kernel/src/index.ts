@@ -32,6 +32,7 @@ export type {
   UdpSocket, UdpNotice, IcmpSocket, KeepaliveTimes, StreamSocket, TcpInfo, TcpSocket, TcpListener, SocketFactory,
     Datagram, IcmpMessage, IcmpNotice, Errno,
 } from './sockets.js';
+export type { Cut, Impairment, SocketFaults } from './transport/tcp/impairment.js';
 export type { ListeningSocket } from './sockets.js';
 export type { Ancillary, UnixIdentity } from './transport/unix-socket.js';
 export { UnixListeners, UnixSocket } from './transport/unix-socket.js';

@@ -2,7 +2,7 @@
 // disk, the kernel and the process table are hooked only while a rule or an observer needs it.
 
 import type { ContainerRow, FileCall, FileGate } from '@netreel/engine';
-import type { Kernel } from '@netreel/kernel';
+import type { Cut, Impairment, SocketFaults } from '@netreel/kernel';
 import { errnoText } from '@netreel/process';
 import type { Machine, SimTime } from '@netreel/sim';
 import type { HostNode } from '../host.js';
@@ -12,9 +12,6 @@ import type { EffectOf, FaultRule } from './rule.js';
 import { isNamed } from './targets.js';
 import type { FileCallTriggers } from './triggers.js';
 
-type SocketFaults = NonNullable<Kernel['socketFaults']>;
-type Impairment = NonNullable<ReturnType<SocketFaults['impairmentOf']>>;
-type Cut = NonNullable<Impairment['cutIn']>;
 type Kind = 'disk' | 'stream' | 'slow' | 'after-file-calls';
 type RuleOf<K extends Kind> = FaultRule & { readonly effect: EffectOf<K> };
 
