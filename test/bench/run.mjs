@@ -7,7 +7,7 @@ import { spread } from './measure.mjs';
 
 /** In the order in which they run. */
 const CASES = ['start-up', 'udp-bridge', 'udp-tunnel', 'udp-floor', 'udp-nat', 'tcp-bulk', 'linux-tcp',
-  'history-size', 'reach', 'tcp-connections', 'agenda', 'codec',
+  'history-size', 'reach', 'linearizability', 'tcp-connections', 'agenda', 'codec',
   'frames', 'journal', 'recorded-run', 'seek', 'windows-nats', 'real-traffic', 'containers', 'swarm-scale',
   'convergence', 'explore', 'drill', 'node-programs', 'guest-calls', 'real-images', 'console', 'yardstick'];
 const CHILD = fileURLToPath(new URL('child.mjs', import.meta.url));

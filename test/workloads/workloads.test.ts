@@ -9,7 +9,7 @@ const fileOf = (name: string): string => readFileSync(join(__dirname, 'store', n
 
 /** The checks of workloads by name, for these steps after the network has been made. */
 async function checksOf(steps: readonly object[], more: object = {}): Promise<Record<string, CheckOutcome>> {
-  const files = Object.fromEntries(['server.js', 'client.mjs'].map((name) => [`/app/${name}`, fileOf(name)]));
+  const files = Object.fromEntries(['server.mjs', 'client.mjs'].map((name) => [`/app/${name}`, fileOf(name)]));
   const text = JSON.stringify({ hosts: 1, files, steps: [{ host1: 'docker network create net' }, ...steps], ...more });
   const scenario = readScenario('lab.yaml', text, undefined, (name) => ({ name, text: fileOf(name) }));
   const { results, ending } = await runEmbedded(scenario, 'run', undefined, () => undefined);
@@ -20,7 +20,8 @@ async function checksOf(steps: readonly object[], more: object = {}): Promise<Re
 const kindsOf = (checks: Record<string, CheckOutcome>): Record<string, string> => Object.fromEntries(
   Object.entries(checks).map(([name, { held, detail }]) => [name, held ? 'held' : detail.split(':')[0]!]));
 const run = (name: string, rest: string) => ({ host1: `docker run -dit --name ${name} --network net ${rest}` });
-const server = (name: string, variable: string) => run(name, `-e ${variable} -v /app:/app node:20 node /app/server.js`);
+const server = (name: string, variable: string) =>
+  run(name, `-e ${variable} -v /app:/app node:20 node /app/server.mjs`);
 const workload = (name: string, keys: object) =>
   ({ workload: { name, from: 'box', for: '3s', recover: '2s', ...keys } });
 

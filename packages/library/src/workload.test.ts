@@ -24,7 +24,7 @@ async function labWithRedis(options: string) {
 describe('Lab.workload', () => {
   it('runs functions of the test as concurrent clients, the same way each time', async () => {
     const histories = [];
-    for (const _ of [1, 2]) {
+    while (histories.length < 2) {
       const { lab, redis, crash } = await labWithRedis('--appendonly yes --appendfsync always');
       const [history] = await Promise.all([lab.workload({ for: 2_000, keys: 2,
         read: ({ key }) => redis(`get ${key}`), write: ({ key, value }) => redis(`set ${key} ${value}`) }), crash()]);

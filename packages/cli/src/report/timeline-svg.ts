@@ -36,7 +36,7 @@ export function timelineSvg(lab: LabSpec, results: readonly StepResult[], endsAt
     ...results.filter(({ step }) => step.kind === 'command').map((result) => command(result, lanes, x)),
     ...bands.map(({ result, span }, place) => band(result, span, lanes.length + place, x)),
   ];
-  return `<svg viewBox="0 0 ${WIDTH} ${height}" role="img" aria-label="Timeline of the run">${parts.join('')}</svg>`;
+  return `<svg viewBox="0 0 ${WIDTH} ${height}" role="group" aria-label="Timeline of the run">${parts.join('')}</svg>`;
 }
 
 const middle = (lane: number): number => TOP + lane * LANE + LANE / 2 + 4;

@@ -27,7 +27,7 @@ export function readClientHistory(output: string): ClientHistory | undefined {
 export function judgeClientHistory({ data, keys, operations: recorded, unfinished }: ClientHistory,
   { check, model, total }: HistoryQuestion): Anomaly | undefined {
   // Messages need not name the only key, which the operations may not even use.
-  const operations = keys.length > 1 || model !== undefined ? recorded : recorded.map(({ key: _key, ...rest }) => rest);
+  const operations = keys.length > 1 || model !== undefined ? recorded : recorded.map(withoutKey);
   const found = check === 'linearizable' ? findNonLinearizable(operations, model ?? data as KnownType)
     : check === 'no-lost-writes' ? findLostWrites(operations) : findChangedSum(operations, total);
   if (unfinished === undefined) return found;
@@ -36,6 +36,11 @@ export function judgeClientHistory({ data, keys, operations: recorded, unfinishe
   // An answer that the client could not read is no evidence against the system.
   return found !== undefined && kind !== 'unreadable answer' ? found
     : { kind, detail: unfinished.slice(cut + 2), operations: [] };
+}
+
+function withoutKey(operation: ClientOperation): ClientOperation {
+  const { key: _key, ...rest } = operation;
+  return rest;
 }
 
 /** The clients' operations as requests. Each round that a client spent waiting in vain is one more failure. */

@@ -1,5 +1,5 @@
 // A store over HTTP with registers, a list, accounts and a queue. BUG plants a mistake.
-const { createServer } = require('node:http');
+import { createServer } from 'node:http';
 
 const { BUG, LEADER } = process.env;
 const values = new Map();
