@@ -12,8 +12,8 @@ export function findChangedSum(history: readonly ClientOperation[], total?: numb
   if (wrong === undefined) return undefined;
   const sum = sumOf(wrong.result);
   if (sum === undefined) {
-    return anomalyOf('wrong sum', `${nameOperation(wrong)} returned ${describeValue(wrong.result ?? null)}, which are no ` +
-      'balances', wrong, []);
+    const returned = describeValue(wrong.result ?? null);
+    return anomalyOf('wrong sum', `${nameOperation(wrong)} returned ${returned}, not balances`, wrong, []);
   }
   const lastRight = reads.filter(({ end }) => end < wrong.start).at(-1);
   const between = history.filter(({ type, outcome, start, end }) => type !== 'read' && outcome !== 'failed'

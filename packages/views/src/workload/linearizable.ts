@@ -35,9 +35,11 @@ export function findNonLinearizable(history: readonly ClientOperation[], model: 
     open = undecided;
   }
   const [hard] = open;
-  return hard === undefined ? undefined : { kind: 'undecided', operations: [],
-    detail: `the checker gave up on the ${hard.length} operations${hard[0]!.key === undefined ? ''
-      : ` of key ${hard[0]!.key}`} after ${stepsMax} steps; use fewer clients or more keys` };
+  if (hard === undefined) return undefined;
+  const { key } = hard[0]!;
+  const subject = `the ${hard.length} operations${key === undefined ? '' : ` of key ${key}`}`;
+  return { kind: 'undecided', operations: [],
+    detail: `the checker gave up on ${subject} after ${stepsMax} steps; use fewer clients or more keys` };
 }
 
 function judgeKey(history: readonly ClientOperation[], model: KnownType | Model, initial: Json,

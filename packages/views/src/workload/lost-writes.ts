@@ -3,7 +3,8 @@
 
 import type { ClientOperation } from '@netreel/programs';
 import type { Json } from '@netreel/sim';
-import { type Anomaly, anomalyOf, byKey, describeValue, firstReadOf, isAnsweredRead, nameOperation } from './anomaly.js';
+import { type Anomaly, anomalyOf, byKey, describeValue, firstReadOf, isAnsweredRead,
+  nameOperation } from './anomaly.js';
 import { canonical, itemsOf } from './models.js';
 
 /** How many lost values are shown, and how many increments. */
