@@ -39,8 +39,9 @@ export function judgeClientHistory({ data, keys, operations: recorded, unfinishe
 }
 
 function withoutKey(operation: ClientOperation): ClientOperation {
-  const { key: _key, ...rest } = operation;
-  return rest;
+  const copy = { ...operation };
+  delete copy.key;
+  return copy;
 }
 
 /** The clients' operations as requests. Each round that a client spent waiting in vain is one more failure. */
