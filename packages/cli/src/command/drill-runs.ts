@@ -42,7 +42,7 @@ export async function withRuns(context: CommandContext, { name, lab }: Scenario,
     ...(parallel !== undefined && { parallel: Math.max(parallel, 1) }) });
   const progress = new ProgressLine(context);
   const runs = new Map<(typeof scenarios)[number], string>();
-  const show = (): void => progress.show(() => `${bar(runs.size / wanted.size)} recording ${wanted.size} runs`);
+  const show = (): void => progress.show(() => `${bar(runs.size / wanted.size)} recording ${runs.size}/${wanted.size}`);
   show();
   await Promise.all([...wanted].map(async (content) => {
     const { service, fault } = report.cells[scenarios.indexOf(content)]!;
