@@ -120,7 +120,8 @@ describe('recovery', () => {
   it('waits for a slow start, and runs longer for a slow recovery', async () => {
     const { cells: [cell], status } = await drill([sleepy('16'), VISITORS], '--fault kill');
     expect(cell).toMatchObject({ state: 'recovered', logs: [{ text: 'start 2' }] });
-    expect(Math.round(cell!.recoveryNs! / SECOND)).toBe(16);
+    // The first request after the restart and the sleep.
+    expect(cell!.recoveryNs).toBe(16.5 * SECOND);
     expect(status).toBe(0);
   });
 
