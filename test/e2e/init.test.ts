@@ -23,9 +23,10 @@ test('init leads from the example to a drill that finds its flaw, whose cell sho
   expect(drill.status).toBe(1);
   const { cells: [cell] } = JSON.parse(drill.stdout) as { cells: [{ file: string; run: string }] };
 
-  const compose = join(folder, 'compose.yaml');
-  writeFileSync(compose, readFileSync(compose, 'utf8').replace('build: api', '$&\n    restart: unless-stopped'));
+  writeFileSync(join(folder, 'compose.override.yaml'), 'services: {api: {restart: always}, redis: {restart: always}}');
   expect(netreel('run', cell.file).status).toBe(0);
-  for (const name of ['compose.yaml', 'nginx.conf', 'api']) rmSync(join(folder, name), { recursive: true });
+  for (const name of ['compose.yaml', 'compose.override.yaml', 'nginx.conf', 'api']) {
+    rmSync(join(folder, name), { recursive: true });
+  }
   expect(netreel('verify', cell.run).status).toBe(0);
 }, 600_000);
