@@ -71,7 +71,7 @@ export function* prepare(session: ComposeSession, name: string, rebuilds: boolea
 }
 
 /** Creates those networks of the project that do not exist. */
-export function* createNetworks(session: ComposeSession): Conversation<void> {
+function* createNetworks(session: ComposeSession): Conversation<void> {
   for (const [key, network] of Object.entries(session.project.networks)) {
     if (succeeded(yield* ask(request('GET', `/networks/${network.name}`)))) continue;
     if (network.external === true) refuse(`network ${network.name} declared as external, but could not be found`);
