@@ -1,5 +1,5 @@
 FROM node:22
 WORKDIR /app
-COPY server.js .
+COPY server.cjs .
 EXPOSE 3000
-CMD ["node", "server.js"]
+CMD ["node", "server.cjs"]

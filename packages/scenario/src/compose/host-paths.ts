@@ -63,8 +63,8 @@ export class HostPaths {
   }
 
   private withFile(source: FileSource): FileSource {
-    const { environment: _variable, ...rest } = source;
-    if (source.content !== undefined) return rest;
+    // Without the variable's name, a host does not look it up again.
+    if (source.content !== undefined) return { ...source, environment: '' };
     if (source.file === undefined) return source;
     if (this.kindOf(source.file) === undefined) throw new Refusal(`${source.name}: ${source.file} does not exist`);
     return { ...source, file: this.moved(source.file) };

@@ -18,6 +18,8 @@ import { removeMember } from './stop.js';
 /** The release of Compose whose behaviour this client follows. */
 export const COMPOSE_VERSION = '2.40.0';
 
+const UNHASHED_KEYS = ['build', 'depends_on', 'deploy', 'profiles', 'pull_policy', 'scale'];
+
 /** Options of `up` and `create`. */
 export interface CreateOptions {
   readonly rebuilds: boolean;
@@ -127,10 +129,10 @@ export function labelsOf(session: ComposeSession, name: string, image: string): 
 }
 
 /** FNV-1a of the settings whose change needs a new container. It is not the hash that Compose computes. */
-function hashOf({ build: _build, pull_policy: _policy, scale: _scale, depends_on: _needs, profiles: _profiles, deploy,
-  ...settings }: Service): string {
+function hashOf(service: Service): string {
+  const settings = Object.entries(service).filter(([key]) => !UNHASHED_KEYS.includes(key));
   let hash = 0xcbf29ce484222325n;
-  for (const byte of bytesOf(JSON.stringify([settings, { ...deploy, replicas: 0 }]))) {
+  for (const byte of bytesOf(JSON.stringify([settings, { ...service.deploy, replicas: 0 }]))) {
     hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n);
   }
   return hash.toString(16).padStart(16, '0');
