@@ -8,6 +8,11 @@ files:
   app/cluster.conf: |
     cluster_formation.peer_discovery_backend = classic_config
     cluster_formation.classic_config.nodes.1 = rabbit@rabbit1
+  # Erlang seeks each module in a hundred folders in turn. Naming the usual ones first saves most calls of a start.
+  app/start.sh: |
+    usual=$(echo /usr/lib/rabbitmq/lib/*/plugins/{rabbit,rabbit_common,rabbitmq_prelaunch,ra,cuttlefish}-*/ebin \
+      /usr/lib/erlang/lib/{stdlib,kernel,mnesia,compiler}-*/ebin)
+    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-pa $usual" exec rabbitmq-server
   app/client.py: |
     import sys, pika
     action, node = sys.argv[1:]
@@ -26,12 +31,11 @@ steps:
   - each: { n: 1 to 3 }
     do:
       - host${n}: docker run -d --name rabbit${n} --hostname rabbit${n} --network net -e RABBITMQ_ERLANG_COOKIE=lab
-          -v /app/cluster.conf:/etc/rabbitmq/conf.d/cluster.conf test/rabbitmq
+          -v /app:/app -v /app/cluster.conf:/etc/rabbitmq/conf.d/cluster.conf test/rabbitmq bash /app/start.sh
       - host${n}: docker logs rabbit${n} 2>&1 | grep 'Server startup complete'
         within: 60s
   - host2: ${client} publish rabbit1
   - fault: { power-loss: host1 }
-  - wait: 90s
   - host2: ${client} publish rabbit2
   - host2: ${client} consume rabbit3
     expect: { stdout: 40 messages }
