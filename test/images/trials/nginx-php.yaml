@@ -4,7 +4,9 @@ images: real
 steps:
   - host1: docker network create -d overlay --attachable net
   - fault: { loss: 5%, plane: data }
+  # The limit of a script's CPU time would be a caveat.
   - host1: docker run -d --name php --network net test/php
+      php-fpm8.2 --nodaemonize --fpm-config /etc/php-fpm.conf -d max_execution_time=0
   - host2: docker run -d --name web --network net -p 8080:80 test/nginx
   - host3: docker run --rm --network net test/nginx curl -sS http://web/index.php
     expect: { stdout: php 42 }

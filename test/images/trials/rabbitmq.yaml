@@ -36,6 +36,8 @@ steps:
         within: 60s
   - host2: ${client} publish rabbit1
   - fault: { power-loss: host1 }
+  # The node refuses the first message, which it has sent to the dead leader.
   - host2: ${client} publish rabbit2
+    within: 120s
   - host2: ${client} consume rabbit3
     expect: { stdout: 40 messages }
