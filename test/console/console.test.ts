@@ -31,8 +31,7 @@ steps:
 const FRAGILE = `name: fragile
 hosts: 2
 steps:
-  - wait: 2s
-  - host1: ping -c 1 -W 1 192.168.65.12
+  - host1: sleep 2; ping -c 1 -W 1 192.168.65.12
 explore: { faults: 2, between: [500ms, 1s], lasting: [10s, 20s], kinds: [partition] }
 `;
 

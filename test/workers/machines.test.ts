@@ -36,7 +36,7 @@ const [REDIS, LAPTOP] = [1, 4];
   });
 
   it('a search finds the same as on one machine, though one worker dies in the middle of its trials', async () => {
-    const gate = gatedScenario(folder, 'search', { passing: 1, text: `hosts: 2
+    const gate = gatedScenario(folder, 'search', { passing: 2, text: `hosts: 2
 steps: [host1: docker run -d --name web -v /search.txt:/page nginx, wait: 20s]
 never: [ContainerDied]
 explore: { faults: [1, 1], operations: [restart] }` });
@@ -44,10 +44,10 @@ explore: { faults: [1, 1], operations: [restart] }` });
     const findings = async (search: Started): Promise<unknown[]> => JSON.parse((await search.exits(1)).stdout
       .trimEnd().split('\n').at(-1)!, (key, value) => (key === 'file' ? undefined : value)).failures;
     const search = submit(...words);
-    // The undisturbed run passes. Each worker has one slot, so both are inside a trial then.
-    await gate.reached(3);
+    // The two runs without faults pass. Each worker has one slot, so both are inside a trial then.
+    await gate.reached(4);
     await workers[0]!.kill();
-    await until(() => gate.pids().slice(1).some(isGone));
+    await until(() => gate.pids().slice(2).some(isGone));
     gate.open();
     const found = await findings(search);
     await workers[1]!.says('requeued the job of a silent worker');
