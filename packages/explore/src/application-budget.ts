@@ -1,8 +1,8 @@
 // The budget of a search over an application. It spares the set-up and the judges, and leaves a quiet phase.
 
 import type { ExploreShape, ScenarioSource } from '@netreel/scenario';
-import { MILLISECOND, SECOND, type SimTime, writeDuration } from '@netreel/sim';
-import { type Application, type Budget, HOST_PATTERNS_FOR_PROGRAMS, PROGRAM_PATTERNS, type Pattern,
+import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { type Application, type Budget, GRAIN_NS, HOST_PATTERNS_FOR_PROGRAMS, PROGRAM_PATTERNS, type Pattern,
   REVERSIBLE_OPERATIONS, type Step, kindsFor } from '@netreel/world';
 import type { FaultSpan } from './fault-span.js';
 import { withInventory } from './inventory.js';
@@ -27,10 +27,11 @@ export interface ApplicationBudget {
   readonly notes: readonly string[];
 }
 
-const GRAIN_NS = 100 * MILLISECOND;
 /** The longest default fault of a program is this many times the shortest. */
 const LENGTHS_RATIO = 32;
 const NAMES_SHOWN = 12;
+const IRREVERSIBLE_NOTE = 'not drawn: operations that lose data or add containers, such as replace, move and scale; '
+  + 'name them in explore.operations';
 
 /** `base` is the budget that the file would give to a search for Docker's bugs. */
 export function applicationBudget(base: Budget, facts: ApplicationFacts): ApplicationBudget {
@@ -56,14 +57,16 @@ export function applicationBudget(base: Budget, facts: ApplicationFacts): Applic
   const isTarget = (name: string, host?: string): boolean =>
     choice.targets.some((each) => each.names.includes(name) && (host ?? each.host) === each.host)
     && ![...choice.spared.keys()].some((each) => each.names.includes(name) && (host ?? each.host) === each.host);
+  const isOperated = !hasPrograms || stated.kinds?.length === 0 && base.steps.length === 0;
   const budget: Budget = { ...base, application, between, lastingNs, kinds,
     hosts: hosts.length > 0 ? hosts : withTargets.length > 0 ? withTargets : base.hosts,
-    operations: stated.operations ?? (hasPrograms ? [] : REVERSIBLE_OPERATIONS),
+    operations: stated.operations ?? (isOperated ? REVERSIBLE_OPERATIONS : []),
     cluster: { ...cluster, containers: cluster.containers.filter(({ name, host }) => isTarget(name, host)),
       services: cluster.services.filter(({ name }) => isTarget(name)) } };
   const unexpected = missing.filter(({ name }) => stated.kinds !== undefined || name === 'power-loss');
   return { budget, longerWaitNs, notes: [...notesOf(choice, budget),
     ...unexpected.map((kind) => `not drawn: ${whyNot(kind, base)}`),
+    ...(isOperated && stated.operations === undefined ? [IRREVERSIBLE_NOTE] : []),
     ...(longerWaitNs > 0 ? [`the wait is ${writeDuration(longerWaitNs)} longer, for a quiet phase at its end`] : [])] };
 }
 
@@ -106,7 +109,9 @@ Pick<Budget, 'between' | 'lastingNs'> & { readonly healedAt: SimTime; readonly l
   return { between, lastingNs, healedAt, longerWaitNs: Math.max(Math.ceil(down(lackingNs) / SECOND), 0) * SECOND };
 }
 
-function notesOf({ targets, spared }: TargetChoice, { between, application }: Budget): string[] {
+function notesOf({ targets, spared }: TargetChoice, { between, application, kinds, operations, steps }: Budget):
+string[] {
+  if (kinds.length + operations.length + steps.length === 0) return ['nothing is drawn: the runs differ only in seeds'];
   const list = (names: readonly string[]): string => {
     const unique = [...new Set(names)];
     const more = unique.length - NAMES_SHOWN;

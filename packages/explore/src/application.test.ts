@@ -4,6 +4,7 @@ import { ScenarioText, scenarioOf } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
 import { drawSchedule, endOf, momentOf } from '@netreel/world';
 import { scheduleLines } from './finding-lines.js';
+import { futuresBudget } from './likelihood.js';
 import { executeBatch } from './pool/executor.js';
 import { type WorkerPool, localPool, poolOf } from './pool/worker-pool.js';
 import { Search, type SearchOptions } from './search.js';
@@ -100,6 +101,23 @@ steps:
 
   it('lengthens the wait for faults that would outlast it', async () => {
     expect((await drawn('{ between: [1s, 25s], lasting: 10s, quiet: 5s }')).notes.at(-1)).toMatch(/wait is 10s longer/);
+  });
+
+  it('says which operations it leaves out, and when it draws nothing', async () => {
+    expect((await prepared(WEB)).notes).toContainEqual(expect.stringMatching(/^not drawn: operations.*replace, move/));
+    expect((await drawn('{ kinds: [], operations: [] }')).notes).toEqual([expect.stringMatching(/^nothing is drawn/)]);
+  });
+
+  it('has operations for a program that is to get no faults', async () => {
+    const { steps } = await drawn('{ kinds: [], targets: [api] }');
+    expect(JSON.stringify(steps)).toMatch(/docker stop -t 1 api/);
+  });
+
+  it('is also that of the futures of a finding', async () => {
+    const source = new ScenarioText('found.yaml',
+      `${WEB}meanwhile: [{ at: 5s, host2: docker rm -f web }]\nexplore: { targets: [web] }`);
+    const budget = await futuresBudget(source, scenarioOf(source).lab, localPool(), 30 * SECOND);
+    expect(budget?.application?.targets).toEqual([{ name: 'web', host: 'host2' }]);
   });
 
   it('refuses a target that does not exist, and a kind that cannot be drawn', async () => {

@@ -1,5 +1,5 @@
 export { FindingWriter, movedTo, slugOf } from './finding-writer.js';
-export { likelihoods } from './likelihood.js';
+export { futuresBudget, likelihoods } from './likelihood.js';
 export type { Likelihood } from './likelihood.js';
 export { ResultCache } from './result-cache.js';
 export { Search } from './search.js';

@@ -1,12 +1,16 @@
 // Estimates the probability of a failure at moments of a run. From each moment, many trials continue with new seeds and
 // newly drawn faults. The cause of the failure lies where the failing share rises.
 
+import { UserError } from '@netreel/errors';
 import type { CutOffRows } from '@netreel/guests';
-import type { SimTime } from '@netreel/sim';
+import { type ScenarioText, readBudget } from '@netreel/scenario';
+import type { LabSpec, SimTime } from '@netreel/sim';
 import { type Budget, type Trial, drawSchedule, inOrderOfTime, isSeed, momentOf } from '@netreel/world';
 import type { WorkerPool } from './pool/worker-pool.js';
+import { prepare } from './preparation.js';
+import { ScheduleRunner } from './schedule-runner.js';
 import { type Share, shareOf } from './share.js';
-import type { WrittenScenario } from './written.js';
+import { WrittenScenario } from './written.js';
 
 export interface Likelihood {
   readonly at: SimTime;
@@ -23,6 +27,28 @@ export interface Futures {
   readonly budget: Budget | undefined;
   /** The recorded kills of the original run. */
   readonly cutOffs?: CutOffRows;
+}
+
+/**
+ * The budget from which the futures of a run draw their faults; undefined if they keep the recorded ones. The faults
+ * of a cluster begin before `until`. An application gets the faults of its search, which undo themselves.
+ */
+export async function futuresBudget(source: ScenarioText, lab: LabSpec, pool: WorkerPool, until: SimTime):
+Promise<Budget | undefined> {
+  const file = source.value as { readonly explore?: unknown };
+  if (file.explore === undefined) return undefined;
+  const value = { ...file, meanwhile: [] };
+  const written = new WrittenScenario({ file: source.file, included: source.included, value }, lab);
+  const runner = new ScheduleRunner(written, pool, undefined);
+  const baseline = await runner.verdictOf(written.trial, { inventory: true });
+  try {
+    const { budget } = await prepare(source, runner, written.trial.bugs, baseline, () => undefined);
+    if (budget.application !== undefined) return budget;
+  } catch (error) {
+    // No search accepts the scenario, so its own `explore` key is all that is known.
+    if (!(error instanceof UserError)) throw error;
+  }
+  return readBudget(source, [0, until]);
 }
 
 /** The share of failing futures at each moment. `done` is called with each. */

@@ -6,7 +6,7 @@ import { MINUTE, hasRealImages } from '@netreel/sim';
 import type { Budget, Moment } from '@netreel/world';
 import { applicationBudget } from './application-budget.js';
 import type { RunOptions, ScheduleRunner } from './schedule-runner.js';
-import { type Failure, type Verdict, isTimedOut } from './verdict.js';
+import { type Failure, SIMULATOR_CHECK, type Verdict, isTimedOut } from './verdict.js';
 
 export interface Preparation {
   readonly budget: Budget;
@@ -36,6 +36,7 @@ export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bu
   const stated = exploreOf(source);
   const { steps, lab, never = [] } = scenarioOf(source);
   const workloads = steps.flatMap((step) => (step.kind === 'command' ? step.workload ?? [] : []));
+  // A scenario that names targets, a checker or a fault for programs is searched as one that runs programs.
   const hasPrograms = baseline.ranPrograms === true || hasRealImages(lab.images) || stated.targets !== undefined
     || workloads.some(({ check }) => check !== undefined) || base.kinds.some((kind) => 'drawFor' in kind);
   // The commands of a scenario without a wait run beside the faults, and judge too.
@@ -49,7 +50,7 @@ export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bu
   const { budget, longerWaitNs, notes } =
     applicationBudget(base, { source, stated, steps, span: room, survey: survey!, hasPrograms });
   notes.forEach(notice);
-  if (budget.kinds.length + budget.operations.length + budget.steps.length === 0 && stated.kinds === undefined) {
+  if (budget.kinds.length + budget.operations.length + budget.steps.length === 0 && stated.kinds?.length !== 0) {
     throw source.error(['explore'], 'no fault can be drawn: all containers and hosts are spared; name explore.targets');
   }
   if (longerWaitNs > 0) written.lengthenWait(longerWaitNs);
@@ -63,8 +64,8 @@ function passed(verdict: Verdict | undefined, name: string): Verdict {
   if (verdict === undefined) {
     throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
   }
-  const isFinding = ({ check, isStep, isFinal }: Failure): boolean =>
-    isFinal !== true && (isStep === true || check === 'no-crashes' || verdict.ranPrograms === true);
+  const isFinding = ({ check, isStep, isFinal }: Failure): boolean => isFinal !== true && check !== SIMULATOR_CHECK
+    && (isStep === true || check === 'no-crashes' || verdict.ranPrograms === true);
   const failure = verdict.failures.find((each) => isTimedOut(verdict) || !isFinding(each));
   if (failure === undefined) return verdict;
   throw new UserError(EXIT.failed, `${name} fails without any fault: ${failure.check}: ${failure.detail}`);

@@ -13,7 +13,7 @@ import { faultSpanOf } from './fault-span.js';
 import type { Job } from './job.js';
 import { Phases } from './phases.js';
 import { TrialProbes } from './trial-probes.js';
-import { type Failure, TIMED_OUT, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
+import { type Failure, SIMULATOR_CHECK, TIMED_OUT, type Verdict, isSame, kindOf, verdictOf } from './verdict.js';
 
 /** From `at` on, random numbers come from `seed`. */
 export interface Branch {
@@ -156,8 +156,7 @@ export class TrialRun {
       }
     } catch (error) {
       if (!(error instanceof BrokenAssertion)) throw error;
-      // A broken assertion is a bug of the simulator, and is reported as a failure.
-      return this.aborted({ check: 'netreel', trouble: kindOf(error.message), detail: error.message }, phases);
+      return this.aborted({ check: SIMULATOR_CHECK, trouble: kindOf(error.message), detail: error.message }, phases);
     }
     operator.abandon(world.until);
     kept.world = world;

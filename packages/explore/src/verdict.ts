@@ -60,6 +60,9 @@ export interface Verdict {
 /** The failure of a run that passed its wall-clock limit. It alone depends on the machine's speed. */
 export const TIMED_OUT: FailureSignature = { check: 'run-time', trouble: 'the run did not end in time' };
 
+/** The check that fails when an assertion of the simulator itself is broken. */
+export const SIMULATOR_CHECK = 'netreel';
+
 export const isTimedOut = ({ failures }: Verdict): boolean => failures.some((each) => isSame(each, TIMED_OUT));
 
 export function isSame(one: FailureSignature, other: FailureSignature): boolean {

@@ -9,7 +9,7 @@ import { OpenDebugging } from '@netreel/debug';
 import { type Closed, Recorder } from '@netreel/lab';
 import { type Journal, LiveLoop, type LiveWorld, failureLog, wallClock } from '@netreel/runtime';
 import type { LabSpec } from '@netreel/sim';
-import { type LabFold, liveLab } from '@netreel/views';
+import { AssertionCheck, type Judgement, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, World } from '@netreel/world';
 import { HostSockets } from './host-sockets.js';
 import { LabOperator } from './lab-operator.js';
@@ -32,6 +32,8 @@ export interface Stage {
   /** Executes the next window. */
   step(): void;
   close(): void;
+  /** The programs' assertions that have failed. A search judges them itself, so its stage has none. */
+  readonly failedAssertions?: readonly Judgement[];
 }
 
 /** A search makes the stage itself, to add its faults and checks. */
@@ -40,8 +42,13 @@ export type StageMaker = (guests: Guests, sink: CommitSink) => Stage;
 const plainStage = ({ lab, files }: PlannedLab): StageMaker => (guests, sink) => {
   const operator = new LabOperator(lab, files);
   const maker = new NodeMaker(guests);
-  const world = new World(lab, { become: (machine) => maker.become(machine), sink });
-  return { operator, maker, world, step: () => world.step(operator), close: () => maker.close() };
+  const assertions = new AssertionCheck(lab);
+  const world = new World(lab, { become: (machine) => maker.become(machine), sink(commit, node) {
+    sink(commit, node);
+    for (const record of commit.records) if (record.body.type === 'AssertionReported') assertions.see({ node, record });
+  } });
+  return { operator, maker, world, step: () => world.step(operator), close: () => maker.close(),
+    failedAssertions: assertions.failures };
 };
 
 export class Driver {
@@ -90,6 +97,10 @@ export class Driver {
       if (this.sockets === undefined) this.living ??= this.live();
       else this.loop?.wake();
     });
+  }
+
+  get failedAssertions(): readonly Judgement[] {
+    return this.stage.failedAssertions ?? [];
   }
 
   /** The tables of all nodes as they are now. */

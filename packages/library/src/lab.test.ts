@@ -179,6 +179,16 @@ describe('the end of a lab', () => {
     await ended.end();
   });
 
+  it('throws for an assertion that has failed in a program', async () => {
+    const ended = await startLab({ images: 'any' });
+    const line = JSON.stringify({ antithesis_assert: { assert_type: 'always', message: 'kept', condition: false } });
+    await ended.hosts[0]!.run(
+      `docker run --name app busybox sh -c 'echo "$0" >> $ANTITHESIS_SDK_LOCAL_OUTPUT' '${line}'`);
+    const failure = await thrown(ended.end());
+    expect(failure).toBeInstanceOf(CheckFailed);
+    expect(failure.message).toMatch(/^always "kept": failed in app on host1/);
+  });
+
   it('leaves the newest recordings and no open file', async () => {
     const open = (): number => readdirSync('/proc/self/fd').length;
     const first = await startLab();

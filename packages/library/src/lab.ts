@@ -237,7 +237,10 @@ export class Lab implements AsyncDisposable {
     });
   }
 
-  /** Ends the lab: for `afterEach`, where there is no `await using`. Its recording stays. */
+  /**
+   * Ends the lab: for `afterEach`, where there is no `await using`. Its recording stays. Throws {@link CheckFailed} if
+   * an assertion in one of its programs has failed.
+   */
   end(): Promise<void> {
     this.ending ??= this.close();
     return this.ending;
@@ -251,7 +254,11 @@ export class Lab implements AsyncDisposable {
   private async close(): Promise<void> {
     // A line in the background ends with the lab, and that is no mistake of the test.
     for (const { promise } of this.pending) promise?.catch(() => undefined);
-    await this.recording.close(await this.driver.close());
+    const closed = await this.driver.close();
+    const [failure] = this.driver.failedAssertions.map(({ name, detail, at = closed.until }) =>
+      this.noted(new CheckFailed(name, detail, { ...this.place(at), now: at })));
+    await this.recording.close(closed);
+    if (failure !== undefined) throw failure;
   }
 
   private async type(node: number, line: string, within: Duration | undefined): Promise<Result> {

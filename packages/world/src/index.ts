@@ -26,6 +26,7 @@ export type { Trial, WrittenStep } from './search/happening.js';
 export { drawSchedule, scheduleOf } from './search/draw.js';
 export { type Budget, type Plan, drawPlan, mutatePlan } from './search/plan.js';
 export { type Cluster, type Subject, clusterAfter, clusterOf } from './search/cluster.js';
+export { GRAIN_NS, pick } from './search/choice.js';
 export { DRIVERS } from './search/host-operations.js';
 export { kindsFor } from './search/kinds.js';
 export type { FaultPattern, Pattern } from './search/kinds.js';

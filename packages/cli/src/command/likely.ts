@@ -4,8 +4,8 @@ import { formatTime } from '@netreel/sim';
 import { mustBeWritable, writeUserFile, EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, type Outcome,
   untrustedChecks } from '@netreel/lab';
-import { threadPool, likelihoods, WrittenScenario } from '@netreel/explore';
-import { ScenarioText, readBudget, scenarioOf } from '@netreel/scenario';
+import { threadPool, futuresBudget, likelihoods, WrittenScenario } from '@netreel/explore';
+import { ScenarioText, scenarioOf } from '@netreel/scenario';
 import { likelihoodLines, likelihoodSvg, steepest } from '../report/likelihood.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
@@ -35,20 +35,20 @@ export async function likelyCommand(context: CommandContext, reference: string, 
     const untrusted = untrustedChecks(context.paths, manifest);
     if (untrusted.size > 0) await mustTrust(checksText(run, untrusted), options);
     const source = new ScenarioText(run, manifest.scenario, { seed: manifest.seed });
-    const written = new WrittenScenario(source, scenarioOf(source, manifest.seed).lab);
+    const { lab } = scenarioOf(source, manifest.seed);
+    const written = new WrittenScenario(source, lab);
     // What came long after it failed tells nothing of how that came about.
     const failedAt = outcome?.checks.find(({ name }) => name === check)?.at ?? Infinity;
     const until = Math.min(outcome?.virtualNs ?? 0, Math.ceil(failedAt * 1.25));
     const grain = 100_000_000;
     const moments = [...new Set(Array.from({ length: options.moments }, (_, place) =>
       Math.max(grain, Math.round((until * place) / options.moments / grain) * grain)))];
-    const budget = (source.value as { explore?: unknown }).explore === undefined ? undefined
-      : readBudget(source, [0, until]);
     const progress = new ProgressLine(context);
     const pool = threadPool(options.parallel);
     let lived = 0;
     const all = moments.length * options.futures;
     try {
+      const budget = await futuresBudget(source, lab, pool, until);
       const points = await likelihoods(written, manifest.seed, pool,
         { cutOffs: cutOffs.rows, moments, count: options.futures, check: check.replace(/^step \d+: /, ''), budget },
         () => {

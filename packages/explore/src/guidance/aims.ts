@@ -2,7 +2,7 @@
 // program prints only after a fault leads to a schedule with a second fault there.
 
 import { RandomStream } from '@netreel/sim';
-import { type Budget, type Moment, type Plan, type WrittenStep, aimedPlan, labelOf } from '@netreel/world';
+import { type Budget, type Moment, type Plan, type WrittenStep, aimedPlan, labelOf, pick } from '@netreel/world';
 import { rankOf } from './moments.js';
 
 interface Sample {
@@ -46,11 +46,10 @@ export class Aims {
     return (seed) => {
       if (kinds.length === 0) return undefined;
       const stream = new RandomStream(seed, 'explore/moment');
-      const pick = <T>(items: readonly T[]): T => items[stream.below(items.length)]!;
-      const entries = pick(kinds);
-      const { samples } = Array.from({ length: TOURNAMENT }, () => pick(entries))
+      const entries = pick(stream, kinds);
+      const { samples } = Array.from({ length: TOURNAMENT }, () => pick(stream, entries))
         .reduce((least, each) => (each.strikes < least.strikes ? each : least));
-      const { parent, moment } = pick(samples);
+      const { parent, moment } = pick(stream, samples);
       return aimedPlan(budget, parent, moment, seed);
     };
   }

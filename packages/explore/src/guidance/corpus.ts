@@ -1,7 +1,7 @@
 // What a search has covered, and the plans that covered it. Plans that reached rare features are mutated most.
 
 import { RandomStream } from '@netreel/sim';
-import { type Budget, type Plan, drawPlan, mutatePlan } from '@netreel/world';
+import { type Budget, type Plan, drawPlan, mutatePlan, pick } from '@netreel/world';
 import type { CoverageSummary } from '../search-record.js';
 import type { Verdict } from '../verdict.js';
 import { type Features, decodeFeatures } from './probe.js';
@@ -49,8 +49,8 @@ export class Corpus {
       const stream = new RandomStream(seed, 'explore/parent');
       if (groups.length === 0 || stream.chance(1, 2)) return drawPlan(budget, seed);
       const parent = (): Plan => {
-        const group = groups[stream.below(groups.length)]!;
-        return Array.from({ length: TOURNAMENT }, () => group[stream.below(group.length)]!)
+        const group = pick(stream, groups);
+        return Array.from({ length: TOURNAMENT }, () => pick(stream, group))
           .reduce((rarest, each) => (each.hits < rarest.hits ? each : rarest)).plan;
       };
       return mutatePlan(budget, parent(), parent(), seed);

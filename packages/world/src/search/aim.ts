@@ -4,7 +4,7 @@
 import { MICROSECOND, MILLISECOND, RandomStream, type SimTime, writeDuration } from '@netreel/sim';
 import type { Target } from './application.js';
 import { GRAIN_NS, pick } from './choice.js';
-import { drawSchedule, faultLength, healing } from './draw.js';
+import { clippedLength, drawSchedule, faultLength } from './draw.js';
 import { type WrittenStep, isSeed, momentOf, pinned } from './happening.js';
 import { type Pattern, type WrittenFault, drawFault, kindsFor, undoing } from './kinds.js';
 import type { Budget, Plan } from './plan.js';
@@ -80,7 +80,7 @@ function strikeAt(moment: Moment, stream: RandomStream, budget: Budget): Written
   const offsetNs = moment.kind === 'file' ? -1 : pick(stream, OFFSETS_NS);
   const fault = moment.kind === 'file' ? undoing(betweenFileCalls(pattern, target, moment.calls ?? 1), application)
     : drawFault(pattern, stream, budget, { victims: [target.host], targets: [target] });
-  const lengthNs = healing(faultLength(stream, budget), moment.at + offsetNs, budget);
+  const lengthNs = clippedLength(faultLength(stream, budget), moment.at + offsetNs, budget);
   return aimed(moment, offsetNs, { ...fault, for: writeDuration(lengthNs) });
 }
 

@@ -54,7 +54,7 @@ function ownStepOf({ step, seed, at }: Extract<Action, { step: WrittenStep }>, b
   const drawn = pinned(budget.drawStep?.(step, stream) ?? step, at);
   const { undo } = drawn;
   if (typeof undo !== 'string') return drawn;
-  const undoneAt = at + healing(lengthOf(stream, budget.lastingNs), at, budget);
+  const undoneAt = at + clippedLength(lengthOf(stream, budget.lastingNs), at, budget);
   return { ...drawn, undo: [pinned({ [hostOf(drawn, budget.cluster)!]: undo }, undoneAt)] };
 }
 
@@ -65,7 +65,7 @@ export function faultLength(stream: RandomStream, { lastingNs, application }: Bu
 }
 
 /** The length of a fault that begins at `at`, cut so that it ends in time. */
-export function healing(lengthNs: number, at: SimTime, { application }: Budget): number {
+export function clippedLength(lengthNs: number, at: SimTime, { application }: Budget): number {
   const leftNs = Math.floor(((application?.healedAt ?? Infinity) - at) / GRAIN_NS) * GRAIN_NS;
   return Math.min(lengthNs, Math.max(leftNs, GRAIN_NS));
 }
@@ -78,7 +78,7 @@ function faultOf(action: Extract<Action, { fault: Pattern }>, budget: Budget,
   const lengthNs = faultLength(stream, budget);
   const step = (from: number, hosts: readonly string[], ns: number): WrittenStep => pinned({ fault: {
     ...drawFault(fault, stream, budget, { ...action, victims: hosts }),
-    for: writeDuration(healing(ns, from, budget)) } }, from);
+    for: writeDuration(clippedLength(ns, from, budget)) } }, from);
   const commands = operations.flat();
   if (stream.chance(1, 4) || commands.length === 0) return step(at, victims, lengthNs);
   const reordering = 'overtakes' in fault ? overtaking(stream, budget, operations) : undefined;
@@ -107,5 +107,5 @@ WrittenStep | undefined {
   const lengthNs = clamped(until - from, budget.lastingNs);
   const at = clamped(Math.min(from, until - lengthNs), budget.between);
   return pinned({ fault: { delay: writeDuration(to - from + 2 * SECOND), kind: newsKinds(stream), from: [host],
-    for: writeDuration(healing(lengthNs, at, budget)) } }, at);
+    for: writeDuration(clippedLength(lengthNs, at, budget)) } }, at);
 }
