@@ -1,6 +1,6 @@
 // Works on one failure: finds the known bugs that it needs, then the smallest trial that still has it.
 
-import { type Budget, type Shrinking, type Trial, aimedAgain, endOf, inOrderOfTime, isSeed, labelOf,
+import { type Budget, type Shrinking, type Trial, aimOf, aimedAgain, endOf, inOrderOfTime, isSeed,
   momentOf, shrunk, undoOf, withFewerBugs } from '@netreel/world';
 import type { ScheduleRunner } from './schedule-runner.js';
 import type { Failure } from './verdict.js';
@@ -10,6 +10,8 @@ export const SHRINK_RUNS_MAX = 600;
 /** Switching a bug on or off also changes timing. This many other seeds tell that from a cause. */
 const OTHER_SEEDS = 4;
 const SEED_STEP = 1_000_003;
+/** The most moments at which a fault is aimed again. */
+const AIMS_MAX = 4;
 
 export interface ShrinkHost {
   /** Whether the user has interrupted the search: failures stay as they are. */
@@ -66,7 +68,7 @@ export class Shrinker {
   private async aimedWithFewer(trial: Trial, test: typeof this.fails): Promise<Trial | undefined> {
     const { budget } = this;
     const faults = trial.meanwhile.filter((step) => !isSeed(step));
-    const step = faults.filter((each) => labelOf(each) !== undefined).at(-1);
+    const step = faults.filter((each) => aimOf(each) !== undefined).at(-1);
     if (budget === undefined || step === undefined) return undefined;
     for (const earlier of faults.slice(0, faults.indexOf(step))) {
       if (this.runs++ >= SHRINK_RUNS_MAX || this.host.isInterrupted()) break;
@@ -74,7 +76,8 @@ export class Shrinker {
       const past = rest.filter((each) => momentOf(each) < momentOf(step));
       const report = await this.runner.run({ ...trial, meanwhile: past }, { moments: budget.between });
       const moments = report === undefined || 'refused' in report ? [] : report.moments ?? [];
-      const failing = await this.firstFailing(moments.filter(({ label }) => label === labelOf(step)).map((moment) =>
+      const alike = moments.filter(({ label }) => label === aimOf(step)?.label).slice(0, AIMS_MAX);
+      const failing = await this.firstFailing(alike.map((moment) =>
         ({ ...trial, meanwhile: inOrderOfTime([...rest, aimedAgain(step, moment, budget)]) })), test);
       if (failing !== undefined) return failing;
     }

@@ -32,7 +32,7 @@ export { kindsFor } from './search/kinds.js';
 export type { FaultPattern, Pattern } from './search/kinds.js';
 export type { Application, Target } from './search/application.js';
 export { HOST_PATTERNS_FOR_PROGRAMS, PROGRAM_PATTERNS } from './search/program-patterns.js';
-export { type Moment, aimedAgain, aimedPlan, labelOf } from './search/aim.js';
+export { type Moment, aimOf, aimedAgain, aimedPlan } from './search/aim.js';
 export { causesOf, roleOf } from './search/causes.js';
 export { OPERATION_KINDS, REVERSIBLE_OPERATIONS } from './search/operations.js';
 export type { OperationKind } from './search/operations.js';

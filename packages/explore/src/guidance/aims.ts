@@ -2,8 +2,8 @@
 // program prints only after a fault leads to a schedule with a second fault there.
 
 import { RandomStream } from '@netreel/sim';
-import { type Budget, type Moment, type Plan, type WrittenStep, aimedPlan, labelOf, pick } from '@netreel/world';
-import { rankOf } from './moments.js';
+import { type Budget, type Moment, type Plan, type WrittenStep, aimOf, aimedPlan, pick } from '@netreel/world';
+import { rankOf, sortOf } from './moments.js';
 
 interface Sample {
   /** The steps of the run that had the moment. */
@@ -16,9 +16,9 @@ interface Entry {
   samples: readonly Sample[];
 }
 
-const LABELS_MAX = 2000;
+const SORTS_MAX = 2000;
 const SAMPLES_MAX = 8;
-/** The least struck of this many random labels is taken. */
+/** The least struck of this many random sorts is taken. */
 const TOURNAMENT = 3;
 
 export class Aims {
@@ -26,16 +26,17 @@ export class Aims {
 
   /** Takes the moments of a run that had the steps `parent`. */
   add(parent: readonly WrittenStep[], moments: readonly Moment[]): void {
-    const struck = this.entries.get(parent.map(labelOf).filter((label) => label !== undefined).at(-1) ?? '');
+    const aim = parent.map(aimOf).filter((each) => each !== undefined).at(-1);
+    const struck = aim && this.entries.get(sortOf(aim));
     if (struck !== undefined) struck.strikes++;
     for (const moment of moments) {
-      const entry = this.entries.get(moment.label) ?? { strikes: 0, samples: [] };
-      if (entry.samples.length === 0 && this.entries.size >= LABELS_MAX) continue;
+      const entry = this.entries.get(sortOf(moment)) ?? { strikes: 0, samples: [] };
+      if (entry.samples.length === 0 && this.entries.size >= SORTS_MAX) continue;
       // A child passes the moments of its parent's past again.
       if (entry.samples.some((each) => each.moment.at === moment.at && each.moment.calls === moment.calls)) continue;
       entry.samples = [...entry.samples, { parent, moment }].sort((a, b) => rankOf(a.moment) - rankOf(b.moment))
         .slice(0, SAMPLES_MAX);
-      this.entries.set(moment.label, entry);
+      this.entries.set(sortOf(moment), entry);
     }
   }
 

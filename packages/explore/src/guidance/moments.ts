@@ -4,14 +4,18 @@ import type { SimTime } from '@netreel/sim';
 import { type Moment, roleOf } from '@netreel/world';
 import { withoutNumbers } from '../verdict.js';
 
-const LABELS_MAX = 200;
-const MOMENTS_PER_LABEL = 2;
-/** So much of a text tells its sort. */
+const SORTS_MAX = 300;
+/** Beyond this many sorts, new ones are not told apart by state, which leaves room for other labels. */
+const STATEFUL_SORTS_MAX = 150;
+const MOMENTS_PER_SORT = 2;
+/** So much of a text goes into its label. */
 const LABEL_LENGTH = 48;
 const VERBS = { log: 'printed', send: 'sent', file: 'called', assertion: 'reached' } as const;
 
 export class MomentProbe {
-  private readonly byLabel = new Map<string, Moment[]>();
+  private readonly bySort = new Map<string, Moment[]>();
+  /** By container: its last log line, without numbers. */
+  private readonly states = new Map<string, string>();
   /** By container: the time of its last file call, and the number of calls at that time. */
   private readonly bursts = new Map<string, { readonly at: SimTime; calls: number }>();
 
@@ -27,15 +31,19 @@ export class MomentProbe {
       .trim().replace(/[^\p{L}\p{N}\p{P}\p{S}]+|\ufffd+/gu, ' ');
     const label = `${kind} ${roleOf(container)} ${withoutNumbers(start)}`;
     const calls = kind === 'file' ? { calls: this.counted(container, at) } : {};
-    const kept = this.byLabel.get(label) ?? [];
-    if (kept.length === 0 && this.byLabel.size >= LABELS_MAX) return;
+    const last = this.states.get(container) ?? '';
+    if (kind === 'log') this.states.set(container, withoutNumbers(start));
+    const state = this.bySort.size < STATEFUL_SORTS_MAX || this.bySort.has(sortOf({ label, state: last })) ? last : '';
+    const sort = sortOf({ label, state });
+    const kept = this.bySort.get(sort) ?? [];
+    if (kept.length === 0 && this.bySort.size >= SORTS_MAX) return;
     const text = `${VERBS[kind]} ${kind === 'file' ? start : `"${start}"`}`;
-    kept.push({ kind, label, container, at, text, ...calls });
-    this.byLabel.set(label, kept.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, MOMENTS_PER_LABEL));
+    kept.push({ kind, label, state, container, at, text, ...calls });
+    this.bySort.set(sort, kept.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, MOMENTS_PER_SORT));
   }
 
   moments(): Moment[] {
-    return [...this.byLabel.values()].flat();
+    return [...this.bySort.values()].flat();
   }
 
   private counted(container: string, at: SimTime): number {
@@ -45,6 +53,9 @@ export class MomentProbe {
     return 1;
   }
 }
+
+/** Moments are of one sort if the same is done in the same state. */
+export const sortOf = ({ label, state }: Pick<Moment, 'label' | 'state'>): string => `${label}\n${state}`;
 
 /** A hash of the time. Keeping the lowest ranks is an even sample that needs no random numbers. */
 export function rankOf({ at, calls = 0 }: Moment): number {

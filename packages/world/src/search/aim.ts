@@ -5,15 +5,17 @@ import { MICROSECOND, MILLISECOND, RandomStream, type SimTime, writeDuration } f
 import type { Target } from './application.js';
 import { GRAIN_NS, pick } from './choice.js';
 import { clippedLength, drawSchedule, faultLength } from './draw.js';
-import { type WrittenStep, isSeed, momentOf, pinned } from './happening.js';
+import { type WrittenStep, endOf, isSeed, momentOf, pinned } from './happening.js';
 import { type Pattern, type WrittenFault, drawFault, kindsFor, undoing } from './kinds.js';
 import type { Budget, Plan } from './plan.js';
 
 /** Something that a program did. */
 export interface Moment {
   readonly kind: 'log' | 'send' | 'file' | 'assertion';
-  /** The same for all moments of one sort: what was done, and by which kind of container, without numbers. */
+  /** What was done, and by which kind of container, without numbers. */
   readonly label: string;
+  /** The container's last log line since faults began, without numbers; empty if it has printed none. */
+  readonly state: string;
   /** What was done, for people: `printed "voted for n2"`. */
   readonly text: string;
   /** The container's name in a fault. */
@@ -38,7 +40,9 @@ Plan | undefined {
   const strike = strikeAt(moment, stream, budget);
   if (strike === undefined) return undefined;
   const at = momentOf(strike);
-  const past = parent.filter((step) => momentOf(step) < moment.at);
+  const before = parent.filter((step) => momentOf(step) < moment.at);
+  // Half of the strikes relieve the earlier faults, so that their victims return while the new one is away.
+  const past = stream.chance(1, 2) ? before.map((step) => endedBy(step, at)) : before;
   const used = past.filter((step) => !isSeed(step)).length + 1;
   const [least, most] = budget.count;
   if (used > most) return undefined;
@@ -48,6 +52,13 @@ Plan | undefined {
     : drawSchedule({ ...budget, count: [count, count], between: [from, budget.between[1]] }, seed);
   return [...past, strike, pinned({ seed }, at + MILLISECOND), ...following]
     .map((step) => ({ step, at: momentOf(step), seed }));
+}
+
+/** The step with its fault lifted soon after `at`, if it would last longer. */
+function endedBy(step: WrittenStep, at: SimTime): WrittenStep {
+  const lengthNs = (Math.floor((at + MILLISECOND - momentOf(step)) / GRAIN_NS) + 1) * GRAIN_NS;
+  return endOf(step) <= momentOf(step) + lengthNs ? step
+    : { ...step, fault: { ...step['fault'] as WrittenFault, for: writeDuration(lengthNs) } };
 }
 
 /** An aimed step at another moment with its label. */
@@ -61,9 +72,9 @@ export function aimedAgain(step: WrittenStep, moment: Moment, budget: Budget): W
   return aimed(moment, offsetNs, moment.calls === undefined ? fault : { ...fault, 'after-file-calls': moment.calls });
 }
 
-/** The label of the moment that a step is aimed at, if it is. */
-export const labelOf = (step: WrittenStep): string | undefined =>
-  (step['aim'] as { label?: string } | undefined)?.label;
+/** The sort of moment that a step is aimed at, if it is. */
+export const aimOf = (step: WrittenStep): Pick<Moment, 'label' | 'state'> | undefined =>
+  step['aim'] as Pick<Moment, 'label' | 'state'> | undefined;
 
 function strikeAt(moment: Moment, stream: RandomStream, budget: Budget): WrittenStep | undefined {
   const application = budget.application!;
@@ -89,8 +100,9 @@ function betweenFileCalls({ name }: Pattern, target: Target, calls: number): Wri
     'after-file-calls': calls };
 }
 
-function aimed({ kind, label, text, container, at }: Moment, offsetNs: number, fault: WrittenFault): WrittenStep {
+function aimed(moment: Moment, offsetNs: number, fault: WrittenFault): WrittenStep {
+  const { kind, label, state, text, container, at } = moment;
   const side = offsetNs < 0 && kind !== 'file' ? 'before' : 'after';
-  return pinned({ fault, title: `just ${side} ${container} ${text}`, aim: { label, offsetNs, container } },
+  return pinned({ fault, title: `just ${side} ${container} ${text}`, aim: { label, state, offsetNs, container } },
     at + offsetNs);
 }
