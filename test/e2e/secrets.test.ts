@@ -3,6 +3,7 @@
 import { mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
+import { reelFile } from '@netreel/runtime';
 import { describeWithServers } from './cluster.js';
 import { netreel, temporaryFolder } from './command.js';
 
@@ -64,6 +65,27 @@ it('an export without secrets has their values nowhere, and still shows the rest
   const records = readFileSync(json, 'utf8');
   const decoded = records.match(/[A-Za-z0-9+/]{100,}/g)?.map((text) => Buffer.from(text, 'base64').toString()) ?? [];
   expect(records + decoded.join()).not.toMatch(/made-up|madeUp/);
+});
+
+it('masks what a Compose project took from the environment, however it is quoted', async () => {
+  const file = join(folder, 'project/netreel.yaml');
+  const reel = join(folder, 'project.reel');
+  mkdirSync(dirname(file));
+  writeFileSync(file, 'hosts: 2\nengine: 28\ncompose: .');
+  writeFileSync(join(dirname(file), 'compose.yaml'),
+    'services: { a: { image: nginx, environment: { A: $WORDS, B: $URL } }, b: { image: nginx } }');
+  const environment = { WORDS: 'made-up "a" \'b\' $c\\ '.repeat(9), URL: 'redis://:made-up-password@b' };
+  expect((await netreel(['run', file, '--strict'], { home, environment })).status).toBe(0);
+  expect((await call('export', 'last', '--reel', reel, '--without-secrets')).stderr)
+    .toContain('masked URL, WORDS from your environment');
+  const journal = reelFile(reel);
+  const manifests = JSON.stringify(await journal.runs());
+  await journal.close();
+  await call('export', reel, '--json', `${reel}.json`);
+  const records = readFileSync(`${reel}.json`, 'utf8');
+  const decoded = records.match(/[A-Za-z0-9+/]{100,}/g)?.map((text) => Buffer.from(text, 'base64').toString()) ?? [];
+  expect(manifests + records + decoded.join()).not.toContain('made-up');
+  expect((await call('at', reel, 'end', '--', 'docker', 'inspect', 'project-a-1')).stdout).toMatch(/"B=\*{27}"/);
 });
 
 describeWithServers('a lab over processes', () => {

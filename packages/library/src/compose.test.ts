@@ -59,6 +59,19 @@ test.each(['20.10', '28'])('engine %s: a project works across hosts, and faults 
   expect(await Promise.all(states)).toEqual(['running\n', 'exited\n']);
 });
 
+test.each([{ kill: 'b' }, { 'power-loss': 'host2', 'for': '3s' }])(
+  'after %j a container has the address that a bridge would give it, and is reached there', async (fault) => {
+    const lab = await deployed('services: { a: { image: nginx }, b: { image: nginx, restart: always } }',
+      { engine: '28' });
+    const fetch = (): Promise<string> => lab.hostOf('a').run('docker compose exec -T a wget -qO- -T 1 10.0.1.3');
+    expect(await fetch()).toContain('nginx');
+    await lab.fault(fault);
+    await lab.wait('6s');
+    expect(await fetch()).toContain('nginx');
+    await lab.wait('2m');
+    expect(await fetch()).toContain('nginx');
+  });
+
 test('a dependency that fails is named with its health check and its log', async () => {
   await expect(deployed(`services:
     db: { image: busybox, command: sh -c "echo no disk; sleep 99", healthcheck: { test: echo sick; false, retries: 1 } }

@@ -148,7 +148,7 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   return {
     name: shape.name, ...(shape.files === undefined ? {} : { files: shape.files }),
     ...(deployed && { compose: deployed.deployment, files: deployed.files }),
-    lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images },
+    lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images, ...deployed?.lab },
     thinkTimeNs: shape['think-time'],
     stepLimitNs: shape['step-limit'],
     steps, ...(meanwhile === undefined ? {} : { meanwhile }), ...checks!,

@@ -1,8 +1,9 @@
 // A copy of a run without the shared files that look secret. Each such file keeps its name and size and holds
-// asterisks. Its values are masked in the records too, where `--env-file`, `COPY` or a log has put them.
+// asterisks. Its values are masked in the records too, where `--env-file`, `COPY` or a log has put them. So are
+// the variables that a Compose project took from the user's environment.
 
 import { type Listed, bundleHead, contentHash, keptBundle, keptBytes, listingOf } from '@netreel/protocol';
-import type { SharedFolder } from '@netreel/sim';
+import type { LabSpec } from '@netreel/sim';
 import { secretFiles } from './secrets.js';
 
 /** A shorter value would also be found where it means something else. */
@@ -21,18 +22,18 @@ export class Redaction {
   private readonly replacements = new Map<string, string>();
 
   /** The folders' bundles must be in memory. */
-  constructor(folders: readonly SharedFolder[]) {
+  constructor({ sharedFolders: folders = [], privateVariables = {} }: LabSpec) {
     const masks = new Map<string, Buffer>();
-    const values: string[] = [];
+    const values = Object.values(privateVariables).filter((value) => value.length >= VALUE_LENGTH_MIN)
+      .flatMap((value) => [value, ...valuesIn(value)]);
     for (const { digest } of secretFiles(folders)) {
       const content = Buffer.from(keptBytes(digest));
       masks.set(digest, Buffer.alloc(content.length, '*'));
       this.replacements.set(digest, contentHash(masks.get(digest)!));
-      // The compose file that a scenario gives its hosts has every $ doubled.
-      values.push(...valuesIn(content.toString()).flatMap((value) => [value, value.replaceAll('$', '$$$$')]));
+      values.push(...valuesIn(content.toString()));
     }
     for (const { digest } of folders) this.rebundle(digest, masks);
-    for (const value of values.sort((a, b) => b.length - a.length)) {
+    for (const value of values.flatMap(spellingsOf).sort((a, b) => b.length - a.length)) {
       this.replacements.set(value, '*'.repeat(Buffer.byteLength(value)));
     }
   }
@@ -79,6 +80,12 @@ export class Redaction {
     this.replacements.set(digest, head.digest);
     this.bundles.set(head.digest, Buffer.concat([head.bytes, ...contents.values()]));
   }
+}
+
+/** A value as it is, in JSON, and in the compose file of a scenario's hosts, which has every $ doubled. */
+function spellingsOf(value: string): readonly string[] {
+  const inJson = JSON.stringify(value).slice(1, -1);
+  return [value, inJson, inJson.replaceAll('$', '$$$$')];
 }
 
 function valuesIn(text: string): readonly string[] {

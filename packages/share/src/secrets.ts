@@ -3,7 +3,7 @@
 
 import { posix } from 'node:path';
 import { type Listed, keptBundle, keptBytes, listingOf } from '@netreel/protocol';
-import type { SharedFolder } from '@netreel/sim';
+import type { LabSpec, SharedFolder } from '@netreel/sim';
 
 export interface SecretFile {
   /** On the hosts. */
@@ -38,8 +38,15 @@ export function secretFiles(folders: readonly SharedFolder[]): readonly SecretFi
       .map(([name, content]) => ({ path: posix.join(path, name), digest: content })));
 }
 
+/** The secret files and the private variables of a lab, in words; undefined for none. */
+export function describeSecrets({ sharedFolders, privateVariables = {} }: LabSpec): string | undefined {
+  const names = Object.keys(privateVariables);
+  const parts = [describeSecretFiles(sharedFolders), names.length > 0 && `${names.join(', ')} from your environment`];
+  return parts.filter(Boolean).join(' and ') || undefined;
+}
+
 /** Such as `2 shared files that look secret (/shop/.env, /shop/id_rsa)`; undefined for none. */
-export function describeSecrets(folders: readonly SharedFolder[] = []): string | undefined {
+export function describeSecretFiles(folders: readonly SharedFolder[] = []): string | undefined {
   const paths = secretFiles(folders).map(({ path }) => path);
   if (paths.length === 0) return undefined;
   const more = paths.length > NAMED_MAX ? ` and ${paths.length - NAMED_MAX} more` : '';

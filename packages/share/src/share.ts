@@ -13,7 +13,7 @@ import type { SharedFolder } from '@netreel/sim';
 import { FolderCache } from './folder-cache.js';
 import { FolderChanged, FolderReader, type Omission } from './folder-reader.js';
 import type { Path } from './names.js';
-import { describeSecrets } from './secrets.js';
+import { describeSecretFiles } from './secrets.js';
 import { FolderListing } from './folder-listing.js';
 import { IGNORE_FILE, SizeLimits } from './size-limits.js';
 
@@ -123,7 +123,7 @@ function shareFolders({ paths, notice }: Sharer, wanted: readonly PlacedFolder[]
     const found = readFolder(resolve(source), ignored, paths, bundles, notice);
     return places.map((path): SharedFolder => ({ path, source, ...found }));
   });
-  const secrets = describeSecrets(folders);
+  const secrets = describeSecretFiles(folders);
   if (secrets !== undefined) notice(`the recording holds ${secrets}; ${IGNORE_FILE} or share-ignore leaves files out`);
   return folders;
 }

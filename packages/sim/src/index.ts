@@ -63,7 +63,7 @@ export type { AssertionEvent } from './assertion.js';
 export type { Caveat, CaveatEvent, CaveatKind } from './caveat.js';
 export const { runOperation, suspended, startOperation } = task;
 export type { Suspension, Operation, OperationOwner, Running } from './task.js';
-export const { defineLab } = lab;
+export const { SPREAD_BRIDGE_LABEL, defineLab } = lab;
 export import Underlay = lab.Underlay;
 export type { NodeKind, NodeSpec, UnderlaySpec, InterfaceSpec, DaemonSettings, FlowCacheMode, LabSpec,
   SharedFolder, UnsyncedFate } from './lab.js';

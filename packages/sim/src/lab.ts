@@ -132,7 +132,12 @@ export interface LabSpec {
   readonly windowNs?: number;
   /** Programs of images that only the process which recorded the lab had: no other can execute it again. */
   readonly ownPrograms?: readonly string[];
+  /** The variables that a Compose project took from the user's environment. An export without secrets masks them. */
+  readonly privateVariables?: Readonly<Record<string, string>>;
 }
+
+/** Marks an overlay network that replaces a bridge of a Compose project. It assigns addresses as the bridge would. */
+export const SPREAD_BRIDGE_LABEL = 'netreel.spread-bridge';
 
 /** Puts the nodes in their order and refuses labs that no window could separate. */
 export function defineLab(spec: LabSpec): LabSpec {

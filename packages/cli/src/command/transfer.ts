@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import { historyCodec, recordToJson, schemaVersion } from '@netreel/protocol';
 import { type CopyChanges, type Journal, type RunManifest, bringFiles, copyRun, recordedWindows, fileJournal,
   reelFile } from '@netreel/runtime';
+import { maskedScenario } from '@netreel/scenario';
 import { Redaction, describeSecrets } from '@netreel/share';
 import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import { PerfettoTrace, Timeline, type Placed, captureHead, capturedFrames, isFrame,
@@ -116,8 +117,9 @@ async function labOf(journal: Journal, run: string): Promise<LabSpec> {
 /** Commits are encoded again, so the copy has today's format. */
 function bareCopy(manifest: RunManifest, redaction?: Redaction): CopyChanges {
   const mask = <T>(value: T): T => redaction?.mask(value) ?? value;
+  const scenario = redaction === undefined ? manifest.scenario : maskedScenario(manifest.scenario, mask);
   return {
-    manifest: { ...mask(manifest), withoutPayload: true, schemaVersion: schemaVersion() },
+    manifest: { ...mask({ ...manifest, scenario }), withoutPayload: true, schemaVersion: schemaVersion() },
     bundles: redaction?.bundles ?? new Map(), summary: mask,
     commit: (bytes) => {
       const decoded = historyCodec.decodeCommit(bytes);
@@ -133,12 +135,12 @@ async function exportReel({ notice }: CommandContext, journal: Journal, run: str
   withoutSecrets: boolean): Promise<void> {
   const manifest = await manifestOf(journal, run);
   await bringFiles(journal, manifest);
-  const { sharedFolders = [] } = manifest.lab as unknown as LabSpec;
-  const secrets = describeSecrets(sharedFolders);
+  const lab = manifest.lab as unknown as LabSpec;
+  const secrets = describeSecrets(lab);
   if (secrets !== undefined) {
     notice(withoutSecrets ? `masked ${secrets}` : `${file} holds ${secrets}; --without-secrets masks them`);
   }
-  const redaction = withoutSecrets ? new Redaction(sharedFolders) : undefined;
+  const redaction = withoutSecrets ? new Redaction(lab) : undefined;
   const reel = reelFile(resolve(file), { packed: true });
   try {
     await copyRun(journal, reel, run, run, true, isBare ? bareCopy(manifest, redaction) : undefined);

@@ -32,14 +32,14 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
   });
   addInit(program, context);
   addDrill(program, context);
-  addLive(program, context, behind);
+  addImages(program, context);
   addRuns(program, context);
-  addCluster(program, context);
+  addLive(program, context, behind);
   addReading(program, context, behind);
   addRealEngines(program, context);
-  addTransfer(program, context);
   addWorkers(program, context);
-  addImages(program, context);
+  addCluster(program, context);
+  addTransfer(program, context);
   for (const command of program.commands) command.helpGroup(groupOf(command.name()));
   // Of the command that tells about commands, which commander adds by itself.
   program.commandsGroup(OTHER).helpCommand(true);

@@ -1,6 +1,6 @@
 // docker network create.
 
-import { MILLISECOND, type Operation, reportCaveat } from '@netreel/sim';
+import { MILLISECOND, type Operation, SPREAD_BRIDGE_LABEL, reportCaveat } from '@netreel/sim';
 import { parseCidr } from '@netreel/wire';
 import type { EngineCore } from '../core.js';
 import type { EngineEvent } from '../events.js';
@@ -130,7 +130,7 @@ function* createInSwarm(core: EngineCore, spec: NetworkSpec): Operation<CreatedN
     ...(spec.driver === 'overlay' ? overlaySettings(core, spec) : localSettings(spec)), labels: spec.labels }));
   if (isRefusal(answer)) return answer;
   const { has, release } = core.port.profile();
-  if (has('no-outside-store') && core.port.swarm.membership().role === '') {
+  if (has('no-outside-store') && core.port.swarm.membership().role === '' && !(SPREAD_BRIDGE_LABEL in spec.labels)) {
     reportCaveat({ kind: 'approximation', subject: `network ${spec.name}`,
       detail: `engine ${release} has overlay networks only in a swarm; the lab's coordinator stands in for one` });
   }

@@ -2,7 +2,7 @@
 
 import { IPV6_UNSPECIFIED, inSubnet, isLinkLocalIpv6, parseAddress, parseIpv4, parseIpv6,
   parseMac } from '@netreel/wire';
-import type { Operation } from '@netreel/sim';
+import { type Operation, SPREAD_BRIDGE_LABEL } from '@netreel/sim';
 import type { EngineCore } from '../core.js';
 import { shortId } from '../container/lookup.js';
 import { networkOfMode } from '../container/mode.js';
@@ -96,7 +96,7 @@ function* joinFound(core: EngineCore, row: ContainerRow, network: NetworkRow, wa
   if (isFull(core, network)) return refuse('System',
     `failed to create endpoint ${row.name} on network ${network.name}: `
     + `adding interface veth${id.slice(0, 7)} to bridge ${network.bridge} failed: exchange full`);
-  const taken = ownAddress(core, row, network, config) ?? (yield* askAddress(core, network, id, config));
+  const taken = ownAddress(core, row, network, config) ?? (yield* askAddress(core, row, network, id, config));
   if (isRefusal(taken)) return taken;
   if (!alive()) {
     if (network.driver === 'overlay') giveBack(core, network.id, taken.address);
@@ -226,7 +226,7 @@ function ownAddress(core: EngineCore, row: ContainerRow, network: NetworkRow, co
   return allocateBoth(network, config, core.port.profile().has('ipv6-off-takes-no-address') && hasIpv6Off(row));
 }
 
-function* askAddress(core: EngineCore, network: NetworkRow, endpoint: string,
+function* askAddress(core: EngineCore, row: ContainerRow, network: NetworkRow, endpoint: string,
   config: EndpointConfig): Operation<(Allocation & Allocation6) | Refusal> {
   const plugin = isPluginDriver(network.driver) ? core.port.plugin?.(network.driver) : undefined;
   if (plugin?.requestAddress !== undefined) {
@@ -235,7 +235,9 @@ function* askAddress(core: EngineCore, network: NetworkRow, endpoint: string,
       : refuse('System', 'IpamDriver.RequestAddress: all IP ranges owned by unreachable peers');
   }
   if (network.driver !== 'overlay') return allocateBoth(network, config);
-  const answer = fromStore(yield* core.port.store.takeAddress(network.id, endpoint, parseIpv4(config.ipv4Address)));
+  // The store returns the address that an owner still holds, so a container gets its own back after a power loss.
+  const owner = SPREAD_BRIDGE_LABEL in network.labels ? row.id : endpoint;
+  const answer = fromStore(yield* core.port.store.takeAddress(network.id, owner, parseIpv4(config.ipv4Address)));
   return isRefusal(answer) ? answer : { address: answer.value.address, prefix: prefixOf(network,
     answer.value.address), ...NO_IPV6 };
 }

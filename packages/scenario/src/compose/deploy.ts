@@ -2,7 +2,7 @@
 
 import { type ComposeProject, containerNameOf, isJob, startOrder, writtenProject } from '@netreel/docker-cli';
 import { UserError } from '@netreel/errors';
-import { type LabImages, MINUTE, writeDuration } from '@netreel/sim';
+import { type LabImages, type LabSpec, MINUTE, writeDuration } from '@netreel/sim';
 import type { CommandStep, DeployedService, Deployment, Step } from '@netreel/world';
 import type { ScenarioSource } from '../position.js';
 import type { ScenarioShape } from '../shape.js';
@@ -17,6 +17,7 @@ export interface Deployed {
   readonly deployment: Deployment;
   readonly steps: readonly Step[];
   readonly files: Readonly<Record<string, string>>;
+  readonly lab: Pick<LabSpec, 'privateVariables'>;
 }
 
 /** A command for each of some hosts, which run at the same time. */
@@ -58,7 +59,9 @@ export function deploy(source: ScenarioSource, shape: ScenarioShape, images: Lab
   const line = source.lineOf(['compose']);
   const steps = roundsOf(project, names, placement, compose.wait).flatMap((round) => stepsOf(round, line));
   steps[0] = { ...steps[0]!, title: titleOf(snapshot) };
+  const { privateVariables = {} } = snapshot;
   return { steps, files: { ...files, [HOST_FILE]: `${JSON.stringify(writtenProject(project), null, 1)}\n` },
+    lab: Object.keys(privateVariables).length === 0 ? {} : { privateVariables },
     deployment: { project: project.name, stepCount: steps.length,
       services: names.map((name) => describe(project, name, placement.get(name)!)) } };
 }

@@ -25,6 +25,8 @@ export interface Snapshot {
   readonly onDemand: readonly string[];
   /** The variables that this machine's environment supplied. */
   readonly variables: readonly string[];
+  /** Those of them whose values the project holds, without `HOME` and Compose's own settings. */
+  readonly privateVariables?: Readonly<Record<string, string>>;
   readonly warnings: readonly string[];
 }
 
@@ -75,11 +77,19 @@ export function takeSnapshot(shape: ComposeShape, folder: string, environment: N
     return { project: paths.project, used: paths.used, images,
       files: loaded.files.map((file) => relative(loaded.folder, file)),
       onDemand: active.inactive.filter((name) => !loaded.inactive.includes(name)), variables: [...variables].sort(),
-      warnings: loaded.warnings };
+      privateVariables: privateOf([...variables].sort(), environment, paths.project), warnings: loaded.warnings };
   } catch (error) {
     if (error instanceof Refusal) throw new UserError(EXIT.wrong, error.text.replaceAll(`${process.cwd()}/`, ''));
     throw pathError(error, 'read') ?? error;
   }
+}
+
+function privateOf(names: readonly string[], environment: NodeJS.ProcessEnv, project: ComposeProject):
+  Record<string, string> {
+  const text = JSON.stringify(project);
+  return Object.fromEntries(names.filter((name) => name !== 'HOME' && !name.startsWith('COMPOSE_'))
+    .map((name) => [name, environment[name] ?? ''] as const)
+    .filter(([, value]) => value !== '' && text.includes(JSON.stringify(value).slice(1, -1))));
 }
 
 function filesOf(given: ComposeShape['files'], folder: string): { folder: string; files?: readonly string[] } {

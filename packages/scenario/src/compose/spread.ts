@@ -2,7 +2,7 @@
 
 import { type ComposeProject, type ComposeService, imageOf, isJob, mapNamed } from '@netreel/docker-cli';
 import { isRealName, STAND_IN_LABEL } from '@netreel/engine';
-import type { LabImages } from '@netreel/sim';
+import { type LabImages, SPREAD_BRIDGE_LABEL } from '@netreel/sim';
 import { hostsOf, type Placement } from './placement.js';
 import type { Snapshot } from './snapshot.js';
 import { tiesOf, usesEngine } from './ties.js';
@@ -29,8 +29,10 @@ export function spreadProject(snapshot: Snapshot, placement: Placement, images: 
       'x-netreel-hosts': placement.get(name)!, 'x-netreel-caveats': caveats };
   });
   const networks = mapNamed(project.networks, (network) => {
-    const spans = overlays && ['bridge', 'overlay'].includes(network.driver ?? 'bridge');
-    return { ...network, external: false, ...(spans && { driver: 'overlay', attachable: true }) };
+    const { driver = 'bridge', labels } = network;
+    const spans = overlays && ['bridge', 'overlay'].includes(driver);
+    return { ...network, external: false, ...(spans && { driver: 'overlay', attachable: true }),
+      ...(spans && driver === 'bridge' && { labels: { ...labels, [SPREAD_BRIDGE_LABEL]: 'true' } }) };
   });
   const volumes = mapNamed(project.volumes, (volume) => ({ ...volume, external: false }));
   return { ...project, services, networks, volumes };

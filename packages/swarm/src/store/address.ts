@@ -1,10 +1,11 @@
 // Deciding about addresses: take and release.
 
+import { SPREAD_BRIDGE_LABEL } from '@netreel/sim';
 import type { StoreEvent } from '../events.js';
 import type { Decision, DecisionContext } from './decide.js';
 import { swarmId } from './identity.js';
 import { hostEndpointOwner, type StoreBodies } from './objects.js';
-import { isAvailable, nextAddress } from './pool.js';
+import { isAvailable, nextAddress, nextBridgeAddress } from './pool.js';
 import { grpcRefusal, neverAttached } from './refusal.js';
 import { findNetwork, type StoreTables, type TakenRow } from './tables.js';
 
@@ -33,7 +34,8 @@ export function takeAddress(tables: StoreTables, body: StoreBodies['TakeAddress'
       task: held.task, serial: false, request: context.request, swarm: false };
     return { events: [again], answer: { ok: true, value: { address: held.address } } };
   }
-  const address = wanted === null ? nextAddress(row) : wanted;
+  const isBridge = SPREAD_BRIDGE_LABEL in row.spec.labels;
+  const address = wanted ?? (isBridge ? nextBridgeAddress(row, forHost) : nextAddress(row));
   if (address === undefined || !isAvailable(row, address)) {
     return { events: [], answer: neverAttached(wanted === null
       ? `no available IPv4 addresses on network ${row.id}` : `address wanted on network ${row.id} is not available`) };
@@ -42,7 +44,7 @@ export function takeAddress(tables: StoreTables, body: StoreBodies['TakeAddress'
   if (held !== undefined) events.push({ type: 'StoreAddressReleased', network: row.id, address: held.address });
   const task = forHost ? '' : swarmId(context.newId, 'task');
   events.push({ type: 'StoreAddressTaken', network: row.id, address, owner, host: context.host, task,
-    serial: wanted === null,
+    serial: wanted === null && !isBridge,
     request: context.request, swarm: false });
   return { events, answer: { ok: true, value: { address } } };
 }

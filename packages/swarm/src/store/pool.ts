@@ -41,6 +41,20 @@ export function nextAddress(row: StoreNetworkRow, claimed: ReadonlySet<Ipv4> = N
   return undefined;
 }
 
+/**
+ * The next address of a network that replaces a bridge: the lowest free one, as on the bridge. Hosts have no address
+ * of their own on a bridge, so they take the highest.
+ */
+export function nextBridgeAddress(row: StoreNetworkRow, forHost: boolean): Ipv4 | undefined {
+  for (const pool of row.pools) {
+    for (let offset = 0; offset <= pool.last - pool.first; offset++) {
+      const address = forHost ? pool.last - offset : pool.first + offset;
+      if (isFree(row, pool, address)) return address;
+    }
+  }
+  return undefined;
+}
+
 /** Whether just this address can be given. */
 export function isAvailable(row: StoreNetworkRow, address: Ipv4): boolean {
   const pool = row.pools.find((candidate) => inSubnet(address, candidate.network, candidate.prefix));
