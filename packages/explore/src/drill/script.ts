@@ -23,6 +23,10 @@ export interface Timing {
   readonly leadsNs: ReadonlyMap<string, number>;
 }
 
+const FINAL_CHECKS = ['eventually', 'never', 'availability'];
+/** The keys of a workload that only sends requests. One with operations also reads and checks at its end. */
+const STEADY_KEYS = ['name', 'from', 'to', 'rate', 'for', 'timeout', 'send'];
+
 export class DrillScript {
   /** The containers and hosts that send the requests. */
   readonly senders: readonly string[];
@@ -46,7 +50,10 @@ export class DrillScript {
     const cut = longestNs > 0 ? waitsNs.indexOf(longestNs) : workloads.at(-1)! + 1;
     this.before = steps.slice(0, cut);
     this.after = steps.slice(longestNs > 0 ? cut + 1 : cut);
-    this.leastWaitNs = this.after.length > 0 || meanwhile.length > 0 || written.hasFinalChecks ? longestNs : 0;
+    const content = written.with(written.trial, written.seed);
+    const isUsed = this.after.length > 0 || meanwhile.length > 0 || FINAL_CHECKS.some((key) => key in content)
+      || this.before.some((step) => Object.keys(workloadOf(step) ?? {}).some((key) => !STEADY_KEYS.includes(key)));
+    this.leastWaitNs = isUsed ? longestNs : 0;
     this.senders = [...steps, ...meanwhile].flatMap((step) => workloadOf(step)?.['from'] ?? [])
       .map((from) => String(from).replace(/^.*\//, ''));
     this.hasOwnFaults = [...steps, ...meanwhile].some((step) => step['fault'] !== undefined);

@@ -77,9 +77,10 @@ function roundsOf(project: ComposeProject, names: readonly string[], placement: 
       `start ${action.services.filter((name) => placement.get(name)!.includes(host)).join(' ')}`)
     : round(hostsOf(placement, [action.service]), () =>
       `await --condition ${action.condition}${action.required ? '' : ' --optional'}${timeout} ${action.service}`)));
-  // The first host creates the networks for all.
+  // The first host creates the networks for all. The last round syncs what the services wrote at their first start,
+  // such as a database's configuration: a project that has run for a minute would have it on disk.
   return [round(hosts.slice(0, 1), () => 'create'), round(hosts.slice(1), () => 'create'), ...starts,
-    round(waitNs === false ? [] : hosts, () => `await${timeout}`)];
+    round(waitNs === false ? [] : hosts, () => `await${timeout} && sync`)];
 }
 
 function stepsOf(round: Round, line: number): Step[] {
