@@ -36,10 +36,12 @@ steps:
     const shown = tab.locator('.cell:visible');
     expect(await tab.locator('header h1').first().innerText()).toBe('<i>shop</i>');
     expect(await shown.innerText()).toContain('it has no restart policy');
+    expect(await tab.locator('#console').isVisible()).toBe(false);
     await tab.getByRole('link', { name: 'Show the run' }).click();
     await tab.locator('.clock', { hasText: (table.cells[0]!.faultAt / 1e9).toFixed(3) }).waitFor();
     await tab.getByRole('link', { name: /hung/ }).click();
-    expect(await shown.innerText()).toMatch(/web is cut off[^]*Lost packets[^]*web-partition\.yaml/);
+    expect(await shown.innerText()).toMatch(/web is cut off[^]*web-partition\.yaml[^]*Lost packets/);
+    await tab.locator('#console').waitFor({ state: 'hidden' });
     expect(await violationsOf(tab)).toEqual([]);
     expect(troubles).toEqual([]);
   } finally {

@@ -35,11 +35,14 @@ async function start(host: HTMLElement): Promise<void> {
     render(<><style>{style}</style><Violation anomaly={anomaly} show={show} /></>,
       place.attachShadow({ mode: 'open' }));
   }
+  // A console that starts hidden belongs to the link that opens it, and goes when the reader turns to another part.
+  if (host.hidden) addEventListener('hashchange', () => { host.hidden = true; });
   // Times in the report's text link to the console, and may name one of its runs.
   for (const link of document.querySelectorAll<HTMLElement>('[data-at]')) {
     const { at, run: name } = link.dataset;
     link.addEventListener('click', (event) => {
       if (name === undefined) return run.value && go(Number(at));
+      host.hidden = false;
       open(name, Number(at));
       // The address stays that of the part of the report that the link is in.
       event.preventDefault();

@@ -52,9 +52,11 @@ function wholeLines(pieces: ContainerRow['output']): { at: SimTime; text: string
       open[stream] = part.endsWith('\n') ? undefined : line;
     }
   }
-  return lines.map(({ at, text }) => ({ at, text: stripVTControlCharacters(text).trimEnd().slice(0, TEXT_MAX) }))
+  return lines.map(({ at, text }) => ({ at, text: shortened(stripVTControlCharacters(text).trimEnd()) }))
     .filter(({ text }) => text !== '');
 }
+
+const shortened = (text: string): string => (text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text);
 
 /** A line without its numbers and ids. What could be an HTTP error status stays, as in an access log. */
 function shapeOf(text: string): string {

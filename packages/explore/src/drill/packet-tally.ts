@@ -30,8 +30,8 @@ type Moment = Parameters<PacketObserver['frame']>[4];
 type Filter = (bytes: Uint8Array) => boolean;
 
 const LOSSES_MAX = 12;
-/** The Ethernet header and the TCP options in a packet's text. */
-const NOISE = /^.*? ethertype .*?length \d+: |, options \[.*\]/g;
+/** In a packet's text: all up to its innermost Ethernet header, such as a tunnel's headers, and the TCP options. */
+const NOISE = /^.* ethertype .*?length \d+: |, options \[.*\]/g;
 const isTransport = compileFilter(['tcp', 'or', 'udp']) as Filter;
 const isLookup = compileFilter(['dst', 'host', '127.0.0.11']) as Filter;
 
@@ -56,6 +56,8 @@ export class PacketTally implements PacketObserver {
   }
 
   lost(node: number, where: string, reason: string, frame: FrameBytes | undefined, moment: Moment, by?: string): void {
+    // Each start of a container sends neighbour solicitations to peers without IPv6, whatever the fault.
+    if (reason === 'ipv6-off') return;
     this.tracerFor(`${node} ${where} ${reason}`)?.lost(node, where, reason, frame && asFrame(frame), moment, by);
   }
 

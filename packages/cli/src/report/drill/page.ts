@@ -3,7 +3,7 @@
 
 import type { EmbeddedConsole } from '@netreel/console';
 import { type Cell, roughly } from '@netreel/explore';
-import { SECOND, writeDuration } from '@netreel/sim';
+import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
 import { describeCaveat } from '@netreel/views';
 import { escaped } from '../junit.js';
 import { htmlPage } from '../page.js';
@@ -13,6 +13,8 @@ import { requestChart, smallStrip, stripKey } from './chart.js';
 import { DRILL_STYLE } from './style.js';
 import { type DrillReport, LEGEND, MARKS, type Tone, changeOf, consoleLineOf, harmOf, headlineOf, storyOf, toneOf,
   verdictWords } from './words.js';
+
+const BURST_GAP_NS = 10 * MILLISECOND;
 
 const text = (given: string): string => escaped(visible(given));
 
@@ -32,7 +34,7 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
   writeDuration(lastingNs)}, and the system then had ${roughly(withinNs)} to recover by itself. Seed ${seed}.</p>
 </header>
 <main>
-${matrix(report)}
+${matrix(report, first)}
 <p class="legend">${tones.join('')}</p>
 <p class="legend"><span>Requests over time:</span>${stripKey(cells.flatMap(({ requests }) => requests))}</p>
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
@@ -40,7 +42,7 @@ ${list('Compared with the baseline', 'changes', changes.map(({ service, fault, k
     `${service}, ${fault} (${kind}): ${detail}`))}
 ${list('What the verdict does not cover', 'caveats',
     [...report.notes, ...report.caveats.map((caveat) => describeCaveat(caveat))])}
-${shown.length === 0 ? '' : '<div id="console"></div>'}
+${shown.length === 0 ? '' : '<div id="console" hidden></div>'}
 </main>
 ${shown.length === 0 ? '' : embedded.scripts}`);
 }
@@ -49,7 +51,7 @@ const badge = (tone: Tone): string => `<span class="badge ${tone}" aria-hidden="
 
 const idOf = ({ cells }: DrillReport, cell: Cell): string => `cell-${cells.indexOf(cell) + 1}`;
 
-function matrix(report: DrillReport): string {
+function matrix(report: DrillReport, first: Cell | undefined): string {
   const { services, faults, cells } = report;
   const rows = services.map((service) => `<tr><th scope="row">${text(service)}</th>${faults.map((fault) => {
     const cell = cells.find((each) => each.service === service && each.fault === fault);
@@ -57,8 +59,9 @@ function matrix(report: DrillReport): string {
     return `<td data-fault="${fault}">${content}</td>`;
   }).join('')}</tr>`);
   // The tile of the cell whose details are shown is outlined.
-  const chosen = cells.map((cell) => `main:has(#${idOf(report, cell)}:target) [href="#${idOf(report, cell)}"]`);
-  return `<style>${[...chosen, '.tile:focus-visible'].join(',')} { outline: 2px solid var(--accent); }</style>
+  const chosen = cells.map((cell) => idOf(report, cell)).map((id) => `main:has(#${id}:target) .tile[href="#${id}"]`);
+  const atFirst = first === undefined ? [] : [`main:not(:has(.cell:target)) .tile[href="#${idOf(report, first)}"]`];
+  return `<style>${[...chosen, ...atFirst, '.tile:focus-visible'].join(',')} { outline: 2px solid var(--accent); }</style>
 <table class="matrix"><thead><tr><th scope="col">service</th>${
   faults.map((fault) => `<th scope="col">${fault}</th>`).join('')}</tr></thead>
 <tbody>${rows.join('\n')}</tbody></table>`;
@@ -87,12 +90,21 @@ function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: reado
 <h2>${badge(toneOf(cell))} ${text(`${cell.service}, ${cell.fault}`)} <small>${text(action)}</small></h2>
 <ul class="story">${lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul>
 ${requestChart(cell)}
-${evidence('New log lines', logs.map((line) =>
-    [since(line.at), text(line.container), `<code>${text(line.text)}</code>${times(line.count)}`]))}
+${open === undefined ? '' : `<p class="again">${link}<code>${text(open)}</code></p>`}
+${evidence('New log lines', burstsOf(logs).map((burst) => [since(burst[0]!.at), text(burst[0]!.container),
+    burst.map((line) => `<code>${text(line.text)}</code>${times(line.count)}`).join('<br>')]))}
 ${evidence('Lost packets', losses.map((loss) => [since(loss.at), text(`${loss.host}: ${loss.place}`),
     `${text(loss.reason)}${times(loss.count)}<br><code>${text(loss.packet)}</code>`]))}
-${open === undefined ? '' : `<p class="again">${link}<code>${text(open)}</code></p>`}
 </article>`;
+}
+
+/** Groups the lines that one container printed at once, such as a stack trace. */
+function burstsOf(logs: Cell['logs']): Cell['logs'][] {
+  const starts = [...logs.keys()].filter((place) => {
+    const [before, line] = [logs[place - 1], logs[place]!];
+    return before?.container !== line.container || line.at - before.at > BURST_GAP_NS;
+  });
+  return starts.map((start, place) => logs.slice(start, starts[place + 1]));
 }
 
 /** Each row has a time, a place and what happened there, as HTML. */

@@ -46,6 +46,7 @@ i.error { background: var(--bad); } i.hang { background: #d9930d; }
   list-style: none; font-size: 13px; }
 .evidence li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; gap: 0 16px; padding: 4px 0;
   border-top: 1px solid var(--line); }
+.evidence code { white-space: pre-wrap; }
 .evidence li > span:not(:last-child), .times { color: var(--muted); font-variant-numeric: tabular-nums; }
 .again { display: flex; flex-wrap: wrap; gap: 8px 14px; align-items: center; margin: 20px 0 0; }
 .again code { padding: 6px 12px; border-radius: 6px; background: var(--here); user-select: all; }
