@@ -12,9 +12,11 @@ const netreel = (...words: readonly string[]): SpawnSyncReturns<string> =>
 
 test('init leads from the example to a drill that finds its flaw, whose cell shows the fix', () => {
   cpSync(join(ROOT, 'examples/guestbook'), folder, { recursive: true });
+  writeFileSync(join(folder, 'package-lock.json'), '{ "packages": { "node_modules/netreel": {} } }');
   const { stdout } = netreel('init', '--images', 'simulated', '--ci', 'github');
   expect(stdout).toMatch(/web +host1 +imitation .*http:\/\/host1:8080\/\napi +host2 +your code/);
-  expect(readFileSync(join(folder, '.github/workflows/netreel.yml'), 'utf8')).toContain('drill --junit');
+  expect(readFileSync(join(folder, '.github/workflows/netreel.yml'), 'utf8'))
+    .toMatch(/npm ci\n.*npx --no netreel drill --junit/);
   const scenario = readFileSync(join(folder, 'netreel.yaml'), 'utf8');
   expect(netreel('init')).toMatchObject({ status: 2, stderr: expect.stringContaining('netreel.yaml exists') });
   expect(readFileSync(join(folder, 'netreel.yaml'), 'utf8')).toBe(scenario);

@@ -1,6 +1,6 @@
 // netreel init: from a compose file to a scenario that run, drill and explore take.
 
-import { existsSync, lstatSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { netreelLine } from '@netreel/lab';
@@ -40,7 +40,7 @@ export async function initCommand(context: CommandContext, files: readonly strin
   const survey = surveyProject(compose, '.', process.env);
   if (survey.services.length === 0) throw new UserError(EXIT.wrong, 'no service would start; choose a --profile');
   const writeJob = (file: string): void =>
-    create(file, githubJob(survey, relative(top, process.cwd()), composeOptions(files, options)));
+    create(file, githubJob(survey, relative(top, process.cwd()), composeOptions(files, options), isLocked(top)));
   if (isKept) {
     writeJob(workflow);
     return context.out(`Wrote ${workflow}. ${FILE} is as it was.\n`);
@@ -84,6 +84,13 @@ function repositoryOf(folder: string): string {
     if (existsSync(join(top, '.git'))) return top;
   }
   return folder;
+}
+
+/** Whether the nearest lock file of npm, from the working folder up to `top`, has Netreel. */
+function isLocked(top: string, folder = process.cwd()): boolean {
+  const file = join(folder, 'package-lock.json');
+  if (existsSync(file)) return readFileSync(file, 'utf8').includes('"node_modules/netreel"');
+  return folder !== top && isLocked(top, dirname(folder));
 }
 
 /** A symbolic link counts, also one that leads nowhere. */

@@ -5,18 +5,21 @@ import { CODE_VERSION } from '@netreel/lab';
 import type { Survey } from '@netreel/scenario';
 import { stringify } from 'yaml';
 
+const REPORT_OPTIONS = '--junit drill.xml --html drill.html';
+
 /**
  * `folder`: the scenario's, from the top of the repository. `options`: the global options of `docker compose` that
- * select the same project.
+ * select the same project. `isInstalled`: whether the project's packages include Netreel.
  */
-export function githubJob({ name, services }: Survey, folder: string, options: string): string {
+export function githubJob({ name, services }: Survey, folder: string, options: string, isInstalled: boolean): string {
   const built = services.some(({ settings }) => settings.build !== undefined);
   const reports = ['drill.xml', 'drill.html'].map((file) => `${posix.join(folder, file)}\n`);
   const steps = [
     { uses: 'actions/checkout@v5' },
     { uses: 'actions/setup-node@v5', with: { 'node-version': 22, 'package-manager-cache': false } },
     ...built ? [{ run: `docker compose ${options}build` }] : [],
-    { run: `npx --yes netreel@${CODE_VERSION} drill --junit drill.xml --html drill.html` },
+    ...isInstalled ? [{ run: 'npm ci' }] : [],
+    { run: `npx ${isInstalled ? '--no netreel' : `--yes netreel@${CODE_VERSION}`} drill ${REPORT_OPTIONS}` },
     { if: 'always()', uses: 'actions/upload-artifact@v5', with: { name: 'drill', path: reports.join('') } },
   ];
   // The names of built images follow from the project's, which must not depend on the name of the checkout.

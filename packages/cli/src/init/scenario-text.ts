@@ -28,7 +28,7 @@ export function scenarioText(survey: Survey, setting: Setting, senders: Senders,
     `hosts: ${senders.hostCount}`,
     'compose:',
     ...Object.entries(setting.compose as object).map(([key, value]) => `  ${key}: ${flow(value)}`),
-    '  placement:   # services that share a volume need the same host',
+    '  placement:   # a power loss hits all services of a host; those that share a volume need the same one',
     ...placement,
     ...asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(senders))] : [],
     '',
@@ -49,7 +49,7 @@ export function scenarioText(survey: Survey, setting: Setting, senders: Senders,
 const answerStep = (senders: Senders) => ({ endpoint, path }: Requests): readonly string[] => [
   `    - ${stepLine(senders.step(endpoint, path === undefined ? `nc -z -w 5 ${endpoint.host} ${endpoint.port}`
     : `curl -fsS -m 5 -o /dev/null ${urlOf(endpoint, path)}`))}`,
-  '      within: 2m'];
+  '      within: 1m'];
 
 function testExample({ services }: Survey, requests: readonly Requests[]): string {
   const running = services.filter(({ isJob }) => !isJob);
