@@ -180,6 +180,11 @@ describe('what is not drilled', () => {
       { state: 'skipped', problems: [expect.stringContaining('are sent on host1')] }] });
   });
 
+  it('passes --strict although a service looks up no name', async () => {
+    expect(await drill([web(), VISITORS], '--fault dns,freeze --strict'))
+      .toMatchObject({ status: 0, cells: [{ state: 'recovered' }, { doubts: [expect.stringContaining('no name')] }] });
+  });
+
   it('keeps the cells that are done at Ctrl-C', async () => {
     const others = process.listeners('SIGINT');
     const listener = () => process.listeners('SIGINT').find((each) => !others.includes(each));

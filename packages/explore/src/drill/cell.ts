@@ -57,7 +57,9 @@ export function cellOf(subject: Subject, control: Control, verdict: Verdict): Ce
     : errors + hangs > 0 ? 'recovered' : 'unaffected';
   const cell: Cell = { ...empty, state, ...(problems.length > 0 ? {} : { recoveryNs }), requests, problems,
     ...end, failedChecks, logs: seen.logs, losses: seen.losses };
-  return { ...cell, doubts: doubtsOf(subject, control, verdict, cell), notes: notesOf(subject, control, seen, cell) };
+  const doubts = doubtsOf(subject, control, verdict, cell);
+  const needsNoDns = doubts.length === 1 && doubts[0] === noLookups(subject.target.name);
+  return { ...cell, doubts, ...(needsNoDns && { needsNoDns }), notes: notesOf(subject, control, seen, cell) };
 }
 
 /** Whether a longer run could not end better: a service has exited, and no container could start it. */
@@ -113,12 +115,15 @@ function doubtsOf({ target, fault }: Subject, control: Control, { caveats = [] }
   if (containers.some(({ hasOwnNetwork }) => hasOwnNetwork) && activity.every(({ packets }) => packets === 0)) {
     doubts.push(`no request depends on ${name}: it has no traffic at all`);
   } else if (DRILL_FAULTS[fault].hits === 'lookups' && activity.every(({ lookups }) => lookups === 0)) {
-    doubts.push(`the fault hit nothing: ${name} asks Docker's DNS server for no name in that time`);
+    doubts.push(noLookups(name));
   } else if (fault === 'partition' && !cell.losses.some(({ reason }) => reason.startsWith('fault'))) {
     doubts.push('the fault hit nothing: it dropped no packet');
   }
   return doubts;
 }
+
+const noLookups = (service: string): string =>
+  `the fault hit nothing: ${service} asks Docker's DNS server for no name in that time`;
 
 function notesOf({ target, fault }: Subject, control: Control, seen: Observation, cell: Cell): string[] {
   const own = new Set(target.containers.map(({ service }) => service));

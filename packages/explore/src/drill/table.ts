@@ -45,6 +45,8 @@ export interface Cell {
   readonly failedChecks: readonly { readonly check: string; readonly detail: string }[];
   /** Why a good result says little: the fault hit nothing, or the service is a stand-in. */
   readonly doubts: readonly string[];
+  /** The only doubt is that the service has traffic but looks up no name, as is usual for a database. */
+  readonly needsNoDns?: true;
   /** What else happened, such as the restart of another service. */
   readonly notes: readonly string[];
   readonly logs: readonly LogLine[];

@@ -116,8 +116,11 @@ export const changeOf = ({ changes }: Pick<DrillReport, 'changes'>, { service, f
 /** Whether this cell makes the drill fail. With a baseline, a failure that it has too does not. */
 export function failsDrill(report: Pick<DrillReport, 'changes' | 'strict'>, cell: Cell): boolean {
   return (report.changes === undefined ? hasFailed(cell) : changeOf(report, cell)?.kind === 'worse')
-    || (report.strict && isUntested(cell));
+    || (report.strict && failsStrictly(cell));
 }
+
+/** Nearly every system has a service that looks up no name, so `--strict` accepts that cell. */
+const failsStrictly = (cell: Cell): boolean => isUntested(cell) && cell.needsNoDns !== true;
 
 /** The verdict in one line. */
 export function verdictWords(report: DrillReport): string {
@@ -129,7 +132,7 @@ export function verdictWords(report: DrillReport): string {
   const main = worse !== undefined
     ? `${worse === 0 ? 'None' : worse} ${of} got worse than the baseline${bad === 0 ? '' : `; ${bad} failed`}`
     : `${bad === 0 ? 'None' : bad} ${of} failed`;
-  const isRefused = report.strict && (cells.some(isUntested) || report.caveats.length > 0);
+  const isRefused = report.strict && (cells.some(failsStrictly) || report.caveats.length > 0);
   const left = services.length * faults.length - cells.length;
   return [main, unknown > 0 && `${unknown} showed little or nothing`, isRefused && '--strict refuses what is untested',
     interrupted && `interrupted with ${left} to go`].filter(Boolean).join('; ');
