@@ -148,7 +148,7 @@ export class HostNode implements Behaviour {
   }
 
   /** The machine has power again: what was on its disk is found, and Docker goes on with it. */
-  reboot(): void {
+  reboot(earlier: HostNode): void {
     this.bootKernel();
     const again = this.dockerd.find();
     this.openUserPorts();
@@ -156,7 +156,7 @@ export class HostNode implements Behaviour {
       this.engine.swarmLeft();
     } else {
       this.meetOthers();
-      this.swarm.membership.resume();
+      this.swarm.membership.resume(earlier.swarm.membership.agent.node);
     }
     this.dockerd.goOn(again);
   }

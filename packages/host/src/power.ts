@@ -182,11 +182,12 @@ export class PoweredHost implements Behaviour, MachineFaults {
   private boots(): void {
     this.machine.emit({ type: 'PowerReturned' });
     this.tellOutside({ kind: 'restarted' });
+    const earlier = this.host;
     this.host = new HostNode(this.machine, this.pool, this.guests, this.tellOutside, this.faults, this.tables);
     this.host.dockerd.onGone = () => this.engineGone();
     this.onReborn?.(this.host);
     this.programs.changed();
-    this.host.reboot();
+    this.host.reboot(earlier);
     // Faults of what is inside hold for the new life as well.
     for (const rule of this.tables.faults.values()) this.troubles.resume(rule);
     if (this.isHeld('engine-killed')) this.host.dockerd.kill();

@@ -14,6 +14,7 @@ export type { DispatchMessage, LogMessage, StoreAnswered, SwarmMessage } from '.
 export { evolveStore } from './store/evolve.js';
 export { overlayNetworks } from './store/network.js';
 export { nodeAt } from './store/node/node.js';
+export { isTerminal } from './store/swarm-objects.js';
 export type { AssignedTask, JsonTable, NetworkKey, ReportedStatus, ServicePort, TaskAttachment, TaskState,
   TaskStatus } from './store/swarm-objects.js';
 export { emptyStoreTables, heldBy, reviveStoreTables } from './store/tables.js';

@@ -61,3 +61,19 @@ describe('a swarm that locks its managers', () => {
     swarm.say('host1', 'docker swarm init');
   });
 });
+
+it('a task that ran when its host lost power has failed, and a finished job stays finished', () => {
+  const swarm = new Swarm(2, 1);
+  const options = '-d --no-resolve-image --constraint node.hostname==host2';
+  swarm.say('host1', `docker service create ${options} --name web nginx`);
+  swarm.say('host1', `docker service create ${options} --name job --mode replicated-job busybox true`);
+  swarm.seconds(10);
+  const lift = swarm.strike('host2', 'power-loss');
+  swarm.seconds(2);
+  lift();
+  swarm.seconds(15);
+  const tasks = (name: string): string =>
+    swarm.say('host1', `docker service ps ${name} --no-trunc --format '{{.CurrentState}} {{.Error}}'`);
+  expect(tasks('web')).toMatch(/^Running .*\nFailed .*"task: non-zero exit \(255\)"\n$/);
+  expect(tasks('job')).toMatch(/^Complete .*\n$/);
+});

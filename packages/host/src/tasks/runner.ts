@@ -2,9 +2,9 @@
 // the swarm says so, watched, stopped, and removed once the task is forgotten.
 
 import { type EndWatcher, type Ending, type Engine, endpointsOf, isRefusal } from '@netreel/engine';
-import type { AssignedTask, ServicePort, TaskState, TaskStatus } from '@netreel/swarm';
+import { type AssignedTask, type ServicePort, type TaskState, type TaskStatus, isTerminal } from '@netreel/swarm';
 import { failureText, reportFailure, suspended, startOperation, type Operation, type SimTime } from '@netreel/sim';
-import { taskContainer } from './container.js';
+import { taskContainer, taskContainerName } from './container.js';
 import { givenFiles } from './secrets.js';
 
 /** What the runners of all tasks of a node have in common. */
@@ -75,14 +75,19 @@ export class TaskRunner implements EndWatcher {
   /** Up to a task that runs; false when there will be none. */
   private *rise(first: AssignedTask): Operation<boolean> {
     const { engine, hostname } = this.port;
+    // After a reboot the task may have a container from the host's earlier life.
+    const found = engine.tables.containersByName.get(taskContainerName(first));
+    this.container = found?.id ?? '';
+    if (isTerminal(first.task.status.state)) return false;
     this.say('accepted', 'accepted');
     if (this.isUnwanted()) return this.say('shutdown', 'shutdown');
+    if (found?.startedAt !== undefined) return this.ended(found.exitCode);
     this.say('preparing', 'preparing');
     yield* this.port.pause(PREPARE_NS);
     const request = taskContainer(first, hostname);
     // As in Docker, a failed pull shows only as the missing image that the next step reports.
     if (isRefusal(engine.images.find(request.image))) yield* engine.images.pull(request.image, () => undefined);
-    const created = yield* engine.createContainer(request);
+    const created = found ?? (yield* engine.createContainer(request));
     if (isRefusal(created)) return this.say('rejected', 'preparing', created.message);
     this.container = created.id;
     const files = givenFiles(first);
@@ -133,7 +138,7 @@ export class TaskRunner implements EndWatcher {
   private *fall(): Operation<void> {
     const { engine } = this.port;
     this.forgetHealth?.();
-    if (this.exited !== undefined) return this.ended(this.exited);
+    if (this.exited !== undefined) return void this.ended(this.exited);
     const isSick = !this.isUnwanted();
     // Nobody is sent to it any more while it comes to its end.
     engine.bindService(this.container, 'disabled');
@@ -170,9 +175,9 @@ export class TaskRunner implements EndWatcher {
     return this.port.engine.tables.containers.get(this.container)?.health?.status;
   }
 
-  private ended(exitCode: number): void {
-    if (exitCode === 0) this.say('complete', 'finished', '', exitCode);
-    else this.say('failed', 'started', `task: non-zero exit (${exitCode})`, exitCode);
+  private ended(exitCode: number): false {
+    return exitCode === 0 ? this.say('complete', 'finished', '', exitCode)
+      : this.say('failed', 'started', `task: non-zero exit (${exitCode})`, exitCode);
   }
 
   private isToRun(): boolean {

@@ -41,7 +41,7 @@ export interface SwarmAgentHost {
 
 export class SwarmAgent {
   /** Id of this node; empty while the agent is closed. */
-  private node = '';
+  node = '';
   private session = '';
   /** What the managers were told last. */
   private engine = '';

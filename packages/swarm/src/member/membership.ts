@@ -87,9 +87,10 @@ export class Membership {
     return this.tables.cluster !== '';
   }
 
-  /** After a restart: the host is in the swarm that it was in. */
-  resume(): void {
-    if (this.isMember) this.agent.open(this.tables.node);
+  /** After a reboot the host is in the swarm that it was in. `invitedAs` is its node in the overlay service's swarm. */
+  resume(invitedAs: string): void {
+    const node = this.isMember ? this.tables.node : invitedAs;
+    if (node !== '') this.agent.open(node);
   }
 
   /** A restart of the engine: a manager whose cluster seals what it keeps is locked from now on. Whether it is. */
