@@ -201,3 +201,28 @@ explore: { kinds: [kill], faults: [1, 2] }`;
     expect([again.runs, schedules(again)]).toEqual([search.runs, schedules(search)]);
   });
 });
+
+it('an assertion that fails without any fault is a finding', async () => {
+  const line = JSON.stringify({ antithesis_assert: { assert_type: 'always', message: 'kept', condition: false } });
+  const search = await searched(`
+hosts: 1
+files:
+  app/main.js: require('fs').appendFileSync(process.env.ANTITHESIS_SDK_LOCAL_OUTPUT, '${line}\\n');
+    setInterval(() => {}, 1e6);
+steps:
+  - host1: docker create --name app node:20 node /app/main.js && docker cp app app:/app && docker start app
+  - wait: 5s`, 1, { stopAtFirst: true });
+  expect(search.findings).toMatchObject([{ failure: { check: 'always "kept"' }, trial: { meanwhile: [] } }]);
+});
+
+it('a service that is bound to one host comes back after that host has lost power', async () => {
+  const search = await searched(`
+hosts: 2
+steps:
+  - host1: docker service create -d --no-resolve-image --name web --constraint node.hostname==host2 nginx
+  - wait: 60s
+  - host1: docker service ls --format '{{.Replicas}}'; docker service ps web --format '{{.Error}}' | grep -c Conflict
+    expect: { stdout: "/^1\\\\/1\\\\n0\\\\n$/", exit: 1 }
+explore: { kinds: [power-loss], targets: [web] }`, 4, { asFound: true });
+  expect([schedules(search), search.lateLines()]).toEqual([[], []]);
+});

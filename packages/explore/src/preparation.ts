@@ -25,7 +25,7 @@ const GRACE_NS = 2 * MINUTE;
 export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bugs: readonly string[],
   first: Verdict | undefined, notice: (text: string) => void): Promise<Preparation> {
   const { written } = runner;
-  const baseline = passed(first, written.name);
+  const baseline = passed(first, written.name, first?.ranPrograms);
   const [from, to] = baseline.quiet;
   const base = readBudget(source, [from, from + Math.floor((to - from) / 2)]);
   const span = baseline.span!;
@@ -44,7 +44,7 @@ export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bu
     return { budget: base, baseline, moments: [], graceNs: 0 };
   }
   const undisturbed = async (options: RunOptions): Promise<Verdict> =>
-    passed(await runner.verdictOf({ ...written.trial, bugs }, options), written.name);
+    passed(await runner.verdictOf({ ...written.trial, bugs }, options), written.name, baseline.ranPrograms);
   const room = span.to > span.from ? span : { ...span, from: base.between[0], to: base.between[1] };
   const { survey, moments = [] } = await undisturbed({ survey: [room.from, room.to], moments: [room.from, room.to] });
   const { budget, longerWaitNs, notes } =
@@ -60,12 +60,12 @@ export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bu
 }
 
 /** What programs do wrong without any fault is a finding. Any other failure is a mistake in the scenario. */
-function passed(verdict: Verdict | undefined, name: string): Verdict {
+function passed(verdict: Verdict | undefined, name: string, ranPrograms = false): Verdict {
   if (verdict === undefined) {
     throw new UserError(EXIT.failed, `${name} did not end within --time, even without any fault`);
   }
   const isFinding = ({ check, isStep, isFinal }: Failure): boolean => isFinal !== true && check !== SIMULATOR_CHECK
-    && (isStep === true || check === 'no-crashes' || verdict.ranPrograms === true);
+    && (isStep === true || check === 'no-crashes' || ranPrograms);
   const failure = verdict.failures.find((each) => isTimedOut(verdict) || !isFinding(each));
   if (failure === undefined) return verdict;
   throw new UserError(EXIT.failed, `${name} fails without any fault: ${failure.check}: ${failure.detail}`);

@@ -22,6 +22,8 @@ export interface ProbedLab {
 export type ProbeOptions = Pick<Job, 'inventory' | 'survey' | 'moments' | 'until' | 'drill'>;
 
 const MOMENT_EVENTS: ReadonlySet<string> = new Set(['OutputWritten', 'AssertionReported']);
+/** Only a user's program causes these. */
+const PROGRAM_EVENTS: ReadonlySet<string> = new Set(['ProgramMarked', 'AssertionReported']);
 
 export class TrialProbes {
   /** It starts at the first fault, since the set-up has the same coverage in every trial. */
@@ -46,13 +48,13 @@ export class TrialProbes {
   /** Whether an event must be recorded for the probes. */
   watches({ type }: AnyRecord): boolean {
     return this.coverage !== undefined || (this.moments !== undefined && MOMENT_EVENTS.has(type))
-      || (type === 'ProgramMarked' && this.options.inventory === true);
+      || (PROGRAM_EVENTS.has(type) && this.options.inventory === true);
   }
 
   see(node: number, { kind, body, at }: HistoryRecord): void {
     if (kind !== 'event') return;
     this.coverage?.event(node, body.type);
-    if (body.type === 'ProgramMarked') this.ranPrograms = true;
+    if (PROGRAM_EVENTS.has(body.type)) this.ranPrograms = true;
     if (this.moments === undefined) return;
     const host = this.lab.fold.lab.nodes[node]!.name;
     if (body.type === 'AssertionReported') {

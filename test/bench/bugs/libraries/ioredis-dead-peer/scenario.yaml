@@ -9,7 +9,7 @@ vars:
   node: --network net --restart always -v /app:/app node:20 node
 steps:
   - host1: docker network create -d overlay --attachable net
-  - host1: docker service create -d --no-resolve-image --name server --network net
+  - host1: docker service create -d --no-resolve-image --name server --network net --endpoint-mode dnsrr
       --constraint node.hostname!=host1 redis:7
   - host1: docker run -d --name app -e VERSION=${version} ${node} /app/app.cjs
   - title: It works at first
