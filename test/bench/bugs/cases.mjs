@@ -4,15 +4,14 @@
 const planted = (system, bugs) =>
   bugs.map((bug) => ({ name: bug, group: system, file: `planted/${system}.yaml`, broken: { bug } }));
 
-const ON_REAL_POSTGRES = { file: 'planted/outbox.yaml', images: ['postgres'], shared: { postgres: 'test/postgres' } };
-
 /** In the order of the table. */
 export const CASES = [
   ...planted('raft',
     ['stale-read', 'no-fsync', 'wall-clock-lease', 'vote-by-length', 'vote-not-saved', 'old-term-commit']),
   ...planted('lock', ['no-fence', 'fence-on-write-only', 'two-step-lock']),
   ...planted('outbox', ['retry-without-key', 'mark-before-send', 'dual-write']),
-  { name: 'lost-update', group: 'outbox', ...ON_REAL_POSTGRES, broken: { bug: 'lost-update' } },
+  { name: 'lost-update', group: 'outbox', file: 'planted/outbox.yaml', images: ['postgres'],
+    shared: { postgres: 'test/postgres' }, broken: { bug: 'lost-update' } },
   ...['bullmq-outage', 'bullmq-unblocked', 'grpc-idle-loop', 'http-keep-alive-race', 'ioredis-dead-peer',
     'pg-boss-crash', 'socketio-ack', 'undici-paused-parser']
     .map((name) => ({ name, group: 'libraries', file: `libraries/${name}/scenario.yaml`, broken: { version: 'old' } })),
@@ -20,5 +19,6 @@ export const CASES = [
     broken: { quorum: 'false' } },
   { name: 'redis-everysec', group: 'servers', file: 'servers/redis.yaml', images: ['redis'],
     broken: { appendfsync: 'everysec' } },
-  { name: 'postgres-async-commit', group: 'servers', ...ON_REAL_POSTGRES, broken: { 'synchronous-commit': 'off' } },
+  { name: 'postgres-async-commit', group: 'servers', file: 'servers/postgres.yaml', images: ['postgres'],
+    broken: { 'synchronous-commit': 'off' } },
 ];

@@ -6,12 +6,11 @@ share: { .: /app, ../../../../assert/index.cjs: /assert.js }
 vars:
   bug: none
   postgres: postgres:16
-  synchronous-commit: "on"
   node: --network net --restart always -v /app:/app -v /assert.js:/node_modules/netreel/assert.js node:20 node
 steps:
   - host4: docker network create -d overlay --attachable net
   - host3: docker run -d --name db --network net --restart always -e POSTGRES_HOST_AUTH_METHOD=trust -e TZ=UTC
-      -v data:/var/lib/postgresql/data -v /app:/app ${postgres} postgres -c synchronous_commit=${synchronous-commit}
+      -v data:/var/lib/postgresql/data -v /app:/app ${postgres}
   - host3: docker exec db psql -h 127.0.0.1 -U postgres -f /app/outbox/schema.sql && docker exec db sync
     within: 60s
   - together:
