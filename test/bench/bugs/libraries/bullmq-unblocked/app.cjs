@@ -2,7 +2,7 @@
 
 const { Queue, Worker } = require(process.env.VERSION);
 
-const options = { connection: { host: 'server' } };
+const options = { connection: { host: 'server', keepAlive: 5000 } };
 const report = (error) => console.error(error.message);
 
 const queue = new Queue('invoices', options).on('error', report);
