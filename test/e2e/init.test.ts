@@ -18,6 +18,7 @@ test('init leads from the example to a drill that finds its flaw, whose cell sho
   expect(readFileSync(join(folder, '.github/workflows/netreel.yml'), 'utf8'))
     .toMatch(/npm ci\n.*npx --no netreel drill --junit/);
   const scenario = readFileSync(join(folder, 'netreel.yaml'), 'utf8');
+  expect(scenario).toContain('project: guestbook');
   expect(netreel('init')).toMatchObject({ status: 2, stderr: expect.stringContaining('netreel.yaml exists') });
   expect(readFileSync(join(folder, 'netreel.yaml'), 'utf8')).toBe(scenario);
 

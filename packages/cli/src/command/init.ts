@@ -47,7 +47,9 @@ export async function initCommand(context: CommandContext, files: readonly strin
   }
   context.err(`Read ${survey.name} from ${survey.files.join(' and ')}\n`);
   const images = await planImages(context, survey, options.images === 'real');
-  const setting: Setting = { name: survey.name, compose, images: images.key, engine: ENGINE };
+  // Networks and built images are named after the project, so its name must not follow that of another checkout.
+  const setting: Setting = { name: survey.name, compose: { ...compose, project: survey.name }, images: images.key,
+    engine: ENGINE };
   const endpoints = endpointsOf(survey);
   if (options.trial) context.err('Starting it once, to see what answers (--no-trial skips this)\n');
   const trial = !options.trial ? undefined
