@@ -138,6 +138,17 @@ describe('recovery', () => {
     expect(cell!.problems).toEqual([expect.stringContaining('web fails its health check')]);
   });
 
+  it('names first the service that stays down, and a health check by its last line', async () => {
+    const compose = (name: string): string => `--name ${name} -l com.docker.compose.service=${name} `
+      + '-l com.docker.compose.project=shop -l com.docker.compose.container-number=1';
+    const { cells: [cell], notes } = await drill([web(''), `host1: docker run ${compose('migrate')} busybox true`,
+      'host1: docker run -d --name api --health-interval 2s --health-cmd "echo asking; wget -qO- -T 1 172.17.0.2 2>&1 '
+        + '|| { echo no web; false; }" busybox sleep 999', VISITORS], '--fault kill --exclude api');
+    expect(cell!.problems.slice(0, 2))
+      .toEqual([expect.stringContaining('web stays down'), 'api fails its health check: no web']);
+    expect(notes).toEqual(['migrate has exited with status 0 before the fault, and is left out']);
+  });
+
   it('counts a step after the wait', async () => {
     const { cells, status } = await drill([web('--restart always --tmpfs /state'),
       'host1: docker exec web touch /state/order', VISITORS, 'wait: 1m', 'host1: docker exec web cat /state/order'],
@@ -166,6 +177,7 @@ describe('what is not drilled', () => {
     [[web(), VISITORS], '--service wbe', 'no service "wbe" is running; there are web'],
     [[web(), VISITORS], '--fault frieze', 'no fault "frieze"'],
     [[web(), VISITORS], '--baseline package.json', 'is not a table that drill --json printed'],
+    [[web(), VISITORS], '--baseline LICENSE', /LICENSE is not a table .*JSON/],
   ])('refuses scenario %#', async (steps, options, message) => {
     await expect(drill(steps, options)).rejects.toThrow(message);
   });

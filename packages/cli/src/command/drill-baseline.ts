@@ -24,7 +24,7 @@ const OPTIONS = { lastingNs: '--lasting', withinNs: '--within', delayNs: '--dela
 /** The saved cells, without those that the command line leaves out of this drill. */
 export function readBaseline({ notice }: CommandContext, file: string, settings: DrillOptions,
   chosen: { readonly service?: readonly string[] }): readonly SavedCell[] {
-  const parsed = savedTable.safeParse(jsonOf(readTextFile(file)));
+  const parsed = savedTable.safeParse(jsonOf(file));
   if (!parsed.success) {
     const path = parsed.error.issues[0]!.path.join('.');
     throw new UserError(EXIT.wrong,
@@ -39,14 +39,17 @@ export function readBaseline({ notice }: CommandContext, file: string, settings:
     && settings.excluded?.includes(service) !== true && settings.faults?.some((each) => each === fault) !== false);
 }
 
-/** The whole text as JSON, else its last line, as in a saved log; undefined if neither is JSON. */
-function jsonOf(text: string): unknown {
+/** The whole file as JSON, else its last line, as in a saved log. */
+function jsonOf(file: string): unknown {
+  const text = readTextFile(file);
+  let flaw: string | undefined;
   for (const candidate of [text, text.trimEnd().split('\n').at(-1)!]) {
     try {
       return JSON.parse(candidate);
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
+      flaw ??= text.trim() === '' ? 'it is empty' : error.message;
     }
   }
-  return undefined;
+  throw new UserError(EXIT.wrong, `${file} is not a table that drill --json printed: ${flaw!}`);
 }

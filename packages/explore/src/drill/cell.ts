@@ -76,15 +76,16 @@ function recoveryOf(control: Control, seen: Observation, { faultAt, lastingNs }:
   const hadExited = ({ host, name }: ContainerState): boolean =>
     usual.some((each) => each.host === host && each.name === name && !isRunning(each));
   const services = byService(seen.containers.filter((each) => !hadExited(each)));
-  const problems: string[] = [];
-  const troubled = [...control.wanted].flatMap(([service, count]) => {
+  const troubles = [...control.wanted].flatMap(([service, count]) => {
     const containers = services.get(service) ?? [];
     const trouble = serviceTrouble(service, containers, count, { runningSince: deadline, checkedSince: overAt });
     if (trouble === undefined) return [];
-    problems.push(trouble);
     const isOfSwarm = usual.some((each) => each.service === service && each.owner === 'swarm');
-    return [{ service, staysDown: !isOfSwarm && (containers.length < count || containers.some(staysDown)) }];
+    return [{ service, trouble, isDown: !isOfSwarm && (containers.length < count || containers.some(staysDown)) }];
   });
+  // A service that stays down is the likely cause of the other troubles, and is named first.
+  const problems = [...troubles].sort((a, b) => Number(b.isDown) - Number(a.isDown)).map(({ trouble }) => trouble);
+  const troubled = troubles.map(({ service, isDown }) => ({ service, staysDown: isDown }));
   let backAt = seen.containers.filter((each) => isRunning(each) && control.wanted.has(each.service))
     .reduce((last, { startedAt }) => Math.max(last, startedAt), overAt);
   for (const { name } of control.seen.workloads.filter(({ load }) => load !== undefined)) {

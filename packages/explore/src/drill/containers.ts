@@ -60,8 +60,11 @@ function stateOf(host: string, row: ContainerRow): ContainerState {
     reachesEngine: JSON.stringify(spec.mounts).includes('docker.sock'),
     ...(row.health === undefined || intervalNs > HEALTH_INTERVAL_MAX_NS ? {} : { health: { intervalNs,
       ...(last === undefined ? {} : { last: { startedAt: last.startedAt, hasPassed: last.exitCode === 0,
-        output: last.output.trim().slice(0, OUTPUT_MAX) } }) } }) };
+        output: lastLineOf(last.output) } }) } }) };
 }
+
+/** A failed check names its cause at the end, after a stack trace or curl's progress meter. */
+const lastLineOf = (output: string): string => output.trim().split(/[\r\n]/).at(-1)!.trim().slice(0, OUTPUT_MAX);
 
 /** The containers of each service, in the order of the services' names. */
 export function byService(containers: readonly ContainerState[]): ReadonlyMap<string, readonly ContainerState[]> {

@@ -52,7 +52,7 @@ export function controlOf(timing: Timing, verdict: Verdict, isNeeded: IsNeeded):
 }
 
 /** A job that has done its work, such as a migration. */
-const hasFinished = ({ status, exitCode }: ContainerState): boolean => status === 'exited' && exitCode === 0;
+export const hasFinished = ({ status, exitCode }: ContainerState): boolean => status === 'exited' && exitCode === 0;
 
 /** `timing` with what a run has shown: when the workloads begin, and how long timeouts and health checks take. */
 export function fittedTo(timing: Timing, { workloads, containers, waitAt }: Observation): Timing {

@@ -3,7 +3,7 @@
 import { EXIT, UserError } from '@netreel/errors';
 import { didYouMean } from '@netreel/scenario';
 import { type ContainerState, byService, isRunning } from './containers.js';
-import type { Control } from './control.js';
+import { type Control, hasFinished } from './control.js';
 import { DRILL_FAULTS, type DrillFaultName, type Target, hostsOf } from './faults.js';
 
 /** What the command line and the scenario's `explore` key allow. */
@@ -40,6 +40,11 @@ export function targetsOf(control: Control, choice: TargetChoice, senders: reado
     .filter(({ containers }) => !isAmong(excluded, containers));
   const targets: Target[] = [];
   const notes = control.ignored.map((trouble) => `left out, since even without a fault ${trouble}`);
+  for (const [service, containers] of byService(all.filter(({ owner }) => owner === 'compose'))) {
+    if (containers.every(hasFinished) && isNeeded(choice, containers)) {
+      notes.push(`${service} has exited with status 0 before the fault, and is left out`);
+    }
+  }
   for (const target of chosen) {
     const barred = hostsOf(target).find((host) => choice.hosts?.includes(host) === false);
     if (isAmong(senders, target.containers)) notes.push(`${target.name} sends the requests, and is spared`);
