@@ -26,6 +26,10 @@ export function addImages(program: Command, context: CommandContext): void {
     .option('--json', 'print JSON')
     .action(async (options: { json?: boolean }) =>
       (await import('../command/doctor.js')).doctorCommand(context, options));
+}
+
+/** Gives the commands that start labs their options for images. All commands must have been added. */
+export function addImageOptions(program: Command): void {
   for (const command of program.commands) {
     if (['up', 'run', 'explore', 'drill'].includes(command.name())) withFromEngine(command.addOption(imagesOption()));
     if (command.name() === 'init') withFromEngine(command);

@@ -6,7 +6,7 @@ import { netreelLine, storeLiveRuns, versionText } from '@netreel/lab';
 import { addCluster } from './cluster.js';
 import { addDrill } from './drill.js';
 import { addRealEngines } from './real-engines.js';
-import { addImages } from './images.js';
+import { addImageOptions, addImages } from './images.js';
 import { addInit } from './init.js';
 import { addLive } from './live.js';
 import { addReading } from './reading.js';
@@ -40,6 +40,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
   addWorkers(program, context);
   addCluster(program, context);
   addTransfer(program, context);
+  addImageOptions(program);
   for (const command of program.commands) command.helpGroup(groupOf(command.name()));
   // Of the command that tells about commands, which commander adds by itself.
   program.commandsGroup(OTHER).helpCommand(true);
