@@ -32,8 +32,8 @@ export type Plan = readonly Action[];
 
 const SEEDS = 0x1_0000_0000;
 
-/** Operations whose effect depends on the order of messages need more tries. All others have the weight 1. */
-const WEIGHTS: { readonly [kind in OperationKind]?: number } = { 'replace': 3, 'move': 4, 'come-and-go': 3 };
+/** Operations that show something only together with a fitting fault need more tries. All others have the weight 1. */
+const WEIGHTS: { readonly [kind in OperationKind]?: number } = { 'replace': 3, 'move': 4, 'come-and-go': 3, 'talk': 3 };
 const weighted = (choice: Choice, weight = 1): Choice[] => new Array<Choice>(weight).fill(choice);
 
 /** Each plan keeps to a random subset of kinds and hosts (swarm testing): narrow plans find more than broad ones. */
