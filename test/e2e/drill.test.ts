@@ -80,7 +80,7 @@ describe('a proxy, its server, and a service that nobody uses', () => {
     expect(cellOf(report, 'idle', 'kill').problems)
       .toEqual(['idle stays down: it exited with status 137, and it has no restart policy']);
     expect(cellOf(report, 'api', 'kill').notes).toEqual(['api came back with another address']);
-    expect(cellOf(report, 'api', 'power-loss').notes).toContain('the power loss of host2 also hit idle');
+    expect(cellOf(report, 'api', 'power-loss').notes).toContain('the power loss of host2 hit api, idle together');
     expect(report.printed).toMatch(/^api +✗ still fails +~ back .*✓ no errors +\? not tested +✗ idle down$/m);
   });
 
@@ -207,7 +207,7 @@ describe('what is not drilled', () => {
     listener()!('SIGINT');
     const report = await drilled;
     expect(report).toMatchObject({ status: 130, interrupted: true, verdict: 'failed' });
-    expect(report.cells[0]).toMatchObject({ fault: 'kill', state: 'recovered' });
+    expect(report.cells[0]).toMatchObject({ fault: 'freeze', state: 'recovered' });
     expect(report.cells.length).toBeLessThan(6);
   });
 });

@@ -50,7 +50,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
 const OTHER = 'Other:';
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Your project:': ['init', 'drill'],
-  'The lab:': ['up', 'status', 'env', 'docker', 'attach', 'join', 'fault', 'step', 'reset', 'down'],
+  'A live lab:': ['up', 'status', 'env', 'docker', 'attach', 'join', 'fault', 'step', 'reset', 'down'],
   'Scenarios:': ['run', 'check', 'explore', 'schema', 'tour'],
   'Real images:': ['image', 'doctor'],
   'Real clusters:': ['clone', 'agree', 'record'],
@@ -61,5 +61,5 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
 
 /** Where `--help` lists a command: what is in no other group is about recorded runs. */
 function groupOf(name: string): string {
-  return Object.keys(GROUPS).find((heading) => GROUPS[heading]!.includes(name)) ?? 'The past:';
+  return Object.keys(GROUPS).find((heading) => GROUPS[heading]!.includes(name)) ?? 'Recorded runs:';
 }

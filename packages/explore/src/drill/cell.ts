@@ -138,7 +138,8 @@ function notesOf({ target, fault }: Subject, control: Control, seen: Observation
     usual.host === each.host && usual.name === each.name && usual.addresses.join() !== each.addresses.join()));
   return [
     ...(cell.isStillFailing ? moved : []).map(({ name }) => `${name} came back with another address`),
-    ...(alsoHit.length === 0 ? [] : [`the power loss of ${hosts.join(', ')} also hit ${alsoHit.join(', ')}`]),
+    ...(alsoHit.length === 0 ? []
+      : [`the power loss of ${hosts.join(', ')} hit ${[...own, ...alsoHit].sort().join(', ')} together`]),
     ...restarted.map((service) => `${service} ended too, and was started again`),
     ...cell.requests.filter(({ timeline }) => /^s+$/.test(timeline.slice(-4)))
       .map(({ workload }) => `requests of ${workload} are still slow at the end`),

@@ -77,7 +77,10 @@ export class Drill {
     const subjects = targets.flatMap((target) => faults.map((fault) => ({ target, fault, settings })));
     let count = 0;
     this.host.advanced?.(count, subjects.length);
-    const done = (await Promise.all(subjects.map((subject) => this.judge(subject, control).then((each) => {
+    // A worker keeps the set-up until the first fault that it meets, and has to repeat it for an earlier one.
+    const judged = new Map([...subjects].sort((a, b) => faultMoment(a.fault, control) - faultMoment(b.fault, control))
+      .map((subject) => [subject, this.judge(subject, control)]));
+    const done = (await Promise.all(subjects.map((subject) => judged.get(subject)!.then((each) => {
       this.host.advanced?.(++count, subjects.length);
       return [each];
     }, (error: unknown) => {
