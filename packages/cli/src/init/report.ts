@@ -80,7 +80,7 @@ function trialAdvice({ trial, requests, survey }: Findings): string {
   const closed = [...trial.answers.keys()].filter(({ service }) => !asked.has(service));
   const plain = requests.filter(({ endpoint, path }) => path === undefined && endpoint.isHttp === true);
   // The table has the stand-ins.
-  const caveats = trial.caveats.filter(({ kind, detail }) => kind !== 'stand-in');
+  const caveats = trial.caveats.filter(({ kind }) => kind !== 'stand-in');
   return [...warnings,
     ...closed.map((endpoint) => `! ${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`),
     ...plain.map(({ name }) => `! ${name} gets only connections, as no usual path gave a status below 400; `

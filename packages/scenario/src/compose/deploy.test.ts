@@ -58,6 +58,10 @@ test('a service starts after the condition that it depends on, which is awaited 
       'host1 start a']);
 });
 
+test('a deployment ends by syncing what its services have written', () => {
+  expect(read('a: {image: x}').scenario.steps.at(-1)).toMatchObject({ command: 'docker compose await && sync' });
+});
+
 test('the carried text needs neither files nor variables, and the hosts see no path of this machine', () => {
   const { scenario, text } = read('a: {image: "x:$TAG", volumes: ["$PWD/d:/d"]}', 'compose.yaml',
     { TAG: '7', OTHER: 'o' });

@@ -59,7 +59,8 @@ function matrix(report: DrillReport, first: Cell | undefined): string {
     return `<td data-fault="${fault}">${content}</td>`;
   }).join('')}</tr>`);
   // The tile of the cell whose details are shown is outlined.
-  const chosen = cells.map((cell) => idOf(report, cell)).map((id) => `main:has(#${id}:target) .tile[href="#${id}"]`);
+  const chosen = cells.map((cell) => idOf(report, cell))
+    .map((id) => `main:has(#${id}:target) .tile[href="#${id}"]`);
   const atFirst = first === undefined ? [] : [`main:not(:has(.cell:target)) .tile[href="#${idOf(report, first)}"]`];
   return `<style>${[...chosen, ...atFirst, '.tile:focus-visible'].join(',')} { outline: 2px solid var(--accent); }</style>
 <table class="matrix"><thead><tr><th scope="col">service</th>${
