@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Lab, type LabOptions, startLab } from './index.js';
+import { type Fault, type Lab, type LabOptions, startLab } from './index.js';
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-compose-lab-'));
 const folder = join(home, 'shop');
@@ -59,7 +59,7 @@ test.each(['20.10', '28'])('engine %s: a project works across hosts, and faults 
   expect(await Promise.all(states)).toEqual(['running\n', 'exited\n']);
 });
 
-test.each([{ kill: 'b' }, { 'power-loss': 'host2', 'for': '3s' }])(
+test.each<Fault>([{ kill: 'b' }, { 'power-loss': 'host2', 'for': '3s' }])(
   'after %j a container has the address that a bridge would give it, and is reached there', async (fault) => {
     const lab = await deployed('services: { a: { image: nginx }, b: { image: nginx, restart: always } }',
       { engine: '28' });

@@ -62,7 +62,8 @@ function matrix(report: DrillReport, first: Cell | undefined): string {
   const chosen = cells.map((cell) => idOf(report, cell))
     .map((id) => `main:has(#${id}:target) .tile[href="#${id}"]`);
   const atFirst = first === undefined ? [] : [`main:not(:has(.cell:target)) .tile[href="#${idOf(report, first)}"]`];
-  return `<style>${[...chosen, ...atFirst, '.tile:focus-visible'].join(',')} { outline: 2px solid var(--accent); }</style>
+  const outlined = [...chosen, ...atFirst, '.tile:focus-visible'].join(',');
+  return `<style>${outlined} { outline: 2px solid var(--accent); }</style>
 <table class="matrix"><thead><tr><th scope="col">service</th>${
   faults.map((fault) => `<th scope="col">${fault}</th>`).join('')}</tr></thead>
 <tbody>${rows.join('\n')}</tbody></table>`;
