@@ -91,36 +91,34 @@ function search({ file, images = [], shared, broken }, seed, { runs, correct, fo
     ...correct ? [] : ['--first'], ...images.flatMap((name) => ['--images', `test/${name}=real`]),
     ...Object.entries({ ...shared, ...broken }).flatMap(([name, value]) => ['--var', `${name}=${value}`]),
     ...forExplore];
-  // The last line of the shell's `times` has the CPU time of all its descendants.
-  const { stdout, stderr } = spawnSync('sh', ['-c', '"$@"; times', 'sh', NETREEL, ...words.map(String)],
+  const started = performance.now();
+  const { stdout, stderr } = spawnSync(NETREEL, words.map(String),
     { encoding: 'utf8', env: { ...env, NETREEL_HOME: home }, maxBuffer: 1 << 28 });
+  const seconds = Math.round((performance.now() - started) / 1000);
   rmSync(home, { recursive: true, force: true });
-  const lines = stdout.trim().split('\n');
-  const cpuSeconds = Math.round([...lines.at(-1).matchAll(/(\d+)m([\d.]+)s/g)]
-    .reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0));
-  const json = lines.findLast((line) => line.startsWith('{'));
-  if (json === undefined) return { runs: 0, cpuSeconds, findings: [], error: stderr.trim().split('\n').at(-1) };
+  const json = stdout.split('\n').findLast((line) => line.startsWith('{'));
+  if (json === undefined) return { runs: 0, seconds, findings: [], error: stderr.trim().split('\n').at(-1) };
   const result = JSON.parse(json);
   const findings = result.failures.map(({ check, detail, run, schedule }) => ({ check, detail, schedule,
     runsUntilFound: Math.max(run - from + 1, 0), steps: schedule.filter((step) => !('seed' in step)).length }));
-  return { runs: result.runs, cpuSeconds, findings: findings.filter(({ check }) => !NOT_OF_THE_PROGRAM.has(check)),
+  return { runs: result.runs, seconds, findings: findings.filter(({ check }) => !NOT_OF_THE_PROGRAM.has(check)),
     error: findings.find(({ check }) => NOT_OF_THE_PROGRAM.has(check))?.detail };
 }
 
 function brokenTable(rows) {
-  return table(['Bug', 'Seeds that found it', 'Runs until found', 'Steps after shrinking', 'CPU seconds', 'Found by'],
+  return table(['Bug', 'Seeds that found it', 'Runs until found', 'Steps after shrinking', 'Seconds', 'Found by'],
     rows.map(({ name, searches }) => {
       const firsts = searches.map(({ findings }) => findings[0]);
       const each = (field) => firsts.map((finding) => finding?.[field] ?? '-').join(', ');
       return [name, `${firsts.filter(Boolean).length} of ${searches.length}`, each('runsUntilFound'), each('steps'),
-        searches.map(({ cpuSeconds }) => cpuSeconds).join(', '), checksOf(searches)];
+        searches.map(({ seconds }) => seconds).join(', '), checksOf(searches)];
     }));
 }
 
 function correctTable(rows) {
-  return table(['Correct version', 'Runs', 'Findings', 'CPU seconds', 'Found by'], rows.map(({ name, searches }) => {
+  return table(['Correct version', 'Runs', 'Findings', 'Seconds', 'Found by'], rows.map(({ name, searches }) => {
     const sum = (valueOf) => searches.reduce((total, each) => total + valueOf(each), 0);
-    return [name, sum(({ runs }) => runs), sum(({ findings }) => findings.length), sum(({ cpuSeconds }) => cpuSeconds),
+    return [name, sum(({ runs }) => runs), sum(({ findings }) => findings.length), sum(({ seconds }) => seconds),
       checksOf(searches)];
   }));
 }

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { whyGuestsCannotRun } from '../../../packages/supervisor/dist/index.js';
-import { familyCpuUs, measure } from '../measure.mjs';
+import { measure } from '../measure.mjs';
 import { storeWith } from './real-images.mjs';
 
 const NETREEL = fileURLToPath(new URL('../../../netreel', import.meta.url));
@@ -27,11 +27,10 @@ export async function run(_variant, { quick }) {
   const env = { ...process.env, NETREEL_HOME: home, NETREEL_IMAGE_STORE: store, NETREEL_REGISTRIES: 'none' };
   try {
     const words = [NETREEL, 'drill', SCENARIO, '--json', ...(quick ? ['--fault', 'kill'] : [])];
-    const beforeUs = familyCpuUs();
     const { result, wallUs } = measure(() => spawnSync(process.execPath, words, { env, encoding: 'utf8' }));
     if (result.stdout === '') throw new Error(`the drill gave no table: ${result.stderr}`);
     const { cells } = JSON.parse(result.stdout);
-    return { wallS: wallUs / 1e6, cpuS: (familyCpuUs() - beforeUs) / 1e6, cells: cells.length };
+    return { wallS: wallUs / 1e6, cells: cells.length };
   } finally {
     rmSync(home, { recursive: true });
   }
