@@ -113,6 +113,15 @@ steps:
     expect(JSON.stringify(steps)).toMatch(/docker stop -t 1 api/);
   });
 
+  it('is that for programs also if a server makes only a few calls', async () => {
+    const { budget } = await prepared(`
+hosts: 1
+steps:
+  - host1: docker run -d --name app node:20 node -e "require('net').createServer().listen(80)"
+  - wait: 30s`);
+    expect(budget.application).toMatchObject({ hasPrograms: true, targets: [{ name: 'app' }] });
+  });
+
   it('is also that of the futures of a finding', async () => {
     const source = new ScenarioText('found.yaml',
       `${WEB}meanwhile: [{ at: 5s, host2: docker rm -f web }]\nexplore: { targets: [web] }`);

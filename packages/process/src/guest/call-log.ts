@@ -6,7 +6,7 @@ import type { CallTrail, Sys } from '../contract.js';
 import { CallDigest } from './call-digest.js';
 import type { CutOff, CutOffs } from './cut-offs.js';
 
-/** The digest is recorded after at least this many calls. */
+/** After its first record, the digest is recorded after at least this many calls. */
 const CALLS_BETWEEN_MARKS = 25;
 const NOT_CUT_OFF = { limit: '', place: '' } as const;
 const NO_TRAIL: CallTrail = { callNames: '', callChecks: new Uint8Array() };
@@ -33,9 +33,9 @@ export class CallLog extends CallDigest {
     return this.cutOffs.covers(this.sys.trueNow());
   }
 
-  /** Records the digest if enough calls were made since the last record. */
+  /** Records the digest if enough calls were made since the last record. The first shows that the guest has run. */
   markIfDue(): void {
-    if (this.calls - this.markedCalls >= CALLS_BETWEEN_MARKS) this.markNow();
+    if (this.calls - this.markedCalls >= (this.markedCalls === 0 ? 1 : CALLS_BETWEEN_MARKS)) this.markNow();
   }
 
   /** Records the last digest, with the limit that ended the guest if one did. Later marks are ignored. */
