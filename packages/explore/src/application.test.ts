@@ -2,7 +2,7 @@
 
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
-import { drawSchedule, endOf, momentOf } from '@netreel/world';
+import { drawSchedule, endOf, momentOf, sweepPlan } from '@netreel/world';
 import { scheduleLines } from './finding-lines.js';
 import { futuresBudget } from './likelihood.js';
 import { executeBatch } from './pool/executor.js';
@@ -152,6 +152,45 @@ explore: { kinds: [kill], ${explore} }`;
 
   it('is a finding where the quiet time is stated', async () => {
     expect(schedules(await searched(text('quiet: 5s'), 2))).toEqual([[expect.stringMatching(/kill: web/)]]);
+  });
+});
+
+describe('the sweep', () => {
+  const swept = async (explore: string) => {
+    const { budget } = await prepared(`${WEB}explore: { targets: [web, box], ${explore} }`);
+    const plans = Array.from({ length: 10 }, (_, place) => sweepPlan(budget, place, place) ?? []);
+    return { budget, schedules: plans.filter(({ length }) => length > 0)
+      .map((plan) => plan.flatMap((action) => ('step' in action ? [action.step] : []))) };
+  };
+
+  it('has each kind on each target, alone and until the quiet phase', async () => {
+    const { budget, schedules: all } = await swept('kinds: [freeze, kill]');
+    expect(all).toMatchObject([{ kill: 'box', restore: true }, { kill: 'web' }, { freeze: 'box' }, { freeze: 'web' }]
+      .map((fault) => [{ fault }]));
+    expect(new Set(all.flat().map(endOf))).toEqual(new Set([budget.application?.healedAt]));
+  });
+
+  it('sets back the date of a target that hears nobody, within the stated bound', async () => {
+    expect((await swept('kinds: [cut-from-peers, date], clocks: { step: 1m }')).schedules[1])
+      .toMatchObject([{ fault: { isolate: 'web', from: ['box'] } }, { fault: { date: '-1m', from: ['host2'] } }]);
+  });
+
+  it('keeps to the stated number of faults', async () => {
+    expect((await swept('kinds: [kill], faults: [2, 3]')).schedules).toEqual([]);
+    expect((await swept('kinds: [freeze, date], clocks: { step: 1m }, faults: [1, 1]')).schedules.flat())
+      .toHaveLength(4);
+  });
+
+  it('finds a failure that needs one fault to last', async () => {
+    const text = `
+hosts: 1
+steps:
+  - host1: docker run -d --name job busybox sh -c 'while sleep 1; do echo tick; done'
+  - wait: 60s
+  - host1: test $(docker logs job | wc -l) -gt 12
+explore: { targets: [job], kinds: [freeze], faults: [1, 1], between: [2s, 3s], lasting: [1s, 50s], quiet: 5s }`;
+    expect((await searched(text, 4)).findings).toMatchObject([{ run: 4 }]);
+    expect((await searched(text, 4, { unguided: true })).findings).toEqual([]);
   });
 });
 

@@ -4,7 +4,7 @@
 import type { ScenarioSource } from '@netreel/scenario';
 import { RandomStream, writeDuration } from '@netreel/sim';
 import { type CaveatGroup, mergeCaveats } from '@netreel/views';
-import { type Budget, type Plan, drawPlan } from '@netreel/world';
+import { type Budget, type Plan, drawPlan, sweepPlan } from '@netreel/world';
 import { Deadline } from './deadline.js';
 import { Aims } from './guidance/aims.js';
 import { Corpus } from './guidance/corpus.js';
@@ -50,6 +50,9 @@ const RUN_TIME = { firstMs: 600_000, factor: 20, leastMs: 60_000 } as const;
 /** Trials in a generation: few at first, for quick feedback, then an eighth of all so far, for many workers. */
 const GENERATION = { least: 20, most: 320, part: 8 } as const;
 
+/** Until the sweep of single long faults is done, it has one schedule in this many. */
+const SWEEP_ONE_IN = 4;
+
 /** `isFirst`: the schedule is the first in its lab, so it can repeat the past of another. */
 type Planner = (seed: number, isFirst: boolean) => Plan;
 
@@ -65,6 +68,7 @@ export class Search {
   private readonly runner: ScheduleRunner;
   private readonly triage: Triage;
   private trials = 0;
+  private firstSeed = 0;
   private baseline: Verdict | undefined;
 
   constructor(private readonly written: WrittenScenario, private readonly host: SearchHost,
@@ -123,6 +127,7 @@ export class Search {
       : { ...given, cluster: withInventory(given.cluster, baseline.inventory) };
     const series = new Series(this.written, budget, baseline);
     const end = seeds.from + seeds.count;
+    this.firstSeed = seeds.from;
     triage.begin(budget, found);
     if (baseline !== undefined && baseline.failures.length > 0) {
       const alone = { ...this.written.trial, bugs: triage.bugs };
@@ -154,14 +159,18 @@ export class Search {
     this.trials++;
   }
 
-  /** Docker's events guide the search of a cluster. For programs, half of the labs begin with an aimed schedule. */
+  /** Docker's events guide the search of a cluster. Programs get the sweep, and aimed schedules in half the labs. */
   private planner(budget: Budget): Planner {
     if (this.options.unguided === true) return (seed) => drawPlan(budget, seed);
     if (!this.isAimed(budget)) return this.corpus.planner(budget);
     const aimed = this.aims.planner(budget);
     const { count } = this.length;
-    return (seed, isFirst) => (isFirst && (count > 1 || new RandomStream(seed, 'explore/parent').chance(1, 2))
-      ? aimed(seed) : undefined) ?? drawPlan(budget, seed);
+    return (seed, isFirst) => {
+      const place = (seed - this.firstSeed + 1) / SWEEP_ONE_IN - 1;
+      const isAimed = isFirst && (count > 1 || new RandomStream(seed, 'explore/parent').chance(1, 2));
+      return (Number.isInteger(place) ? sweepPlan(budget, place, seed) : undefined)
+        ?? (isAimed ? aimed(seed) : undefined) ?? drawPlan(budget, seed);
+    };
   }
 
   private isAimed({ application }: Budget): boolean {

@@ -33,6 +33,7 @@ export type { FaultPattern, Pattern } from './search/kinds.js';
 export type { Application, Target } from './search/application.js';
 export { HOST_PATTERNS_FOR_PROGRAMS, PROGRAM_PATTERNS } from './search/program-patterns.js';
 export { type Moment, aimOf, aimedAgain, aimedPlan } from './search/aim.js';
+export { sweepPlan } from './search/sweep.js';
 export { causesOf, roleOf } from './search/causes.js';
 export { OPERATION_KINDS, REVERSIBLE_OPERATIONS } from './search/operations.js';
 export type { OperationKind } from './search/operations.js';

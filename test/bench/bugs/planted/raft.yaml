@@ -20,7 +20,6 @@ steps:
       from: client
       to: [n1, n2, n3]
       for: 10s
-      rate: 4/s
       read: GET http://$target/kv/$key
       write: PUT http://$target/kv/$key/$value
       failed: 503
