@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NodeMaker } from '../../../packages/host/dist/index.js';
-import { createRun, liveEmbedded } from '../../../packages/lab/dist/index.js';
+import { createRun, simulate } from '../../../packages/lab/dist/index.js';
 import { readScenario } from '../../../packages/scenario/dist/index.js';
 import { startServer, threadedJournal } from '../../../packages/runtime/dist/index.js';
 import { ScenarioOperator, World } from '../../../packages/world/dist/index.js';
@@ -78,7 +78,7 @@ async function liveBoth(scenario, text, journal, first) {
   globalThis.gc();
   const both = await measureAsync(() => {
     if (first === 'unrecorded') other.live(STRETCH);
-    return liveEmbedded(scenario.lab, new Alternating(scenario, other), run, journal);
+    return simulate(scenario.lab, new Alternating(scenario, other), run, journal);
   });
   // What is left of it belongs to neither.
   const recorded = { wallUs: both.wallUs - other.wallUs, cpuUs: both.cpuUs - other.cpuUs };
