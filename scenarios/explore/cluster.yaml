@@ -1,6 +1,6 @@
 # A plain cluster: three managers, two overlays, two services, a container on each host. All of Docker's known bugs are
 # switched on. The search gets only the checks, and no hint about any bug:
-#   netreel explore scenarios/explore/cluster.yaml --runs 1000
+#   netreel explore scenarios/explore/cluster.yaml --runs 1500
 name: plain cluster
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: faithful

@@ -35,7 +35,8 @@ export function run(variant, { quick }) {
 }
 
 function inLab(binary) {
-  const lab = new TestLab(labOf(1, 1, false));
+  const images = { any: false, described: {}, real: true, chosen: { busybox: 'simulated' } };
+  const lab = new TestLab({ ...labOf(1, 1, false), images });
   const files = new MemoryFiles();
   const docker = (line) => lab.command('host1', `docker ${line}`, HOUR, files).exit;
   files.put('stops', 'file', 0o755, readFileSync(binary));

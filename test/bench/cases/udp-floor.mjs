@@ -34,7 +34,7 @@ class NoStack {
     } };
     this.departure = { fire: lab.hosts.length === 1 ? (frame) => this.crossVeth(this.arrival, frame) : (frame) => {
       frame.start -= TUNNEL_BYTES;
-      machine.send(1 - machine.index, { type: 'FrameCrossed', frame, segments: 0, segmentBytes: 0 });
+      machine.send(1 - machine.index, { type: 'FrameCrossed', frame, segments: 0, segmentBytes: 0, sender: '' });
     } };
   }
 
