@@ -178,6 +178,18 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
+  packages/compose:
+    dependencies:
+      '@netreel/docker-api':
+        specifier: workspace:*
+        version: link:../docker-api
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+
   packages/console:
     dependencies:
       '@netreel/docker-api':
@@ -272,6 +284,9 @@ importers:
 
   packages/docker-cli:
     dependencies:
+      '@netreel/compose':
+        specifier: workspace:*
+        version: link:../compose
       '@netreel/docker-api':
         specifier: workspace:*
         version: link:../docker-api
@@ -866,9 +881,9 @@ importers:
 
   packages/scenario:
     dependencies:
-      '@netreel/docker-cli':
+      '@netreel/compose':
         specifier: workspace:*
-        version: link:../docker-cli
+        version: link:../compose
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine

@@ -37,8 +37,8 @@ const command = (name: string): string => `packages/cli/src/command/${name}.ts`;
 describe.each([
   ['every command', [BEGIN], 22, ['cli', 'errors', 'lab']],
   ['--help', [BEGIN, PROGRAM], 220, ['builds', 'cli', 'commander', 'errors', 'lab', 'runtime', 'scenario', 'sim']],
-  ['docker HOST ps', [BEGIN, command('docker')], 375, ['cli', 'docker-api', 'docker-cli', 'docker-socket', 'engine',
-    'errors', 'lab', 'patterns', 'sim']],
+  ['docker HOST ps', [BEGIN, command('docker')], 375, ['cli', 'compose', 'docker-api', 'docker-cli', 'docker-socket',
+    'engine', 'errors', 'lab', 'patterns', 'sim']],
   ['ls', [BEGIN, PROGRAM, command('ls')], 325, ['builds', 'cli', 'commander', 'engine', 'errors', 'lab', 'protocol',
     'runtime', 'scenario', 'sim', 'store']],
 ])('%s', (_, sources, kilobytes, packages) => {

@@ -18,7 +18,8 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'servers': ['kernel', 'patterns', 'process', 'programs', 'sim', 'wire'],
   'engine': [...PURE_BASE, 'patterns'],
   'docker-api': [...PURE_BASE, 'patterns', 'engine'],
-  'docker-cli': ['sim', 'patterns', 'docker-api'],
+  'compose': ['sim', 'docker-api'],
+  'docker-cli': ['sim', 'patterns', 'docker-api', 'compose'],
   'raft': ['sim'],
   'networkdb': [...PURE_BASE],
   'network-plugins': [...PURE_BASE, 'networkdb'],
@@ -41,7 +42,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'docker-socket': ['sim', 'docker-api'],
   'runtime': ['sim', 'world', 'protocol', 'native'],
   'builds': ['runtime'],
-  'scenario': [...PURE_BASE, 'patterns', 'engine', 'docker-cli', 'host', 'world', 'views', 'protocol', 'errors'],
+  'scenario': [...PURE_BASE, 'patterns', 'engine', 'compose', 'host', 'world', 'views', 'protocol', 'errors'],
   'share': ['docker-api', 'errors', 'images', 'patterns', 'protocol', 'runtime', 'scenario', 'sim', 'world'],
   'outside': ['docker-socket', 'errors', 'host', 'native', 'runtime', 'sim', 'wire'],
   'debug': ['errors', 'host', 'nodejs', 'protocol', 'scenario', 'sim'],
@@ -111,7 +112,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   '@types/ws': { rooms: ['console', 'debug'] },
   'sucrase': { room: 'scenario' },
   // Scenarios are read there, compose files by docker's own command line, Traefik's files by that program.
-  'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'docker-cli', 'programs', 'servers'] },
+  'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'compose', 'docker-cli', 'programs', 'servers'] },
   'smol-toml': { room: 'servers', file: 'packages/servers/src/traefik/settings.ts' },
   'zod': { rooms: ['scenario', 'cli', 'store', 'queue'] },
 };

@@ -6,7 +6,7 @@ import { placeOf, visit } from './tree.js';
 
 export const PURE_ROOMS: readonly string[] =
   ['wire', 'sim', 'patterns', 'kernel', 'process', 'programs', 'servers', 'engine', 'docker-api', 'raft',
-    'networkdb', 'network-plugins', 'swarm', 'host', 'docker-cli',
+    'networkdb', 'network-plugins', 'swarm', 'host', 'compose', 'docker-cli',
   'world', 'views', 'reach'];
 
 /** Names that come from around the program, and what a pure room uses instead. */

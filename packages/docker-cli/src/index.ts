@@ -11,13 +11,3 @@ export { rawValue } from './template/value.js';
 export type { GoValue } from './template/value.js';
 export { MemoryFiles } from './memory-files.js';
 export type { ClientFiles } from './step.js';
-export { decodeText, flawAt, type EncodingFlaw } from './text/decode.js';
-export { readYaml, YAML_DEPTH_MAX, YAML_VALUES_MAX, type YamlText } from './text/yaml-documents.js';
-export { Refusal } from './refusal.js';
-export type { ProjectFiles } from './compose/project/file-reader.js';
-export { COMPOSE_FILES, type LoadedProject, loadProject, withOverride } from './compose/project/load.js';
-export { containerNameOf, imageOf, isJob, mapNamed, NAMESPACE_KEYS, replicasOf, serviceIn }
-  from './compose/project/model.js';
-export type { Project as ComposeProject, Service as ComposeService } from './compose/project/model.js';
-export { startOrder } from './compose/project/start-order.js';
-export { writtenProject } from './compose/project/written.js';

@@ -1,6 +1,8 @@
 // A command line that cannot go on unwinds to the command with its text; runDocker turns it into a result, so that
 // nothing is ever thrown at a caller.
 
+import { ComposeError } from '@netreel/compose';
+
 /** The text for standard error and the exit status. */
 export class Refusal extends Error {
   constructor(readonly text: string, readonly exit = 1, readonly notFound = false) {
@@ -18,8 +20,7 @@ export function attempt<T>(step: () => T): T | Refusal {
   try {
     return step();
   } catch (problem) {
-    if (problem instanceof Refusal) return problem;
-    throw problem;
+    return asRefusal(problem);
   }
 }
 
@@ -28,7 +29,12 @@ export function* attempted<S, T, A>(steps: Generator<S, T, A>): Generator<S, T |
   try {
     return yield* steps;
   } catch (problem) {
-    if (problem instanceof Refusal) return problem;
-    throw problem;
+    return asRefusal(problem);
   }
+}
+
+function asRefusal(problem: unknown): Refusal {
+  if (problem instanceof Refusal) return problem;
+  if (problem instanceof ComposeError) return new Refusal(problem.message);
+  throw problem;
 }

@@ -1,7 +1,7 @@
 // A file that a person wrote, as text, or one line that says why it is none.
 
 import { readFileSync, statSync } from 'node:fs';
-import { decodeText } from '@netreel/docker-cli';
+import { decodeText } from '@netreel/compose';
 import { EXIT, UserError } from '@netreel/errors';
 
 const FILE_MEGABYTES_MAX = 32;

@@ -1,7 +1,7 @@
 // What stands in a scenario file, with the place of everything in it: so that a mistake is named by file, line and
 // column, also after loops, templates and included files were written out.
 
-import { flawAt, readYaml } from '@netreel/docker-cli';
+import { flawAt, readYaml } from '@netreel/compose';
 import { type Document, type LineCounter, type Node, type Pair, Scalar, isAlias, isMap, isScalar, isSeq } from 'yaml';
 import { EXIT, UserError } from '@netreel/errors';
 import { Mistakes } from './mistakes.js';

@@ -2,7 +2,7 @@
 // quotes: that is certain where the line alone fails as well, and succeeds with its value in quotes.
 
 import type { YAMLParseError } from 'yaml';
-import { readYaml } from '@netreel/docker-cli';
+import { readYaml } from '@netreel/compose';
 
 export interface YamlProblem {
   readonly offset: number;

@@ -1,9 +1,9 @@
 // `docker service inspect --pretty`.
 
+import { goDuration } from '@netreel/compose';
 import type { Json } from '@netreel/sim';
 import { dig, listOf, numberOf, recordOf, textOf, type JsonRecord } from '../json.js';
 import { ageOf } from '../table/calendar.js';
-import { goDuration } from '../table/go-duration.js';
 
 /** `networks`: names by id. `now`: the moment from which ages count. */
 export function prettyService(service: Json, networks: ReadonlyMap<string, string>, now: number): string {

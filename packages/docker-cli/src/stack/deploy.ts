@@ -3,9 +3,9 @@
 import { base64Of } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 import { type Command, exactly, type Invocation, none } from '../command.js';
-import { type Composition, loadComposition } from '../compose/load.js';
-import { outerName } from '../compose/sections.js';
-import { compositionText } from '../compose/write.js';
+import { type Composition, loadComposition } from './file/load.js';
+import { outerName } from './file/sections.js';
+import { compositionText } from './file/write.js';
 import { readFile } from '../container/files.js';
 import { ask, command, request, succeeded } from '../daemon.js';
 import { filterQuery } from '../filters.js';

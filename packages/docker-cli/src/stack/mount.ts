@@ -1,8 +1,8 @@
 // Volumes of a composition's services as mounts of the API.
 
 import type { Json } from '@netreel/sim';
-import type { Composition } from '../compose/load.js';
-import { outerName } from '../compose/sections.js';
+import type { Composition } from './file/load.js';
+import { outerName } from './file/sections.js';
 import { dig, numberOf, recordOf, textOf, type JsonRecord } from '../json.js';
 import { refuse } from '../refusal.js';
 import { scopedName, stackLabels } from './labels.js';

@@ -1,8 +1,8 @@
 // A service of a composition as the ServiceSpec that the engine is sent.
 
 import type { Json } from '@netreel/sim';
-import type { Composition } from '../compose/load.js';
-import { outerName } from '../compose/sections.js';
+import type { Composition } from './file/load.js';
+import { outerName } from './file/sections.js';
 import { capabilities } from '../flags/privileges.js';
 import { readValue } from '../flags/value.js';
 import { dig, jsonRecord, listOf, numberOf, recordOf, textOf, type JsonRecord } from '../json.js';

@@ -1,7 +1,7 @@
 // How a scenario gets its project from this machine: the snapshot as an included file, its folders as shared ones.
 
 import { dirname } from 'node:path';
-import { imageOf } from '@netreel/docker-cli';
+import { imageOf } from '@netreel/compose';
 import { fullReference, isRealName } from '@netreel/engine';
 import { checked } from '../checked.js';
 import { ScenarioData, type ScenarioSource } from '../position.js';

@@ -1,6 +1,6 @@
 // Turns the key `compose` into steps of the built-in `docker compose`, which reads /compose.yaml on each host.
 
-import { type ComposeProject, containerNameOf, isJob, startOrder, writtenProject } from '@netreel/docker-cli';
+import { type ComposeProject, containerNameOf, isJob, startOrder, writtenProject } from '@netreel/compose';
 import { UserError } from '@netreel/errors';
 import { type LabImages, type LabSpec, MINUTE, writeDuration } from '@netreel/sim';
 import type { CommandStep, DeployedService, Deployment, Step } from '@netreel/world';

@@ -1,8 +1,8 @@
 // Moves the paths of a project from this machine to the hosts, below /srv/PROJECT.
 
 import { dirname, join, relative, resolve } from 'node:path';
-import { type ComposeProject, type ComposeService, type LoadedProject, mapNamed, type ProjectFiles, Refusal }
-  from '@netreel/docker-cli';
+import { type ComposeProject, type ComposeService, type LoadedProject, mapNamed, type ProjectFiles, ComposeError }
+  from '@netreel/compose';
 
 /** A file or a folder of this machine that the project uses. */
 export interface UsedPath {
@@ -66,7 +66,7 @@ export class HostPaths {
     // Without the variable's name, a host does not look it up again.
     if (source.content !== undefined) return { ...source, environment: '' };
     if (source.file === undefined) return source;
-    if (this.kindOf(source.file) === undefined) throw new Refusal(`${source.name}: ${source.file} does not exist`);
+    if (this.kindOf(source.file) === undefined) throw new ComposeError(`${source.name}: ${source.file} does not exist`);
     return { ...source, file: this.moved(source.file) };
   }
 

@@ -1,6 +1,6 @@
 // Spreads the containers of a project over hosts. The result depends only on the project and the order of the hosts.
 
-import { isJob, replicasOf } from '@netreel/docker-cli';
+import { isJob, replicasOf } from '@netreel/compose';
 import { EXIT, UserError } from '@netreel/errors';
 import { choices, didYouMean } from '../similar.js';
 import type { Snapshot } from './snapshot.js';

@@ -4,8 +4,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
-import { COMPOSE_FILES, type ComposeProject, imageOf, type LoadedProject, loadProject, type ProjectFiles, Refusal,
-  withOverride } from '@netreel/docker-cli';
+import { COMPOSE_FILES, type ComposeProject, imageOf, type LoadedProject, loadProject, type ProjectFiles, ComposeError,
+  withOverride } from '@netreel/compose';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { HostPaths, type UsedPath } from './host-paths.js';
 import type { ComposeShape } from './shape.js';
@@ -18,6 +18,8 @@ export interface Snapshot {
   readonly project: ComposeProject;
   /** The compose files, from the project's folder. */
   readonly files: readonly string[];
+  /** The files of variables that were read (`.env`, `env_file`), from the project's folder. */
+  readonly envFiles?: readonly string[];
   readonly used: readonly UsedPath[];
   /** The images of all services. A worker gets those that the text of a scenario mentions. */
   readonly images: readonly string[];
@@ -42,7 +44,7 @@ const kindOf: ProjectFiles['kindOf'] = (path) => {
 };
 
 const DISK: ProjectFiles = { kindOf, read: (path) => {
-  if (statSync(path).size > FILE_BYTES_MAX) throw new Refusal(`${path} is larger than ${FILE_BYTES_MAX / 1e6} MB`);
+  if (statSync(path).size > FILE_BYTES_MAX) throw new ComposeError(`${path} is larger than ${FILE_BYTES_MAX / 1e6} MB`);
   return readFileSync(path);
 } };
 
@@ -76,11 +78,12 @@ export function takeSnapshot(shape: ComposeShape, folder: string, environment: N
     const images = Object.keys(loaded.project.services).map((name) => imageOf(loaded.project, name));
     return { project: paths.project, used: paths.used, images,
       files: loaded.files.map((file) => relative(loaded.folder, file)),
+      envFiles: [...loaded.envFiles].map((file) => relative(loaded.folder, file)),
       onDemand: active.inactive.filter((name) => !loaded.inactive.includes(name)), variables: [...variables].sort(),
       privateVariables: privateOf([...variables].sort(), environment, paths.project), warnings: loaded.warnings };
   } catch (error) {
-    if (error instanceof Refusal) throw new UserError(EXIT.wrong, error.text.replaceAll(`${process.cwd()}/`, ''));
-    throw pathError(error, 'read') ?? error;
+    if (!(error instanceof ComposeError)) throw pathError(error, 'read') ?? error;
+    throw new UserError(EXIT.wrong, error.message.replaceAll(`${process.cwd()}/`, ''));
   }
 }
 

@@ -1,6 +1,6 @@
 // The project that the hosts get: the user's, with its placement, and with networks that span the hosts.
 
-import { type ComposeProject, type ComposeService, imageOf, isJob, mapNamed } from '@netreel/docker-cli';
+import { type ComposeProject, type ComposeService, imageOf, isJob, mapNamed } from '@netreel/compose';
 import { isRealName, STAND_IN_LABEL } from '@netreel/engine';
 import { type LabImages, SPREAD_BRIDGE_LABEL } from '@netreel/sim';
 import { hostsOf, type Placement } from './placement.js';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { type ComposeService, imageOf, isJob } from '@netreel/docker-cli';
+import { type ComposeService, imageOf, isJob } from '@netreel/compose';
 import { checked } from '../checked.js';
 import { hostNames } from '../expand.js';
 import { ScenarioData } from '../position.js';

@@ -1,6 +1,6 @@
 // Which services of a project work only on the same host.
 
-import { type ComposeService, NAMESPACE_KEYS, serviceIn } from '@netreel/docker-cli';
+import { type ComposeService, NAMESPACE_KEYS, serviceIn } from '@netreel/compose';
 import { isWithin } from './host-paths.js';
 import type { Snapshot } from './snapshot.js';
 

@@ -1,5 +1,6 @@
 // `docker compose`: its global options, and the way to a verb.
 
+import { baseOf, type LoadedProject, loadProject } from '@netreel/compose';
 import { atLeast, type Command, type Invocation } from '../../command.js';
 import { readFile, standardInput } from '../../container/files.js';
 import { runCommand } from '../../dispatch.js';
@@ -7,8 +8,6 @@ import { flagTable } from '../../flags/declare.js';
 import type { Flags } from '../../flags/flags.js';
 import { refuse } from '../../refusal.js';
 import type { CliContext, Conversation } from '../../step.js';
-import { baseOf } from '../path.js';
-import { type LoadedProject, loadProject } from '../project/load.js';
 import { COMPOSE_VERSION } from './create.js';
 import { LIFECYCLE_VERBS } from './lifecycle-verbs.js';
 import { PROCESS_VERBS } from './process-verbs.js';

@@ -1,5 +1,7 @@
 // The request that creates a service's container. Most keys are options of `docker create` under another name.
 
+import { containerNameOf, type FileSource, type FileUse, imageOf, type Mount, nanosecondsOf, type Port,
+  type Project, type Service, serviceIn } from '@netreel/compose';
 import type { Json } from '@netreel/sim';
 import { creation } from '../../container/creation/creation.js';
 import { CREATE_FLAGS } from '../../container/creation/run-flags.js';
@@ -8,9 +10,6 @@ import { type JsonRecord, recordOf } from '../../json.js';
 import { endpointAddresses, endpointSettings } from '../../network/endpoint.js';
 import { refuse } from '../../refusal.js';
 import type { CliContext } from '../../step.js';
-import { nanosecondsOf } from '../project/forms.js';
-import { containerNameOf, type FileSource, type FileUse, imageOf, type Mount, type Port, type Project, type Service,
-  serviceIn } from '../project/model.js';
 import { options } from './session.js';
 
 /** Keys whose option has the same name, with hyphens. */

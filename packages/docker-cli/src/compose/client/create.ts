@@ -1,5 +1,6 @@
 // Creates a project's networks, volumes and containers.
 
+import { containerNameOf, type Mount, type Network, type Service, startOrder } from '@netreel/compose';
 import { bytesOf } from '@netreel/docker-api';
 import type { Json } from '@netreel/sim';
 import { archived } from '../../container/files.js';
@@ -7,8 +8,6 @@ import { ask, command, demand, request, succeeded } from '../../daemon.js';
 import { dig, listOf, textOf } from '../../json.js';
 import { attempted, refuse, Refusal } from '../../refusal.js';
 import type { Conversation } from '../../step.js';
-import { containerNameOf, type Mount, type Network, type Service } from '../project/model.js';
-import { startOrder } from '../project/start-order.js';
 import { creationOf, endpointsOf, filesOf, type Wanted } from './container-spec.js';
 import { ensureImage } from './images.js';
 import { keysWithoutEffect } from './no-effect.js';

@@ -1,5 +1,6 @@
 // Gets the image of a service: the engine's own, a pulled one, or a built one.
 
+import { imageOf, isRemote, resolved } from '@netreel/compose';
 import { type ArchiveEntry, bytesOf } from '@netreel/docker-api';
 import { filesOf, readFile } from '../../container/files.js';
 import { ask, request, succeeded } from '../../daemon.js';
@@ -10,9 +11,6 @@ import { dig, textOf } from '../../json.js';
 import { Output } from '../../output.js';
 import { attempted, refuse, Refusal } from '../../refusal.js';
 import type { ClientFiles, Conversation } from '../../step.js';
-import { resolved } from '../path.js';
-import { imageOf } from '../project/model.js';
-import { isRemote } from '../project/short-forms.js';
 import { buildKeysWithoutEffect } from './no-effect.js';
 import { ComposeSession, LABEL, options } from './session.js';
 

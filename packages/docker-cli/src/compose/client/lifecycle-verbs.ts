@@ -1,5 +1,6 @@
 // The verbs of `docker compose` that create, start, stop and remove.
 
+import { withDependencies } from '@netreel/compose';
 import { SECOND } from '@netreel/sim';
 import { command } from '../../daemon.js';
 import { flagTable, noFlags } from '../../flags/declare.js';
@@ -7,7 +8,6 @@ import type { Flags } from '../../flags/flags.js';
 import { dig, numberOf } from '../../json.js';
 import { refuse } from '../../refusal.js';
 import type { Conversation } from '../../step.js';
-import { withDependencies } from '../project/start-order.js';
 import { createServices } from './create.js';
 import { buildImage } from './images.js';
 import { beginLogs } from './logs.js';

@@ -1,10 +1,10 @@
 // Keys of a service that this client reads and does not pass on. The engine reports the settings that it ignores.
 
+import { type Project, type Service } from '@netreel/compose';
 import type { Json } from '@netreel/sim';
 import { speaks } from '../../api-version.js';
 import { dig } from '../../json.js';
 import type { CliContext } from '../../step.js';
-import type { Project, Service } from '../project/model.js';
 import { filesOf, NO_PROFILE_FILE, type PlacedFile } from './container-spec.js';
 
 /** `*` stands for every item of a list or a mapping. */

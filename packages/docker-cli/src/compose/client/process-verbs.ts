@@ -1,5 +1,6 @@
 // The verbs of `docker compose` that run a command: exec and run.
 
+import { commandWords, type Named, type Service, withDependencies } from '@netreel/compose';
 import { atLeast } from '../../command.js';
 import { startAndStay } from '../../container/attach.js';
 import { containerExec } from '../../container/exec.js';
@@ -10,10 +11,7 @@ import type { Flags } from '../../flags/flags.js';
 import { dig } from '../../json.js';
 import { refuse } from '../../refusal.js';
 import type { CliContext, Conversation } from '../../step.js';
-import { pairs } from '../fields.js';
-import { commandWords } from '../project/command-words.js';
-import { type Named, type Service } from '../project/model.js';
-import { withDependencies } from '../project/start-order.js';
+import { pairs } from '../../stack/file/fields.js';
 import { createContainer, createServices, labelsOf, prepare } from './create.js';
 import { type ComposeSession, LABEL, options } from './session.js';
 import { awaitServices, startServices } from './start.js';

@@ -1,5 +1,6 @@
 // What the verbs of `docker compose` work with: the project, its containers on this engine, and docker's commands.
 
+import { type LoadedProject, type Named, type Project, replicasOf } from '@netreel/compose';
 import { type Json, reportCaveat } from '@netreel/sim';
 import type { Command } from '../../command.js';
 import { command } from '../../daemon.js';
@@ -9,8 +10,6 @@ import { dig, listOf, textOf } from '../../json.js';
 import { Output } from '../../output.js';
 import { refuse } from '../../refusal.js';
 import type { CliContext, Conversation } from '../../step.js';
-import type { LoadedProject } from '../project/load.js';
-import { type Named, type Project, replicasOf } from '../project/model.js';
 
 /** The prefix of Compose's labels. */
 export const LABEL = 'com.docker.compose';

@@ -1,5 +1,6 @@
 // The verbs of `docker compose` that show a project: ps, logs and config.
 
+import { imageOf, type Project, writtenProject } from '@netreel/compose';
 import { stringify } from 'yaml';
 import { none } from '../../command.js';
 import { containerListing } from '../../container/list.js';
@@ -10,8 +11,6 @@ import { refuse } from '../../refusal.js';
 import type { Conversation } from '../../step.js';
 import { column, type Listing, readFormat, writeListing } from '../../table/listing.js';
 import { momentQuery } from '../../table/moment.js';
-import { imageOf, type Project } from '../project/model.js';
-import { writtenProject } from '../project/written.js';
 import { beginLogs } from './logs.js';
 import type { ComposeSession, Member } from './session.js';
 import type { Verb } from './verb.js';

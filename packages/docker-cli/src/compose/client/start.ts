@@ -1,5 +1,6 @@
 // Starts containers in the order of their dependencies, and waits for their conditions.
 
+import { type Condition, isJob, startOrder } from '@netreel/compose';
 import { type Json, MILLISECOND, writeDuration } from '@netreel/sim';
 import { containerExec } from '../../container/exec.js';
 import { containerLogs } from '../../container/watch.js';
@@ -8,8 +9,6 @@ import { dig, listOf, numberOf, textOf } from '../../json.js';
 import { Output } from '../../output.js';
 import { attempted, refuse } from '../../refusal.js';
 import type { Conversation } from '../../step.js';
-import { type Condition, isJob } from '../project/model.js';
-import { startOrder } from '../project/start-order.js';
 import { type ComposeSession, type Member, options } from './session.js';
 
 /** Compose asks this often. */

@@ -1,9 +1,9 @@
 // Stops and removes what a project has on an engine.
 
+import { startOrder } from '@netreel/compose';
 import { ask, command, refusalOf, request, succeeded } from '../../daemon.js';
 import { dig, textOf } from '../../json.js';
 import type { Conversation } from '../../step.js';
-import { startOrder } from '../project/start-order.js';
 import { type ComposeSession, LABEL, type Member } from './session.js';
 import { runHooks } from './start.js';
 

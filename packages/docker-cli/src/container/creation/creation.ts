@@ -1,7 +1,7 @@
 // The body of POST /containers/create from the flags of `docker run`.
 
+import { resolved } from '@netreel/compose';
 import type { Json } from '@netreel/sim';
-import { resolved } from '../../compose/path.js';
 import type { CliContext } from '../../step.js';
 import { readVariables } from './environment-file.js';
 import { type Flags, pairsOf } from '../../flags/flags.js';

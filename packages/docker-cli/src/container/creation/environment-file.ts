@@ -1,8 +1,8 @@
 // --env-file and --label-file: a line a variable, as it stands; a name alone takes the client's own.
 
+import { decodeText } from '@netreel/compose';
 import { refuse } from '../../refusal.js';
 import type { CliContext } from '../../step.js';
-import { decodeText } from '../../text/decode.js';
 import { readFile } from '../files.js';
 
 /** Longest line that the client reads. */
