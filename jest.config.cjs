@@ -8,16 +8,15 @@ delete process.env.NETREEL_IMAGE_STORE;
 
 /** Beginnings of paths. A test file belongs to the first project that names it. */
 const PROJECTS = {
-  release: ['test/release/', 'test/package/', 'test/examples/shop', 'test/e2e/node-versions'],
-  rules: ['test/tidy/', 'test/lint/', 'test/docs/reference'],
-  conformance: ['test/conformance/', 'test/api/', 'test/linux/', 'test/servers/', 'test/recordings/'],
-  system: ['test/', 'packages/runtime/test/'],
+  release: ['test/release/'],
+  full: ['test/full/', 'packages/runtime/test/'],
+  quick: ['test/quick/'],
   unit: ['packages/', 'services/'],
 };
 
 // Sharing modules between test files halves the CPU time, but relies on private parts of jest.
 const sharedModules = process.env.NETREEL_STOCK_JEST ? {}
-  : { testEnvironment: '<rootDir>/test/worker-context.cjs', runtime: '<rootDir>/test/kept-modules.cjs' };
+  : { testEnvironment: '<rootDir>/test/support/jest/worker-context.cjs', runtime: '<rootDir>/test/support/jest/kept-modules.cjs' };
 
 const common = {
   // With one id the projects share jest's file map, which each would otherwise build for itself.
@@ -25,7 +24,7 @@ const common = {
   modulePathIgnorePatterns: ['/dist/', '<rootDir>/.netreel/'],
   transform: { '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'es2022', parser: { syntax: 'typescript' },
     transform: { useDefineForClassFields: false } }, module: { type: 'commonjs' } }] },
-  resolver: '<rootDir>/test/source-resolver.cjs',
+  resolver: '<rootDir>/test/support/jest/source-resolver.cjs',
   ...sharedModules,
 };
 
@@ -37,7 +36,7 @@ module.exports = {
     return { ...common, displayName, testMatch: starts.map(globOf),
       testPathIgnorePatterns: ['/node_modules/', '/dist/', ...taken] };
   }),
-  testSequencer: '<rootDir>/test/longest-first.cjs',
+  testSequencer: '<rootDir>/test/support/jest/longest-first.cjs',
   maxWorkers: '100%',
   // Only ends a test that hangs: on a busy machine one of a few seconds takes minutes.
   testTimeout: 1_800_000,

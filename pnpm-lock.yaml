@@ -1178,7 +1178,7 @@ importers:
         specifier: workspace:*
         version: link:../../packages/runtime
 
-  test/console:
+  test/full/console:
     devDependencies:
       axe-core:
         specifier: 4.14.1
@@ -1187,7 +1187,7 @@ importers:
         specifier: 1.66.1
         version: 1.66.1
 
-  test/examples:
+  test/full/examples:
     devDependencies:
       vitest:
         specifier: 4.1.12
@@ -1211,7 +1211,7 @@ importers:
         specifier: 8.76.0
         version: 8.76.0(eslint@10.17.0)(typescript@6.0.3)
 
-  test/postgres:
+  test/full/postgres:
     devDependencies:
       '@types/pg':
         specifier: 8.23.1

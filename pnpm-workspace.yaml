@@ -1,9 +1,10 @@
 packages:
   - packages/*
   - services/*
-  - test/*
+  - test/lint
+  - test/full/*
   # Packages of users, fetched when somebody runs that test.
-  - '!test/node-packages'
+  - '!test/full/node-packages'
 # Only packages named here may run install scripts; none of them may download anything.
 onlyBuiltDependencies: []
 # BullMQ only encodes with msgpackr, and this addon speeds up decoding.

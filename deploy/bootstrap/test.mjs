@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { passThrough } from './command.mjs';
 import { checkNode, preparePackages } from './packages.mjs';
 import { root } from './places.mjs';
-import { installPackages } from '../../test/node-packages/install.mjs';
-import { unexpectedSkips } from '../../test/skips.mjs';
+import { installPackages } from '../../test/full/node-packages/install.mjs';
+import { unexpectedSkips } from '../../test/support/jest/skips.mjs';
 import { prepareServers } from './servers.mjs';
 
 /** Packages of users, from the registry: undefined when they are there. */

@@ -5,7 +5,7 @@ import { execFile, execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '@netreel/lab';
-import { ROOT, TOUR, lastObject, netreel, temporaryFolder } from '../e2e/command.js';
+import { ROOT, TOUR, lastObject, netreel, temporaryFolder } from '../support/command.js';
 
 const NODES = join(ROOT, '.netreel', 'nodes');
 const nodes = (existsSync(NODES) ? readdirSync(NODES) : []).map((name) => join(NODES, name, 'bin', 'node'))
@@ -14,7 +14,7 @@ const versionOf = (node: string) => execFileSync(node, ['--version'], { encoding
 const folder = temporaryFolder();
 const home = join(folder, 'home');
 
-const PROGRAMS = `share: { ${JSON.stringify(join(ROOT, 'test/nodejs/programs'))}: /programs }`;
+const PROGRAMS = `share: { ${JSON.stringify(join(ROOT, 'test/full/nodejs/programs'))}: /programs }`;
 const node = (line: string) => `  - host1: docker run --rm -v /programs:/programs -w /programs node:20 node ${line}`;
 /** These have no Node.js program of the user's, so every version of Node.js has to verify them. */
 const FOR_ALL = {

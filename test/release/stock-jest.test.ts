@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
-import { ROOT } from '../e2e/command.js';
+import { ROOT } from '../support/command.js';
 
 it('the unit tests pass under stock jest', async () => {
   const { status, report } = await new Promise<{ status: unknown; report: string }>((resolve) => {

@@ -2,9 +2,9 @@
 
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { blocksOf } from '../docs/markdown.js';
-import { terminal } from '../docs/terminal.js';
-import { ROOT } from '../e2e/command.js';
+import { blocksOf } from '../support/markdown.js';
+import { terminal } from '../support/terminal.js';
+import { ROOT } from '../support/command.js';
 
 const { folder, type } = terminal();
 

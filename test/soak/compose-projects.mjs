@@ -54,7 +54,8 @@ function netreel(cwd, words, statuses = [0]) {
 function loadTestImages(names) {
   const stored = JSON.parse(netreel(work, ['image', 'ls', '--json'])).flatMap((image) => image.names);
   for (const name of names.filter((each) => !stored.some((tag) => tag.startsWith(TAGS[each])))) {
-    const folder = execFileSync(process.execPath, [join(ROOT, 'test/images/make.mjs'), name], { encoding: 'utf8' });
+    const folder = execFileSync(process.execPath, [join(ROOT, 'test/support/images/make.mjs'), name],
+      { encoding: 'utf8' });
     netreel(work, ['image', 'load', '--tag', TAGS[name], folder.trim()]);
   }
 }

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const inputs = process.argv[3] ?? '20000';
-const tests = ['programs', 'requests', 'scenarios'].map((name) => `test/fuzz/${name}.test.ts`);
+const tests = ['programs', 'requests', 'scenarios'].map((name) => `test/full/fuzz/${name}.test.ts`);
 
 for (let seed = Number(process.argv[2] ?? 1000); ; seed++) {
   const { status, stderr } = spawnSync(process.execPath, [join(root, 'node_modules/jest/bin/jest.js'), ...tests],

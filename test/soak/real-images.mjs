@@ -1,9 +1,9 @@
-// Runs each scenario of test/images/trials twice, the second time beside busy loops, and compares the histories.
+// Runs each scenario of test/support/images/trials twice, the second time beside busy loops, and compares histories.
 //
 //   node test/soak/real-images.mjs [--once] [--busy-loops N] [NAME…]
 //
 // There is one busy loop for each core unless N is given. A trial names its images `test/NAME`. They are made by
-// test/images/make.mjs, and loaded. A caveat fails a trial.
+// test/support/images/make.mjs, and loaded. A caveat fails a trial.
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -11,10 +11,10 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { RECIPES } from '../images/recipes.mjs';
+import { RECIPES } from '../support/images/recipes.mjs';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../..');
-const TRIALS = join(ROOT, 'test/images/trials');
+const TRIALS = join(ROOT, 'test/support/images/trials');
 const RUN_MS = 30 * 60_000;
 /** It ends by itself when this script has died. */
 const BUSY_LOOP = 'for (const parent = process.ppid; process.ppid === parent;);';
@@ -36,7 +36,8 @@ const netreel = (...words) =>
 function loadImages(file) {
   const wanted = Object.keys(RECIPES).filter((name) => new RegExp(`test/${name}\\b`).test(readFileSync(file, 'utf8')));
   if (wanted.length === 0) return;
-  const folders = execFileSync(process.execPath, [join(ROOT, 'test/images/make.mjs'), ...wanted], { encoding: 'utf8' });
+  const folders = execFileSync(process.execPath, [join(ROOT, 'test/support/images/make.mjs'), ...wanted],
+    { encoding: 'utf8' });
   const { status, stderr } = netreel('image', 'load', ...folders.trim().split('\n'));
   if (status !== 0) throw new Error(stderr);
 }

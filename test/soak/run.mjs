@@ -17,8 +17,8 @@ const { memoryJournal, redisJournal, startServer } = load('@netreel/runtime');
 
 const minutes = Number(process.argv[2] ?? 10);
 const only = process.argv[3];
-const files = [join(root, 'tour.yaml'), ...readdirSync(join(root, 'test', 'scenarios')).sort()
-  .filter((name) => name.endsWith('.yaml')).map((name) => join(root, 'test', 'scenarios', name))];
+const files = [join(root, 'tour.yaml'), ...readdirSync(join(root, 'test/full/scenarios')).sort()
+  .filter((name) => name.endsWith('.yaml')).map((name) => join(root, 'test/full/scenarios', name))];
 const folder = mkdtempSync(join(tmpdir(), 'netreel-soak-'));
 /** So long a run may stand still before it is struck again. */
 const PATIENCE_MS = 60_000;
@@ -116,7 +116,7 @@ async function startServers() {
 
 /** Every process dies once at every place where dying hurts, a run for each; until a run passes its last one. */
 async function failPoints(untilMs) {
-  const file = join(root, 'test', 'scenarios', 'bridges.yaml');
+  const file = join(root, 'test/full/scenarios/bridges.yaml');
   const { scenario, text } = readScenarioFile(file);
   const expected = (await runEmbedded(scenario, 'expected', undefined, () => undefined)).history;
   const servers = await startServers();
@@ -180,11 +180,11 @@ async function processes(untilMs) {
 
 /** Whether the figures of Linux that tests compare with hold for this machine's; skipped where that cannot be told. */
 function linux() {
-  const measured = spawnSync(process.execPath, [join(root, 'test', 'linux', 'measure.mjs'), '--check'],
+  const measured = spawnSync(process.execPath, [join(root, 'test/full/linux/measure.mjs'), '--check'],
     { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });
   console.log(`Linux measured anew: ${measured.stdout.trim().split('\n').join('; ')}`);
   if (measured.status !== 0) problem('this machine\'s Linux is not as fast as the one that was measured');
-  const folder = join(root, 'test', 'linux');
+  const folder = join(root, 'test/full/linux');
   const files = readdirSync(join(folder, 'exchanges')).map((name) => join(folder, 'exchanges', name));
   const played = spawnSync('python3', [join(folder, 'exchange.py'), '--check', ...files],
     { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] });

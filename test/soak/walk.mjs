@@ -13,7 +13,7 @@ const isOutside = words[0] === 'outside';
 if (isOutside) words.shift();
 const depth = isOutside ? [] : ['inside'];
 const modules = words.length > 0 ? words : [...builtinModules.filter((id) => !id.startsWith('_')), 'globals'];
-const walk = fileURLToPath(new URL('../nodejs/walk.mjs', import.meta.url));
+const walk = fileURLToPath(new URL('../full/nodejs/walk.mjs', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'netreel-walk-'));
 const call = join(folder, 'call');
 

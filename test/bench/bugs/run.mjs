@@ -76,7 +76,7 @@ function installPackages(folder) {
 /** Makes the test images, and returns the variable that names a store which has them. */
 function imageStore(names) {
   if (names.length === 0) return {};
-  const layouts = execFileSync(process.execPath, [join(HERE, '..', '..', 'images', 'make.mjs'), ...new Set(names)],
+  const layouts = execFileSync(process.execPath, [join(HERE, '../../support/images/make.mjs'), ...new Set(names)],
     { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split('\n');
   const store = { NETREEL_IMAGE_STORE: join(dirname(layouts[0]), 'store') };
   for (const layout of layouts) execFileSync(NETREEL, ['image', 'load', layout], { env: { ...process.env, ...store } });

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { pathsOf } from '../../../packages/lab/dist/index.js';
 import { shareNamed } from '../../../packages/share/dist/index.js';
 import { startLab } from '../../../packages/library/dist/index.js';
-import { installPackages } from '../../node-packages/install.mjs';
+import { installPackages } from '../../full/node-packages/install.mjs';
 import { measureAsync, measureInTurns } from '../measure.mjs';
 
 const PROGRAMS = fileURLToPath(new URL('../programs', import.meta.url));
@@ -40,7 +40,7 @@ export const notes = {
   'a request of 20,000': 'the same in a longer life, in which V8 optimises the code of each program',
   'appended lines': '100,000 lines to a log, with a write for each. nodeMs: in a container, with its start; realMs: '
     + 'the same code in real Node.js, in the temporary folder',
-  'shared packages': 'the node_modules of test/node-packages, 220 MB in 36,000 entries: read for the first time, and '
+  'shared packages': 'node_modules of test/full/node-packages, 220 MB in 36,000 entries: read for the first time, and '
     + 'found unchanged',
   '100 idle servers': 'an hour in which nobody asks them anything; againMs: the next hour',
   '100 idle services': 'a minute. Each asks its neighbour every 10 s over a connection that stays, beats every '

@@ -12,7 +12,7 @@ import { whyGuestsCannotRun } from '../../../packages/supervisor/dist/index.js';
 import { familyCpuUs, measureAsync, spread } from '../measure.mjs';
 import { searched, written } from './explore.mjs';
 
-const MAKE = fileURLToPath(new URL('../../images/make.mjs', import.meta.url));
+const MAKE = fileURLToPath(new URL('../../support/images/make.mjs', import.meta.url));
 const INITDB = '/usr/lib/postgresql/15/bin/initdb';
 const NOBODY = 65_534;
 const MEMBERS = [1, 2, 3];

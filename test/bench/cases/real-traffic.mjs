@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Namespaces, run as inShell } from '../../linux/namespaces.mjs';
+import { Namespaces, run as inShell } from '../../full/linux/namespaces.mjs';
 import { spread } from '../measure.mjs';
 
 const NETREEL = fileURLToPath(new URL('../../../netreel', import.meta.url));

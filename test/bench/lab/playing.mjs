@@ -2,7 +2,7 @@
 
 import { createRequire } from 'node:module';
 
-const { chromium } = createRequire(new URL('../../console/package.json', import.meta.url))('playwright-core');
+const { chromium } = createRequire(new URL('../../full/console/package.json', import.meta.url))('playwright-core');
 const FRAMES = 300;
 
 /**

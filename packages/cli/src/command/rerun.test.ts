@@ -95,7 +95,7 @@ steps:
 `)).toEqual([0, 1, 3, 3, 127, 126, 4, 1, 0, 0, 1, 0, 1]);
   });
 
-  it.each(['tour.yaml', 'test/scenarios/swarm-leader-cut-off.yaml'])('of %s', async (file) => {
+  it.each(['tour.yaml', 'test/full/scenarios/swarm-leader-cut-off.yaml'])('of %s', async (file) => {
     expect((await exported(readFileSync(join(ROOT, file), 'utf8'))).length).toBeGreaterThan(5);
   });
 });

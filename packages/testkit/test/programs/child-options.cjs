@@ -1,4 +1,4 @@
-// What only Node.js has of child processes; test/guests has what all runtimes share.
+// What only Node.js has of child processes; test/full/guests has what all runtimes share.
 'use strict';
 
 const { execSync, spawn, spawnSync } = require('node:child_process');

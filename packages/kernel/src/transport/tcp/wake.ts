@@ -1,5 +1,5 @@
 // When a waiting reader learns of new bytes. On Linux, interrupt moderation and the scheduler take some time, and the
-// segments that arrive meanwhile are read together. test/linux/reads.test.ts compares the result with measurements.
+// segments that arrive meanwhile are read together. test/full/linux/reads.test.ts compares this with measurements.
 
 import { MICROSECOND } from '@netreel/sim';
 import type { Connection } from './connection.js';

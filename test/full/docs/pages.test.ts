@@ -1,0 +1,81 @@
+// Types the shell blocks of the introductory pages, as a reader would.
+
+import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
+import { join } from 'node:path';
+import { freePort } from '../../../packages/runtime/src/servers.js';
+import { blocksOf } from '../../support/markdown.js';
+import { isInstalled, terminal } from '../../support/terminal.js';
+
+const { folder, type } = terminal();
+const itWith = (...programs: string[]) => (programs.every(isInstalled) ? it : it.skip);
+const blockWith = (page: string, text: string): string => blocksOf(page, 'sh').find((block) => block.includes(text))!;
+
+async function greetingServer() {
+  const server = createServer((socket) => socket.end('from this machine\n')).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  return { port: (server.address() as AddressInfo).port, close: () => once(server.close(), 'close') };
+}
+
+describe('a recorded tour', () => {
+  it('CONTRIBUTING.md debugs it', async () => {
+    expect(await type(blockWith('CONTRIBUTING.md', 'netreel why'))).toMatch(/FdbAdded[^]*because[^]*every one equal/);
+  });
+
+  it('docs/guide.md maps it', async () => {
+    expect(await type(blockWith('docs/guide.md', 'netreel map'))).toContain('ov1');
+    expect(existsSync(join(folder, 'map.html'))).toBe(true);
+  });
+
+  itWith('docker')('docs/guide.md serves it', async () => {
+    expect(await type(blockWith('docs/guide.md', 'netreel serve'))).toMatch(/CONTAINER ID[^]*ov1/);
+  });
+});
+
+describe('a live lab', () => {
+  itWith('docker', 'curl')('README.md', async () => {
+    expect(await type(blockWith('README.md', 'netreel up'), { 8080: await freePort() }))
+      .toMatch(/Welcome to nginx[^]*every one equal/);
+  });
+
+  itWith('curl')('docs/real-traffic.md publishes a port', async () => {
+    expect(await type(blockWith('docs/real-traffic.md', 'localhost:8080'), { 8080: await freePort() }))
+      .toContain('Welcome to nginx');
+  });
+
+  it('docs/real-traffic.md opens a port of this machine', async () => {
+    const { port, close } = await greetingServer();
+    expect(await type(blockWith('docs/real-traffic.md', '--open'), { 5432: port }).finally(close))
+      .toContain('from this machine');
+  });
+
+  const hasNamespaces = spawnSync('unshare', ['-rnm', 'true']).status === 0;
+  (hasNamespaces ? itWith('curl', 'ip') : it.skip)('docs/real-traffic.md attaches a program', async () => {
+    expect(await type(blockWith('docs/real-traffic.md', 'netreel attach'))).toContain('Welcome to nginx');
+  });
+
+  (hasNamespaces ? itWith('docker-compose', 'curl', 'ip') : it.skip)('docs/real-traffic.md mixes images', async () => {
+    const port = await freePort();
+    writeFileSync(join(folder, 'web.js'), 'require("http").createServer((_, to) => to.end("real web")).listen(80);');
+    writeFileSync(join(folder, 'compose.yaml'), blocksOf('docs/real-traffic.md', 'yaml compose.yaml')[0]!
+      .replace(/nginx -c .*/, 'node web.js').replace('8080', String(port)));
+    expect(await type(`./netreel up --real node --real curl --detach; trap './netreel down' EXIT
+      eval "$(./netreel env)"; docker-compose up -d
+      curl -sS --retry 60 --retry-delay 1 --retry-all-errors http://localhost:${port}
+      ./netreel docker host1 ps --format '{{.Image}}'`)).toMatch(/real web[^]*nginx/);
+  });
+
+  // test/full/e2e/joined-machine.test.ts runs the script on another kernel namespace.
+  it('docs/real-traffic.md prints the script for another machine', async () => {
+    expect(await type(blockWith('docs/real-traffic.md', 'netreel join'),
+      { '| ssh root@10.0.0.7 sh': `--port ${await freePort()}`, '10.0.0.7': '127.0.0.1' })).toContain('type vxlan');
+  });
+
+  itWith('docker')('docs/library.md prepares it for testcontainers', async () => {
+    expect(await type(blockWith('docs/library.md', 'TESTCONTAINERS'),
+      { 'npx vitest run': 'docker run --rm busybox echo "at $TESTCONTAINERS_HOST_OVERRIDE"' }))
+      .toContain('at 127.0.0.1');
+  });
+});

@@ -1,0 +1,32 @@
+// The reference pages match the code. `pnpm reference` rewrites them.
+
+import { files, isTest, read } from '../../quick/tidy/tree.js';
+import { allCommands, commandReference } from './command-reference.js';
+import { libraryReference } from './library-reference.js';
+import { expectGenerated, pageText } from '../../support/markdown.js';
+import { checkReference, faultReference, keyReference } from './scenario-reference.js';
+
+it.each([
+  ['docs/commands.md', commandReference],
+  ['docs/reference/scenario-keys.md', keyReference],
+  ['docs/reference/faults.md', faultReference],
+  ['docs/reference/checks.md', checkReference],
+  ['docs/reference/library.md', libraryReference],
+])('%s is current, and describes every entry', (page, generate) => {
+  const generated = generate();
+  expectGenerated(page, generated);
+  expect(generated.split('\n').filter((line) => line.includes('|  |'))).toEqual([]);
+}, 120_000);
+
+it('every option has a description', () => {
+  expect(allCommands().flatMap((command) => command.options
+    .filter(({ description, hidden }) => description === '' && !hidden)
+    .map(({ flags }) => `${command.name()} ${flags}`))).toEqual([]);
+});
+
+it('docs/reference/settings.md names exactly the variables that the sources use', () => {
+  const variablesIn = (text: string) => [...new Set(text.match(/\bNETREEL_[A-Z0-9_]+/g))].sort();
+  const sources = files.filter((path) => /^((packages|services)\/[^/]+\/src\/|deploy\/bootstrap\/|netreel$)/.test(path)
+    && !isTest(path));
+  expect(variablesIn(pageText('docs/reference/settings.md'))).toEqual(variablesIn(sources.map(read).join('\n')));
+});

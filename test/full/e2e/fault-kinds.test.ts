@@ -1,0 +1,81 @@
+// Law 5 for everything that can go wrong: whatever the fault, the history is the same in one process and in one process
+// for each node.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { EFFECTS, type EffectName } from '@netreel/scenario';
+import { memoryBus, memoryJournal } from '@netreel/runtime';
+import { temporaryFolder } from '../../support/command.js';
+import { golden } from '../../support/cluster.js';
+import { runInProcess } from './in-process.js';
+
+/** One of each kind, as a scenario has it. A kind that is not here does not compile. */
+const SAMPLES: Readonly<Record<EffectName, string>> = {
+  partition: '{ partition: [[host1], [host2, overlay]], for: 2s }',
+  drop: '{ drop: 3, from: host1, to: host2 }',
+  reject: '{ reject: all, protocol: tcp, opening: true, from: host2, to: host1, for: 2s }',
+  loss: '{ loss: 30%, for: 3s }',
+  bursts: '{ bursts: { begin: 20%, end: 40% }, for: 3s }',
+  delay: '{ delay: 20ms, jitter: 8ms, distribution: paretonormal, correlation: 30%, for: 3s }',
+  duplicate: '{ duplicate: 40%, after: 3ms, for: 3s }',
+  reorder: '{ reorder: 40%, by: 4ms, for: 3s }',
+  corrupt: '{ corrupt: 30%, bytes: 2, for: 3s }',
+  bandwidth: '{ bandwidth: 1Mbit, queue: 5, for: 3s }',
+  mtu: '{ mtu: 1000, icmp: true, for: 3s }',
+  isolate: '{ isolate: web, from: box, direction: in, for: 3s }',
+  dns: '{ dns: partial, for: 3s }',
+  'power-loss': '{ power-loss: host2, unsynced: random, restore: true, for: 4s }',
+  pause: '{ pause: host1, for: 2s }',
+  clock: '{ clock: 70%, from: host2, for: 3s }',
+  date: '{ date: -1m, from: host2, for: 3s }',
+  'kill-engine': '{ kill-engine: host2, for: 3s }',
+  kill: '{ kill: web, from: host1, every: 500ms, for: 2s }',
+  freeze: '{ freeze: web, from: host1, for: 2s }',
+  restart: '{ restart: web, for: 2s }',
+  reset: '{ reset: web, every: 100ms, for: 2s }',
+  cut: '{ cut: 100, container: web, for: 2s }',
+  slice: '{ slice: 7, container: web, for: 2s }',
+  join: '{ join: 50ms, container: web, for: 2s }',
+  slow: '{ slow: web, for: 2s }',
+  disk: '{ disk: full, for: 2s }',
+  'link-down': '{ link-down: web, from: host1, for: 2s }',
+  neighbours: '{ neighbours: 2, for: 2s }',
+  exhaust: '{ exhaust: ports, for: 2s }',
+};
+
+/** Something that talks through each of the faults. */
+const scenarioOf = (kinds: readonly EffectName[]): string => `name: faults
+seed: 11
+hosts: 2
+step-limit: 30s
+steps:
+  - host1: docker network create -d overlay --attachable ov
+  - host1: docker run -d --name web --restart always --network ov -p 80:80 nginx
+  - host2: docker run -d --name box --restart always --network ov busybox sleep 10000
+${kinds.map((kind) => `  - fault: ${SAMPLES[kind]}
+  - host2: docker exec box ping -c 3 -i 0.2 -W 1 -s 1200 web
+    background: true
+  - host2: wget -T 1 -qO- http://192.168.65.11
+    background: true
+  - host1: docker exec web nslookup box
+    background: true
+  - wait: 5s
+`).join('')}`;
+
+const A_SCENARIO = 7;
+const groups = Array.from({ length: Math.ceil(EFFECTS.length / A_SCENARIO) }, (_, place) =>
+  EFFECTS.slice(place * A_SCENARIO, (place + 1) * A_SCENARIO));
+
+describe('a fault leaves one history, in one process and in many', () => {
+  const folder = temporaryFolder();
+
+  it.each(groups.map((kinds) => [kinds.join(', '), kinds] as const))('%s', async (_names, kinds) => {
+    const file = join(folder, `${kinds[0]}.yaml`);
+    writeFileSync(file, scenarioOf(kinds));
+    const expected = await golden(file);
+    const journal = memoryJournal();
+    const bus = memoryBus();
+    const { ending, history, commits } = await runInProcess(file, 'faults', { journal, busOf: () => bus });
+    expect([ending, history, commits]).toEqual(['done', expected.history, expected.commits]);
+  });
+});

@@ -1,0 +1,49 @@
+// Law 5: one total order. However the nodes are spread over processes, the history is the same. Each scenario runs in
+// one spread as real processes, and in the other spreads with the same loop inside the test's process.
+
+import { join } from 'node:path';
+import { memoryBus, memoryJournal } from '@netreel/runtime';
+import { SCENARIOS, TOUR, temporaryFolder } from '../../support/command.js';
+import { Cluster, describeWithServers, golden, runProcesses } from '../../support/cluster.js';
+import { runInProcess } from './in-process.js';
+
+const SPREADS = {
+  'one process': [['host1', 'host2', 'host3', 'overlay', 'router']],
+  'two processes': [['host1', 'host3'], ['overlay', 'host2', 'router']],
+  'a process for each host': [['host1'], ['host2'], ['host3'], ['overlay', 'router']],
+  'a process for each node': [['host1'], ['host2'], ['host3'], ['overlay'], ['router']],
+} as const;
+
+const CASES = [
+  ['tour', TOUR, 'two processes'],
+  ['rough overlay', join(SCENARIOS, 'rough-overlay.yaml'), 'a process for each node'],
+  ['swarm', join(SCENARIOS, 'swarm-leader-cut-off.yaml'), 'a process for each host'],
+  ['IPv6', join(SCENARIOS, 'ipv6.yaml'), 'a process for each host'],
+  ['shell lines', join(SCENARIOS, 'shell-lines.yaml'), 'one process'],
+] as const;
+
+describe.each(CASES)('%s', (_name, file, real) => {
+  const others = Object.entries(SPREADS).filter(([name]) => name !== real);
+  it.each(others)('as in %s: one history', async (_where, groups) => {
+    const bus = memoryBus();
+    const { history, commits } = await golden(file);
+    expect(await runInProcess(file, 'spread', { journal: memoryJournal(), busOf: () => bus, groups }))
+      .toMatchObject({ ending: 'done', history, commits, restarts: 0 });
+  });
+});
+
+describeWithServers('real processes', () => {
+  const folder = temporaryFolder();
+  let cluster: Cluster;
+  beforeAll(async () => { cluster = await Cluster.start(folder); });
+  afterAll(() => cluster.stop());
+
+  it.each(CASES.map(([name, file, real]) => [name, real, file] as const))('%s in %s', async (_name, real, file) => {
+    const groups = SPREADS[real].map((nodes) =>
+      ({ name: nodes[0], service: nodes[0] === 'overlay' ? 'overlay' : 'host-agent', nodes }));
+    const { run, ending, results, commits } = await runProcesses(file, folder, cluster, { groups });
+    const expected = await golden(file);
+    expect([ending, run.history, commits]).toEqual(['done', expected.history, expected.commits]);
+    expect(results.flatMap((result) => result.complaints)).toEqual([]);
+  });
+});

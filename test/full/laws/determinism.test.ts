@@ -1,0 +1,70 @@
+// Law 3: the same inputs, the same bytes; whatever the time zone, the language, the compiler or the hash seeds around.
+
+import { execFile } from 'node:child_process';
+import { basename, join } from 'node:path';
+import { promisify } from 'node:util';
+import { readScenarioFile } from '@netreel/scenario';
+import { runEmbedded } from '@netreel/lab';
+import { type CommandOptions, ROOT, SCENARIOS, TOUR, historyOf, scenarioNames,
+  temporaryFolder } from '../../support/command.js';
+
+const files = [TOUR, ...scenarioNames().map((name) => join(SCENARIOS, name))];
+const home = temporaryFolder();
+
+const surroundings: readonly (readonly [string, Omit<CommandOptions, 'home'>])[] = [
+  ['in another part of the world', { environment: { TZ: 'Asia/Kathmandu', LANG: 'tr_TR.UTF-8',
+    LC_ALL: 'tr_TR.UTF-8' } }],
+  ['without a compiler', { nodeFlags: ['--jitless'] }],
+  ['with other hash seeds', { nodeFlags: ['--random-seed=5', '--hash-seed=7'] }],
+  ['with a busy garbage collector', { nodeFlags: ['--gc-interval=100', '--stress-compaction'] }],
+];
+
+/** Histories of a process of its own for each file: nothing was lived there before. */
+const cold = new Map<string, Promise<string>>();
+
+function coldHistory(file: string): Promise<string> {
+  if (!cold.has(file)) cold.set(file, historyOf(file, { home }));
+  return cold.get(file)!;
+}
+
+/** Lives all files one after the other in one process. */
+const ALL = `const { runScenario } = require(${JSON.stringify(join(ROOT, 'dist', 'library.js'))});
+  (async () => {
+    for (const file of process.argv.slice(1)) console.log((await runScenario(file)).history);
+  })();`;
+
+describe.each(surroundings)('%s', (_where, { environment = {}, nodeFlags = [] }) => {
+  let histories: readonly string[];
+  beforeAll(async () => {
+    const { stdout } = await promisify(execFile)(process.execPath, [...nodeFlags, '-e', ALL, ...files],
+      { env: { ...process.env, ...environment, NETREEL_HOME: home } });
+    histories = stdout.trimEnd().split('\n');
+  });
+
+  it.each(files.map((file, place) => [basename(file), place]))('%s leaves the same history', async (_name, place) => {
+    expect(histories[place]).toBe(await coldHistory(files[place]!));
+  });
+});
+
+describe.each(files.map((file) => [basename(file), file]))('%s', (_name, file) => {
+  it('holds', async () => expect(await coldHistory(file)).toMatch(/^sha256:[0-9a-f]{64}$/));
+
+  it('leaves the same history a second time', async () => {
+    expect(await historyOf(file, { home })).toBe(await coldHistory(file));
+  });
+
+  it('leaves the same history in a process that has lived others before', async () => {
+    const { scenario } = readScenarioFile(file);
+    for (let time = 0; time < 3; time++) {
+      const { history } = await runEmbedded(scenario, 'again', undefined, () => undefined);
+      expect(history).toBe(await coldHistory(file));
+    }
+  });
+
+  it('leaves another history with another seed', async () => {
+    const { scenario } = readScenarioFile(file);
+    const lab = { ...scenario.lab, seed: scenario.lab.seed + 1 };
+    const { history } = await runEmbedded({ ...scenario, lab }, 'other', undefined, () => undefined);
+    expect(history).not.toBe(await coldHistory(file));
+  });
+});

@@ -1,0 +1,90 @@
+// Histories that older versions recorded are folded for ever. Each lies here as it was recorded, beside what was seen
+// in it then. One is never written anew: what a change of the code makes of it is what this test is about.
+
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type RecordedRun, readRun, mustBeSameCode, openRun, pastHost, pathsOf, withRun } from '@netreel/lab';
+import { reelFile } from '@netreel/runtime';
+import { Timeline, askDocker, askShell, inOrder } from '@netreel/views';
+import { NEVER, parseDuration } from '@netreel/sim';
+import { temporaryFolder } from '../../support/command.js';
+import { type Facts, factsOf } from '../../recordings/facts.js';
+
+const here = join(__dirname, '../../recordings');
+const paths = pathsOf(here, { NETREEL_HOME: temporaryFolder() });
+const versions = readdirSync(here, { withFileTypes: true }).filter((entry) => entry.isDirectory())
+  .map((entry) => entry.name);
+const recordings = versions.flatMap((version) => readdirSync(join(here, version))
+  .filter((name) => name.endsWith('.reel')).map((name) => [version, name.replace('.reel', '')] as const));
+
+async function read(version: string, name: string): Promise<RecordedRun> {
+  const journal = reelFile(join(here, version, `${name}.reel`));
+  const [manifest] = await journal.runs();
+  const recorded = await readRun(journal, manifest!.run);
+  await journal.close();
+  return recorded;
+}
+
+/** Of a recording that nobody has looked at yet. */
+function keepFacts(file: string, recorded: RecordedRun): void {
+  const records = recorded.histories.flat().flatMap((commit) => commit.records);
+  const last = records.reduce((latest, record) => Math.max(latest, record.at), 0);
+  const moments = [0.1, 0.3, 0.5, 0.7, 0.9, 1].map((share) => Math.floor(last * share));
+  writeFileSync(file, `${JSON.stringify({ history: recorded.history, records: records.length,
+    facts: factsOf(recorded, moments) }, null, 1)}\n`);
+}
+
+describe.each(recordings)('%s: %s', (version, name) => {
+  let recorded: RecordedRun;
+  let kept: { readonly history: string; readonly records: number; readonly facts: Facts };
+  beforeAll(async () => {
+    recorded = await read(version, name);
+    const file = join(here, version, `${name}.json`);
+    if (process.env['NETREEL_KEEP_FACTS'] === '1' && readFileSync(file, 'utf8') === '{}\n') keepFacts(file, recorded);
+    kept = JSON.parse(readFileSync(file, 'utf8')) as typeof kept;
+  });
+
+  it('has the history that it had', () => {
+    expect(recorded.history).toBe(kept.history);
+    expect(recorded.histories.flat().reduce((sum, commit) => sum + commit.records.length, 0)).toBe(kept.records);
+  });
+
+  it('shows at each moment what it showed then', () => {
+    const moments = Object.keys(kept.facts).map((text) => parseDuration(text)!);
+    expect(factsOf(recorded, moments)).toEqual(kept.facts);
+  });
+
+  it('is still told', () => {
+    const timeline = new Timeline(recorded.lab);
+    const lines = [...inOrder(recorded.histories)].map((placed) => timeline.tell(placed).text);
+    expect(lines.every((line) => line !== '' && !/undefined|NaN|\[object/.test(line))).toBe(true);
+  });
+});
+
+const answered = recordings.filter(([version, name]) => existsSync(join(here, version, `${name}.answers.json`)));
+
+it.each(answered)('%s: %s answers commands at its end as it did then', async (version, name) => {
+  const answers = JSON.parse(readFileSync(join(here, version, `${name}.answers.json`), 'utf8')) as object;
+  const reel = join(here, version, `${name}.reel`);
+  await withRun(paths, {}, reel, () => undefined, async (journal, run) => {
+    const opened = await openRun(paths, journal, run);
+    for (const [question, answer] of Object.entries(answers)) {
+      const [host, line = ''] = question.split(': ');
+      const past = await pastHost(opened, NEVER, host);
+      const { stdout } = line.startsWith('docker ') ? askDocker(past, line.split(' ').slice(1)) : askShell(past, line);
+      expect([question, stdout]).toEqual([question, answer]);
+    }
+  });
+});
+
+it.each([['0.1.0', '847c65b7a56b'], ['format-2', '35857a4e421c']])(
+  'a run of %s is re-executed only by its own build, and the message says how to get that', async (version, commit) => {
+    const { manifest } = await read(version, 'partition');
+    expect(() => mustBeSameCode(manifest)).toThrow(new RegExp(`by netreel 0\\.1\\.0 \\(commit ${commit}[^]*` +
+      `netreel verify partition-\\S+ --with \\S+-${commit}\\n[^]*netreel rerun partition`));
+  });
+
+it('a commit that is no hash does not become part of a command', async () => {
+  const { manifest } = await read('format-2', 'partition');
+  expect(() => mustBeSameCode({ ...manifest, commit: '$(id)' })).not.toThrow('$(id)');
+});

@@ -1,0 +1,49 @@
+// Netreel on the other supported versions of Node.js: those in `.netreel/nodes/VERSION/bin`, which `.ci/run` installs.
+
+import { execFile } from 'node:child_process';
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import type { Outcome } from '@netreel/lab';
+import { ROOT, temporaryFolder } from '../support/command.js';
+
+const FOLDER = join(ROOT, '.netreel', 'nodes');
+const nodeOf = (version: string): string => join(FOLDER, version, 'bin', 'node');
+const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : [])
+  .filter((version) => existsSync(nodeOf(version)) && !process.versions.node.startsWith(`${version}.`));
+if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs on other versions are skipped\n');
+
+/** What depends on the internals of Node.js. */
+const OF_PROGRAMS = ['packages/nodejs/src/bindings/table', 'test/full/nodejs/secure', 'test/full/nodejs/endings',
+  'packages/testkit/test/node-beside', 'test/full/nodejs/interrupt', 'test/full/nodejs/isolation',
+  'test/full/nodejs/uncaught',
+  'test/full/guests/contract'];
+/** In a process of its own: Node.js 24 can abort when it collects a session of its server that got broken frames. */
+const OF_HTTP2 = ['packages/nodejs/src/http2/flaws'];
+
+async function historyOn(node: string, mode: string, home: string): Promise<string> {
+  const { stdout } = await promisify(execFile)(node, [join(ROOT, 'netreel'), 'run', join(ROOT, 'tour.yaml'), '--json',
+    '--mode', mode], { env: { ...process.env, NETREEL_HOME: home }, maxBuffer: 2 ** 26 });
+  const outcome = JSON.parse(stdout.trimEnd().split('\n').at(-1)!) as Outcome;
+  expect(outcome.verdict).toBe('held');
+  return outcome.history;
+}
+
+(versions.length === 0 ? describe.skip : describe)('another version of Node.js', () => {
+  const home = temporaryFolder();
+  let expected: string;
+  beforeAll(async () => { expected = await historyOn(process.execPath, 'embedded', home); });
+
+  it.each(versions.flatMap((version) => [[version, 'embedded'], [version, 'processes']] as const))(
+    '%s records the same history of the tour, %s', async (version, mode) => {
+      expect(await historyOn(nodeOf(version), mode, home)).toBe(expected);
+    });
+
+  it.each(versions)('%s passes the tests of users\' programs', async (version) => {
+    for (const files of [OF_PROGRAMS, OF_HTTP2]) {
+      const { stderr } = await promisify(execFile)(nodeOf(version),
+        [join(ROOT, 'node_modules/jest/bin/jest.js'), '--runInBand', ...files], { cwd: ROOT });
+      expect(stderr).toContain(`Test Suites: ${files.length} passed`);
+    }
+  });
+});

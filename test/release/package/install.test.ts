@@ -1,0 +1,114 @@
+// The npm package as people get it: packed or from git, installed beside the checkout, with nothing but npm there.
+
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { findServer } from '@netreel/runtime';
+import { ROOT, emptyProject, folder, lastLine, packageOf, project, run, tarball } from './projects.js';
+
+function historyOf(place: string, args: readonly string[], more?: Readonly<Record<string, string>>): string {
+  const tour = join('node_modules', 'netreel', 'tour.yaml');
+  const outcome = JSON.parse(lastLine(run(place, 'npx', ['netreel', 'run', tour, '--json', ...args], more))) as
+    { verdict: string; history: string };
+  expect(outcome.verdict).toBe('held');
+  return outcome.history;
+}
+
+/** The library, asked for by either kind of module. */
+function expectLibrary(place: string): void {
+  const test = 'startLab({ hosts: 1, seed: 3 }).then(async (lab) => { '
+    + 'process.stdout.write(await lab.hosts[0].run("echo made | tr a-z A-Z")); await lab.end(); })';
+  expect(run(place, 'node', ['-e', `const { startLab } = require('netreel'); ${test}`])).toBe('MADE\n');
+  expect(run(place, 'node', ['--input-type=module', '-e', `import { startLab } from 'netreel'; ${test}`]))
+    .toBe('MADE\n');
+}
+
+describe('from a tarball', () => {
+  let place: string;
+  beforeAll(() => { place = project('tarball', tarball()); });
+
+  let history: string;
+
+  it('plays the tour', () => {
+    history = historyOf(place, []);
+    expect(run(place, 'npx', ['netreel', 'verify', 'last'])).toContain('every one equal');
+    // Nothing is written beside the code: the next installation would take it away.
+    expect(existsSync(join(place, 'node_modules', 'netreel', '.netreel'))).toBe(false);
+    expect(readdirSync(place)).toContain('.netreel');
+  });
+
+  const [redis, nats] = [findServer('redis'), findServer('nats')];
+  (redis === undefined || nats === undefined ? it.skip : it)('plays it alike over several processes', () => {
+    expect(historyOf(place, ['--mode', 'processes'], { ...redis!.environment, NETREEL_REDIS_SERVER: redis!.file,
+      NETREEL_NATS_SERVER: nats!.file })).toBe(history);
+  });
+
+  it('has the library', () => expectLibrary(place));
+
+  it('compiles checks of one\'s own, and gives them what they import', () => {
+    writeFileSync(join(place, 'checks.ts'), "import { LabFold } from '@netreel/views';\n"
+      + "export const known = (lab: LabFold): string | undefined => lab instanceof LabFold ? undefined : 'another';\n");
+    writeFileSync(join(place, 'own.yaml'), 'hosts: 1\nalways: [checks.ts#known]\nsteps: [{ host1: date }]\n');
+    expect(run(place, 'npx', ['netreel', 'run', 'own.yaml'])).toContain('2 checks held, 0 failed');
+  });
+
+  /** A copy of an example in the project: its runner finds netreel as an installed package. */
+  const example = (name: string): string => {
+    cpSync(join(ROOT, 'examples', name), join(place, name), { recursive: true });
+    return join(place, name);
+  };
+
+  it('runs the example for Jest', () => {
+    const jest = join(packageOf('jest', '.'), 'bin/jest.js');
+    run(example('jest'), 'node', [jest, '--json', '--outputFile=result.json']);
+    expect(JSON.parse(readFileSync(join(place, 'jest/result.json'), 'utf8'))).toMatchObject({ numPassedTests: 1 });
+  });
+
+  it('runs the example for Vitest', () => {
+    const vitest = packageOf('vitest', 'test/full/examples');
+    const at = example('vitest');
+    mkdirSync(join(at, 'node_modules'));
+    symlinkSync(vitest, join(at, 'node_modules/vitest'));
+    expect(run(at, 'node', [join(vitest, 'vitest.mjs'), 'run'])).toMatch(/Tests +1 passed \(1\)/);
+  });
+
+  it('runs the example for node:test', () => {
+    expect(run(example('node-test'), 'node', ['--test'])).toMatch(/^. pass 1$/m);
+  });
+});
+
+/** Without the optional package, too, which only `--mode processes` uses. */
+function expectAdded(name: string, command: string, args: readonly string[]): void {
+  const place = emptyProject(name);
+  run(place, command, [...args, tarball()]);
+  expectLibrary(place);
+  expect(run(place, join(place, 'node_modules/.bin/netreel'), ['ls'])).toContain('lab');
+}
+
+it('is added by pnpm', () => {
+  expectAdded('pnpm', 'node', [join(ROOT, '.netreel/tools/node_modules/pnpm/bin/pnpm.cjs'), 'add', '--no-optional']);
+});
+
+(spawnSync('yarn', ['--version']).status === 0 ? it : it.skip)('is added by yarn', () => {
+  expectAdded('yarn', 'yarn', ['add', '--ignore-optional']);
+});
+
+it('installs from git, without pnpm, and has types for both kinds of module', () => {
+  const source = join(folder, 'source');
+  run(folder, 'git', ['clone', '--quiet', '--depth', '1', `file://${ROOT}`, source]);
+  const place = project('git', `git+file://${source}`);
+  expect(historyOf(place, [])).toMatch(/^sha256:/);
+  expect(readFileSync(join(place, 'node_modules/netreel/dist/index.d.ts'), 'utf8')).not.toContain('@netreel/');
+  const test = "import { type Lab, startLab } from 'netreel';\n"
+    + 'export const started: Promise<Lab> = startLab({ hosts: 2, images: { app: (sys) => sys.run([\'date\']) } });\n';
+  for (const name of ['module.mts', 'script.cts']) writeFileSync(join(place, name), test);
+  writeFileSync(join(place, 'tsconfig.json'), JSON.stringify({ compilerOptions: { noEmit: true, strict: true,
+    skipLibCheck: false, target: 'es2022', module: 'node16', types: ['node'],
+    typeRoots: [join(ROOT, 'node_modules/@types')] } }));
+  expect(run(place, 'node', [join(ROOT, 'node_modules/typescript/bin/tsc'), '-p', '.', '--pretty', 'false'])).toBe('');
+});
+
+it('says in the examples how to install what the release has', () => {
+  const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { version: string };
+  expect(readFileSync(join(ROOT, 'examples/README.md'), 'utf8')).toContain(`netreel-${version}.tgz`);
+});

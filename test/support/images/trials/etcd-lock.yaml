@@ -1,0 +1,6 @@
+# The example of a lock of etcd that two jobs hold.
+hosts: 2
+images: real
+steps:
+  - include: ../../../../examples/published-failures/etcd-lock.yaml
+    with: { image: test/etcd }

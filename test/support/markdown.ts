@@ -1,0 +1,33 @@
+// Reads code blocks from the repository's pages, and keeps their generated sections current.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT } from './command.js';
+
+export const pageText = (page: string): string => readFileSync(join(ROOT, page), 'utf8');
+
+/** The fenced blocks whose info string is `info`, such as `sh` or `yaml compose.yaml`. */
+export function blocksOf(page: string, info: string): string[] {
+  return [...pageText(page).matchAll(/^```(.*)\n([^]*?)^```$/gm)]
+    .filter((match) => match[1] === info).map((match) => match[2]!);
+}
+
+export const code = (text: string): string => `\`${text}\``;
+
+/** Plain text in which Markdown finds no emphasis and no HTML. */
+export const escaped = (text: string): string => text.replace(/[*<]/g, '\\$&');
+
+export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  const line = (cells: readonly string[]): string =>
+    `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+  return [line(head), `|${'---|'.repeat(head.length)}`, ...rows.map(line)].join('\n');
+}
+
+const MARK = '<!-- pnpm reference generates the rest of this page from the code. -->\n';
+
+/** Expects `generated` after the page's mark. With WRITE_PAGES set, as by `pnpm reference`, it writes it first. */
+export function expectGenerated(page: string, generated: string): void {
+  const expected = `${pageText(page).split(MARK)[0]}${MARK}\n${generated}\n`;
+  if (process.env['WRITE_PAGES'] !== undefined) writeFileSync(join(ROOT, page), expected);
+  expect(pageText(page)).toBe(expected);
+}
