@@ -1,9 +1,9 @@
 // The test projects. TypeScript goes through swc and packages resolve to their sources, so tests need no build.
 // `npm test` runs all projects but `release`; `npm run test:release` runs that one.
 
-// No test may ask a registry, except one that it has started and names here itself.
+// No test may ask a registry or an engine, except one that it has started and names here itself.
 process.env.NETREEL_REGISTRIES = 'none';
-delete process.env.NETREEL_FROM_ENGINE;
+process.env.NETREEL_FROM_ENGINE = 'none';
 delete process.env.NETREEL_IMAGE_STORE;
 
 /** Beginnings of paths. A test file belongs to the first project that names it. */

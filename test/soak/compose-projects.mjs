@@ -41,7 +41,7 @@ const { values, positionals } = parseArgs({ allowPositionals: true,
 const work = mkdtempSync(join(tmpdir(), 'netreel-projects-'));
 const cache = process.env.NETREEL_TEST_IMAGES || join(ROOT, '.netreel/test-images');
 const env = { NETREEL_IMAGE_STORE: join(cache, 'projects-store'), ...process.env, NETREEL_HOME: join(work, 'home'),
-  NETREEL_REGISTRIES: 'none', NETREEL_FROM_ENGINE: '', CGO_ENABLED: '0' };
+  NETREEL_REGISTRIES: 'none', NETREEL_FROM_ENGINE: 'none', CGO_ENABLED: '0' };
 
 /** Returns the standard output, and throws for another exit status than these. */
 function netreel(cwd, words, statuses = [0]) {

@@ -28,7 +28,7 @@ const names = positionals.length > 0 ? positionals
 const home = mkdtempSync(join(tmpdir(), 'netreel-trials-'));
 const cache = process.env.NETREEL_TEST_IMAGES || join(ROOT, '.netreel/test-images');
 const env = { NETREEL_IMAGE_STORE: join(cache, 'store'), ...process.env, NETREEL_HOME: home, NETREEL_REGISTRIES: 'none',
-  NETREEL_FROM_ENGINE: '' };
+  NETREEL_FROM_ENGINE: 'none' };
 
 const netreel = (...words) =>
   spawnSync(process.execPath, [join(ROOT, 'netreel'), ...words], { env, encoding: 'utf8', timeout: RUN_MS });

@@ -5,6 +5,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { JournalFault } from '@netreel/runtime';
 import { mustBeHome, mustBeOwn, mustTakeRuns, pathError, EXIT, UserError } from '@netreel/errors';
+import { withPinnedImages } from '@netreel/images';
 import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab } from '@netreel/lab';
 import type { CommandContext } from './command/context.js';
 import { visible } from './report/visible.js';
@@ -55,7 +56,9 @@ export async function main(words: readonly string[], root: string): Promise<void
     // What `at` and `attach` have behind them is another program's.
     const cut = words[0] === 'at' || words[0] === 'attach' ? words.indexOf('--') : -1;
     const own = cut < 0 ? words : words.slice(0, cut);
-    await programOf(context, cut < 0 ? [] : words.slice(cut + 1)).parseAsync([...own], { from: 'user' });
+    const program = programOf(context, cut < 0 ? [] : words.slice(cut + 1));
+    const execute = (): Promise<unknown> => program.parseAsync([...own], { from: 'user' });
+    await (PINS_IMAGES.has(command ?? '') ? withPinnedImages(execute) : execute());
   } catch (error) {
     process.exitCode = await statusOf(error, err);
   }
@@ -68,6 +71,8 @@ const NEEDS_NO_HOME = new Set(['agree', 'check', 'doctor', 'schema', 'completion
   '-V']);
 const RECORDS = new Set(['clone', 'run', 'tour', 'fork', 'rerun', 'explore', 'drill', 'likely', 'up', 'serve',
   'import']);
+/** All labs of such a command get one image for a name. */
+const PINS_IMAGES = new Set(['run', 'explore', 'drill', 'init', 'likely', 'rerun']);
 
 function checkHome({ home, isFound }: Paths, command: string | undefined): void {
   if (command === undefined || NEEDS_NO_HOME.has(command)) return;

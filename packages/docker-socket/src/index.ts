@@ -1,6 +1,7 @@
 export { CallDesk } from './call-desk.js';
 export type { Waiting } from './call-desk.js';
 export type { CallListener, EngineDoor, OpenedCall } from '@netreel/docker-api';
+export { dialerOf } from './dial.js';
 export { FrameReader } from './frame.js';
 export { DockerSocket } from './server.js';
 export type { Place, TlsFiles } from './server.js';

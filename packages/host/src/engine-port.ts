@@ -55,7 +55,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     hostFiles: hostFiles(lab, index), sharedFolders: lab.sharedFolders,
     realPrograms: lab.realPrograms, images: lab.images,
     realImages: images && { ...images,
-      lookUp: (image) => images.lookUp({ host: name, at: machine.trueNow(), name: image }, lab.isLive === true) },
+      lookUp: (image) => images.lookUp({ host: name, at: machine.trueNow(), name: image }, lab) },
     signal: (target, signal) => dockerd.processDriver.signal(target, signal),
     input: (target, text) => dockerd.processDriver.input(target, text),
     endInput: (target) => dockerd.processDriver.endInput(target),

@@ -2,6 +2,7 @@
 
 import type { ImageAnswer, RealImages } from '@netreel/engine';
 import type { GuestRuntime, ImageQuestion, Program } from '@netreel/process';
+import type { LabSpec } from '@netreel/sim';
 
 export interface Guests {
   /** They run `node`, `python` and other guests; without them those programs say that they cannot run. */
@@ -9,5 +10,5 @@ export interface Guests {
   /** All programs that files of images can name; those of netreel's own catalogue if absent. */
   readonly programs?: ReadonlyMap<string, Program>;
   /** The store of real images. */
-  readonly images?: Omit<RealImages, 'lookUp'> & { lookUp(question: ImageQuestion, isLive: boolean): ImageAnswer };
+  readonly images?: Omit<RealImages, 'lookUp'> & { lookUp(question: ImageQuestion, lab: LabSpec): ImageAnswer };
 }

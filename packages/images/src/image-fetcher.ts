@@ -1,28 +1,31 @@
 // A process that fills the store for a lab, which cannot wait for a promise in the middle of a window.
 //
-//   image-fetcher STORE pull NAME
+//   image-fetcher STORE resolve NAME RULES
 //   image-fetcher STORE load < ARCHIVE
 //
-// It prints one line of JSON: the images, or why there are none.
+// It prints one line of JSON: the resolution or the loaded images, or the text of an error.
 
 import type { StoredImage } from '@netreel/engine';
 import { UserError, pathError } from '@netreel/errors';
 import { progressPrinter } from './progress.js';
+import type { LookupRules, Resolution } from './resolve/resolution.js';
+import { resolveImage } from './resolve/resolve.js';
 import { loadArchive } from './source/archive.js';
-import { pullImage } from './source/pull.js';
 import { ImageStore } from './store/store.js';
 
-async function fetched([folder, action, name]: readonly string[]): Promise<readonly StoredImage[]> {
+async function fetched([folder, action, name, rules]: readonly string[]): Promise<Resolution | readonly StoredImage[]> {
   const store = new ImageStore(folder!);
   if (action === 'load') return loadArchive(store, process.stdin, { keepsNames: true });
   const print = progressPrinter((text) => process.stderr.write(text));
   let isAnnounced = false;
-  const { id } = await pullImage(store, name!, (progress) => {
+  const onProgress: typeof print = (progress) => {
     if (!isAnnounced) process.stderr.write(`netreel: fetching ${name!}\n`);
     isAnnounced = true;
     print(progress);
-  });
-  return [{ id, names: [name!] }];
+  };
+  const resolution = await resolveImage(store, name!, { ...JSON.parse(rules!) as LookupRules, onProgress });
+  for (const warning of resolution.warnings) process.stderr.write(`netreel: ${warning.replace(/\p{Cc}/gu, ' ')}\n`);
+  return resolution;
 }
 
 void fetched(process.argv.slice(2)).catch((error: unknown) => {

@@ -2,20 +2,26 @@
 
 import type { ImageAnswer, RealImages } from '@netreel/engine';
 import type { CutOffs, ImageQuestion } from '@netreel/process';
+import type { LabImages, LabSpec } from '@netreel/sim';
+import type { LookupRules } from './resolve/resolution.js';
 import type { ImageStore } from './store/store.js';
 
 /** {@link RealImages} for all hosts. */
 export interface LabImageStore extends Omit<RealImages, 'lookUp'> {
-  lookUp(question: ImageQuestion, isLive: boolean): ImageAnswer;
+  lookUp(question: ImageQuestion, lab: Pick<LabSpec, 'images' | 'isLive'>): ImageAnswer;
 }
 
 /* eslint-disable @typescript-eslint/no-require-imports -- an engine cannot wait for `import()` */
 const lookupCode = () => require('./lookup.js') as typeof import('./lookup.js');
 /* eslint-enable @typescript-eslint/no-require-imports */
 
-/** Whether the store has an image of this full name. `home` is the folder for runs. */
-export const isStoredImage = (name: string, home: string): boolean =>
-  lookupCode().openStoreOf(home).idOf(name) !== undefined;
+/** How a lab with these images looks a full name up. */
+export const lookupRules = (name: string, images: LabImages | undefined): LookupRules =>
+  ({ order: images?.lookup ?? 'store-first', isLocal: images?.local?.includes(name) });
+
+/** Whether a lab can do without building the image of this full name. `home` is the folder for runs. */
+export const isAvailableImage = (name: string, images: LabImages | undefined, home: string): boolean =>
+  lookupCode().isAvailable(lookupCode().openStoreOf(home), name, lookupRules(name, images));
 
 /** `recorded` holds the answers of the run that the lab re-executes or continues. `home` is the folder for runs. */
 export function labImageStore(recorded: CutOffs, home?: string): LabImageStore {
@@ -23,15 +29,15 @@ export function labImageStore(recorded: CutOffs, home?: string): LabImageStore {
   /** By name. A scenario keeps the image that it got first; the user of a live lab may load another. */
   const answers = new Map<string, ImageAnswer>();
   return {
-    lookUp: (question, isLive) => {
+    lookUp: (question, { images, isLive = false }) => {
       const { name } = question;
       const known = recorded.imageAnswer(question)
         ?? (isLive ? undefined : recorded.imageFound(name) ?? answers.get(name));
-      const answer = known ?? lookupCode().lookUp(store(), name);
+      const answer = known ?? lookupCode().lookUp(store(), name, lookupRules(name, images), isLive);
       answers.set(name, answer);
       return answer;
     },
-    store: (archive) => lookupCode().runFetcher(store(), ['load'], archive),
+    store: (archive) => lookupCode().loadInChild(store(), archive),
     configuration: (id) => (store().has(id) ? store().configuration(id) : undefined),
   };
 }

@@ -1,39 +1,79 @@
-// Finds an image for a lab: in the store, then in the user's engine, then in its registry. The lab waits meanwhile.
+// Resolves a name for a lab, which cannot wait for a promise: a child process runs the resolver meanwhile.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StoredImage } from '@netreel/engine';
+import type { ImageAnswer, StoredImage } from '@netreel/engine';
 import { remoteName } from './reference.js';
-import { engineAddress, forbiddenText, imageStoreFolder, mayAsk } from './settings.js';
+import { Pin } from './resolve/pin.js';
+import { type LookupRules, type MissingImage, type Resolution, missingImageError } from './resolve/resolution.js';
+import { allowedRegistries, asksEngine, forbiddenText, imageStoreFolder, LOCAL_TEXT } from './settings.js';
 import { openImageStore } from './store/layers.js';
 import type { ImageStore } from './store/store.js';
 
 /** The store that the environment names, else that of the folder for runs. */
 export const openStoreOf = (home?: string): ImageStore => openImageStore(imageStoreFolder(home));
 
-/** The id of the image of a full name, or why there is none. */
-export function lookUp(store: ImageStore, name: string): { readonly id: string; readonly failure: string } {
-  const stored = store.idOf(name);
-  if (stored !== undefined) return { id: stored, failure: '' };
-  // Only the store of a worker's job has names without their images.
-  if (store.named(name) !== undefined) {
+/** The id of the image of a full name, or why there is none. A live lab obeys pins, and sets none. */
+export function lookUp(store: ImageStore, name: string, rules: LookupRules, isLive = false): ImageAnswer {
+  const sent = store.submitted(name);
+  if (sent !== undefined) {
+    if (sent.id === '' || store.has(sent.id)) return sent;
     return { id: '', failure: `it was not sent to this worker; \`--images ${name}=real\` sends it` };
   }
-  const { registry } = remoteName(name);
-  const fetched = engineAddress() === '' && !mayAsk(registry) ? forbiddenText(registry)
-    : runFetcher(store, ['pull', name]);
-  return typeof fetched === 'string' ? { id: '', failure: fetched } : { id: fetched[0]!.id, failure: '' };
+  const pin = Pin.of(store, name, rules.order);
+  const resolve = (): Resolution => withoutRequest(store, name, rules) ?? resolveInChild(store, name, rules);
+  return answerOf((isLive ? pin?.read() : pin?.readOr(resolve)) ?? resolve(), rules);
 }
 
-/** The images that the fetcher has stored, or why it could not. */
-export function runFetcher(store: ImageStore, words: readonly string[], input?: Uint8Array):
-  readonly StoredImage[] | string {
+/** Whether a lab will get the image from the engine or the store. Only a lab that asks an engine resolves it now. */
+export function isAvailable(store: ImageStore, name: string, rules: LookupRules): boolean {
+  return asksEngine(rules.order) ? lookUp(store, name, rules).id !== '' : store.idOf(name) !== undefined;
+}
+
+/** An answer enters the history, so it does not tell what the search for an engine found. Warnings do. */
+export function answerOf(resolution: Resolution, { order }: LookupRules): ImageAnswer {
+  if (resolution.isFound) return { id: resolution.id, failure: '' };
+  if (order === 'store-first') return { id: '', failure: missingImageError(resolution).message };
+  const failures = resolution.failures.filter(({ source }) => source !== 'engine');
+  return { id: '', failure: `no engine gave it, and ${missingImageError({ failures }).message}` };
+}
+
+/** The images of an archive that the store now has, or why it has not. */
+export const loadInChild = (store: ImageStore, archive: Uint8Array): readonly StoredImage[] | string =>
+  runFetcher<readonly StoredImage[]>(store, ['load'], archive);
+
+/** Saves the child process where the resolver would ask nobody. */
+function withoutRequest(store: ImageStore, name: string, { order, isLocal }: LookupRules): Resolution | undefined {
+  if (asksEngine(order)) return undefined;
+  const id = store.idOf(name);
+  if (id !== undefined) {
+    return { isFound: true, name, id, source: 'store', address: store.folder, isCopied: false, passedOver: [],
+      warnings: [] };
+  }
+  if (isLocal === true) return missing(name, 'not-asked', LOCAL_TEXT);
+  if (allowedRegistries()?.length === 0) return missing(name, 'not-asked', forbiddenText(remoteName(name).registry));
+  return undefined;
+}
+
+function resolveInChild(store: ImageStore, name: string, rules: LookupRules): Resolution {
+  const answer = runFetcher<Resolution>(store, ['resolve', name, JSON.stringify(rules)]);
+  return typeof answer === 'string' ? missing(name, 'invalid', answer) : answer;
+}
+
+function missing(name: string, kind: 'not-asked' | 'invalid', message: string): MissingImage {
+  const address = remoteName(name).registry;
+  return { isFound: false, name, failures: [{ source: 'registry', address, kind, message }], warnings: [] };
+}
+
+/** The fetcher's answer, or why it has none. */
+function runFetcher<T>(store: ImageStore, words: readonly string[], input?: Uint8Array): T | string {
   // Tests run this file from `src`.
   const program = [__dirname, join(__dirname, '../dist')].map((folder) => join(folder, 'image-fetcher.js'))
     .find((file) => existsSync(file))!;
+  // Under jest, `process.env` is a copy that children do not inherit by default.
   const { status, signal, stdout } = spawnSync(process.execPath, [program, store.folder, ...words],
-    { input: input ?? '', stdio: ['pipe', 'pipe', 'inherit'], encoding: 'utf8' });
-  return status === 0 ? JSON.parse(stdout) as readonly StoredImage[] | string
-    : `the process that fetches images ended with ${signal ?? status}`;
+    { input: input ?? '', stdio: ['pipe', 'pipe', 'inherit'], encoding: 'utf8', env: process.env });
+  if (status !== 0) return `the process that fetches images ended with ${signal ?? status}`;
+  return JSON.parse(stdout) as T | string;
 }

@@ -64,6 +64,7 @@ export function makeJobStore(shared: ImageStore, folder: string, names: readonly
   }
   const store = new ImageStore(folder);
   for (const { name, id } of [...shared.names(), ...names]) store.setName(name, id);
+  for (const { name, id } of names) store.setSubmitted(name, { id, failure: '' });
 }
 
 function groupsOf(store: ImageStore, layer: string): readonly LayerEntry[][] {

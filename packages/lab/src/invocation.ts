@@ -3,6 +3,7 @@
 
 import { accessSync, constants, realpathSync, statSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { shellWord } from '@netreel/errors';
 
 /** What of a process tells how it was called. */
 export interface Caller {
@@ -52,11 +53,7 @@ export function runWords(run: string): readonly string[] {
   return references.get(run) ?? [run];
 }
 
-/** A word as sh, bash, zsh and fish read it. */
-export function shellWord(text: string): string {
-  // A word that begins with = is the path of a program for zsh.
-  return /^[\w@%+:,./-][\w@%+=:,./-]*$/.test(text) ? text : `'${text.replace(/'/g, '\'\\\'\'')}'`;
-}
+export { shellWord };
 
 /** The path of a file where a command expects one: never taken for an option. */
 export function fileWord(path: string): string {

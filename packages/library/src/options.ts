@@ -38,6 +38,8 @@ export interface LabOptions {
    * for one image.
    */
   readonly images?: Images | 'any' | 'real';
+  /** Where real images are looked for first: in your Docker engine, or by default in the image store. */
+  readonly imageLookup?: 'engine-first' | 'store-first';
   /**
    * A Compose project, which is running and healthy when {@link startLab} returns: a file, a folder, a list of files,
    * or settings. Paths count from the working folder.
@@ -73,14 +75,14 @@ export interface PlannedLab {
 }
 
 const KEYS: ReadonlySet<string> = new Set(['hosts', 'seed', 'name', 'files', 'images', 'share', 'underlay', 'behaviour',
-  'engine', 'within', 'compose']);
+  'engine', 'within', 'compose', 'imageLookup']);
 
 /**
  * The lab that options describe; a mistake is told under its key.
  * @internal
  */
 export function planLab(options: LabOptions, name: string, environment: NodeJS.ProcessEnv = process.env): PlannedLab {
-  const { within = '10m', underlay, images: given, engine, compose, ...rest } = options;
+  const { within = '10m', underlay, images: given, imageLookup, engine, compose, ...rest } = options;
   const wrong = Object.keys(options).find((key) => !KEYS.has(key));
   if (wrong !== undefined) {
     throw new UserError(EXIT.wrong, `${wrong}: a lab has no such option; there are ${[...KEYS].join(', ')}`);
@@ -90,6 +92,7 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
   const value = { hosts: 1, ...written, name, seed: seedOf(options, environment),
     ...enginesOf(engine, options.hosts, environment),
     ...(chosen === undefined ? {} : { images: chosen }),
+    ...(imageLookup === undefined ? {} : { 'image-lookup': imageLookup }),
     ...(compose === undefined ? {} : { compose: composeKey(compose) }),
     ...(underlay === undefined ? {} : { underlay: withUnits(underlay) }) };
   const source = new ScenarioData(value, composeFiles(value, resolve('test'), environment));

@@ -56,6 +56,7 @@ function merged(earlier: LabImages, later: LabImages): LabImages {
   const kept = Object.entries(earlier.chosen ?? {}).filter(([name]) => !Object.hasOwn(later.described, name));
   const chosen = { ...Object.fromEntries(kept), ...later.chosen };
   return { any: earlier.any || later.any, described: { ...earlier.described, ...later.described },
+    ...(earlier.lookup && { lookup: earlier.lookup, local: earlier.local ?? [] }),
     ...(earlier.real === true || later.real === true ? { real: true } : {}),
     ...(Object.keys(chosen).length === 0 ? {} : { chosen }) };
 }

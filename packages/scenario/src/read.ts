@@ -13,12 +13,13 @@ import { deploy } from './compose/deploy.js';
 import { SNAPSHOT_FILE } from './compose/snapshot.js';
 import { type Include, VARS_OVERRIDE } from './expand.js';
 import type { KnownNodes } from './fault-rules.js';
+import { labImagesOf } from './lab-images.js';
 import { labOf } from './lab.js';
 import { Mistakes } from './mistakes.js';
 import type { EngineVersion, SharedFolder } from '@netreel/sim';
 import { IMAGES_ADDED, INCLUDED, type ScenarioSource, ScenarioText, type Variables } from './position.js';
 import { readAlways, readAvailability, readChecks, readHappening } from './read-check.js';
-import { imageEntries, readImages } from './read-images.js';
+import { imageEntries } from './read-images.js';
 import { StepReader } from './read-step.js';
 import { type ScenarioShape, scenarioShape } from './shape.js';
 import type { ShareFolders } from './share.js';
@@ -131,9 +132,8 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
     link.between.forEach((name, end) => mistakes.attempt(() =>
       checkHost(source, ['underlay', 'links', place, 'between', end], name, linkEnds)));
   }
-  const images = mistakes.attempt(() => (shape.images === undefined ? {}
-    : { images: readImages(source, shape.images) }));
-  const deployed = mistakes.attempt(() => deploy(source, shape, images?.images));
+  const images = mistakes.attempt(() => labImagesOf(source, shape));
+  const deployed = mistakes.attempt(() => deploy(source, shape, images));
   // The steps may name the project's services.
   if (shape.compose !== undefined && deployed === undefined) mistakes.raise();
   const reader = new StepReader(source, knownOf(hosts), deployed?.deployment);
@@ -148,7 +148,7 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   return {
     name: shape.name, ...(shape.files === undefined ? {} : { files: shape.files }),
     ...(deployed && { compose: deployed.deployment, files: deployed.files }),
-    lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images, ...deployed?.lab },
+    lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images && { images }, ...deployed?.lab },
     thinkTimeNs: shape['think-time'],
     stepLimitNs: shape['step-limit'],
     steps, ...(meanwhile === undefined ? {} : { meanwhile }), ...checks!,

@@ -107,6 +107,8 @@ export const scenarioShape = z.strictObject({
     .describe('Files that commands can read, as a mapping from path to content'),
   images: imagesShape.optional()
     .describe('real (real images), any (stand-ins for unknown names), a file, entries by name, or a list'),
+  'image-lookup': z.enum(['engine-first', 'store-first']).optional()
+    .describe('where real images are looked for first: in your Docker engine, or in the image store (default)'),
   compose: composeShape.optional()
     .describe('A Compose project to deploy before the steps: a file, a folder, a list of files, or settings'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),

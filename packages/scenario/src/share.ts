@@ -3,7 +3,7 @@
 
 import { posix } from 'node:path';
 import { readIgnore } from '@netreel/patterns';
-import type { SharedFolder } from '@netreel/sim';
+import type { LabImages, SharedFolder } from '@netreel/sim';
 import { z } from 'zod';
 import { word } from './values.js';
 
@@ -19,6 +19,8 @@ export interface WantedFolder {
   readonly isImplied?: true;
   /** The full name of the real image that is built from it. It is left out if the image store has that image. */
   readonly image?: string;
+  /** The lab's images, which say where `image` is looked for. */
+  readonly images?: LabImages | undefined;
 }
 
 /** Reads folders. `text`: the scenario. Throws a UserError for what cannot be shared. */

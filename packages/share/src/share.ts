@@ -3,7 +3,7 @@
 
 import { type Stats, existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, normalize, relative, resolve } from 'node:path';
-import { isStoredImage } from '@netreel/images';
+import { isAvailableImage } from '@netreel/images';
 import { readIgnore } from '@netreel/patterns';
 import { isKept, keepBundle } from '@netreel/protocol';
 import { DiskBundles } from '@netreel/runtime';
@@ -55,7 +55,8 @@ export function liveSharing(sharer: Sharer): ShareFolders {
 
 /** The folders without those that a Compose project implies and a run does not need. */
 function needed({ paths }: Sharer, wanted: readonly WantedFolder[]): readonly WantedFolder[] {
-  const used = wanted.filter(({ isImplied, image }) => isImplied && !(image && isStoredImage(image, paths.home)));
+  const used = wanted.filter(({ isImplied, image, images }) =>
+    isImplied && !(image && isAvailableImage(image, images, paths.home)));
   const implied = [...new Map(used.map((folder) => [folder.source, folder])).values()];
   const isOutermost = ({ source }: WantedFolder): boolean =>
     !implied.some((other) => source.startsWith(`${other.source}/`));

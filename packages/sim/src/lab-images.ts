@@ -37,7 +37,14 @@ export interface LabImages {
   readonly real?: boolean;
   /** By the same keys as `described`, which it precedes. */
   readonly chosen?: { readonly [name: string]: 'real' | 'simulated' };
+  /** Absent for `store-first`. */
+  readonly lookup?: ImageLookup;
+  /** The full names that only the user's build makes, for which no registry is asked. */
+  readonly local?: readonly string[];
 }
+
+/** Where a real image is looked for first. */
+export type ImageLookup = 'engine-first' | 'store-first';
 
 /** Before a name of the catalogue: its imitation, whatever the lab chooses for that name. */
 export const SIMULATED_PREFIX = 'netreel/simulated/';

@@ -24,7 +24,8 @@ export async function run(_variant, { quick }) {
   if (obstacle !== undefined) return { skipped: obstacle.cause };
   const store = process.env.NETREEL_IMAGE_STORE ?? await storeWith('nginx', 'node', 'python', 'redis', 'postgres');
   const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
-  const env = { ...process.env, NETREEL_HOME: home, NETREEL_IMAGE_STORE: store, NETREEL_REGISTRIES: 'none' };
+  const env = { ...process.env, NETREEL_HOME: home, NETREEL_IMAGE_STORE: store, NETREEL_REGISTRIES: 'none',
+    NETREEL_FROM_ENGINE: 'none' };
   try {
     const words = [NETREEL, 'drill', SCENARIO, '--json', ...(quick ? ['--fault', 'kill'] : [])];
     const { result, wallUs } = measure(() => spawnSync(process.execPath, words, { env, encoding: 'utf8' }));

@@ -39,6 +39,7 @@ export async function run(variant, options) {
   if (obstacle !== undefined) return { skipped: obstacle.cause };
   process.env.NETREEL_IMAGE_STORE ??= await storeWith('postgres', 'etcd');
   process.env.NETREEL_REGISTRIES = 'none';
+  process.env.NETREEL_FROM_ENGINE = 'none';
   return WORKS[variant](options);
 }
 

@@ -25,11 +25,12 @@ export async function loadCommand(context: CommandContext, files: readonly strin
 export async function pullCommand(context: CommandContext, names: readonly string[]): Promise<void> {
   const { openStoreOf, progressPrinter, pullImage } = await loadStoreCode();
   for (const wanted of names) {
-    const { name, id, source } = await pullImage(openStoreOf(context.paths.home), wanted,
+    const { name, id, address, warnings } = await pullImage(openStoreOf(context.paths.home), wanted,
       progressPrinter(context.raw.err)).catch((error: unknown) => {
       throw error instanceof UserError ? new UserError(error.exit, `cannot pull ${wanted}: ${error.message}`) : error;
     });
-    context.out(`Pulled ${name} from ${source}: ${id}\n`);
+    warnings.forEach(context.notice);
+    context.out(`Pulled ${name} from ${address}: ${id}\n`);
   }
 }
 

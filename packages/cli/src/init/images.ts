@@ -113,7 +113,7 @@ class ImageFinder {
     if (!fetches) return false;
     try {
       const progress = process.stderr.isTTY ? progressPrinter(this.context.raw.err) : undefined;
-      const { source } = await pullImage(store, name, progress);
+      const { address: source } = await pullImage(store, name, progress);
       this.context.err(`Fetched ${name} from ${source}\n`);
       return true;
     } catch (error) {

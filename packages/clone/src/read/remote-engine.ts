@@ -1,10 +1,10 @@
 // The only code that talks to real engines. It can send nothing but GET requests for the paths listed here.
 
 import { Agent, type ClientRequest, type IncomingMessage, get } from 'node:http';
+import { dialerOf } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 import { assert } from '@netreel/sim';
 import type { EngineApi } from './api.js';
-import { dialerOf } from './dial.js';
 
 /** Not /swarm (join tokens), /secrets, /configs, logs, archives or exports. */
 const ALLOWED = [/^\/(version|info|events|networks|volumes|nodes|services|tasks|containers\/json)$/,

@@ -65,7 +65,7 @@ class SearchProcess {
     this.child = spawn(process.execPath, ['--single-threaded', '--always-sparkplug', '--max-semi-space-size=8',
       join(__dirname, 'search-process.js')],
     // A detached worker does not receive Ctrl-C, so its trial can finish.
-    { stdio: ['pipe', 'inherit', 'inherit', 'pipe'], detached: true });
+    { stdio: ['pipe', 'inherit', 'inherit', 'pipe'], detached: true, env: process.env });
     const reader = new FrameReader((text) => {
       const { busy } = this;
       this.busy = undefined;

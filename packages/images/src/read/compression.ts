@@ -3,7 +3,7 @@
 import { Readable, pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { Decompress } from 'fzstd';
-import { LIMITS, flawed } from './limits.js';
+import { LIMITS, invalidImage } from './limits.js';
 
 export type Chunks = AsyncIterable<Uint8Array>;
 
@@ -26,7 +26,7 @@ export async function* decompressed(chunks: Chunks): Chunks {
   try {
     for await (const chunk of decoderFor(head.subarray(0, MAGIC_BYTES).toString('hex'))(whole)) {
       sizeBytes += chunk.length;
-      if (sizeBytes > LIMITS.unpackedBytes) throw flawed(`it unpacks to more than ${LIMITS.unpackedBytes} bytes`);
+      if (sizeBytes > LIMITS.unpackedBytes) throw invalidImage(`it unpacks to more than ${LIMITS.unpackedBytes} bytes`);
       yield chunk;
     }
   } finally {
@@ -39,7 +39,7 @@ function decoderFor(magic: string): (chunks: Chunks) => Chunks {
   // The second is a skippable frame, RFC 8878 section 3.1.2.
   if (/^(28b52ffd|5.2a4d18)/.test(magic)) return fromZstd;
   const other = magic.startsWith('fd377a585a00') ? 'xz' : /^425a683.314159265359/.test(magic) ? 'bzip2' : undefined;
-  if (other !== undefined) throw flawed(`it is compressed with ${other}; only gzip and zstd are read`);
+  if (other !== undefined) throw invalidImage(`it is compressed with ${other}; only gzip and zstd are read`);
   return (chunks) => chunks;
 }
 
@@ -48,7 +48,7 @@ async function* fromGzip(chunks: Chunks): Chunks {
     yield* pipeline(Readable.from(chunks), createGunzip({ chunkSize: 2 ** 18 }), () => undefined);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw code?.startsWith('Z_') === true ? flawed(`its gzip data is damaged: ${message}`) : error;
+    throw code?.startsWith('Z_') === true ? invalidImage(`its gzip data is damaged: ${message}`) : error;
   }
 }
 
@@ -59,7 +59,7 @@ async function* fromZstd(chunks: Chunks): Chunks {
     try {
       decoder.push(slice, isLast);
     } catch (error) {
-      throw flawed(`its zstd data is damaged: ${(error as Error).message}`);
+      throw invalidImage(`its zstd data is damaged: ${(error as Error).message}`);
     }
     return ready.splice(0);
   };

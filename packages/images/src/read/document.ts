@@ -1,8 +1,9 @@
 // The JSON documents of the image specification, checked as far as Netreel uses them.
 
+import { SourceError } from '../resolve/resolution.js';
 import { DIGEST, digestOf } from '../store/store.js';
 import type { Chunks } from './compression.js';
-import { LIMITS, flawed } from './limits.js';
+import { LIMITS, invalidImage } from './limits.js';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -21,11 +22,11 @@ export async function documentBytes(chunks: Chunks, what: string, digest?: strin
   let sizeBytes = 0;
   for await (const chunk of chunks) {
     sizeBytes += chunk.length;
-    if (sizeBytes > LIMITS.documentBytes) throw flawed(`${what} has more than ${LIMITS.documentBytes} bytes`);
+    if (sizeBytes > LIMITS.documentBytes) throw invalidImage(`${what} has more than ${LIMITS.documentBytes} bytes`);
     parts.push(chunk);
   }
   const bytes = Buffer.concat(parts);
-  if (digest !== undefined && digestOf(bytes) !== digest) throw flawed(`${what} has the digest ${digestOf(bytes)}`);
+  if (digest !== undefined && digestOf(bytes) !== digest) throw invalidImage(`${what} has the digest ${digestOf(bytes)}`);
   return bytes;
 }
 
@@ -33,7 +34,7 @@ export function parsed(bytes: Buffer, what: string): unknown {
   try {
     return JSON.parse(bytes.toString());
   } catch {
-    throw flawed(`${what} is not JSON`);
+    throw invalidImage(`${what} is not JSON`);
   }
 }
 
@@ -50,26 +51,31 @@ const SETTINGS: Readonly<Record<string, (value: unknown) => boolean>> = {
 /** Checks an image's configuration, and returns the digests of its layers. */
 export function layersIn(configuration: unknown): readonly string[] {
   if (!isFields(configuration) || !isFields(configuration['rootfs'])) {
-    throw flawed('its configuration is not that of a container image');
+    throw invalidImage('its configuration is not that of a container image');
   }
-  const { os, architecture, rootfs, config, history, created } = configuration;
+  const { os, architecture, rootfs } = configuration;
   const platform = `${String(os ?? 'linux')}/${String(architecture ?? 'amd64')}`;
   if (platform !== PLATFORM) throw wrongPlatform([platform]);
   const layers = rootfs['diff_ids'] ?? [];
   if (!isTexts(layers) || !layers.every((layer) => DIGEST.test(layer))) {
-    throw flawed('rootfs.diff_ids of its configuration is not a list of SHA-256 digests');
+    throw invalidImage('rootfs.diff_ids of its configuration is not a list of SHA-256 digests');
   }
-  if (layers.length > LIMITS.layers) throw flawed(`it has more than ${LIMITS.layers} layers`);
-  const settings = config ?? {};
-  const wrong = !isFields(settings) ? 'config' : !isText(created ?? '') ? 'created'
-    : Array.isArray(history) && !history.every(isFields) ? 'history'
-      : Object.keys(SETTINGS).find((key) => (settings[key] ?? null) !== null && !SETTINGS[key]!(settings[key]));
-  if (wrong !== undefined) throw flawed(`${wrong} of its configuration has the wrong type`);
+  if (layers.length > LIMITS.layers) throw invalidImage(`it has more than ${LIMITS.layers} layers`);
+  const wrong = mistypedMember(configuration);
+  if (wrong !== undefined) throw invalidImage(`${wrong} of its configuration has the wrong type`);
   return layers;
+}
+
+function mistypedMember({ config, created, history }: Fields): string | undefined {
+  const settings = config ?? {};
+  if (!isFields(settings)) return 'config';
+  if (!isText(created ?? '')) return 'created';
+  if (Array.isArray(history) && !history.every(isFields)) return 'history';
+  return Object.keys(SETTINGS).find((key) => (settings[key] ?? null) !== null && !SETTINGS[key]!(settings[key]));
 }
 
 /** The error for an image that exists only for these platforms. */
 export function wrongPlatform(platforms: readonly string[]): Error {
-  return flawed(`it is for ${platforms.join(', ') || 'no platform'}, and labs run ${PLATFORM}; `
-    + `build or pull it with --platform ${PLATFORM}`);
+  return new SourceError('wrong-platform', `it is for ${platforms.join(', ') || 'no platform'}, `
+    + `and labs run ${PLATFORM}; build or pull it with --platform ${PLATFORM}`);
 }

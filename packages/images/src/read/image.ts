@@ -4,7 +4,7 @@ import { type ImageStore, digestOf } from '../store/store.js';
 import type { Chunks } from './compression.js';
 import { layersIn, parsed } from './document.js';
 import { storeLayer } from './layer.js';
-import { about, flawed } from './limits.js';
+import { about, invalidImage } from './limits.js';
 
 export interface ImageParts {
   readonly configuration: Buffer;
@@ -26,7 +26,7 @@ export type OnProgress = (progress: LayerProgress) => void;
 export async function storeImage(store: ImageStore, parts: ImageParts, onProgress?: OnProgress): Promise<string> {
   const layers = layersIn(parsed(parts.configuration, 'its configuration'));
   if (layers.length !== parts.layers.length) {
-    throw flawed(`its configuration has ${layers.length} layers, and its manifest ${parts.layers.length}`);
+    throw invalidImage(`its configuration has ${layers.length} layers, and its manifest ${parts.layers.length}`);
   }
   for (const [place, layer] of layers.entries()) {
     const source = parts.layers[place]!;

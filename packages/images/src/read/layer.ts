@@ -6,7 +6,7 @@ import { dirname, join, posix } from 'node:path';
 import type { LayerEntry } from '@netreel/engine';
 import type { ImageStore } from '../store/store.js';
 import { type Chunks, decompressed } from './compression.js';
-import { flawed } from './limits.js';
+import { invalidImage } from './limits.js';
 import { type Member, namesOf, readTar } from './tar.js';
 
 const WHITEOUT = '.wh.';
@@ -26,7 +26,7 @@ export async function storeLayer(store: ImageStore, digest: string, blob: Chunks
       }
     })(), (member) => listing.add(member));
     const found = `sha256:${hash.digest('hex')}`;
-    if (found !== digest) throw flawed(`its content has the digest ${found}`);
+    if (found !== digest) throw invalidImage(`its content has the digest ${found}`);
     for (const digits of listing.files) {
       mkdirSync(dirname(store.fileOf(digits)), { recursive: true });
       renameSync(join(scratch, digits), store.fileOf(digits));
@@ -46,7 +46,7 @@ class Listing {
   async add({ header, content }: Member): Promise<void> {
     const { name, mode = 0, uid = 0, gid = 0, mtime, linkname, pax } = header;
     if (header.type === null || Object.keys(pax ?? {}).some((key) => key.startsWith('GNU.sparse.'))) {
-      throw flawed(`${name} is a sparse file, or of an unknown type`);
+      throw invalidImage(`${name} is a sparse file, or of an unknown type`);
     }
     const path = this.resolved(name);
     const facts = { path, mode: mode & 0o7777, uid: Number(pax?.['uid'] ?? uid) || 0,
@@ -54,7 +54,7 @@ class Listing {
       target: '' };
     const entry = this.markerOf(facts) ?? await this.entryOf(header.type, facts, linkname ?? '', content);
     if (entry === undefined) return;
-    if (path === '' && entry.kind !== 'folder') throw flawed(`its root is a ${entry.kind}`);
+    if (path === '' && entry.kind !== 'folder') throw invalidImage(`its root is a ${entry.kind}`);
     this.entries.push(entry);
     this.byPath.set(path, entry);
   }
@@ -66,7 +66,7 @@ class Listing {
     const folder = facts.path.slice(0, -base.length);
     if (base === OPAQUE) return { ...facts, kind: 'opaque', path: folder.slice(0, -1) };
     const gone = base.slice(WHITEOUT.length);
-    if (['', '.', '..'].includes(gone)) throw flawed(`the whiteout ${facts.path} names no file`);
+    if (['', '.', '..'].includes(gone)) throw invalidImage(`the whiteout ${facts.path} names no file`);
     return { ...facts, kind: 'whiteout', path: folder + gone };
   }
 
@@ -81,7 +81,7 @@ class Listing {
       case 'link': {
         const first = this.byPath.get(this.resolved(target));
         if (first === undefined || !['file', 'hardlink', 'link', 'fifo'].includes(first.kind)) {
-          throw flawed(`${facts.path} is a hard link to ${target}, which is not a file of the same layer`);
+          throw invalidImage(`${facts.path} is a hard link to ${target}, which is not a file of the same layer`);
         }
         return first.kind === 'file' ? { ...facts, kind: 'hardlink', target: first.path }
           : { ...first, path: facts.path };
@@ -102,7 +102,7 @@ class Listing {
         done.push(name);
         continue;
       }
-      if (++links > LINKS_MAX) throw flawed(`the symbolic links in ${path} form a loop`);
+      if (++links > LINKS_MAX) throw invalidImage(`the symbolic links in ${path} form a loop`);
       if (entry.target.startsWith('/')) done.length = 0;
       todo.push(...entry.target.split('/').reverse());
     }

@@ -1,6 +1,7 @@
 // What an image may hold, and the error for one that is wrong. docs/real-images.md states the same numbers.
 
-import { EXIT, UserError } from '@netreel/errors';
+import { UserError } from '@netreel/errors';
+import { SourceError } from '../resolve/resolution.js';
 
 export const LIMITS = {
   /** Of an archive, and of one layer, after decompression. */
@@ -19,13 +20,14 @@ export const LIMITS = {
 } as const;
 
 /** An archive or an image that cannot be used. */
-export const flawed = (why: string): UserError => new UserError(EXIT.wrong, why);
+export const invalidImage = (why: string): SourceError => new SourceError('invalid', why);
 
 /** Puts `subject` before the message of every such error of `work`. */
 export async function about<T>(subject: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
+    if (error instanceof SourceError) throw new SourceError(error.kind, `${subject}: ${error.message}`);
     throw error instanceof UserError ? new UserError(error.exit, `${subject}: ${error.message}`) : error;
   }
 }

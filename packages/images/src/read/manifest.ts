@@ -4,7 +4,7 @@ import { DIGEST } from '../store/store.js';
 import type { Chunks } from './compression.js';
 import { type Fields, PLATFORM, documentBytes, isFields, parsed, wrongPlatform } from './document.js';
 import type { ImageParts } from './image.js';
-import { LIMITS, flawed } from './limits.js';
+import { LIMITS, invalidImage } from './limits.js';
 
 /** Contents by digest: a layout's folder `blobs`, or a repository. */
 export interface Blobs {
@@ -18,12 +18,12 @@ export type Descriptor = Fields & { readonly digest: string };
 export async function imageOf(blobs: Blobs, root: unknown): Promise<ImageParts> {
   let document = root;
   for (let count = 0; isFields(document) && 'manifests' in document; count++) {
-    if (count === LIMITS.manifests) throw flawed(`it has more than ${LIMITS.manifests} nested indexes`);
+    if (count === LIMITS.manifests) throw invalidImage(`it has more than ${LIMITS.manifests} nested indexes`);
     const { digest } = forPlatform(descriptorsOf(document['manifests']));
     const what = `the manifest ${digest}`;
     document = parsed(await documentBytes(await blobs.manifest(digest), what, digest), what);
   }
-  if (!isFields(document) || document['schemaVersion'] !== 2) throw flawed('its manifest is not of schema version 2');
+  if (!isFields(document) || document['schemaVersion'] !== 2) throw invalidImage('its manifest is not of schema version 2');
   const [{ digest }] = descriptorsOf([document['config']]) as [Descriptor];
   return { configuration: await documentBytes(await blobs.blob(digest), `the configuration ${digest}`, digest),
     layers: descriptorsOf(document['layers'] ?? []).map((layer) =>
@@ -34,7 +34,7 @@ export function descriptorsOf(list: unknown): readonly Descriptor[] {
   if (Array.isArray(list) && list.every((each) => isFields(each) && DIGEST.test(String(each['digest'])))) {
     return list as Descriptor[];
   }
-  throw flawed('a manifest or an index has an entry without a SHA-256 digest');
+  throw invalidImage('a manifest or an index has an entry without a SHA-256 digest');
 }
 
 /** Such as `linux/arm64`; undefined if the descriptor does not say. Attestations have `unknown/unknown`. */

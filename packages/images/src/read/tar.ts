@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { type Headers, extract } from 'tar-stream';
 import type { Chunks } from './compression.js';
-import { LIMITS, flawed } from './limits.js';
+import { LIMITS, invalidImage } from './limits.js';
 
 export interface Member {
   readonly header: Headers & { readonly pax?: Readonly<Record<string, string>> | null };
@@ -28,7 +28,7 @@ export async function readTar(chunks: Chunks, take: (member: Member) => Promise<
     }
   } catch (error) {
     const isParsers = !foreign.has(error) && (error as Error).constructor === Error && !('code' in (error as Error));
-    throw isParsers ? flawed(`not a valid tar archive: ${(error as Error).message}`) : error;
+    throw isParsers ? invalidImage(`not a valid tar archive: ${(error as Error).message}`) : error;
   } finally {
     await feeding;
   }
@@ -50,11 +50,11 @@ async function feed(chunks: Chunks, tar: ReturnType<typeof extract>): Promise<vo
 export function namesOf(path: string): string[] {
   const names: string[] = [];
   for (const name of path.split('/')) {
-    if (name === '..' && names.pop() === undefined) throw flawed(`the path ${path} leaves the archive`);
+    if (name === '..' && names.pop() === undefined) throw invalidImage(`the path ${path} leaves the archive`);
     if (!['', '.', '..'].includes(name)) names.push(name);
   }
   if (Buffer.byteLength(path) > LIMITS.pathBytes || names.length > LIMITS.pathDepth) {
-    throw flawed(`the path ${path.slice(0, 60)}… has more than ${LIMITS.pathBytes} bytes or ${LIMITS.pathDepth} names`);
+    throw invalidImage(`the path ${path.slice(0, 60)}… has more than ${LIMITS.pathBytes} bytes or ${LIMITS.pathDepth} names`);
   }
   return names;
 }

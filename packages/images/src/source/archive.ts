@@ -6,7 +6,7 @@ import { mustBeReadable } from '@netreel/errors';
 import type { Chunks } from '../read/compression.js';
 import { PLATFORM, documentBytes, isFields, isTexts, parsed } from '../read/document.js';
 import { type ImageParts, type OnProgress, storeImage } from '../read/image.js';
-import { LIMITS, about, flawed } from '../read/limits.js';
+import { LIMITS, about, invalidImage } from '../read/limits.js';
 import { type Descriptor, descriptorsOf, imageOf, platformOf } from '../read/manifest.js';
 import { checkedName } from '../reference.js';
 import { DIGEST, type ImageStore } from '../store/store.js';
@@ -41,8 +41,8 @@ export function loadArchive(store: ImageStore, archive: Chunks, options: LoadOpt
 async function loadMembers(store: ImageStore, members: Members, { name, keepsNames, onProgress }: LoadOptions):
   Promise<readonly StoredImage[]> {
   const saved = await imagesIn(members);
-  if (saved.length === 0) throw flawed('it holds no image');
-  if (saved.length > LIMITS.manifests) throw flawed(`it holds more than ${LIMITS.manifests} images`);
+  if (saved.length === 0) throw invalidImage('it holds no image');
+  if (saved.length > LIMITS.manifests) throw invalidImage(`it holds more than ${LIMITS.manifests} images`);
   const loaded = new Map<string, string[]>();
   for (const image of saved) {
     const names = (name === undefined ? image.names : [name]).map(checkedName);
@@ -50,7 +50,7 @@ async function loadMembers(store: ImageStore, members: Members, { name, keepsNam
       async () => storeImage(store, await image.parts(), onProgress));
     loaded.set(id, [...new Set([...loaded.get(id) ?? [], ...names])]);
   }
-  if (name !== undefined && loaded.size > 1) throw flawed(`it holds ${loaded.size} images, and a name is for one`);
+  if (name !== undefined && loaded.size > 1) throw invalidImage(`it holds ${loaded.size} images, and a name is for one`);
   for (const [id, names] of keepsNames === true ? [] : loaded) for (const each of names) store.setName(each, id);
   return [...loaded].map(([id, names]) => ({ id, names }));
 }
@@ -65,7 +65,7 @@ async function imagesIn(members: Members): Promise<readonly SavedImage[]> {
   if (index !== undefined) return indexedImages(members, entries);
   // Podman's format docker-dir has one manifest, and its blobs beside it.
   if (isFields(list)) return [{ names: [], parts: () => imageOf(blobsIn(members, ''), list) }];
-  throw flawed('it has neither manifest.json nor index.json. Expected what `docker save` writes, or an OCI layout; '
+  throw invalidImage('it has neither manifest.json nor index.json. Expected what `docker save` writes, or an OCI layout; '
     + 'what `docker export` writes is not an image');
 }
 
@@ -73,7 +73,7 @@ function listedImage(members: Members, entry: unknown): SavedImage {
   const { Config: config, Layers: layers, RepoTags: tags } = isFields(entry) ? entry : {} as Record<string, unknown>;
   const [paths, names] = [layers ?? [], tags ?? []];
   if (typeof config !== 'string' || !isTexts(paths) || !isTexts(names)) {
-    throw flawed('an entry of manifest.json lacks Config, Layers or RepoTags');
+    throw invalidImage('an entry of manifest.json lacks Config, Layers or RepoTags');
   }
   // Docker names the file after its digest.
   const digest = `sha256:${/([^/]*?)(?:\.json)?$/.exec(config)![1]!}`;
@@ -108,7 +108,7 @@ function blobsIn(members: Members, folder: string): Parameters<typeof imageOf>[0
 
 function opened(members: Members, path: string): Chunks {
   const file = members(path);
-  if (file === undefined) throw flawed(`${path} is missing`);
+  if (file === undefined) throw invalidImage(`${path} is missing`);
   return chunksOf(file);
 }
 

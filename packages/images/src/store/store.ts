@@ -4,11 +4,13 @@
 //   images/DIGITS   an image's configuration, whose SHA-256 is its id; written after all of its layers
 //   layers/DIGITS   the listing of a layer, under the SHA-256 of its archive; written after all of its files
 //   files/AB/DIGITS the contents of a file
+//   engine-ids/HASH the id of the image that an engine knows by another id
+//   submitted/HASH  only in the store of a worker's job: what its submitter found for a name
 
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { LayerEntry } from '@netreel/engine';
+import type { ImageAnswer, LayerEntry } from '@netreel/engine';
 import { EXIT, UserError } from '@netreel/errors';
 
 export const DIGEST = /^sha256:[0-9a-f]{64}$/;
@@ -20,6 +22,7 @@ export const digestOf = (data: string | Uint8Array): string =>
 export interface StoredName {
   readonly name: string;
   readonly id: string;
+  readonly isFromEngine?: boolean;
 }
 
 export class ImageStore {
@@ -33,6 +36,28 @@ export class ImageStore {
   /** The id that a name stands for, whether or not that image is here. */
   named(name: string): string | undefined {
     return this.parsed<StoredName>(this.pathOf('names', digestOf(name)))?.id;
+  }
+
+  isFromEngine(name: string): boolean {
+    return this.parsed<StoredName>(this.pathOf('names', digestOf(name)))?.isFromEngine === true;
+  }
+
+  /** With containerd's image store, an engine's id is the digest of a manifest, and differs from ours. */
+  idOfEngineImage(engineId: string): string | undefined {
+    return [engineId, this.parsed<string>(this.pathOf('engine-ids', digestOf(engineId)))]
+      .find((id) => id !== undefined && this.has(id));
+  }
+
+  setEngineId(engineId: string, id: string): void {
+    this.write(this.pathOf('engine-ids', digestOf(engineId)), JSON.stringify(id));
+  }
+
+  submitted(name: string): ImageAnswer | undefined {
+    return this.parsed<ImageAnswer>(this.pathOf('submitted', digestOf(name)));
+  }
+
+  setSubmitted(name: string, answer: ImageAnswer): void {
+    this.write(this.pathOf('submitted', digestOf(name)), JSON.stringify(answer));
   }
 
   has(id: string): boolean {
@@ -76,13 +101,13 @@ export class ImageStore {
     return join(this.folder, 'files', digits.slice(0, 2), digits);
   }
 
-  pathOf(kind: 'names' | 'images' | 'layers', digest: string): string {
+  pathOf(kind: 'names' | 'images' | 'layers' | 'engine-ids' | 'submitted', digest: string): string {
     return join(this.folder, kind, digest.slice('sha256:'.length));
   }
 
   /** Gives a name to an image, and takes it from any other. */
-  setName(name: string, id: string): void {
-    this.write(this.pathOf('names', digestOf(name)), JSON.stringify({ name, id }));
+  setName(name: string, id: string, origin: Pick<StoredName, 'isFromEngine'> = {}): void {
+    this.write(this.pathOf('names', digestOf(name)), JSON.stringify({ name, id, ...origin }));
   }
 
   removeName(name: string): void {

@@ -4,8 +4,8 @@ import { dirname } from 'node:path';
 import { imageOf } from '@netreel/compose';
 import { fullReference, isRealName } from '@netreel/engine';
 import { checked } from '../checked.js';
+import { labImagesOf } from '../lab-images.js';
 import { ScenarioData, type ScenarioSource } from '../position.js';
-import { readImages } from '../read-images.js';
 import type { ScenarioShape } from '../shape.js';
 import type { WantedFolder } from '../share.js';
 import { snapshotOf } from './deploy.js';
@@ -31,11 +31,11 @@ const textsIn = (value: unknown): string[] => (typeof value === 'string' ? [valu
 /** The files and folders that the project binds or builds from. */
 export function composeFolders(source: ScenarioSource, shape: ScenarioShape): readonly WantedFolder[] {
   if (shape.compose === undefined) return [];
-  const images = shape.images === undefined ? undefined : readImages(source, shape.images);
+  const images = labImagesOf(source, shape);
   const { project, used } = snapshotOf(source);
   return used.map(({ source: path, place, builds }) => {
     const image = builds === undefined ? undefined : imageOf(project, builds);
     const isReal = image !== undefined && isRealName(image, images);
-    return { source: path, place, isImplied: true, ...(isReal && { image: fullReference(image) }) };
+    return { source: path, place, isImplied: true, ...(isReal && { image: fullReference(image), images }) };
   });
 }

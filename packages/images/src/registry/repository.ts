@@ -1,6 +1,6 @@
 // A repository of a registry, by the OCI distribution specification and Docker's token authentication.
 
-import { EXIT, UserError } from '@netreel/errors';
+import { SourceError } from '../resolve/resolution.js';
 import type { Chunks } from '../read/compression.js';
 import { documentBytes, isFields, parsed } from '../read/document.js';
 import type { Blobs } from '../read/manifest.js';
@@ -64,7 +64,7 @@ export class Repository implements Blobs {
     // A registry without TLS is on the loopback, and must not send a password anywhere else.
     if (url === undefined || !(LOOPBACK.test(registry) && LOOPBACK.test(url.host))
       && (url.protocol !== 'https:' || this.origin.startsWith('http:'))) {
-      throw new UserError(EXIT.unreachable, `${registry} names a token server that cannot be trusted: ${realm}`);
+      throw new SourceError('unreachable', `${registry} names a token server that cannot be trusted: ${realm}`);
     }
     const response = await askForToken(url, { service, scope: `repository:${repository}:pull` }, credentials);
     if (!response.ok) throw await this.refusal(response);
@@ -74,13 +74,13 @@ export class Repository implements Blobs {
     return typeof token === 'string' ? `Bearer ${token}` : undefined;
   }
 
-  private async refusal(response: Response): Promise<UserError> {
+  private async refusal(response: Response): Promise<SourceError> {
     const { registry } = this.name;
     const text = await documentBytes(bodyOf(response), 'the answer').then(String, () => '');
     const said = /"message":\s*"([^"]{1,200})"/.exec(text)?.[1] ?? response.statusText;
     const isDenied = response.status === 401 || response.status === 403;
     const login = registry === DOCKER_HUB ? 'docker login' : `docker login ${registry}`;
-    return new UserError(isDenied || response.status === 404 ? EXIT.missing : EXIT.unreachable,
+    return new SourceError(isDenied || response.status === 404 ? 'not-found' : 'unreachable',
       `${registry} answers ${response.status}, ${said}${isDenied ? `; check the name, or run \`${login}\`` : ''}`);
   }
 }
@@ -106,7 +106,7 @@ async function ask(url: string, request: RequestInit): Promise<Response> {
   try {
     return await fetch(url, request);
   } catch (error) {
-    throw new UserError(EXIT.unreachable, `${new URL(url).host} cannot be reached: ${reasonOf(error)}`);
+    throw new SourceError('unreachable', `${new URL(url).host} cannot be reached: ${reasonOf(error)}`);
   }
 }
 
@@ -114,7 +114,7 @@ async function* bodyOf({ body, url }: Response): Chunks {
   try {
     if (body !== null) yield* body;
   } catch (error) {
-    throw new UserError(EXIT.unreachable, `the answer of ${new URL(url).host} broke off: ${reasonOf(error)}`);
+    throw new SourceError('unreachable', `the answer of ${new URL(url).host} broke off: ${reasonOf(error)}`);
   }
 }
 

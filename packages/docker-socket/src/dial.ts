@@ -5,10 +5,9 @@ import { connect, isIP } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { Duplex } from 'node:stream';
-import { connect as connectTls } from 'node:tls';
-import { readTlsFolder } from '@netreel/docker-socket';
-import { shellWord } from '@netreel/lab';
-import { EXIT, UserError } from '@netreel/errors';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
+import { EXIT, UserError, shellWord } from '@netreel/errors';
+import { readTlsFolder } from './address.js';
 
 export interface Dialer {
   /** Empty for a unix socket. */
@@ -18,8 +17,13 @@ export interface Dialer {
 
 const PLAIN_PORT = 2375;
 const TLS_PORT = 2376;
+const KEEP_ALIVE_MS = 30_000;
 
-export function dialerOf(text: string, tlsFolder: string | undefined): Dialer {
+/** A folder of certificates, the options themselves, or false for none. By default the environment decides. */
+type TlsChoice = string | ConnectionOptions | false | undefined;
+
+/** Refuses a text that is not the URL of an engine. */
+export function dialerOf(text: string, tls: TlsChoice): Dialer {
   const path = /^unix:\/\/(.+)$/.exec(text)?.[1] ?? (text.startsWith('/') ? text : undefined);
   if (path !== undefined) return { hostname: '', open: () => connect({ path }) };
   if (/\/\/[^/]*:[^/]*@/.test(text)) throw new UserError(EXIT.wrong, 'an engine\'s URL cannot contain a password');
@@ -29,19 +33,23 @@ export function dialerOf(text: string, tlsFolder: string | undefined): Dialer {
     throw new UserError(EXIT.wrong, `${JSON.stringify(text)} is not the URL of an engine; expected unix:///PATH, `
       + 'ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]');
   }
-  return { hostname, open: url.protocol === 'ssh:' ? () => overSsh(url, hostname) : overTcp(url, hostname, tlsFolder) };
+  return { hostname, open: url.protocol === 'ssh:' ? () => overSsh(url, hostname) : overTcp(url, hostname, tls) };
 }
 
-function overTcp(url: URL, host: string, tlsFolder: string | undefined): () => Duplex {
+function overTcp(url: URL, host: string, choice: TlsChoice): () => Duplex {
+  const tls = tlsOptions(url, choice);
+  const port = Number(url.port || (tls === false ? PLAIN_PORT : TLS_PORT));
+  if (tls === false) return () => connect({ host, port, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS });
+  const name = isIP(host) === 0 ? { servername: host } : {};
+  return () => connectTls({ host, port, ...tls, ...name }).setKeepAlive(true, KEEP_ALIVE_MS);
+}
+
+function tlsOptions(url: URL, choice: TlsChoice): ConnectionOptions | false {
+  if (choice === false || typeof choice === 'object') return choice;
   const { DOCKER_TLS_VERIFY: verify = '', DOCKER_CERT_PATH: certificates } = process.env;
-  if (tlsFolder === undefined && verify === '' && Number(url.port) !== TLS_PORT) {
-    return () => connect({ host, port: Number(url.port || PLAIN_PORT), keepAlive: true,
-      keepAliveInitialDelay: 30_000 });
-  }
+  if (choice === undefined && verify === '' && Number(url.port) !== TLS_PORT) return false;
   try {
-    const files = readTlsFolder(tlsFolder ?? (certificates || join(homedir(), '.docker')));
-    const name = isIP(host) === 0 ? { servername: host } : {};
-    return () => connectTls({ host, port: Number(url.port || TLS_PORT), ...files, ...name }).setKeepAlive(true, 30_000);
+    return readTlsFolder(choice ?? (certificates || join(homedir(), '.docker')));
   } catch (error) {
     throw new UserError(EXIT.wrong, `${(error as Error).message}; --tls names a folder with ca.pem, cert.pem, key.pem`);
   }

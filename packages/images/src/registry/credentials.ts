@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { type Fields, isFields, parsed } from '../read/document.js';
-import { flawed } from '../read/limits.js';
+import { invalidImage } from '../read/limits.js';
 import { DOCKER_HUB } from '../reference.js';
 
 /** A user and a password, or a refresh token of OAuth 2. */
@@ -38,9 +38,9 @@ const hostOf = (address: string): string => address.replace(/^https?:\/\//, '').
 function askProgram(program: string, key: string): Credentials | undefined {
   const { status, stdout, stderr, error } = spawnSync(program, ['get'], { input: key, timeout: HELPER_MS });
   // A program that ends without reading its input has still answered.
-  if (status === null) throw flawed(`${program}, which Docker's config.json names, cannot run: ${error?.message}`);
+  if (status === null) throw invalidImage(`${program}, which Docker's config.json names, cannot run: ${error?.message}`);
   if (stdout.includes('credentials not found')) return undefined;
-  if (status !== 0) throw flawed(`${program} failed: ${`${String(stdout)}${String(stderr)}`.trim()}`);
+  if (status !== 0) throw invalidImage(`${program} failed: ${`${String(stdout)}${String(stderr)}`.trim()}`);
   const { Username: user, Secret: secret } = fieldsOf(parsed(stdout, `the answer of ${program}`));
   if (typeof secret !== 'string' || secret === '') return undefined;
   return user === '<token>' ? { token: secret } : { user: String(user), password: secret };

@@ -1,0 +1,60 @@
+// The user's engine as a source: one request tells an image's id, and only an unknown id is copied.
+
+import { fieldsOf, textOf } from '../docker-config.js';
+import { type Fields, PLATFORM, wrongPlatform } from '../read/document.js';
+import type { OnProgress } from '../read/image.js';
+import { about } from '../read/limits.js';
+import { type ImageSource, SourceError } from '../resolve/resolution.js';
+import { loadArchive } from '../source/archive.js';
+import type { ImageStore } from '../store/store.js';
+import { EngineClient } from './client.js';
+import type { EngineEndpoint } from './search.js';
+
+export class EngineSource implements ImageSource {
+  readonly source = 'engine';
+  readonly address: string;
+  readonly client: EngineClient;
+
+  constructor(private readonly store: ImageStore, endpoint: EngineEndpoint, private readonly onProgress?: OnProgress) {
+    this.address = endpoint.address.replace(/(\/\/[^/:]*):[^/]*@/, '$1:***@');
+    this.client = new EngineClient(endpoint);
+  }
+
+  async fetch(name: string): ReturnType<ImageSource['fetch']> {
+    const subject = `the engine at ${this.address}`;
+    const image = await about(subject, () => this.inspect(name));
+    if (image === undefined) throw new SourceError('not-found', `${subject} does not have it`);
+    const known = this.store.idOfEngineImage(textOf(image['Id']));
+    const id = known ?? await about(subject, () => this.copy(name, image));
+    if (this.store.named(name) !== id) this.store.setName(name, id, { isFromEngine: true });
+    return { id, isCopied: known === undefined };
+  }
+
+  private async inspect(name: string): Promise<Fields | undefined> {
+    try {
+      return fieldsOf(await this.client.json(`/images/${name}/json`));
+    } catch (error) {
+      if (error instanceof SourceError && error.kind === 'not-found') return undefined;
+      throw error;
+    }
+  }
+
+  private async copy(name: string, image: Fields): Promise<string> {
+    const { store, client, onProgress } = this;
+    const platform = `${textOf(image['Os']) || 'linux'}/${textOf(image['Architecture']) || 'amd64'}`;
+    // Of an index the engine describes its own platform, though it may hold ours too.
+    const isIndex = /index|list/.test(textOf(fieldsOf(image['Descriptor'])['mediaType']));
+    if (platform !== PLATFORM && !isIndex) throw wrongPlatform([platform]);
+    const loaded = await loadArchive(store, client.archive(name), { name, keepsNames: true, onProgress })
+      .catch((error: unknown) => {
+        if (!(error instanceof SourceError) || error.kind === 'unreachable') throw error;
+        if (platform !== PLATFORM) throw wrongPlatform([platform]);
+        throw error.kind === 'not-found' ? new SourceError('invalid', error.message) : error;
+      });
+    const { id } = loaded[0]!;
+    const engineId = textOf(image['Id']);
+    // A build may have moved the name since the first request.
+    if (engineId !== id && (await this.inspect(name))?.['Id'] === engineId) store.setEngineId(engineId, id);
+    return id;
+  }
+}
