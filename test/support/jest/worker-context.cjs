@@ -5,6 +5,7 @@
 const { readFileSync } = require('node:fs');
 const vm = require('node:vm');
 const { TestEnvironment } = require('jest-environment-node');
+const { startMeasurement } = require('./cpu-time.cjs');
 
 const { compileFunction, createContext } = vm;
 const compiled = new Map();
@@ -53,6 +54,7 @@ class WorkerContext extends TestEnvironment {
   }
 
   async teardown() {
+    this.endMeasurement();
     if (!this.isShared) return super.teardown();
     const { global } = this;
     for (const symbol of Object.getOwnPropertySymbols(global).filter(isOfJest)) delete global[symbol];
@@ -67,5 +69,7 @@ class WorkerContext extends TestEnvironment {
 module.exports = function environmentOf(config, context) {
   const isAlone = config.globalConfig.collectCoverage
     || /\bjest\.(mock|doMock|setMock|resetModules|useFakeTimers)\b/.test(readFileSync(context.testPath, 'utf8'));
-  return isAlone ? new WorkerContext(config, context) : shared ??= new WorkerContext(config, context);
+  const environment = isAlone ? new WorkerContext(config, context) : shared ??= new WorkerContext(config, context);
+  environment.endMeasurement = startMeasurement(context.testPath);
+  return environment;
 };
