@@ -11,8 +11,8 @@ const HOUR_MS = 3_600_000;
 /** Node's timers overflow after 24.8 days. */
 const TIMEOUT_MAX_MS = 21 * 24 * HOUR_MS;
 
-/** Call it last: it adds options to the commands that exist. */
-export function addWorkers(program: Command, context: CommandContext): void {
+/** Adds `--on`, `--store` and the options of batches to the complete list of commands. */
+export function addWorkerOptions(program: Command, context: CommandContext): void {
   const named = (name: string): Command => program.commands.find((command) => command.name() === name)!;
   for (const name of ['run', 'explore', 'drill', 'up']) addSubmitOptions(named(name));
   named('run')
@@ -31,6 +31,9 @@ export function addWorkers(program: Command, context: CommandContext): void {
   }
   named('prune').option('--max-size <size>', 'delete only as many of the oldest runs as exceed this total', bytes);
   for (const command of program.commands) addStoreSource(command, context);
+}
+
+export function addWorkers(program: Command, context: CommandContext): void {
   addWorker(program, context);
   program.command('workers')
     .description('list the workers of a queue')
