@@ -1,5 +1,7 @@
 // The test projects. TypeScript goes through swc and packages resolve to their sources, so tests need no build.
-// `npm test` runs all projects but `release`; `npm run test:release` runs that one.
+// `npm test` runs `unit` and `quick`; `npm run test:all` runs all four.
+
+const { availableParallelism } = require('node:os');
 
 // No test may ask a registry or an engine, except one that it has started and names here itself.
 process.env.NETREEL_REGISTRIES = 'none';
@@ -37,7 +39,8 @@ module.exports = {
       testPathIgnorePatterns: ['/node_modules/', '/dist/', ...taken] };
   }),
   testSequencer: '<rootDir>/test/support/jest/longest-first.cjs',
-  maxWorkers: '100%',
+  // Some tests wait for servers and processes: one worker more than there are cores has something to do meanwhile.
+  maxWorkers: Math.min(availableParallelism() + 1, 8),
   // Only ends a test that hangs: on a busy machine one of a few seconds takes minutes.
   testTimeout: 1_800_000,
 };

@@ -1,14 +1,19 @@
-// npm test and npm run test:release: sets up what is missing and runs the tests. The last line is `N passed, N failed`.
+// npm test and its variants: sets up what is missing and runs the tests. The last line is `N passed, N failed`.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { availableParallelism, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { parseArgs } from 'node:util';
 import { passThrough } from './command.mjs';
 import { checkNode, preparePackages } from './packages.mjs';
 import { root } from './places.mjs';
 import { installPackages } from '../../test/full/node-packages/install.mjs';
+import { cpuSeconds, readMeasurements } from '../../test/support/jest/cpu-time.cjs';
 import { unexpectedSkips } from '../../test/support/jest/skips.mjs';
 import { prepareServers } from './servers.mjs';
+
+const QUICK_PROJECTS = ['unit', 'quick'];
+const FILES_SHOWN = 20;
 
 /** Packages of users, from the registry: undefined when they are there. */
 function missingPackages() {
@@ -20,18 +25,30 @@ function missingPackages() {
   }
 }
 
-/** Of child processes that have ended: cutime and cstime of proc_pid_stat(5). Undefined outside Linux. */
-function childCpuSeconds() {
-  if (process.platform !== 'linux') return undefined;
-  const [user, system] = readFileSync('/proc/self/stat', 'latin1').replace(/^.*\) /s, '').split(' ').slice(13, 15);
-  return (Number(user) + Number(system)) / 100;
+/** Whether jest's command line chooses the files itself: by a path, by project, or with `--all`. */
+function choosesFiles(args) {
+  const options = { testNamePattern: { type: 'string', short: 't' }, maxWorkers: { type: 'string', short: 'w' } };
+  const { values, positionals } = parseArgs({ args, options, strict: false });
+  return positionals.length > 0 || ['all', 'selectProjects', 'testPathPatterns'].some((name) => name in values);
+}
+
+function printCpuTimes(log, setUpSeconds) {
+  console.log('The test files that took the most CPU time:');
+  for (const { testPath, seconds } of readMeasurements(log).slice(0, FILES_SHOWN)) {
+    console.log(`${seconds.toFixed(1).padStart(7)} s  ${relative(root, testPath)}`);
+  }
+  if (process.platform !== 'linux') return;
+  const minutes = (seconds) => (seconds / 60).toFixed(1);
+  console.log(`CPU time: ${minutes(cpuSeconds())} minutes, of which set-up took ${minutes(setUpSeconds)}`);
 }
 
 const words = process.argv.slice(2);
-const selection = words.some((word) => word.startsWith('--selectProjects')) ? [] : ['--ignoreProjects', 'release'];
+const isQuick = !choosesFiles(words);
+const selection = isQuick ? ['--selectProjects', ...QUICK_PROJECTS] : [];
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-test-'));
 const report = join(folder, 'report.json');
+const cpuLog = join(folder, 'cpu.jsonl');
 let passed = 0;
 let failed = 1;
 let skipped = 0;
@@ -40,16 +57,14 @@ try {
   console.log('Netreel: setting up');
   const [, without] = await Promise.all([preparePackages(), prepareServers()]);
   if (without !== undefined) console.log(`  ! ${without}; tests that need the servers are skipped`);
-  const lacking = missingPackages();
+  const lacking = isQuick ? undefined : missingPackages();
   if (lacking !== undefined) console.log(`  ! ${lacking}; the test that needs them is skipped`);
   const jest = join(root, 'node_modules', 'jest', 'bin', 'jest.js');
-  // Some tests wait for servers and processes: one worker more than there are cores has something to do meanwhile.
-  const workers = Math.min(availableParallelism() + 1, 8);
-  const cpuBefore = childCpuSeconds();
-  const status =
-    await passThrough(process.execPath,
-      [jest, '--json', `--outputFile=${report}`, `--maxWorkers=${workers}`, ...words, ...selection], { cwd: root });
-  if (cpuBefore !== undefined) console.log(`CPU time: ${((childCpuSeconds() - cpuBefore) / 60).toFixed(1)} minutes`);
+  const setUpSeconds = cpuSeconds();
+  const status = await passThrough(process.execPath,
+    [jest, '--json', `--outputFile=${report}`, ...words, ...selection],
+    { cwd: root, env: { ...process.env, TEST_CPU_LOG: cpuLog } });
+  printCpuTimes(cpuLog, setUpSeconds);
   const result = JSON.parse(readFileSync(report, 'utf8'));
   passed = result.numPassedTests;
   skipped = result.numPendingTests + result.numTodoTests;

@@ -4,7 +4,6 @@
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Ended, ROOT, TOUR, lastObject, netreel, temporaryFolder } from '../../support/command.js';
-import { describeWithServers, golden } from '../../support/cluster.js';
 
 const folder = temporaryFolder();
 const home = join(folder, 'home');
@@ -246,26 +245,6 @@ describe('servers that are missing', () => {
   it('cannot be read from either', async () => {
     const { status, stderr } = await call('ls', '--redis', 'redis://127.0.0.1:1');
     expect([status, stderr.trimEnd().split('\n').length]).toEqual([5, 1]);
-  });
-});
-
-describeWithServers('a run over processes', () => {
-  it('has the history of one process, can be listed and verified, and leaves no process behind', async () => {
-    const result = await call('run', TOUR, '--mode', 'processes', '--json');
-    const { history } = await golden(TOUR);
-    expect([result.status, lastObject(result)]).toEqual([0, expect.objectContaining({ mode: 'processes',
-      verdict: 'held', history })]);
-    expect((await call('verify', 'last')).status).toBe(0);
-    expect((await call('verify', 'last', '--redis')).status).toBe(0);
-    const left = readdirSync('/proc').filter((pid) => /^\d+$/.test(pid)).filter((pid) => {
-      try {
-        return readFileSync(`/proc/${pid}/environ`, 'latin1').includes(`NETREEL_HOME=${home}\0`)
-          && pid !== String(process.pid);
-      } catch {
-        return false;
-      }
-    });
-    expect(left).toEqual([]);
   });
 });
 

@@ -4,6 +4,9 @@
 const { appendFileSync, existsSync, readFileSync } = require('node:fs');
 
 const TICKS_PER_SECOND = 100;
+const LOG = process.env.TEST_CPU_LOG;
+// A jest that a test starts is counted as part of that test.
+delete process.env.TEST_CPU_LOG;
 
 /**
  * The CPU time of this process and, on Linux, of the descendants that it has waited for (cutime and
@@ -20,10 +23,9 @@ function cpuSeconds() {
 
 /** Returns the function that ends the measurement and appends it to the file TEST_CPU_LOG. */
 function startMeasurement(testPath) {
-  const log = process.env.TEST_CPU_LOG;
   const start = cpuSeconds();
   return () => {
-    if (log) appendFileSync(log, `${JSON.stringify({ testPath, seconds: cpuSeconds() - start })}\n`);
+    if (LOG) appendFileSync(LOG, `${JSON.stringify({ testPath, seconds: cpuSeconds() - start })}\n`);
   };
 }
 

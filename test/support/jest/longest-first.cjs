@@ -1,14 +1,15 @@
-// The order of test files, so that all cores end together. Installing the package waits for npm most of the time and
-// begins first. Then as jest has it: what took long the last time. In a fresh clone nothing tells that yet; the tests
-// of this folder live whole scenarios and start processes, those of the packages do not.
+// Long test files start first, so that all cores end together. Jest knows the durations of the last run. Without
+// them, the files under `test` go before those of the packages: they run whole scenarios and start processes.
 'use strict';
 
-const { sep } = require('node:path');
+const { relative } = require('node:path');
 const { default: Sequencer } = require('@jest/test-sequencer');
 
-function rank({ path, duration }) {
-  if (path.startsWith(`${__dirname}${sep}package${sep}`)) return 0;
-  return duration === undefined && path.startsWith(__dirname + sep) ? 1 : 2;
+function rank({ path, duration, context }) {
+  const file = relative(context.config.rootDir, path);
+  // Installing the package mostly waits for npm.
+  if (file.startsWith('test/release/package/')) return 0;
+  return duration === undefined && file.startsWith('test/') ? 1 : 2;
 }
 
 module.exports = class extends Sequencer {
