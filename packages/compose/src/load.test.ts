@@ -1,6 +1,7 @@
 import { bytesOf } from '@netreel/docker-api';
 import { attempt, ComposeError } from './error.js';
-import { type LoadedProject, loadProject, type ProjectOptions } from './load.js';
+import { type LoadedProject, loadProject } from './load.js';
+import type { ProjectOptions } from './settings.js';
 import type { Service } from './model.js';
 import { writtenProject } from './written.js';
 

@@ -1,5 +1,5 @@
 // A project of the Compose specification, in the long form that `docker compose config` prints. The types name the keys
-// that code reads one by one; service-keys.ts has them all.
+// that code reads one by one; decode/schema.ts has them all.
 
 import type { Json } from '@netreel/sim';
 
@@ -14,6 +14,8 @@ export interface Project {
   readonly volumes: Named<Resource>;
   readonly secrets: Named<FileSource>;
   readonly configs: Named<FileSource>;
+  /** Joins the parts of the names of containers and images, if that is not `-`. */
+  readonly 'x-netreel-separator'?: string;
 }
 
 /** What a service waits for before it starts. */
@@ -58,6 +60,12 @@ export interface Hook {
   readonly environment?: Named<string | null>;
 }
 
+/** A step of `pre_start`, which runs in a container of its own. */
+export interface PreStartHook extends Hook {
+  readonly image?: string;
+  readonly per_replica?: boolean;
+}
+
 /** How a service's image is built. */
 export interface Build {
   readonly context: string;
@@ -84,6 +92,9 @@ export interface Attachment {
   readonly priority?: number;
   readonly gw_priority?: number;
 }
+
+/** Digits as a text where a double would round them. */
+type Int64 = number | string;
 
 interface Limits {
   readonly cpus?: number;
@@ -118,11 +129,12 @@ export interface Service {
   readonly links?: readonly string[];
   readonly external_links?: readonly string[];
   readonly volumes?: readonly Mount[];
+  readonly tmpfs?: readonly string[];
   readonly volumes_from?: readonly string[];
   readonly secrets?: readonly FileUse[];
   readonly configs?: readonly FileUse[];
   readonly devices?: readonly { readonly source: string; readonly target?: string; readonly permissions?: string }[];
-  readonly ulimits?: Named<number | { readonly soft: number; readonly hard: number }>;
+  readonly ulimits?: Named<Int64 | { readonly soft: Int64; readonly hard: Int64 }>;
   readonly logging?: { readonly driver?: string; readonly options?: Named<string> };
   readonly security_opt?: readonly string[];
   readonly restart?: string;
@@ -131,6 +143,7 @@ export interface Service {
   readonly deploy?: { readonly replicas?: number;
     readonly resources?: { readonly limits?: Limits; readonly reservations?: Limits };
     readonly restart_policy?: { readonly condition?: string; readonly max_attempts?: number } };
+  readonly pre_start?: readonly PreStartHook[];
   readonly post_start?: readonly Hook[];
   readonly pre_stop?: readonly Hook[];
   /** The host of each replica, in a project that a scenario has spread. */
@@ -170,13 +183,16 @@ export interface FileSource extends Resource {
 /** The number of a service's containers. */
 export const replicasOf = (service: Service): number => service.scale ?? service.deploy?.replicas ?? 1;
 
+const joinName = (project: Project, parts: readonly (string | number)[]): string =>
+  parts.join(project['x-netreel-separator'] ?? '-');
+
 /** The image that a service runs. */
 export const imageOf = (project: Project, name: string): string =>
-  project.services[name]!.image || `${project.name}-${name}`;
+  project.services[name]!.image || joinName(project, [project.name, name]);
 
 /** The name of a service's container; `number` counts from 1. */
 export const containerNameOf = (project: Project, name: string, number: number): string =>
-  project.services[name]!.container_name || `${project.name}-${name}-${number}`;
+  project.services[name]!.container_name || joinName(project, [project.name, name, number]);
 
 /** Whether another service waits for this one to end. */
 export const isJob = (project: Project, name: string): boolean => Object.values(project.services)

@@ -1,7 +1,7 @@
 // A project as a compose file that loads as the same project.
 
 import type { Json } from '@netreel/sim';
-import { isMapping } from './forms.js';
+import { isMapping } from './tree.js';
 import { mapNamed, type Project } from './model.js';
 
 /** Every `$` of a value is doubled, so that it is not interpolated again. Empty sections are left out. */

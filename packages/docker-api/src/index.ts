@@ -20,3 +20,4 @@ export { containerRequest } from './container/request.js';
 // Archives are bodies of requests and answers; clients write and read them too.
 export { archiveBytes, base64Of, bytesOf, fromBase64, readArchive, textOf, writeArchive,
   type ArchiveEntry } from '@netreel/engine';
+export { STAND_IN_LABEL } from '@netreel/engine';

@@ -21,7 +21,7 @@ export interface Snapshot {
   /** The files of variables that were read (`.env`, `env_file`), from the project's folder. */
   readonly envFiles?: readonly string[];
   readonly used: readonly UsedPath[];
-  /** The images of all services. A worker gets those that the text of a scenario mentions. */
+  /** The images of all services and their hooks. A worker gets those that the text of a scenario mentions. */
   readonly images: readonly string[];
   /** Services that only `docker compose run` starts. */
   readonly onDemand: readonly string[];
@@ -75,7 +75,8 @@ export function takeSnapshot(shape: ComposeShape, folder: string, environment: N
     const wanted = active.inactive.filter((name) => named.has(name));
     const loaded = wanted.length === 0 ? active : load(wanted);
     const paths = new HostPaths(loaded, kindOf);
-    const images = Object.keys(loaded.project.services).map((name) => imageOf(loaded.project, name));
+    const images = Object.entries(loaded.project.services).flatMap(([name, { pre_start: hooks = [] }]) =>
+      [...new Set([imageOf(loaded.project, name), ...hooks.flatMap(({ image }) => image || [])])]);
     return { project: paths.project, used: paths.used, images,
       files: loaded.files.map((file) => relative(loaded.folder, file)),
       envFiles: [...loaded.envFiles].map((file) => relative(loaded.folder, file)),

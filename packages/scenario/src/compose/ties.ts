@@ -24,7 +24,8 @@ const loose = (services: readonly string[], reason: string): Tie => ({ ...strict
 /** All ties of a project. */
 export function tiesOf(snapshot: Snapshot): readonly Tie[] {
   const ofServices = Object.entries(snapshot.project.services).flatMap(([name, service]) =>
-    [...byReference(name, service), ...byFolders(snapshot, service), ...byHost(snapshot, name, service)]);
+    [...byReference(name, service), ...byFolders(snapshot, service), ...byHost(snapshot, name, service),
+      ...service.pre_start?.length ? [loose([name], 'wait for one run of pre_start')] : []]);
   return [...byResources(snapshot), ...ofServices];
 }
 

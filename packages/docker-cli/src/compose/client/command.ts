@@ -27,6 +27,7 @@ export const compose: Command = {
   about: 'Docker Compose',
   details: DETAILS,
   flags: flagTable(`
+      --compatibility              Join the parts of names by _
       --env-file list              Take variables from this file instead of .env
   -f, --file list                  Compose files
       --profile list               Enable a profile
@@ -60,6 +61,7 @@ function load(context: CliContext, flags: Flags, wanted: readonly string[]): Loa
   const real = (path: string): string => (baseOf(path) === '-' ? standardInput(context) : path);
   return loadProject({ folder: context.files?.folder ?? '/', files: flags.list('file'), profiles: flags.list('profile'),
     envFiles: flags.list('env-file'), name: flags.text('project-name') || undefined, wanted,
+    compatibility: flags.bool('compatibility'),
     projectFolder: flags.text('project-directory') || undefined, environment: (name) => context.env?.get(name) },
   { kindOf: (path) => context.files?.kindOf(real(path)), read: (path) => readFile(context, real(path)) });
 }

@@ -41,7 +41,9 @@ export interface Wanted {
 /** The container's endpoints by the engine's names of their networks, the one with the highest priority first. */
 export function endpointsOf({ project, service, aliases }: Wanted): readonly (readonly [string, Json])[] {
   const links = linksOf(project, service);
-  return Object.entries(service.networks ?? {})
+  // An empty `network_mode` does not create the default network, but joins it if another service does.
+  const implied: Service['networks'] = !service.network_mode && 'default' in project.networks ? { default: null } : {};
+  return Object.entries(service.networks ?? implied)
     .sort(([a, one], [b, other]) => (other?.priority ?? 0) - (one?.priority ?? 0) || (a < b ? -1 : 1))
     .map(([key, given], place) => {
       const wish = given ?? {};
@@ -79,7 +81,8 @@ export function creationOf(wanted: Wanted, context: CliContext): JsonRecord {
     Env: Object.entries(service.environment ?? {}).map(([key, value]) => (value === null ? key : `${key}=${value}`)),
     StdinOnce: oneOff !== undefined && service['stdin_open'] === true,
     ...(service.healthcheck === undefined ? {} : { Healthcheck: healthcheckOf(service.healthcheck) }),
-    HostConfig: { ...host, NetworkMode: first?.[0] ?? modeOf(project, service.network_mode) ?? 'default',
+    HostConfig: { ...host, NetworkMode: first?.[0] ?? (modeOf(project, service.network_mode) || 'none'),
+      RestartPolicy: restartPolicyOf(service),
       Sysctls: service['sysctls'] as Json ?? null, AutoRemove: oneOff?.autoRemove ?? false,
       Mounts: [...host['Mounts'] as Json[] ?? [], ...mounts, ...fileMounts(project, service)] },
     NetworkingConfig: { EndpointsConfig: first === undefined ? {} : { [first[0]]: first[1] } } } as JsonRecord;
@@ -93,10 +96,10 @@ function optionsOf(project: Project, service: Service): readonly string[] {
   const links = service.network_mode === 'bridge' ? linksOf(project, service) : undefined;
   return options({
     ...Object.fromEntries(Object.entries(OPTIONS).map(([key, name]) => [name, service[key]])),
-    cpus: service['cpus'] ?? limits.cpus, memory: service['mem_limit'] ?? limits.memory,
-    'memory-reservation': service['mem_reservation'] ?? reservations.memory,
-    'pids-limit': service['pids_limit'] ?? limits.pids, gpus: usesGpu ? 'all' : undefined,
-    ipc: modeOf(project, service['ipc']), pid: modeOf(project, service['pid']), restart: restartOf(service),
+    cpus: limits.cpus ?? service['cpus'], memory: limits.memory ?? service['mem_limit'],
+    'memory-reservation': reservations.memory ?? service['mem_reservation'],
+    'pids-limit': limits.pids ?? service['pids_limit'], gpus: usesGpu ? 'all' : undefined,
+    ipc: modeOf(project, service['ipc']), pid: modeOf(project, service['pid']),
     'log-driver': service.logging?.driver, 'log-opt': service.logging?.options, link: links,
     'stop-timeout': grace === undefined ? undefined : Math.floor(nanosecondsOf(grace) / 1e9),
     'security-opt': service.security_opt?.filter((each) => NO_PROFILE_FILE.test(each)),
@@ -105,7 +108,7 @@ function optionsOf(project: Project, service: Service): readonly string[] {
     device: service.devices?.map(({ source, target = source, permissions = 'rwm' }) =>
       `${source}:${target}:${permissions}`).filter((each) => each.startsWith('/')),
     ulimit: Object.entries(service.ulimits ?? {}).map(([kind, limit]) =>
-      `${kind}=${typeof limit === 'number' ? limit : `${limit.soft}:${limit.hard}`}`),
+      `${kind}=${typeof limit !== 'object' ? limit : `${limit.soft}:${limit.hard}`}`),
   });
 }
 
@@ -114,12 +117,13 @@ function modeOf(project: Project, mode: unknown): string | undefined {
   return other === undefined ? mode as string | undefined : `container:${containerNameOf(project, other, 1)}`;
 }
 
-function restartOf({ restart, deploy }: Service): string | undefined {
+const RESTART_NAMES = new Map([['', 'no'], ['none', 'no'], ['false', 'no'], ['any', 'always']]);
+
+/** `restart_policy` replaces `restart`. Without a condition it means `no`, although the specification says `any`. */
+function restartPolicyOf({ restart = '', deploy }: Service): Json {
   const policy = deploy?.restart_policy;
-  if (policy === undefined) return restart === 'false' ? 'no' : restart;
-  const { condition = 'any', max_attempts: attempts } = policy;
-  if (condition === 'on-failure' && attempts !== undefined) return `on-failure:${attempts}`;
-  return condition === 'any' ? 'always' : condition === 'none' ? 'no' : condition;
+  const [name = '', attempts] = policy === undefined ? restart.split(':') : [policy.condition, policy.max_attempts];
+  return { Name: RESTART_NAMES.get(name) ?? name, MaximumRetryCount: Number(attempts) || 0 };
 }
 
 function portText({ host_ip: address = '', published = '', target, protocol }: Port): string {
@@ -127,7 +131,7 @@ function portText({ host_ip: address = '', published = '', target, protocol }: P
 }
 
 /** Whether `--volume` can express a mount. Only that option creates a missing folder of the host. */
-const isPlain = ({ type, source, bind, volume }: Mount): boolean => (type === 'bind' ? bind?.create_host_path === true
+const isPlain = ({ type, source, bind, volume }: Mount): boolean => (type === 'bind' ? bind?.create_host_path ?? true
   : type === 'volume' && source !== undefined && volume?.subpath === undefined);
 
 function bindText(project: Project, { type, source = '', target, read_only: isReadOnly, bind, volume }: Mount): string {
@@ -170,8 +174,9 @@ export function filesOf(project: Project, service: Service): readonly PlacedFile
 }
 
 function fileMounts(project: Project, service: Service): readonly Json[] {
+  const taken = new Set(service.volumes?.map(({ target }) => target));
   return filesOf(project, service).flatMap(({ path, source: { file } }) =>
-    (file === undefined ? [] : [{ Type: 'bind', Source: file, Target: path, ReadOnly: true }]));
+    (file === undefined || taken.has(path) ? [] : [{ Type: 'bind', Source: file, Target: path, ReadOnly: true }]));
 }
 
 function healthcheckOf({ test, disable, retries = 0, ...times }: NonNullable<Service['healthcheck']>): Json {

@@ -114,7 +114,7 @@ function* create({ context }: ComposeSession, name: string, wanted: Wanted): Con
   return id;
 }
 
-const ownerLabels = ({ project }: ComposeSession): Record<string, string> =>
+export const ownerLabels = ({ project }: ComposeSession): Record<string, string> =>
   ({ [`${LABEL}.project`]: project.name, [`${LABEL}.version`]: COMPOSE_VERSION });
 
 /** The labels of every container of a service. */

@@ -1,6 +1,6 @@
 // The verbs of `docker compose` that create, start, stop and remove.
 
-import { withDependencies } from '@netreel/compose';
+import { mapNamed, startOrder, withDependencies } from '@netreel/compose';
 import { SECOND } from '@netreel/sim';
 import { command } from '../../daemon.js';
 import { flagTable, noFlags } from '../../flags/declare.js';
@@ -12,7 +12,7 @@ import { createServices } from './create.js';
 import { buildImage } from './images.js';
 import { beginLogs } from './logs.js';
 import type { ComposeSession } from './session.js';
-import { type Awaited, awaitServices, startServices } from './start.js';
+import { type Awaited, awaitServices, startMember, startServices } from './start.js';
 import { inStopOrder, removeMember, removeResources, stopMember } from './stop.js';
 import type { Verb } from './verb.js';
 
@@ -34,13 +34,14 @@ function* create(session: ComposeSession, flags: Flags, words: readonly string[]
   Conversation<readonly string[]> {
   const typed = session.services(words);
   const names = yield* session.here(alone ? typed : withDependencies(session.project, typed), words);
-  if (flags.bool('remove-orphans')) yield* removeOrphans(session);
+  yield* removeOrphans(session, flags);
   yield* createServices(session, names, { rebuilds: flags.bool('build'),
     recreates: flags.bool('force-recreate') ? 'always' : flags.bool('no-recreate') ? 'never' : 'changed' });
   return names;
 }
 
-function* removeOrphans(session: ComposeSession): Conversation<void> {
+function* removeOrphans(session: ComposeSession, flags: Flags): Conversation<void> {
+  if (!(flags.changed('remove-orphans') ? flags.bool('remove-orphans') : session.loaded.removesOrphans)) return;
   const known = [...Object.keys(session.project.services), ...session.loaded.inactive];
   for (const member of yield* session.members()) {
     if (!known.includes(member.service)) yield* removeMember(session, member);
@@ -70,7 +71,7 @@ function* up(session: ComposeSession, flags: Flags, words: readonly string[]): C
 function* down(session: ComposeSession, flags: Flags, words: readonly string[]): Conversation<number> {
   const names = yield* chosen(session, words);
   const oneOffs = (yield* session.members()).filter(({ isOneOff, service }) => isOneOff && names.includes(service));
-  if (flags.bool('remove-orphans')) yield* removeOrphans(session);
+  yield* removeOrphans(session, flags);
   for (const member of [...oneOffs, ...yield* inStopOrder(session, names)]) {
     yield* removeMember(session, member, secondsOf(flags), flags.bool('volumes'));
   }
@@ -89,6 +90,29 @@ function* stop(session: ComposeSession, flags: Flags, words: readonly string[]):
 
 function* start(session: ComposeSession, _flags: Flags, words: readonly string[]): Conversation<number> {
   yield* startServices(session, yield* chosen(session, words));
+  return 0;
+}
+
+/** Only dependencies with `restart: true` count here, and `pre_start` does not run. */
+function* restart(session: ComposeSession, flags: Flags, words: readonly string[]): Conversation<number> {
+  const services = mapNamed(session.project.services, ({ depends_on: all = {} }) =>
+    ({ depends_on: Object.fromEntries(Object.entries(all).filter(([, dependency]) => dependency.restart)) }));
+  const names = new Set(session.services(words));
+  for (const name of names) {
+    for (const [other, service] of Object.entries(services)) {
+      if (Object.hasOwn(service.depends_on, name)) names.add(other);
+    }
+  }
+  for (const action of startOrder({ ...session.project, services }, yield* session.here([...names], words))) {
+    if (action.kind === 'wait') {
+      const { service, condition, required } = action;
+      yield* awaitServices(session, [service], condition, { limitNs: Infinity, required });
+      continue;
+    }
+    const members = yield* session.membersOf(action.services);
+    for (const member of [...members].reverse()) yield* stopMember(session, member, secondsOf(flags));
+    for (const member of members) yield* startMember(session, member);
+  }
   return 0;
 }
 
@@ -115,14 +139,7 @@ export const LIFECYCLE_VERBS: Readonly<Record<string, Verb>> = {
     } },
   start: { about: 'Start services', flags: noFlags, run: start },
   stop: { about: 'Stop services', flags: flagTable(TIMEOUT_FLAG), run: stop },
-  restart: { about: 'Restart services', flags: flagTable(TIMEOUT_FLAG),
-    *run(session, flags, words) {
-      const followers = Object.keys(session.project.services).filter((name) =>
-        words.some((word) => session.project.services[name]!.depends_on?.[word]?.restart === true));
-      const names = words.length === 0 ? words : [...words, ...yield* session.here(followers, [])];
-      yield* stop(session, flags, names);
-      return yield* start(session, flags, names);
-    } },
+  restart: { about: 'Restart services', flags: flagTable(TIMEOUT_FLAG), run: restart },
   await: { about: 'Wait until services meet a condition (only in Netreel)', flags: flagTable(`
       --condition string   ready, service_healthy or service_completed_successfully (default "ready")
       --optional           Only warn of a failure

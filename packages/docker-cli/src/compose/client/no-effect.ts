@@ -9,7 +9,7 @@ import { filesOf, NO_PROFILE_FILE, type PlacedFile } from './container-spec.js';
 
 /** `*` stands for every item of a list or a mapping. */
 const OF_SERVICE = ['blkio_config', 'cpu_rt_period', 'cpu_rt_runtime', 'credential_spec', 'develop', 'models',
-  'pre_start', 'pull_refresh_after', 'deploy.endpoint_mode', 'deploy.labels', 'deploy.placement',
+  'pull_refresh_after', 'deploy.endpoint_mode', 'deploy.labels', 'deploy.placement',
   'deploy.rollback_config', 'deploy.update_config', 'deploy.restart_policy.delay', 'deploy.restart_policy.window',
   'deploy.resources.reservations.cpus', 'deploy.resources.reservations.generic_resources', 'volumes.*.bind.recursive',
   'volumes.*.volume.labels', 'volumes.*.image.subpath'];

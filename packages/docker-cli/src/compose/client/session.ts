@@ -72,7 +72,8 @@ export class ComposeSession {
       const label = (name: string): string => textOf(dig(summary, 'Labels', `${LABEL}.${name}`));
       const name = listOf(dig(summary, 'Names')).map(textOf).find((each) => each.lastIndexOf('/') === 0) ?? '';
       return { id: textOf(dig(summary, 'Id')), name: name.slice(1), service: label('service'),
-        number: Number(label('container-number')), isOneOff: label('oneoff') === 'True', summary };
+        number: Number(label('container-number')), summary,
+        isOneOff: label('oneoff') === 'True' || label('hook') !== '' };
     }).sort((a, b) => (a.name < b.name ? -1 : 1));
   }
 

@@ -3,17 +3,16 @@
 import { type Condition, isJob, startOrder } from '@netreel/compose';
 import { type Json, MILLISECOND, writeDuration } from '@netreel/sim';
 import { containerExec } from '../../container/exec.js';
-import { containerLogs } from '../../container/watch.js';
 import { command } from '../../daemon.js';
-import { dig, listOf, numberOf, textOf } from '../../json.js';
-import { Output } from '../../output.js';
-import { attempted, refuse } from '../../refusal.js';
+import { dig, numberOf, textOf } from '../../json.js';
+import { refuse } from '../../refusal.js';
 import type { Conversation } from '../../step.js';
+import { evidence } from './evidence.js';
+import { runPreStart } from './pre-start.js';
 import { type ComposeSession, type Member, options } from './session.js';
 
 /** Compose asks this often. */
 const POLL_NS = 500 * MILLISECOND;
-const LOG_LINES = 10;
 
 /** A condition of `depends_on`, or `ready`: running and not unhealthy or starting, or ended with 0. */
 export type Awaited = Condition | 'ready';
@@ -30,12 +29,13 @@ export function* startServices(session: ComposeSession, names: readonly string[]
     for (const name of action.services) {
       const own = members.filter(({ service }) => service === name);
       if (own.length === 0) refuse(`service "${name}" has no container to start`);
+      yield* runPreStart(session, name, own);
       for (const member of own) yield* startMember(session, member);
     }
   }
 }
 
-function* startMember(session: ComposeSession, member: Member): Conversation<void> {
+export function* startMember(session: ComposeSession, member: Member): Conversation<void> {
   const { status } = yield* command('POST', `/containers/${member.id}/start`);
   if (status !== 304) yield* runHooks(session, member, 'post_start');
   session.progress(`Container ${member.name}`, status === 304 ? 'Running' : 'Started');
@@ -82,7 +82,7 @@ export function* awaitServices(session: ComposeSession, names: readonly string[]
   }
   const { member, state, verdict } = failed;
   const why = verdict === 'pending' ? `is still ${stateText(state)} after ${writeDuration(limitNs)}` : verdict;
-  const failure = `container ${member.name} ${why}${yield* evidence(session, failed)}`;
+  const failure = `container ${member.name} ${why}${yield* evidence(session, member.id, state)}`;
   if (required) refuse(condition === 'ready' ? failure : `dependency failed to start: ${failure}`);
   session.output.complain(`WARNING: optional dependency failed to start: ${failure}`);
 }
@@ -125,14 +125,4 @@ function judge(state: Json, condition: Awaited): Look['verdict'] {
 function stateText(state: Json): string {
   const status = textOf(dig(state, 'Status'));
   return (status === 'running' && textOf(dig(state, 'Health', 'Status'))) || status;
-}
-
-function* evidence(session: ComposeSession, { member, state }: Look): Conversation<string> {
-  const output = new Output();
-  yield* attempted(session.docker(containerLogs, [`--tail=${LOG_LINES}`, member.id], output));
-  const log = output.chunks.map(({ text }) => text).join('');
-  const check = textOf(dig(listOf(dig(state, 'Health', 'Log')).at(-1), 'Output'));
-  const quoted = (title: string, text: string): string =>
-    (text.trim() === '' ? '' : `\n${title}:\n${text.trimEnd().replace(/^/gm, '  ')}`);
-  return quoted('Its last health check', check) + quoted('The end of its log', log);
 }

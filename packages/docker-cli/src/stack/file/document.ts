@@ -1,9 +1,10 @@
 // A compose file's text as a document, read as Go's YAML library reads it: `yes` and `on` are texts, 0400 is octal.
 
-import { decodeText, flawAt, GO_YAML, readYaml, VALUES_MAX } from '@netreel/compose';
+import { decodeText, flawAt, readYaml, VALUES_MAX } from '@netreel/compose';
 import type { Json } from '@netreel/sim';
 import { jsonRecord, type JsonRecord } from '../../json.js';
 import { refuse } from '../../refusal.js';
+import { GO_YAML } from './go-yaml.js';
 import { flawText } from './yaml-flaw.js';
 
 export function readDocument(bytes: Uint8Array): JsonRecord {

@@ -1,6 +1,8 @@
 // A `command` or `entrypoint` that is given as one text, split as Compose splits it. No shell is involved.
 
-import { refuse } from './error.js';
+import { refuse } from '../error.js';
+
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t' };
 
 /** The words of a command, and what Compose drops: everything from the first operator of a shell on. */
 export function commandWords(text: string): { readonly words: readonly string[]; readonly dropped: string } {
@@ -12,7 +14,8 @@ export function commandWords(text: string): { readonly words: readonly string[];
   for (; at < text.length; at++) {
     const letter = text[at]!;
     if (letter === '\\' && closer !== "'") {
-      word = (word ?? '') + (text[++at] ?? refuse('the command ends with a backslash'));
+      const escaped = text[++at] ?? refuse('the command ends with a backslash');
+      word = (word ?? '') + (ESCAPES[escaped] ?? escaped);
     } else if (closer !== '') {
       if (letter !== closer || !'"\''.includes(letter)) word += letter;
       if (letter === closer) closer = '';

@@ -16,6 +16,3 @@ const DATE = { tag: 'tag:yaml.org,2002:timestamp', default: true, test: /^\d{4}-
 /** The options with which the library reads scalars as Go's does. */
 export const GO_YAML = { version: '1.2', merge: true,
   customTags: (tags: Tags): Tags => [INTEGER, DATE, ...tags] } as const;
-
-/** The most keys and values of a compose file. */
-export const VALUES_MAX = 50_000;

@@ -1,7 +1,7 @@
 // The short form of a port: `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`.
 
-import { refuse } from './error.js';
-import type { Port } from './model.js';
+import { refuse } from '../error.js';
+import type { Port } from '../model.js';
 
 const PORT_MAX = 65_535;
 const IPV4 = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(?:\.(?!$)|$)){4}$/;

@@ -1,7 +1,9 @@
 // Interpolation of the Compose specification: `$NAME`, `${NAME}`, the operators `-`, `+` and `?` with or without a
-// colon, nested references, and `$$`. `docker stack` has an older dialect, in ../interpolate.ts.
+// colon, nested references, and `$$`. `docker stack` has an older dialect.
 
-import { refuse } from './error.js';
+import type { Json } from '@netreel/sim';
+import { refuse } from '../error.js';
+import { type KeyPath, mapChildren, withPath } from '../tree.js';
 
 /** The variables that a text may refer to. */
 export interface Variables {
@@ -14,6 +16,12 @@ const NESTING_MAX = 30;
 const LENGTH_MAX = 1_000_000;
 const REFERENCE = /\$(?:(\$)|([A-Za-z_]\w*)|\{)/g;
 const BRACED = /^([A-Za-z_]\w*)(?:(:?)([-+?])([^]*))?$/;
+
+/** Replaces the references in all values of a tree. Keys stay as they are. */
+export function interpolate(value: Json, variables: Variables, path: KeyPath = []): Json {
+  if (typeof value === 'string') return withPath(path, () => substituted(value, variables));
+  return mapChildren(value, path, (child, below) => interpolate(child, variables, below));
+}
 
 /** The text with its references replaced. */
 export function substituted(text: string, variables: Variables, depth = 0): string {

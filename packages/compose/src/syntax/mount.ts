@@ -1,7 +1,7 @@
 // `SOURCE:TARGET:OPTIONS` of a service's volumes.
 
 import type { Json } from '@netreel/sim';
-import { refuse } from './error.js';
+import { refuse } from '../error.js';
 
 const PROPAGATIONS = ['rprivate', 'private', 'rshared', 'shared', 'rslave', 'slave'];
 

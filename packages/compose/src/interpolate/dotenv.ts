@@ -1,6 +1,6 @@
 // `.env` and the files of `env_file`, as Compose reads them: with quotes, comments and references.
 
-import { attempt, refuse, ComposeError } from './error.js';
+import { attempt, refuse, ComposeError } from '../error.js';
 import { substituted, type Variables } from './variables.js';
 
 const BLANK = /(?:\s+|#[^\n]*)/y;
