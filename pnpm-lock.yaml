@@ -58,17 +58,8 @@ importers:
         specifier: 3.3.4
         version: 3.3.4
 
-  packages/builds:
-    dependencies:
-      '@netreel/runtime':
-        specifier: workspace:*
-        version: link:../runtime
-
   packages/cli:
     dependencies:
-      '@netreel/builds':
-        specifier: workspace:*
-        version: link:../builds
       '@netreel/clone':
         specifier: workspace:*
         version: link:../clone
@@ -96,6 +87,9 @@ importers:
       '@netreel/images':
         specifier: workspace:*
         version: link:../images
+      '@netreel/kept-builds':
+        specifier: workspace:*
+        version: link:../kept-builds
       '@netreel/lab':
         specifier: workspace:*
         version: link:../lab
@@ -111,6 +105,9 @@ importers:
       '@netreel/reach':
         specifier: workspace:*
         version: link:../reach
+      '@netreel/run-store':
+        specifier: workspace:*
+        version: link:../run-store
       '@netreel/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -123,9 +120,6 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
-      '@netreel/store':
-        specifier: workspace:*
-        version: link:../store
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
@@ -465,6 +459,12 @@ importers:
         specifier: 3.1.4
         version: 3.1.4
 
+  packages/kept-builds:
+    dependencies:
+      '@netreel/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+
   packages/kernel:
     dependencies:
       '@netreel/sim':
@@ -476,9 +476,6 @@ importers:
 
   packages/lab:
     dependencies:
-      '@netreel/builds':
-        specifier: workspace:*
-        version: link:../builds
       '@netreel/debug':
         specifier: workspace:*
         version: link:../debug
@@ -503,6 +500,9 @@ importers:
       '@netreel/images':
         specifier: workspace:*
         version: link:../images
+      '@netreel/kept-builds':
+        specifier: workspace:*
+        version: link:../kept-builds
       '@netreel/native':
         specifier: workspace:*
         version: link:../native
@@ -806,6 +806,9 @@ importers:
       '@netreel/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@netreel/run-store':
+        specifier: workspace:*
+        version: link:../run-store
       '@netreel/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -815,9 +818,6 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
-      '@netreel/store':
-        specifier: workspace:*
-        version: link:../store
       '@netreel/world':
         specifier: workspace:*
         version: link:../world
@@ -863,6 +863,27 @@ importers:
       '@netreel/world':
         specifier: workspace:*
         version: link:../world
+
+  packages/run-store:
+    dependencies:
+      '@aws-sdk/client-s3':
+        specifier: 3.1193.0
+        version: 3.1193.0
+      '@aws-sdk/lib-storage':
+        specifier: 3.1193.0
+        version: 3.1193.0
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
+      '@netreel/kept-builds':
+        specifier: workspace:*
+        version: link:../kept-builds
+      '@netreel/runtime':
+        specifier: workspace:*
+        version: link:../runtime
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
 
   packages/runtime:
     dependencies:
@@ -991,27 +1012,6 @@ importers:
         version: link:../world
 
   packages/sim: {}
-
-  packages/store:
-    dependencies:
-      '@aws-sdk/client-s3':
-        specifier: 3.1193.0
-        version: 3.1193.0
-      '@aws-sdk/lib-storage':
-        specifier: 3.1193.0
-        version: 3.1193.0
-      '@netreel/builds':
-        specifier: workspace:*
-        version: link:../builds
-      '@netreel/errors':
-        specifier: workspace:*
-        version: link:../errors
-      '@netreel/runtime':
-        specifier: workspace:*
-        version: link:../runtime
-      zod:
-        specifier: 4.6.7
-        version: 4.6.7
 
   packages/supervisor:
     dependencies:
@@ -1205,6 +1205,15 @@ importers:
         specifier: 4.1.12
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.9)(vite@8.4.4(@types/node@20.19.9)(esbuild@0.28.2)(yaml@2.9.1))
 
+  test/full/postgres:
+    devDependencies:
+      '@types/pg':
+        specifier: 8.23.1
+        version: 8.23.1
+      pg:
+        specifier: 8.23.1
+        version: 8.23.1
+
   test/lint:
     devDependencies:
       '@eslint/js':
@@ -1222,15 +1231,6 @@ importers:
       typescript-eslint:
         specifier: 8.76.0
         version: 8.76.0(eslint@10.17.0)(typescript@6.0.3)
-
-  test/full/postgres:
-    devDependencies:
-      '@types/pg':
-        specifier: 8.23.1
-        version: 8.23.1
-      pg:
-        specifier: 8.23.1
-        version: 8.23.1
 
 packages:
 

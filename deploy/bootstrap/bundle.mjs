@@ -103,7 +103,7 @@ const asCommonJs = {
 export async function bundle() {
   const load = createRequire(join(root, 'packages', 'lab', 'dist', 'index.js'));
   const { buildHash, buildSources } = load('@netreel/runtime');
-  const { archiveName, packBuild } = load('@netreel/builds');
+  const { archiveName, packBuild } = load('@netreel/kept-builds');
   const { checkedOut } = load('./commit.js');
   const { layerDigests } = createRequire(join(root, 'packages', 'engine', 'dist', 'index.js'))('./image/layers.js');
   const { build, transform } = createRequire(join(root, 'package.json'))('esbuild');

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Paths } from '@netreel/lab';
 import { bundlesOf } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
-import type { RunStore } from '@netreel/store';
+import type { RunStore } from '@netreel/run-store';
 import { ProcessPool } from './process/process-pool.js';
 import type { ScenarioRunner } from './task.js';
 

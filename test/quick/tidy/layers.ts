@@ -41,13 +41,13 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'images': ['docker-socket', 'engine', 'errors', 'process', 'sim'],
   'guests': ['process', 'nodejs', 'python', 'supervisor', 'postgres', 'images'],
   'runtime': ['sim', 'world', 'protocol', 'native'],
-  'builds': ['runtime'],
+  'kept-builds': ['runtime'],
   'scenario': [...PURE_BASE, 'patterns', 'engine', 'compose', 'host', 'world', 'views', 'protocol', 'errors'],
   'share': ['docker-api', 'errors', 'images', 'patterns', 'protocol', 'runtime', 'scenario', 'sim', 'world'],
   'outside': ['docker-socket', 'errors', 'host', 'native', 'runtime', 'sim', 'wire'],
   'debug': ['errors', 'host', 'nodejs', 'protocol', 'scenario', 'sim'],
   'lab': [...PURE_BASE, 'patterns', 'docker-api', 'docker-cli', 'host', 'world', 'views', 'protocol', 'docker-socket',
-    'runtime', 'scenario', 'nodejs', 'guests', 'debug', 'errors', 'native', 'outside', 'share', 'builds', 'images',
+    'runtime', 'scenario', 'nodejs', 'guests', 'debug', 'errors', 'native', 'outside', 'share', 'kept-builds', 'images',
     'reach'],
   'explore': ['sim', 'host', 'guests', 'world', 'views', 'scenario', 'lab', 'errors', 'native', 'share', 'reach'],
   'library': ['sim', 'programs', 'engine', 'docker-socket', 'host', 'guests', 'world', 'views', 'runtime', 'scenario',
@@ -57,11 +57,11 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'clone': [...PURE_BASE, 'engine', 'docker-socket', 'world', 'views', 'scenario', 'lab', 'errors'],
   // Runs in browsers, and knows the answers of the console by their types alone.
   'page': ['console', 'views'],
-  'store': ['runtime', 'errors', 'builds'],
-  'queue': ['world', 'protocol', 'runtime', 'scenario', 'store', 'lab', 'explore', 'errors', 'images', 'sim'],
+  'run-store': ['runtime', 'errors', 'kept-builds'],
+  'queue': ['world', 'protocol', 'runtime', 'scenario', 'run-store', 'lab', 'explore', 'errors', 'images', 'sim'],
   'cli': [...PURE_BASE, 'engine', 'docker-api', 'docker-socket', 'host', 'world', 'views', 'protocol', 'runtime',
-    'scenario', 'lab', 'explore', 'clone', 'console', 'store', 'queue', 'debug', 'errors', 'outside', 'share',
-    'builds', 'images', 'reach'],
+    'scenario', 'lab', 'explore', 'clone', 'console', 'run-store', 'queue', 'debug', 'errors', 'outside', 'share',
+    'kept-builds', 'images', 'reach'],
   'testkit': [...PURE_BASE, 'kernel', 'programs', 'engine', 'docker-api', 'host', 'guests', 'world', 'views',
     'process'],
   'conductor': ['sim', 'world', 'protocol', 'runtime', 'scenario', 'lab', 'errors'],
@@ -85,8 +85,8 @@ interface Door {
 export const DOORS: Readonly<Record<string, Door>> = {
   'ioredis': { rooms: ['runtime', 'queue'] },
   'bullmq': { room: 'queue' },
-  '@aws-sdk/client-s3': { room: 'store', file: 'packages/store/src/s3.ts' },
-  '@aws-sdk/lib-storage': { room: 'store', file: 'packages/store/src/s3.ts' },
+  '@aws-sdk/client-s3': { room: 'run-store', file: 'packages/run-store/src/s3.ts' },
+  '@aws-sdk/lib-storage': { room: 'run-store', file: 'packages/run-store/src/s3.ts' },
   'tinyglobby': { room: 'cli' },
   'nats': { room: 'runtime' },
   'pino': { room: 'runtime' },
@@ -116,7 +116,7 @@ export const DOORS: Readonly<Record<string, Door>> = {
   // Scenarios are read there, compose files by docker's own command line, Traefik's files by that program.
   'yaml': { rooms: ['console', 'scenario', 'explore', 'clone', 'cli', 'compose', 'docker-cli', 'programs', 'servers'] },
   'smol-toml': { room: 'servers', file: 'packages/servers/src/traefik/settings.ts' },
-  'zod': { rooms: ['scenario', 'cli', 'store', 'queue'] },
+  'zod': { rooms: ['scenario', 'cli', 'run-store', 'queue'] },
 };
 
 /** Parts of rooms that may be asked for alone, by those who cannot wait for all of a room. */

@@ -2,7 +2,7 @@
 
 import { formatTime } from '@netreel/sim';
 import { findLab, isOutcome, labsUp, type JournalChoice, withJournal } from '@netreel/lab';
-import { type RunListing, listingOf } from '@netreel/store';
+import { type RunListing, listingOf } from '@netreel/run-store';
 import type { CommandContext } from './context.js';
 import { columns } from './table.js';
 

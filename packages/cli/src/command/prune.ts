@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type StoredRun, labsUp, netreelLine, pruneFiles, removeRun, runNamed, storedRuns, unneededBuilds,
   withJournal } from '@netreel/lab';
 import { EXIT, UserError } from '@netreel/errors';
-import { type RunEntry, RunStore, expiredRuns } from '@netreel/store';
+import { type RunEntry, RunStore, expiredRuns } from '@netreel/run-store';
 import type { CommandContext } from './context.js';
 import { columns, sizeText } from './table.js';
 

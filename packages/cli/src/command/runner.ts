@@ -2,7 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { type ScenarioRunner, localRunner } from '@netreel/queue';
-import { RunStore } from '@netreel/store';
+import { RunStore } from '@netreel/run-store';
 import type { CommandContext } from './context.js';
 import type { RunOptions } from './run.js';
 import { interruption } from './submit.js';

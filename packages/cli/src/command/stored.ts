@@ -2,9 +2,9 @@
 
 import { fileJournal } from '@netreel/runtime';
 import { mustTakeRuns, EXIT, UserError } from '@netreel/errors';
-import { KeptBuilds, isBuildName } from '@netreel/builds';
+import { KeptBuilds, isBuildName } from '@netreel/kept-builds';
 import { isOfThisBuild, keepBuild, keptBuildOf, manifestOf, netreelLine, runNamed, withRun } from '@netreel/lab';
-import { RunStore } from '@netreel/store';
+import { RunStore } from '@netreel/run-store';
 import type { CommandContext } from './context.js';
 
 /** Copies a run, by default the newest, and its build into the home unless they are there. Returns its full name. */

@@ -2,7 +2,7 @@
 
 import { formatTime } from '@netreel/sim';
 import { EXIT } from '@netreel/errors';
-import { environmentChanges } from '@netreel/builds';
+import { environmentChanges } from '@netreel/kept-builds';
 import { type Difference, describeBuild, isOfThisBuild, machineChanges, manifestOf, mustBeSameCode, mustHavePayloads,
   type JournalChoice, withRun, verifyRun, versionText } from '@netreel/lab';
 import { type RunManifest, describeProgram } from '@netreel/runtime';

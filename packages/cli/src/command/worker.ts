@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { mustTakeRuns, EXIT, UserError } from '@netreel/errors';
 import { QueueWorker, type WorkerSettings } from '@netreel/queue';
 import { type LogLevel, createLog } from '@netreel/runtime';
-import { RunStore } from '@netreel/store';
+import { RunStore } from '@netreel/run-store';
 import { privateCredentials } from '../certificate/private.js';
 import type { CommandContext } from './context.js';
 

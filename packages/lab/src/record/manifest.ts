@@ -6,7 +6,7 @@ import { type Journal, JournalFault, type RunFork, type RunManifest, buildHash, 
 import { schemaVersion } from '@netreel/protocol';
 import type { Json } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
-import { KeptBuilds, ownEnvironment } from '@netreel/builds';
+import { KeptBuilds, ownEnvironment } from '@netreel/kept-builds';
 import { ownCommit } from '../commit.js';
 import { CODE_VERSION } from '../version.js';
 import { payloadBudget } from './payload-budget.js';

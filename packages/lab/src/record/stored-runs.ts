@@ -3,7 +3,7 @@
 import { existsSync, lstatSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { DiskBundles, type Journal, checkName } from '@netreel/runtime';
-import { KeptBuilds } from '@netreel/builds';
+import { KeptBuilds } from '@netreel/kept-builds';
 import { labsUp } from '../state-files.js';
 import type { Paths } from '../paths.js';
 

@@ -1,7 +1,7 @@
 // Every release reads old histories, but only the build that recorded a run re-executes it.
 
 import { existsSync } from 'node:fs';
-import { type KeptBuild, KeptBuilds } from '@netreel/builds';
+import { type KeptBuild, KeptBuilds } from '@netreel/kept-builds';
 import { EXIT, UserError } from '@netreel/errors';
 import { type RunManifest, buildHash } from '@netreel/runtime';
 import { checkoutOf, ownCommit } from '../commit.js';

@@ -8,7 +8,7 @@ import { LiveService, type Paths, type RunObserver, conductAndRecord, runAndReco
   orderControl } from '@netreel/lab';
 import { isKept, keepBundle } from '@netreel/protocol';
 import { readScenario } from '@netreel/scenario';
-import { type PackedRun, packRun } from '@netreel/store';
+import { type PackedRun, packRun } from '@netreel/run-store';
 import type { LabTask, RunTask } from '../task.js';
 import type { ProcessMessage, ProcessRequest, ProcessResults } from './request.js';
 

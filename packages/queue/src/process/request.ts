@@ -2,7 +2,7 @@
 
 import type { Report } from '@netreel/explore';
 import type { LiveOptions, Outcome, Paths } from '@netreel/lab';
-import type { PackedRun } from '@netreel/store';
+import type { PackedRun } from '@netreel/run-store';
 import type { Completion, Progress, Task } from '../task.js';
 
 export interface ProcessRequest<T extends Task = Task> {

@@ -2,7 +2,7 @@
 
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { PackedRun } from '@netreel/store';
+import type { PackedRun } from '@netreel/run-store';
 import { abortable } from '../abortable.js';
 import type { ProcessPool } from '../process/process-pool.js';
 import { putBlob } from '../redis/blobs.js';

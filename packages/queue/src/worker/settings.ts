@@ -2,7 +2,7 @@
 
 import type { Paths } from '@netreel/lab';
 import type { Log } from '@netreel/runtime';
-import type { Retention, RunStore } from '@netreel/store';
+import type { Retention, RunStore } from '@netreel/run-store';
 import type { Redis } from 'ioredis';
 import type { WorkerMetrics } from './metrics.js';
 import type { Workspace } from './workspace.js';

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Monitoring, buildHash, startMonitoring } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
-import { expiredRuns } from '@netreel/store';
+import { expiredRuns } from '@netreel/run-store';
 import { Queue } from 'bullmq';
 import { buildName } from '../build.js';
 import { ProcessPool } from '../process/process-pool.js';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
-import { archiveName, isBuildName, ownArchive } from '@netreel/builds';
+import { archiveName, isBuildName, ownArchive } from '@netreel/kept-builds';
 import { JournalFault, buildHash } from '@netreel/runtime';
 import { EXIT, UserError } from '@netreel/errors';
 import { z } from 'zod';
