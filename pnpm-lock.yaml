@@ -436,6 +436,9 @@ importers:
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
+      '@netreel/patterns':
+        specifier: workspace:*
+        version: link:../patterns
       '@netreel/process':
         specifier: workspace:*
         version: link:../process

@@ -9,7 +9,7 @@ import { postgresRuntime } from './postgres.js';
 
 export type { CallObserver, TracedCall } from '@netreel/supervisor';
 export { type CutOffRows, CutOffs };
-export { imageUploads } from '@netreel/images';
+export { imageUploads, withPinnedImages } from '@netreel/images';
 export { machineFacts, whyGuestsCannotRun } from '@netreel/supervisor';
 
 /** The runtimes for one lab. `cutOffs` come from the recorded run that it re-executes, if any. */

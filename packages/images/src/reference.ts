@@ -2,8 +2,9 @@
 
 import { fullReference, parseReference, referenceFlaw } from '@netreel/engine';
 import { EXIT, UserError } from '@netreel/errors';
+import { splitRegistry } from '@netreel/patterns';
 
-export const DOCKER_HUB = 'docker.io';
+export { DOCKER_HUB } from '@netreel/patterns';
 
 export interface RemoteName {
   /** Host and port. */
@@ -13,15 +14,10 @@ export interface RemoteName {
   readonly version: string;
 }
 
-/** The first part of a name is a registry if it has a dot or a port, or is `localhost`. */
 export function remoteName(reference: string): RemoteName {
   const { repository, tag, digest } = parseReference(reference);
-  const [first, ...rest] = repository.split('/') as [string, ...string[]];
-  const version = digest ?? tag;
-  if (rest.length > 0 && /[.:]|^localhost$/.test(first)) {
-    return { registry: first, repository: rest.join('/'), version };
-  }
-  return { registry: DOCKER_HUB, repository: rest.length === 0 ? `library/${first}` : repository, version };
+  const { registry, path } = splitRegistry(repository);
+  return { registry, repository: path, version: digest ?? tag };
 }
 
 /** The form in which the store keeps a name: `redis:latest`, or `redis@sha256:…`. */

@@ -1,14 +1,15 @@
 // What commands use of the store.
 
-export { findEngines } from './engine/search.js';
+export { describeEngine, findEngines } from './engine/search.js';
 export { openStoreOf } from './lookup.js';
+export { offerImages } from './offer.js';
 export { progressPrinter } from './progress.js';
 export { mustBeIntact, mustHaveImage } from './recorded.js';
-export { pinImages } from './resolve/pin-images.js';
+export { pinImages, pinLabImages } from './resolve/pin-images.js';
 export { missingImageError } from './resolve/resolution.js';
 export { pullImage, resolveImage } from './resolve/resolve.js';
 export { allowedRegistries, engineAddress } from './settings.js';
 export { loadArchive, loadPath } from './source/archive.js';
 export { listImages } from './store/list.js';
 export { removeImage } from './store/remove.js';
-export { makeJobStore, offerImages, packParcel, takeParcels } from './transfer.js';
+export { makeJobStore, packParcel, takeParcels } from './transfer.js';

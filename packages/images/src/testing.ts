@@ -1,11 +1,14 @@
-// Small images and stores for the tests of this package.
+// Small images, stores and engines for the tests of this package.
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { type RequestListener, type Server, createServer } from 'node:http';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { type Headers, pack } from 'tar-stream';
+import type { UserMachine } from './docker-config.js';
 import { loadArchive } from './source/archive.js';
 import { ImageStore, digestOf } from './store/store.js';
 
@@ -41,4 +44,50 @@ export function temporaryStore(): () => ImageStore {
   beforeEach(() => { folder = mkdtempSync(join(tmpdir(), 'netreel-images-')); });
   afterEach(() => rmSync(folder, { recursive: true }));
   return () => new ImageStore(join(folder, 'store'));
+}
+
+/** A machine whose root lies beside a store. `files` are by their paths from that root. */
+export function machineBeside(store: ImageStore, environment: NodeJS.ProcessEnv = {},
+  files: Readonly<Record<string, string | object>> = {}): UserMachine {
+  const root = dirname(store.folder);
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), typeof content === 'string' ? content : JSON.stringify(content), { mode: 0o755 });
+  }
+  return { root, home: join(root, 'home'), environment: { NETREEL_REGISTRIES: 'none', ...environment } };
+}
+
+/** Answers the requests for images as an engine with containerd's store, whose ids differ from ours. */
+export class TestEngine {
+  readonly requests: string[] = [];
+  private readonly images = new Map<string, { readonly inspected: object; readonly archive: Buffer }>();
+  private server: Server | undefined;
+
+  /** The image has the file `version`. Returns the id that the store gives it. */
+  async build(name: string, version: string, architecture = 'amd64'): Promise<string> {
+    const layers = [await tarOf([{ name: 'version', text: version }])];
+    const configuration = configurationOf(layers, { architecture });
+    const archive = await savedArchive(name, configuration, layers);
+    this.images.set(name, { archive, inspected: { Id: digestOf(archive), Architecture: architecture } });
+    return digestOf(configuration);
+  }
+
+  async listen(path: string): Promise<string> {
+    mkdirSync(dirname(path), { recursive: true });
+    await once(this.server = createServer(this.answer).listen(path), 'listening');
+    return `unix://${path}`;
+  }
+
+  close(): void {
+    this.server?.close();
+  }
+
+  private readonly answer: RequestListener = ({ method, url = '' }, response) => {
+    this.requests.push(`${method} ${url}`);
+    const [, name = '', part] = /^\/images\/(.+)\/(json|get)$/.exec(url) ?? [];
+    const image = this.images.get(name);
+    if (url === '/images/json') response.end(JSON.stringify([{ RepoTags: [...this.images.keys()] }]));
+    else if (image === undefined) response.writeHead(404).end('{"message":"No such image"}');
+    else response.end(part === 'get' ? image.archive : JSON.stringify(image.inspected));
+  };
 }

@@ -1,9 +1,10 @@
 import { join } from 'node:path';
 import { lookUp } from './lookup.js';
+import { offerImages } from './offer.js';
 import { mustBeIntact } from './recorded.js';
 import { ImageStore } from './store/store.js';
 import { configurationOf, loadBytes, savedArchive, tarOf, temporaryStore } from './testing.js';
-import { makeJobStore, offerImages, packParcel, takeParcels } from './transfer.js';
+import { makeJobStore, packParcel, takeParcels } from './transfer.js';
 
 const submitter = temporaryStore();
 const worker = temporaryStore();
@@ -18,7 +19,8 @@ test('a job gets the mentioned images of its submitter once, and never the worke
   await load(submitter(), 'db', 'not sent');
   const own = await load(worker(), 'shop/api:2', 'own');
   await load(worker(), 'db', 'own');
-  const { names, parcels } = offerImages(submitter(), (word) => word === 'api');
+  const { names, parcels } = await offerImages(submitter(), { any: false, described: {}, real: true },
+    { text: 'docker run $TEAM/api:2', files: [] }, () => undefined);
   const read = jest.fn(async (parcel: string) => packParcel(submitter(), parcel));
   await takeParcels(worker(), parcels, read);
   await takeParcels(worker(), parcels, read);
@@ -26,8 +28,9 @@ test('a job gets the mentioned images of its submitter once, and never the worke
 
   const job = new ImageStore(join(worker().folder, '../job'));
   makeJobStore(worker(), job.folder, names);
-  expect(lookUp(job, 'shop/api:2').id).toBe(id);
+  expect(lookUp(job, 'shop/api:2', { order: 'engine-first' }).id).toBe(id);
   mustBeIntact(job, { name: 'shop/api:2', id });
-  expect(lookUp(job, 'db:latest')).toEqual({ id: '', failure: expect.stringContaining('not sent to this worker') });
+  expect(lookUp(job, 'db:latest', { order: 'store-first' }))
+    .toEqual({ id: '', failure: expect.stringContaining('not sent to this worker') });
   expect(worker().idOf('shop/api:2')).toBe(own);
 });

@@ -2,13 +2,13 @@
 
 import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { type LayerEntry, parseReference } from '@netreel/engine';
-import { ImageStore, type StoredName, digestOf } from './store/store.js';
+import type { ImageAnswer, LayerEntry } from '@netreel/engine';
+import { ImageStore, digestOf } from './store/store.js';
 
 /** What a job knows of its submitter's store. */
 export interface ImageOffer {
   /** All of them, so that a job never takes another image for one that was not sent. */
-  readonly names: readonly StoredName[];
+  readonly names: readonly (ImageAnswer & { readonly name: string })[];
   /** `files-LAYER-NUMBER`, `layer-LAYER` or `image-ID`, in the order in which a store can take them. */
   readonly parcels: readonly string[];
 }
@@ -18,15 +18,11 @@ const PARCEL_BYTES = 32 * 2 ** 20;
 const LENGTH_BYTES = 6;
 const PARCEL = /^(files|layer|image)-([0-9a-f]{64})(?:-(\d+))?$/;
 
-/** Offers the images of whose names `isMentioned` knows the last part, such as `api` of `shop/api:2`. */
-export function offerImages(store: ImageStore, isMentioned: (word: string) => boolean): ImageOffer {
-  const names = store.names().filter(({ id }) => store.has(id));
-  const ids = names.filter(({ name }) => isMentioned(parseReference(name).repository.split('/').at(-1)!))
-    .map(({ id }) => id);
+export function parcelsOf(store: ImageStore, ids: readonly string[]): readonly string[] {
   const parcels = [...new Set(ids)].flatMap((id) => [...store.layersOf(id).flatMap((layer) =>
     [...groupsOf(store, layer).map((_, place) => `files-${digitsOf(layer)}-${place}`), `layer-${digitsOf(layer)}`]),
   `image-${digitsOf(id)}`]);
-  return { names, parcels: [...new Set(parcels)] };
+  return [...new Set(parcels)];
 }
 
 /** A parcel of files has the length of each before its content. */
@@ -56,15 +52,15 @@ export async function takeParcels(store: ImageStore, parcels: readonly string[],
 }
 
 /** Makes a store in `folder` with the contents of `shared`, in which the submitter's names precede the worker's. */
-export function makeJobStore(shared: ImageStore, folder: string, names: readonly StoredName[]): void {
+export function makeJobStore(shared: ImageStore, folder: string, names: ImageOffer['names']): void {
   mkdirSync(folder);
   for (const part of ['images', 'layers', 'files', 'scratch']) {
     mkdirSync(join(shared.folder, part), { recursive: true });
     symlinkSync(join(shared.folder, part), join(folder, part));
   }
   const store = new ImageStore(folder);
-  for (const { name, id } of [...shared.names(), ...names]) store.setName(name, id);
-  for (const { name, id } of names) store.setSubmitted(name, { id, failure: '' });
+  for (const { name, id } of shared.names()) store.setName(name, id);
+  for (const { name, ...answer } of names) store.setSubmitted(name, answer);
 }
 
 function groupsOf(store: ImageStore, layer: string): readonly LayerEntry[][] {

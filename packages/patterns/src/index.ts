@@ -8,3 +8,4 @@ export type { PatternFlaw } from './expression/tree.js';
 export { goExpression } from './go/expression.js';
 export { BAD_PATTERN, FileMatch } from './go/file-match.js';
 export { IgnoreRules, readIgnore } from './go/ignore.js';
+export { DOCKER_HUB, isValidReference, splitImageReference, splitRegistry } from './image-reference.js';

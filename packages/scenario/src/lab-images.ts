@@ -12,13 +12,13 @@ import type { ScenarioShape } from './shape.js';
 export function labImagesOf(source: ScenarioSource, shape: ScenarioShape): LabImages | undefined {
   const { images, 'image-lookup': lookup } = shape;
   if (lookup !== 'engine-first') return images === undefined ? undefined : readImages(source, images);
-  const local = shape.compose === undefined ? [] : localImages(source);
-  return { ...readImages(source, images ?? []), lookup, local };
+  return { ...readImages(source, images ?? []), lookup, ...shape.compose && projectImages(source) };
 }
 
-/** The images of the services that have `build` and no `image`. */
-function localImages(source: ScenarioSource): readonly string[] {
+function projectImages(source: ScenarioSource): Pick<LabImages, 'deployed' | 'local'> {
   const { project } = snapshotOf(source);
-  return Object.entries(project.services).filter(([, { image }]) => image === undefined)
-    .map(([name]) => fullReference(imageOf(project, name)));
+  const services = Object.keys(project.services);
+  const nameOf = (service: string): string => fullReference(imageOf(project, service));
+  const unnamed = services.filter((service) => project.services[service]!.image === undefined);
+  return { deployed: services.map(nameOf), local: unnamed.map(nameOf) };
 }

@@ -53,10 +53,10 @@ export function imageEntries(options: readonly string[]): readonly unknown[] {
 }
 
 function merged(earlier: LabImages, later: LabImages): LabImages {
-  const kept = Object.entries(earlier.chosen ?? {}).filter(([name]) => !Object.hasOwn(later.described, name));
+  const { chosen: before = {}, ...rest } = earlier;
+  const kept = Object.entries(before).filter(([name]) => !Object.hasOwn(later.described, name));
   const chosen = { ...Object.fromEntries(kept), ...later.chosen };
-  return { any: earlier.any || later.any, described: { ...earlier.described, ...later.described },
-    ...(earlier.lookup && { lookup: earlier.lookup, local: earlier.local ?? [] }),
+  return { ...rest, any: earlier.any || later.any, described: { ...earlier.described, ...later.described },
     ...(earlier.real === true || later.real === true ? { real: true } : {}),
     ...(Object.keys(chosen).length === 0 ? {} : { chosen }) };
 }

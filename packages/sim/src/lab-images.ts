@@ -39,7 +39,9 @@ export interface LabImages {
   readonly chosen?: { readonly [name: string]: 'real' | 'simulated' };
   /** Absent for `store-first`. */
   readonly lookup?: ImageLookup;
-  /** The full names that only the user's build makes, for which no registry is asked. */
+  /** With `engine-first`: the full names of the images of the lab's Compose project. */
+  readonly deployed?: readonly string[];
+  /** Those of them that only the user's build makes, for which no registry is asked. */
   readonly local?: readonly string[];
 }
 

@@ -38,7 +38,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'nodejs': [...PURE_BASE, 'kernel', 'process', 'programs', 'native'],
   'supervisor': [...PURE_BASE, 'kernel', 'process', 'native'],
   'docker-socket': ['sim', 'docker-api', 'errors'],
-  'images': ['docker-socket', 'engine', 'errors', 'process', 'sim'],
+  'images': ['docker-socket', 'engine', 'errors', 'patterns', 'process', 'sim'],
   'guests': ['process', 'nodejs', 'python', 'supervisor', 'postgres', 'images'],
   'runtime': ['sim', 'world', 'protocol', 'native'],
   'kept-builds': ['runtime'],

@@ -7,7 +7,7 @@ import type { CommandContext } from './context.js';
 import { columns } from './table.js';
 
 export async function doctorCommand(context: CommandContext, { json }: { readonly json?: boolean }): Promise<void> {
-  const { allowedRegistries, engineAddress, openStoreOf } = await loadStoreCode();
+  const { allowedRegistries, describeEngine, engineAddress, openStoreOf } = await loadStoreCode();
   const store = openStoreOf(context.paths.home);
   const obstacle = realImagesObstacle() ?? null;
   const facts = { node: process.version, platform: `${process.platform} ${process.arch}`, ...machineFacts(),
@@ -24,7 +24,7 @@ export async function doctorCommand(context: CommandContext, { json }: { readonl
     ...obstacle !== null ? [] : [['CPUID faulting', facts.hidesProcessor ? 'on: real programs see a simulated processor'
       : 'off: real programs see the features of this processor, so a run may differ on another']],
     ['image store', `${facts.store}, ${facts.images === 1 ? '1 image' : `${facts.images} images`}`],
-    ['engine', facts.engine ?? 'none is asked for images; NETREEL_FROM_ENGINE names one'],
+    ['engine', describeEngine()],
     ['registries', facts.registries === null ? 'all' : facts.registries.join(', ') || 'none'],
   ]));
   context.out(obstacle === null ? '✓ real images run on this machine\n' : `✗ ${obstacle}\n`);

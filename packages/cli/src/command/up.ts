@@ -6,6 +6,7 @@ import { netreelLine, askControl, startDetached, findLab, findOwnLab, labWords, 
 import { programsNamed } from '@netreel/outside';
 import { liveSharing, shareNamed } from '@netreel/share';
 import { EXIT, UserError } from '@netreel/errors';
+import { type PinnedImages, loadStoreCode } from '@netreel/images';
 import { defaultEngine, readScenario, readScenarioFile, withImageOptions } from '@netreel/scenario';
 import type { EngineVersion } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
@@ -60,8 +61,22 @@ export async function upCommand(context: CommandContext, file: string | undefine
     ...(options.open === undefined ? {} : { userPorts: options.open }) } };
   if (options.on !== undefined) return (await import('./up-remote.js')).upOnWorker(context, scenario, text, options);
   const settings = liveOptions(options);
-  if (options.detach === true) return detach(context);
-  await stayUp(context, await LiveService.start(context.paths, scenario, text, settings, context.notice));
+  // Also before detaching, so that warnings reach the terminal.
+  const pinned = await pinDeployedImages(context, scenario);
+  if (options.detach === true) {
+    pinned?.release();
+    return detach(context);
+  }
+  await stayUp(context, await LiveService.start(context.paths, scenario, text, settings, context.notice)
+    .finally(() => pinned?.release()));
+}
+
+/** All hosts deploy the same images. A later `docker pull` in the lab resolves its name anew. */
+async function pinDeployedImages({ paths, notice }: CommandContext, { lab, steps }: Scenario):
+  Promise<PinnedImages | undefined> {
+  if (lab.images?.deployed === undefined || steps.length === 0) return undefined;
+  const { openStoreOf, pinLabImages } = await loadStoreCode();
+  return pinLabImages(openStoreOf(paths.home), lab.images, notice);
 }
 
 export async function mustBeDown(context: CommandContext): Promise<void> {

@@ -44,7 +44,7 @@ function imagesOption(): Option {
 
 /** The option sets its variable, which every process of a lab inherits. */
 function withFromEngine(command: Command): Command {
-  return command.option('--from-engine <url>', 'look for real images in this Docker engine before their registry, '
-    + 'such as unix:///var/run/docker.sock (default: NETREEL_FROM_ENGINE)')
+  return command.option('--from-engine <url>', 'look for real images in this Docker engine first, '
+    + 'such as unix:///var/run/docker.sock; none: in no engine (default: NETREEL_FROM_ENGINE)')
     .on('option:from-engine', (url: string) => { process.env['NETREEL_FROM_ENGINE'] = url; });
 }

@@ -1,11 +1,12 @@
 // Names of images: `busybox` is `busybox:latest`, and the public registry's name may stand before it.
 
+import { isValidReference, splitImageReference } from '@netreel/patterns';
+
 /** `busybox` is `busybox:latest`. */
 export function fullReference(reference: string): string {
-  const bare = familiarName(reference);
+  const { repository, tag, digest } = parseReference(reference);
   // A digest makes the tag before it irrelevant.
-  if (bare.includes('@')) return bare.replace(/:[^:/@]*@/, '@');
-  return bare.lastIndexOf(':') > bare.lastIndexOf('/') ? bare : `${bare}:latest`;
+  return digest === undefined ? `${repository}:${tag}` : `${repository}@${digest}`;
 }
 
 /** Without the name of Docker Hub. */
@@ -22,20 +23,16 @@ export function splitReference(full: string): { readonly repository: string; rea
 /** The parts of `NAME[:TAG][@DIGEST]`. */
 export function parseReference(reference: string):
   { readonly repository: string; readonly tag: string; readonly digest: string | undefined } {
-  const at = reference.indexOf('@');
-  return { ...splitReference(fullReference(at < 0 ? reference : reference.slice(0, at))),
-    digest: at < 0 ? undefined : reference.slice(at + 1) };
+  const { repository, tag = 'latest', digest } = splitImageReference(familiarName(reference));
+  return { repository, tag, digest };
 }
 
-const COMPONENT = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
-const REPOSITORY = new RegExp(`^(?:[a-zA-Z0-9.-]+(?::\\d+)?/)?${COMPONENT}(?:/${COMPONENT})*$`);
-const DIGEST = /^sha256:[0-9a-f]{64}$/;
-const TAG = /^\w[\w.-]{0,127}$/;
+const SHA_256 = /^sha256:[0-9a-f]{64}$/;
 
 /** What Docker says of a name that is none; undefined when it is one. */
 export function referenceFlaw(reference: string): string | undefined {
   const { repository, tag, digest } = parseReference(reference);
-  if (REPOSITORY.test(repository) && TAG.test(tag) && (digest === undefined || DIGEST.test(digest))) return undefined;
+  if (isValidReference({ repository, tag, digest }) && (digest === undefined || SHA_256.test(digest))) return undefined;
   return repository.toLowerCase() !== repository
     ? `invalid reference format: repository name must be lowercase` : 'invalid reference format';
 }

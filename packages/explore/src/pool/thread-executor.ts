@@ -20,7 +20,8 @@ export function threadExecutor(concurrency = availableParallelism()): TrialExecu
   const threads = new Map<Worker, Request | undefined>();
   const start = (): Worker => {
     // The supervisor closes descriptors that C calls have opened, and a thread that tracks descriptors warns of each.
-    const thread = new Worker(join(__dirname, 'search-thread.js'), { workerData, trackUnmanagedFds: false });
+    const thread = new Worker(join(__dirname, 'search-thread.js'),
+      { workerData, trackUnmanagedFds: false, env: { ...process.env } });
     threads.set(thread, undefined);
     return thread.on('message', (reports: Report[]) => {
       threads.get(thread)?.resolve(reports);

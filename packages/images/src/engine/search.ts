@@ -29,6 +29,21 @@ export function findEngines(machine: UserMachine = thisMachine()): readonly Engi
   return [...new Set(sockets)].map((path) => ({ address: `unix://${path}`, tls: false }));
 }
 
+/** For `doctor`: which engine labs would read. */
+export function describeEngine(machine = thisMachine()): string {
+  if (!asksEngine('engine-first', machine.environment)) return 'none, by NETREEL_FROM_ENGINE';
+  try {
+    const found = findEngines(machine).map(shownAddress).join(', else ');
+    if (found === '') return 'none was found; DOCKER_HOST or NETREEL_FROM_ENGINE names one';
+    return asksEngine('store-first', machine.environment) ? found : `${found}, with image-lookup: engine-first`;
+  } catch (error) {
+    if (!(error instanceof SourceError)) throw error;
+    return error.message;
+  }
+}
+
+export const shownAddress = ({ address }: EngineEndpoint): string => address.replace(/(\/\/[^/:]*):[^/]*@/, '$1:***@');
+
 function namedEndpoint(named: string, machine: UserMachine): EngineEndpoint {
   const { DOCKER_TLS_VERIFY: verifies, DOCKER_TLS: encrypts, DOCKER_CERT_PATH: folder } = machine.environment;
   const address = /^[^/]+:\d+$/.test(named) ? `tcp://${named}` : named;

@@ -8,7 +8,7 @@ import { type ImageSource, SourceError } from '../resolve/resolution.js';
 import { loadArchive } from '../source/archive.js';
 import type { ImageStore } from '../store/store.js';
 import { EngineClient } from './client.js';
-import type { EngineEndpoint } from './search.js';
+import { type EngineEndpoint, shownAddress } from './search.js';
 
 export class EngineSource implements ImageSource {
   readonly source = 'engine';
@@ -16,7 +16,7 @@ export class EngineSource implements ImageSource {
   readonly client: EngineClient;
 
   constructor(private readonly store: ImageStore, endpoint: EngineEndpoint, private readonly onProgress?: OnProgress) {
-    this.address = endpoint.address.replace(/(\/\/[^/:]*):[^/]*@/, '$1:***@');
+    this.address = shownAddress(endpoint);
     this.client = new EngineClient(endpoint);
   }
 

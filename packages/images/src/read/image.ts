@@ -22,31 +22,44 @@ export interface LayerProgress {
 
 export type OnProgress = (progress: LayerProgress) => void;
 
+/** As many as Docker downloads at once. */
+const PARALLEL_LAYERS = 3;
+
 /** Returns the image's id. */
 export async function storeImage(store: ImageStore, parts: ImageParts, onProgress?: OnProgress): Promise<string> {
   const layers = layersIn(parsed(parts.configuration, 'its configuration'));
   if (layers.length !== parts.layers.length) {
     throw invalidImage(`its configuration has ${layers.length} layers, and its manifest ${parts.layers.length}`);
   }
-  for (const [place, layer] of layers.entries()) {
-    const source = parts.layers[place]!;
-    let doneBytes = 0;
-    const tell = (state: LayerProgress['state']): void =>
-      onProgress?.({ layer, state, doneBytes, sizeBytes: source.sizeBytes });
-    if (store.hasLayer(layer)) {
-      tell('present');
-      continue;
+  const waiting = new Map(layers.map((layer, place) => [layer, parts.layers[place]!]));
+  const aborter = new AbortController();
+  const { signal } = aborter;
+  await Promise.all(Array.from({ length: PARALLEL_LAYERS }, async () => {
+    for (const [layer, source] of waiting) {
+      if (signal.aborted) return;
+      waiting.delete(layer);
+      await takeLayer(store, layer, source, signal, onProgress).catch((error: unknown) => aborter.abort(error));
     }
-    await about(`layer ${layer}`, () => storeLayer(store, layer, (async function* (): Chunks {
-      for await (const chunk of await source.open()) {
-        doneBytes += chunk.length;
-        tell('reading');
-        yield chunk;
-      }
-    })()));
-    tell('done');
-  }
+  }));
+  signal.throwIfAborted();
   const id = digestOf(parts.configuration);
   store.write(store.pathOf('images', id), parts.configuration);
   return id;
+}
+
+async function takeLayer(store: ImageStore, layer: string, source: ImageParts['layers'][number], signal: AbortSignal,
+  onProgress?: OnProgress): Promise<void> {
+  let doneBytes = 0;
+  const tell = (state: LayerProgress['state']): void =>
+    onProgress?.({ layer, state, doneBytes, sizeBytes: source.sizeBytes });
+  if (store.hasLayer(layer)) return tell('present');
+  await about(`layer ${layer}`, () => storeLayer(store, layer, (async function* (): Chunks {
+    for await (const chunk of await source.open()) {
+      signal.throwIfAborted();
+      doneBytes += chunk.length;
+      tell('reading');
+      yield chunk;
+    }
+  })()));
+  tell('done');
 }

@@ -9,7 +9,7 @@ import { LIMITS, invalidImage } from './limits.js';
 /** Contents by digest: a layout's folder `blobs`, or a repository. */
 export interface Blobs {
   manifest(digest: string): Promise<Chunks>;
-  blob(digest: string): Promise<Chunks>;
+  blob(digest: string, sizeBytes?: number): Promise<Chunks>;
 }
 
 export type Descriptor = Fields & { readonly digest: string };
@@ -26,8 +26,10 @@ export async function imageOf(blobs: Blobs, root: unknown): Promise<ImageParts> 
   if (!isFields(document) || document['schemaVersion'] !== 2) throw invalidImage('its manifest is not of schema version 2');
   const [{ digest }] = descriptorsOf([document['config']]) as [Descriptor];
   return { configuration: await documentBytes(await blobs.blob(digest), `the configuration ${digest}`, digest),
-    layers: descriptorsOf(document['layers'] ?? []).map((layer) =>
-      ({ sizeBytes: Number(layer['size']) || 0, open: () => blobs.blob(layer.digest) })) };
+    layers: descriptorsOf(document['layers'] ?? []).map((layer) => {
+      const sizeBytes = Number(layer['size']) || 0;
+      return { sizeBytes, open: () => blobs.blob(layer.digest, sizeBytes) };
+    }) };
 }
 
 export function descriptorsOf(list: unknown): readonly Descriptor[] {

@@ -1,124 +1,91 @@
-// A repository of a registry, by the OCI distribution specification and Docker's token authentication.
+// A repository of a registry or a mirror, by the OCI distribution specification.
 
-import { SourceError } from '../resolve/resolution.js';
+import { STATUS_CODES } from 'node:http';
+import { Readable } from 'node:stream';
+import type { UserMachine } from '../docker-config.js';
 import type { Chunks } from '../read/compression.js';
-import { documentBytes, isFields, parsed } from '../read/document.js';
 import type { Blobs } from '../read/manifest.js';
-import { DOCKER_HUB, type RemoteName } from '../reference.js';
-import { type Credentials, credentialsFor } from './credentials.js';
+import { DOCKER_HUB } from '../reference.js';
+import { SourceError } from '../resolve/resolution.js';
+import { mayAsk } from '../settings.js';
+import { Keychain } from './credentials.js';
+import { download } from './download.js';
+import { withLogin } from './login.js';
+import { isLoopback } from './proxy.js';
+import { withRedirects } from './redirect.js';
+import { retryAfterMs, withRetries } from './retry.js';
+import { ConnectionError, type HttpRequest, type HttpResponse, type Transport, httpTransport,
+  isSuccess } from './transport.js';
+
+export interface RegistryEndpoint {
+  /** Host and port, as the user writes them. */
+  readonly registry: string;
+  /** What stands before `/v2/`. */
+  readonly url: string;
+}
 
 const MANIFEST_TYPES = ['oci.image.index.v1', 'oci.image.manifest.v1', 'docker.distribution.manifest.list.v2',
   'docker.distribution.manifest.v2'].map((type) => `application/vnd.${type}+json`).join(', ');
-const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])(:\d+)?$/;
+/** How a TLS handshake fails at a port that speaks plain HTTP. */
+const WITHOUT_TLS = /^(EPROTO|ECONNRESET|ETIMEDOUT|ERR_SSL_\w+)$/;
 
 export class Repository implements Blobs {
-  private origin: string;
-  private authorization: string | undefined;
+  private readonly registry: string;
+  private readonly keychain: Keychain;
+  private readonly transport: Transport;
+  private base: URL;
+  private hasAnswered = false;
 
-  constructor(private readonly name: RemoteName) {
-    this.origin = `https://${name.registry === DOCKER_HUB ? 'registry-1.docker.io' : name.registry}`;
+  constructor({ registry, url }: RegistryEndpoint, repository: string, machine: UserMachine) {
+    if (!URL.canParse(url)) throw new SourceError('invalid', `${registry} is not the address of a registry`);
+    this.registry = registry;
+    this.base = new URL(`${url}/v2/${repository}/`);
+    this.keychain = new Keychain(machine, repository);
+    this.transport = withRedirects(withLogin(withRetries(httpTransport(machine)), ({ host }) =>
+      (host === this.base.host || mayAsk(host, machine.environment) ? this.keychain.credentialsFor(host) : {})));
   }
 
   /** By tag or digest. */
-  manifest(version: string): Promise<Chunks> {
-    return this.get(`manifests/${version}`, MANIFEST_TYPES);
+  async manifest(version: string): Promise<Chunks> {
+    const { body } = await this.get(`manifests/${version}`, { headers: { accept: MANIFEST_TYPES } });
+    return Readable.from([body]);
   }
 
-  blob(digest: string): Promise<Chunks> {
-    return this.get(`blobs/${digest}`, '*/*');
+  async blob(digest: string, sizeBytes = 0): Promise<Chunks> {
+    return download((headers) => this.get(`blobs/${digest}`, { headers, isStreamed: true }), sizeBytes);
   }
 
-  /** A token may expire during a long pull, so each request may log in once. */
-  private async get(path: string, accept: string): Promise<Chunks> {
-    let response = await this.send(path, accept);
-    if (response.status === 401) {
-      await response.body?.cancel();
-      this.authorization = await this.logIn(response.headers.get('www-authenticate') ?? '');
-      response = await this.send(path, accept);
-    }
-    if (!response.ok) throw await this.refusal(response);
-    return bodyOf(response);
+  private async get(path: string, request: Omit<HttpRequest, 'url'>): Promise<HttpResponse> {
+    const send = (): Promise<HttpResponse> => this.transport({ ...request, url: new URL(path, this.base) });
+    const response = await send().catch((error: unknown) => {
+      if (!(error instanceof ConnectionError && this.mayLackTls(error))) throw error;
+      this.base = new URL(`http://${this.registry}${this.base.pathname}`);
+      return send();
+    });
+    this.hasAnswered = true;
+    if (!isSuccess(response.status)) throw this.refusal(response);
+    return response;
   }
 
   /** As with Docker, only a registry on the loopback may be without TLS. */
-  private async send(path: string, accept: string): Promise<Response> {
-    const { authorization, name: { registry, repository } } = this;
-    try {
-      // fetch drops the authorization when a redirect leaves the origin.
-      return await ask(`${this.origin}/v2/${repository}/${path}`,
-        { headers: { accept, ...authorization === undefined ? {} : { authorization } } });
-    } catch (error) {
-      if (!LOOPBACK.test(registry) || this.origin.startsWith('http:')) throw error;
-      this.origin = `http://${registry}`;
-      return this.send(path, accept);
+  private mayLackTls({ reason }: ConnectionError): boolean {
+    const { base, hasAnswered } = this;
+    if (hasAnswered || base.protocol !== 'https:' || !isLoopback(base)) return false;
+    return WITHOUT_TLS.test(reason) || (reason === 'ECONNREFUSED' && base.port === '');
+  }
+
+  private refusal(response: HttpResponse): SourceError {
+    const { status, body } = response;
+    const said = /"message":\s*"([^"]{1,200})"/.exec(String(body))?.[1] ?? STATUS_CODES[status] ?? 'an unknown status';
+    const text = `${this.registry} answers ${status}, ${said}`;
+    if (status === 404) return new SourceError('not-found', text);
+    if (status === 401 || status === 403) {
+      const login = this.registry === DOCKER_HUB ? 'docker login' : `docker login ${this.registry}`;
+      return new SourceError('denied',
+        [text, ...this.keychain.problems, `check the name, or run \`${login}\``].join('; '));
     }
+    const waitMs = retryAfterMs(response);
+    const advice = waitMs ? `; it asks for a wait of ${Math.ceil(waitMs / 1000)} s` : '';
+    return new SourceError(status === 429 ? 'rate-limited' : 'unreachable', text + advice);
   }
-
-  private async logIn(challenge: string): Promise<string | undefined> {
-    const { registry, repository } = this.name;
-    const credentials = credentialsFor(registry);
-    if (!/^bearer /i.test(challenge)) return basic(credentials);
-    const { realm = '', service = '' } = Object.fromEntries([...challenge.matchAll(/(\w+)=(?:"([^"]*)"|([^,\s]*))/g)]
-      .map(([, key, quoted, bare]) => [key!.toLowerCase(), quoted ?? bare]));
-    const url = URL.canParse(realm) ? new URL(realm) : undefined;
-    // A registry without TLS is on the loopback, and must not send a password anywhere else.
-    if (url === undefined || !(LOOPBACK.test(registry) && LOOPBACK.test(url.host))
-      && (url.protocol !== 'https:' || this.origin.startsWith('http:'))) {
-      throw new SourceError('unreachable', `${registry} names a token server that cannot be trusted: ${realm}`);
-    }
-    const response = await askForToken(url, { service, scope: `repository:${repository}:pull` }, credentials);
-    if (!response.ok) throw await this.refusal(response);
-    const what = `the answer of ${url.host}`;
-    const answer = parsed(await documentBytes(bodyOf(response), what), what);
-    const token = isFields(answer) ? answer['token'] || answer['access_token'] : undefined;
-    return typeof token === 'string' ? `Bearer ${token}` : undefined;
-  }
-
-  private async refusal(response: Response): Promise<SourceError> {
-    const { registry } = this.name;
-    const text = await documentBytes(bodyOf(response), 'the answer').then(String, () => '');
-    const said = /"message":\s*"([^"]{1,200})"/.exec(text)?.[1] ?? response.statusText;
-    const isDenied = response.status === 401 || response.status === 403;
-    const login = registry === DOCKER_HUB ? 'docker login' : `docker login ${registry}`;
-    return new SourceError(isDenied || response.status === 404 ? 'not-found' : 'unreachable',
-      `${registry} answers ${response.status}, ${said}${isDenied ? `; check the name, or run \`${login}\`` : ''}`);
-  }
-}
-
-function askForToken(url: URL, wanted: Record<string, string>, credentials: Credentials | undefined):
-  Promise<Response> {
-  if (credentials !== undefined && 'token' in credentials) {
-    return ask(url.href, { method: 'POST', redirect: 'error', body: new URLSearchParams(
-      { ...wanted, grant_type: 'refresh_token', refresh_token: credentials.token, client_id: 'netreel' }) });
-  }
-  for (const [key, value] of Object.entries(wanted)) url.searchParams.set(key, value);
-  const authorization = basic(credentials);
-  return ask(url.href, { headers: authorization === undefined ? {} : { authorization } });
-}
-
-function basic(credentials: Credentials | undefined): string | undefined {
-  return credentials === undefined || 'token' in credentials ? undefined
-    : `Basic ${Buffer.from(`${credentials.user}:${credentials.password}`).toString('base64')}`;
-}
-
-/** fetch gives up after 10 seconds without a connection, and after 5 minutes without data. */
-async function ask(url: string, request: RequestInit): Promise<Response> {
-  try {
-    return await fetch(url, request);
-  } catch (error) {
-    throw new SourceError('unreachable', `${new URL(url).host} cannot be reached: ${reasonOf(error)}`);
-  }
-}
-
-async function* bodyOf({ body, url }: Response): Chunks {
-  try {
-    if (body !== null) yield* body;
-  } catch (error) {
-    throw new SourceError('unreachable', `the answer of ${new URL(url).host} broke off: ${reasonOf(error)}`);
-  }
-}
-
-function reasonOf(error: unknown): string {
-  const { message, code } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
-  return message || (code ?? 'no reason is known');
 }

@@ -6,11 +6,14 @@ import type { EngineClient } from '../engine/client.js';
 import { documentBytes, parsed } from '../read/document.js';
 import { type OnProgress, storeImage } from '../read/image.js';
 import { imageOf } from '../read/manifest.js';
-import { remoteName } from '../reference.js';
+import { DOCKER_HUB, remoteName } from '../reference.js';
 import { type ImageSource, SourceError } from '../resolve/resolution.js';
 import { forbiddenText, mayAsk } from '../settings.js';
 import { DIGEST, type ImageStore, digestOf } from '../store/store.js';
+import { mirrorsOf } from './mirrors.js';
 import { Repository } from './repository.js';
+
+const HUB_HOST = 'registry-1.docker.io';
 
 interface RegistryOptions {
   readonly machine: UserMachine;
@@ -21,11 +24,16 @@ interface RegistryOptions {
 
 export async function registrySources(store: ImageStore, name: string, options: RegistryOptions):
   Promise<readonly ImageSource[]> {
-  const remote = remoteName(name);
-  return [{ source: 'registry', address: remote.registry, fetch: async () => {
-    if (!mayAsk(remote.registry)) throw new SourceError('not-asked', forbiddenText(remote.registry));
-    return pull(store, new Repository(remote), name, options.onProgress);
-  } }];
+  const { machine, engine, onProgress } = options;
+  const { registry, repository } = remoteName(name);
+  const own = { registry, url: `https://${registry === DOCKER_HUB ? HUB_HOST : registry}` };
+  return [...await mirrorsOf(registry, machine, engine), own].map((endpoint) => {
+    const address = endpoint.registry;
+    return { source: 'registry', address, fetch: async () => {
+      if (!mayAsk(address, machine.environment)) throw new SourceError('not-asked', forbiddenText(address));
+      return pull(store, new Repository(endpoint, repository, machine), name, onProgress);
+    } };
+  });
 }
 
 async function pull(store: ImageStore, repository: Repository, name: string, onProgress?: OnProgress):

@@ -1,5 +1,7 @@
 // Resolves the images of a command before its labs start.
 
+import { isRealName, referenceFlaw } from '@netreel/engine';
+import type { LabImages } from '@netreel/sim';
 import { checkedName } from '../reference.js';
 import type { ImageStore } from '../store/store.js';
 import { openPinScope } from './pin-scope.js';
@@ -42,4 +44,12 @@ export async function pinImages(store: ImageStore, wanted: readonly WantedImage[
     throw error;
   }
   return { resolutions, release };
+}
+
+/** Pins the real images among those that a lab deploys, and among the full names in `more`. */
+export function pinLabImages(store: ImageStore, images: LabImages, notice: PinOptions['notice'],
+  more: readonly string[] = []): Promise<PinnedImages> {
+  const { lookup: order = 'store-first', deployed = [], local = [] } = images;
+  const wanted = [...deployed, ...more].filter((name) => referenceFlaw(name) === undefined && isRealName(name, images));
+  return pinImages(store, wanted.map((name) => ({ name, isLocal: local.includes(name) })), { order, notice });
 }

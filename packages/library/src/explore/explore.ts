@@ -4,6 +4,7 @@ import { join, relative } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { FindingWriter, Search, type WorkerPool, WrittenScenario, fastPool, slugOf, withRecordedRun,
   type Finding as Shrunk } from '@netreel/explore';
+import { withPinnedImages } from '@netreel/guests';
 import { fileWord, machineFor, shellWord } from '@netreel/lab';
 import { ScenarioText, type ScenarioSource, readScenarioFile, scenarioOf } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
@@ -32,8 +33,12 @@ const KEYS = ['runs', 'seed', 'stopAtFirst', 'time', 'vars', 'lab', 'explore'];
  */
 export async function explore(subject: string | Experiment, options: ExploreOptions = {}): Promise<ExploreOutcome> {
   checkOptions(subject, options);
-  if (typeof subject === 'string') return searched(fileSubject(subject, options), options);
-  const explored = await ExploredFunction.of(subject, options, callerOf(explore));
+  if (typeof subject === 'string') return withPinnedImages(() => searched(fileSubject(subject, options), options));
+  const caller = callerOf(explore);
+  return withPinnedImages(async () => exploreFunction(await ExploredFunction.of(subject, options, caller), options));
+}
+
+async function exploreFunction(explored: ExploredFunction, options: ExploreOptions): Promise<ExploreOutcome> {
   const repeated = process.env['NETREEL_SCHEDULE'] ?? '';
   if (repeated === '') return searched(explored, options);
   const findings = await explored.repeat(repeated);

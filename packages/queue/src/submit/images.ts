@@ -5,15 +5,22 @@ import { keptBundle } from '@netreel/protocol';
 import { bundlesOf } from '@netreel/runtime';
 import { type LabSpec, hasRealImages } from '@netreel/sim';
 
-/** Only a run knows which images it pulls, so those are sent that its text or its shared files mention. */
-export async function imagesFor(lab: LabSpec, text: string): Promise<ImageOffer | undefined> {
+/** Offers take turns, so that the tasks of a batch do not each copy the same image. */
+let lastOffer: Promise<unknown> = Promise.resolve();
+
+/** Undefined for a lab without real images. */
+export async function imagesFor(lab: LabSpec, text: string, notice: (text: string) => void):
+  Promise<ImageOffer | undefined> {
   if (!hasRealImages(lab.images)) return undefined;
   const { offerImages, openStoreOf } = await loadStoreCode();
-  const texts = [Buffer.from(text + JSON.stringify(lab.images)), ...bundlesOf({ lab }).map((digest) => {
+  const files = bundlesOf({ lab }).map((digest) => {
     const { buffer, byteOffset, length } = keptBundle(digest)!;
     return Buffer.from(buffer, byteOffset, length);
-  })];
-  return offerImages(openStoreOf(), (word) => texts.some((each) => each.includes(word)));
+  });
+  const mentions = { text: text + JSON.stringify(lab.images), files };
+  const offer = lastOffer.then(() => offerImages(openStoreOf(), lab.images!, mentions, notice));
+  lastOffer = offer.catch(() => undefined);
+  return offer;
 }
 
 /** The bytes of one parcel of such an offer. */

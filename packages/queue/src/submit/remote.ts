@@ -23,7 +23,7 @@ export async function remoteRunner(options: SubmitOptions, paths: Paths | undefi
   return {
     async run(task, progress) {
       const report = acrossAttempts(progress);
-      const result = await submission.submit(task, await needsOf(task), (each) => {
+      const result = await submission.submit(task, await needsOf(task, options), (each) => {
         clearTimeout(queued);
         report(each);
       }, paths !== undefined);
@@ -76,20 +76,20 @@ export async function remoteExecutor(options: SubmitOptions, lab: Scenario['lab'
     batchSize: TRIALS_PER_JOB,
     // The first batch is the scenario without faults.
     execute: async (batch) => submission.submit({ kind: 'trials', batch },
-      await (needs ??= needsOf({ lab, text: JSON.stringify(batch) })), noticesTo(options)),
+      await (needs ??= needsOf({ lab, text: JSON.stringify(batch) }, options)), noticesTo(options)),
     close: () => submission.close(),
   };
 }
 
 /** The lab outlives this process. */
 export async function placeLab(options: SubmitOptions, task: LabTask): Promise<PlacedLab> {
-  const needs = await needsOf(task);
+  const needs = await needsOf(task, options);
   const submission = await Submission.open('lab', options);
   return submission.submit(task, needs, noticesTo(options)).finally(() => submission.close());
 }
 
-async function needsOf({ lab, text }: Pick<LabTask, 'lab' | 'text'>): Promise<Needs> {
-  return { files: bundlesOf({ lab }), images: await imagesFor(lab, text) };
+async function needsOf({ lab, text }: Pick<LabTask, 'lab' | 'text'>, { notice }: SubmitOptions): Promise<Needs> {
+  return { files: bundlesOf({ lab }), images: await imagesFor(lab, text, notice) };
 }
 
 const noticesTo = ({ notice }: SubmitOptions) => (progress: Progress): void => {
