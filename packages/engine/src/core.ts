@@ -183,7 +183,7 @@ export class EngineCore {
     const pieces = row === undefined ? 0 : expiredPieces(row, this.wallTime());
     if (pieces === 0) return;
     this.emit({ type: 'LogTrimmed', container, pieces });
-    reportCaveat({ kind: 'limit', subject: `container ${row!.name}`,
+    reportCaveat({ kind: 'limit', container: row!.name,
       detail: 'old lines of the log were dropped; netreel at shows them' });
   }
 }

@@ -152,8 +152,8 @@ export class Search {
     this.aims.add(schedules[0]!.steps, verdict.failures.length > 0 ? [] : verdict.moments ?? []);
     this.length.saw(schedules.length, verdict.series?.hasRecovered === false);
     // A drawn fault often meets a container that an earlier one has stopped. The user's own may be misspelt.
-    const isTelling = ({ detail }: CaveatGroup): boolean => !detail.startsWith('a fault had no effect')
-      || (budget.steps.length > 0 && !detail.endsWith('was not running'));
+    const isTelling = ({ missedTarget }: CaveatGroup): boolean =>
+      missedTarget === undefined || (budget.steps.length > 0 && missedTarget !== 'stopped');
     this.caveats = mergeCaveats([...this.caveats, ...verdict.caveats?.filter(isTelling) ?? []]);
     this.runs += schedules.length;
     this.trials++;

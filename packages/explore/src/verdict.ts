@@ -2,8 +2,8 @@
 
 import type { SimTime } from '@netreel/sim';
 import type { Anomaly, CaveatGroup, Judgement } from '@netreel/views';
-import type { Ending, Moment, Scenario, StepResult } from '@netreel/world';
-import { evaluateSteps } from '@netreel/lab';
+import { type Ending, type Moment, type Scenario, type StepResult, mismatchesOf } from '@netreel/world';
+import { type FailureKind, evaluateSteps, withoutStepNumber } from '@netreel/lab';
 import type { Observation } from './drill/watch.js';
 import { type FaultSpan, longestWait } from './fault-span.js';
 import type { Features } from './guidance/probe.js';
@@ -20,6 +20,9 @@ export interface FailureSignature {
 /** A check that did not hold. */
 export interface Failure extends FailureSignature {
   readonly detail: string;
+  /** Absent if the run was aborted, or a test's own code threw. */
+  readonly kind?: FailureKind;
+  readonly container?: string;
   /** When the check began to fail. */
   readonly at: SimTime;
   /** When the check held again, if it did before the run ended. */
@@ -63,6 +66,8 @@ export const TIMED_OUT: FailureSignature = { check: 'run-time', trouble: 'the ru
 /** The check that fails when an assertion of the simulator itself is broken. */
 export const SIMULATOR_CHECK = 'netreel';
 
+const LOOK_ONCE: ReadonlySet<Failure['kind']> = new Set(['step', 'eventually', 'unfinished']);
+
 export const isTimedOut = ({ failures }: Verdict): boolean => failures.some((each) => isSame(each, TIMED_OUT));
 
 export function isSame(one: FailureSignature, other: FailureSignature): boolean {
@@ -71,17 +76,19 @@ export function isSame(one: FailureSignature, other: FailureSignature): boolean 
 
 export function verdictOf(scenario: Scenario, results: readonly StepResult[], ending: Ending,
   judgements: readonly Judgement[], until: SimTime): Verdict {
-  const isSometimes = ({ name, isGoal }: Judgement): boolean => isGoal ?? name.startsWith('sometimes ');
+  const isSometimes = ({ kind, isGoal }: Judgement): boolean => isGoal ?? kind === 'sometimes';
   const steps = evaluateSteps(scenario, results, ending).filter(({ held }) => !held)
-    .map(({ name, detail, at = until, anomaly }): Failure =>
-      ({ check: name, trouble: troubleOf(name, detail, results), detail, at, isStep: true,
-        ...(anomaly === undefined ? {} : { anomaly }) }));
+    .map(({ name, kind = 'step', step, detail, at = until, anomaly }): Failure => {
+      const result = results.find(({ index }) => index + 1 === step);
+      return { check: name, kind, trouble: troubleOf(result) ?? kindOf(detail), detail, at, isStep: true,
+        ...(anomaly && { anomaly }) };
+    });
   const lab = judgements.filter((each) => !each.held && !isSometimes(each))
-    .map(({ name, detail, trouble = kindOf(detail), at = until, recoveredAt }): Failure =>
-      ({ check: name, trouble, detail, at, ...(recoveredAt === undefined ? {} : { recoveredAt }) }));
-  // Shrinking renumbers steps, so a signature omits the number.
-  const failures = [...lab, ...steps].map((each) => ({ ...each, check: each.check.replace(/^step \d+: /, ''),
-    ...(/^(step \d+:|eventually|every step) /.test(each.check) && { isFinal: true } as const) }));
+    .map(({ name, kind, container, detail, trouble = kindOf(detail), at = until, recoveredAt }): Failure =>
+      ({ check: name, kind: kind ?? 'always', trouble, detail, at, ...(container !== undefined && { container }),
+        ...(recoveredAt !== undefined && { recoveredAt }) }));
+  const failures = [...lab, ...steps].map((each) => ({ ...each, check: withoutStepNumber(each.check),
+    ...(LOOK_ONCE.has(each.kind) && { isFinal: true } as const) }));
   const coverage = judgements.filter(isSometimes);
   return { failures, reached: coverage.filter(({ held }) => held).map(({ name }) => name),
     missed: coverage.filter(({ held }) => !held).map(({ name }) => name), virtualNs: until,
@@ -94,14 +101,12 @@ export function kindOf(detail: string): string {
 }
 
 /** The kind of a step's failure: the unmet expectation and the last line of output. Earlier lines vary between runs. */
-function troubleOf(name: string, detail: string, results: readonly StepResult[]): string {
-  const place = Number(/^step (\d+): /.exec(name)?.[1] ?? 0) - 1;
-  const result = results.find(({ index }) => index === place);
-  if (result === undefined) return kindOf(detail);
-  return result.complaints.map((complaint) => {
-    const text = complaint.startsWith('stdout') ? result.stdout : result.stderr;
+function troubleOf(result: StepResult | undefined): string | undefined {
+  if (result?.step.kind !== 'command') return undefined;
+  return mismatchesOf(result.step.expect, result).map(({ of, expected }) => {
+    const text = of === 'stdout' ? result.stdout : result.stderr;
     const last = withoutNumbers(text.trim().slice(text.trim().lastIndexOf('\n') + 1));
-    const exit = complaint.startsWith('exit') ? `exit ${result.exit}` : complaint.split(/, (?:was|but) /)[0]!;
+    const exit = of === 'exit' ? `exit ${result.exit}` : expected;
     return last === '' ? exit : `${exit}, at last: ${last}`;
   }).join('; ');
 }

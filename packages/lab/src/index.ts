@@ -83,3 +83,4 @@ export { withPayloads } from './reexecute/restore-payloads.js';
 export type { Closed } from './live/lab.js';
 export { machineChanges, machineFacts, machineFor, realImagesObstacle } from './machine.js';
 export { endOfFault } from './fault-span.js';
+export { type FailureKind, withoutStepNumber } from './outcome.js';

@@ -4,10 +4,23 @@ import { writeDuration } from '@netreel/sim';
 import type { Anomaly, CaveatGroup } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 
+/** Why a container of a Compose project did not come up. */
+export type StartFailure = 'no-image' | 'not-started' | 'exited' | 'unhealthy';
+
+/** `unfinished`: not every step ended. The others are the keys of a scenario that ask for a check. */
+export type FailureKind = StartFailure | 'unfinished' | 'step' | 'workload' | 'availability' | 'always' | 'eventually'
+  | 'never' | 'sometimes';
+
 export interface CheckOutcome {
   readonly name: string;
   readonly held: boolean;
   readonly detail: string;
+  /** Set if it did not hold, except in runs of releases up to 0.2.0. */
+  readonly kind?: FailureKind;
+  /** The number of a failed command, from 1. */
+  readonly step?: number;
+  /** The container at fault, where one is known. */
+  readonly container?: string;
   /** When it stopped to hold, in virtual time. */
   readonly at?: number;
   /** What led there, the last first: `NODE/SEQUENCE what happened`. */
@@ -57,3 +70,6 @@ export function nameOf(result: StepResult): string {
     case 'check': return `${step.checks.map((check) => check.name).join(', ')} within ${writeDuration(step.withinNs)}`;
   }
 }
+
+/** The name of a check without the number of its step, which changes when a search removes steps. */
+export const withoutStepNumber = (name: string): string => name.replace(/^step \d+: /, '');

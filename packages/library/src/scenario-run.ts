@@ -24,10 +24,11 @@ export interface ScenarioOutcome {
   readonly virtualNs: number;
   /** One for each step that can fail, and for each check; `at`: when it failed, in nanoseconds. */
   readonly checks: readonly { readonly name: string; readonly held: boolean; readonly detail: string;
-    readonly at?: number }[];
+    readonly at?: number; readonly kind?: string; readonly container?: string }[];
   /** What the verdict does not cover, such as stand-ins and settings without effect, with what each concerns. */
   readonly caveats?: readonly { readonly kind: string; readonly detail: string;
-    readonly subjects: readonly string[] }[];
+    readonly subjects: readonly string[];
+    readonly containers?: readonly { readonly host: string; readonly name: string }[] }[];
 }
 
 /** A scenario with a step or check that failed. Thrown by {@link runScenario}. */

@@ -145,7 +145,7 @@ export class ControlGroup implements MemoryGroup {
   /** Reports a caveat under the name of the group's container. */
   caveat(kind: CaveatKind, detail: string): void {
     const name = this.owner?.containerName?.();
-    reportCaveat({ kind, subject: name === undefined ? '' : `container ${name}`, detail });
+    reportCaveat({ kind, container: name, detail });
   }
 
   get memoryLimitBytes(): number | undefined {

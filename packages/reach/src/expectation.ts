@@ -20,7 +20,8 @@ export function judgeReach(results: readonly StepResult[], survey: (at: SimTime,
     if (check.reach === undefined) return [];
     const name = `step ${index + 1}: ${check.name}`;
     const detail = complaintOf(survey(endedAt, check.reach), check.reach, isDisturbed && !check.reach.isReachable);
-    return [detail === undefined ? { name, held: true, detail: '' } : { name, held: false, detail, at: endedAt }];
+    return [detail === undefined ? { name, held: true, detail: '' }
+      : { name, held: false, kind: 'step', detail, at: endedAt }];
   }));
 }
 

@@ -5,7 +5,7 @@ import { defineRecords, type RecordOf } from './schema.js';
 
 export const caveatEvents = defineRecords({
   /** The verdict does not cover something. `kind`: stand-in, no-effect, approximation or limit. */
-  CaveatReported: { number: 2690, fields: { kind: 'text', subject: 'text', detail: 'text' } },
+  CaveatReported: { number: 2690, fields: { kind: 'text', subject: 'text', detail: 'text', container: 'text' } },
 });
 
 export type CaveatEvent = RecordOf<typeof caveatEvents>;
@@ -20,8 +20,10 @@ export type CaveatKind = 'stand-in' | 'no-effect' | 'approximation' | 'limit';
 
 export interface Caveat {
   readonly kind: CaveatKind;
-  /** What it concerns, such as `container web` or `network back`. Empty for the node itself. */
-  readonly subject: string;
+  /** The name of the container that it concerns. */
+  readonly container?: string | undefined;
+  /** What else it concerns, such as `network back`. With neither, it concerns the node. */
+  readonly subject?: string;
   /** One clause that names the thing, such as `sysctl net.ipv4.tcp_ecn has no effect`. */
   readonly detail: string;
 }
@@ -30,7 +32,9 @@ export interface Caveat {
 const CAVEATS_PER_NODE_MAX = 1000;
 const TEXT_LENGTH_MAX = 300;
 
-const TOO_MANY: Caveat = { kind: 'limit', subject: '',
+const CONTAINER_PREFIX = 'container ';
+
+const TOO_MANY = { kind: 'limit', subject: '', container: '',
   detail: `caveats beyond the first ${CAVEATS_PER_NODE_MAX} are not recorded` };
 
 /** The caveats of one node. Each is recorded once. */
@@ -39,9 +43,9 @@ export class CaveatLog {
 
   constructor(private readonly emit: (event: CaveatEvent) => void) {}
 
-  add(caveat: Caveat): void {
+  add({ kind, container = '', subject = container && CONTAINER_PREFIX + container, detail }: Caveat): void {
     if (this.recorded.size > CAVEATS_PER_NODE_MAX) return;
-    const short = { kind: caveat.kind, subject: shortened(caveat.subject), detail: shortened(caveat.detail) };
+    const short = { kind, subject: shortened(subject), detail: shortened(detail), container };
     const key = `${short.kind}\n${short.subject}\n${short.detail}`;
     if (this.recorded.has(key)) return;
     this.recorded.add(key);

@@ -317,7 +317,7 @@ export class Machine {
     const cause = this.causeSequence === 0 ? 'the boot'
       : `record ${this.lab.nodes[this.causeNode]!.name}/${this.causeSequence}`;
     const detail = `a timer that follows from ${cause} was ended: it fired ${SPIN_STEPS} times while no time passed`;
-    reportCaveat({ kind: 'limit', subject: '', detail });
+    reportCaveat({ kind: 'limit', detail });
     // Names of classes differ between builds, so the history must not have them.
     reportFailure(`timer ${this.agenda.handler!.constructor.name}`, new BrokenAssertion(detail));
     return true;

@@ -83,7 +83,7 @@ const READY_WAITS_MAX = 5 * SPIN_STEPS;
 
 function endSpin(): never {
   const detail = `an operation was ended: it woke ${READY_WAITS_MAX} times while no time passed`;
-  reportCaveat({ kind: 'limit', subject: '', detail });
+  reportCaveat({ kind: 'limit', detail });
   throw new BrokenAssertion(detail);
 }
 

@@ -11,7 +11,22 @@ export interface CaveatGroup {
   readonly subjects: readonly string[];
   /** The number of subjects, those beyond the list included. */
   readonly count: number;
+  /** The subjects that are containers, with the same limit. */
+  readonly containers?: readonly ContainerOnHost[];
+  /** For a fault without effect: the state of its target. */
+  readonly missedTarget?: keyof typeof MISSES;
 }
+
+interface ContainerOnHost {
+  readonly host: string;
+  readonly name: string;
+}
+
+const MISSES = {
+  awaited: 'the container made too few file calls',
+  stopped: 'the container was not running',
+  absent: 'nothing had this name',
+} as const;
 
 const SUBJECTS_MAX = 100;
 const GROUPS_MAX = 1000;
@@ -37,17 +52,19 @@ export class CaveatCollector {
   }
 
   groups(): readonly CaveatGroup[] {
-    const missed = [...this.named].filter((target) => !this.found.has(target)).map((target): CaveatGroup =>
-      ({ kind: 'no-effect', subjects: [target], count: 1, detail: `a fault had no effect, as ${
-        this.found.has(`awaited ${target}`) ? 'the container made too few file calls'
-          : this.found.has(`stopped ${target}`) ? 'the container was not running' : 'nothing had this name'}` }));
+    const missed = [...this.named].filter((target) => !this.found.has(target)).map((target): CaveatGroup => {
+      const state = (['awaited', 'stopped'] as const).find((each) => this.found.has(`${each} ${target}`)) ?? 'absent';
+      return { kind: 'no-effect', subjects: [target], count: 1, missedTarget: state,
+        detail: `a fault had no effect, as ${MISSES[state]}` };
+    });
     return mergeCaveats([...this.reported, ...missed]);
   }
 
   private take(body: AnyRecord, node: string): void {
     if (isCaveatEvent(body)) {
       const subject = body.subject === '' ? node : `${body.subject} on ${node}`;
-      this.reported.push({ kind: body.kind as CaveatKind, detail: body.detail, subjects: [subject], count: 1 });
+      this.reported.push({ kind: body.kind as CaveatKind, detail: body.detail, subjects: [subject], count: 1,
+        ...(body.container && { containers: [{ host: node, name: body.container }] }) });
     } else if ('rule' in body && body.type === 'FaultAdded') {
       const rule = body.rule as FaultRule;
       for (const target of targetsOf(rule)) this.named.add(missKey(rule.id, describeTarget(target)));
@@ -62,18 +79,30 @@ const missKey = (rule: string, target: string): string => `${target} of ${rule.s
 
 /** Joins groups that say the same, such as those of several runs. Sorted, with stand-ins first. */
 export function mergeCaveats(groups: readonly CaveatGroup[]): readonly CaveatGroup[] {
-  const merged = new Map<string, { first: CaveatGroup; subjects: Set<string>; count: number }>();
+  const equal = new Map<string, CaveatGroup[]>();
   for (const group of groups) {
     const key = `${group.kind === 'stand-in' ? '' : group.kind}\n${group.detail}`;
-    const known = merged.get(key) ?? { first: group, subjects: new Set<string>(), count: 0 };
-    merged.set(key, known);
-    for (const subject of group.subjects) known.subjects.add(subject);
-    known.count = Math.max(known.count, group.count, known.subjects.size);
+    if (!equal.has(key)) equal.set(key, []);
+    equal.get(key)!.push(group);
   }
-  return [...merged.keys()].sort().slice(0, GROUPS_MAX).map((key) => {
-    const { first: { kind, detail }, subjects, count } = merged.get(key)!;
-    return { kind, detail, subjects: [...subjects].sort().slice(0, SUBJECTS_MAX), count };
-  });
+  return [...equal.keys()].sort().slice(0, GROUPS_MAX).map((key) => joined(equal.get(key)!));
+}
+
+function joined(groups: readonly CaveatGroup[]): CaveatGroup {
+  const { kind, detail, missedTarget } = groups[0]!;
+  const subjects = [...new Set(groups.flatMap((group) => group.subjects))].sort();
+  const count = groups.reduce((most, group) => Math.max(most, group.count), subjects.length);
+  const byName = new Map(groups.flatMap(({ containers = [] }) => containers)
+    .map((container) => [`${container.name} ${container.host}`, container]));
+  const containers = [...byName.keys()].sort().slice(0, SUBJECTS_MAX).map((key) => byName.get(key)!);
+  return { kind, detail, subjects: subjects.slice(0, SUBJECTS_MAX), count,
+    ...(containers.length > 0 && { containers }), ...(missedTarget && { missedTarget }) };
+}
+
+/** The caveats that say that a stand-in ran in one of these containers. */
+export function standInsOf(caveats: readonly CaveatGroup[], wanted: readonly ContainerOnHost[]): CaveatGroup[] {
+  return caveats.filter(({ kind, containers = [] }) => kind === 'stand-in'
+    && containers.some(({ host, name }) => wanted.some((each) => each.host === host && each.name === name)));
 }
 
 /** One line, such as `a stand-in ran for mongo:7 (container db on host1)`, that names at most `most` subjects. */

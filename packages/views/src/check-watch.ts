@@ -18,6 +18,10 @@ export interface Judgement {
   readonly name: string;
   readonly held: boolean;
   readonly detail: string;
+  /** The key of the scenario that asks it; `always` if absent. */
+  readonly kind?: 'step' | 'eventually' | 'never' | 'sometimes';
+  /** The container at fault, where the check knows one. */
+  readonly container?: string;
   /** Tells failures of one name apart, where the start of `detail` does not. */
   readonly trouble?: string;
   /** Set for what some run of a search should reach. A run that does not has not failed. */

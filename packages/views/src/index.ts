@@ -16,7 +16,7 @@ export type { Model } from './workload/models.js';
 export { type AnswerPattern, type ClientHistory, type ClientOperation, type ClientsPlan, type DataType,
   type OperationPlan, type Transport, usesPlaceholder } from '@netreel/programs';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
-export { CaveatCollector, describeCaveat, mergeCaveats } from './caveats.js';
+export { CaveatCollector, describeCaveat, mergeCaveats, standInsOf } from './caveats.js';
 export type { CaveatGroup } from './caveats.js';
 export { tableDifferences } from './table-differences.js';
 export { Judge, judgeHistory } from './judge.js';

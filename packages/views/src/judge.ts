@@ -7,7 +7,7 @@ import { LabFold, type Placed, inOrder } from './lab-fold.js';
 import { printable, withoutValues } from './signature.js';
 
 /** A check that is asked once, of the tables as they stand after `at`. */
-export interface CheckAtMoment {
+export interface CheckAtMoment extends Pick<Judgement, 'kind'> {
   readonly name: string;
   readonly at: SimTime;
   readonly check: LabCheck;
@@ -127,14 +127,15 @@ export class Judge {
       ...this.questions.never.flatMap((each) => {
         const lines = [...this.lines.get(each)?.values() ?? []];
         return lines.length > 0 ? lines : this.counted(each, false);
-      }),
-      ...this.questions.sometimes.map((each) => this.counted(each, true)),
+      }).map((each): Judgement => ({ ...each, kind: 'never' })),
+      ...this.questions.sometimes.map((each): Judgement => ({ ...this.counted(each, true), kind: 'sometimes' })),
     ];
   }
 
-  private ask({ name, at, check }: CheckAtMoment): void {
+  private ask({ name, at, check, kind }: CheckAtMoment): void {
     const detail = complaintOf(check, this.fold, new Set(this.lab.nodes.keys()));
-    this.asked.push(this.judged(name, detail === undefined ? undefined : { at, detail, cause: this.last! }));
+    const judgement = this.judged(name, detail === undefined ? undefined : { at, detail, cause: this.last! });
+    this.asked.push({ ...judgement, ...(kind && { kind }) });
   }
 
   private judged(name: string, violation: Violation | undefined): Judgement {

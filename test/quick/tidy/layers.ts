@@ -48,7 +48,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'debug': ['errors', 'host', 'nodejs', 'protocol', 'scenario', 'sim'],
   'lab': [...PURE_BASE, 'patterns', 'docker-api', 'docker-cli', 'host', 'world', 'views', 'protocol', 'docker-socket',
     'runtime', 'scenario', 'nodejs', 'guests', 'debug', 'errors', 'native', 'outside', 'share', 'kept-builds', 'images',
-    'reach'],
+    'reach', 'engine'],
   'explore': ['sim', 'host', 'guests', 'world', 'views', 'scenario', 'lab', 'errors', 'native', 'share', 'reach'],
   'library': ['sim', 'programs', 'engine', 'docker-socket', 'host', 'guests', 'world', 'views', 'runtime', 'scenario',
     'lab', 'debug', 'errors', 'outside', 'share', 'process', 'explore'],

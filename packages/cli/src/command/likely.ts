@@ -3,7 +3,7 @@
 import { formatTime } from '@netreel/sim';
 import { mustBeWritable, writeUserFile, EXIT, UserError } from '@netreel/errors';
 import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, type Outcome,
-  untrustedChecks } from '@netreel/lab';
+  untrustedChecks, withoutStepNumber } from '@netreel/lab';
 import { threadPool, futuresBudget, likelihoods, WrittenScenario } from '@netreel/explore';
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
 import { likelihoodLines, likelihoodSvg, steepest } from '../report/likelihood.js';
@@ -50,7 +50,7 @@ export async function likelyCommand(context: CommandContext, reference: string, 
     try {
       const budget = await futuresBudget(source, lab, pool, until);
       const points = await likelihoods(written, manifest.seed, pool,
-        { cutOffs: cutOffs.rows, moments, count: options.futures, check: check.replace(/^step \d+: /, ''), budget },
+        { cutOffs: cutOffs.rows, moments, count: options.futures, check: withoutStepNumber(check), budget },
         () => {
           lived++;
           progress.show(() => `${bar(lived / all)} ${lived} of ${all} futures`);

@@ -21,7 +21,7 @@ export function reportIgnoredSettings(engine: Engine, request: ApiRequest, answe
     || textOf(asObject(asObject(body['TaskTemplate'] ?? null)['ContainerSpec'] ?? null), 'Image');
   const isReal = hasRealImages(engine.port.images) && image !== '' && engine.images.isReal(image);
   for (const name of ignoredIn(request.body, rule.type, { engine, isReal })) {
-    reportCaveat({ kind: 'no-effect', subject: subjectOf(engine, request, answer), detail: `${name} has no effect` });
+    reportCaveat({ kind: 'no-effect', ...subjectOf(engine, request, answer), detail: `${name} has no effect` });
   }
 }
 
@@ -67,15 +67,17 @@ function isEmpty(value: Json, key: string): boolean {
   return typeof value === 'object' ? Object.keys(value ?? {}).length === 0 : !value && key !== 'EnableIPv4';
 }
 
-function subjectOf({ tables }: Engine, { path, body }: ApiRequest, answer: ApiAnswer): string {
+function subjectOf({ tables }: Engine, { path, body }: ApiRequest, answer: ApiAnswer):
+  { subject: string } | { container: string } {
   const [, kinds = '', reference = '', action] = path.split('/');
   const sent = asObject(body);
   const told = asObject(answer.body);
-  if (kinds === 'swarm') return 'swarm';
+  if (kinds === 'swarm') return { subject: 'swarm' };
   if (kinds === 'containers' || action === 'connect') {
     const container = textOf(sent, 'Container') || textOf(told, 'Id') || reference;
     const row = findContainer(tables, container);
-    return `container ${isRefusal(row) ? container : row.name}`;
+    return { container: isRefusal(row) ? container : row.name };
   }
-  return `${kinds.slice(0, -1)} ${textOf(sent, 'Name') || textOf(told, 'Name') || textOf(told, 'ID') || reference}`;
+  const name = textOf(sent, 'Name') || textOf(told, 'Name') || textOf(told, 'ID') || reference;
+  return { subject: `${kinds.slice(0, -1)} ${name}` };
 }

@@ -25,7 +25,7 @@ export class Assertions {
       const own = env.find((entry) => entry.startsWith(`${name}=`));
       if (own === undefined) added.push(`${name}=${value}`);
       else if (own !== `${name}=${value}` && own !== `${name}=`) {
-        reportCaveat({ kind: 'no-effect', subject: `container ${container}`,
+        reportCaveat({ kind: 'no-effect', container,
           detail: `assertions are read only from ${ASSERTION_FILE}, and the container sets ${own}` });
       }
     }
@@ -35,11 +35,10 @@ export class Assertions {
   /** Takes a line that a program of this container wrote. Lines of other types are ignored. */
   read(container: string, line: string): void {
     if (!line.includes('antithesis_assert')) return;
-    const subject = `container ${container}`;
     const event = eventOf(container, line);
     if (event === 'other') return;
     if (event === 'malformed') {
-      return reportCaveat({ kind: 'no-effect', subject, detail: `a line in ${ASSERTION_FILE} was not read: `
+      return reportCaveat({ kind: 'no-effect', container, detail: `a line in ${ASSERTION_FILE} was not read: `
         + 'an assertion is one line of JSON with message, assert_type, hit and condition' });
     }
     const group = isFailedAssertion(event) ? 'failures' : 'others';
@@ -47,7 +46,7 @@ export class Assertions {
     const key = [group === 'failures' ? container : '', event.kind, event.outcome, event.message].join('\n');
     if (recorded.has(key)) return;
     if (recorded.size === EVENTS_MAX[group]) {
-      return reportCaveat({ kind: 'limit', subject: '', detail: `only the first ${EVENTS_MAX[group]} ${
+      return reportCaveat({ kind: 'limit', detail: `only the first ${EVENTS_MAX[group]} ${
         group === 'failures' ? 'failed ' : ''}assertions of a host are recorded` });
     }
     recorded.add(key);

@@ -90,7 +90,7 @@ export class SandboxDriver {
   private setSysctl(row: ContainerRow, key: string, value: string): void {
     this.kernel.setSysctl(row.netns, key, value);
     const detail = ignoredSetting(key, value);
-    if (detail !== undefined) reportCaveat({ kind: 'no-effect', subject: `container ${row.name}`, detail });
+    if (detail !== undefined) reportCaveat({ kind: 'no-effect', container: row.name, detail });
   }
 
   private choose6(netns: string, gateway: Ipv6): void {

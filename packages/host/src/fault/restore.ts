@@ -148,6 +148,6 @@ export class Restorer {
 }
 
 function report({ name }: Stopped, reason: string): void {
-  reportCaveat({ kind: 'no-effect', subject: `container ${name}`,
+  reportCaveat({ kind: 'no-effect', container: name,
     detail: `a fault could not start the container that it had stopped: ${reason}` });
 }

@@ -77,7 +77,7 @@ export class FoundTargets {
       const used = endpoints.map(({ network }) => this.tables.networks.get(network)?.driver ?? '');
       const driver = netns === 'host' ? 'host' : used.find((each) => drivers.includes(each));
       if (driver === undefined) continue;
-      reportCaveat({ kind: 'no-effect', subject: `container ${name}`,
+      reportCaveat({ kind: 'no-effect', container: name,
         detail: `a fault of a container's traffic has no effect on a network with the driver ${driver}` });
     }
   }

@@ -12,7 +12,8 @@ import { readReplayPlan } from '../reexecute/recorded-inputs.js';
 import { NO_PACKET_WITHOUT_REASON, evaluatePackets } from '../reexecute/unaccounted-packets.js';
 import { evaluateAvailability } from './evaluate-availability.js';
 import { evaluateWorkloads } from './evaluate-workloads.js';
-import { type CheckOutcome, nameOf } from '../outcome.js';
+import { startFailureOf } from './start-failure.js';
+import { type CheckOutcome, type FailureKind, nameOf } from '../outcome.js';
 import { ownCheck } from '@netreel/scenario';
 
 export interface Evaluation {
@@ -27,16 +28,37 @@ export interface Evaluation {
  */
 export async function evaluate(scenario: Scenario, results: readonly StepResult[], ending: Ending, endsAt: SimTime,
   journal: Journal, run: string, mayHaveAssertions = true): Promise<Evaluation> {
-  const checks = evaluateSteps(scenario, results, ending);
+  const checks = await withStartFailure(evaluateSteps(scenario, results, ending), scenario, journal, run);
   const questions = questionsOf(scenario, results, endsAt, mayHaveAssertions);
   const judgements = (await evaluateRecorded(scenario.lab, journal, run, questions, endsAt))
     .filter(({ held, isGoal }) => held || isGoal !== true);
   const plan = results.some(({ step }) => probesPorts(step)) ? await readReplayPlan(journal, run) : undefined;
   const probed = plan === undefined ? [] : judgeReach(results, (at, filter) => reachAt(plan, at, filter));
-  checks.push(...[...judgements, ...probed].map(({ name, held, detail, at }) => ({ name, held, detail,
-    ...(at === undefined ? {} : { at }) })));
-  if ((scenario.eventually ?? []).some(asksForPackets)) checks.push(await evaluatePackets(journal, run));
+  checks.push(...[...judgements, ...probed].map(outcomeOf));
+  if ((scenario.eventually ?? []).some(asksForPackets)) {
+    checks.push(withKind(await evaluatePackets(journal, run), 'eventually'));
+  }
   return { checks, failures: judgements.filter(({ held }) => !held) };
+}
+
+const withKind = (check: CheckOutcome, kind: FailureKind): CheckOutcome => (check.held ? check : { ...check, kind });
+
+function outcomeOf({ name, held, detail, at, kind, container }: Judgement): CheckOutcome {
+  const check = { name, held, detail, ...(at !== undefined && { at }), ...(container !== undefined && { container }) };
+  return withKind(check, kind ?? 'always');
+}
+
+/** Gives the first failed step of a project's deployment its cause and its container. */
+async function withStartFailure(checks: CheckOutcome[], { compose, lab }: Scenario, journal: Journal, run: string):
+  Promise<CheckOutcome[]> {
+  const failed = compose && checks.find(({ step = Infinity }) => step <= compose.stepCount);
+  if (compose === undefined || failed === undefined) return checks;
+  const fold = new LabFold(lab);
+  for await (const window of recordedWindows(journal, run, lab)) {
+    for (const { node, commit } of window) for (const record of commit.records) fold.apply({ node, record });
+    if (window[0]!.commit.until > failed.at!) break;
+  }
+  return checks.map((check) => (check === failed ? { ...check, ...startFailureOf(compose, fold) } : check));
 }
 
 async function evaluateRecorded(lab: LabSpec, journal: Journal, run: string, questions: Questions,
@@ -65,25 +87,27 @@ export function evaluateSteps(scenario: Scenario, results: readonly StepResult[]
     if (result.step.kind !== 'command') continue;
     // No exit status is expected of a command under `meanwhile`.
     if (result.index >= scenario.steps.length && result.step.expect === undefined) continue;
-    checks.push(
-      { name: `step ${result.index + 1}: ${nameOf(result)}`, held: result.complaints.length === 0,
-        detail: result.complaints.join('; '), ...(result.complaints.length === 0 ? {} : { at: result.endedAt }) });
+    const step = result.index + 1;
+    const name = `step ${step}: ${nameOf(result)}`;
+    checks.push(result.complaints.length === 0 ? { name, held: true, detail: '' }
+      : { name, held: false, kind: 'step', step, detail: result.complaints.join('; '), at: result.endedAt });
   }
   const missing = scenario.steps.length - ofSteps.length;
   if (ending !== 'done' || missing > 0) {
-    checks.push({ name: 'every step ended', held: false, detail: ending === 'stuck'
+    checks.push({ name: 'every step ended', held: false, kind: 'unfinished', detail: ending === 'stuck'
       ? `nothing was left to do, and ${missing} steps had not ended` : `${missing} steps had not ended` });
   }
-  return [...checks, ...evaluateWorkloads(scenario, results), ...evaluateAvailability(scenario, results)];
+  return [...checks, ...evaluateWorkloads(scenario, results).map((check) => withKind(check, 'workload')),
+    ...evaluateAvailability(scenario, results).map((check) => withKind(check, 'availability'))];
 }
 
 /** What the scenario asks of the whole lab, with the moments at which steps did. */
 export function questionsOf(scenario: Scenario, results: readonly StepResult[], endsAt: SimTime,
   mayHaveAssertions = true): Questions {
   const moments = results.flatMap(({ step, index, endedAt }) => (step.kind !== 'check' || probesPorts(step) ? []
-    : step.checks.map((check) => momentOf(`step ${index + 1}: ${check.name}`, endedAt, check))));
+    : step.checks.map((check) => momentOf('step', `step ${index + 1}: ${check.name}`, endedAt, check))));
   const inTheEnd = (scenario.eventually ?? []).filter((check) => !asksForPackets(check))
-    .map((check) => momentOf(`eventually ${check.name}`, endsAt, check));
+    .map((check) => momentOf('eventually', `eventually ${check.name}`, endsAt, check));
   return {
     always: [...scenario.always.map((check) => checkOf(check, check.withinNs)),
       ...scenario.lab.assertions === true && mayHaveAssertions ? [new AssertionCheck(scenario.lab)] : []],
@@ -96,8 +120,8 @@ export function questionsOf(scenario: Scenario, results: readonly StepResult[], 
 /** Tables do not have it: the run is re-executed for it. */
 const asksForPackets = ({ name }: NamedCheck): boolean => name === NO_PACKET_WITHOUT_REASON;
 
-function momentOf(name: string, at: SimTime, check: NamedCheck): CheckAtMoment {
-  return { name, at, check: checkOf(check, 0) };
+function momentOf(kind: 'step' | 'eventually', name: string, at: SimTime, check: NamedCheck): CheckAtMoment {
+  return { kind, name, at, check: checkOf(check, 0) };
 }
 
 /** The check that a name of a scenario stands for. */

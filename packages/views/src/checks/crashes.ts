@@ -81,7 +81,7 @@ export class CrashCheck implements LabCheck {
         if (event.limit !== '') this.excuse(at + ENDING_NS.byLimit, node, event.container);
         return;
       case 'CaveatReported':
-        if (event.kind === 'limit') this.excuse(at + ENDING_NS.byLimit, node, event.subject.replace(/^container /, ''));
+        if (event.kind === 'limit') this.excuse(at + ENDING_NS.byLimit, node, event.container);
         return;
       case 'ContainerRenamed': case 'ContainerRemoved': case 'ContainerStarted': case 'ContainerDied':
       case 'ContainerMemoryExhausted': return this.changed(event, placed);
@@ -216,7 +216,7 @@ export class CrashCheck implements LabCheck {
     const { kind, message, cause } = crash;
     const { at } = cause.record;
     const what = withPlace(kind === 'exception' ? `uncaught ${message}` : message, crash);
-    return { name: this.name, held: false, at, cause, trouble: troubleOf(crash),
+    return { name: this.name, held: false, at, cause, trouble: troubleOf(crash), container: name,
       detail: `${name} crashed at ${formatTime(at)}${lasting}: ${what}` };
   }
 }

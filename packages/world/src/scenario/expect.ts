@@ -1,24 +1,38 @@
 // Comparing how a command ended with what the scenario expects of it.
 
 import type { CommandResult } from './session.js';
-import type { Expectation, TextMatch } from './spec.js';
+import type { Expectation } from './spec.js';
 
-/** What did not hold, a line each; nothing when all did. A command without an expectation has to end with 0. */
-export function complaintsAbout(expect: Expectation | undefined, result: CommandResult): readonly string[] {
-  const complaints: string[] = [];
-  const exit = expect?.exit ?? 0;
-  if (result.exit !== exit) complaints.push(`exit ${exit} expected, was ${result.exit}${causeIn(result.stderr)}`);
-  compare('stdout', expect?.stdout, result.stdout, complaints);
-  compare('stderr', expect?.stderr, result.stderr, complaints);
-  if (expect?.not?.matches(result.stdout) === true) complaints.push(
-    `stdout must not match ${quoted(expect.not.source)}, but does`);
-  return complaints;
+/** An expectation that did not hold. */
+export interface Mismatch {
+  readonly of: 'exit' | 'stdout' | 'stderr';
+  readonly expected: string;
+  readonly actual: string;
 }
 
-function compare(name: string, match: TextMatch | undefined, text: string, complaints: string[]): void {
-  if (match === undefined || match.matches(text)) return;
-  complaints.push(
-    `${name} should match ${quoted(match.source)}, was ${text === '' ? 'empty' : JSON.stringify(shortened(text))}`);
+/** What did not hold, a line each; nothing when all did. */
+export function complaintsAbout(expect: Expectation | undefined, result: CommandResult): readonly string[] {
+  return mismatchesOf(expect, result).map(({ expected, actual }) => `${expected}, ${actual}`);
+}
+
+/** A command without an expectation has to end with 0. */
+export function mismatchesOf(expect: Expectation | undefined, result: CommandResult): readonly Mismatch[] {
+  const found: Mismatch[] = [];
+  const exit = expect?.exit ?? 0;
+  if (result.exit !== exit) {
+    const actual = `was ${result.exit}${causeIn(result.stderr)}`;
+    found.push({ of: 'exit', expected: `exit ${exit} expected`, actual });
+  }
+  for (const stream of ['stdout', 'stderr'] as const) {
+    const [match, text] = [expect?.[stream], result[stream]];
+    if (match === undefined || match.matches(text)) continue;
+    found.push({ of: stream, expected: `${stream} should match ${quoted(match.source)}`,
+      actual: `was ${text === '' ? 'empty' : JSON.stringify(shortened(text))}` });
+  }
+  if (expect?.not?.matches(result.stdout) === true) {
+    found.push({ of: 'stdout', expected: `stdout must not match ${quoted(expect.not.source)}`, actual: 'but does' });
+  }
+  return found;
 }
 
 /** What has more than one line would tear the message apart. */
