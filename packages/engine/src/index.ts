@@ -76,7 +76,10 @@ export { unpacked } from './file/written.js';
 export { textIn } from './file/content.js';
 export { isKept, keepBundle, keptBundle, keptBundles, keptBytes, listingOf, type Listed } from './file/kept.js';
 export { findLayersWith, keepLayer, keptLayer, type LayerEntry, type LayerSource } from './file/kept-layer.js';
-export { type ImageAnswer, type RealImages, type StoredImage, isRealName } from './image/real.js';
+export { type ImageAnswer, type RealImages, type StoredImage, fallsBackToImitation, isRealName }
+  from './image/real.js';
+export { type ImageKind, imageKindOf } from './image/kind.js';
+export { type BuildOutline, outlineBuild } from './build/outline.js';
 export { STAND_IN_LABEL } from './container/stand-in.js';
 export { contextTree } from './build/context.js';
 export type { BuildRequest, BuildResult } from './build/build.js';

@@ -3,7 +3,7 @@
 import type { CutOffRows } from '@netreel/guests';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
-import type { WatchOrder } from './drill/watch.js';
+import type { WatchOrder } from './observe/watch.js';
 import type { SimTime } from '@netreel/sim';
 import { type Branch, runTrial } from './trial.js';
 import type { Phase } from './phases.js';

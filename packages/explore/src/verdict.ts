@@ -4,7 +4,7 @@ import type { SimTime } from '@netreel/sim';
 import type { Anomaly, CaveatGroup, Judgement } from '@netreel/views';
 import { type Ending, type Moment, type Scenario, type StepResult, mismatchesOf } from '@netreel/world';
 import { type FailureKind, evaluateSteps, withoutStepNumber } from '@netreel/lab';
-import type { Observation } from './drill/watch.js';
+import type { Observation } from './observe/watch.js';
 import { type FaultSpan, longestWait } from './fault-span.js';
 import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';

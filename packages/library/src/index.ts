@@ -23,3 +23,5 @@ export { UserError } from './user-error.js';
 export { HistoryFailed, assertConservedSum, assertLinearizable, assertNoLostWrites } from './history.js';
 export type { HistoryOperation, Model } from './history.js';
 export type { OperationCall, WorkloadOperation, WorkloadOptions } from './workload.js';
+export { DrillFailed, drill, init } from './project.js';
+export type { DrillOptions, DrillOutcome, InitOptions, InitOutcome } from './project.js';

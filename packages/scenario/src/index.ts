@@ -25,5 +25,5 @@ export { type ExploreShape, exploreShape } from './explore-shape.js';
 export { composeFiles } from './compose/carry.js';
 export { composeElsewhere } from './compose/shape.js';
 export { composeFileIn } from './compose/snapshot.js';
-export { type Survey, type SurveyedService, surveyProject } from './compose/survey.js';
+export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { readCheckedWorkload } from './workload-shape.js';

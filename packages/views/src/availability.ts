@@ -1,7 +1,8 @@
 // Whether a service was there for those who asked: what a load program tells, against what was wanted.
 
 import { type LoadRecord, PERCENTILES, type Percentile, describeFailures, describeLoad, loadWithin, summarise,
-  worstSecond, writeShare } from '@netreel/programs';
+  worstSecond, writeShare,
+  LATE } from '@netreel/programs';
 import { type SimTime, formatTime, writeDuration } from '@netreel/sim';
 import { describeClientHistory, loadOf, readClientHistory } from './workload/history.js';
 
@@ -66,3 +67,6 @@ export function complaintAboutLoad(whole: LoadRecord, { atLeastPpm, mostNs }: Av
     : `${then.sent - then.answered} of ${then.sent} failed: ${failures}`;
   return { detail: `${complaints.join('; ')}; worst in the second from ${formatTime(worst.at)}: ${how}`, at: worst.at };
 }
+
+/** The reason that a workload's record gives for a request without an answer. */
+export const TIMED_OUT_REASON = LATE;

@@ -3,7 +3,8 @@ export { LabFold, applyRecord, emptyNodeTables, foldLab, inOrder, liveLab,
 export type { NodeTables, Placed } from './lab-fold.js';
 export { CheckWatch, checkHistory } from './check-watch.js';
 export type { Judgement, LabCheck, Violation } from './check-watch.js';
-export { PERCENTILES, complaintAboutLoad, readLoad, answeredShare, readableLoad } from './availability.js';
+export { PERCENTILES, TIMED_OUT_REASON, complaintAboutLoad, readLoad, answeredShare, readableLoad }
+  from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
 export { AssertionCheck } from './checks/assertions.js';
 export { type Anomaly, type ShownOperation, anomalyLines } from './workload/anomaly.js';

@@ -1,35 +1,15 @@
-// Makes the runs of a drill's cells available: a scenario file for each, and a recording of some.
+// Records the runs of a drill's cells.
 
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { UserError, writeUserFile } from '@netreel/errors';
-import { type Cell, type DrillResult, movedTo, slugOf, writeScenario } from '@netreel/explore';
-import type { Scenario } from '@netreel/world';
-import { type DrillReport, failsDrill } from '../report/drill/words.js';
+import { UserError } from '@netreel/errors';
+import { writeScenario } from '@netreel/explore';
+import { type Cell, type FinishedDrill, failsDrill } from '@netreel/project';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import type { DrillCommandOptions } from './drill.js';
 
-/** Writes each cell's scenario into `folder`, in place of those of the last drill. `source` is the drilled file. */
-export function withFiles({ table, scenarios, files }: DrillResult, source: string, folder: string): Cell[] {
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  for (const name of readdirSync(folder)) if (name.endsWith('.yaml')) rmSync(join(folder, name));
-  const taken = new Set<string>();
-  return table.cells.map((cell, place) => {
-    const content = scenarios[place];
-    if (content === undefined) return cell;
-    const stem = `${slugOf(cell.service) || 'service'}-${cell.fault}`;
-    const file = join(folder, `${taken.has(stem) ? `${stem}-${place}` : stem}.yaml`);
-    taken.add(stem);
-    const about = `A cell of netreel drill ${source}: ${cell.action}.`;
-    writeUserFile(file, writeScenario(movedTo(file, source, content, files), [about]));
-    return { ...cell, file: relative(process.cwd(), file) };
-  });
-}
-
 /** Records the runs that `--record` asks for. A cell whose run cannot be recorded keeps its result. */
-export async function withRuns(context: CommandContext, { name, lab }: Scenario, report: DrillReport,
-  { scenarios, files }: DrillResult, options: DrillCommandOptions, signal: AbortSignal): Promise<readonly Cell[]> {
+export async function withRuns(context: CommandContext, { lab, report, scenarios, files }: FinishedDrill,
+  options: DrillCommandOptions, signal: AbortSignal): Promise<readonly Cell[]> {
   // A run that gave no verdict may never end.
   const isWanted = (cell: Cell): boolean => cell.state !== 'unfinished'
     && (options.record === 'all' || (options.record === 'failed' && failsDrill(report, cell)));
@@ -46,7 +26,7 @@ export async function withRuns(context: CommandContext, { name, lab }: Scenario,
   show();
   await Promise.all([...wanted].map(async (content) => {
     const { service, fault } = report.cells[scenarios.indexOf(content)]!;
-    const named = `${name} ${service} ${fault}`;
+    const named = `${report.name} ${service} ${fault}`;
     try {
       const { outcome } = await runner.run({ kind: 'run', name: named, lab, mode: 'embedded', steps: false,
         text: writeScenario({ ...content, name: named, included: files }, []) }, () => undefined);

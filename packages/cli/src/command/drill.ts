@@ -1,24 +1,18 @@
 // netreel drill [FILE]: tries each service against each fault, and reports the table.
 
-import { existsSync } from 'node:fs';
-import { basename, join, relative, resolve } from 'node:path';
-import { EXIT, UserError, mustBeWritable } from '@netreel/errors';
-import { DRILL_FAULTS, Drill, type DrillFaultName, type DrillOptions, type DrillResult, DrillScript, WrittenScenario,
-  compareTables, slugOf } from '@netreel/explore';
-import { netreelLine } from '@netreel/lab';
-import { ScenarioText, type Variables, didYouMean, exploreShape, readScenarioFile,
-  scenarioOf } from '@netreel/scenario';
-import { missedFolders, sharing } from '@netreel/share';
+import { join, relative, resolve } from 'node:path';
+import { EXIT, mustBeWritable } from '@netreel/errors';
+import { type DrillReport, type DrillRequest, type FinishedDrill, drillProject, failsDrill } from '@netreel/project';
+import type { Variables } from '@netreel/scenario';
 import type { EngineVersion } from '@netreel/sim';
-import type { Scenario } from '@netreel/world';
 import { drillJunit } from '../report/drill/junit.js';
-import { explanationLines, tableLines } from '../report/drill/terminal.js';
-import { type DrillReport, failsDrill, reportOf } from '../report/drill/words.js';
+import { drillMarkdown } from '../report/drill/markdown.js';
+import { explanationLines, headLines, tableLines } from '../report/drill/terminal.js';
 import { ProgressLine, bar, timeLeft } from '../report/progress.js';
 import type { CommandContext } from './context.js';
-import { readBaseline } from './drill-baseline.js';
-import { withFiles, withRuns } from './drill-runs.js';
+import { withRuns } from './drill-runs.js';
 import { poolFor } from './pool.js';
+import { projectContext } from './project-context.js';
 import { writeReport } from './run-report.js';
 import type { OnOptions } from './submit.js';
 
@@ -42,69 +36,44 @@ export interface DrillCommandOptions extends OnOptions {
   readonly record: 'failed' | 'all' | 'none';
   readonly html?: string;
   readonly junit?: string;
+  readonly markdown?: string;
   readonly json?: boolean;
 }
 
-const DEFAULT_FILE = 'netreel.yaml';
-const COMPOSE_FILES = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
 /** The page holds the console's view of so many runs. */
 const SHOWN_RUNS_MAX = 12;
 
-export async function drillCommand(context: CommandContext, given: string | undefined,
+export async function drillCommand(context: CommandContext, file: string | undefined,
   options: DrillCommandOptions): Promise<void> {
   const startedMs = Date.now();
-  const file = scenarioFile(given);
-  for (const report of [options.html, options.junit]) if (report !== undefined) mustBeWritable(report);
-  const source = new ScenarioText(file, readScenarioFile(file, options.seed, sharing(context),
-    { override: options.engine, vars: options.var }, options.images).text, { seed: options.seed });
-  const scenario = scenarioOf(source, options.seed);
-  missedFolders(file, scenario).forEach(context.notice);
-  const settings = drillOptions(source, options);
-  const saved = options.baseline === undefined ? undefined
-    : readBaseline(context, options.baseline, settings, options);
+  for (const report of [options.html, options.junit, options.markdown]) {
+    if (report !== undefined) mustBeWritable(report);
+  }
   const control = new AbortController();
   const interrupt = (): void => control.abort();
-  process.once('SIGINT', interrupt);
   try {
-    const result = await runDrill(context, scenario, source, settings, options, control.signal);
-    const folder = join(context.paths.home, 'drills', slugOf(scenario.name) || 'scenario');
-    const table = { ...result.table, cells: withFiles(result, file, folder) };
-    const report = reportOf(table, saved && compareTables(saved, table), options.strict === true);
-    const lines = tableLines(report, context.colour && options.json !== true, process.stdout.columns || Infinity);
-    (options.json === true ? context.raw.err : context.raw.out)(`${lines.join('\n')}\n`);
-    const cells = await withRuns(context, scenario, report, result, options, control.signal);
+    const drill = await runDrill(context, file, options, control.signal, () => process.once('SIGINT', interrupt));
+    const { report, folder } = drill;
+    const table = tableLines(report, context.colour && options.json !== true, process.stdout.columns || Infinity);
+    (options.json === true ? context.raw.err : context.raw.out)(`${[...headLines(report), ...table].join('\n')}\n`);
+    const cells = await withRuns(context, drill, options, control.signal);
     await conclude(context, { ...report, cells, wallMs: Date.now() - startedMs }, folder, options);
   } finally {
     process.off('SIGINT', interrupt);
   }
 }
 
-/** The file to drill. Who has only a compose file is sent to `init`. */
-function scenarioFile(given: string | undefined): string {
-  const init = `\`${netreelLine('init')}\``;
-  if (given !== undefined && !COMPOSE_FILES.includes(basename(given))) return given;
-  if (given === undefined && existsSync(DEFAULT_FILE)) return DEFAULT_FILE;
-  const compose = given ?? COMPOSE_FILES.find((name) => existsSync(name));
-  throw new UserError(EXIT.wrong, compose === undefined
-    ? `there is no ${DEFAULT_FILE} here; name a scenario, or run ${init} beside a compose file`
-    : `a drill needs a scenario; ${init} writes ${DEFAULT_FILE} from ${compose}`);
+function requestOf(file: string | undefined, options: DrillCommandOptions): DrillRequest {
+  const { baseline, strict, seed, engine, images, runTime } = options;
+  return { file, baseline, strict, seed, engine, images, vars: options.var,
+    services: options.service, excluded: options.exclude, faults: options.fault,
+    lastingNs: options.lasting, withinNs: options.within, delayNs: options.delay,
+    runTimeMs: runTime && runTime * 1000 };
 }
 
-function drillOptions(source: ScenarioText, options: DrillCommandOptions): DrillOptions {
-  const known = Object.keys(DRILL_FAULTS);
-  const unknown = options.fault?.find((name) => !known.includes(name));
-  if (unknown !== undefined) {
-    throw new UserError(EXIT.wrong,
-      `no fault ${JSON.stringify(unknown)} in a drill; there are ${known.join(', ')}${didYouMean(unknown, known)}`);
-  }
-  const { targets, hosts } = exploreShape.parse((source.value as { readonly explore?: unknown }).explore ?? {});
-  return { lastingNs: options.lasting, withinNs: options.within, delayNs: options.delay,
-    faults: options.fault as readonly DrillFaultName[] | undefined, services: options.service ?? targets,
-    excluded: options.exclude, hosts, runTimeMs: options.runTime && options.runTime * 1000 };
-}
-
-async function runDrill(context: CommandContext, { name, lab }: Scenario, source: ScenarioText, settings: DrillOptions,
-  options: DrillCommandOptions, signal: AbortSignal): Promise<DrillResult> {
+/** `onStart` is called when the images are there, before the first run. */
+async function runDrill(context: CommandContext, file: string | undefined, options: DrillCommandOptions,
+  signal: AbortSignal, onStart: () => void): Promise<FinishedDrill> {
   const progress = new ProgressLine(context);
   let line = (): string => 'running without a fault';
   let firstMs: number | undefined;
@@ -112,16 +81,20 @@ async function runDrill(context: CommandContext, { name, lab }: Scenario, source
     const sinceMs = Date.now() - (firstMs ??= Date.now());
     line = () => `${bar(done / all)} ${done}/${all} cells${done < 3 ? '' : `, ${timeLeft(done / all, sinceMs)}`}`;
   };
-  const script = new DrillScript(new WrittenScenario(source, lab));
-  const pool = await poolFor(context, lab, options);
-  // One run can take long, so the line is shown by the clock and not by cells.
-  const timer = setInterval(() => progress.show(line), 200);
+  let timer: NodeJS.Timeout | undefined;
   try {
-    return await new Drill(script, { pool, signal, advanced }, settings).run(name);
+    return await drillProject(await projectContext(context), requestOf(file, options), {
+      signal, advanced, isRemote: options.on !== undefined,
+      openPool: (lab) => {
+        onStart();
+        // One run can take long, so the line is shown by the clock and not by cells.
+        timer = setInterval(() => progress.show(line), 200);
+        return poolFor(context, lab, options);
+      },
+    });
   } finally {
     clearInterval(timer);
     progress.end();
-    await pool.close();
   }
 }
 
@@ -139,6 +112,7 @@ async function conclude(context: CommandContext, report: DrillReport, folder: st
   const isBaseline = options.baseline !== undefined && resolve(options.baseline) === resolve(table);
   if (!isBaseline) await writeReport(context, status, table, () => json);
   await writeReport(context, status, options.junit, () => drillJunit(report));
+  await writeReport(context, status, options.markdown, () => drillMarkdown(report));
   await writeReport(context, status, page, () => pageOf(context, report));
   write(`page     ${page}\n${isBaseline ? '' : `table    ${table}\n`}`);
   if (options.json === true) context.out(json);

@@ -41,6 +41,7 @@ export function addDrill(program: Command, context: CommandContext): void {
       .choices(['failed', 'all', 'none']).default('failed'))
     .option('--html <file>', 'write the page here (default: in the folder drills of the home folder)')
     .option('--junit <file>', 'write the cells as JUnit XML')
+    .option('--markdown <file>', 'write the table as Markdown, such as for the summary of a CI job')
     .option('--json', 'print the table as one JSON object on the last line')
     .action(async (file: string | undefined, options: DrillCommandOptions) =>
       (await import('../command/drill.js')).drillCommand(context, file, options));

@@ -12,7 +12,7 @@ export function addInit(program: Command, context: CommandContext): void {
     .description('write netreel.yaml for a Compose project, and say what is real in it')
     .option('--profile <name>', 'enable a profile of the project; repeatable', repeated)
     .option('--env-file <file>', 'take variables from this file instead of .env; repeatable', repeated)
-    .addOption(new Option('--images <choice>', 'real: fetch real images where they can run; simulated: fetch nothing')
+    .addOption(new Option('--images <choice>', 'what the scenario asks for: real images, or imitations')
       .choices(['real', 'simulated']).default('real'))
     .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github']))

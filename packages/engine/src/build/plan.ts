@@ -26,9 +26,14 @@ export function plan({ context, dockerfile, target, labels }: BuildRequest, acce
   const source = sourceOf(context, dockerfile);
   if (isFlaw(source)) return source;
   leaveOut(context, ['.dockerignore', dockerfile]);
+  return planOf(source, { target, labels }, acceptsBuildKit);
+}
+
+/** The stages of a Dockerfile's text, up to the target. */
+export function planOf(source: string, { target, labels }: Pick<BuildRequest, 'target' | 'labels'>,
+  acceptsBuildKit: boolean): Plan | Flaw {
   const instructions = parseDockerfile(source, acceptsBuildKit);
   if (isFlaw(instructions)) return instructions;
-  if (instructions.length === 0) return { flaw: `the Dockerfile (${dockerfile}) cannot be empty` };
   for (const instruction of instructions) {
     const flaw = instructionFlaw(instruction);
     if (flaw !== undefined) return flaw;

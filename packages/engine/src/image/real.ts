@@ -58,13 +58,19 @@ export function findRealImage(core: EngineCore, name: string): ImageRow | Refusa
   const { id, failure } = realImages?.lookUp(name) ?? { id: '', failure: 'this lab has no image store' };
   core.emit({ type: 'ImageLookedUp', host, name, id, failure });
   if (id !== '') return realRow(core, id);
-  if (TOOLS.has(parseReference(name).repository) && choiceFor(name, images) === undefined) {
+  if (fallsBackToImitation(name, images)) {
     reportCaveat({ kind: 'stand-in', subject: `image ${name}`, detail: 'simulated, since no real image was found' });
     return undefined;
   }
   return refuse('NotFound', `manifest for ${name} not found (netreel: it is not in the image store, and ${failure}. `
     + `\`netreel image load FILE\` adds it; \`${parseReference(name).repository}: simulated\` under \`images\` `
     + 'chooses the catalogue)');
+}
+
+/** Whether a lab takes the imitation if it finds no real image. A lab that asks the engine first never does. */
+export function fallsBackToImitation(name: string, images: LabImages | undefined): boolean {
+  return TOOLS.has(parseReference(name).repository) && choiceFor(name, images) === undefined
+    && images?.lookup !== 'engine-first';
 }
 
 /** docker load of images that the store has. */

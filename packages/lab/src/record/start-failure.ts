@@ -1,29 +1,38 @@
 // Finds in the tables why the deployment of a Compose project has failed.
 
-import { findImage } from '@netreel/engine';
+import { type ContainerRow, findImage } from '@netreel/engine';
 import type { LabFold } from '@netreel/views';
-import type { Deployment } from '@netreel/world';
+import type { DeployedService, Deployment } from '@netreel/world';
 import type { StartFailure } from '../outcome.js';
 
-/** Causes come before their consequences. */
-const ORDER: readonly StartFailure[] = ['no-image', 'exited', 'unhealthy', 'not-started'];
-
-/** The container that most likely keeps the project from starting. */
-export function startFailureOf({ services }: Deployment, fold: LabFold):
+/** The first container that keeps the project from starting. All are created before the first one starts. */
+export function startFailureOf({ services, order }: Deployment, fold: LabFold):
   { readonly kind: StartFailure; readonly container: string } | undefined {
-  const failures = services.flatMap(({ image, containers }) => containers.flatMap(({ name, host }) => {
-    const kind = failureOf(fold, host, name, image);
-    return kind === undefined ? [] : [{ kind, container: name }];
-  }));
-  return failures.sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind))[0];
+  const containers = order.flatMap((name) => services.filter((service) => service.name === name))
+    .flatMap((service) => service.containers.map(({ name, host }) =>
+      ({ service, name, host, row: fold.host(host)!.engine.containersByName.get(name) })));
+  const uncreated = containers.find(({ row }) => row === undefined);
+  if (uncreated !== undefined) {
+    const { service, name, host } = uncreated;
+    return { kind: lacksOnlyImage(fold, host, service) ? 'no-image' : 'not-started', container: name };
+  }
+  for (const { name, row } of containers) {
+    const kind = failureOf(row!);
+    if (kind !== undefined) return { kind, container: name };
+  }
+  return undefined;
 }
 
-function failureOf(fold: LabFold, host: string, name: string, image: string): StartFailure | undefined {
-  const { engine } = fold.host(host)!;
-  const row = engine.containersByName.get(name);
-  if (row === undefined) return findImage(engine, image) === undefined ? 'no-image' : 'not-started';
-  if (row.status === 'created') return 'not-started';
-  if (row.status === 'restarting' || (row.status === 'exited' && row.exitCode !== 0)) return 'exited';
-  const isUnhealthy = row.status === 'running' && row.health !== undefined && row.health.status !== 'healthy';
-  return isUnhealthy ? 'unhealthy' : undefined;
+/** Compose asks for no image while a network is missing. */
+function lacksOnlyImage(fold: LabFold, host: string, { image, networks }: DeployedService): boolean {
+  const { node, tables: { engine } } = fold.hosts().find(({ name }) => name === host)!;
+  const created = [engine, ...fold.stores(node)]
+    .flatMap((tables) => [...tables.networks.values()].map(({ name }) => name));
+  return findImage(engine, image) === undefined && networks.every((name) => created.includes(name));
+}
+
+function failureOf({ status, exitCode, health }: ContainerRow): StartFailure | undefined {
+  if (status === 'created') return 'not-started';
+  if (status === 'restarting' || (status === 'exited' && exitCode !== 0)) return 'exited';
+  return status === 'running' && health?.log.at(-1)?.exitCode ? 'unhealthy' : undefined;
 }

@@ -63,6 +63,7 @@ export function deploy(source: ScenarioSource, shape: ScenarioShape, images: Lab
   return { steps, files: { ...files, [HOST_FILE]: `${JSON.stringify(writtenProject(project), null, 1)}\n` },
     lab: Object.keys(privateVariables).length === 0 ? {} : { privateVariables },
     deployment: { project: project.name, stepCount: steps.length,
+      order: startOrder(project, names).flatMap((action) => (action.kind === 'start' ? action.services : [])),
       services: names.map((name) => describe(project, name, placement.get(name)!)) } };
 }
 

@@ -27,6 +27,8 @@ export interface DeployedService {
 export interface Deployment {
   readonly project: string;
   readonly services: readonly DeployedService[];
+  /** The services' names, in the order in which their containers are created. */
+  readonly order: readonly string[];
   /** So many of the scenario's first steps deploy it. */
   readonly stepCount: number;
 }

@@ -1,6 +1,6 @@
 // The requests of a drill's cell over time, as a strip of coloured slots beneath the span of the fault.
 
-import { type Cell, SHOWN_CALM_NS, SLOT_NS } from '@netreel/explore';
+import { type Cell, SHOWN_WARMUP_NS, SLOT_NS } from '@netreel/project';
 import { SECOND } from '@netreel/sim';
 import { escaped } from '../junit.js';
 
@@ -24,9 +24,9 @@ export function requestChart({ requests, lastingNs, fault }: Cell): string {
   const spanNs = length * SLOT_NS;
   const percent = (ns: number): string => `${(100 * ns / spanNs).toFixed(2)}%`;
   const stepNs = 5 * SECOND * Math.ceil(spanNs / (40 * SECOND));
-  const ticks = Array.from({ length: Math.ceil((spanNs * 0.97 - SHOWN_CALM_NS) / stepNs) }, (_, place) =>
-    `<span style="left:${percent(SHOWN_CALM_NS + place * stepNs)}">${place * stepNs / SECOND}s</span>`);
-  return `<figure class="chart"><div class="span"><span style="margin-left:${percent(SHOWN_CALM_NS)};width:${
+  const ticks = Array.from({ length: Math.ceil((spanNs * 0.97 - SHOWN_WARMUP_NS) / stepNs) }, (_, place) =>
+    `<span style="left:${percent(SHOWN_WARMUP_NS + place * stepNs)}">${place * stepNs / SECOND}s</span>`);
+  return `<figure class="chart"><div class="span"><span style="margin-left:${percent(SHOWN_WARMUP_NS)};width:${
     percent(lastingNs)}">${fault}</span></div>${requests.map(({ workload, timeline }) =>
     `<b>${escaped(workload)}</b>${strip(timeline, length)}`).join('')}<div class="axis">${ticks.join('')}</div>
 <figcaption>${stripKey(requests)}</figcaption></figure>`;

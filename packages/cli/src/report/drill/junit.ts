@@ -1,9 +1,9 @@
 // A drill as JUnit XML: a suite for each service, and a test case for each fault.
 
-import type { Cell } from '@netreel/explore';
+import { type Cell, type DrillReport, changeOf, consoleLineOf, failsDrill, storyOf, toneOf, unnoticedWords,
+  imitationWords } from '@netreel/project';
 import { describeCaveat } from '@netreel/views';
 import { escaped } from '../junit.js';
-import { type DrillReport, changeOf, consoleLineOf, failsDrill, storyOf, toneOf, unnoticedWords } from './words.js';
 
 interface TestCase {
   readonly name: string;
@@ -27,6 +27,7 @@ export function drillJunit(report: DrillReport): string {
   }
   return ['<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites ${counts(suites.flatMap(([, cases]) => cases))} time="${(report.wallMs / 1000).toFixed(3)}">`,
+    ...imitationLines(report),
     ...suites.flatMap(([service, cases]) => {
       const name = escaped(`${report.name}.${service}`);
       return [`  <testsuite name="${name}" ${counts(cases)}>`, ...cases.flatMap((each) => caseLines(name, each)),
@@ -35,10 +36,19 @@ export function drillJunit(report: DrillReport): string {
     '</testsuites>', ''].join('\n');
 }
 
+/** A suite without cases, so that the counts stay those of the cells. Viewers show its name. */
+function imitationLines(report: DrillReport): string[] {
+  const words = imitationWords(report);
+  if (words === undefined) return [];
+  return [`  <testsuite name="${escaped(words)}" ${counts([])}>`, `    <system-out>${escaped(words)}</system-out>`,
+    '  </testsuite>'];
+}
+
 function caseOf(report: DrillReport, cell: Cell): TestCase {
   const story = storyOf(cell);
   const name = cell.fault;
-  const text = [cell.action, ...story, ...cell.doubts, ...cell.notes, consoleLineOf(cell) ?? []].flat().join('\n');
+  const text = [imitationWords(report) ?? [], cell.action, ...story, ...cell.doubts, ...cell.notes,
+    consoleLineOf(cell) ?? []].flat().join('\n');
   const change = changeOf(report, cell);
   const tone = toneOf(cell);
   const why = tone === 'bad' || cell.state === 'skipped' ? story[0]! : cell.doubts[0] ?? unnoticedWords(cell.service);

@@ -2,7 +2,8 @@
 // in the console.
 
 import type { EmbeddedConsole } from '@netreel/console';
-import { type Cell, roughly } from '@netreel/explore';
+import { type Cell, roughly, type DrillReport, LEGEND, MARKS, type Tone, changeOf, consoleLineOf, harmOf,
+  headlineOf, storyOf, toneOf, verdictWords, imitationWords, describeImage } from '@netreel/project';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
 import { describeCaveat } from '@netreel/views';
 import { escaped } from '../junit.js';
@@ -11,8 +12,6 @@ import { STYLE } from '../style.js';
 import { visible } from '../visible.js';
 import { requestChart, smallStrip, stripKey } from './chart.js';
 import { DRILL_STYLE } from './style.js';
-import { type DrillReport, LEGEND, MARKS, type Tone, changeOf, consoleLineOf, harmOf, headlineOf, storyOf, toneOf,
-  verdictWords } from './words.js';
 
 const BURST_GAP_NS = 10 * MILLISECOND;
 
@@ -22,6 +21,7 @@ const text = (given: string): string => escaped(visible(given));
 export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown: readonly string[]): string {
   const { name, cells, seed, lastingNs, withinNs, changes = [] } = report;
   const verdict = verdictWords(report);
+  const imitations = imitationWords(report);
   const worstFirst = (['bad', 'hurt', 'good', 'unknown'] as const)
     .flatMap((tone) => cells.filter((cell) => toneOf(cell) === tone));
   const first = cells.find((cell) => changeOf(report, cell)?.kind === 'worse') ?? worstFirst[0];
@@ -30,6 +30,7 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
 <p class="eyebrow">Netreel drill</p>
 <h1>${text(name)}</h1>
 <p class="verdict ${report.verdict}">${verdict}</p>
+${imitations === undefined ? '' : `<p class="imitations">${text(imitations)}.</p>`}
 <p class="method">Each service met each fault in a simulated network, under steady requests. A fault lasted ${
   writeDuration(lastingNs)}, and the system then had ${roughly(withinNs)} to recover by itself. Seed ${seed}.</p>
 </header>
@@ -40,6 +41,7 @@ ${matrix(report, first)}
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
 ${list('Compared with the baseline', 'changes', changes.map(({ service, fault, kind, detail }) =>
     `${service}, ${fault} (${kind}): ${detail}`))}
+${list('Images', 'changes', report.images.map((each) => `${each.service}: ${describeImage(each)}`))}
 ${list('What the verdict does not cover', 'caveats',
     [...report.notes, ...report.caveats.map((caveat) => describeCaveat(caveat))])}
 ${shown.length === 0 ? '' : '<div id="console" hidden></div>'}

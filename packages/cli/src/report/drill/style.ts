@@ -4,6 +4,8 @@ export const DRILL_STYLE = `
 header, main { max-width: 1240px; } main { padding-bottom: 48px; }
 h1, .matrix th { overflow-wrap: anywhere; }
 .verdict { margin-bottom: 4px; } .method { margin: 0 0 18px; max-width: 46em; color: var(--muted); }
+.imitations { margin: 10px 0; padding: 8px 12px; border-left: 3px solid var(--warn); overflow-wrap: anywhere;
+  background: color-mix(in srgb, var(--warn) 10%, var(--panel)); }
 .good { --tone: var(--good); } .hurt { --tone: var(--warn); } .bad { --tone: var(--bad); }
 .unknown { --tone: var(--muted); }
 .badge { display: inline-block; width: 1.35em; height: 1.35em; border-radius: 50%; background: var(--tone);

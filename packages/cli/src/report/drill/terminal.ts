@@ -1,10 +1,9 @@
 // A drill in the terminal: the table, and below it what the table has no room for.
 
-import type { Cell } from '@netreel/explore';
+import { type Cell, type DrillReport, LEGEND, MARKS, type Tone, changeOf, consoleLineOf, harmOf, headlineOf,
+  storyOf, toneOf, unnoticedWords, verdictWords, imitationWords } from '@netreel/project';
 import { caveatLines } from '../caveats.js';
 import { visible } from '../visible.js';
-import { type DrillReport, LEGEND, MARKS, type Tone, changeOf, consoleLineOf, harmOf, headlineOf, storyOf, toneOf,
-  unnoticedWords, verdictWords } from './words.js';
 
 const COLOURS: Readonly<Record<Tone, number>> = { good: 32, hurt: 33, bad: 31, unknown: 2 };
 const GAP = 2;
@@ -16,6 +15,12 @@ interface Column {
   readonly fault: string;
   readonly cells: readonly { readonly lines: readonly string[]; readonly tone?: Tone }[];
   readonly width: number;
+}
+
+/** What a reader has to know before the table. */
+export function headLines(report: DrillReport): string[] {
+  const imitations = imitationWords(report);
+  return imitations === undefined ? [] : [`! ${visible(imitations)}`, ''];
 }
 
 /** The table, with colours if asked. Columns that do not fit into `width` continue in a second table. */

@@ -50,8 +50,8 @@ export function* buildImage(session: ComposeSession, name: string): Conversation
   const built = yield* attempted(build(session, name, output));
   const lines = output.text('stdout').split('\n').filter((line) => line !== '');
   if (built instanceof Refusal) {
-    const advice = `service ${name}: the lab cannot build ${image}. Build it with your own engine, and run it with `
-      + `images: real after: docker compose build ${name} && docker save ${image} | netreel image load -`;
+    const advice = `service ${name}: the lab cannot build ${image}. Build it with your own engine: docker compose `
+      + `build ${name}. A lab takes it from there with images: real and image-lookup: engine-first`;
     refuse([advice, ...lines.slice(-LINES_SHOWN), built.text].join('\n'));
   }
   for (const line of lines) if (line.startsWith('netreel: ')) session.output.complain(line);

@@ -1,0 +1,36 @@
+// A drill as GitHub's Markdown, for the summary of a job.
+
+import { type DrillReport, MARKS, harmOf, headlineOf, imitationWords, toneOf, verdictWords } from '@netreel/project';
+import { visible } from '../visible.js';
+import { explanationLines } from './terminal.js';
+
+/** Names come from the user's files, and must not become markup. */
+const text = (given: string): string => visible(given).replace(/[\\`*_[\]<>|&~$#]/g, '\\$&').replace(/\s+/g, ' ');
+
+const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+
+export function drillMarkdown(report: DrillReport): string {
+  const { name, services, faults } = report;
+  const imitations = imitationWords(report);
+  const explanation = visible(explanationLines(report).join('\n'));
+  return [
+    `### Drill of ${text(name)}: ${text(verdictWords(report))}`,
+    '',
+    ...(imitations === undefined ? [] : [`> **${text(imitations)}**`, '']),
+    row(['service', ...faults]),
+    row(['---', ...faults.map(() => '---')]),
+    ...services.map((service) => row([text(service), ...faults.map((fault) => cellText(report, service, fault))])),
+    '',
+    // Unlike a fenced block, an indented one cannot be ended by a log line.
+    explanation.replace(/^(?=.)/gm, '    '),
+    '',
+  ].join('\n');
+}
+
+function cellText({ cells }: DrillReport, service: string, fault: string): string {
+  const cell = cells.find((each) => each.service === service && each.fault === fault);
+  if (cell === undefined) return '';
+  const tone = toneOf(cell);
+  const headline = text(`${MARKS[tone]} ${headlineOf(cell)}`);
+  return [tone === 'bad' ? `**${headline}**` : headline, ...harmOf(cell)].join('<br>');
+}

@@ -1,0 +1,67 @@
+// The containers of a lab at one moment, as far as a drill needs them.
+
+import { type ContainerRow, type EngineTables, type ImageKind, imageKindOf } from '@netreel/engine';
+import { serviceNamesOf } from '@netreel/host';
+import { MINUTE, SECOND, type SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+
+/** A container that has a name of its own or belongs to a service. */
+export interface ContainerState {
+  readonly name: string;
+  readonly host: string;
+  /** Its Compose or swarm service, else its name. */
+  readonly service: string;
+  /** All names by which a fault reaches it. */
+  readonly names: readonly string[];
+  /** Each as `key=value`. */
+  readonly labels: readonly string[];
+  readonly owner: 'swarm' | 'compose' | 'none';
+  readonly image: { readonly name: string; readonly id: string; readonly kind: ImageKind };
+  readonly status: string;
+  readonly exitCode: number;
+  readonly startedAt: SimTime;
+  readonly restartPolicy: string;
+  /** The IPv4 addresses that its names lead to, as numbers in rising order. */
+  readonly addresses: readonly number[];
+  /** False if it uses the network of its host or of another container. */
+  readonly hasOwnNetwork: boolean;
+  /** Whether it has the engine's socket, and so could start other containers. */
+  readonly reachesEngine: boolean;
+  /** Absent without a health check. `last` is the newest check that has ended. */
+  readonly health?: { readonly intervalNs: number;
+    readonly last?: { readonly startedAt: SimTime; readonly hasPassed: boolean; readonly output: string } };
+}
+
+/** Docker's default. */
+const HEALTH_INTERVAL_NS = 30 * SECOND;
+/** A drill does not wait for a health check that runs more rarely. */
+const HEALTH_INTERVAL_MAX_NS = 5 * MINUTE;
+const OUTPUT_MAX = 200;
+
+/** All named containers of all hosts, stopped ones included. */
+export function containersOf(fold: LabFold): ContainerState[] {
+  return fold.hosts().flatMap(({ name: host, tables }) => [...tables.engine.containers.values()]
+    .filter(({ name, spec }) => spec.madeUpName !== name).map((row) => stateOf(host, row, tables.engine)));
+}
+
+function stateOf(host: string, row: ContainerRow, { images }: EngineTables): ContainerState {
+  const { name, spec, status, exitCode, startedAt = 0 } = row;
+  const services = serviceNamesOf(spec.labels);
+  const owner = 'com.docker.swarm.task.name' in spec.labels ? 'swarm' : services.length > 0 ? 'compose' : 'none';
+  const intervalNs = spec.healthcheck?.intervalNs || HEALTH_INTERVAL_NS;
+  const named = row.endpoints.filter(({ names }) => names.length > 0);
+  const last = row.health?.log.at(-1);
+  const image = images.get(spec.imageId);
+  return { name, host, service: services[0] ?? name, names: [name, ...services], owner, status, exitCode, startedAt,
+    image: { name: spec.image, id: spec.imageId, kind: image === undefined ? 'imitation' : imageKindOf(image) },
+    labels: Object.entries(spec.labels).map(([key, value]) => `${key}=${value}`),
+    restartPolicy: spec.host.restartPolicy.name || 'no', hasOwnNetwork: !row.sharesNetns,
+    addresses: named.map(({ address }) => address).sort((a, b) => a - b),
+    reachesEngine: JSON.stringify(spec.mounts).includes('docker.sock'),
+    ...(row.health === undefined || intervalNs > HEALTH_INTERVAL_MAX_NS ? {} : { health: { intervalNs,
+      ...(last === undefined ? {} : { last: { startedAt: last.startedAt, hasPassed: last.exitCode === 0,
+        output: lastLineOf(last.output) } }) } }) };
+}
+
+/** A failed check names its cause at the end, after a stack trace or curl's progress meter. */
+const lastLineOf = (output: string): string => output.trim().split(/[\r\n]/).at(-1)!.trim().slice(0, OUTPUT_MAX);

@@ -1,0 +1,107 @@
+// Watches one run of a drill from inside its trial. Watching does not change the run.
+
+import type { NodeMaker } from '@netreel/host';
+import { watchPackets } from '@netreel/lab';
+import { MILLISECOND, type SimTime } from '@netreel/sim';
+import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
+import type { StepResult, World } from '@netreel/world';
+import { type ContainerState, containersOf } from './containers.js';
+import { type LogLine, newLogLines } from './logs.js';
+import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
+
+/** When the fault of a run holds. A run without a fault is watched over the same time. */
+export interface WatchOrder {
+  /** The index of the wait in which it happens, among the scenario's steps. */
+  readonly waitIndex: number;
+  /** From the start of the wait to the fault. */
+  readonly warmupNs: number;
+  readonly lastingNs: number;
+}
+
+/** A workload that began before the wait. */
+export interface ObservedWorkload {
+  readonly name: string;
+  /** The host or router that sent its requests. */
+  readonly host: string;
+  readonly startedAt: SimTime;
+  /** Absent if the workload gave no result for each request. */
+  readonly load?: NonNullable<ReturnType<typeof readLoad>>;
+}
+
+/** What a run showed. Containers, logs and losses are those at the end of the wait, before any later step. */
+export interface Observation {
+  readonly waitAt: SimTime;
+  readonly faultAt: SimTime;
+  readonly workloads: readonly ObservedWorkload[];
+  readonly containers: readonly ContainerState[];
+  /** False if a check under `always` was untrue, and its `within` not yet over. */
+  readonly isSettled: boolean;
+  readonly activity: readonly Activity[];
+  readonly logs: readonly LogLine[];
+  readonly losses: readonly PacketLoss[];
+  /** The number of packets that faults dropped. */
+  readonly faultedPackets: number;
+}
+
+interface WatchedLab {
+  readonly world: World;
+  readonly maker: NodeMaker;
+  readonly judge: Judge;
+  /** Grows as steps end. */
+  readonly results: readonly StepResult[];
+}
+
+/** A fault begins at a multiple of this, so that its moment reads well. */
+const GRAIN_NS = 100 * MILLISECOND;
+
+export class DrillWatch {
+  private resultsSeen = 0;
+  private begun: { readonly wait: StepResult; readonly faultAt: SimTime; readonly tally: PacketTally;
+    readonly stop: () => void } | undefined;
+  private seen: Omit<Observation, 'workloads'> | undefined;
+
+  constructor(private readonly order: WatchOrder, private readonly lab: WatchedLab) {}
+
+  /** Called before each window, with the time of the next work. */
+  before(next: SimTime): void {
+    const { results } = this.lab;
+    while (this.begun === undefined && this.resultsSeen < results.length) {
+      const result = results[this.resultsSeen++]!;
+      if (result.index === this.order.waitIndex) this.begin(result);
+    }
+    if (this.begun !== undefined && next >= this.begun.wait.endedAt) this.look();
+  }
+
+  /** Undefined if the run did not reach the end of the wait. */
+  observation(): Observation | undefined {
+    this.before(this.lab.world.until);
+    if (this.seen === undefined) return undefined;
+    const { waitAt } = this.seen;
+    const workloads = [...this.lab.results].sort((a, b) => a.index - b.index).flatMap(({ step, startedAt, stdout }) => {
+      if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
+      const load = readLoad(stdout);
+      return [{ name: step.workload.name, host: step.host, startedAt, ...(load === undefined ? {} : { load }) }];
+    });
+    return { ...this.seen, workloads };
+  }
+
+  private begin(wait: StepResult): void {
+    const faultAt = Math.ceil((wait.startedAt + this.order.warmupNs) / GRAIN_NS) * GRAIN_NS;
+    const tally = new PacketTally(() => this.fold(), faultAt + this.order.lastingNs);
+    this.begun = { wait, faultAt, tally, stop: watchPackets(this.lab.maker, this.lab.world, tally, faultAt) };
+  }
+
+  private look(): void {
+    if (this.seen !== undefined) return;
+    const { wait, faultAt, tally, stop } = this.begun!;
+    const fold = this.fold();
+    stop();
+    this.seen = { waitAt: wait.startedAt, faultAt, containers: containersOf(fold),
+      isSettled: this.lab.judge.rest(wait.endedAt), activity: tally.activity(),
+      logs: newLogLines(fold, wait.startedAt, faultAt), losses: tally.losses(), faultedPackets: tally.faultedPackets };
+  }
+
+  private fold(): LabFold {
+    return liveLab(this.lab.world.lab, this.lab.maker.nodes);
+  }
+}

@@ -1,0 +1,105 @@
+// `netreel init` and `netreel drill` as functions.
+
+import { fastPool, localPool } from '@netreel/explore';
+import { machineFor } from '@netreel/lab';
+import { adviceOf, consoleLineOf, drillProject, failsDrill, imitationWords, initProject, serviceReports, storyOf,
+  verdictWords } from '@netreel/project';
+import { type Duration, nanosecondsOf } from './duration.js';
+import { warn } from './options.js';
+import { nearestPlaces } from './recording.js';
+import { type Vars, asTexts } from './scenario-run.js';
+
+/** The arguments of `netreel init`. */
+export interface InitOptions {
+  /** Compose files, or their folder. Default: the working folder. */
+  readonly files?: readonly string[];
+  readonly profiles?: readonly string[];
+  readonly envFiles?: readonly string[];
+  /** Default: `real`. */
+  readonly images?: 'real' | 'simulated';
+  /** With false, the requests are guessed and the project is not started. */
+  readonly trial?: boolean;
+  readonly ci?: 'github';
+}
+
+/** The result of {@link init}. */
+export interface InitOutcome {
+  /** The new files. */
+  readonly written: readonly string[];
+  /** `kind` is `real`, `missing`, `runtime`, `imitation` or `stand-in`. */
+  readonly services: readonly { readonly name: string; readonly kind: string; readonly urls: readonly string[] }[];
+  /** What to do or know before a drill. */
+  readonly advice: readonly string[];
+}
+
+/** The options of `netreel drill`, with the same defaults. */
+export interface DrillOptions {
+  readonly services?: readonly string[];
+  readonly exclude?: readonly string[];
+  readonly faults?: readonly string[];
+  readonly lasting?: Duration;
+  readonly within?: Duration;
+  readonly delay?: Duration;
+  /** A file with a saved outcome. Only cells that are worse then fail. */
+  readonly baseline?: string;
+  readonly strict?: boolean;
+  readonly seed?: number;
+  readonly vars?: Vars;
+  /** Replaces the scenario's choice. */
+  readonly images?: 'real' | 'simulated';
+  /** Concurrent runs; 0 runs them in this thread. Default: the number of cores. */
+  readonly parallel?: number;
+}
+
+/** The result of {@link drill}: the object that `netreel drill --json` prints. */
+export interface DrillOutcome {
+  readonly verdict: 'held' | 'failed';
+  /** What ran for each service. */
+  readonly images: readonly { readonly service: string; readonly image: string; readonly kind: string }[];
+  /** One for each service and fault. `file` is the scenario that repeats it. */
+  readonly cells: readonly { readonly service: string; readonly fault: string; readonly state: string;
+    readonly recoveryNs?: number; readonly problems: readonly string[]; readonly file?: string }[];
+}
+
+/** A drill with a cell that failed. Thrown by {@link drill}. */
+export class DrillFailed extends Error {
+  override readonly name = 'DrillFailed';
+
+  constructor(message: string, readonly outcome: DrillOutcome) {
+    super(message);
+  }
+}
+
+/** Writes `netreel.yaml` into the working folder, for a Compose project. It overwrites nothing. */
+export async function init(options: InitOptions = {}): Promise<InitOutcome> {
+  const { files = [], images = 'real', trial = true } = options;
+  const { written, inspection, workflowNotes } =
+    await initProject({ paths: nearestPlaces(), notice: warn }, { ...options, files, images, trial });
+  if (inspection === undefined) return { written, services: [], advice: workflowNotes };
+  return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...workflowNotes] };
+}
+
+/**
+ * Tries each service of a scenario, by default `netreel.yaml`, against each fault. Throws {@link DrillFailed} if the
+ * drill fails, and a {@link UserError} if an image is missing or the system is unhealthy without a fault.
+ */
+export async function drill(file?: string, options: DrillOptions = {}): Promise<DrillOutcome> {
+  const startedMs = Date.now();
+  const { lasting = '10s', within = '60s', delay = '100ms', exclude, vars, images, parallel, ...same } = options;
+  const { report } = await drillProject({ paths: nearestPlaces(), notice: warn }, {
+    ...same, file, excluded: exclude, vars: asTexts(vars), images: images && [images],
+    lastingNs: nanosecondsOf(lasting, 'lasting'), withinNs: nanosecondsOf(within, 'within'),
+    delayNs: nanosecondsOf(delay, 'delay'),
+  }, {
+    isRemote: false,
+    openPool: (lab) => {
+      machineFor(lab);
+      return parallel === 0 ? localPool() : fastPool(lab, warn, parallel);
+    },
+  });
+  const outcome = { ...report, wallMs: Date.now() - startedMs };
+  if (report.verdict === 'held') return outcome;
+  const failures = report.cells.filter((cell) => failsDrill(report, cell)).flatMap((cell) =>
+    [`${cell.service}, ${cell.fault}: ${storyOf(cell)[0]}`, `  ${consoleLineOf(cell) ?? ''}`]);
+  throw new DrillFailed([verdictWords(report), imitationWords(report) ?? [], failures].flat().join('\n  '), outcome);
+}

@@ -1,0 +1,56 @@
+// Reads the saved table that `drill --baseline` names.
+
+import { EXIT, UserError } from '@netreel/errors';
+import { readTextFile } from '@netreel/scenario';
+import { writeDuration } from '@netreel/sim';
+import { z } from 'zod';
+import type { ProjectContext } from '../context.js';
+import type { SavedCell } from './compare.js';
+import type { DrillOptions } from './drill.js';
+
+const savedTable = z.object({
+  lastingNs: z.int(), withinNs: z.int(), delayNs: z.int(),
+  cells: z.array(z.object({
+    service: z.string(), fault: z.string(),
+    state: z.enum(['unaffected', 'unnoticed', 'recovered', 'not-recovered', 'check-failed', 'unfinished', 'skipped']),
+    isStillFailing: z.boolean(), recoveryNs: z.number().optional(), doubts: z.array(z.string()),
+    requests: z.array(z.object({ workload: z.string(), outageNs: z.number() })),
+    troubled: z.array(z.object({ service: z.string() })),
+    failedChecks: z.array(z.object({ check: z.string() })),
+  })),
+});
+
+const OPTIONS = { lastingNs: '--lasting', withinNs: '--within', delayNs: '--delay' } as const;
+
+/** The saved cells, without those that the command line leaves out of this drill. */
+export function readBaseline({ notice }: ProjectContext, file: string, settings: DrillOptions,
+  chosen: readonly string[] | undefined): readonly SavedCell[] {
+  const parsed = savedTable.safeParse(jsonOf(file));
+  if (!parsed.success) {
+    const path = parsed.error.issues[0]!.path.join('.');
+    throw new UserError(EXIT.wrong,
+      `${file} is not a table that drill --json printed${path === '' ? '' : `: ${path} is missing or wrong`}`);
+  }
+  for (const key of Object.keys(OPTIONS) as (keyof typeof OPTIONS)[]) {
+    if (parsed.data[key] === settings[key]) continue;
+    const option = `${OPTIONS[key]} ${writeDuration(parsed.data[key])}`;
+    notice(`${file} was made with ${option}, so cells may differ for that reason alone`);
+  }
+  return parsed.data.cells.filter(({ service, fault }) => chosen?.includes(service) !== false
+    && settings.excluded?.includes(service) !== true && settings.faults?.some((each) => each === fault) !== false);
+}
+
+/** The whole file as JSON, else its last line, as in a saved log. */
+function jsonOf(file: string): unknown {
+  const text = readTextFile(file);
+  let flaw: string | undefined;
+  for (const candidate of [text, text.trimEnd().split('\n').at(-1)!]) {
+    try {
+      return JSON.parse(candidate);
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+      flaw ??= text.trim() === '' ? 'it is empty' : error.message;
+    }
+  }
+  throw new UserError(EXIT.wrong, `${file} is not a table that drill --json printed: ${flaw!}`);
+}

@@ -1,0 +1,85 @@
+// Turns the user's scenario into the runs of a drill: it sets the length of the workloads and of one wait, and adds
+// a fault. Each run is an ordinary scenario.
+
+import { EXIT, UserError } from '@netreel/errors';
+import { type WrittenScenario, waitOf } from '@netreel/explore';
+import { ScenarioData, scenarioOf } from '@netreel/scenario';
+import { type Json, SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import type { WrittenStep } from '@netreel/world';
+
+/** A mapping of a scenario file. */
+export type Written = { readonly [key: string]: Json };
+
+/** The course of a run, from the start of its wait on. */
+export interface Timing {
+  /** Requests before the fault. */
+  readonly warmupNs: number;
+  readonly lastingNs: number;
+  /** Requests after the fault. */
+  readonly afterNs: number;
+  /** After the last request: time for its answer, and for one more round of health checks. */
+  readonly tailNs: number;
+  /** By workload: how long before the wait it begins. */
+  readonly leadsNs: ReadonlyMap<string, number>;
+}
+
+const WAIT_TITLE = 'The fault, and the time to recover';
+const FINAL_CHECKS = ['eventually', 'never', 'availability'];
+/** The keys of a workload that only sends requests. One with operations also reads and checks at its end. */
+const STEADY_KEYS = ['name', 'from', 'to', 'rate', 'for', 'timeout', 'send'];
+
+export class DrillScript {
+  /** The containers and hosts that send the requests. */
+  readonly clients: readonly string[];
+  /** Whether the scenario brings faults of its own. */
+  readonly hasOwnFaults: boolean;
+  /** The index of the fault's wait among the steps of a run, which include those that deploy a project. */
+  readonly waitIndex: number;
+  private readonly before: readonly WrittenStep[];
+  private readonly after: readonly WrittenStep[];
+  /** Later steps and final checks come no sooner than the scenario's own wait says. */
+  private readonly leastWaitNs: number;
+
+  /** The fault goes into the longest wait behind the first workload, or else right behind the last workload. */
+  constructor(readonly written: WrittenScenario) {
+    const { steps, meanwhile } = written.trial;
+    const workloads = steps.flatMap((step, place) => (workloadOf(step) === undefined ? [] : [place]));
+    if (workloads.length === 0) {
+      throw new UserError(EXIT.wrong, 'a drill needs requests, and the scenario has no workload; add a step such as ' +
+        'workload: { name: visitors, from: router, to: "http://host1:8080/", for: 60s }');
+    }
+    const waitsNs = steps.map((step, place) => (place > workloads[0]! ? waitOf(step) : 0));
+    const longestNs = waitsNs.reduce((a, b) => Math.max(a, b));
+    const cut = longestNs > 0 ? waitsNs.indexOf(longestNs) : workloads.at(-1)! + 1;
+    this.before = steps.slice(0, cut);
+    this.after = steps.slice(longestNs > 0 ? cut + 1 : cut);
+    const content = written.with(written.trial, written.seed);
+    const setUp = { ...content, steps: this.before, meanwhile: [], availability: [] };
+    this.waitIndex = scenarioOf(new ScenarioData(setUp, written.files)).steps.length;
+    const isUsed = this.after.length > 0 || meanwhile.length > 0 || FINAL_CHECKS.some((key) => key in content)
+      || this.before.some((step) => Object.keys(workloadOf(step) ?? {}).some((key) => !STEADY_KEYS.includes(key)));
+    this.leastWaitNs = isUsed ? longestNs : 0;
+    this.clients = [...steps, ...meanwhile].flatMap((step) => workloadOf(step)?.['from'] ?? [])
+      .map((from) => String(from).replace(/^.*\//, ''));
+    this.hasOwnFaults = [...steps, ...meanwhile].some((step) => step['fault'] !== undefined);
+  }
+
+  /** The contents of a scenario file with this timing, and with the fault if one is given. */
+  content(timing: Timing, injection?: { readonly at: SimTime; readonly fault: Written }): Written {
+    const { trial, seed } = this.written;
+    const requestsNs = timing.warmupNs + timing.lastingNs + timing.afterNs;
+    const before = this.before.map((step) => {
+      const workload = workloadOf(step);
+      if (workload === undefined) return step;
+      const leadNs = timing.leadsNs.get(String(workload['name'])) ?? 0;
+      return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs) } };
+    });
+    const waitNs = Math.max(Math.ceil((requestsNs + timing.tailNs) / SECOND) * SECOND, this.leastWaitNs);
+    const added = injection === undefined ? [] : [{ at: writeDuration(injection.at), fault: injection.fault }];
+    const content = this.written.with({ ...trial, meanwhile: [...trial.meanwhile, ...added],
+      steps: [...before, { wait: writeDuration(waitNs), title: WAIT_TITLE }, ...this.after] }, seed);
+    return Object.fromEntries(Object.entries(content).filter(([key]) => key !== 'explore'));
+  }
+}
+
+const workloadOf = (step: WrittenStep): Written | undefined => step['workload'] as Written | undefined;

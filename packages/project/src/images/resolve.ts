@@ -1,0 +1,62 @@
+// Finds the real image of each service that wants one.
+
+import { fallsBackToImitation, isRealName, referenceFlaw } from '@netreel/engine';
+import { loadStoreCode } from '@netreel/images';
+import type { ServiceSummary } from '@netreel/scenario';
+import type { LabImages } from '@netreel/sim';
+import type { ProjectContext } from '../context.js';
+
+export type ImageStatus =
+  | { readonly kind: 'found'; readonly source: 'engine' | 'store' | 'registry' }
+  /** The lab has what it needs to try the Dockerfile itself. */
+  | { readonly kind: 'buildable' }
+  | { readonly kind: 'simulated' }
+  | { readonly kind: 'missing'; readonly reason: string };
+
+export interface ResolvedService extends ServiceSummary {
+  readonly status: ImageStatus;
+}
+
+const TOOLS = ['apk', 'apt', 'apt-get', 'bundle', 'cargo', 'composer', 'curl', 'dnf', 'dotnet', 'gem', 'git', 'go',
+  'gradle', 'gradlew', 'mix', 'mvn', 'mvnw', 'npm', 'pip', 'pip3', 'pnpm', 'poetry', 'uv', 'wget', 'yarn', 'yum'];
+/** A command that usually needs the internet, which a lab lacks. */
+const DOWNLOADS = new RegExp(`\\b(?:${TOOLS.join('|')})(?:\\s|$)`);
+
+/** Within `withPinnedImages`, later labs get the same answers. */
+export async function resolveServices(context: ProjectContext, services: readonly ServiceSummary[],
+  images: LabImages | undefined): Promise<ResolvedService[]> {
+  const resolved: ResolvedService[] = [];
+  for (const service of services) {
+    // A service may use the image that another one builds.
+    const owner = services.find(({ image, settings }) => image === service.image && settings.build !== undefined);
+    resolved.push({ ...service, status: await statusOf(context, owner ?? service, images) });
+  }
+  return resolved;
+}
+
+async function statusOf(context: ProjectContext, { image, settings, build }: ServiceSummary,
+  images: LabImages | undefined): Promise<ImageStatus> {
+  const own = await lookUp(context, image, images, settings.image === undefined);
+  if (own.kind !== 'missing' || build === undefined) return own;
+  // A base is not worth its download if the lab's builder would fail on it.
+  const isLocal = images?.any !== true && build.commands.some((command) => DOWNLOADS.test(command));
+  for (const base of build.bases) {
+    if ((await lookUp(context, base, images, isLocal)).kind === 'missing') return own;
+  }
+  return { kind: 'buildable' };
+}
+
+async function lookUp(context: ProjectContext, name: string, images: LabImages | undefined, isLocal: boolean):
+  Promise<ImageStatus> {
+  if (!isRealName(name, images)) return { kind: 'simulated' };
+  const flaw = referenceFlaw(name);
+  if (flaw !== undefined) return { kind: 'missing', reason: flaw };
+  const { missingImageError, openStoreOf, pinImages } = await loadStoreCode();
+  const pinned = await pinImages(openStoreOf(context.paths.home), [{ name, isLocal }],
+    { order: images?.lookup ?? 'store-first', notice: context.notice, onProgress: context.onDownload });
+  pinned.release();
+  const resolution = pinned.resolutions.get(name)!;
+  if (resolution.isFound) return { kind: 'found', source: resolution.source };
+  if (fallsBackToImitation(name, images)) return { kind: 'simulated' };
+  return { kind: 'missing', reason: missingImageError(resolution).message };
+}

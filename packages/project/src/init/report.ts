@@ -1,0 +1,96 @@
+// What `init` says: what runs for each service, which requests it has chosen, and what the user has to do.
+
+import { describeCaveat } from '@netreel/views';
+import { SCENARIO_FILE } from '../context.js';
+import { type Fidelity, simulatedFidelity } from '../images/fidelity.js';
+import { imitationOffer, missingAdvice, missingOf } from '../images/require.js';
+import type { ResolvedService } from '../images/resolve.js';
+import type { Inspection } from './init-project.js';
+import { urlOf } from './requests.js';
+
+export interface ServiceReport {
+  readonly name: string;
+  readonly hosts: readonly string[];
+  readonly kind: Fidelity | 'missing';
+  /** Words that follow the kind, such as `of nginx:1.27`. */
+  readonly detail: string;
+  readonly urls: readonly string[];
+}
+
+const SUBJECTS_SHOWN = 3;
+const OUTPUT_LINES_SHOWN = 14;
+const SOURCES = { engine: 'your engine', store: 'the image store', registry: 'its registry' } as const;
+
+export function serviceReports(inspection: Inspection): ServiceReport[] {
+  return inspection.services.map((service) => {
+    const { name, hosts } = service;
+    const own = inspection.requests.filter(({ endpoint }) => endpoint.service === name);
+    return { name, hosts: [...new Set(hosts)], ...fidelityOf(service, inspection),
+      urls: own.map(({ endpoint, path }) => urlOf(endpoint, path)) };
+  });
+}
+
+function fidelityOf({ name, image, build, status }: ResolvedService, { trial }: Inspection):
+  Pick<ServiceReport, 'kind' | 'detail'> {
+  const base = build?.finalBase ?? image;
+  if (status.kind === 'missing') return { kind: 'missing', detail: image };
+  if (status.kind === 'found') return { kind: 'real', detail: `${image} from ${SOURCES[status.source]}` };
+  if (status.kind === 'buildable') return { kind: 'real', detail: `built in the lab from ${base}` };
+  const kind = simulatedFidelity(base);
+  if (kind === 'stand-in') return { kind, detail: `for ${base}: it only answers on its ports` };
+  if (trial?.standIns.includes(name)) return { kind: 'stand-in', detail: 'the lab lacks its program or its packages' };
+  return { kind, detail: kind === 'runtime' ? `on Netreel's runtime, not in ${base}` : `of ${base}` };
+}
+
+/** Whether a plain `netreel drill` can follow. */
+export const isReady = ({ services, obstacle, trial, requests }: Inspection): boolean => obstacle === undefined
+  && missingOf(services).length === 0 && trial?.failure === undefined && requests.length > 0;
+
+/** Each entry is one matter. Its later lines belong to the first. */
+export function adviceOf(inspection: Inspection): string[] {
+  const images = imageAdvice(inspection).join('\n');
+  return [...(images === '' ? [] : [images]), ...inspection.project.warnings, ...trialAdvice(inspection)];
+}
+
+function imageAdvice(inspection: Inspection): string[] {
+  const { project, services, obstacle } = inspection;
+  const wanted = `${SCENARIO_FILE} asks for real images`;
+  if (obstacle !== undefined) {
+    return [`${wanted}, but ${obstacle}`, ...imitationOffer(project, services, SCENARIO_FILE)];
+  }
+  const missing = missingOf(services);
+  if (missing.length > 0) {
+    return [`${wanted}, and a drill fails until it has these:`,
+      ...missingAdvice(project, missing, SCENARIO_FILE, true)];
+  }
+  const unreal = serviceReports(inspection).filter(({ kind }) => kind !== 'real');
+  if (unreal.length === 0) return [];
+  const hasStandIn = unreal.some(({ kind }) => kind === 'stand-in');
+  return [`Not real: ${unreal.map(({ name }) => name).join(', ')}`,
+    ...(hasStandIn ? ['A stand-in does none of its program\'s work, so a drill says nothing about that program.'] : []),
+    `To run the real images, write \`images: real\` in ${SCENARIO_FILE}.`];
+}
+
+function trialAdvice({ trial, requests, services, obstacle }: Inspection): string[] {
+  if (trial === undefined) return ['The requests are guesses, as no trial has checked them'];
+  const again = `To have them checked, remove ${SCENARIO_FILE} and run init again.`;
+  const isImitated = obstacle !== undefined || missingOf(services).length > 0;
+  if (trial.failure !== undefined) {
+    const output = trial.failure.output.trimEnd().split(/\r?\n/).slice(-OUTPUT_LINES_SHOWN);
+    return [[`The project did not start (run ${trial.run}):`, ...output.map((line) => `  ${line}`),
+      `The requests are therefore guesses. ${again}`].join('\n')];
+  }
+  const asked = new Set(requests.map(({ endpoint }) => endpoint.service));
+  const closed = [...trial.answers.keys()].filter(({ service }) => !asked.has(service));
+  const plain = requests.filter(({ endpoint, path }) => path === undefined && endpoint.isHttp === true);
+  // The table has the stand-ins.
+  const caveats = trial.caveats.filter(({ kind }) => kind !== 'stand-in');
+  return [
+    ...(isImitated ? [`The requests were tried on imitations, not on the real images. ${again}`] : []),
+    ...closed.map((endpoint) => `${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`),
+    ...plain.map(({ name }) => `${name} gets only connections, as no usual path gave a status below 400; `
+      + 'put a URL into its workload'),
+    ...(requests.length === 0 ? [`No requests were found; add a workload to ${SCENARIO_FILE} before a drill`] : []),
+    ...caveats.map((caveat) => describeCaveat(caveat, SUBJECTS_SHOWN)),
+  ];
+}

@@ -1,0 +1,151 @@
+// The requests of a new scenario, derived from published ports and health checks.
+
+import { catalogueImage } from '@netreel/engine';
+import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
+
+/** The container that sends requests to ports which the router cannot reach. */
+const CLIENT = 'netreel-client';
+const CLIENT_IMAGE = 'netreel/simulated/nicolaka/netshoot';
+
+/** A TCP port of a service, as a sender reaches it. */
+export interface Endpoint {
+  readonly service: string;
+  readonly host: string;
+  readonly port: number;
+  /** The network on which the client reaches it; undefined if the router does. */
+  readonly network: string | undefined;
+  /** Whether its port or its health check suggests HTTP. Undefined if nothing tells. */
+  readonly isHttp: boolean | undefined;
+  /** The path that its health check asks for. */
+  readonly healthPath: string | undefined;
+}
+
+/** What an endpoint has answered, or is expected to. */
+export interface Answers {
+  readonly accepts: boolean;
+  /** Paths with a status below 400. */
+  readonly paths: readonly string[];
+}
+
+/** One workload. */
+export interface Requests {
+  readonly name: string;
+  readonly endpoint: Endpoint;
+  /** Undefined for plain connections. */
+  readonly path: string | undefined;
+  readonly rate: string;
+}
+
+const OTHER_PROTOCOLS = new Set([21, 22, 25, 53, 389, 443, 465, 587, 636, 1025, 1433, 1521, 1883, 2181, 3306, 4222,
+  5432, 5671, 5672, 6379, 8443, 8883, 9042, 9092, 9443, 11211, 26379, 27017, 50051]);
+const DEBUGGERS = new Set([2345, 5005, 5678, 9003, 9229, 9230, 35729]);
+const USUAL_HTTP = /^(?:80|[345]00\d|4200|5173|80\d\d|8888)$/;
+const HEALTH_URL = /(?:^|[\s"']|http:\/\/)(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?(\/[\w./-]*)?(?=$|[\s"'?;|])/;
+const USUAL_PATHS = ['/health', '/healthz', '/api/health', '/actuator/health', '/ready', '/ping', '/status'];
+const PORTS_PER_SERVICE = 4;
+
+/** The published ports. Where a project has none, the ports that its containers check or expose. */
+export function endpointsOf({ services }: ProjectSummary): readonly Endpoint[] {
+  const running = services.filter(({ isJob }) => !isJob);
+  const published = running.flatMap(publishedOf);
+  return published.length > 0 ? published : running.flatMap(unpublishedOf);
+}
+
+function publishedOf(service: ServiceSummary): readonly Endpoint[] {
+  if (service.settings.network_mode === 'host') return unpublishedOf(service);
+  const ports = (service.settings.ports ?? [])
+    .filter(({ protocol, target }) => protocol === 'tcp' && !DEBUGGERS.has(target));
+  return [...new Map(ports.map((port) => [port.target, port])).values()].flatMap((port): Endpoint[] => {
+    const { host_ip: address = '0.0.0.0', published = '', target, app_protocol: protocol } = port;
+    const inner = { ...endpointOf(service, target), ...(protocol && { isHttp: protocol === 'http' }) };
+    if (address === '0.0.0.0' && /^[1-9]\d*$/.test(published)) {
+      return [{ ...inner, host: service.hosts[0]!, port: Number(published), network: undefined }];
+    }
+    return inner.network === undefined ? [] : [inner];
+  }).slice(0, PORTS_PER_SERVICE);
+}
+
+function unpublishedOf(service: ServiceSummary): readonly Endpoint[] {
+  const { settings: { expose = [], network_mode: mode }, image, networks, hosts } = service;
+  const ofImage = Object.keys(catalogueImage(image, true)?.row.config.ExposedPorts ?? {});
+  const known = [healthOf(service)?.port, ...expose, ...ofImage];
+  const [port] = known.map((each) => Number(/^(\d+)(?:\/tcp)?$/.exec(String(each))?.[1])).filter((each) => each > 0);
+  if (port === undefined || (mode !== 'host' && networks.length === 0)) return [];
+  return [{ ...endpointOf(service, port), ...(mode === 'host' ? { host: hosts[0]! } : {}) }];
+}
+
+function endpointOf(service: ServiceSummary, port: number): Endpoint {
+  const health = healthOf(service);
+  const healthPath = health?.port === port ? health.path : undefined;
+  const isHttp = healthPath !== undefined || USUAL_HTTP.test(String(port)) ? true
+    : OTHER_PROTOCOLS.has(port) ? false : undefined;
+  return { service: service.name, host: service.name, port, network: service.networks[0], healthPath, isHttp };
+}
+
+function healthOf({ settings }: ServiceSummary): { readonly port: number; readonly path: string } | undefined {
+  const test = (settings.healthcheck?.test ?? []).join(' ');
+  const found = /curl|wget|http:/.test(test) ? HEALTH_URL.exec(test) : null;
+  return found === null ? undefined : { port: Number(found[1] ?? 80), path: found[2] ?? '/' };
+}
+
+/** The paths that a trial asks for, the most telling first. */
+export const pathsToTry = ({ isHttp, healthPath }: Endpoint): readonly string[] =>
+  (isHttp === false ? [] : [...new Set(['/', healthPath ?? '/', ...USUAL_PATHS])]);
+
+/** What an endpoint probably answers, where no trial has asked it. */
+export const guessedAnswers = ({ isHttp, healthPath }: Endpoint): Answers =>
+  ({ accepts: true, paths: isHttp === true ? [healthPath ?? '/'] : [] });
+
+/** For each service: its front page and its health check over HTTP, or else connections to its first open port. */
+export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Requests[] {
+  const open = [...answers].filter(([, { accepts }]) => accepts);
+  const names = new Set<string>();
+  const named = (wish: string): string => {
+    let name = wish.replace(/[^\w-]/g, '-').replace(/^(?=[^a-z])/i, 'to-');
+    while (names.has(name)) name += '-2';
+    names.add(name);
+    return name;
+  };
+  return [...new Set(open.map(([{ service }]) => service))].flatMap((service): Requests[] => {
+    const own = open.filter(([endpoint]) => endpoint.service === service);
+    const [endpoint, { paths }] = own.find(([, each]) => each.paths.length > 0) ?? own[0]!;
+    const [path] = paths;
+    const health = paths.slice(1).filter((each) => each === endpoint.healthPath);
+    return [{ name: named(service), endpoint, path, rate: path === undefined ? '1/s' : '5/s' },
+      ...health.map((each) => ({ name: named(`${service}-health`), endpoint, path: each, rate: '1/s' }))];
+  });
+}
+
+/** The URL of a path at an endpoint. */
+export const urlOf = ({ host, port }: Endpoint, path: string | undefined): string =>
+  (path === undefined ? `tcp://${host}:${port}` : `http://${host}:${port}${path}`);
+
+export const clientOf = ({ network }: Endpoint): string => (network === undefined ? 'router' : CLIENT);
+
+/** Where the commands for a project's endpoints run. */
+export class Clients {
+  /** The number of hosts, with one more for the client if it is needed. */
+  readonly hostCount: number;
+  private readonly networks: readonly string[];
+
+  constructor({ hostCount }: ProjectSummary, endpoints: readonly Endpoint[]) {
+    this.networks = [...new Set(endpoints.flatMap(({ network }) => network ?? []))];
+    this.hostCount = hostCount + Math.min(1, this.networks.length);
+  }
+
+  /** The steps that start the client. */
+  setUp(): readonly Record<string, string>[] {
+    return this.networks.map((network, place) => this.onClientHost(place > 0
+      ? `docker network connect ${network} ${CLIENT}`
+      : `docker run -ditq --name ${CLIENT} --restart always --network ${network} ${CLIENT_IMAGE}`));
+  }
+
+  /** A step that runs a command where the endpoint can be reached. */
+  step({ network }: Endpoint, command: string): Record<string, string> {
+    return network === undefined ? { router: command } : this.onClientHost(`docker exec ${CLIENT} ${command}`);
+  }
+
+  private onClientHost(command: string): Record<string, string> {
+    return { [`host${this.hostCount}`]: command };
+  }
+}

@@ -1,0 +1,68 @@
+// The text of the scenario that `netreel init` writes.
+
+import type { ProjectSummary } from '@netreel/scenario';
+import { stringify } from 'yaml';
+import { type Clients, type Requests, clientOf, urlOf } from './requests.js';
+
+/** The keys that the scenario shares with the trial before it. */
+export interface LabKeys {
+  readonly 'name': string;
+  readonly 'engine': string;
+  readonly 'images': 'real' | 'any';
+  readonly 'image-lookup': 'engine-first';
+  /** Without placement. */
+  readonly 'compose': object;
+}
+
+const LASTING = '30s';
+
+/** A value on one line. */
+const flow = (value: unknown): string =>
+  stringify(value, { collectionStyle: 'flow', lineWidth: 0, version: '1.1', blockQuote: false }).trimEnd();
+const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
+
+export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Clients, requests: readonly Requests[]):
+  string {
+  const placement = project.services.map(({ name, hosts }) =>
+    `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`);
+  const asked = requests.length > 0;
+  return `${[
+    '# netreel run netreel.yaml        runs the project without faults',
+    '# netreel drill                   tries each service against each fault',
+    '# netreel explore netreel.yaml    searches combinations of faults',
+    `name: ${flow(keys.name)}`,
+    `engine: ${keys.engine}`,
+    `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; with real, each service runs its own image'}`,
+    `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
+    `hosts: ${clients.hostCount}`,
+    'compose:',
+    ...Object.entries(keys.compose).map(([key, value]) => `  ${key}: ${flow(value)}`),
+    '  placement:   # a power loss hits all services of a host; those that share a volume need the same one',
+    ...placement,
+    ...asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : [],
+    '',
+    'steps:',
+    ...clients.setUp().map((step) => `  - ${stepLine(step)}`),
+    ...asked ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.']
+      : ['  # No port was found to send requests to, and netreel drill needs some, such as:',
+        '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }'],
+    ...requests.map(({ name, endpoint, path, rate }) => `  - workload: ${flow({ name,
+      from: clientOf(endpoint), to: urlOf(endpoint, path), rate, for: LASTING })}`),
+    `  - wait: ${LASTING}`,
+    ...asked ? ['  - use: answers'] : [],
+    '  # Your own test goes here. It must exit with 0 after every fault.',
+    `  # - ${testExample(project, requests)}`,
+  ].join('\n')}\n`;
+}
+
+const answerStep = (clients: Clients) => ({ endpoint, path }: Requests): readonly string[] => [
+  `    - ${stepLine(clients.step(endpoint, path === undefined ? `nc -z -w 5 ${endpoint.host} ${endpoint.port}`
+    : `curl -fsS -m 5 -o /dev/null ${urlOf(endpoint, path)}`))}`,
+  '      within: 1m'];
+
+function testExample({ services }: ProjectSummary, requests: readonly Requests[]): string {
+  const running = services.filter(({ isJob }) => !isJob);
+  const { name, hosts } = running.find(({ settings }) => settings.build !== undefined)
+    ?? running.find((each) => each.name === requests[0]?.endpoint.service) ?? services[0]!;
+  return `${hosts[0]}: docker compose exec ${name} ./run-tests`;
+}

@@ -1,0 +1,83 @@
+// What `init` and the drill need to know of a Compose project.
+
+import { readFileSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import { type BuildOutline, outlineBuild } from '@netreel/engine';
+import { type ComposeService, imageOf, isJob } from '@netreel/compose';
+import { UserError } from '@netreel/errors';
+import { checked } from '../checked.js';
+import { hostNames } from '../expand.js';
+import { ScenarioData } from '../position.js';
+import { place, unitCount } from './placement.js';
+import { type ComposeShape, composeShape } from './shape.js';
+import { type Snapshot, readProject } from './snapshot.js';
+
+/** One service with at least one container. */
+export interface ServiceSummary {
+  readonly name: string;
+  readonly image: string;
+  readonly settings: ComposeService;
+  /** The host of each container. */
+  readonly hosts: readonly string[];
+  /** The engine's names of its networks. */
+  readonly networks: readonly string[];
+  readonly isJob: boolean;
+  /** Undefined without a Dockerfile that the lab can read. */
+  readonly build: BuildOutline | undefined;
+}
+
+/** A project, spread over as many hosts as it can use. */
+export interface ProjectSummary {
+  readonly name: string;
+  readonly files: readonly string[];
+  readonly services: readonly ServiceSummary[];
+  readonly hostCount: number;
+  readonly warnings: readonly string[];
+  /** The key `compose` that selects it. */
+  readonly selection: ComposeShape;
+  /** Whether Compose would give it another name here, and so build its images under other names. */
+  readonly isRenamed: boolean;
+  /** The variables that it takes from this process. */
+  readonly variables: readonly string[];
+  /** The absolute paths of its compose files, and of all else that it reads on this machine. */
+  readonly composeFiles: readonly string[];
+  readonly inputs: readonly string[];
+}
+
+const HOSTS_MAX = 12;
+
+/** `key`: the value of the key `compose` in a scenario that lies in `folder`. */
+export function summariseProject(key: unknown, folder: string, environment: NodeJS.ProcessEnv): ProjectSummary {
+  const selection = checked(new ScenarioData(key), ['compose'], composeShape, key);
+  const { snapshot, projectFolder } = readProject(selection, folder, environment);
+  const absolute = (path: string): string => resolve(projectFolder, path);
+  const { project, files, warnings } = snapshot;
+  const hostCount = Math.max(1, Math.min(unitCount(snapshot), HOSTS_MAX));
+  const services = [...place(snapshot, hostNames(hostCount))].filter(([, hosts]) => hosts.length > 0)
+    .map(([name, hosts]): ServiceSummary => {
+      const settings = project.services[name]!;
+      return { name, settings, hosts, image: imageOf(project, name), isJob: isJob(project, name),
+        networks: Object.keys(settings.networks ?? {}).map((each) => project.networks[each]!.name),
+        build: buildOf(snapshot, settings) };
+    });
+  return { name: project.name, files: files.map((file) => basename(file)), services, hostCount, warnings, selection,
+    isRenamed: selection.project !== undefined && ownNameOf(selection, folder, environment) !== project.name,
+    variables: Object.keys(snapshot.privateVariables ?? {}), composeFiles: files.map(absolute),
+    inputs: [...snapshot.envFiles ?? [], ...snapshot.used.map(({ source }) => source)].map(absolute) };
+}
+
+function ownNameOf(selection: ComposeShape, folder: string, environment: NodeJS.ProcessEnv): string | undefined {
+  try {
+    return readProject({ ...selection, project: undefined }, folder, environment).snapshot.project.name;
+  } catch (error) {
+    // The name of a folder need not be a valid name of a project.
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
+}
+
+function buildOf({ used }: Snapshot, { build }: ComposeService): BuildOutline | undefined {
+  const file = used.find(({ place: path, isFile }) => isFile && path === build?.dockerfile);
+  const text = build?.dockerfile_inline ?? (file && readFileSync(file.source, 'utf8'));
+  return text === undefined ? undefined : outlineBuild(text, build?.target ?? '', build?.args ?? {});
+}
