@@ -72,9 +72,6 @@ importers:
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../docker-socket
-      '@netreel/engine':
-        specifier: workspace:*
-        version: link:../engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
@@ -96,6 +93,9 @@ importers:
       '@netreel/outside':
         specifier: workspace:*
         version: link:../outside
+      '@netreel/project':
+        specifier: workspace:*
+        version: link:../project
       '@netreel/protocol':
         specifier: workspace:*
         version: link:../protocol
@@ -325,6 +325,9 @@ importers:
 
   packages/explore:
     dependencies:
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
@@ -491,6 +494,9 @@ importers:
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../docker-socket
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
@@ -581,6 +587,9 @@ importers:
       '@netreel/programs':
         specifier: workspace:*
         version: link:../programs
+      '@netreel/project':
+        specifier: workspace:*
+        version: link:../project
       '@netreel/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -739,6 +748,52 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+
+  packages/project:
+    dependencies:
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../engine
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
+      '@netreel/explore':
+        specifier: workspace:*
+        version: link:../explore
+      '@netreel/images':
+        specifier: workspace:*
+        version: link:../images
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../lab
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../scenario
+      '@netreel/share':
+        specifier: workspace:*
+        version: link:../share
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../views
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../world
+      tar-stream:
+        specifier: 3.1.7
+        version: 3.1.7
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
+    devDependencies:
+      '@types/tar-stream':
+        specifier: 3.1.4
+        version: 3.1.4
 
   packages/protocol:
     dependencies:

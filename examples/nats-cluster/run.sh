@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Three real NATS servers, each on a simulated host of its own: behind a partition they elect a new leader.
 set -euo pipefail
-netreel=${NETREEL:-npx netreel}
+netreel=${NETREEL:-netreel}
 server=${NATS_SERVER:-nats-server}
 data=$(mktemp -d)
 

@@ -31,7 +31,7 @@ export function terminal(): Terminal {
     for (const name of ['netreel', 'tour.yaml', 'scenarios']) symlinkSync(join(ROOT, name), join(folder, name));
     symlinkSync(join(ROOT, 'netreel'), join(bin, 'netreel'));
     // Runs installed programs only, so that a typo downloads nothing.
-    writeFileSync(join(bin, 'npx'), '#!/bin/sh\nexec "$@"\n', { mode: 0o755 });
+    writeFileSync(join(bin, 'npx'), '#!/bin/sh\n[ "$1" = --no ] && shift\nexec "$@"\n', { mode: 0o755 });
   });
   const env = { ...process.env, NETREEL_HOME: home, PATH: `${bin}${delimiter}${process.env['PATH']}`,
     // Until a block selects a lab, docker must not reach this machine's own engine.

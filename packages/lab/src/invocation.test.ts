@@ -25,7 +25,7 @@ it.each([
   ['by a name on the path', { typed: join(programs, 'netreel'), script: join(programs, 'netreel'), cwd: folder },
     'netreel'],
   ['by npx', { typed: join(packaged, 'netreel'), script: join(packaged, 'netreel'), cwd: join(folder, 'project') },
-    'npx netreel'],
+    'npx --no netreel'],
   ['by pnpm', { typed: join(packaged, 'netreel'), script: join(packaged, 'netreel'), cwd: folder,
     npm_config_user_agent: 'pnpm/10.34.9 npm/? node/v20' }, 'pnpm exec netreel'],
   ['by node, from inside', { typed: undefined, script, cwd: checkout }, './netreel'],

@@ -72,7 +72,8 @@ export function callOf({ script, environment, cwd }: Caller): string {
 
 /** Of an installed package: its own programs are on the path only while the package runner runs. */
 function packageCall(path: string, environment: NodeJS.ProcessEnv): string {
-  const runner = (environment['npm_config_user_agent'] ?? '').startsWith('pnpm/') ? 'pnpm exec' : 'npx';
+  // Without --no, npx would download a package of that name wherever this one is not installed.
+  const runner = (environment['npm_config_user_agent'] ?? '').startsWith('pnpm/') ? 'pnpm exec' : 'npx --no';
   return `${runner} ${shellWord(basename(path))}`;
 }
 

@@ -92,5 +92,5 @@ function wayBack({ again, seed, run, since, now, isRepeatable }: FailurePlace): 
   const span = since < now ? ` --from ${formatTime(since)} --to ${formatTime(now)}` : '';
   const looks = [...isRepeatable ? [`why-lost ${run}${span}`] : [], `map ${run} ${formatTime(now)}`];
   return [`again    NETREEL_SEED=${seed} ${again}`,
-    ...looks.map((look, place) => `${place === 0 ? 'look' : '    '}     npx netreel ${look}`)];
+    ...looks.map((look, place) => `${place === 0 ? 'look' : '    '}     npx --no netreel ${look}`)];
 }

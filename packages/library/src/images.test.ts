@@ -118,7 +118,7 @@ describe('an image of a test', () => {
 
   it('leaves out of a failure what would have to execute it again', async () => {
     await using lab = await startLab({ images: { 'mycompany/counter': counter } });
-    await expect(lab.host('host1').run('false')).rejects.toThrow(/\n {2}look {5}npx netreel map /);
+    await expect(lab.host('host1').run('false')).rejects.toThrow(/\n {2}look {5}npx --no netreel map /);
   });
 });
 

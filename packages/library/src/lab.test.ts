@@ -121,7 +121,7 @@ describe('what fails', () => {
     expect(error.message).toContain(error.stderr.trim());
     expect(error.message).toContain(`NETREEL_SEED=9 npx jest ${relative(process.cwd(), __filename)} -t `
       + '\'what fails is told with what it said, and with the way back\'');
-    expect(error.message).toContain(`npx netreel why-lost ${failed.run} --from `);
+    expect(error.message).toContain(`npx --no netreel why-lost ${failed.run} --from `);
     expect(error.stack).toContain('lab.test.ts');
   });
 

@@ -1,13 +1,17 @@
 // `netreel init` and `netreel drill` as functions.
 
+import { EXIT, UserError } from '@netreel/errors';
 import { fastPool, localPool } from '@netreel/explore';
 import { machineFor } from '@netreel/lab';
 import { adviceOf, consoleLineOf, drillProject, failsDrill, imitationWords, initProject, serviceReports, storyOf,
   verdictWords } from '@netreel/project';
+import { MINUTE } from '@netreel/sim';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
 import { nearestPlaces } from './recording.js';
 import { type Vars, asTexts } from './scenario-run.js';
+
+const DURATION_MAX_NS = 30 * MINUTE;
 
 /** The arguments of `netreel init`. */
 export interface InitOptions {
@@ -72,9 +76,10 @@ export class DrillFailed extends Error {
 
 /** Writes `netreel.yaml` into the working folder, for a Compose project. It overwrites nothing. */
 export async function init(options: InitOptions = {}): Promise<InitOutcome> {
-  const { files = [], images = 'real', trial = true } = options;
+  const { files = [], images = 'real', trial = true, profiles, envFiles, ci, ...rest } = options;
+  refuseUnknown(rest);
   const { written, inspection, workflowNotes } =
-    await initProject({ paths: nearestPlaces(), notice: warn }, { ...options, files, images, trial });
+    await initProject({ paths: nearestPlaces(), notice: warn }, { files, images, trial, profiles, envFiles, ci });
   if (inspection === undefined) return { written, services: [], advice: workflowNotes };
   return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...workflowNotes] };
 }
@@ -85,11 +90,13 @@ export async function init(options: InitOptions = {}): Promise<InitOutcome> {
  */
 export async function drill(file?: string, options: DrillOptions = {}): Promise<DrillOutcome> {
   const startedMs = Date.now();
-  const { lasting = '10s', within = '60s', delay = '100ms', exclude, vars, images, parallel, ...same } = options;
+  const { lasting = '10s', within = '60s', delay = '100ms', exclude, vars, images, parallel,
+    services, faults, baseline, strict, seed, ...rest } = options;
+  refuseUnknown(rest);
   const { report } = await drillProject({ paths: nearestPlaces(), notice: warn }, {
-    ...same, file, excluded: exclude, vars: asTexts(vars), images: images && [images],
-    lastingNs: nanosecondsOf(lasting, 'lasting'), withinNs: nanosecondsOf(within, 'within'),
-    delayNs: nanosecondsOf(delay, 'delay'),
+    file, services, faults, baseline, strict, seed, excluded: exclude, vars: asTexts(vars), images: images && [images],
+    lastingNs: durationOf('lasting', lasting), withinNs: durationOf('within', within),
+    delayNs: durationOf('delay', delay),
   }, {
     isRemote: false,
     openPool: (lab) => {
@@ -102,4 +109,15 @@ export async function drill(file?: string, options: DrillOptions = {}): Promise<
   const failures = report.cells.filter((cell) => failsDrill(report, cell)).flatMap((cell) =>
     [`${cell.service}, ${cell.fault}: ${storyOf(cell)[0]}`, `  ${consoleLineOf(cell) ?? ''}`]);
   throw new DrillFailed([verdictWords(report), imitationWords(report) ?? [], failures].flat().join('\n  '), outcome);
+}
+
+function durationOf(key: string, given: Duration): number {
+  const ns = nanosecondsOf(key, given);
+  if (ns === 0 || ns > DURATION_MAX_NS) throw new UserError(EXIT.wrong, `${key}: expected more than 0 and at most 30m`);
+  return ns;
+}
+
+function refuseUnknown(rest: object): void {
+  const [key] = Object.keys(rest);
+  if (key !== undefined) throw new UserError(EXIT.wrong, `${key}: there is no such option`);
 }

@@ -39,9 +39,9 @@ export class ScenarioFailed extends Error {
   constructor(readonly file: string, readonly outcome: ScenarioOutcome, vars: Vars = {}) {
     super([`${file}: ${outcome.checks.filter(({ held }) => !held).length} of ${outcome.checks.length} checks failed`,
       ...failedChecks(outcome.checks),
-      `again    npx netreel run ${shellWord(fileWord(file))} --seed ${outcome.seed}${
+      `again    npx --no netreel run ${shellWord(fileWord(file))} --seed ${outcome.seed}${
         Object.entries(vars).map(([name, value]) => ` --var ${shellWord(`${name}=${value}`)}`).join('')}`,
-      `look     npx netreel replay ${outcome.run}`].join('\n  '));
+      `look     npx --no netreel replay ${outcome.run}`].join('\n  '));
   }
 }
 

@@ -12,8 +12,10 @@ import { readTextFile } from './text-file.js';
 import { SourceFile, placeOf, plain, wrongAt } from './written.js';
 
 const NONE: LabImages = { any: false, described: {} };
+/** Takes back all earlier choices of real images. */
+const SIMULATED: LabImages = { ...NONE, any: true };
 const WORDS: ReadonlyMap<string, LabImages> =
-  new Map([['any', { ...NONE, any: true }], ['real', { ...NONE, real: true }]]);
+  new Map([['any', { ...NONE, any: true }], ['real', { ...NONE, real: true }], ['simulated', SIMULATED]]);
 
 const CHOICE = /^(.*)=(real|simulated)$/;
 
@@ -53,6 +55,7 @@ export function imageEntries(options: readonly string[]): readonly unknown[] {
 }
 
 function merged(earlier: LabImages, later: LabImages): LabImages {
+  if (later === SIMULATED) return { ...SIMULATED, described: earlier.described };
   const { chosen: before = {}, ...rest } = earlier;
   const kept = Object.entries(before).filter(([name]) => !Object.hasOwn(later.described, name));
   const chosen = { ...Object.fromEntries(kept), ...later.chosen };

@@ -106,7 +106,8 @@ export const scenarioShape = z.strictObject({
   files: z.record(z.string(), text).optional()
     .describe('Files that commands can read, as a mapping from path to content'),
   images: imagesShape.optional()
-    .describe('real (real images), any (stand-ins for unknown names), a file, entries by name, or a list'),
+    .describe('real (real images), any (stand-ins for unknown names), simulated (any, and none real), '
+      + 'a file, entries by name, or a list'),
   'image-lookup': z.enum(['engine-first', 'store-first']).optional()
     .describe('where real images are looked for first: in your Docker engine, or in the image store (default)'),
   compose: composeShape.optional()

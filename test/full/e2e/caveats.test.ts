@@ -12,9 +12,10 @@ const call = (...words: string[]) => netreel(words, { home });
 
 const CAVEATS = [
   { kind: 'stand-in', detail: 'a stand-in ran for mongo:7', count: 2,
-    subjects: ['container db1 on host1', 'container db2 on host2'] },
+    subjects: ['container db1 on host1', 'container db2 on host2'],
+    containers: [{ host: 'host1', name: 'db1' }, { host: 'host2', name: 'db2' }] },
   { kind: 'no-effect', detail: 'a fault had no effect, as nothing had this name', count: 1,
-    subjects: ['container db3 of typo'] },
+    subjects: ['container db3 of typo'], missedTarget: 'absent' },
 ];
 const LINE = 'a stand-in ran for mongo:7 (container db1 on host1, container db2 on host2)';
 

@@ -5,13 +5,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { programOf } from '@netreel/cli';
-import type { Cell } from '@netreel/explore';
+import type { Cell, DrillReport } from '@netreel/project';
 import { pathsOf, runEmbedded } from '@netreel/lab';
 import { readScenarioFile } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
 import { readLoad } from '@netreel/views';
 import { tableLines } from '../../../packages/cli/src/report/drill/terminal.js';
-import type { DrillReport } from '../../../packages/cli/src/report/drill/words.js';
+import { drillMarkdown } from '../../../packages/cli/src/report/drill/markdown.js';
 import { ROOT } from '../../support/command.js';
 
 const home = mkdtempSync(join(tmpdir(), 'netreel-drill-'));
@@ -67,6 +67,21 @@ describe('a proxy, its server, and a service that nobody uses', () => {
         ['recovered', 'recovered', 'recovered', 'unaffected', 'unaffected', 'recovered'],
       ]);
     expect(report).toMatchObject({ status: 1, verdict: 'failed', services: ['api', 'idle', 'web'] });
+  });
+
+  it('names the imitations before anything else', () => {
+    const words = 'Not the real images: api ran as an imitation of nginx; idle';
+    expect(report.printed).toContain(`! ${words}`);
+    expect(report.printed.indexOf(words)).toBeLessThan(report.printed.indexOf('freeze'));
+    expect(report.junit.split('\n')[2]).toContain(words);
+    expect(readFileSync(join(home, 'drills/system/index.html'), 'utf8').split('</header>')[0]).toContain(words);
+    expect(drillMarkdown(report).split('\n')[2]).toContain(words);
+  });
+
+  it('writes Markdown in which names stay text', () => {
+    const markdown = drillMarkdown({ ...report, name: '<b>|*' });
+    expect(markdown).toContain('### Drill of \\<b\\>\\|\\*: 4 of 18 cells failed');
+    expect(markdown).toMatch(/^\| idle \| \*\*✗ stays down\*\* \|/m);
   });
 
   it('tells errors from hangs and from slow answers', () => {

@@ -37,7 +37,8 @@ export function addImageOptions(program: Command): void {
 }
 
 function imagesOption(): Option {
-  return new Option('--images <choice>', 'real: run real images; NAME=real or NAME=simulated: choose for one image; '
+  return new Option('--images <choice>', 'real: run real images; simulated: run none; '
+    + 'NAME=real or NAME=simulated: choose for one image; '
     + 'any: run a stand-in for every unknown image; or a file that describes images; repeatable')
     .argParser((choice, before: readonly string[] | undefined) => [...before ?? [], choice]);
 }

@@ -26,8 +26,8 @@ export function newLogLines(fold: LabFold, warmupAt: SimTime, faultAt: SimTime):
 }
 
 /** The same for one container. */
-export function newLinesOf({ name, output }: Pick<ContainerRow, 'name' | 'output'>, warmupAt: SimTime, faultAt: SimTime):
-  LogLine[] {
+export function newLinesOf({ name, output }: Pick<ContainerRow, 'name' | 'output'>, warmupAt: SimTime,
+  faultAt: SimTime): LogLine[] {
   const usual = new Set<string>();
   const lines = new Map<string, LogLine>();
   for (const { at, text } of wholeLines(output.filter((row) => row.at >= warmupAt))) {

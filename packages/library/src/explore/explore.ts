@@ -92,7 +92,7 @@ function fileSubject(file: string, { vars }: ExploreOptions): Subject {
   const writer = new FindingWriter(join(context.paths.home, 'found', slugOf(name) || 'scenario'), file, written);
   return { source, written, pool: fastPool(lab, () => undefined), async report(finding) {
     const record = await withRecordedRun(context, writer.write(finding));
-    return findingOf(finding, `npx netreel run ${shellWord(fileWord(relative(process.cwd(), record.file)))}`,
+    return findingOf(finding, `npx --no netreel run ${shellWord(fileWord(relative(process.cwd(), record.file)))}`,
       record.recordedRun);
   } };
 }

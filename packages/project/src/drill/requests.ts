@@ -21,7 +21,7 @@ export interface RequestCounts {
   readonly outageNs: number;
   /** The number of failed requests for each cause. */
   readonly reasons: Readonly<Record<string, number>>;
-  /** The worst request of each half second from `SHOWN_WARMUP_NS` before the fault on: `.`, `s`low, `e`rror or `h`ang. */
+  /** The worst request of each half second, from the shown warm-up on: `.`, `s`low, `e`rror or `h`ang. */
   readonly timeline: string;
 }
 

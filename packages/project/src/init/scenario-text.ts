@@ -32,7 +32,7 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     '# netreel explore netreel.yaml    searches combinations of faults',
     `name: ${flow(keys.name)}`,
     `engine: ${keys.engine}`,
-    `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; with real, each service runs its own image'}`,
+    `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; real runs your own images'}`,
     `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
     `hosts: ${clients.hostCount}`,
     'compose:',

@@ -55,6 +55,12 @@ export const composeFileIn = (folder: string): string | undefined =>
 /** `folder`: the scenario's. `lines`: its commands, in which `docker compose run` may name a service of a profile. */
 export function takeSnapshot(shape: ComposeShape, folder: string, environment: NodeJS.ProcessEnv,
   lines: readonly string[] = []): Snapshot {
+  return readProject(shape, folder, environment, lines).snapshot;
+}
+
+/** The snapshot, and the folder on this machine from which its `files` count. */
+export function readProject(shape: ComposeShape, folder: string, environment: NodeJS.ProcessEnv,
+  lines: readonly string[] = []): { readonly snapshot: Snapshot; readonly projectFolder: string } {
   const variables = new Set<string>();
   const choice = filesOf(shape.files, folder);
   // PWD is the project's folder, wherever the scenario lies and whoever runs it.
@@ -77,11 +83,12 @@ export function takeSnapshot(shape: ComposeShape, folder: string, environment: N
     const paths = new HostPaths(loaded, kindOf);
     const images = Object.entries(loaded.project.services).flatMap(([name, { pre_start: hooks = [] }]) =>
       [...new Set([imageOf(loaded.project, name), ...hooks.flatMap(({ image }) => image || [])])]);
-    return { project: paths.project, used: paths.used, images,
+    const snapshot = { project: paths.project, used: paths.used, images,
       files: loaded.files.map((file) => relative(loaded.folder, file)),
       envFiles: [...loaded.envFiles].map((file) => relative(loaded.folder, file)),
       onDemand: active.inactive.filter((name) => !loaded.inactive.includes(name)), variables: [...variables].sort(),
       privateVariables: privateOf([...variables].sort(), environment, paths.project), warnings: loaded.warnings };
+    return { snapshot, projectFolder: loaded.folder };
   } catch (error) {
     if (!(error instanceof ComposeError)) throw pathError(error, 'read') ?? error;
     throw new UserError(EXIT.wrong, error.message.replaceAll(`${process.cwd()}/`, ''));

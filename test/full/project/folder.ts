@@ -1,0 +1,40 @@
+// A user's project in a temporary folder, and the command in it.
+
+import { execFile } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { ROOT } from '../../support/command.js';
+
+export class ProjectFolder {
+  readonly path: string;
+  readonly env: NodeJS.ProcessEnv;
+
+  constructor(top: string, files: Readonly<Record<string, string>>) {
+    const own = mkdtempSync(join(top, 'project-'));
+    this.path = join(own, 'shop');
+    this.env = { ...process.env, NETREEL_HOME: join(own, 'home') };
+    this.write(files);
+  }
+
+  write(files: Readonly<Record<string, string>>): void {
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(this.path, name)), { recursive: true });
+      writeFileSync(join(this.path, name), text);
+    }
+  }
+
+  read(name: string): string {
+    return readFileSync(join(this.path, name), 'utf8');
+  }
+
+  run(program: string, words: readonly string[]): Promise<{ status: unknown; stdout: string; stderr: string }> {
+    return new Promise((resolve) => {
+      execFile(program, words, { cwd: this.path, env: this.env, maxBuffer: 2 ** 26 },
+        (error, stdout, stderr) => resolve({ status: error === null ? 0 : error.code, stdout, stderr }));
+    });
+  }
+
+  netreel(line: string): ReturnType<ProjectFolder['run']> {
+    return this.run(process.execPath, ['--', join(ROOT, 'netreel'), ...line.split(' ')]);
+  }
+}
