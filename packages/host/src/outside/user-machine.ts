@@ -15,9 +15,6 @@ const ADDRESS = 0xcb00710b;
 /** Behind the ports that programs are given. */
 const FIRST_PORT = 61_000;
 
-/** How many ports a lab may open. */
-export const USER_PORTS_MAX = 1_000;
-
 /** Makes a router answer there; its names for that. */
 export function openUserMachine(kernel: Kernel, outside: OutsideConnections,
   { userPorts = [] }: LabSpec): readonly (readonly [string, Ipv4])[] {

@@ -53,15 +53,6 @@ export class Ranges {
     this.left = this.right = NONE;
   }
 
-  /** How many bytes below `edge` are in ranges. */
-  bytesBelow(edge: number): number {
-    let bytes = 0;
-    for (let i = 0; i < this.count && before(this.left[i]!, edge); i++) {
-      bytes += distance(before(this.right[i]!, edge) ? this.right[i]! : edge, this.left[i]!);
-    }
-    return bytes;
-  }
-
   /** The range that holds `sequence`; -1 for none. */
   indexOf(sequence: number): number {
     for (let i = 0; i < this.count && !after(this.left[i]!, sequence); i++) {

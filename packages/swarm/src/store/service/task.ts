@@ -33,11 +33,6 @@ export function withState(row: TaskRow, state: TaskState, message: string, error
   return { ...row.status, state, message, error, at };
 }
 
-/** How a task is called: its service, its slot or its node, and its id. */
-export function taskName(service: string, row: TaskRow): string {
-  return `${service}.${row.slot === 0 ? row.node : row.slot}.${row.id}`;
-}
-
 /** What a manager may want of a task, by what people ask for. */
 export function isWanted(row: TaskRow): boolean {
   switch (row.desired) {
