@@ -58,8 +58,13 @@ importers:
         specifier: 3.3.4
         version: 3.3.4
 
+  packages/checkers: {}
+
   packages/cli:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/clone':
         specifier: workspace:*
         version: link:../clone
@@ -186,6 +191,9 @@ importers:
 
   packages/console:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/docker-api':
         specifier: workspace:*
         version: link:../docker-api
@@ -325,6 +333,9 @@ importers:
 
   packages/explore:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine
@@ -482,6 +493,9 @@ importers:
 
   packages/lab:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/debug':
         specifier: workspace:*
         version: link:../debug
@@ -554,6 +568,9 @@ importers:
 
   packages/library:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/debug':
         specifier: workspace:*
         version: link:../debug
@@ -686,6 +703,9 @@ importers:
 
   packages/page:
     devDependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/console':
         specifier: workspace:*
         version: link:../console
@@ -727,6 +747,9 @@ importers:
 
   packages/programs:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/kernel':
         specifier: workspace:*
         version: link:../kernel
@@ -972,6 +995,9 @@ importers:
 
   packages/scenario:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/compose':
         specifier: workspace:*
         version: link:../compose
@@ -1130,6 +1156,9 @@ importers:
 
   packages/views:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/docker-api':
         specifier: workspace:*
         version: link:../docker-api

@@ -3,7 +3,8 @@
 
 import type { SearchRecord } from '@netreel/explore';
 import type { Density, EventLine, FaultSpan, LabState, LabStatus, PictureChange } from '@netreel/lab';
-import type { Anomaly, Packet, Station } from '@netreel/views';
+import type { Anomaly } from '@netreel/checkers';
+import type { Packet, Station } from '@netreel/views';
 
 export type { FindingRecord, Likelihood, SearchRecord } from '@netreel/explore';
 export type { Density, EventLine, EventLines, FaultSpan, PictureChange, PictureItem } from '@netreel/lab';

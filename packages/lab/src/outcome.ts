@@ -1,7 +1,8 @@
 // How a run ended: what `--json` prints and what the journal keeps beside the history.
 
 import { writeDuration } from '@netreel/sim';
-import type { Anomaly, CaveatGroup } from '@netreel/views';
+import type { Anomaly } from '@netreel/checkers';
+import type { CaveatGroup } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 
 /** Why a container of a Compose project did not come up. */

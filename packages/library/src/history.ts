@@ -1,8 +1,9 @@
 // The checkers of workloads, for histories that a test keeps itself.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { type Anomaly, type ClientOperation, anomalyLines, findChangedSum, findLostWrites,
-  findNonLinearizable } from '@netreel/views';
+import { type Anomaly, type ClientOperation, findChangedSum, findLostWrites, findNonLinearizable }
+  from '@netreel/checkers';
+import { anomalyLines } from '@netreel/views';
 
 /** One operation of one client. Times are numbers in any one unit, such as those of `lab.now`. */
 export interface HistoryOperation {

@@ -4,8 +4,8 @@ import { EXIT, UserError } from '@netreel/errors';
 import { type ClientRuntime, type Reply, runClients } from '@netreel/programs';
 import { readCheckedWorkload } from '@netreel/scenario';
 import { type Operation, RandomStream, type SimTime, startOperation, suspended } from '@netreel/sim';
-import { type Anomaly, type ClientHistory, type ClientsPlan, judgeClientHistory,
-  readClientHistory } from '@netreel/views';
+import { type Anomaly, type ClientHistory, judgeClientHistory } from '@netreel/checkers';
+import { type ClientsPlan, readClientHistory } from '@netreel/views';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
 import type { Result } from './failures.js';
 import type { HistoryOperation, Model } from './history.js';

@@ -1,7 +1,7 @@
 // The operations of a workload that contradict each other, as bars of their clients beside the faults.
 
 import { useEffect, useRef } from 'preact/hooks';
-import type { Anomaly, ShownOperation } from '@netreel/views';
+import type { Anomaly, ShownOperation } from '@netreel/checkers';
 import { go, run } from './state.js';
 import { t } from './words.js';
 

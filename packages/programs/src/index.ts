@@ -22,8 +22,7 @@ export { whoami } from './program/stream/whoami.js';
 export { PERCENTILES, describeFailures, describeLoad, loadWithin, summarise, worstSecond,
   writeShare } from './program/load/record.js';
 export type { LoadRecord, Percentile } from './program/load/record.js';
-export { type ClientHistory, type ClientOperation, DECLINED, sumOf } from './program/load/clients/history.js';
-export { type AnswerPattern, type ClientsPlan, type DataType, type OperationPlan, type Transport,
+export { type AnswerPattern, type ClientsPlan, type OperationPlan, type Transport,
   usesPlaceholder } from './program/load/clients/plan.js';
 export type { Reply } from './program/load/clients/answer.js';
 export { runClients } from './program/load/clients/clients.js';

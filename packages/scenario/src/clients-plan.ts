@@ -2,7 +2,8 @@
 
 import { flawOfLine } from '@netreel/host';
 import { SECOND } from '@netreel/sim';
-import { type ClientsPlan, type DataType, type OperationPlan, WORKLOAD_CHECKS, usesPlaceholder } from '@netreel/views';
+import { type DataType, WORKLOAD_CHECKS } from '@netreel/checkers';
+import { type ClientsPlan, type OperationPlan, usesPlaceholder } from '@netreel/views';
 import type { WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { type WrittenOperation, headers, operationShape, patterns, transportOf } from './operation-shape.js';

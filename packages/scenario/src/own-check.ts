@@ -6,7 +6,8 @@ import { compileFunction } from 'node:vm';
 import * as host from '@netreel/host';
 import * as sim from '@netreel/sim';
 import * as views from '@netreel/views';
-import type { LabCheck, LabFold, Model } from '@netreel/views';
+import type { Model } from '@netreel/checkers';
+import type { LabCheck, LabFold } from '@netreel/views';
 import * as world from '@netreel/world';
 import { EXIT, UserError } from '@netreel/errors';
 

@@ -4,7 +4,7 @@ import { type LoadRecord, PERCENTILES, type Percentile, describeFailures, descri
   worstSecond, writeShare,
   LATE } from '@netreel/programs';
 import { type SimTime, formatTime, writeDuration } from '@netreel/sim';
-import { describeClientHistory, loadOf, readClientHistory } from './workload/history.js';
+import { describeClientHistory, loadOf, readClientHistory } from './workload.js';
 
 export { PERCENTILES, type Percentile };
 

@@ -7,15 +7,9 @@ export { PERCENTILES, TIMED_OUT_REASON, complaintAboutLoad, readLoad, answeredSh
   from './availability.js';
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
 export { AssertionCheck } from './checks/assertions.js';
-export { type Anomaly, type ShownOperation, anomalyLines } from './workload/anomaly.js';
-export { findChangedSum } from './workload/conserved-sum.js';
-export { elleHistoryOf } from './workload/elle.js';
-export { WORKLOAD_CHECKS, judgeClientHistory, readClientHistory } from './workload/history.js';
-export { findNonLinearizable } from './workload/linearizable.js';
-export { findLostWrites } from './workload/lost-writes.js';
-export type { Model } from './workload/models.js';
-export { type AnswerPattern, type ClientHistory, type ClientOperation, type ClientsPlan, type DataType,
-  type OperationPlan, type Transport, usesPlaceholder } from '@netreel/programs';
+export { anomalyLines, readClientHistory } from './workload.js';
+export { type AnswerPattern, type ClientsPlan, type OperationPlan, type Transport, usesPlaceholder }
+  from '@netreel/programs';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
 export { CaveatCollector, describeCaveat, mergeCaveats, standInsOf } from './caveats.js';
 export type { CaveatGroup } from './caveats.js';

@@ -4,8 +4,8 @@ import { EXIT, UserError, writeUserFile } from '@netreel/errors';
 import { recordsInOrder } from '@netreel/lab';
 import type { Journal } from '@netreel/runtime';
 import { type LabSpec, NEVER } from '@netreel/sim';
-import { type ClientHistory, CommandResults, type RecordedCommand, elleHistoryOf,
-  readClientHistory } from '@netreel/views';
+import { type ClientHistory, elleHistoryOf } from '@netreel/checkers';
+import { CommandResults, type RecordedCommand, readClientHistory } from '@netreel/views';
 
 /** Writes the history of the workload `name`, or of the only one. Returns the options with which elle-cli checks it. */
 export async function exportElle(journal: Journal, run: string, lab: LabSpec, file: string,

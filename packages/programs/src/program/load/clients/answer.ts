@@ -3,7 +3,7 @@
 import { textOf } from '@netreel/process';
 import type { Json } from '@netreel/sim';
 import { fromBase64 } from '../../bytes/base64.js';
-import { type ClientOperation, DECLINED } from './history.js';
+import { type ClientOperation, DECLINED } from '@netreel/checkers';
 import type { AnswerPattern, ClientsPlan, OperationPlan } from './plan.js';
 
 /** What a transport returns. */

@@ -3,7 +3,7 @@
 import { MILLISECOND, type Operation, writeDuration } from '@netreel/sim';
 import { LATE } from '../request.js';
 import { shortened } from './answer.js';
-import { type ClientOperation, sumOf } from './history.js';
+import { type ClientOperation, sumOf } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 import type { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';

@@ -3,7 +3,7 @@
 import { MICROSECOND, MINUTE, type Operation, RandomStream, type SimTime, formatTime } from '@netreel/sim';
 import { Audit, RETRY_NS } from './audit.js';
 import { OperationGenerator } from './generator.js';
-import { type ClientHistory, type ClientOperation, DECLINED, type Invocation } from './history.js';
+import { type ClientHistory, type ClientOperation, DECLINED, type Invocation } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 import { Recorder } from './recorder.js';
 import type { ClientRuntime } from './runtime.js';

@@ -1,7 +1,7 @@
 // Draws the operations of a workload. Every value that is written is new, so a read tells which write it saw.
 
 import type { Json, RandomStream } from '@netreel/sim';
-import type { ClientOperation, Invocation } from './history.js';
+import type { ClientOperation, Invocation } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';
 
 const AMOUNT_MAX = 5;

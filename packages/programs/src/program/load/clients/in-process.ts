@@ -8,7 +8,7 @@ import { byCommand } from './by-command.js';
 import { FunctionHost } from './by-function.js';
 import { byHttp } from './by-http.js';
 import { historyOf, runClients } from './clients.js';
-import type { ClientHistory } from './history.js';
+import type { ClientHistory } from '@netreel/checkers';
 import { type ClientsPlan, type Transport, fillPlaceholders } from './plan.js';
 import type { Call, ClientRuntime } from './runtime.js';
 

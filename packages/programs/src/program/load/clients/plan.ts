@@ -1,5 +1,7 @@
 // What the clients of a workload do. A scenario's reader writes this plan, and `load --clients` gets it as JSON.
 
+import type { DataType } from '@netreel/checkers';
+
 /** Recognises an answer by its HTTP or exit status, by a text that occurs in it, or by a regular expression. */
 export type AnswerPattern = { readonly status: number } | { readonly text: string }
   | { readonly expression: string; readonly flags: string };
@@ -28,9 +30,6 @@ export interface OperationPlan {
   /** The key has no value. */
   readonly absent: readonly AnswerPattern[];
 }
-
-/** What a key holds. `custom` is the user's model, of which the clients know nothing. */
-export type DataType = 'register' | 'set' | 'list' | 'counter' | 'accounts' | 'custom';
 
 export interface ClientsPlan {
   readonly name: string;

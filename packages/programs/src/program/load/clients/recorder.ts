@@ -2,7 +2,7 @@
 
 import type { Operation } from '@netreel/sim';
 import { completionOf } from './answer.js';
-import type { ClientOperation, Invocation } from './history.js';
+import type { ClientOperation, Invocation } from '@netreel/checkers';
 import type { ClientsPlan } from './plan.js';
 import type { ClientRuntime } from './runtime.js';
 

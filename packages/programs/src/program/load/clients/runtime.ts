@@ -2,7 +2,7 @@
 
 import type { CaveatKind, Operation, SimTime } from '@netreel/sim';
 import type { Reply } from './answer.js';
-import type { Invocation } from './history.js';
+import type { Invocation } from '@netreel/checkers';
 import type { OperationPlan } from './plan.js';
 
 /** What a transport gets: the invocation, its client, and a text that no other operation has. */

@@ -1,6 +1,6 @@
 // The check `conserved-sum`: transfers move amounts between accounts, so every read finds the same total.
 
-import { type ClientOperation, sumOf } from '@netreel/programs';
+import { type ClientOperation, sumOf } from './history.js';
 import { type Anomaly, anomalyOf, describeValue, isAnsweredRead, nameOperation } from './anomaly.js';
 
 /** Without `total`, the earliest read sets it. Undefined if nothing is wrong. */

@@ -1,7 +1,6 @@
 // What a checker finds in a history: the kind of fault, and the few operations that show it.
 
-import type { ClientOperation } from '@netreel/programs';
-import { type Json, MICROSECOND, NEVER, formatTime } from '@netreel/sim';
+import type { ClientOperation, Json } from './history.js';
 
 export interface Anomaly {
   /** Such as `lost write`. It has no names or numbers, so a search tells findings apart by it. */
@@ -16,7 +15,7 @@ export interface Anomaly {
 export interface ShownFault {
   readonly text: string;
   readonly from: number;
-  /** NEVER for one that did not end. */
+  /** The end of time for one that did not end. */
   readonly until: number;
 }
 
@@ -69,25 +68,6 @@ export function nameOperation(operation: ClientOperation): string {
   const name = value === undefined ? `${phase === 'final' ? 'the final' : 'a'} ${type}` : describeOperation(operation);
   return `${name}${key === undefined ? '' : ` of key ${key}`}${target === undefined ? '' : ` on ${target}`}`;
 }
-
-/** The anomaly's operations and faults as aligned lines, in the order of time. `timeOf` writes a moment. */
-export function anomalyLines({ operations, faults = [] }: Anomaly, timeOf = inMicroseconds): string[] {
-  const textWidth = Math.max(...operations.map(({ text, target }) => withTarget(text, target).length));
-  const rows = [
-    ...faults.map(({ text, from, until }) =>
-      ({ from, until: until >= NEVER ? '' : timeOf(until), who: 'fault', text })),
-    ...operations.map(({ client, start, end, outcome, text, target, reason, isWrong }) => ({
-      from: start, until: outcome === 'unknown' ? '?' : timeOf(end), who: client === 0 ? 'checker' : `client ${client}`,
-      text: `${withTarget(text, target).padEnd(textWidth)}  ${
-        isWrong ? '← impossible' : outcome === 'ok' ? '' : `${outcome}${reason === '' ? '' : `: ${reason}`}`}` })),
-  ].sort((a, b) => a.from - b.from).map(({ from, until, who, text }) => [timeOf(from), until, who, text] as const);
-  const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]!.length));
-  return rows.map(([from, until, who, text]) =>
-    `${from.padStart(widthOf(0))} – ${until.padEnd(widthOf(1))}  ${who.padEnd(widthOf(2))}  ${text}`.trimEnd());
-}
-
-const withTarget = (text: string, target: string): string => (target === '' ? text : `${text} @${target}`);
-const inMicroseconds = (at: number): string => formatTime(at - at % MICROSECOND);
 
 /** The operations of each key, in the order of the history. */
 export function byKey(history: readonly ClientOperation[]): ClientOperation[][] {

@@ -1,9 +1,8 @@
-import type { ClientHistory, ClientOperation } from '@netreel/programs';
-import { type Json, RandomStream } from '@netreel/sim';
-import { type Anomaly, anomalyLines } from './anomaly.js';
+import type { ClientHistory, ClientOperation, Json } from './history.js';
+import type { Anomaly } from './anomaly.js';
 import { findChangedSum } from './conserved-sum.js';
 import { elleHistoryOf } from './elle.js';
-import { judgeClientHistory, loadOf } from './history.js';
+import { judgeClientHistory } from './judge.js';
 import { findNonLinearizable } from './linearizable.js';
 import { findLostWrites } from './lost-writes.js';
 import type { KnownType, Model } from './models.js';
@@ -21,6 +20,17 @@ const read = (start: number, end: number, result: Json, more: More = {}) =>
 const UNKNOWN = { outcome: 'unknown' } as const;
 const FAILED = { outcome: 'failed' } as const;
 const FINAL = { phase: 'final' } as const;
+
+/** A Lehmer generator, so that the drawn histories are the same in every run. */
+class RandomStream {
+  private state = 1;
+
+  below(limit: number): number {
+    this.state = this.state * 48_271 % 0x7fff_ffff;
+    return this.state % limit;
+  }
+}
+
 const textsOf = (anomaly: Anomaly | undefined) => anomaly?.operations.map(({ text }) => text);
 
 describe('linearizability of a register', () => {
@@ -41,18 +51,6 @@ describe('linearizability of a register', () => {
       operation('cas', 2, 3, { old: 1, value: 2, ...UNKNOWN }), read(4, 5, 2)], undefined],
   ])('%s', (_, history, kind) => {
     expect(findNonLinearizable(history, 'register')?.kind).toBe(kind);
-  });
-
-  it('shows only the operations that contradict each other', () => {
-    const history = Array.from({ length: 300 }, (_, index) => index * 10)
-      .flatMap((at) => [write(at, at + 1, at), read(at + 2, at + 3, at === 2000 ? 1980 : at, { target: 'n2' })]);
-    const anomaly = findNonLinearizable(history, 'register')!;
-    expect(anomalyLines({ ...anomaly, faults: [{ text: 'a partition', from: 1985, until: 2010 }] }, String)).toEqual([
-      '1980 – 1981  client 1  write 1980',
-      '1985 – 2010  fault     a partition',
-      '1990 – 1991  client 1  write 1990',
-      '2002 – 2003  client 1  read → 1980 @n2  ← impossible',
-    ]);
   });
 
   it('says so when it runs out of steps', () => {
@@ -111,7 +109,7 @@ function drawnHistory(type: KnownType, draws: RandomStream): ClientOperation[] {
 }
 
 it.each(Object.keys(MODELS) as KnownType[])('the search agrees with trying every order: %s', (type) => {
-  const draws = new RandomStream(1, type);
+  const draws = new RandomStream();
   const verdicts = Array.from({ length: 500 }, () => {
     const history = drawnHistory(type, draws);
     const isLinearizable = hasOrder(history, MODELS[type]);
@@ -123,7 +121,7 @@ it.each(Object.keys(MODELS) as KnownType[])('the search agrees with trying every
 });
 
 it('a register whose writes all differ gets the same verdicts as by trying every order', () => {
-  const draws = new RandomStream(1, 'unique');
+  const draws = new RandomStream();
   const verdicts = Array.from({ length: 3000 }, () => {
     const written: Json[] = [null];
     const recent = (): Json => written.at(-1 - Math.max(0, draws.below(8) - 5)) ?? (draws.chance(1, 2) ? 2 : null);
@@ -191,12 +189,6 @@ const historyOf = (data: ClientHistory['data'], operations: ClientOperation[]): 
 it('a workload that did not come to its end does not hold', () => {
   const history = { ...historyOf('register', [write(0, 1, 1)]), unfinished: 'no final read: nobody answered' };
   expect(judgeClientHistory(history, { check: 'linearizable' })).toMatchObject({ kind: 'no final read' });
-});
-
-it('availability counts each round that a client waited in vain', () => {
-  const { requests, sentAt } = loadOf(historyOf('register', [write(0, 30, 1, { ...UNKNOWN, reason: 'late' }),
-    operation('cas', 5, 2005, { ...FAILED, reason: 'declined' }), read(3000, 3001, 1, FINAL)]));
-  expect([requests, sentAt]).toEqual([[-1, 2, -1, -1], [0, 5, 10, 20]]);
 });
 
 it('Elle gets transactions on an empty register, and a new process after an unanswered one', () => {

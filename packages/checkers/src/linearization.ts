@@ -1,7 +1,7 @@
 // The search for a linearization: an order of operations that respects real time and that a model allows (Herlihy and
 // Wing, 1990). It is the depth-first search of Wing and Gong (1993), with Lowe's cache of configurations (2017).
 
-import type { ClientOperation } from '@netreel/programs';
+import type { ClientOperation } from './history.js';
 
 /** The sequential behaviour of one key. */
 export interface Specification<State = unknown> {

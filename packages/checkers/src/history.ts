@@ -1,7 +1,9 @@
 // What the clients of a workload did and saw: the output of `load --clients`, and the input of the checkers.
 
-import type { Json } from '@netreel/sim';
-import type { DataType } from './plan.js';
+export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };
+
+/** What a key holds. `custom` is the user's model, of which the clients know nothing. */
+export type DataType = 'register' | 'set' | 'list' | 'counter' | 'accounts' | 'custom';
 
 /** The arguments of an operation. */
 export interface Invocation {

@@ -1,7 +1,6 @@
 // A workload's history in the JSON that elle-cli reads: Jepsen's list of invocations and completions.
 
-import type { ClientHistory, ClientOperation } from '@netreel/programs';
-import type { Json } from '@netreel/sim';
+import type { ClientHistory, ClientOperation, Json } from './history.js';
 import { firstReadOf } from './anomaly.js';
 import { canonical, itemsOf } from './models.js';
 

@@ -1,47 +1,12 @@
-// The history that a workload's clients printed: reading it, judging it, and its summary for people.
+// The history that a workload's clients printed: reading it, and its summary for people.
 
-import { type ClientHistory, type ClientOperation, DECLINED, type LoadRecord, describeFailures,
-  summarise } from '@netreel/programs';
-import { MICROSECOND } from '@netreel/sim';
-import type { Anomaly } from './anomaly.js';
-import { findChangedSum } from './conserved-sum.js';
-import { findNonLinearizable } from './linearizable.js';
-import { findLostWrites } from './lost-writes.js';
-import type { KnownType, Model } from './models.js';
-
-/** The checks of a history, by the names that scenarios use. */
-export const WORKLOAD_CHECKS = ['linearizable', 'no-lost-writes', 'conserved-sum'] as const;
-
-export interface HistoryQuestion {
-  readonly check: typeof WORKLOAD_CHECKS[number];
-  readonly model?: Model | undefined;
-  readonly total?: number | undefined;
-}
+import { type Anomaly, type ClientHistory, type ClientOperation, DECLINED } from '@netreel/checkers';
+import { type LoadRecord, describeFailures, summarise } from '@netreel/programs';
+import { MICROSECOND, NEVER, formatTime } from '@netreel/sim';
 
 /** What `load --clients` printed; undefined for any other output. */
 export function readClientHistory(output: string): ClientHistory | undefined {
   return output.startsWith('{"data":') && output.endsWith('}\n') ? JSON.parse(output) as ClientHistory : undefined;
-}
-
-/** Undefined only if the workload came to its end and its history passes the check. */
-export function judgeClientHistory({ data, keys, operations: recorded, unfinished }: ClientHistory,
-  { check, model, total }: HistoryQuestion): Anomaly | undefined {
-  // Messages need not name the only key, which the operations may not even use.
-  const operations = keys.length > 1 || model !== undefined ? recorded : recorded.map(withoutKey);
-  const found = check === 'linearizable' ? findNonLinearizable(operations, model ?? data as KnownType)
-    : check === 'no-lost-writes' ? findLostWrites(operations) : findChangedSum(operations, total);
-  if (unfinished === undefined) return found;
-  const cut = unfinished.indexOf(': ');
-  const kind = unfinished.slice(0, cut);
-  // An answer that the client could not read is no evidence against the system.
-  return found !== undefined && kind !== 'unreadable answer' ? found
-    : { kind, detail: unfinished.slice(cut + 2), operations: [] };
-}
-
-function withoutKey(operation: ClientOperation): ClientOperation {
-  const copy = { ...operation };
-  delete copy.key;
-  return copy;
 }
 
 /** The clients' operations as requests. Each round that a client spent waiting in vain is one more failure. */
@@ -81,3 +46,22 @@ export function describeClientHistory(history: ClientHistory): string {
   if (summary.answered < summary.sent) lines.push(`not ok: ${describeFailures({ ...summary, failed: commonest })}`);
   return lines.map((line) => `${line}\n`).join('');
 }
+
+/** The anomaly's operations and faults as aligned lines, in the order of time. `timeOf` writes a moment. */
+export function anomalyLines({ operations, faults = [] }: Anomaly, timeOf = inMicroseconds): string[] {
+  const textWidth = Math.max(...operations.map(({ text, target }) => withTarget(text, target).length));
+  const rows = [
+    ...faults.map(({ text, from, until }) =>
+      ({ from, until: until >= NEVER ? '' : timeOf(until), who: 'fault', text })),
+    ...operations.map(({ client, start, end, outcome, text, target, reason, isWrong }) => ({
+      from: start, until: outcome === 'unknown' ? '?' : timeOf(end), who: client === 0 ? 'checker' : `client ${client}`,
+      text: `${withTarget(text, target).padEnd(textWidth)}  ${
+        isWrong ? '← impossible' : outcome === 'ok' ? '' : `${outcome}${reason === '' ? '' : `: ${reason}`}`}` })),
+  ].sort((a, b) => a.from - b.from).map(({ from, until, who, text }) => [timeOf(from), until, who, text] as const);
+  const widthOf = (column: number): number => Math.max(...rows.map((row) => row[column]!.length));
+  return rows.map(([from, until, who, text]) =>
+    `${from.padStart(widthOf(0))} – ${until.padEnd(widthOf(1))}  ${who.padEnd(widthOf(2))}  ${text}`.trimEnd());
+}
+
+const withTarget = (text: string, target: string): string => (target === '' ? text : `${text} @${target}`);
+const inMicroseconds = (at: number): string => formatTime(at - at % MICROSECOND);

@@ -4,8 +4,7 @@
 // the reads of that one, and so on form a chain, which no other operation may interrupt. The history is linearizable
 // unless real time contradicts the order within a chain, or puts each of two chains before the other.
 
-import type { ClientOperation } from '@netreel/programs';
-import type { Json } from '@netreel/sim';
+import type { ClientOperation, Json } from './history.js';
 import { canonical } from './models.js';
 
 interface Chain {

@@ -1,8 +1,7 @@
 // The check `no-lost-writes`: every acknowledged write is in the final reads, no read has one twice, and no read has
 // what nobody wrote. Reads before the final ones may lag behind.
 
-import type { ClientOperation } from '@netreel/programs';
-import type { Json } from '@netreel/sim';
+import type { ClientOperation, Json } from './history.js';
 import { type Anomaly, anomalyOf, byKey, describeValue, firstReadOf, isAnsweredRead,
   nameOperation } from './anomaly.js';
 import { canonical, itemsOf } from './models.js';

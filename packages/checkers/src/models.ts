@@ -1,7 +1,6 @@
 // What a register, a set, a list and a counter do when operations come one at a time, and the models of users.
 
-import type { ClientOperation, DataType } from '@netreel/programs';
-import type { Json } from '@netreel/sim';
+import type { ClientOperation, DataType, Json } from './history.js';
 import type { Specification } from './linearization.js';
 
 /** A system as it would behave with one client. States and results are JSON values. */

@@ -1,7 +1,6 @@
 // The check `linearizable`: each key by itself, and for a violation the fewest operations that still contradict.
 
-import type { ClientOperation } from '@netreel/programs';
-import { type Json, assert } from '@netreel/sim';
+import type { ClientOperation, Json } from './history.js';
 import { type Anomaly, SHOWN_MAX, anomalyOf, byKey, describeOperation, describeValue, firstReadOf,
   isAnsweredRead, nameOperation } from './anomaly.js';
 import { type Budget, type Specification, effectiveOperations, searchLinearization } from './linearization.js';
@@ -57,7 +56,9 @@ function judgeKey(history: readonly ClientOperation[], model: KnownType | Model,
   const operations = suspects ?? history;
   const found = searchLinearization(operations, specification, { steps });
   if (found.verdict === 'not linearizable') return explained(operations, specification, found.stuck);
-  assert(suspects === undefined || found.verdict === 'undecided', 'the suspects of a register are linearizable');
+  if (suspects !== undefined && found.verdict !== 'undecided') {
+    throw new Error('the suspects of a register are linearizable');
+  }
   return found.verdict === 'undecided' ? 'undecided' : undefined;
 }
 

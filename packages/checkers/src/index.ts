@@ -1,0 +1,11 @@
+// Histories of clients' operations, and the checkers that judge them.
+
+export type { Anomaly, ShownOperation } from './anomaly.js';
+export { findChangedSum } from './conserved-sum.js';
+export { elleHistoryOf } from './elle.js';
+export { DECLINED, sumOf } from './history.js';
+export type { ClientHistory, ClientOperation, DataType, Invocation } from './history.js';
+export { WORKLOAD_CHECKS, judgeClientHistory } from './judge.js';
+export { findNonLinearizable } from './linearizable.js';
+export { findLostWrites } from './lost-writes.js';
+export type { Model } from './models.js';
