@@ -58,6 +58,9 @@ export function resolvePaths(tree: Mapping, locate: (path: string) => string): M
     ...forKeys(file, 'path.* env_file.* project_directory', 'include.*.'),
     ...forServiceKeys(file, 'extends.file env_file.*.path label_file.*'),
     ...forKeys(file, 'secrets.*.file configs.*.file'),
+    'volumes.*': (volume) =>
+      (member(volume, 'driver') === 'local' && member(member(volume, 'driver_opts'), 'o') === 'bind'
+        ? transform(mappingOf(volume), { 'driver_opts.device': file }) : volume),
     'services.*.build.context': short((context) => (isRemote(context) ? context : locate(context))),
     'services.*.volumes.*': (mount) =>
       (member(mount, 'type') === 'bind' && member(mount, 'source')

@@ -134,3 +134,17 @@ test.each([
   ['services:\n  a:\n\timage: x', 'compose.yaml:3:1: '],
   ['# nothing', 'compose.yaml: the compose file is empty'],
 ])('refuses %s', (text, why) => expect(refusalOf({ 'compose.yaml': text })).toContain(why));
+
+test.each([
+  ['ports: [{target: x}]', 'ports: [80]', 'compose.yaml: services.a.ports.0.target: '],
+  ['ports: [80]', 'ports: [{target: x}]', 'compose.override.yaml: services.a.ports.1.target: '],
+  ['port: 1', 'user: u', 'compose.yaml: services.a: '],
+])('an error after the merge names its file: %s, %s', (base, override, place) => {
+  expect(refusalOf({ 'compose.yaml': `services: {a: {image: x, ${base}}}`,
+    'compose.override.yaml': `services: {a: {${override}}}` })).toContain(place);
+});
+
+test('a limit of 64 bits keeps its digits, and a range may have thousands of ports', () => {
+  const { ulimits, ports } = serviceOf('ulimits: {memlock: 9223372036854775807}, ports: [10000-20000/udp]');
+  expect([ulimits, ports?.length]).toEqual([{ memlock: '9223372036854775807' }, 10_001]);
+});

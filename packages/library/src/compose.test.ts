@@ -101,3 +101,44 @@ volumes: { data: }`;
   await typed('docker compose down -v');
   expect(await typed('docker ps -aq; docker volume ls -qf name=app; docker network ls -qf name=app')).toBe('');
 });
+
+// The expected values of the next tests are those of Compose 5.5.1 on Docker 28.5.2.
+test.each([
+  ['restart: always, deploy: { restart_policy: { delay: 1s } }', '{no 0}'],
+  ['deploy: { restart_policy: { condition: on-failure, max_attempts: 2 } }', '{on-failure 2}'],
+  ['restart: any', '{always 0}'],
+])('the restart policy of %s', async (keys, policy) => {
+  const lab = await deployed(`services: { a: { image: busybox, tty: true, ${keys} } }`, { hosts: 1 });
+  expect(await lab.hostOf('a').run('docker inspect -f {{.HostConfig.RestartPolicy}} shop-a-1')).toBe(`${policy}\n`);
+});
+
+test('pre_start runs once for all replicas, before each start but not at a restart', async () => {
+  const lab = await deployed(`services:
+  web: { image: nginx }
+  a:
+    image: busybox
+    tty: true
+    scale: 2
+    user: "5"
+    depends_on: [web]
+    environment: { A: a, B: a }
+    volumes: [/data]
+    pre_start:
+      - { image: alpine, command: wget -qO- web }
+      - { command: "sh -c 'echo $$A$$B $$(id -u) >> /data/log'", environment: { B: b } }`);
+  const host = lab.hostOf('a', 2);
+  const log = 'docker exec shop-a-1 cat /data/log';
+  expect(await host.run(`docker compose restart a && docker compose start a && ${log}`)).toBe('ab 0\n');
+  expect(await host.run(`docker compose stop a && docker compose start a && ${log}`)).toBe('ab 0\nab 0\n');
+});
+
+test('a failed step of pre_start keeps its service from starting', async () => {
+  await expect(deployed('services: { a: { image: busybox, pre_start: [{ command: ls /missing }] } }'))
+    .rejects.toThrow(/pre_start\[0\] exited with code 1[^]*\/missing/);
+});
+
+test('COMPOSE_COMPATIBILITY joins names by underscores', async () => {
+  const lab = await deployed('services: { a: { image: busybox, tty: true } }',
+    { compose: { files: folder, environment: { COMPOSE_COMPATIBILITY: 'true' } } });
+  expect(await lab.hostOf('a').run('docker ps --format {{.Names}}')).toBe('shop_a_1\n');
+});

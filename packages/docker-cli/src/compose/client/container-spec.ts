@@ -91,8 +91,9 @@ export function creationOf(wanted: Wanted, context: CliContext): JsonRecord {
 function optionsOf(project: Project, service: Service): readonly string[] {
   const { deploy: { resources: { limits = {}, reservations = {} } = {} } = {}, stop_grace_period: grace } = service;
   const usesGpu = service['gpus'] !== undefined || (reservations.devices ?? []).length > 0;
-  const borrowed = (service.volumes_from ?? []).map((each) => (each.startsWith('container:') ? each.slice(10)
-    : each.replace(/^[^:]+/, (name) => containerNameOf(project, name, 1))));
+  // Compose passes on only the container, so `:ro` is lost.
+  const borrowed = (service.volumes_from ?? []).map((lender) => lender.split(':'))
+    .map(([first = '', second]) => (first === 'container' ? second : containerNameOf(project, first, 1)));
   const links = service.network_mode === 'bridge' ? linksOf(project, service) : undefined;
   return options({
     ...Object.fromEntries(Object.entries(OPTIONS).map(([key, name]) => [name, service[key]])),
@@ -180,6 +181,9 @@ function fileMounts(project: Project, service: Service): readonly Json[] {
 }
 
 function healthcheckOf({ test, disable, retries = 0, ...times }: NonNullable<Service['healthcheck']>): Json {
+  if (times.start_interval && !times.start_period) {
+    refuse('healthcheck.start_interval requires healthcheck.start_period to be set');
+  }
   if (disable === true) return { Test: ['NONE'] };
   const ns = (time: string | undefined): number => nanosecondsOf(time ?? '0s');
   return { Test: test ?? null, Interval: ns(times.interval), Timeout: ns(times.timeout), Retries: retries,
