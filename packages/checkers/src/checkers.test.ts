@@ -29,6 +29,10 @@ class RandomStream {
     this.state = this.state * 48_271 % 0x7fff_ffff;
     return this.state % limit;
   }
+
+  chance(ppm: number): boolean {
+    return this.below(1_000_000) < ppm;
+  }
 }
 
 const textsOf = (anomaly: Anomaly | undefined) => anomaly?.operations.map(({ text }) => text);

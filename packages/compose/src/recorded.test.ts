@@ -28,7 +28,7 @@ function load(files: Named<string>, environment: Named<string>): Project {
 
 /** Values that one side prints and the other leaves out, with the same meaning. */
 const IMPLIED: Named<string> = { command: 'null', entrypoint: 'null', ipam: '{}', args: '{}', tty: 'false',
-  network_mode: '""', create_host_path: 'true' };
+  volume: '{}', network_mode: '""', create_host_path: 'true' };
 
 function comparable(value: Json): Json {
   if (Array.isArray(value)) return value.map(comparable);

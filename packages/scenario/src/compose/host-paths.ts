@@ -15,6 +15,7 @@ export interface UsedPath {
 }
 
 type FileSource = ComposeProject['secrets'][string];
+type Volume = ComposeProject['volumes'][string];
 
 /** Paths of a host that mean the same in a lab. */
 const SYSTEM_PATH = /^\/(?:(?:var\/)?run\/docker\.sock|etc\/(?:localtime|timezone)|tmp|dev\/(?:null|u?random))\/?$/;
@@ -38,6 +39,7 @@ export class HostPaths {
     for (const path of envFiles) this.moved(path);
     this.project = { ...project,
       services: mapNamed(project.services, (service, name) => this.withBuild(this.withBinds(service), name)),
+      volumes: mapNamed(project.volumes, (volume) => this.withDevice(volume)),
       secrets: mapNamed(project.secrets, (source) => this.withFile(source)),
       configs: mapNamed(project.configs, (source) => this.withFile(source)) };
   }
@@ -70,14 +72,24 @@ export class HostPaths {
     return { ...source, file: this.moved(source.file) };
   }
 
+  /** Engines of a lab ignore the device, so its files are not shared. */
+  private withDevice(volume: Volume): Volume {
+    const device = volume.driver_opts?.['device'] ?? '';
+    if (!this.isOwn(device)) return volume;
+    return { ...volume, driver_opts: { ...volume.driver_opts, device: this.placeOf(device) } };
+  }
+
+  private placeOf(path: string): string {
+    return isWithin(path, this.root) ? join('/srv', this.loaded.project.name, relative(this.root, path)) : path;
+  }
+
   private isOwn(path: string): boolean {
     return path.startsWith('/') && (isWithin(path, this.loaded.folder) || this.loaded.relativePaths.has(path));
   }
 
   private moved(path: string, builds?: string): string {
     const source = resolve(path);
-    const { root, loaded: { project } } = this;
-    const place = isWithin(source, root) ? join('/srv', project.name, relative(root, source)) : source;
+    const place = this.placeOf(source);
     const kind = this.kindOf(source);
     if (kind !== undefined) this.used.push({ source, place, isFile: kind === 'file', ...(builds && { builds }) });
     return place;

@@ -1,6 +1,6 @@
 // Pieces of the sequence space: what arrived out of order, or what the other side said it has (RFC 2018, RFC 6675).
 
-import { after, before, distance } from './sequence.js';
+import { after, before } from './sequence.js';
 
 /** What a peer may make us remember. */
 const RANGES_MAX = 256;
