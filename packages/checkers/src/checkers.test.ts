@@ -30,8 +30,8 @@ class RandomStream {
     return this.state % limit;
   }
 
-  chance(ppm: number): boolean {
-    return this.below(1_000_000) < ppm;
+  chance(times: number, outOf: number): boolean {
+    return this.below(outOf) < times;
   }
 }
 
