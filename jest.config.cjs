@@ -8,12 +8,12 @@ process.env.NETREEL_REGISTRIES = 'none';
 process.env.NETREEL_FROM_ENGINE = 'none';
 delete process.env.NETREEL_IMAGE_STORE;
 
-/** Beginnings of paths. A test file belongs to the first project that names it. */
+/** A test file belongs to the first project with a pattern that matches it. */
 const PROJECTS = {
-  release: ['test/release/'],
-  full: ['test/full/', 'packages/runtime/test/'],
-  quick: ['test/quick/'],
-  unit: ['packages/', 'services/'],
+  release: ['test/release/**/*.test.ts'],
+  full: ['test/full/**/*.test.ts', 'packages/**/*.full.test.ts', 'packages/runtime/test/**/*.test.ts'],
+  quick: ['test/quick/**/*.test.ts'],
+  unit: ['packages/**/*.test.ts', 'services/**/*.test.ts'],
 };
 
 // Sharing modules between test files halves the CPU time, but relies on private parts of jest.
@@ -30,12 +30,13 @@ const common = {
   ...sharedModules,
 };
 
-const globOf = (start) => `<rootDir>/${start}${start.endsWith('/') ? '**/' : ''}*.test.ts`;
+const inRoot = (pattern) => `<rootDir>/${pattern}`;
+const asRegExp = (pattern) => pattern.replaceAll('.', '\\.').replace('**/*', '.*');
 
 module.exports = {
-  projects: Object.entries(PROJECTS).map(([displayName, starts], place) => {
-    const taken = Object.values(PROJECTS).slice(0, place).flat().map((start) => `<rootDir>/${start}`);
-    return { ...common, displayName, testMatch: starts.map(globOf),
+  projects: Object.entries(PROJECTS).map(([displayName, patterns], place) => {
+    const taken = Object.values(PROJECTS).slice(0, place).flat().map(inRoot).map(asRegExp);
+    return { ...common, displayName, testMatch: patterns.map(inRoot),
       testPathIgnorePatterns: ['/node_modules/', '/dist/', ...taken] };
   }),
   testSequencer: '<rootDir>/test/support/jest/longest-first.cjs',

@@ -14,6 +14,8 @@ import { prepareServers } from './servers.mjs';
 
 const QUICK_PROJECTS = ['unit', 'quick'];
 const FILES_SHOWN = 20;
+/** As in the launcher: simulations allocate many short-lived objects. Jest's workers inherit the flag. */
+const HEAP_FLAG = '--max-semi-space-size=64';
 
 /** Packages of users, from the registry: undefined when they are there. */
 function missingPackages() {
@@ -62,7 +64,7 @@ try {
   const jest = join(root, 'node_modules', 'jest', 'bin', 'jest.js');
   const setUpSeconds = cpuSeconds();
   const status = await passThrough(process.execPath,
-    [jest, '--json', `--outputFile=${report}`, ...words, ...selection],
+    [HEAP_FLAG, jest, '--json', `--outputFile=${report}`, ...words, ...selection],
     { cwd: root, env: { ...process.env, TEST_CPU_LOG: cpuLog } });
   printCpuTimes(cpuLog, setUpSeconds);
   const result = JSON.parse(readFileSync(report, 'utf8'));
