@@ -21,7 +21,8 @@ function main() {
   const options = readOptions();
   const cases = options.correct ? correctVersions(options.cases) : options.cases;
   for (const each of cases) installPackages(dirname(join(HERE, each.file)));
-  const env = { ...process.env, ...imageStore(cases.flatMap(({ images = [] }) => images)) };
+  const env = { ...process.env, NETREEL_FROM_ENGINE: 'none',
+    ...imageStore(cases.flatMap(({ images = [] }) => images)) };
   // The command builds itself if need be, which must not count as the time of a search.
   execFileSync(NETREEL, ['--version'], { stdio: ['ignore', 'ignore', 'inherit'] });
   const rows = cases.map((each) => {

@@ -26,7 +26,9 @@ export async function documentBytes(chunks: Chunks, what: string, digest?: strin
     parts.push(chunk);
   }
   const bytes = Buffer.concat(parts);
-  if (digest !== undefined && digestOf(bytes) !== digest) throw invalidImage(`${what} has the digest ${digestOf(bytes)}`);
+  if (digest !== undefined && digestOf(bytes) !== digest) {
+    throw invalidImage(`${what} has the digest ${digestOf(bytes)}`);
+  }
   return bytes;
 }
 

@@ -23,7 +23,9 @@ export async function imageOf(blobs: Blobs, root: unknown): Promise<ImageParts> 
     const what = `the manifest ${digest}`;
     document = parsed(await documentBytes(await blobs.manifest(digest), what, digest), what);
   }
-  if (!isFields(document) || document['schemaVersion'] !== 2) throw invalidImage('its manifest is not of schema version 2');
+  if (!isFields(document) || document['schemaVersion'] !== 2) {
+    throw invalidImage('its manifest is not of schema version 2');
+  }
   const [{ digest }] = descriptorsOf([document['config']]) as [Descriptor];
   return { configuration: await documentBytes(await blobs.blob(digest), `the configuration ${digest}`, digest),
     layers: descriptorsOf(document['layers'] ?? []).map((layer) => {

@@ -39,8 +39,8 @@ export class Keychain {
   private search(registry: string): Credentials {
     for (const read of configReaders(this.machine)) {
       const config = this.attempt(read) ?? {};
-      const found = [this.attempt(() => this.fromHelper(config, registry)), this.fromAuths(config, registry)];
-      const credentials = found.find(isLogin);
+      const credentials = [() => this.fromHelper(config, registry), () => this.fromAuths(config, registry)]
+        .map((find) => this.attempt(find)).find(isLogin);
       if (credentials !== undefined) return credentials;
     }
     return {};
@@ -107,6 +107,9 @@ function credentialsIn(entry: Fields): Credentials {
     Object.entries(entry).map(([key, value]) => [key.toLowerCase(), textOf(value)]));
   // `echo USER:PASSWORD | base64` encodes a line break too.
   const decoded = Buffer.from(auth, 'base64').toString().replace(/\r?\n$/, '');
+  if (auth !== '' && !decoded.includes(':')) {
+    throw new SourceError('invalid', 'the `auth` of its login is not USER:PASSWORD in base64');
+  }
   return { userAndPassword: decoded || (password && `${username}:${password}`), refreshToken: identitytoken,
     registryToken: registrytoken };
 }

@@ -27,7 +27,7 @@ export interface RegistryEndpoint {
 const MANIFEST_TYPES = ['oci.image.index.v1', 'oci.image.manifest.v1', 'docker.distribution.manifest.list.v2',
   'docker.distribution.manifest.v2'].map((type) => `application/vnd.${type}+json`).join(', ');
 /** How a TLS handshake fails at a port that speaks plain HTTP. */
-const WITHOUT_TLS = /^(EPROTO|ECONNRESET|ETIMEDOUT|ERR_SSL_\w+)$/;
+const WITHOUT_TLS = /^(EPROTO|ECONNRESET|ERR_SSL_\w+)$/;
 
 export class Repository implements Blobs {
   private readonly registry: string;

@@ -100,7 +100,8 @@ test('the target of a redirect gets its own token, and never the first login', a
   const back: string = await registry((request, response) => {
     shown.add(request.headers.authorization);
     if (!request.url!.startsWith('/token')) {
-      return needs('Bearer good', `Basic realm="x", Bearer realm="http://${back}/token",scope="more"`)(request, response);
+      const challenge = `Basic realm="x", Bearer realm="http://${back}/token",scope="more"`;
+      return needs('Bearer good', challenge)(request, response);
     }
     return response.end(JSON.stringify({ token: request.url!.includes('scope=more') ? 'good' : 'bad' }));
   });

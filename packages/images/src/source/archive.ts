@@ -50,7 +50,9 @@ async function loadMembers(store: ImageStore, members: Members, { name, keepsNam
       async () => storeImage(store, await image.parts(), onProgress));
     loaded.set(id, [...new Set([...loaded.get(id) ?? [], ...names])]);
   }
-  if (name !== undefined && loaded.size > 1) throw invalidImage(`it holds ${loaded.size} images, and a name is for one`);
+  if (name !== undefined && loaded.size > 1) {
+    throw invalidImage(`it holds ${loaded.size} images, and a name is for one`);
+  }
   for (const [id, names] of keepsNames === true ? [] : loaded) for (const each of names) store.setName(each, id);
   return [...loaded].map(([id, names]) => ({ id, names }));
 }
@@ -65,8 +67,8 @@ async function imagesIn(members: Members): Promise<readonly SavedImage[]> {
   if (index !== undefined) return indexedImages(members, entries);
   // Podman's format docker-dir has one manifest, and its blobs beside it.
   if (isFields(list)) return [{ names: [], parts: () => imageOf(blobsIn(members, ''), list) }];
-  throw invalidImage('it has neither manifest.json nor index.json. Expected what `docker save` writes, or an OCI layout; '
-    + 'what `docker export` writes is not an image');
+  throw invalidImage('it has neither manifest.json nor index.json. Expected what `docker save` writes, '
+    + 'or an OCI layout; what `docker export` writes is not an image');
 }
 
 function listedImage(members: Members, entry: unknown): SavedImage {
