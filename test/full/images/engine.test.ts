@@ -77,10 +77,11 @@ test('the library sees a rebuilt image in its next lab', async () => {
 describeWith('redis', 'a worker', () => {
   test('gets the image that the submitter\'s engine has now', async () => {
     const redis = await testServer('redis');
+    const url = `redis://127.0.0.1:${redis.server.port}`;
     try {
-      await new Started(['worker', '--redis', redis.url, '--parallel', '1'], join(folder, 'w')).prints('worker ready');
+      await new Started(['worker', '--redis', url, '--parallel', '1'], join(folder, 'w')).prints('worker ready');
       for (const version of ['never-stored', 'rebuilt']) {
-        const words = ['run', await scenarioFor(version), '--on', redis.url];
+        const words = ['run', await scenarioFor(version), '--on', url];
         expect(await netreel(words, { home: join(folder, 'laptop'), environment })).toMatchObject(HELD);
       }
     } finally {
