@@ -55,12 +55,13 @@ function pull(host: string, environment = {}, files = {}, isLocal = false): Retu
 test('every request may fail once', async () => {
   const failed = new Set<unknown>();
   expect(await pull(await registry(({ url }, response) =>
-    !failed.has(url) && failed.add(url) && response.writeHead(503, { 'retry-after': 0 }).end()))).toMatchObject(FOUND);
+    !failed.has(url) && failed.add(url)
+    && response.writeHead(503, { 'retry-after': '0' }).end()))).toMatchObject(FOUND);
   expect(failed.size).toBe(contents.size);
 });
 
 test('a long rate limit is reported with its wait', async () => {
-  expect(await pull(await registry((_, response) => response.writeHead(429, { 'retry-after': 3600 }).end())))
+  expect(await pull(await registry((_, response) => response.writeHead(429, { 'retry-after': '3600' }).end())))
     .toMatchObject({ failures: [{}, { kind: 'rate-limited', message: expect.stringContaining('3600 s') }] });
 });
 
