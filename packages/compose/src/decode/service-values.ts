@@ -40,7 +40,12 @@ export const fileMode: Decoder = (value, path) => {
 export const extraHosts: Decoder = (value, path, warn) => {
   const lines = !isMapping(value) ? texts(value, path, warn) : Object.entries(value).flatMap(([name, given]) =>
     texts(isScalar(given) ? [given] : given, [...path, name], warn).map((address) => `${name}=${address}`));
-  return lines.map((line) => (line.includes('=') ? line : line.replace(':', '=')).replace(/=\[(.*)\]$/, '=$1'));
+  return lines.flatMap((line) => {
+    const separator = line.indexOf(line.includes('=') ? '=' : ':');
+    if (separator <= 0) refuseAt(path, `expected NAME=ADDRESS, not ${JSON.stringify(line.slice(0, 60))}`);
+    const addresses = line.slice(separator + 1).split(',');
+    return addresses.map((address) => `${line.slice(0, separator)}=${address.replace(/^\[(.*)\]$/, '$1')}`);
+  });
 };
 
 /** An empty item, as an unset variable leaves it, is dropped. */
