@@ -32,8 +32,7 @@ export function keysWithoutEffect(project: Project, name: string, context: CliCo
   const unusual = Object.entries(USUAL_VALUES)
     .filter(([key, usual]) => valuesAt(service, key).some((value) => !usual.test(String(value))));
   return [...[...OF_SERVICE, ...tooNew].filter((key) => valuesAt(service, key).length > 0),
-    ...unusual.map(([key]) => key), ...filesOf(project, service).flatMap(unusedOfFile),
-    ...unusedOfVolumes(project, service)];
+    ...unusual.map(([key]) => key), ...filesOf(project, service).flatMap(unusedOfFile)];
 }
 
 /** The keys without effect when a service's image is built. */
@@ -46,12 +45,6 @@ function unusedOfFile({ use, source }: PlacedFile): readonly string[] {
   const ofUse = ['uid', 'gid', ...source.file === undefined ? [] : ['mode']].filter((key) => key in use);
   const ofSource = ['driver', 'template_driver'].filter((key) => key in source);
   return [...ofUse, ...ofSource].map((key) => `${key} of ${use.source}`);
-}
-
-/** A lab's volume starts empty and is durable, also if its options make it a bind, a tmpfs or an NFS mount. */
-function unusedOfVolumes(project: Project, { volumes = [] }: Service): readonly string[] {
-  return volumes.filter(({ type, source = '' }) => type === 'volume' && project.volumes[source]?.driver_opts)
-    .map(({ source }) => `driver_opts of ${source}`);
 }
 
 function valuesAt(service: Service, path: string): readonly Json[] {
