@@ -18,6 +18,7 @@ import { Calm } from './calm.js';
 import { hostPrograms } from './client/programs.js';
 import { Dockerd } from './dockerd.js';
 import { HOST_NETNS } from './drivers/bridge.js';
+import { setKernelDefaults } from './drivers/sandbox.js';
 import { isProxy } from './drivers/publisher.js';
 import { listenAtEngineSocket } from './engine-socket/engine-socket.js';
 import { gatewayOf } from './fabric.js';
@@ -211,6 +212,7 @@ export class HostNode implements Behaviour {
     const { kernel, spec } = this;
     const gateway = gatewayOf(this.machine.lab, this.machine.index);
     kernel.addNetns(HOST_NETNS);
+    setKernelDefaults(kernel, HOST_NETNS, this.dockerd.profile());
     const loopback = kernel.linkByName(HOST_NETNS, 'lo')!;
     kernel.setLinkIpv6(loopback, true);
     kernel.setUp(loopback);

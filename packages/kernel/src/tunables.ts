@@ -28,6 +28,8 @@ const INTEGERS = {
   // After this many timeouts Linux looks a connection's route up again. Here every segment does.
   'net.ipv4.tcp_retries1': { initial: 3, min: 0, max: BYTE_MAX },
   'net.ipv4.tcp_retries2': { initial: 15, min: 0, max: BYTE_MAX },
+  // 0 is the behaviour before Linux 6.5. The hosts of today's engines set its default of 4.
+  'net.ipv4.tcp_syn_linear_timeouts': { initial: 0, min: 0, max: 127 },
   'net.ipv4.tcp_syn_retries': { initial: 6, min: 1, max: 127 },
   'net.ipv4.tcp_synack_retries': { initial: 5, min: 0, max: BYTE_MAX },
   'net.ipv4.tcp_syncookies': { initial: 1, min: 0, max: BYTE_MAX },

@@ -22,6 +22,7 @@ export class SandboxDriver {
   created({ netns, shared }: Of<'SandboxCreated'>): void {
     if (shared) return;
     made(this.kernel.addNetns(netns));
+    setKernelDefaults(this.kernel, netns, this.profile());
     const loopback = linkOf(this.kernel, netns, 'lo');
     if (this.profile().has('loopback-ipv6')) made(this.kernel.setLinkIpv6(loopback, true));
     made(this.kernel.setUp(loopback));
@@ -138,4 +139,9 @@ function covers(network: number, prefix: number, address: number): boolean {
   if (prefix === 0) return false;
   const shift = 32 - prefix;
   return network >>> shift === address >>> shift;
+}
+
+/** Gives a new namespace the defaults of the kernels on which this engine usually runs. */
+export function setKernelDefaults(kernel: Kernel, netns: string, profile: EngineProfile): void {
+  if (profile.has('linear-syn-timeouts')) kernel.setSysctl(netns, 'net.ipv4.tcp_syn_linear_timeouts', '4');
 }

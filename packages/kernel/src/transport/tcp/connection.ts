@@ -271,8 +271,13 @@ export class Connection implements Held {
   /** RFC 6298 (5.5): twice as long with each timeout in a row. */
   get timeoutNs(): number {
     let ns = this.roundTrip.timeoutNs;
-    for (let i = 0; i < this.backoffs && ns < RTO_MOST_NS; i++) ns *= 2;
+    for (let i = this.linearTimeouts; i < this.backoffs && ns < RTO_MOST_NS; i++) ns *= 2;
     return ns < RTO_MOST_NS ? ns : RTO_MOST_NS;
+  }
+
+  /** So many timeouts of a SYN do not double. */
+  get linearTimeouts(): number {
+    return this.state.name === 'SYN-SENT' ? this.side.tunables['net.ipv4.tcp_syn_linear_timeouts'] : 0;
   }
 
   armSender(pending: Pending, afterNs: number): void {

@@ -21,7 +21,8 @@ export function isHandshakeOver(connection: Connection): boolean {
   const { retries, state, side: { tunables } } = connection;
   if (connection.userTimeoutNs > 0) return patienceLeftNs(connection, connection.firstTimeoutAt) <= 0;
   const isPassive = state.name === 'SYN-RECEIVED' && state.listener !== undefined;
-  return retries >= tunables[isPassive ? 'net.ipv4.tcp_synack_retries' : 'net.ipv4.tcp_syn_retries'];
+  const most = tunables[isPassive ? 'net.ipv4.tcp_synack_retries' : 'net.ipv4.tcp_syn_retries'];
+  return retries >= most + connection.linearTimeouts;
 }
 
 /** Whether a retransmission timeout ends the connection. The number of retries stands for a time. */

@@ -2,6 +2,8 @@ import type { Traits } from '../trait.js';
 
 /** Endpoints, interfaces and network drivers. */
 export const ENDPOINT_TRAITS = {
+  'linear-syn-timeouts': { since: '25.0',
+    does: 'The host repeats its first SYNs every second, as Linux does since 6.5, which came before this release.' },
   'mac-per-endpoint': { since: '25.0', does: 'a MAC address belongs to an endpoint, not to its container' },
   'random-macs': { since: '28.0', does: 'a bridge or macvlan endpoint gets a random MAC at each start' },
   'address-announcements': { since: '28.0', does: 'a new interface announces its addresses to its neighbours' },
