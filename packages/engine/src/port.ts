@@ -31,6 +31,12 @@ export interface EnginePort {
   readonly settings?: DaemonSettings | undefined;
   /** Whether nothing is to be had any more: `ports` that nobody chose, or addresses of a network (its name). */
   isUsedUp?(resource: string): boolean;
+  /** Whether the runtime takes its time on all networks, not only on overlays. */
+  readonly startsTakeTime?: boolean;
+  /** How long a container that a boot or a restart policy starts waits for its turn. */
+  turnDelayNs?(container: string): number;
+  /** How long its first process computes before it does anything else. */
+  startTimeNs?(container: string): number;
   /** The host's ephemeral ports as the daemon read them when it started; absent: Linux's defaults. */
   ephemeralPorts?(): { readonly first: number; readonly last: number; isReserved: (port: number) => boolean };
   /** Whether this lab has a bug of Docker; absent: none. */

@@ -7,7 +7,7 @@ import { pythonRuntime } from '@netreel/python';
 import { type CallObserver, supervisorRuntime } from '@netreel/supervisor';
 import { postgresRuntime } from './postgres.js';
 
-export type { CallObserver, TracedCall } from '@netreel/supervisor';
+export type { CallObserver, CpuSample, TracedCall } from '@netreel/supervisor';
 export { type CutOffRows, CutOffs };
 export { imageUploads, withPinnedImages } from '@netreel/images';
 export { machineFacts, whyGuestsCannotRun } from '@netreel/supervisor';

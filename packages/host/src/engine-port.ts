@@ -15,6 +15,7 @@ import type { FaultRules } from './fault/tables.js';
 import { overlayTasks } from './overlay-tasks.js';
 import { overlayPeers } from './peers.js';
 import { hostFiles } from './process-port.js';
+import { startTimeNs, turnDelayNs } from './start-timing.js';
 
 export function enginePort(dockerd: Dockerd): EnginePort {
   const { machine, life, tables, kernel, gossip, swarm, catalogue, images } = dockerd.ground;
@@ -37,6 +38,9 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     },
     usage: (container) => dockerd.usageOf(container),
     isUsedUp: (resource) => isUsedUp(tables.faults, name, resource),
+    startsTakeTime: lab.startTimes !== undefined,
+    turnDelayNs: (container) => turnDelayNs(machine, tables.faults, tables.engine.containers.get(container)!),
+    startTimeNs: (container) => startTimeNs(machine, tables.faults, tables.engine.containers.get(container)!),
     ephemeralPorts: () => {
       const [first, last] = dockerd.tunables['net.ipv4.ip_local_port_range'];
       return { first, last, isReserved: (port) => isReservedPort(dockerd.tunables, port) };

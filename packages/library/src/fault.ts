@@ -78,6 +78,10 @@ export interface Fault {
   readonly join?: Duration;
   /** Let the programs of these containers or services wait before each millisecond of work. */
   readonly slow?: Names;
+  /** Let the programs of these containers or services need longer at each start. */
+  readonly 'slow-start'?: Names;
+  /** Start these containers or services in this order when a boot or restart policy starts them together. */
+  readonly 'start-order'?: Names;
   /** Break the disk for container, or for all: full (ENOSPC), error (EIO) or slow (fsync waits). */
   readonly disk?: 'full' | 'error' | 'slow';
   /** Take down links of the hosts in from: eth0, docker0, or a container's by its name. */
@@ -95,7 +99,7 @@ export interface Fault {
   readonly correlation?: Share;
   /** With duplicate: delay of the copy (default: none). */
   readonly after?: Duration;
-  /** The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms) or disk: slow (1s). */
+  /** The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), slow-start (2s) or disk: slow (1s). */
   readonly by?: Duration;
   /** With corrupt: number of changed bytes (default: 1). */
   readonly bytes?: number;

@@ -73,7 +73,7 @@ export interface ProcessOrigin {
 /** All processes of one node. */
 export interface ProcessTable {
   /** Returns the pid, or undefined if there is no such program. The caller reports that in its own words. */
-  start(spec: ProcessSpec, io: ProcessIo): number | undefined;
+  start(spec: ProcessSpec, io: ProcessIo, delayNs?: number): number | undefined;
   signal(pid: number, signal: Signal): void;
   /** Passes text to the process's terminal or open standard input. */
   input(pid: number, text: string): void;

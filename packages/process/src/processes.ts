@@ -83,13 +83,13 @@ export class Processes implements ProcessTable {
         ?? programAt(catalogue, name, place) };
   }
 
-  start(spec: ProcessSpec, io: ProcessIo): number | undefined {
+  start(spec: ProcessSpec, io: ProcessIo, delayNs = 0): number | undefined {
     const program = spec.program ?? this.world.programOf(spec.argv[0] ?? '', { files: spec.files,
       path: variableOf(spec.env, 'PATH') ?? DEFAULT_SEARCH_PATH, cwd: spec.workdir ?? '/',
       packages: spec.packages ?? NO_PACKAGES });
     if (program === undefined) return undefined;
     const pid = ++this.lastPid;
-    this.put(pid, spec, io, program).begin();
+    this.put(pid, spec, io, delayNs === 0 ? program : delayed(program, delayNs)).begin();
     return pid;
   }
 
@@ -278,3 +278,8 @@ function terminalOf(entry: Entry, { window }: ProcessSpec): Terminal {
   return new Terminal({ show: (text) => entry.write('stdout', text),
     signal: (signal) => entry.root?.fromTerminal(signal) }, window?.rows, window?.columns);
 }
+
+const delayed = (program: Program, ns: number): Program => function* (sys, argv) {
+  yield* sys.sleep(ns);
+  return yield* program(sys, argv);
+};

@@ -33,8 +33,8 @@ export const FAULT_PARAMETERS = {
     .describe('With jitter: uniform (the default), normal, pareto or paretonormal'),
   correlation: share.describe('With jitter: correlation between consecutive delays'),
   after: faultDuration.describe('With duplicate: delay of the copy (default: none)'),
-  by: faultDuration.describe('The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms) or ' +
-    'disk: slow (1s)'),
+  by: faultDuration.describe('The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), ' +
+    'slow-start (2s) or disk: slow (1s)'),
   bytes: count.describe('With corrupt: number of changed bytes (default: 1)'),
   queue: count.describe('With bandwidth: queue length in messages (default: 1000)'),
   icmp: flag.describe('With mtu: notify senders by ICMP instead of dropping silently'),

@@ -9,6 +9,7 @@ import { names, oneOf } from './values.js';
 
 const SLOW_PROGRAM_NS = 50 * MILLISECOND;
 const SLOW_SYNC_NS = SECOND;
+const SLOW_START_NS = 2 * SECOND;
 
 /** One rule for each container. */
 const each = (kind: string, containers: readonly string[], effect: (container: string) => FaultEffect): PartialRule[] =>
@@ -40,6 +41,17 @@ export const PROGRAM_FAULTS = {
     value: names, example: 'web', parameters: ['by'], selectors: ['from'],
     rules: (containers, { by = SLOW_PROGRAM_NS }) =>
       each('slow', containers, (container) => ({ kind: 'slow', container, delayNs: by })),
+  }),
+  'slow-start': row({
+    scope: 'host', description: 'Let the programs of these containers or services need longer at each start',
+    value: names, example: 'web', parameters: ['by'], selectors: ['from'],
+    rules: (containers, { by = SLOW_START_NS }) =>
+      each('slow-start', containers, (container) => ({ kind: 'slow-start', container, delayNs: by })),
+  }),
+  'start-order': row({
+    scope: 'host', value: names, example: '[web, db]', selectors: ['from'],
+    description: 'Start these containers or services in this order when a boot or restart policy starts them together',
+    rules: (containers) => [{ effect: { kind: 'start-order', containers } }],
   }),
   disk: row({
     scope: 'host', value: oneOf(['full', 'error', 'slow']), example: 'full', parameters: ['by'],

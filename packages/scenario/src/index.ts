@@ -27,3 +27,4 @@ export { composeElsewhere } from './compose/shape.js';
 export { composeFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { readCheckedWorkload } from './workload-shape.js';
+export { DRILL_FAULT_NAMES, type DrillShape, drillShape } from './drill-shape.js';

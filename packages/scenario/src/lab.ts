@@ -35,6 +35,7 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     ...(shape.behaviour === undefined ? {} : { fixed: shape.behaviour }),
     ...(shape.gossip === undefined ? {} : { largestSyncBytes: shape.gossip['largest-sync'] }),
     ...(shape.disk === undefined ? {} : { unsynced: shape.disk.unsynced }),
+    ...(shape['start-times'] === undefined ? {} : { startTimes: shape['start-times'] }),
     ...(shape['flow-cache'] === false ? { flowCache: 'off' } : {}),
     ...(shape.shared === undefined ? {} : { sharedFolders: shape.shared }),
     ...(shape.assertions ?? mayAssert(source, shape) ? { assertions: true } : {}),

@@ -34,6 +34,10 @@ export const workloadShape = z.strictObject({
     .describe('How long each request may take (default: 1s)'),
   send: text.refine((line) => !line.includes('\n'), 'one line, without a line break').optional()
     .describe('For tcp: a line to send; any reply counts as success'),
+  pause: z.strictObject({
+    after: duration.describe('Time from the first request to the pause'),
+    for: duration.describe('Its length, which the workload\'s own for does not count'),
+  }).optional().describe('A time without requests'),
   ...clientsKeys,
 });
 
@@ -56,7 +60,8 @@ const RATE_UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: 
 export function workloadStep(source: ScenarioSource, path: Path, workload: Workload, host: string, container: string):
   Omit<CommandStep, 'line' | 'title'> {
   const mistake: Mistake = (under, problem) => source.error([...path, ...under], problem);
-  const { name, for: lastsNs, model = '' } = workload;
+  const { name, model = '' } = workload;
+  const lastsNs = workload.for + (workload.pause?.for ?? 0);
   const intervalNs = intervalOf(workload, mistake);
   const file = model.replace(/#\w+$/, '');
   const { command, check } = Object.keys(clientsKeys).some((key) => workload[key as keyof Workload] !== undefined)
@@ -84,7 +89,9 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
-  if (workload.send !== undefined) throw mistake(['send'], 'send belongs to a workload without operations');
+  for (const key of ['send', 'pause'] as const) {
+    if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
+  }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
   return { plan, check: workloadCheckOf(workload, plan.data, modelSource, mistake),
     command: `load --clients ${inQuotes(JSON.stringify(plan))}` };
@@ -101,15 +108,16 @@ function intervalOf({ rate, for: lastsNs }: Workload, mistake: Mistake): number 
 }
 
 /** The command line of a workload without operations. */
-function steadyLoad({ to: targets, rate, for: lastsNs, timeout, send }: Workload, mistake: Mistake): string {
+function steadyLoad({ to: targets, rate, for: lastsNs, timeout, send, pause }: Workload, mistake: Mistake): string {
   if (targets === undefined) throw mistake(['to'], 'to is missing');
   const [to] = targets as [string];
   if (targets.length > 1) throw mistake(['to'], 'several targets need operations, such as read and write');
   if (!ADDRESS.test(to)) throw mistake(['to'], EXPECTED_TARGET);
   const line = send === undefined ? '' : ` --send ${inQuotes(send)}`;
+  const paused = pause === undefined ? '' : ` --pause ${writeDuration(pause.after)}+${writeDuration(pause.for)}`;
   const address = /[&;()<>|$`*?\\#~]/.test(to) ? inQuotes(to) : to;
   const [lasts, patience] = [lastsNs, timeout].map(writeDuration);
-  return `load --json --rate ${rate} --for ${lasts} --timeout ${patience}${line} ${address}`;
+  return `load --json --rate ${rate} --for ${lasts} --timeout ${patience}${line}${paused} ${address}`;
 }
 
 /** A text as one word of a shell. */

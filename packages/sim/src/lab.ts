@@ -108,6 +108,11 @@ export interface LabSpec {
   readonly largestSyncBytes?: number;
   /** For a power loss that does not say. When absent, only real programs lose their unsynced writes. */
   readonly unsynced?: UnsyncedFate;
+  /**
+   * By service or container: the nanoseconds that its program computes at each start. If present, the runtime takes
+   * its time on every network, and containers that start together do so in a drawn order.
+   */
+  readonly startTimes?: { readonly [name: string]: number };
   /** Images beside those of the built-in catalogue. */
   readonly images?: LabImages;
   /** What all hosts have of the machine that the lab runs on. */

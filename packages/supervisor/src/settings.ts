@@ -17,6 +17,17 @@ export interface CallObserver {
   /** Whether it wants the calls of the container with this id at this moment of the lab. */
   wants(container: string | undefined, at: SimTime): boolean;
   called(call: TracedCall): void;
+  computed?(sample: CpuSample): void;
+}
+
+/** Real CPU time that a guest has used in user mode. It is measured, and differs from run to run. */
+export interface CpuSample {
+  readonly at: SimTime;
+  /** The id of its container. */
+  readonly container: string;
+  /** It stems from a `docker exec` or a health check, not from the container's own command. */
+  readonly isOfExec: boolean;
+  readonly cpuMs: number;
 }
 
 /** The settings of one lab. */

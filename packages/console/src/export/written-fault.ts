@@ -67,7 +67,8 @@ function effectOf({ effect, chancePpm, from, inside }: FaultRule): Written {
     case 'stream': return { [effect.action]: effect.action === 'join' ? writeDuration(effect.amount) : effect.amount,
       container: effect.container, port: effect.ports,
       direction: effect.direction === 'both' ? undefined : effect.direction };
-    case 'slow': return { slow: effect.container, by: writeDuration(effect.delayNs) };
+    case 'start-order': return { 'start-order': effect.containers };
+    case 'slow': case 'slow-start': return { [effect.kind]: effect.container, by: writeDuration(effect.delayNs) };
     case 'disk': return { disk: effect.mode, container: effect.container,
       by: effect.mode === 'slow' ? writeDuration(effect.delayNs) : undefined };
     case 'link-down': return { 'link-down': effect.link };

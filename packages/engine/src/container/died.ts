@@ -57,5 +57,6 @@ function scheduleRestart(core: EngineCore, row: ContainerRow, diedAt: number): v
     if (core.tables.containers.get(row.id) !== row || row.status !== 'restarting') return;
     startOperation(core.locked(row.id, () => startLocked(core, row)), () => undefined);
   };
-  core.restartDelays.set(row.id, core.port.schedule(diedAt + delayNs, { fire: start }, undefined));
+  const dueAt = diedAt + delayNs + (core.port.turnDelayNs?.(row.id) ?? 0);
+  core.restartDelays.set(row.id, core.port.schedule(dueAt, { fire: start }, undefined));
 }

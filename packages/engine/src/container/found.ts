@@ -6,6 +6,8 @@ import { startOperation, suspended, type Operation } from '@netreel/sim';
 import type { EngineCore } from '../core.js';
 import { isRunning, type ContainerRow } from '../tables.js';
 import { mainProcessEnded } from './died.js';
+import { linksOf } from './link.js';
+import { isContainerMode, sharedTarget } from './mode.js';
 import { startLocked, takeDown } from './start.js';
 import { stopContainer } from './stop.js';
 
@@ -75,5 +77,18 @@ function* stopAll(core: EngineCore, rows: readonly ContainerRow[]): Operation<vo
 }
 
 export function startAgain(core: EngineCore, rows: readonly ContainerRow[]): void {
-  for (const row of rows) startOperation(core.locked(row.id, () => startLocked(core, row)), () => undefined);
+  for (const row of rows) startOperation(core.locked(row.id, () => startInTurn(core, row)), () => undefined);
+}
+
+/** dockerd knows nothing of Compose's `depends_on`. It waits only for links, and for the owner of a namespace. */
+function* startInTurn(core: EngineCore, row: ContainerRow): Operation<unknown> {
+  const delayNs = core.port.turnDelayNs?.(row.id) ?? 0;
+  if (delayNs > 0) yield* core.sleep(delayNs);
+  const needed = linksOf(core.tables, row).flatMap(({ container }) => container ?? []);
+  if (isContainerMode(row.spec)) needed.push(core.tables.containers.get(sharedTarget(row.spec)) ?? row);
+  for (const other of needed) {
+    // Only older containers are awaited, so no two wait for each other.
+    if (other.createdAt < row.createdAt && !isRunning(other)) yield* core.locked(other.id, () => core.sleep(0));
+  }
+  return yield* startLocked(core, row);
 }

@@ -47,7 +47,9 @@ export function* startLocked(core: EngineCore, row: ContainerRow): Operation<Cha
   if (brought === undefined) tellMounted(core, row);
   const flaw = brought === undefined ? flawOf(core, row) : undefined;
   const refusal = brought ?? (flaw && refuse('InvalidParameter', `${flaw.ofRuntime ? RUNTIME : ''}${flaw.text}`));
-  if (refusal === undefined && isOnOverlay(core, row)) yield* core.sleep(RUNTIME_NS);
+  if (refusal === undefined && (core.port.startsTakeTime === true || isOnOverlay(core, row))) {
+    yield* core.sleep(RUNTIME_NS);
+  }
   if (refusal === undefined) {
     core.emit({ type: 'ContainerStarted', id: row.id, pid: core.tables.lastPid + 1, startedAt: core.port.now() });
     refreshLinksTo(core, row);
@@ -66,9 +68,8 @@ export function* startLocked(core: EngineCore, row: ContainerRow): Operation<Cha
 }
 
 /**
- * What containerd and runc take to start a process, and about what they take to clear up behind one. Nobody can tell on
- * a host alone; on an overlay the other hosts hear of the container meanwhile, so that it can be found by the time that
- * its start is answered.
+ * What containerd and runc take to start a process, and about what they take to clear up behind one. A lab without
+ * start times charges it only on an overlay, where the other hosts have to hear of the container meanwhile.
  */
 export const RUNTIME_NS = 250 * MILLISECOND;
 

@@ -154,7 +154,8 @@ export class ProcessDriver implements ProcessOrigin {
     const io = exec === '' && startsAlike(row) ? this.io(container)
       : new ContainerIo(this, container, exec);
     const key = keyOf({ container, exec });
-    const pid = this.processes.start(this.specOf(container, exec), io);
+    const delayNs = exec === '' ? this.engine.port.startTimeNs?.(container) : 0;
+    const pid = this.processes.start(this.specOf(container, exec), io, delayNs);
     assert(pid !== undefined, `the engine started something in ${container} without asking whether it exists`);
     this.pids.set(key, pid);
     const early = this.early.get(key);

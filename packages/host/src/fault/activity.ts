@@ -13,6 +13,7 @@ export interface Activity {
   readonly kind: 'file' | 'send';
   /** The call and its path, such as `fsync /data/log`; or the peer's port and the first bytes, such as `80 GET /`. */
   readonly label: string;
+  readonly file?: { readonly call: FileCall; readonly path: string };
 }
 
 /** It runs inside the call that it hears of, and must not act on the lab. */
@@ -20,15 +21,14 @@ export type ActivityObserver = (activity: Activity) => void;
 
 const LABEL_BYTES = 48;
 
-/** With the path that the container's programs use. `path` is within `tree`. */
-export function fileLabel({ spec }: ContainerRow, call: FileCall, tree: string, path: string): string {
-  if (call === 'sync') return call;
+/** The path that the container's programs use. `path` is within `tree`. */
+export function pathInContainer({ spec }: ContainerRow, tree: string, path: string): string {
   for (const { type, name, source, target } of spec.mounts) {
     const root = type === 'bind' ? source.replace(/\/$/, '') : '';
     const isIn = type === 'bind' ? tree === HOST_TREE && `${path}/`.startsWith(`${root}/`) : tree === volumeTree(name);
-    if (isIn) return `${call} ${target}${path.slice(root.length).replace(/\/$/, '')}`;
+    if (isIn) return `${target}${path.slice(root.length).replace(/\/$/, '')}`;
   }
-  return `${call} ${path}`;
+  return path;
 }
 
 /** A byte that is no printable ASCII stands as a dot. */

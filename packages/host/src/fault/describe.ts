@@ -38,6 +38,8 @@ function effectText(effect: FaultEffect, chancePpm: number): string {
     case 'after-file-calls': return `${effect.strike.kind === 'kill' ? 'a kill' : effectText(effect.strike, chancePpm)
     }, after ${effect.calls} file ${effect.calls === 1 ? 'call' : 'calls'} of ${effect.container}`;
     case 'stream': return `connections of ${effect.container}${portsText(effect.ports)} ${streamText(effect)}`;
+    case 'slow-start': return `container ${effect.container} starts slower by ${writeDuration(effect.delayNs)}`;
+    case 'start-order': return `start order ${effect.containers.join(', ')}`;
     case 'slow': return `container ${effect.container} slow by ${writeDuration(effect.delayNs)}`;
     case 'disk': return `disk ${effect.container === '' ? '' : `of ${effect.container} `}${DISKS[effect.mode]}${
       effect.mode === 'slow' ? writeDuration(effect.delayNs) : ''}`;

@@ -6,7 +6,7 @@ import type { Cut, Impairment, SocketFaults } from '@netreel/kernel';
 import { errnoText } from '@netreel/process';
 import type { Machine, SimTime } from '@netreel/sim';
 import type { HostNode } from '../host.js';
-import { type ActivityObserver, fileLabel, sendLabel } from './activity.js';
+import { type ActivityObserver, pathInContainer, sendLabel } from './activity.js';
 import { isFrom } from './match.js';
 import type { EffectOf, FaultRule } from './rule.js';
 import { isNamed } from './targets.js';
@@ -62,8 +62,11 @@ export class ProgramFaults implements FileGate, SocketFaults {
   finished(container: string, call: FileCall, tree: string, path: string): void {
     const [row] = this.rowsOf(container);
     if (row === undefined) return;
-    this.observer?.({ at: this.machine.trueNow(), host: this.machine.name, container: row.name, kind: 'file',
-      label: fileLabel(row, call, tree, path) });
+    if (this.observer !== undefined) {
+      const file = { call, path: pathInContainer(row, tree, path) };
+      this.observer({ at: this.machine.trueNow(), host: this.machine.name, container: row.name, kind: 'file', file,
+        label: call === 'sync' ? call : `${call} ${file.path}` });
+    }
     this.triggers.count(this.rulesFor('after-file-calls', [row]), row);
   }
 

@@ -108,6 +108,8 @@ export type MachineEffect =
     readonly amount: number; readonly ports: readonly number[]; readonly direction: InsideMatch['direction'] }
   /** A container's programs wait so long before each turn. */
   | { readonly kind: 'slow'; readonly container: string; readonly delayNs: number }
+  | { readonly kind: 'slow-start'; readonly container: string; readonly delayNs: number }
+  | { readonly kind: 'start-order'; readonly containers: readonly string[] }
   /** The file calls of a container, or of all if the name is empty, fail; or each sync takes `delayNs`. */
   | { readonly kind: 'disk'; readonly container: string; readonly mode: 'full' | 'error' | 'slow';
     readonly delayNs: number }

@@ -18,6 +18,7 @@ export const describeTarget = ({ kind, name }: FaultTarget): string => `${kind} 
 
 /** All that a rule names beside hosts. */
 export function targetsOf({ effect, inside, traffic }: FaultRule): readonly FaultTarget[] {
+  if (effect.kind === 'start-order') return effect.containers.map((name) => ({ kind: 'container', name }));
   const containers = 'container' in effect ? [effect.container] : effect.kind === 'dns' ? effect.clients
     : [inside?.container ?? '', ...inside?.peers ?? []];
   const networks = effect.kind === 'addresses-taken' ? [effect.network]

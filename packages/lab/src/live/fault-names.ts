@@ -5,7 +5,8 @@ import type { FaultError, FaultShape } from '@netreel/scenario';
 import type { Inventory, Named } from './inventory.js';
 
 /** Keys that name containers. */
-const OF_CONTAINERS = ['container', 'kill', 'freeze', 'restart', 'isolate', 'reset', 'slow'] as const;
+const OF_CONTAINERS = ['container', 'kill', 'freeze', 'restart', 'isolate', 'reset', 'slow', 'slow-start',
+  'start-order'] as const;
 
 /** So many names are told of those that there are. */
 const NAMES_MAX = 12;

@@ -1,12 +1,12 @@
 // A scenario in this one process: no server, no other process, as fast as it goes.
 
 import { NodeMaker } from '@netreel/host';
-import { CutOffs, labGuests } from '@netreel/guests';
+import { type CallObserver, type CpuSample, CutOffs, labGuests } from '@netreel/guests';
 import { type Journal, failureLog } from '@netreel/runtime';
 import { type CommitSink, type Ending, type Operator, type Scenario, ScenarioOperator, type StepResult,
   World } from '@netreel/world';
 import type { LabSpec, SimTime } from '@netreel/sim';
-import type { CaveatGroup } from '@netreel/views';
+import { type CaveatGroup, liveLab } from '@netreel/views';
 import { Recorder } from './record.js';
 
 export interface Simulated {
@@ -21,15 +21,25 @@ export interface Simulated {
   readonly hasAssertions?: boolean;
 }
 
+/** Called while real programs compute. `name` is their container's. */
+export type CpuListener = (name: string, sample: CpuSample) => void;
+
 /** Windows between two appends to the journal. */
 const WINDOWS_A_BATCH = 256;
 
 /** Simulates a lab under an operator, to its end. `watch` sees each commit before it is written down; `cutOffs`: of the
  * run whose past this one repeats. */
 export async function simulate(lab: LabSpec, operator: Operator, run: string,
-  journal: Journal | undefined, watch?: CommitSink, cutOffs = new CutOffs()): Promise<Omit<Simulated, 'results'>> {
+  journal: Journal | undefined, watch?: CommitSink, cutOffs = new CutOffs(), computed?: CpuListener):
+  Promise<Omit<Simulated, 'results'>> {
   const recorder = await Recorder.open(lab, run, journal);
-  const maker = new NodeMaker(labGuests(cutOffs));
+  const observer: CallObserver | undefined = computed && { wants: () => false, called: () => undefined,
+    computed: (sample) => {
+      const rows = liveLab(lab, maker.nodes).hosts()
+        .map(({ tables }) => tables.engine.containers.get(sample.container));
+      computed(rows.find((row) => row !== undefined)?.name ?? '', sample);
+    } };
+  const maker: NodeMaker = new NodeMaker(labGuests(cutOffs, undefined, observer));
   maker.onFailure = failureLog();
   const sink: CommitSink = watch === undefined ? recorder.sink : (commit, node) => {
     watch(commit, node);
@@ -62,10 +72,10 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
 
 /** Runs a scenario; `onResult` is called with each step as it ends. */
 export async function runEmbedded(scenario: Scenario, run: string, journal: Journal | undefined,
-  onResult: (result: StepResult) => void): Promise<Simulated> {
+  onResult: (result: StepResult) => void, computed?: CpuListener): Promise<Simulated> {
   const operator = new ScenarioOperator(scenario);
   operator.onResult = onResult;
-  const lived = await simulate(scenario.lab, operator, run, journal);
+  const lived = await simulate(scenario.lab, operator, run, journal, undefined, undefined, computed);
   operator.abandon(lived.until);
   return { ...lived, results: operator.results };
 }

@@ -5,7 +5,7 @@ import type { Scenario, StepResult } from '@netreel/world';
 import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { withCauses } from './causes.js';
-import { type Simulated, runEmbedded } from './embedded.js';
+import { type CpuListener, type Simulated, runEmbedded } from './embedded.js';
 import { caveatsIn, historyIn } from './histories.js';
 import { evaluate } from './evaluate.js';
 import { createRun, keepBuild, namedAsIn } from './manifest.js';
@@ -27,6 +27,8 @@ export interface RunObserver {
   notice(text: string): void;
   /** Called at the end of a run in one process. */
   simulated?(windows: number): void;
+  /** Only in a run in one process. */
+  readonly computed?: CpuListener;
 }
 
 /** In this process, into the file journal. */
@@ -39,7 +41,8 @@ export async function runAndRecord(context: RecordingContext, scenario: Scenario
     keepBuild(context.paths);
     trustChecks(context.paths, scenario);
     const index = new BackgroundIndex({ paths: context.paths, run: manifest.run });
-    const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result));
+    const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result),
+      observer.computed);
     observer.simulated?.(lived.windows);
     const checks = await withCauses(context.paths, journal, manifest.run,
       await evaluate(scenario, lived.results, lived.ending, lived.until, journal, manifest.run, lived.hasAssertions));

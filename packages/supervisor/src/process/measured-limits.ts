@@ -34,7 +34,9 @@ export class MeasuredLimits {
 
   /** A thread has used another tick of CPU time, and so many since its last stop. */
   tick(thread: GuestThread, ticks: number): Finding | 'ended' {
-    const { log, space, container } = this.process;
+    const { log, space, container, sys } = this.process;
+    container.settings.observer?.computed?.(
+      { at: sys.trueNow(), container: sys.container ?? '', isOfExec: isOfExec(this.process), cpuMs: TICK_MS });
     const { isReplaying } = log;
     const place = ++this.ticks % TICKS_BETWEEN_MEASUREMENTS === 0 && !isReplaying ? this.exceededMemory() : undefined;
     if (place !== undefined) this.passed = { limit: 'memory', place };
@@ -80,4 +82,10 @@ export class MeasuredLimits {
     const offset = file === undefined ? address : range!.offset + address - range!.start;
     return `${file === undefined ? '' : `${file}+`}0x${offset.toString(16)} in thread ${tid}`;
   }
+}
+
+/** The first process of an exec has no parent in its namespace, and is not process 1. */
+function isOfExec({ pid, family: { parentPid }, container }: GuestProcess): boolean {
+  const parent = container.processes.get(parentPid);
+  return parent === undefined ? parentPid === 0 && pid !== 1 : isOfExec(parent);
 }

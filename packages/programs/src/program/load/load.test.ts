@@ -36,6 +36,14 @@ describe('load', () => {
     expect(summarise(loadWithin(record, 0, 2 * SECOND)).answeredPpm).toBe(1_000_000);
   });
 
+  it('sends nothing during a pause', () => {
+    const { lab } = withServer(WEB);
+    const ran = lab.run('a', ['load', '-r', '1/s', '-f', '4s', '-p', '2s+5s', '-j', 'http://172.18.0.3/etc/hosts']);
+    const { sentAt, beganAt } = JSON.parse(ran.stdout) as LoadRecord;
+    expect(sentAt!.map((at) => (at - beganAt) / SECOND)).toEqual([0, 1, 7, 8]);
+    expect(ran.endedAt).toBeGreaterThan(beganAt + 8 * SECOND);
+  });
+
   it('waits for an answer no longer than it was told to', () => {
     const { lab } = withServer(['nc', '-l', '-p', '5000'], 'open');
     const ran = lab.run('a', ['load', '-r', '2/s', '-f', '1s', '-t', '300ms', '-s', 'hello', 'tcp://172.18.0.3:5000']);

@@ -46,19 +46,24 @@ class Load {
   constructor(private readonly sys: Sys, private readonly plan: LoadPlan) {}
 
   *run(): Operation<LoadRecord> {
-    const { sys, plan: { target, count, intervalNs, timeoutNs } } = this;
+    const { sys, plan: { target, count, intervalNs, timeoutNs, pause } } = this;
     // What was sent until then is told all the same.
     for (const signal of ['SIGINT', 'SIGTERM'] as const) sys.catchSignal(signal, () => { this.stopped = true; });
     const beganAt = sys.now();
+    const dueAtOf = (place: number): number => {
+      const sinceNs = place * intervalNs;
+      return beganAt + sinceNs + (pause !== undefined && sinceNs >= pause.afterNs ? pause.forNs : 0);
+    };
     for (let place = 0; place < count; place++) {
-      const dueAt = beganAt + place * intervalNs;
+      const dueAt = dueAtOf(place);
       while (sys.now() < dueAt && !this.stopped) yield* sys.waitReadable([], dueAt);
       if (this.stopped) break;
       this.begin(place, dueAt);
     }
     const endsAt = sys.now() + timeoutNs;
     while (!this.rest.readable() && sys.now() < endsAt) yield* sys.waitReadable([this.rest], endsAt);
-    return { target: target.text, beganAt, intervalNs, timeoutNs, reasons: this.reasons, requests: this.requests };
+    return { target: target.text, beganAt, intervalNs, timeoutNs, reasons: this.reasons, requests: this.requests,
+      ...(pause && { sentAt: this.requests.map((_, place) => dueAtOf(place)) }) };
   }
 
   /** Latency counts from when a request was due: one that was sent late has kept somebody waiting, too. */

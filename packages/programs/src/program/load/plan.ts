@@ -9,6 +9,8 @@ export interface LoadPlan {
   readonly intervalNs: number;
   readonly count: number;
   readonly timeoutNs: number;
+  /** No request is sent in this time, which counts from the first one. */
+  readonly pause: { readonly afterNs: number; readonly forNs: number } | undefined;
   /** What a request over plain TCP says; without, a connection is answer enough. */
   readonly line: string | undefined;
   readonly json: boolean;
@@ -22,6 +24,7 @@ Sends requests at a steady rate, each over a connection of its own, and tells ho
   -f, --for TIME     How long, such as 30s; 10s
   -t, --timeout TIME How long each may take, with the question for its name; 1s
   -s, --send TEXT    Over tcp: a line to send; whatever comes back is the answer
+  -p, --pause A+B    After the time A, send nothing for the time B, which --for does not count
   -j, --json         The result for programs, with every request
 `;
 
@@ -31,8 +34,8 @@ const UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR 
 
 /** A string says what is wrong. */
 export function readPlan(argv: readonly string[]): LoadPlan | string {
-  const parsed = parseOptions(argv, 'j', 'rfts', true,
-    { rate: 'r', for: 'f', timeout: 't', send: 's', json: 'j' });
+  const parsed = parseOptions(argv, 'j', 'rftsp', true,
+    { rate: 'r', for: 'f', timeout: 't', send: 's', pause: 'p', json: 'j' });
   if (typeof parsed === 'string') return parsed;
   const { values, flags, rest } = parsed;
   if (rest.length !== 1) return 'one address is wanted';
@@ -48,6 +51,9 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   const intervalNs = Math.floor(UNITS[rate[2]!]! / Number(rate[1]));
   const count = Math.max(1, Math.floor(forNs / intervalNs));
   if (count > REQUESTS_MAX) return `${count} requests are more than ${REQUESTS_MAX}`;
+  const [afterNs, pauseNs] = values.get('p')?.split('+').map((each) => parseDuration(each)) ?? [];
+  const pause = afterNs === undefined || pauseNs === undefined ? undefined : { afterNs, forNs: pauseNs };
+  if (values.has('p') && pause === undefined) return 'a pause is written as 10s+5m';
   return { target: { ...target, text: rest[0]! }, intervalNs, count, timeoutNs, line: values.get('s'),
-    json: flags.has('j') };
+    pause, json: flags.has('j') };
 }

@@ -1,0 +1,33 @@
+// When the containers of a host start, and how long that takes: by the lab's start times, and by faults.
+
+import type { ContainerRow } from '@netreel/engine';
+import { MILLISECOND, type Machine } from '@netreel/sim';
+import { isFrom } from './fault/match.js';
+import type { FaultEffect } from './fault/rule.js';
+import type { FaultRules } from './fault/tables.js';
+import { isNamed } from './fault/targets.js';
+
+/** dockerd starts containers concurrently, and those that are due within this time overtake each other. */
+const TOGETHER_NS = 100 * MILLISECOND;
+
+/** How long a container that the engine starts by itself waits for its turn. */
+export function turnDelayNs(machine: Machine, rules: FaultRules, row: ContainerRow): number {
+  for (const effect of effectsOn(machine, rules)) {
+    const order = effect.kind === 'start-order' ? effect.containers : [];
+    const rank = order.findIndex((name) => isNamed(row, name));
+    if (rank >= 0) return Math.floor(TOGETHER_NS * rank / Math.max(1, order.length - 1));
+  }
+  return machine.lab.startTimes === undefined ? 0 : machine.random('start order').below(TOGETHER_NS);
+}
+
+/** Computing takes no virtual time, so a container's first process waits this long before its program begins. */
+export function startTimeNs(machine: Machine, rules: FaultRules, row: ContainerRow): number {
+  let ns = Object.entries(machine.lab.startTimes ?? {}).find(([name]) => isNamed(row, name))?.[1] ?? 0;
+  for (const effect of effectsOn(machine, rules)) {
+    if (effect.kind === 'slow-start' && isNamed(row, effect.container)) ns += effect.delayNs;
+  }
+  return ns;
+}
+
+const effectsOn = ({ name }: Machine, rules: FaultRules): FaultEffect[] =>
+  [...rules.values()].filter((rule) => isFrom(rule, name)).map(({ effect }) => effect);
