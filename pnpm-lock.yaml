@@ -369,6 +369,9 @@ importers:
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../wire
       '@netreel/world':
         specifier: workspace:*
         version: link:../world
@@ -801,6 +804,9 @@ importers:
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../wire
       '@netreel/world':
         specifier: workspace:*
         version: link:../world

@@ -3,8 +3,8 @@
 import { EXIT, UserError } from '@netreel/errors';
 import { fastPool, localPool } from '@netreel/explore';
 import { machineFor } from '@netreel/lab';
-import { adviceOf, consoleLineOf, drillProject, failsDrill, imitationWords, initProject, serviceReports, storyOf,
-  verdictWords } from '@netreel/project';
+import { adviceOf, drillProject, findingParts, imitationWords, initProject, serviceReports, verdictWords }
+  from '@netreel/project';
 import { MINUTE } from '@netreel/sim';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
@@ -23,6 +23,8 @@ export interface InitOptions {
   readonly images?: 'real' | 'simulated';
   /** With false, the requests are guessed and the project is not started. */
   readonly trial?: boolean;
+  /** The services are spread over so many. Default: 1. */
+  readonly hosts?: number;
   readonly ci?: 'github';
 }
 
@@ -60,7 +62,11 @@ export interface DrillOutcome {
   readonly verdict: 'held' | 'failed';
   /** What ran for each service. */
   readonly images: readonly { readonly service: string; readonly image: string; readonly kind: string }[];
-  /** One for each service and fault. `file` is the scenario that repeats it. */
+  /** One for each cause, the worst first. */
+  readonly findings: readonly { readonly rule: string; readonly severity: 'failure' | 'warning';
+    readonly service: string; readonly title: string; readonly evidence: readonly string[];
+    readonly remedy?: string }[];
+  /** One for each row and fault. `file` is the scenario that repeats it. */
   readonly cells: readonly { readonly service: string; readonly fault: string; readonly state: string;
     readonly recoveryNs?: number; readonly problems: readonly string[]; readonly file?: string }[];
 }
@@ -76,10 +82,10 @@ export class DrillFailed extends Error {
 
 /** Writes `netreel.yaml` into the working folder, for a Compose project. It overwrites nothing. */
 export async function init(options: InitOptions = {}): Promise<InitOutcome> {
-  const { files = [], images = 'real', trial = true, profiles, envFiles, ci, ...rest } = options;
+  const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, ci, ...rest } = options;
   refuseUnknown(rest);
-  const { written, inspection, workflowNotes } =
-    await initProject({ paths: nearestPlaces(), notice: warn }, { files, images, trial, profiles, envFiles, ci });
+  const { written, inspection, workflowNotes } = await initProject({ paths: nearestPlaces(), notice: warn },
+    { files, images, trial, profiles, envFiles, hosts, ci });
   if (inspection === undefined) return { written, services: [], advice: workflowNotes };
   return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...workflowNotes] };
 }
@@ -106,8 +112,12 @@ export async function drill(file?: string, options: DrillOptions = {}): Promise<
   });
   const outcome = { ...report, wallMs: Date.now() - startedMs };
   if (report.verdict === 'held') return outcome;
-  const failures = report.cells.filter((cell) => failsDrill(report, cell)).flatMap((cell) =>
-    [`${cell.service}, ${cell.fault}: ${storyOf(cell)[0]}`, `  ${consoleLineOf(cell) ?? ''}`]);
+  const failures = [
+    ...(report.changes ?? []).filter(({ kind }) => kind === 'worse')
+      .map(({ service, fault, detail }) => `${service}, ${fault}: ${detail}`),
+    ...report.findings.flatMap((finding) =>
+      [finding.title, ...findingParts(finding).map(([label, lines]) => `  ${label}: ${lines.join('; ')}`)]),
+  ];
   throw new DrillFailed([verdictWords(report), imitationWords(report) ?? [], failures].flat().join('\n  '), outcome);
 }
 

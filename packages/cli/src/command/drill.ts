@@ -2,7 +2,8 @@
 
 import { join, relative, resolve } from 'node:path';
 import { EXIT, mustBeWritable } from '@netreel/errors';
-import { type DrillReport, type DrillRequest, type FinishedDrill, drillProject, failsDrill } from '@netreel/project';
+import { type DrillReport, type DrillRequest, type FinishedDrill, SEVERITY_MARKS, drillProject, failsDrill }
+  from '@netreel/project';
 import type { Variables } from '@netreel/scenario';
 import type { EngineVersion } from '@netreel/sim';
 import { drillJunit } from '../report/drill/junit.js';
@@ -75,7 +76,7 @@ function requestOf(file: string | undefined, options: DrillCommandOptions): Dril
 async function runDrill(context: CommandContext, file: string | undefined, options: DrillCommandOptions,
   signal: AbortSignal, onStart: () => void): Promise<FinishedDrill> {
   const progress = new ProgressLine(context);
-  let line = (): string => 'running without a fault';
+  let line = (): string => '';
   let firstMs: number | undefined;
   const advanced = (done: number, all: number): void => {
     const sinceMs = Date.now() - (firstMs ??= Date.now());
@@ -85,10 +86,14 @@ async function runDrill(context: CommandContext, file: string | undefined, optio
   try {
     return await drillProject(await projectContext(context), requestOf(file, options), {
       signal, advanced, isRemote: options.on !== undefined,
+      found: ({ severity, title }) => progress.tell(`Found: ${SEVERITY_MARKS[severity]} ${title}`),
       openPool: (lab) => {
-        onStart();
+        if (timer === undefined) onStart();
+        else progress.tell('Trying the remedies');
+        firstMs = undefined;
+        line = () => 'running without a fault';
         // One run can take long, so the line is shown by the clock and not by cells.
-        timer = setInterval(() => progress.show(line), 200);
+        timer ??= setInterval(() => progress.show(line), 200);
         return poolFor(context, lab, options);
       },
     });

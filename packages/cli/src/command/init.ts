@@ -12,6 +12,7 @@ export interface InitOptions {
   readonly envFile?: readonly string[];
   readonly images: 'real' | 'simulated';
   readonly trial: boolean;
+  readonly hosts?: number;
   readonly ci?: 'github';
 }
 

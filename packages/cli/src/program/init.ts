@@ -3,6 +3,7 @@
 import { type Command, Option } from 'commander';
 import type { CommandContext } from '../command/context.js';
 import type { InitOptions } from '../command/init.js';
+import { seed } from './arguments.js';
 
 const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
 
@@ -14,6 +15,7 @@ export function addInit(program: Command, context: CommandContext): void {
     .option('--env-file <file>', 'take variables from this file instead of .env; repeatable', repeated)
     .addOption(new Option('--images <choice>', 'what the scenario asks for: real images, or imitations')
       .choices(['real', 'simulated']).default('real'))
+    .option('--hosts <number>', 'spread the services over so many hosts (default: 1)', seed)
     .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github']))
     .action(async (files: string[], options: InitOptions) =>

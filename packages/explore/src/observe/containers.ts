@@ -1,9 +1,9 @@
 // The containers of a lab at one moment, as far as a drill needs them.
 
-import { type ContainerRow, type EngineTables, type ImageKind, imageKindOf } from '@netreel/engine';
-import { serviceNamesOf } from '@netreel/host';
+import { type ContainerRow, type ImageKind, imageKindOf } from '@netreel/engine';
+import { type HostNode, serviceNamesOf } from '@netreel/host';
 import { MINUTE, SECOND, type SimTime } from '@netreel/sim';
-import type { LabFold } from '@netreel/views';
+import { fatalLineOf } from './logs.js';
 
 /** A container that has a name of its own or belongs to a service. */
 export interface ContainerState {
@@ -21,6 +21,20 @@ export interface ContainerState {
   readonly exitCode: number;
   readonly startedAt: SimTime;
   readonly restartPolicy: string;
+  /** The limit of `on-failure`; 0 for none. */
+  readonly restartLimit: number;
+  /** The engine's reason, if its last start failed. */
+  readonly startError: string;
+  /** What its last process printed before it ended, if that was after the fault. */
+  readonly fatalLine: string | undefined;
+  /** The command lines of its first process and of that one's first child. */
+  readonly commands: readonly (readonly string[])[];
+  readonly stopSignal: string;
+  readonly graceNs: number;
+  readonly mounts: readonly { readonly type: string; readonly target: string }[];
+  /** `fixedAddress` is empty where the engine chooses one. */
+  readonly networks: readonly { readonly name: string; readonly fixedAddress: string }[];
+  readonly netns: string;
   /** The IPv4 addresses that its names lead to, as numbers in rising order. */
   readonly addresses: readonly number[];
   /** False if it uses the network of its host or of another container. */
@@ -36,26 +50,36 @@ export interface ContainerState {
 const HEALTH_INTERVAL_NS = 30 * SECOND;
 /** A drill does not wait for a health check that runs more rarely. */
 const HEALTH_INTERVAL_MAX_NS = 5 * MINUTE;
+const GRACE_NS = 10 * SECOND;
 const OUTPUT_MAX = 200;
+const COMMANDS_MAX = 2;
 
-/** All named containers of all hosts, stopped ones included. */
-export function containersOf(fold: LabFold): ContainerState[] {
-  return fold.hosts().flatMap(({ name: host, tables }) => [...tables.engine.containers.values()]
-    .filter(({ name, spec }) => spec.madeUpName !== name).map((row) => stateOf(host, row, tables.engine)));
+export const serviceOf = ({ name, spec }: ContainerRow): string => serviceNamesOf(spec.labels)[0] ?? name;
+
+/** All named containers of a host, stopped ones included. */
+export function containersOf(host: string, live: HostNode, faultAt: SimTime): ContainerState[] {
+  return [...live.tables.engine.containers.values()].filter(({ name, spec }) => spec.madeUpName !== name)
+    .map((row) => stateOf(host, row, live, faultAt));
 }
 
-function stateOf(host: string, row: ContainerRow, { images }: EngineTables): ContainerState {
+function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNode, faultAt: SimTime): ContainerState {
   const { name, spec, status, exitCode, startedAt = 0 } = row;
   const services = serviceNamesOf(spec.labels);
   const owner = 'com.docker.swarm.task.name' in spec.labels ? 'swarm' : services.length > 0 ? 'compose' : 'none';
   const intervalNs = spec.healthcheck?.intervalNs || HEALTH_INTERVAL_NS;
   const named = row.endpoints.filter(({ names }) => names.length > 0);
   const last = row.health?.log.at(-1);
-  const image = images.get(spec.imageId);
-  return { name, host, service: services[0] ?? name, names: [name, ...services], owner, status, exitCode, startedAt,
+  const rows = processes.list(row.id).filter(({ pid, parentPid }) => pid === 1 || parentPid === 1);
+  const image = tables.engine.images.get(spec.imageId);
+  return { name, host, service: serviceOf(row), names: [name, ...services], owner, status, exitCode, startedAt,
     image: { name: spec.image, id: spec.imageId, kind: image === undefined ? 'imitation' : imageKindOf(image) },
     labels: Object.entries(spec.labels).map(([key, value]) => `${key}=${value}`),
     restartPolicy: spec.host.restartPolicy.name || 'no', hasOwnNetwork: !row.sharesNetns,
+    restartLimit: spec.host.restartPolicy.maximumRetryCount, startError: row.error, netns: row.netns,
+    fatalLine: fatalLineOf(row, faultAt), commands: rows.slice(0, COMMANDS_MAX).map(({ command }) => command),
+    stopSignal: spec.stopSignal || 'SIGTERM', graceNs: spec.stopTimeout < 0 ? GRACE_NS : spec.stopTimeout * SECOND,
+    mounts: spec.mounts.map(({ type, target }) => ({ type, target })),
+    networks: [...row.attachments].map(([network, { ipv4Address }]) => ({ name: network, fixedAddress: ipv4Address })),
     addresses: named.map(({ address }) => address).sort((a, b) => a - b),
     reachesEngine: JSON.stringify(spec.mounts).includes('docker.sock'),
     ...(row.health === undefined || intervalNs > HEALTH_INTERVAL_MAX_NS ? {} : { health: { intervalNs,

@@ -40,6 +40,24 @@ export function newLinesOf({ name, output }: Pick<ContainerRow, 'name' | 'output
   return [...lines.values()].filter((_, place) => place < KEPT.first || place >= lines.size - KEPT.last);
 }
 
+const LAST_PIECES = 200;
+const LAST_LINES = 30;
+const GRAVE_WORDS = [/\b(fatal|panic|emerg)\b|^[\w.]*(Error|Exception)\b/i, /error|exception|cannot|failed/i];
+
+/** The line that most likely says why a container's last process ended; undefined if it printed none since `from`. */
+export function fatalLineOf({ output, outputEnds }: Pick<ContainerRow, 'output' | 'outputEnds'>, from: SimTime):
+  string | undefined {
+  const life = output.slice(outputEnds.at(-2)?.rows ?? 0, outputEnds.at(-1)?.rows ?? 0);
+  const lines = wholeLines(life.slice(-LAST_PIECES).filter(({ at }) => at >= from)).map(({ text }) => text);
+  return gravestLine(lines.slice(-LAST_LINES)) ?? lines.at(-1);
+}
+
+/** The last line that reports an error. The frames of a stack trace are indented, and do not count. */
+export function gravestLine(lines: readonly string[]): string | undefined {
+  const heads = lines.filter((line) => !/^\s/.test(line));
+  return GRAVE_WORDS.flatMap((words) => heads.filter((line) => words.test(line)).slice(-1))[0];
+}
+
 /** A program may write one line in several pieces, or several lines at once. */
 function wholeLines(pieces: ContainerRow['output']): { at: SimTime; text: string }[] {
   const lines: { at: SimTime; text: string }[] = [];

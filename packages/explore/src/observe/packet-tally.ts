@@ -3,6 +3,7 @@
 import { type PacketObserver, TracingObserver } from '@netreel/lab';
 import type { FrameBytes, SimTime } from '@netreel/sim';
 import { type LabFold, Names, compileFilter } from '@netreel/views';
+import { FlowTally } from './flows.js';
 
 /** Packets that were lost in one place for one reason. */
 export interface PacketLoss {
@@ -37,6 +38,7 @@ const isLookup = compileFilter(['dst', 'host', '127.0.0.11']) as Filter;
 
 export class PacketTally implements PacketObserver {
   faultedPackets = 0;
+  readonly flows = new FlowTally(() => this.fold());
   /** By node and network namespace. */
   private readonly counts = new Map<string, { packets: number; lookups: number }>();
   /** By node, place and reason. Only the first packet of each group is traced. */
@@ -45,10 +47,11 @@ export class PacketTally implements PacketObserver {
   /** Activity is counted before `activeUntil`. */
   constructor(private readonly fold: () => LabFold, private readonly activeUntil: SimTime) {}
 
-  frame(node: number, _direction: string, link: Parameters<PacketObserver['frame']>[2], frame: FrameBytes,
+  frame(node: number, direction: 'in' | 'out', link: Parameters<PacketObserver['frame']>[2], frame: FrameBytes,
     { at }: Moment): void {
-    if (at >= this.activeUntil) return;
     const isLoopback = link.name === 'lo';
+    if (!isLoopback && link.netns !== 'host') this.flows.see(node, link.netns, direction === 'out', frame, at);
+    if (at >= this.activeUntil) return;
     if (!(isLoopback ? isLookup : isTransport)(frame.buffer.subarray(frame.start, frame.end))) return;
     const key = `${node} ${link.netns}`;
     const counts = this.counts.get(key) ?? { packets: 0, lookups: 0 };

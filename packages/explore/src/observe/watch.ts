@@ -1,13 +1,16 @@
 // Watches one run of a drill from inside its trial. Watching does not change the run.
 
-import type { NodeMaker } from '@netreel/host';
+import type { HostNode, NodeMaker } from '@netreel/host';
 import { watchPackets } from '@netreel/lab';
 import { MILLISECOND, type SimTime } from '@netreel/sim';
 import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
 import type { StepResult, World } from '@netreel/world';
 import { type ContainerState, containersOf } from './containers.js';
+import { type Connection, type Flow, openConnections } from './flows.js';
 import { type LogLine, newLogLines } from './logs.js';
 import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
+import { type Stop, watchStops } from './stops.js';
+import { type FolderWrites, WriteTally } from './writes.js';
 
 /** When the fault of a run holds. A run without a fault is watched over the same time. */
 export interface WatchOrder {
@@ -16,6 +19,8 @@ export interface WatchOrder {
   /** From the start of the wait to the fault. */
   readonly warmupNs: number;
   readonly lastingNs: number;
+  /** The moment of the fault's first step. A run that starts from a snapshot has seen nothing before it. */
+  readonly from?: SimTime | undefined;
 }
 
 /** A workload that began before the wait. */
@@ -41,6 +46,12 @@ export interface Observation {
   readonly losses: readonly PacketLoss[];
   /** The number of packets that faults dropped. */
   readonly faultedPackets: number;
+  readonly flows: readonly Flow[];
+  readonly connections: readonly Connection[];
+  readonly writes: readonly FolderWrites[];
+  readonly stops: readonly Stop[];
+  /** The commands that began with the fault, and have ended. */
+  readonly commands: readonly Pick<StepResult, 'exit' | 'stderr'>[];
 }
 
 interface WatchedLab {
@@ -57,7 +68,9 @@ const GRAIN_NS = 100 * MILLISECOND;
 export class DrillWatch {
   private resultsSeen = 0;
   private begun: { readonly wait: StepResult; readonly faultAt: SimTime; readonly tally: PacketTally;
-    readonly stop: () => void } | undefined;
+    readonly unwatch: readonly (() => void)[] } | undefined;
+  private readonly writes = new WriteTally();
+  private readonly stops: Stop[] = [];
   private seen: Omit<Observation, 'workloads'> | undefined;
 
   constructor(private readonly order: WatchOrder, private readonly lab: WatchedLab) {}
@@ -88,17 +101,37 @@ export class DrillWatch {
   private begin(wait: StepResult): void {
     const faultAt = Math.ceil((wait.startedAt + this.order.warmupNs) / GRAIN_NS) * GRAIN_NS;
     const tally = new PacketTally(() => this.fold(), faultAt + this.order.lastingNs);
-    this.begun = { wait, faultAt, tally, stop: watchPackets(this.lab.maker, this.lab.world, tally, faultAt) };
+    const { maker, world } = this.lab;
+    const from = this.order.from ?? faultAt;
+    maker.onActivity = ({ at, container, file }) => {
+      if (file !== undefined && at >= from) this.writes.see(container, file.call, file.path);
+    };
+    this.begun = { wait, faultAt, tally, unwatch: [
+      watchPackets(maker, world, tally, from),
+      () => { maker.onActivity = undefined; },
+      ...this.hosts().map(({ node, live }) => watchStops(live, () => world.machines[node]!.now(), this.stops)),
+    ] };
   }
 
   private look(): void {
     if (this.seen !== undefined) return;
-    const { wait, faultAt, tally, stop } = this.begun!;
+    const { wait, faultAt, tally, unwatch } = this.begun!;
     const fold = this.fold();
-    stop();
-    this.seen = { waitAt: wait.startedAt, faultAt, containers: containersOf(fold),
-      isSettled: this.lab.judge.rest(wait.endedAt), activity: tally.activity(),
-      logs: newLogLines(fold, wait.startedAt, faultAt), losses: tally.losses(), faultedPackets: tally.faultedPackets };
+    for (const each of unwatch) each();
+    const { from = faultAt } = this.order;
+    const commands = this.lab.results.filter(({ step }) => step.kind === 'command' && step.at === from);
+    this.seen = { waitAt: wait.startedAt, faultAt, isSettled: this.lab.judge.rest(wait.endedAt),
+      containers: this.hosts().flatMap(({ name, live }) => containersOf(name, live, from)),
+      activity: tally.activity(), losses: tally.losses(), faultedPackets: tally.faultedPackets,
+      flows: tally.flows.all(), connections: openConnections(fold), writes: this.writes.all(),
+      logs: newLogLines(fold, wait.startedAt, faultAt),
+      stops: this.stops.filter(({ signalledAt }) => signalledAt >= from),
+      commands: commands.map(({ exit, stderr }) => ({ exit, stderr })) };
+  }
+
+  private hosts(): { node: number; name: string; live: HostNode }[] {
+    return this.fold().hosts()
+      .map(({ node, name }) => ({ node, name, live: this.lab.maker.nodes.get(node) as HostNode }));
   }
 
   private fold(): LabFold {

@@ -10,11 +10,13 @@ import type { DrillOptions } from './drill.js';
 
 const savedTable = z.object({
   lastingNs: z.int(), withinNs: z.int(), delayNs: z.int(),
+  services: z.array(z.string()).optional(),
   cells: z.array(z.object({
     service: z.string(), fault: z.string(),
     state: z.enum(['unaffected', 'unnoticed', 'recovered', 'not-recovered', 'check-failed', 'unfinished', 'skipped']),
     isStillFailing: z.boolean(), recoveryNs: z.number().optional(), doubts: z.array(z.string()),
     requests: z.array(z.object({ workload: z.string(), outageNs: z.number() })),
+    silent: z.array(z.string()).optional(),
     troubled: z.array(z.object({ service: z.string() })),
     failedChecks: z.array(z.object({ check: z.string() })),
   })),
@@ -36,7 +38,8 @@ export function readBaseline({ notice }: ProjectContext, file: string, settings:
     const option = `${OPTIONS[key]} ${writeDuration(parsed.data[key])}`;
     notice(`${file} was made with ${option}, so cells may differ for that reason alone`);
   }
-  return parsed.data.cells.filter(({ service, fault }) => chosen?.includes(service) !== false
+  const isHost = (row: string): boolean => parsed.data.services?.includes(row) === false;
+  return parsed.data.cells.filter(({ service, fault }) => (isHost(service) || chosen?.includes(service) !== false)
     && settings.excluded?.includes(service) !== true && settings.faults?.some((each) => each === fault) !== false);
 }
 

@@ -10,6 +10,7 @@ export interface SavedCell extends Pick<Cell, 'service' | 'state' | 'isStillFail
   readonly recoveryNs?: number | undefined;
   readonly requests: readonly Pick<RequestCounts, 'workload' | 'outageNs'>[];
   readonly troubled: readonly { readonly service: string }[];
+  readonly silent?: readonly string[] | undefined;
   readonly failedChecks: readonly { readonly check: string }[];
 }
 
@@ -41,7 +42,7 @@ export function compareTables(saved: readonly SavedCell[], table: DrillTable): C
       : [{ service, fault, kind: 'better', detail: `it was ${stateWords(old)}` }];
   });
   const vanished = saved.filter(({ service, fault }) =>
-    !table.services.includes(service) || !table.faults.some((each) => each === fault));
+    !table.rows.some(({ name, faults }) => name === service && faults.some((each) => each === fault)));
   return [...changes, ...vanished.map(({ service, fault }): CellChange =>
     ({ service, fault, kind: 'vanished', detail: 'this drill does not have it' }))];
 }
@@ -54,6 +55,8 @@ function worsening(old: SavedCell, now: SavedCell): string | undefined {
   if (now.isStillFailing && !old.isStillFailing) return 'requests now fail until the end';
   const troubled = now.troubled.find((each) => old.troubled.every((known) => known.service !== each.service));
   if (troubled !== undefined) return `${troubled.service} is now down or unhealthy at the end`;
+  const silent = now.silent?.find((service) => old.silent?.includes(service) !== true);
+  if (silent !== undefined && old.troubled.length === 0 && !old.isStillFailing) return `${silent} now falls silent`;
   const check = now.failedChecks.find((each) => old.failedChecks.every((known) => known.check !== each.check));
   if (check !== undefined) return `${check.check} now fails`;
   if (old.state === 'skipped' || old.state === 'unfinished') return undefined;

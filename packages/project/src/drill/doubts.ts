@@ -2,8 +2,7 @@
 
 import type { Verdict } from '@netreel/explore';
 import { standInsOf } from '@netreel/views';
-import type { Subject } from './cell.js';
-import type { Control } from './control.js';
+import type { Subject } from './subject.js';
 import { DRILL_FAULTS } from './faults.js';
 import { totalOf } from './requests.js';
 import type { Cell } from './table.js';
@@ -13,7 +12,7 @@ interface Doubt {
   readonly text: string;
 }
 
-export function doubtsOf(subject: Subject, control: Control, verdict: Verdict, { requests }: Cell): Doubt[] {
+export function doubtsOf(subject: Subject, verdict: Verdict, { requests }: Cell): Doubt[] {
   const { name, containers } = subject.target;
   const doubts = standInsOf(verdict.caveats ?? [], containers)
     .map(({ detail }): Doubt => ({ kind: 'stand-in', text: `${name} is not all real: ${detail}` }));
@@ -21,15 +20,17 @@ export function doubtsOf(subject: Subject, control: Control, verdict: Verdict, {
     doubts.push({ kind: 'no-callers', text: 'no workload gave a result for each request, so callers were not seen' });
   }
   const { errors, hangs, slow } = totalOf(requests);
-  const miss = errors + hangs + slow > 0 ? undefined : missOf(subject, control, verdict);
+  const miss = errors + hangs + slow > 0 ? undefined : missOf(subject, verdict);
   return miss === undefined ? doubts : [...doubts, miss];
 }
 
-function missOf({ target: { name, containers }, fault }: Subject, control: Control, { observation }: Verdict):
+function missOf({ target: { name, containers }, fault, control, plan }: Subject, { observation }: Verdict):
   Doubt | undefined {
-  // Up to the fault both runs are the same, so the run without it shows what the fault had to act on.
-  const activity = control.seen.activity.filter(({ host, container }) =>
-    containers.some((each) => each.host === host && each.name === container));
+  // Up to the fault both runs are the same, so the run without it shows what the fault had to act on. Resets add
+  // lookups of their own.
+  const resets = plan.full !== undefined && fault === 'dns';
+  const activity = [...control.seen.activity, ...(resets ? observation?.activity ?? [] : [])]
+    .filter(({ host, container }) => containers.some((each) => each.host === host && each.name === container));
   if (containers.some(({ hasOwnNetwork }) => hasOwnNetwork) && activity.every(({ packets }) => packets === 0)) {
     return { kind: 'no-traffic', text: `no request depends on ${name}: it has no traffic at all` };
   }

@@ -1,50 +1,197 @@
 // The faults of a drill, which are the columns of its table.
 
-import type { ContainerState } from '@netreel/explore';
-import { writeDuration } from '@netreel/sim';
-import type { Written } from './script.js';
-
-/** A row of the table: a name that faults can use, and the containers that run under it. */
-export interface Target {
-  readonly name: string;
-  readonly containers: readonly ContainerState[];
-}
-
-/** How hard the faults are. */
-export interface FaultSettings {
-  readonly lastingNs: number;
-  readonly delayNs: number;
-}
+import type { ContainerState, Observation } from '@netreel/explore';
+import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
+import { connectionsOf, hasClients } from './conversations.js';
+import { redeployVariant } from './redeploy.js';
+import { type DrillFaultName, type Subject, type Variant, type Written, hostsOf, servicesOf } from './subject.js';
 
 interface DrillFault {
   /** What it acts on. A fault on packets or lookups hits nothing while there are none. */
   readonly hits: 'processes' | 'packets' | 'lookups' | 'hosts';
-  /** It is over as soon as it has struck. */
-  readonly isInstant?: true;
-  /** The fault as a scenario writes it, without its duration. */
-  written(target: Target, settings: FaultSettings): Written;
-  /** What happens, without its duration. */
-  words(target: Target, settings: FaultSettings): string;
+  plain(subject: Subject): Variant;
+  /** The other variants that can end differently. `seen` is the run of the plain one. */
+  more?(subject: Subject, plain: Variant, seen: Observation): Variant[];
+  /** Why it has nothing to act on in this service. */
+  needless?(subject: Subject): string | undefined;
 }
 
-/** The hosts of a target's containers, each once. */
-export const hostsOf = ({ containers }: Target): string[] => [...new Set(containers.map(({ host }) => host))];
+/** The columns of a scenario without the key `drill`. */
+export const BASIC_FAULTS: readonly DrillFaultName[] = ['kill', 'freeze', 'partition', 'delay', 'dns', 'power-loss'];
 
-const TABLE = {
-  kill: { hits: 'processes', isInstant: true, written: ({ name }) => ({ kill: name }),
-    words: ({ name }) => `${name} crashes` },
-  freeze: { hits: 'processes', written: ({ name }) => ({ freeze: name }), words: ({ name }) => `${name} is frozen` },
-  partition: { hits: 'packets', written: ({ name }) => ({ isolate: name }),
-    words: ({ name }) => `${name} is cut off from the network` },
-  delay: { hits: 'packets', written: ({ name }, { delayNs }) => ({ delay: writeDuration(delayNs), container: name }),
-    words: ({ name }, { delayNs }) => `packets to and from ${name} are ${writeDuration(delayNs)} late` },
-  dns: { hits: 'lookups', written: ({ name }) => ({ dns: 'servfail', container: name }),
-    words: ({ name }) => `the name lookups of ${name} fail` },
-  'power-loss': { hits: 'hosts', written: (target) => ({ 'power-loss': hostsOf(target) }),
-    words: (target) => `the power of ${hostsOf(target).join(', ')} is off` },
-} satisfies Record<string, DrillFault>;
+/** A kill is over at once, but a fault needs a duration to end. */
+const INSTANT_NS = MILLISECOND;
+/** No multiple of the usual periods of health checks and retries. */
+const OTHER_PHASE_NS = 1100 * MILLISECOND;
+/** Containers that start within this time after a fault do so in the variant's order and speed. */
+const STARTING_NS = 5 * SECOND;
+/** A slow start takes twice as long, and this much more. At a boot, all services compete for the disk. */
+const SLOWER_NS = { alone: 500 * MILLISECOND, atBoot: 2 * SECOND } as const;
+const SLOW_AT_BOOT_MAX = 4;
+const RESTARTS = { count: 8, apartNs: 5 * SECOND } as const;
+/** Requests in flight end before an idle restart, and timeouts such as a pause after a failed login end after it. */
+const IDLE_RESTART = { beforeNs: 2 * SECOND, afterNs: 30 * SECOND } as const;
 
-export type DrillFaultName = keyof typeof TABLE;
+export const DRILL_FAULTS: Readonly<Record<DrillFaultName, DrillFault>> = {
+  'kill': {
+    hits: 'processes',
+    plain: ({ target: { name } }) =>
+      ({ name: '', action: `${name} crashes`, lastingNs: 0, steps: [faultStep({ kill: name, id: 'drill' })] }),
+    more: (subject, plain, seen) => [
+      ...awaitedOf(subject).map((service) => slowStart(subject, plain, service, SLOWER_NS.alone)),
+      ...otherOrders(subject, plain, seen),
+    ],
+  },
+  'freeze': {
+    hits: 'processes',
+    plain: (subject) => lasting(subject, `${subject.target.name} is frozen`, { freeze: subject.target.name }),
+  },
+  'partition': {
+    hits: 'packets',
+    plain: (subject) =>
+      lasting(subject, `${subject.target.name} is cut off from the network`, { isolate: subject.target.name }),
+    more: (subject, plain) => (awaitedOf(subject).length === 0 ? [] : [{ ...plain, name: 'later',
+      action: `${plain.action}, ${writeDuration(OTHER_PHASE_NS)} later`, offsetNs: OTHER_PHASE_NS }]),
+  },
+  'delay': {
+    hits: 'packets',
+    plain: (subject) => {
+      const [container, delay] = [subject.target.name, writeDuration(subject.plan.delayNs)];
+      return lasting(subject, `packets to and from ${container} are ${delay} late`, { delay, container });
+    },
+  },
+  'dns': { hits: 'lookups', plain: failingLookups, needless: withoutLookups },
+  'redeploy': {
+    hits: 'processes',
+    plain: (subject) => redeployVariant(subject, false),
+    more: (subject) => {
+      const canMove = subject.target.containers
+        .some(({ hasOwnNetwork, networks }) => hasOwnNetwork && networks.some((each) => each.fixedAddress === ''));
+      return canMove && awaitedOf(subject).length > 0 ? [redeployVariant(subject, true)] : [];
+    },
+  },
+  'restarts': {
+    hits: 'processes',
+    plain: restartsInARow,
+    needless: (subject) => (hasRestartLimit(subject) ? undefined : withoutClients(subject)),
+  },
+  'disk': {
+    hits: 'processes',
+    plain: (subject) =>
+      lasting(subject, `the disk of ${subject.target.name} is full`, { disk: 'full', container: subject.target.name }),
+    needless: ({ target: { name, containers }, control: { seen } }) =>
+      (seen.writes.some(({ container }) => containers.some((each) => each.name === container)) ? undefined
+        : `${name} writes no file under these requests`),
+  },
+  'power-loss': {
+    hits: 'hosts',
+    plain: (subject) => {
+      const hosts = hostsOf(subject.target);
+      return lasting(subject, `the power of ${hosts.join(', ')} is off`, { 'power-loss': hosts });
+    },
+    more: (subject, plain, seen) => {
+      // A connection that is made only at a start shows in the run with the boot.
+      const servers = servicesOf(subject.target).filter((service) => hasClients(seen, service));
+      const slow = [...new Set([...servers, ...awaitedOf(subject)])].slice(0, SLOW_AT_BOOT_MAX);
+      return [...otherOrders(subject, plain, seen),
+        ...slow.map((service) => slowStart(subject, plain, service, SLOWER_NS.atBoot))];
+    },
+  },
+  'idle': {
+    hits: 'processes',
+    plain: (subject) => (subject.target.isHost ? longIdle(subject) : idleRestart(subject)),
+    needless: (subject) => (subject.target.isHost ? undefined : withoutClients(subject)),
+  },
+};
 
-/** By name, in the order of the columns. */
-export const DRILL_FAULTS: Readonly<Record<DrillFaultName, DrillFault>> = TABLE;
+function faultStep(fault: Written, forNs = INSTANT_NS, afterNs = 0): Variant['steps'][number] {
+  return { afterNs, step: { fault: { ...fault, for: writeDuration(forNs) } } };
+}
+
+function lasting({ plan: { lastingNs } }: Subject, words: string, fault: Written): Variant {
+  return { name: '', action: `${words} for ${writeDuration(lastingNs)}`, lastingNs,
+    steps: [faultStep({ ...fault, id: 'drill' }, lastingNs)] };
+}
+
+/** The target's services that others connect to or depend on. */
+function awaitedOf({ target, control, plan }: Subject): string[] {
+  const declared = plan.project?.services.flatMap(({ settings }) => Object.keys(settings.depends_on ?? {})) ?? [];
+  return servicesOf(target).filter((service) => hasClients(control.seen, service) || declared.includes(service));
+}
+
+function withoutClients(subject: Subject): string | undefined {
+  const { name, containers } = subject.target;
+  // Connections through a virtual address or a shared namespace do not show their server.
+  const isVisible = containers.every(({ owner, hasOwnNetwork }) => owner !== 'swarm' && hasOwnNetwork);
+  return isVisible && awaitedOf(subject).length === 0 ? `no other service connects to ${name}` : undefined;
+}
+
+function slowStart({ plan }: Subject, plain: Variant, service: string, moreNs: number): Variant {
+  const by = writeDuration((plan.startTimesNs.get(service) ?? 0) + moreNs);
+  return { ...plain, name: `slow-${service}`, action: `${plain.action}, and ${service} needs ${by} more to start`,
+    steps: [faultStep({ 'slow-start': service, by }, plain.lastingNs + STARTING_NS), ...plain.steps] };
+}
+
+/** A start takes the lowest free address. Reversed, dependents come first; rotated, every address changes. */
+function otherOrders({ control }: Subject, plain: Variant, seen: Observation): Variant[] {
+  const hasStarted = ({ name }: ContainerState): boolean =>
+    seen.containers.some((each) => each.name === name && (each.startedAt > seen.faultAt || each.startError !== ''));
+  const containers = control.seen.containers.filter((each) => hasStarted(each) && each.addresses.length > 0);
+  const usual = servicesOf({ containers: containers.sort((a, b) => a.addresses[0]! - b.addresses[0]!) });
+  const orders = [['reversed', [...usual].reverse()], ['rotated', [...usual.slice(1), ...usual.slice(0, 1)]]] as const;
+  return orders.slice(0, Math.max(0, usual.length - 1)).map(([name, order]) => ({ ...plain, name,
+    action: `${plain.action}, and the services start in the order ${order.join(', ')}`,
+    steps: [faultStep({ 'start-order': order }, plain.lastingNs + STARTING_NS), ...plain.steps] }));
+}
+
+function serverPortsOf({ target, control }: Subject): number[] {
+  const own = connectionsOf(control.seen).filter(({ client }) => servicesOf(target).includes(client));
+  return [...new Set(own.map(({ port }) => port))].sort((a, b) => a - b);
+}
+
+/** A client that keeps its connections looks up no name, so they are reset. */
+function failingLookups(subject: Subject): Variant {
+  const { name } = subject.target;
+  const plain = lasting(subject, `the name lookups of ${name} fail`, { dns: 'servfail', container: name });
+  const port = serverPortsOf(subject);
+  if (subject.plan.full === undefined || port.length === 0) return plain;
+  return { ...plain, action: `${plain.action}, and it has to connect anew`,
+    steps: [...plain.steps, faultStep({ reset: name, port })] };
+}
+
+function withoutLookups(subject: Subject): string | undefined {
+  const { target: { name, containers }, control, plan } = subject;
+  const asks = control.seen.activity
+    .some(({ container, lookups }) => lookups > 0 && containers.some((each) => each.name === container));
+  if (plan.full === undefined || asks || serverPortsOf(subject).length > 0) return undefined;
+  return `${name} looks up no name and connects to nothing`;
+}
+
+const hasRestartLimit = ({ target }: Subject): boolean => target.containers.some((each) => each.restartLimit > 0);
+
+/** In whole seconds, and the same for all rows, so that their runs share one set-up. */
+const longestStartNs = ({ plan }: Subject): number =>
+  Math.ceil(Math.max(0, ...plan.startTimesNs.values()) / SECOND) * SECOND;
+
+function restartsInARow(subject: Subject): Variant {
+  const { name } = subject.target;
+  const apartNs = RESTARTS.apartNs + longestStartNs(subject);
+  // Docker's growing pause between restarts would let the later kills hit nothing.
+  const fault = hasRestartLimit(subject) ? { kill: name } : { kill: name, restore: true };
+  return { name: '', action: `${name} crashes ${RESTARTS.count} times, ${writeDuration(apartNs)} apart`,
+    lastingNs: (RESTARTS.count - 1) * apartNs,
+    steps: Array.from({ length: RESTARTS.count }, (_, index) => faultStep(fault, INSTANT_NS, index * apartNs)) };
+}
+
+function idleRestart(subject: Subject): Variant {
+  const { name, containers } = subject.target;
+  const graceNs = Math.max(...containers.map((each) => each.graceNs));
+  return { name: '', action: `${name} is restarted while no requests come`, isIdle: true,
+    lastingNs: IDLE_RESTART.beforeNs + graceNs + 2 * longestStartNs(subject) + IDLE_RESTART.afterNs,
+    steps: [faultStep({ restart: name, id: 'drill' }, INSTANT_NS, IDLE_RESTART.beforeNs)] };
+}
+
+function longIdle({ plan }: Subject): Variant {
+  const lastingNs = plan.full!.idle;
+  return { name: '', action: `no request comes for ${writeDuration(lastingNs)}`, isIdle: true, lastingNs, steps: [] };
+}

@@ -7,7 +7,7 @@ import { type Cell, type DrillTable, hasFailed, isUntested } from './table.js';
 export interface DrillReport extends DrillTable {
   readonly verdict: 'held' | 'failed';
   readonly interrupted: boolean;
-  /** Whether cells that tested nothing, and caveats, fail the drill. */
+  /** Whether cells that tested nothing, caveats and warnings fail the drill. */
   readonly strict: boolean;
   readonly wallMs: number;
   /** Present with a baseline. */
@@ -16,12 +16,16 @@ export interface DrillReport extends DrillTable {
 
 /** Gives a table its verdict. `changes` are those against a baseline, if there is one. */
 export function reportOf(table: DrillTable, changes: readonly CellChange[] | undefined, strict: boolean): DrillReport {
-  const { cells, services, faults, caveats } = table;
+  const { cells, caveats, findings } = table;
   const rules = { strict, ...(changes && { changes }) };
-  const interrupted = cells.length < services.length * faults.length;
-  const isFailed = interrupted || cells.some((cell) => failsDrill(rules, cell)) || (strict && caveats.length > 0);
+  const interrupted = missingCells(table) > 0;
+  const isFailed = interrupted || cells.some((cell) => failsDrill(rules, cell))
+    || (strict && (caveats.length > 0 || findings.some(({ severity }) => severity === 'warning')));
   return { verdict: isFailed ? 'failed' : 'held', interrupted, wallMs: 0, ...rules, ...table };
 }
+
+export const missingCells = ({ rows, cells }: DrillTable): number =>
+  rows.reduce((sum, { faults }) => sum + faults.length, 0) - cells.length;
 
 /** How a cell differs from the baseline, if it does. */
 export const changeOf = ({ changes }: Pick<DrillReport, 'changes'>, { service, fault }: Cell): CellChange | undefined =>
@@ -34,4 +38,4 @@ export function failsDrill(report: Pick<DrillReport, 'changes' | 'strict'>, cell
 }
 
 /** Nearly every system has a service that looks up no name, so `--strict` accepts that cell. */
-export const failsStrictly = (cell: Cell): boolean => isUntested(cell) && cell.needsNoDns !== true;
+export const failsStrictly = (cell: Cell): boolean => isUntested(cell) && !cell.needsNoDns && !cell.isNeedless;

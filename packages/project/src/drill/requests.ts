@@ -21,7 +21,7 @@ export interface RequestCounts {
   readonly outageNs: number;
   /** The number of failed requests for each cause. */
   readonly reasons: Readonly<Record<string, number>>;
-  /** The worst request of each half second, from the shown warm-up on: `.`, `s`low, `e`rror or `h`ang. */
+  /** The worst request of each half second from the warm-up on: `.`, `s`low, `e`rror, `h`ang, or `-` if idle. */
   readonly timeline: string;
 }
 
@@ -33,7 +33,7 @@ export const SHOWN_WARMUP_NS = 2 * SECOND;
 /** A request is slow if it takes `factor` times the slowest one without a fault, and `marginNs` more. */
 const SLOW = { factor: 2, marginNs: 50 * MILLISECOND } as const;
 /** From best to worst. */
-const MARKS = '.seh';
+const MARKS = '-.seh';
 
 interface Request {
   readonly dueAt: SimTime;
@@ -42,7 +42,7 @@ interface Request {
 }
 
 /** The requests that are due from `from` on. */
-function requestsOf({ beganAt, intervalNs, requests, reasons, sentAt }: Load, from: SimTime): Request[] {
+export function requestsOf({ beganAt, intervalNs, requests, reasons, sentAt }: Load, from: SimTime): Request[] {
   return requests.map((each, place) => ({ dueAt: sentAt?.[place] ?? beganAt + place * intervalNs,
     latencyNs: Math.max(each, 0) * MICROSECOND, failure: each < 0 ? reasons[-1 - each] : undefined }))
     .filter(({ dueAt }) => dueAt >= from);
@@ -63,7 +63,8 @@ export function lastFailure(load: Load): { readonly reason: string; readonly ove
 }
 
 /** Counts the requests of a run with a fault. `usual` is the same workload in the run without it. */
-export function countRequests(workload: string, load: Load, usual: Load, faultAt: SimTime): RequestCounts {
+export function countRequests(workload: string, load: Load, usual: Load, faultAt: SimTime, idleNs: number):
+  RequestCounts {
   // A request that is under way when the fault begins may fail too, and none fails in the warm-up before it.
   const from = faultAt - SHOWN_WARMUP_NS;
   const slowNs = slowestOf(requestsOf(usual, from)) * SLOW.factor + SLOW.marginNs;
@@ -74,7 +75,8 @@ export function countRequests(workload: string, load: Load, usual: Load, faultAt
   };
   const count = (mark: string): number => requests.filter((each) => markOf(each) === mark).length;
   const reasons = new Map<string, number>();
-  const slots = new Array<number>(Math.max(0, Math.ceil((endOf(load) - from) / SLOT_NS))).fill(0);
+  const slots = new Array<number>(Math.max(0, Math.ceil((endOf(load) - from) / SLOT_NS))).fill(1);
+  slots.fill(0, SHOWN_WARMUP_NS / SLOT_NS, (SHOWN_WARMUP_NS + idleNs) / SLOT_NS);
   for (const request of requests) {
     if (request.failure !== undefined) reasons.set(request.failure, (reasons.get(request.failure) ?? 0) + 1);
     const first = Math.floor((request.dueAt - from) / SLOT_NS);

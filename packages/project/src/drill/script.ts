@@ -2,25 +2,34 @@
 // a fault. Each run is an ordinary scenario.
 
 import { EXIT, UserError } from '@netreel/errors';
-import { type WrittenScenario, waitOf } from '@netreel/explore';
+import { type Observation, type WrittenScenario, waitOf } from '@netreel/explore';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
-import { type Json, SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { WrittenStep } from '@netreel/world';
-
-/** A mapping of a scenario file. */
-export type Written = { readonly [key: string]: Json };
+import type { Written } from './subject.js';
 
 /** The course of a run, from the start of its wait on. */
 export interface Timing {
   /** Requests before the fault. */
   readonly warmupNs: number;
   readonly lastingNs: number;
+  /** No request is sent while the fault lasts. */
+  readonly isIdle?: true;
   /** Requests after the fault. */
   readonly afterNs: number;
   /** After the last request: time for its answer, and for one more round of health checks. */
   readonly tailNs: number;
   /** By workload: how long before the wait it begins. */
   readonly leadsNs: ReadonlyMap<string, number>;
+}
+
+export const requestsEndOf = ({ faultAt }: Observation, { lastingNs, afterNs }: Timing): SimTime =>
+  faultAt + lastingNs + afterNs;
+
+/** A step that a drill adds. */
+export interface Injection {
+  readonly at: SimTime;
+  readonly step: Written;
 }
 
 const WAIT_TITLE = 'The fault, and the time to recover';
@@ -31,6 +40,8 @@ const STEADY_KEYS = ['name', 'from', 'to', 'rate', 'for', 'timeout', 'send'];
 export class DrillScript {
   /** The containers and hosts that send the requests. */
   readonly clients: readonly string[];
+  /** Whether all workloads only send requests, and so can pause. */
+  readonly isSteady: boolean;
   /** Whether the scenario brings faults of its own. */
   readonly hasOwnFaults: boolean;
   /** The index of the fault's wait among the steps of a run, which include those that deploy a project. */
@@ -56,29 +67,33 @@ export class DrillScript {
     const content = written.with(written.trial, written.seed);
     const setUp = { ...content, steps: this.before, meanwhile: [], availability: [] };
     this.waitIndex = scenarioOf(new ScenarioData(setUp, written.files)).steps.length;
+    this.isSteady = this.before.flatMap((step) => Object.keys(workloadOf(step) ?? {}))
+      .every((key) => STEADY_KEYS.includes(key));
     const isUsed = this.after.length > 0 || meanwhile.length > 0 || FINAL_CHECKS.some((key) => key in content)
-      || this.before.some((step) => Object.keys(workloadOf(step) ?? {}).some((key) => !STEADY_KEYS.includes(key)));
+      || !this.isSteady;
     this.leastWaitNs = isUsed ? longestNs : 0;
     this.clients = [...steps, ...meanwhile].flatMap((step) => workloadOf(step)?.['from'] ?? [])
       .map((from) => String(from).replace(/^.*\//, ''));
     this.hasOwnFaults = [...steps, ...meanwhile].some((step) => step['fault'] !== undefined);
   }
 
-  /** The contents of a scenario file with this timing, and with the fault if one is given. */
-  content(timing: Timing, injection?: { readonly at: SimTime; readonly fault: Written }): Written {
+  /** The contents of a scenario file with this timing and these added steps. */
+  content(timing: Timing, injections: readonly Injection[] = []): Written {
     const { trial, seed } = this.written;
     const requestsNs = timing.warmupNs + timing.lastingNs + timing.afterNs;
     const before = this.before.map((step) => {
       const workload = workloadOf(step);
       if (workload === undefined) return step;
       const leadNs = timing.leadsNs.get(String(workload['name'])) ?? 0;
-      return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs) } };
+      if (!timing.isIdle) return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs) } };
+      const pause = { after: writeDuration(leadNs + timing.warmupNs), for: writeDuration(timing.lastingNs) };
+      return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs - timing.lastingNs), pause } };
     });
     const waitNs = Math.max(Math.ceil((requestsNs + timing.tailNs) / SECOND) * SECOND, this.leastWaitNs);
-    const added = injection === undefined ? [] : [{ at: writeDuration(injection.at), fault: injection.fault }];
+    const added = injections.map(({ at, step }) => ({ at: writeDuration(at), ...step }));
     const content = this.written.with({ ...trial, meanwhile: [...trial.meanwhile, ...added],
       steps: [...before, { wait: writeDuration(waitNs), title: WAIT_TITLE }, ...this.after] }, seed);
-    return Object.fromEntries(Object.entries(content).filter(([key]) => key !== 'explore'));
+    return Object.fromEntries(Object.entries(content).filter(([key]) => key !== 'explore' && key !== 'drill'));
   }
 }
 

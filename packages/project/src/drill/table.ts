@@ -3,8 +3,9 @@
 import type { Failure, LogLine, PacketLoss } from '@netreel/explore';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import type { CaveatGroup } from '@netreel/views';
+import type { Finding } from '../findings/finding.js';
 import type { ServiceImage } from '../images/fidelity.js';
-import type { DrillFaultName, FaultSettings } from './faults.js';
+import type { DrillFaultName, DrillSettings } from './subject.js';
 import type { RequestCounts } from './requests.js';
 
 export type CellState =
@@ -23,8 +24,9 @@ export type CellState =
   /** The fault cannot be applied to this service. */
   | 'skipped';
 
-/** One service under one fault. */
+/** One service or host under one fault, in its worst variant. */
 export interface Cell {
+  /** The name of its row. */
   readonly service: string;
   readonly fault: DrillFaultName;
   readonly state: CellState;
@@ -47,6 +49,14 @@ export interface Cell {
   readonly doubts: readonly string[];
   /** The only doubt is that the service has traffic but looks up no name, as is usual for a database. */
   readonly needsNoDns?: true;
+  /** It is skipped since the fault has nothing to act on, such as a full disk for a service that writes nothing. */
+  readonly isNeedless?: true;
+  /** Services that run, and no longer talk to another as they did. */
+  readonly silent?: readonly string[];
+  /** The folder whose files a redeploy has removed. */
+  readonly lostFolder?: string;
+  /** Present if there were several. */
+  readonly variants?: readonly VariantResult[];
   /** What else happened, such as the restart of another service. */
   readonly notes: readonly string[];
   readonly logs: readonly LogLine[];
@@ -57,9 +67,8 @@ export interface Cell {
   readonly run?: string;
 }
 
-export interface DrillSettings extends FaultSettings {
-  /** The time in which the system must recover after a fault. */
-  readonly withinNs: number;
+export interface VariantResult extends Pick<Cell, 'action' | 'state' | 'recoveryNs' | 'file'> {
+  readonly name: string;
 }
 
 export interface DrillTable extends DrillSettings {
@@ -67,10 +76,16 @@ export interface DrillTable extends DrillSettings {
   readonly seed: number;
   readonly services: readonly string[];
   readonly faults: readonly DrillFaultName[];
+  /** The rows of the services, and then those of the hosts, each with its columns. */
+  readonly rows: readonly { readonly name: string; readonly faults: readonly DrillFaultName[] }[];
   /** What ran for each service, also for those without a row. */
   readonly images: readonly ServiceImage[];
-  /** By service, then by fault. An interrupted drill lacks some. */
+  /** By row, then by fault. An interrupted drill lacks some. */
   readonly cells: readonly Cell[];
+  /** One for each cause, the worst first. */
+  readonly findings: readonly Finding[];
+  /** The Compose file with the remedies that helped. */
+  readonly overrideFile?: string;
   /** What was left out, and why. */
   readonly notes: readonly string[];
   readonly caveats: readonly CaveatGroup[];

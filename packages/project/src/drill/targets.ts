@@ -5,7 +5,8 @@ import type { ContainerState } from '@netreel/explore';
 import { didYouMean } from '@netreel/scenario';
 import { byService, isRunning } from './services.js';
 import { type Control, hasFinished } from './control.js';
-import { DRILL_FAULTS, type DrillFaultName, type Target, hostsOf } from './faults.js';
+import { DRILL_FAULTS } from './faults.js';
+import { type Subject, type Target, hostsOf } from './subject.js';
 
 /** What the command line and the scenario's `explore` key allow. */
 export interface TargetChoice {
@@ -56,6 +57,12 @@ export function targetsOf(control: Control, choice: TargetChoice, clients: reado
   throw new UserError(EXIT.wrong, ['there is no running service or named container to drill', ...notes].join('; '));
 }
 
+/** A row for each host of these services. */
+export function hostTargetsOf({ seen, wanted }: Control, services: readonly Target[]): Target[] {
+  return [...new Set(services.flatMap(hostsOf))].sort().map((name) => ({ name, isHost: true,
+    containers: seen.containers.filter((each) => each.host === name && isRunning(each) && wanted.has(each.service)) }));
+}
+
 function mustBeAmong(names: readonly string[], containers: readonly ContainerState[]): void {
   const unknown = names.find((name) => !isAmong([name], containers));
   if (unknown === undefined) return;
@@ -65,7 +72,11 @@ function mustBeAmong(names: readonly string[], containers: readonly ContainerSta
 }
 
 /** Why this fault cannot be applied to the target; undefined if it can. */
-export function obstacleTo(fault: DrillFaultName, target: Target, { seen }: Control): string | undefined {
+export function obstacleTo({ fault, target, plan, control: { seen } }: Subject, canPause: boolean): string | undefined {
+  if (fault === 'idle' && !canPause) return 'a workload with operations cannot pause';
+  if (fault === 'redeploy' && plan.project?.services.some(({ name }) => name === target.name) !== true) {
+    return 'only a whole service of the key compose can be redeployed';
+  }
   const { hits } = DRILL_FAULTS[fault];
   if (hits === 'processes') return undefined;
   if (hits !== 'hosts') {

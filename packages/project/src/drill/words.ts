@@ -2,7 +2,7 @@
 
 import { netreelLine, runWords } from '@netreel/lab';
 import { describeImage } from '../images/fidelity.js';
-import { type DrillReport, failsStrictly } from './report.js';
+import { type DrillReport, failsStrictly, missingCells } from './report.js';
 import { totalOf } from './requests.js';
 import { type Cell, type DrillTable, hasFailed, isUntested, roughly } from './table.js';
 
@@ -10,10 +10,10 @@ import { type Cell, type DrillTable, hasFailed, isUntested, roughly } from './ta
 const NAME_MAX = 9;
 
 /** How a cell is coloured. */
-export type Tone = 'good' | 'hurt' | 'bad' | 'unknown';
+export type Tone = 'good' | 'hurt' | 'bad' | 'unknown' | 'none';
 
 /** The sign of each tone, for those who see no colour. */
-export const MARKS: Readonly<Record<Tone, string>> = { good: '✓', hurt: '~', bad: '✗', unknown: '?' };
+export const MARKS: Readonly<Record<Tone, string>> = { good: '✓', hurt: '~', bad: '✗', unknown: '?', none: '·' };
 
 /** What each tone means. */
 export const LEGEND: Readonly<Record<Tone, string>> = {
@@ -21,11 +21,13 @@ export const LEGEND: Readonly<Record<Tone, string>> = {
   hurt: 'requests failed, then it recovered',
   bad: 'no recovery, or a check failed',
   unknown: 'shows little or nothing',
+  none: 'nothing to test',
 };
 
 /** A good result that says little is not shown as good. */
 export function toneOf(cell: Cell): Tone {
   if (hasFailed(cell)) return 'bad';
+  if (cell.isNeedless) return 'none';
   if (isUntested(cell) || cell.state === 'unnoticed') return 'unknown';
   return cell.state === 'recovered' ? 'hurt' : 'good';
 }
@@ -34,19 +36,20 @@ export function toneOf(cell: Cell): Tone {
 export function headlineOf(cell: Cell): string {
   switch (cell.state) {
     case 'not-recovered': return troubleWords(cell);
-    case 'check-failed': return 'check failed';
+    case 'check-failed': return cell.lostFolder === undefined ? 'check failed' : 'data lost';
     case 'unfinished': return 'no verdict';
-    case 'skipped': return 'skipped';
+    case 'skipped': return cell.isNeedless ? '' : 'skipped';
     case 'recovered': return cell.recoveryNs === 0 ? 'back at once' : `back in ${roughly(cell.recoveryNs!)}`;
     default: return cell.doubts.length > 0 ? 'not tested' : cell.state === 'unnoticed' ? 'not noticed' : 'no errors';
   }
 }
 
-function troubleWords({ service, troubled, isStillFailing }: Cell): string {
+function troubleWords({ service, troubled, isStillFailing, silent }: Cell): string {
+  if (silent !== undefined) return silent[0]!.length <= NAME_MAX ? `${silent[0]!} silent` : 'one is silent';
   const down = troubled.filter(({ staysDown }) => staysDown).map((each) => each.service);
   if (down.some((name) => isOwn(service, name))) return 'stays down';
   if (down.length > 0) return down.length === 1 && down[0]!.length <= NAME_MAX ? `${down[0]!} down` : 'others down';
-  if (isStillFailing) return 'still fails';
+  if (isStillFailing || troubled.length === 0) return 'still fails';
   return troubled.some((each) => isOwn(service, each.service)) ? 'unhealthy' : 'other unhealthy';
 }
 
@@ -57,7 +60,8 @@ const isOwn = (row: string, service: string): boolean => row.replace(/\.\d+$/, '
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** What callers saw, a few words for each kind of harm. */
-export function harmOf({ requests }: Cell): string[] {
+export function harmOf({ requests, variants = [] }: Cell): string[] {
+  if (variants.some(hasFailed)) return [`fails in ${variants.filter(hasFailed).length} of ${variants.length}`];
   const { errors, hangs, slow, slowestNs } = totalOf(requests);
   const failed = [...(errors > 0 ? [counted(errors, 'error')] : []), ...(hangs > 0 ? [`${hangs} hung`] : [])];
   return failed.length === 0 && slow > 0 ? [`slow: ${roughly(slowestNs)}`] : failed;
@@ -88,24 +92,25 @@ export const unnoticedWords = (service: string): string =>
   `no fault of ${service} alone reached a caller: no request depends on it, or its callers do without it`;
 
 /** The command that opens a cell's run; undefined for a cell without one. */
-export function consoleLineOf({ run, file }: Cell): string | undefined {
+export function consoleLineOf({ run, file }: Pick<Cell, 'run' | 'file'>): string | undefined {
   return run !== undefined ? netreelLine('console', ...runWords(run)) : file && netreelLine('console', file);
 }
 
 /** The verdict in one line. */
 export function verdictWords(report: DrillReport): string {
-  const { cells, changes, services, faults, interrupted } = report;
+  const { cells, changes, findings, interrupted } = report;
   const count = (tone: Tone): number => cells.filter((cell) => toneOf(cell) === tone).length;
   const [bad, unknown] = [count('bad'), count('unknown')];
   const worse = changes?.filter(({ kind }) => kind === 'worse').length;
-  const of = `of ${counted(cells.length, 'cell')}`;
+  const of = `of ${counted(cells.length - count('none'), 'cell')}`;
   const main = worse !== undefined
     ? `${worse === 0 ? 'None' : worse} ${of} got worse than the baseline${bad === 0 ? '' : `; ${bad} failed`}`
     : `${bad === 0 ? 'None' : bad} ${of} failed`;
   const isRefused = report.strict && (cells.some(failsStrictly) || report.caveats.length > 0);
-  const left = services.length * faults.length - cells.length;
-  return [main, unknown > 0 && `${unknown} showed little or nothing`, isRefused && '--strict refuses what is untested',
-    interrupted && `interrupted with ${left} to go`].filter(Boolean).join('; ');
+  const warnings = findings.filter(({ severity }) => severity === 'warning').length;
+  return [main, warnings > 0 && counted(warnings, 'warning'),
+    unknown > 0 && `${unknown} showed little or nothing`, isRefused && '--strict refuses what is untested',
+    interrupted && `interrupted with ${missingCells(report)} to go`].filter(Boolean).join('; ');
 }
 
 /** The sentence at the top of every report of a drill in which not all images were real. */
@@ -113,4 +118,11 @@ export function imitationWords({ images }: DrillTable): string | undefined {
   const unreal = images.filter(({ kind }) => kind !== 'real');
   if (unreal.length === 0) return undefined;
   return `Not the real images: ${unreal.map((each) => `${each.service} ran as ${describeImage(each)}`).join('; ')}`;
+}
+
+/** The rows that have the same columns: those of the services, and those of the hosts. */
+export function sectionsOf({ rows }: DrillTable): { names: string[]; faults: DrillTable['faults'] }[] {
+  const kinds = new Map(rows.map(({ faults }) => [faults.join(), faults]));
+  return [...kinds].map(([key, faults]) =>
+    ({ faults, names: rows.filter((row) => row.faults.join() === key).map(({ name }) => name) }));
 }

@@ -12,6 +12,7 @@ import { imitationOptions, missingOf } from '../images/require.js';
 import { type ResolvedService, resolveServices } from '../images/resolve.js';
 import { Clients, type Requests, endpointsOf, guessedAnswers, requestsOf } from './requests.js';
 import { type LabKeys, scenarioText } from './scenario-text.js';
+import { StartMeter } from './start-times.js';
 import { type Trial, tryProject } from './trial.js';
 import { githubWorkflow, workflowPath } from './workflow.js';
 
@@ -22,6 +23,8 @@ export interface InitRequest {
   readonly envFiles?: readonly string[] | undefined;
   readonly images: 'real' | 'simulated';
   readonly trial: boolean;
+  /** The project is spread over so many; by default it has one. */
+  readonly hosts?: number | undefined;
   readonly ci?: 'github' | undefined;
 }
 
@@ -45,6 +48,7 @@ export interface InitResult {
 
 /** The engine that new scenarios name. */
 const ENGINE = '28';
+const HOSTS_MAX = 50;
 const REAL_IMAGES: LabImages = { any: false, described: {}, real: true, lookup: 'engine-first' };
 
 export async function initProject(context: ProjectContext, request: InitRequest): Promise<InitResult> {
@@ -63,8 +67,12 @@ export async function initProject(context: ProjectContext, request: InitRequest)
 }
 
 async function writeScenario(context: ProjectContext, request: InitRequest): Promise<Inspection> {
+  const { hosts = 1 } = request;
+  if (!Number.isInteger(hosts) || hosts < 1 || hosts > HOSTS_MAX) {
+    throw new UserError(EXIT.wrong, `expected 1 to ${HOSTS_MAX} hosts, not ${hosts}`);
+  }
   const compose = composeKey(request);
-  const project = summariseProject(compose, '.', process.env);
+  const project = summariseProject(compose, '.', process.env, hosts);
   if (project.services.length === 0) throw new UserError(EXIT.wrong, 'no service would start; choose a --profile');
   context.progress?.(`Read ${project.name} from ${project.files.join(' and ')}`);
   const wantsReal = request.images === 'real';
@@ -77,9 +85,10 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const endpoints = endpointsOf(project);
   let trial: Trial | undefined;
   if (request.trial) {
-    context.progress?.('Starting it once, to see what answers (--no-trial skips this)');
+    context.progress?.('Starting it, to see what answers and how long each start takes (--no-trial skips this)');
     const imitated = imitationOptions(project, images === undefined ? services : missingOf(services));
-    trial = await tryProject(context, keys, imitated, new Clients(project, endpoints), endpoints);
+    const meter = new StartMeter(services.filter(({ status }) => ['found', 'buildable'].includes(status.kind)));
+    trial = await tryProject(context, keys, imitated, new Clients(project, endpoints), endpoints, meter);
   }
   const requests = requestsOf(new Map(endpoints.map((endpoint) => {
     // A stand-in answers every path, which says nothing about the real program.
@@ -87,7 +96,7 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
     return [endpoint, (isGuessed ? undefined : trial?.answers.get(endpoint)) ?? guessedAnswers(endpoint)];
   })));
   const clients = new Clients(project, requests.map(({ endpoint }) => endpoint));
-  create(SCENARIO_FILE, scenarioText(project, keys, clients, requests));
+  create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, trial?.startTimesNs));
   return { project, services: services.map((service) => afterTrial(service, trial)), obstacle, trial, requests };
 }
 

@@ -14,6 +14,8 @@ export interface Endpoint {
   readonly port: number;
   /** The network on which the client reaches it; undefined if the router does. */
   readonly network: string | undefined;
+  /** The container's port, if only the lab publishes it. */
+  readonly innerPort?: number;
   /** Whether its port or its health check suggests HTTP. Undefined if nothing tells. */
   readonly isHttp: boolean | undefined;
   /** The path that its health check asks for. */
@@ -43,12 +45,36 @@ const USUAL_HTTP = /^(?:80|[345]00\d|4200|5173|80\d\d|8888)$/;
 const HEALTH_URL = /(?:^|[\s"']|http:\/\/)(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?(\/[\w./-]*)?(?=$|[\s"'?;|])/;
 const USUAL_PATHS = ['/health', '/healthz', '/api/health', '/actuator/health', '/ready', '/ping', '/status'];
 const PORTS_PER_SERVICE = 4;
+const LAB_PORTS_FROM = 18_000;
 
 /** The published ports. Where a project has none, the ports that its containers check or expose. */
-export function endpointsOf({ services }: ProjectSummary): readonly Endpoint[] {
+export function endpointsOf({ services, hostCount }: ProjectSummary): readonly Endpoint[] {
   const running = services.filter(({ isJob }) => !isJob);
   const published = running.flatMap(publishedOf);
-  return published.length > 0 ? published : running.flatMap(unpublishedOf);
+  const endpoints = published.length > 0 ? published : running.flatMap(unpublishedOf);
+  return hostCount > 1 ? endpoints : publishedInLab(endpoints, services);
+}
+
+/** A client on the project's only host would lose its power with it, so the router sends where it can. */
+function publishedInLab(endpoints: readonly Endpoint[], services: readonly ServiceSummary[]): Endpoint[] {
+  const ranges = services.flatMap(({ settings }) => settings.ports ?? [])
+    .map(({ published = '0' }) => published.split('-').map(Number));
+  let port = LAB_PORTS_FROM;
+  return endpoints.map((endpoint) => {
+    const { hosts, isInternal } = services.find(({ name }) => name === endpoint.service)!;
+    if (endpoint.network === undefined || hosts.length > 1 || isInternal) return endpoint;
+    do port++; while (ranges.some((range) => port >= range[0]! && port <= range.at(-1)!));
+    return { ...endpoint, host: hosts[0]!, port, innerPort: endpoint.port, network: undefined };
+  });
+}
+
+/** The key of `compose` that publishes these endpoints in the lab. */
+export function publishKey(endpoints: readonly Endpoint[]): { publish?: Record<string, string[]> } {
+  const added = [...new Set(endpoints)].filter(({ innerPort }) => innerPort !== undefined);
+  const portsOf = (name: string): string[] =>
+    added.filter(({ service }) => service === name).map(({ port, innerPort }) => `${port}:${innerPort}`);
+  if (added.length === 0) return {};
+  return { publish: Object.fromEntries(added.map(({ service }) => [service, portsOf(service)])) };
 }
 
 function publishedOf(service: ServiceSummary): readonly Endpoint[] {
@@ -124,13 +150,13 @@ export const clientOf = ({ network }: Endpoint): string => (network === undefine
 
 /** Where the commands for a project's endpoints run. */
 export class Clients {
-  /** The number of hosts, with one more for the client if it is needed. */
+  /** The number of hosts. A project that is spread gets one more for the client, if that is needed. */
   readonly hostCount: number;
   private readonly networks: readonly string[];
 
   constructor({ hostCount }: ProjectSummary, endpoints: readonly Endpoint[]) {
     this.networks = [...new Set(endpoints.flatMap(({ network }) => network ?? []))];
-    this.hostCount = hostCount + Math.min(1, this.networks.length);
+    this.hostCount = hostCount > 1 && this.networks.length > 0 ? hostCount + 1 : hostCount;
   }
 
   /** The steps that start the client. */

@@ -1,8 +1,9 @@
 // The text of the scenario that `netreel init` writes.
 
 import type { ProjectSummary } from '@netreel/scenario';
+import { writeDuration } from '@netreel/sim';
 import { stringify } from 'yaml';
-import { type Clients, type Requests, clientOf, urlOf } from './requests.js';
+import { type Clients, type Requests, clientOf, publishKey, urlOf } from './requests.js';
 
 /** The keys that the scenario shares with the trial before it. */
 export interface LabKeys {
@@ -15,16 +16,18 @@ export interface LabKeys {
 }
 
 const LASTING = '30s';
+const ASSUMED_START = '100ms';
 
 /** A value on one line. */
 const flow = (value: unknown): string =>
   stringify(value, { collectionStyle: 'flow', lineWidth: 0, version: '1.1', blockQuote: false }).trimEnd();
 const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
 
-export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Clients, requests: readonly Requests[]):
-  string {
+export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Clients, requests: readonly Requests[],
+  startTimesNs: ReadonlyMap<string, number> = new Map()): string {
   const placement = project.services.map(({ name, hosts }) =>
     `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`);
+  const { publish } = publishKey(requests.map(({ endpoint }) => endpoint));
   const asked = requests.length > 0;
   return `${[
     '# netreel run netreel.yaml        runs the project without faults',
@@ -37,8 +40,13 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     `hosts: ${clients.hostCount}`,
     'compose:',
     ...Object.entries(keys.compose).map(([key, value]) => `  ${key}: ${flow(value)}`),
-    '  placement:   # a power loss hits all services of a host; those that share a volume need the same one',
-    ...placement,
+    ...publish === undefined ? [] : [`  publish: ${flow(publish)}   # only in the lab, so that requests reach them`],
+    ...project.hostCount === 1 ? []
+      : ['  placement:   # services that share a volume need the same host', ...placement],
+    'start-times:   # how long each service computes until it is ready',
+    ...project.services.filter(({ isJob }) => !isJob).map(({ name }) => startLine(name, startTimesNs.get(name))),
+    'drill:',
+    '  idle: 11m   # the longest time without requests that the project has to survive',
     ...asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : [],
     '',
     'steps:',
@@ -54,6 +62,9 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     `  # - ${testExample(project, requests)}`,
   ].join('\n')}\n`;
 }
+
+const startLine = (service: string, ns: number | undefined): string =>
+  `  ${flow(service)}: ${ns === undefined ? `${ASSUMED_START}   # not measured` : writeDuration(ns)}`;
 
 const answerStep = (clients: Clients) => ({ endpoint, path }: Requests): readonly string[] => [
   `    - ${stepLine(clients.step(endpoint, path === undefined ? `nc -z -w 5 ${endpoint.host} ${endpoint.port}`

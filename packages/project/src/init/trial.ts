@@ -8,8 +8,9 @@ import { sharing } from '@netreel/share';
 import { type CaveatGroup, readLoad, standInsOf } from '@netreel/views';
 import type { Deployment, StepResult } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
-import { type Answers, type Clients, type Endpoint, clientOf, pathsToTry, urlOf } from './requests.js';
+import { type Answers, type Clients, type Endpoint, clientOf, pathsToTry, publishKey, urlOf } from './requests.js';
 import type { LabKeys } from './scenario-text.js';
+import type { StartMeter } from './start-times.js';
 
 export interface Trial {
   readonly run: string;
@@ -21,6 +22,8 @@ export interface Trial {
   /** The services for which a stand-in ran. */
   readonly standIns: readonly string[];
   readonly caveats: readonly CaveatGroup[];
+  /** Of the services with real images. Empty after a failure. */
+  readonly startTimesNs: ReadonlyMap<string, number>;
 }
 
 /** One request, as a workload of this name. Without a path it only connects. */
@@ -32,30 +35,33 @@ interface Probe {
 
 /** A server without a health check gets this many seconds to listen, and as many again to stop answering 5xx. */
 const PATIENCE_SECONDS = 60;
+const PROBE_TIMEOUT = '5s';
 
 /** `imageOptions`: values of `--images`. The run is recorded. */
 export async function tryProject(context: ProjectContext, keys: LabKeys, imageOptions: readonly string[],
-  clients: Clients, endpoints: readonly Endpoint[]): Promise<Trial> {
+  clients: Clients, endpoints: readonly Endpoint[], meter: StartMeter): Promise<Trial> {
   const probes = endpoints.flatMap((endpoint) => [undefined, ...pathsToTry(endpoint)]
     .map((path) => ({ endpoint, path }))).map((probe, index): Probe => ({ ...probe, name: `probe-${index + 1}` }));
   const waits = endpoints.map((endpoint) => clients.step(endpoint, waitCommand(endpoint)));
-  const steps = [...clients.setUp(), ...(waits.length === 0 ? [] : [{ together: waits }]), ...probes.map(stepOf)];
+  const steps = [...clients.setUp(), ...(waits.length === 0 ? [] : [{ together: waits }]), ...probes.map(stepOf),
+    { wait: PROBE_TIMEOUT }, ...meter.steps()];
   mkdirSync(context.paths.home, { recursive: true });
   const folder = mkdtempSync(join(context.paths.home, 'init-'));
   try {
     const file = join(folder, 'trial.yaml');
-    writeFileSync(file, JSON.stringify({ ...keys, name: `${keys.name}-init`, hosts: clients.hostCount,
-      compose: composeElsewhere(keys.compose, SCENARIO_FILE, file), steps }));
+    writeFileSync(file, JSON.stringify({ ...keys, name: `${keys.name}-init`, hosts: clients.hostCount, 'start-times': {},
+      compose: composeElsewhere({ ...keys.compose, ...publishKey(endpoints) }, SCENARIO_FILE, file), steps }));
     const { scenario, text } = readScenarioFile(file, undefined, sharing(context), {},
       imageOptions.length > 0 ? imageOptions : undefined);
     const results: StepResult[] = [];
     const outcome = await runAndRecord(context, scenario, text,
-      { notice: context.notice, result: (result) => { results.push(result); } });
+      { notice: context.notice, computed: meter.computed, result: (result) => { results.push(result); } });
     const { run, caveats = [] } = outcome;
     const deployment = scenario.compose!;
     const failure = failureOf(deployment, outcome, results);
     const standIns = deployment.services.filter(({ containers }) => standInsOf(caveats, containers).length > 0);
     return { run, caveats, failure, standIns: standIns.map(({ name }) => name),
+      startTimesNs: failure === undefined ? meter.times(results) : new Map(),
       answers: answersOf(failure === undefined ? probes : [], results) };
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -75,7 +81,8 @@ function waitCommand(endpoint: Endpoint): string {
 }
 
 const stepOf = ({ name, endpoint, path }: Probe): object =>
-  ({ workload: { name, from: clientOf(endpoint), to: urlOf(endpoint, path), rate: '1/s', for: '1s', timeout: '5s' } });
+  ({ workload: { name, from: clientOf(endpoint), to: urlOf(endpoint, path), rate: '1/s', for: '1s',
+    timeout: PROBE_TIMEOUT } });
 
 function answersOf(probes: readonly Probe[], results: readonly StepResult[]): ReadonlyMap<Endpoint, Answers> {
   const answered = probes.filter(({ name }) => {

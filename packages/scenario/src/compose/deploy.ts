@@ -7,6 +7,7 @@ import type { CommandStep, DeployedService, Deployment, Step } from '@netreel/wo
 import type { ScenarioSource } from '../position.js';
 import type { ScenarioShape } from '../shape.js';
 import { hostsOf, type Placement, place } from './placement.js';
+import type { ComposeShape } from './shape.js';
 import { SNAPSHOT_FILE, type Snapshot } from './snapshot.js';
 import { spreadProject } from './spread.js';
 
@@ -46,7 +47,7 @@ export function deploy(source: ScenarioSource, shape: ScenarioShape, images: Lab
   if (Object.keys(files).some((path) => path.replace(/^\.?\//, '') === HOST_FILE)) {
     throw source.error(['files'], `the hosts get the project of compose as ${HOST_FILE}; give this file another name`);
   }
-  const snapshot = snapshotOf(source);
+  const snapshot = withPublished(source, snapshotOf(source), compose.publish);
   const hosts = Object.keys(shape.hosts);
   const placement = atKey(source, () => place(snapshot, hosts, compose.placement));
   if (!coordinator && hostsOf(placement, [...placement.keys()]).length > 1) {
@@ -65,6 +66,17 @@ export function deploy(source: ScenarioSource, shape: ScenarioShape, images: Lab
     deployment: { project: project.name, stepCount: steps.length,
       order: startOrder(project, names).flatMap((action) => (action.kind === 'start' ? action.services : [])),
       services: names.map((name) => describe(project, name, placement.get(name)!)) } };
+}
+
+function withPublished(source: ScenarioSource, snapshot: Snapshot, publish: ComposeShape['publish'] = {}): Snapshot {
+  const services = { ...snapshot.project.services };
+  for (const [name, pairs] of Object.entries(publish)) {
+    if (!Object.hasOwn(services, name)) throw source.error(['compose', 'publish'], `there is no service ${name}`);
+    const added = pairs.map((pair) => pair.split(':') as [string, string])
+      .map(([published, target]) => ({ published, target: Number(target), protocol: 'tcp' }));
+    services[name] = { ...services[name], ports: [...services[name]!.ports ?? [], ...added] };
+  }
+  return { ...snapshot, project: { ...snapshot.project, services } };
 }
 
 function roundsOf(project: ComposeProject, names: readonly string[], placement: Placement, waitNs: number | false):

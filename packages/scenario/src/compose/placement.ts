@@ -21,10 +21,6 @@ interface Unit {
 export const hostsOf = (placement: Placement, services: readonly string[]): readonly string[] =>
   [...new Set(services.flatMap((name) => placement.get(name)!))];
 
-/** The number of hosts that gives every unit of long-running containers its own. */
-export const unitCount = (snapshot: Snapshot): number =>
-  unitsOf(snapshot, {}).filter((unit) => weightOf(snapshot, unit) > 0).length;
-
 /** Wishes come first; then each unit goes to the host with the fewest containers of its service, and of all. */
 export function place(snapshot: Snapshot, hosts: readonly string[], wishes: Wishes = {}): Placement {
   const names = Object.keys(snapshot.project.services);

@@ -8,6 +8,10 @@ import { duration, text, word } from '../values.js';
 const words = word.transform((one) => [one]).or(z.array(word).min(1));
 const files = word.or(z.array(word).min(1));
 
+const isPort = (given: string): boolean => /^[1-9]\d*$/.test(given) && Number(given) < 2 ** 16;
+const portPair = z.string().refine((pair) => pair.split(':').length === 2 && pair.split(':').every(isPort),
+  'expected the host\'s port and the container\'s, such as "18001:3000"');
+
 const settings = z.strictObject({
   files: files.default('.')
     .describe('A file with its override file, a folder, or a list of files as with -f (default: .)'),
@@ -17,6 +21,8 @@ const settings = z.strictObject({
   environment: z.record(z.string(), text).optional().describe('Variables for interpolation, before all others'),
   placement: z.record(z.string(), words).optional()
     .describe('The host of a service, or hosts for its replicas (default: spread evenly)'),
+  publish: z.record(z.string(), words.pipe(z.array(portPair))).optional()
+    .describe('By service: more ports to publish in the lab, such as "18001:3000"'),
   wait: z.literal(false).or(duration).default(5 * MINUTE)
     .describe('How long services may take to be running and healthy, or false (default: 5m)'),
 });

@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { type BuildOutline, outlineBuild } from '@netreel/engine';
-import { type ComposeService, imageOf, isJob } from '@netreel/compose';
+import { type ComposeService, containerNameOf, imageOf, isJob, startOrder } from '@netreel/compose';
 import { UserError } from '@netreel/errors';
 import { checked } from '../checked.js';
 import { hostNames } from '../expand.js';
 import { ScenarioData } from '../position.js';
-import { place, unitCount } from './placement.js';
+import { place } from './placement.js';
 import { type ComposeShape, composeShape } from './shape.js';
 import { type Snapshot, readProject } from './snapshot.js';
 
@@ -17,16 +17,22 @@ export interface ServiceSummary {
   readonly name: string;
   readonly image: string;
   readonly settings: ComposeService;
+  /** Compose starts a service of a lower rank earlier. */
+  readonly startRank: number;
+  readonly containers: readonly string[];
   /** The host of each container. */
   readonly hosts: readonly string[];
   /** The engine's names of its networks. */
   readonly networks: readonly string[];
+  /** None of its networks can publish a port. */
+  readonly isInternal: boolean;
   readonly isJob: boolean;
+  /** The paths on this machine of what it binds. */
+  readonly binds: readonly string[];
   /** Undefined without a Dockerfile that the lab can read. */
   readonly build: BuildOutline | undefined;
 }
 
-/** A project, spread over as many hosts as it can use. */
 export interface ProjectSummary {
   readonly name: string;
   readonly files: readonly string[];
@@ -44,21 +50,24 @@ export interface ProjectSummary {
   readonly inputs: readonly string[];
 }
 
-const HOSTS_MAX = 12;
-
 /** `key`: the value of the key `compose` in a scenario that lies in `folder`. */
-export function summariseProject(key: unknown, folder: string, environment: NodeJS.ProcessEnv): ProjectSummary {
+export function summariseProject(key: unknown, folder: string, environment: NodeJS.ProcessEnv, hostCount = 1):
+  ProjectSummary {
   const selection = checked(new ScenarioData(key), ['compose'], composeShape, key);
   const { snapshot, projectFolder } = readProject(selection, folder, environment);
   const absolute = (path: string): string => resolve(projectFolder, path);
   const { project, files, warnings } = snapshot;
-  const hostCount = Math.max(1, Math.min(unitCount(snapshot), HOSTS_MAX));
+  const order = startOrder(project, Object.keys(project.services));
   const services = [...place(snapshot, hostNames(hostCount))].filter(([, hosts]) => hosts.length > 0)
     .map(([name, hosts]): ServiceSummary => {
       const settings = project.services[name]!;
+      const networks = Object.keys(settings.networks ?? {}).map((key) => project.networks[key]!);
       return { name, settings, hosts, image: imageOf(project, name), isJob: isJob(project, name),
-        networks: Object.keys(settings.networks ?? {}).map((each) => project.networks[each]!.name),
-        build: buildOf(snapshot, settings) };
+        startRank: order.findIndex((action) => action.kind === 'start' && action.services.includes(name)),
+        containers: hosts.map((_, index) => containerNameOf(project, name, index + 1)),
+        networks: networks.map((each) => each.name),
+        isInternal: networks.every(({ internal, driver = 'bridge' }) => internal === true || driver !== 'bridge'),
+        build: buildOf(snapshot, settings), binds: bindsOf(snapshot, settings) };
     });
   return { name: project.name, files: files.map((file) => basename(file)), services, hostCount, warnings, selection,
     isRenamed: selection.project !== undefined && ownNameOf(selection, folder, environment) !== project.name,
@@ -74,6 +83,10 @@ function ownNameOf(selection: ComposeShape, folder: string, environment: NodeJS.
     if (error instanceof UserError) return undefined;
     throw error;
   }
+}
+
+function bindsOf({ used }: Snapshot, { volumes = [] }: ComposeService): string[] {
+  return used.filter(({ place: path }) => volumes.some(({ source }) => source === path)).map(({ source }) => source);
 }
 
 function buildOf({ used }: Snapshot, { build }: ComposeService): BuildOutline | undefined {

@@ -6,6 +6,7 @@ import { escaped } from '../junit.js';
 
 /** The class of each mark of a timeline, from best to worst, and its meaning. */
 const SLOTS = [
+  ['-', 'idle', 'no requests'],
   ['.', 'ok', 'answered'], ['s', 'slow', 'slow'], ['e', 'error', 'error'], ['h', 'hang', 'no answer in time'],
 ] as const;
 

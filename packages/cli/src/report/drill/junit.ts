@@ -4,6 +4,7 @@ import { type Cell, type DrillReport, changeOf, consoleLineOf, failsDrill, story
   imitationWords } from '@netreel/project';
 import { describeCaveat } from '@netreel/views';
 import { escaped } from '../junit.js';
+import { findingLines } from './terminal.js';
 
 interface TestCase {
   readonly name: string;
@@ -14,7 +15,7 @@ interface TestCase {
 
 /** Cells that tested nothing, were not reached, or fail as the baseline does, count as skipped. */
 export function drillJunit(report: DrillReport): string {
-  const suites = report.services.map((service): [string, TestCase[]] => [service, report.faults.map((fault) => {
+  const suites = report.rows.map(({ name: service, faults }): [string, TestCase[]] => [service, faults.map((fault) => {
     const cell = report.cells.find((each) => each.service === service && each.fault === fault);
     return cell !== undefined ? caseOf(report, cell)
       : { name: fault, text: '', result: { element: 'skipped', message: 'the drill was interrupted' } };
@@ -47,14 +48,18 @@ function imitationLines(report: DrillReport): string[] {
 function caseOf(report: DrillReport, cell: Cell): TestCase {
   const story = storyOf(cell);
   const name = cell.fault;
+  const findings = report.findings
+    .filter(({ cells }) => cells.some(({ service, fault }) => service === cell.service && fault === name));
   const text = [imitationWords(report) ?? [], cell.action, ...story, ...cell.doubts, ...cell.notes,
-    consoleLineOf(cell) ?? []].flat().join('\n');
+    consoleLineOf(cell) ?? [], ...findings.map(findingLines)].flat().join('\n');
   const change = changeOf(report, cell);
   const tone = toneOf(cell);
+  const warning = report.strict ? findings.find(({ severity }) => severity === 'warning') : undefined;
   const why = tone === 'bad' || cell.state === 'skipped' ? story[0]! : cell.doubts[0] ?? unnoticedWords(cell.service);
   if (failsDrill(report, cell)) {
     return { name, text, result: { element: 'failure', message: change?.kind === 'worse' ? change.detail : why } };
   }
+  if (warning !== undefined) return { name, text, result: { element: 'failure', message: warning.title } };
   return tone === 'good' || tone === 'hurt' ? { name, text }
     : { name, text, result: { element: 'skipped', message: tone === 'bad' ? `as in the baseline: ${why}` : why } };
 }

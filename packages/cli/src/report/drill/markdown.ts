@@ -1,6 +1,7 @@
 // A drill as GitHub's Markdown, for the summary of a job.
 
-import { type DrillReport, MARKS, harmOf, headlineOf, imitationWords, toneOf, verdictWords } from '@netreel/project';
+import { type DrillReport, MARKS, harmOf, headlineOf, imitationWords, sectionsOf, toneOf, verdictWords }
+  from '@netreel/project';
 import { visible } from '../visible.js';
 import { explanationLines } from './terminal.js';
 
@@ -10,17 +11,18 @@ const text = (given: string): string => visible(given).replace(/[\\`*_[\]<>|&~$#
 const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 
 export function drillMarkdown(report: DrillReport): string {
-  const { name, services, faults } = report;
   const imitations = imitationWords(report);
   const explanation = visible(explanationLines(report).join('\n'));
   return [
-    `### Drill of ${text(name)}: ${text(verdictWords(report))}`,
+    `### Drill of ${text(report.name)}: ${text(verdictWords(report))}`,
     '',
     ...(imitations === undefined ? [] : [`> **${text(imitations)}**`, '']),
-    row(['service', ...faults]),
-    row(['---', ...faults.map(() => '---')]),
-    ...services.map((service) => row([text(service), ...faults.map((fault) => cellText(report, service, fault))])),
-    '',
+    ...sectionsOf(report).flatMap(({ names, faults }) => [
+      row(['', ...faults]),
+      row(['---', ...faults.map(() => '---')]),
+      ...names.map((name) => row([text(name), ...faults.map((fault) => cellText(report, name, fault))])),
+      '',
+    ]),
     // Unlike a fenced block, an indented one cannot be ended by a log line.
     explanation.replace(/^(?=.)/gm, '    '),
     '',

@@ -2,8 +2,9 @@
 // in the console.
 
 import type { EmbeddedConsole } from '@netreel/console';
-import { type Cell, roughly, type DrillReport, LEGEND, MARKS, type Tone, changeOf, consoleLineOf, harmOf,
-  headlineOf, storyOf, toneOf, verdictWords, imitationWords, describeImage } from '@netreel/project';
+import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, SEVERITY_MARKS, type Tone, changeOf, consoleLineOf,
+  describeImage, findingParts, harmOf, hasFailed, headlineOf, imitationWords, roughly, sectionsOf, storyOf, toneOf,
+  verdictWords } from '@netreel/project';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
 import { describeCaveat } from '@netreel/views';
 import { escaped } from '../junit.js';
@@ -13,6 +14,7 @@ import { visible } from '../visible.js';
 import { requestChart, smallStrip, stripKey } from './chart.js';
 import { DRILL_STYLE } from './style.js';
 
+const ROOMY_COLUMNS_MAX = 6;
 const BURST_GAP_NS = 10 * MILLISECOND;
 
 const text = (given: string): string => escaped(visible(given));
@@ -25,7 +27,8 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
   const worstFirst = (['bad', 'hurt', 'good', 'unknown'] as const)
     .flatMap((tone) => cells.filter((cell) => toneOf(cell) === tone));
   const first = cells.find((cell) => changeOf(report, cell)?.kind === 'worse') ?? worstFirst[0];
-  const tones = (Object.keys(MARKS) as Tone[]).map((tone) => `<span>${badge(tone)} ${LEGEND[tone]}</span>`);
+  const tones = (Object.keys(MARKS) as Tone[]).filter((tone) => cells.some((cell) => toneOf(cell) === tone))
+    .map((tone) => `<span>${badge(tone)} ${LEGEND[tone]}</span>`);
   return htmlPage(`${name}: ${verdict}`, embedded.theme + STYLE + DRILL_STYLE, `<header>
 <p class="eyebrow">Netreel drill</p>
 <h1>${text(name)}</h1>
@@ -38,6 +41,7 @@ ${imitations === undefined ? '' : `<p class="imitations">${text(imitations)}.</p
 ${matrix(report, first)}
 <p class="legend">${tones.join('')}</p>
 <p class="legend"><span>Requests over time:</span>${stripKey(cells.flatMap(({ requests }) => requests))}</p>
+${report.findings.map((finding) => findingCard(report, finding)).join('\n')}
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
 ${list('Compared with the baseline', 'changes', changes.map(({ service, fault, kind, detail }) =>
     `${service}, ${fault} (${kind}): ${detail}`))}
@@ -53,22 +57,51 @@ const badge = (tone: Tone): string => `<span class="badge ${tone}" aria-hidden="
 
 const idOf = ({ cells }: DrillReport, cell: Cell): string => `cell-${cells.indexOf(cell) + 1}`;
 
-function matrix(report: DrillReport, first: Cell | undefined): string {
-  const { services, faults, cells } = report;
-  const rows = services.map((service) => `<tr><th scope="row">${text(service)}</th>${faults.map((fault) => {
-    const cell = cells.find((each) => each.service === service && each.fault === fault);
+function sectionTable(report: DrillReport, { names, faults }: ReturnType<typeof sectionsOf>[number]): string {
+  const width = Math.max(...report.rows.map((row) => row.faults.length));
+  const rows = names.map((service) => `<tr><th scope="row">${text(service)}</th>${faults.map((fault) => {
+    const cell = report.cells.find((each) => each.service === service && each.fault === fault);
     const content = cell === undefined ? '<span class="tile">not run</span>' : tile(report, cell);
     return `<td data-fault="${fault}">${content}</td>`;
   }).join('')}</tr>`);
+  const heads = [report.services.includes(names[0]!) ? 'service' : 'host', ...faults];
+  return `<table class="matrix${width > ROOMY_COLUMNS_MAX ? ' dense' : ''}"><thead><tr>${
+    heads.map((head) => `<th scope="col">${head}</th>`).join('')}${'<td></td>'.repeat(width - faults.length)}
+</tr></thead><tbody>${rows.join('\n')}</tbody></table>`;
+}
+
+function matrix(report: DrillReport, first: Cell | undefined): string {
+  const { cells } = report;
   // The tile of the cell whose details are shown is outlined.
   const chosen = cells.map((cell) => idOf(report, cell))
     .map((id) => `main:has(#${id}:target) .tile[href="#${id}"]`);
   const atFirst = first === undefined ? [] : [`main:not(:has(.cell:target)) .tile[href="#${idOf(report, first)}"]`];
   const outlined = [...chosen, ...atFirst, '.tile:focus-visible'].join(',');
   return `<style>${outlined} { outline: 2px solid var(--accent); }</style>
-<table class="matrix"><thead><tr><th scope="col">service</th>${
-  faults.map((fault) => `<th scope="col">${fault}</th>`).join('')}</tr></thead>
-<tbody>${rows.join('\n')}</tbody></table>`;
+${sectionsOf(report).map((section) => sectionTable(report, section)).join('\n')}`;
+}
+
+function findingCard(report: DrillReport, finding: Finding): string {
+  const links = report.cells
+    .filter((cell) => finding.cells.some(({ service, fault }) => service === cell.service && fault === cell.fault))
+    .map((cell) => `<a href="#${idOf(report, cell)}">${text(`${cell.service} ${cell.fault}`)}</a>`);
+  const parts = findingParts(finding).map(([label, lines]) => {
+    const shown = lines.map(text).join('<br>');
+    const special: Readonly<Record<string, string>> = { cells: links.join(', '), open: `<code>${shown}</code>`,
+      remedy: shown.replace(/`([^`]+)`/g, '<code>$1</code>') };
+    return `<dt>${label}</dt><dd>${special[label] ?? shown}</dd>`;
+  });
+  const { severity, title } = finding;
+  return `<section class="finding ${severity === 'failure' ? 'bad' : 'hurt'}">
+<h2><span class="badge">${SEVERITY_MARKS[severity]}</span> ${text(title)}</h2><dl>${parts.join('')}</dl></section>`;
+}
+
+function variantRows({ variants = [] }: Cell): string[][] {
+  return variants.map((variant) => [
+    badge(hasFailed(variant) ? 'bad' : 'good'),
+    hasFailed(variant) ? 'fails' : `back in ${roughly(variant.recoveryNs ?? 0)}`,
+    `${text(variant.action)}<br><code>${text(consoleLineOf(variant) ?? '')}</code>`,
+  ]);
 }
 
 function tile(report: DrillReport, cell: Cell): string {
@@ -95,6 +128,7 @@ function details(report: DrillReport, cell: Cell, isFirst: boolean, shown: reado
 <ul class="story">${lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul>
 ${requestChart(cell)}
 ${open === undefined ? '' : `<p class="again">${link}<code>${text(open)}</code></p>`}
+${evidence('Variants', variantRows(cell))}
 ${evidence('New log lines', burstsOf(logs).map((burst) => [since(burst[0]!.at), text(burst[0]!.container),
     burst.map((line) => `<code>${text(line.text)}</code>${times(line.count)}`).join('<br>')]))}
 ${evidence('Lost packets', losses.map((loss) => [since(loss.at), text(`${loss.host}: ${loss.place}`),

@@ -7,7 +7,7 @@ h1, .matrix th { overflow-wrap: anywhere; }
 .imitations { margin: 10px 0; padding: 8px 12px; border-left: 3px solid var(--warn); overflow-wrap: anywhere;
   background: color-mix(in srgb, var(--warn) 10%, var(--panel)); }
 .good { --tone: var(--good); } .hurt { --tone: var(--warn); } .bad { --tone: var(--bad); }
-.unknown { --tone: var(--muted); }
+.unknown, .none { --tone: var(--muted); }
 .badge { display: inline-block; width: 1.35em; height: 1.35em; border-radius: 50%; background: var(--tone);
   color: var(--panel); font-size: .85em; font-weight: 700; line-height: 1.35; text-align: center; }
 .matrix { width: calc(100% + 12px); height: 1px; margin: 0 -6px; border-spacing: 6px; table-layout: fixed; }
@@ -22,6 +22,15 @@ a.tile:hover { border-color: var(--tone); }
 .tile.bad { border-color: color-mix(in srgb, var(--bad) 45%, var(--panel));
   background: color-mix(in srgb, var(--bad) 7%, var(--panel)); }
 .tile.unknown, span.tile { border-style: dashed; background: none; color: var(--muted); }
+.tile.none { border-color: transparent; background: none; opacity: .4; }
+.dense .tile { padding: 8px 7px; font-size: 13px; } .dense .tile small { font-size: 12px; }
+.dense thead th { padding-left: 8px; } .matrix.dense thead th:first-child { width: 8%; }
+.finding { margin-top: 14px; padding: 14px 20px; border: 1px solid var(--line); border-left: 3px solid var(--tone);
+  border-radius: 8px; background: var(--panel); overflow-wrap: anywhere; }
+.finding h2 { margin: 0 0 8px; font-size: 16px; } .finding a { color: var(--accent); }
+.finding dl { display: grid; grid-template-columns: max-content 1fr; gap: 3px 16px; margin: 0; font-size: 14px; }
+.finding dt { color: var(--muted); } .finding dd { margin: 0; }
+i.idle { background: var(--line); }
 .tile.unknown .strip { filter: grayscale(1); }
 mark { padding: 0 5px; border-radius: 4px; background: var(--text); color: var(--panel); }
 .strip { display: flex; height: 5px; overflow: hidden; border-radius: 3px; }

@@ -1,14 +1,14 @@
 // A drill in the terminal: the table, and below it what the table has no room for.
 
-import { type Cell, type DrillReport, LEGEND, MARKS, type Tone, changeOf, consoleLineOf, harmOf, headlineOf,
-  storyOf, toneOf, unnoticedWords, verdictWords, imitationWords } from '@netreel/project';
+import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, SEVERITY_MARKS, type Tone, changeOf, findingParts,
+  harmOf, headlineOf, imitationWords, sectionsOf, toneOf, unnoticedWords, verdictWords } from '@netreel/project';
 import { caveatLines } from '../caveats.js';
 import { visible } from '../visible.js';
 
-const COLOURS: Readonly<Record<Tone, number>> = { good: 32, hurt: 33, bad: 31, unknown: 2 };
+const COLOURS: Readonly<Record<Tone, number>> = { good: 32, hurt: 33, bad: 31, unknown: 2, none: 2 };
 const GAP = 2;
-/** For each failed cell, so many lines of its story. */
-const STORY_MAX = 4;
+const WIDTH_MAX = 120;
+const LABEL_WIDTH = 12;
 
 /** The cells of one fault, each as its lines. A cell that an interrupted drill did not reach has no tone. */
 interface Column {
@@ -20,15 +20,21 @@ interface Column {
 /** What a reader has to know before the table. */
 export function headLines(report: DrillReport): string[] {
   const imitations = imitationWords(report);
-  return imitations === undefined ? [] : [`! ${visible(imitations)}`, ''];
+  return imitations === undefined ? [] : [...wrapped(`! ${visible(imitations)}`.split(' '), ' ', WIDTH_MAX), ''];
 }
 
 /** The table, with colours if asked. Columns that do not fit into `width` continue in a second table. */
 export function tableLines(report: DrillReport, colour: boolean, width: number): string[] {
-  const services = report.services.map(visible);
-  const nameWidth = Math.max(...services.map(({ length }) => length)) + GAP;
+  return sectionsOf(report).flatMap(({ names, faults }) => sectionLines(report, names,
+    faults.map((fault) => columnOf(report, names, fault)), colour, Math.min(width, WIDTH_MAX)));
+}
+
+function sectionLines({ rows }: DrillReport, names: readonly string[], all: readonly Column[], colour: boolean,
+  width: number): string[] {
+  const services = names.map(visible);
+  const nameWidth = Math.max(...rows.map(({ name }) => visible(name).length)) + GAP;
   const groups: Column[][] = [];
-  for (const column of report.faults.map((fault) => columnOf(report, fault))) {
+  for (const column of all) {
     const used = groups.at(-1)?.reduce((sum, each) => sum + each.width, nameWidth);
     if (used === undefined || used + column.width - GAP > width) groups.push([column]);
     else groups.at(-1)!.push(column);
@@ -41,8 +47,8 @@ export function tableLines(report: DrillReport, colour: boolean, width: number):
   ]).map((line) => line.trimEnd());
 }
 
-function columnOf(report: DrillReport, fault: string): Column {
-  const cells = report.services.map((service) => {
+function columnOf(report: DrillReport, names: readonly string[], fault: string): Column {
+  const cells = names.map((service) => {
     const cell = report.cells.find((each) => each.service === service && each.fault === fault);
     if (cell === undefined) return { lines: ['-'] };
     const tone = toneOf(cell);
@@ -64,14 +70,16 @@ function rowLines(columns: readonly Column[], row: number, colour: boolean): str
   }).join(''));
 }
 
-/** The legend, the failed cells, what the table does not show, the changes, and the verdict. */
+/** The legend, the findings, what the table does not show, the changes, and the verdict. */
 export function explanationLines(report: DrillReport): string[] {
-  const { cells, changes = [] } = report;
+  const { cells, changes = [], overrideFile } = report;
   const tones = (Object.keys(MARKS) as Tone[]).filter((tone) => cells.some((cell) => toneOf(cell) === tone));
   const blocks = [
-    tones.length === 0 ? [] : [tones.map((tone) => `${MARKS[tone]} ${LEGEND[tone]}`).join('   ')],
-    ...failureBlocks(cells.filter((cell) => toneOf(cell) === 'bad')),
-    [...remarks('?', cells, (cell) => [...cell.doubts, ...(cell.state === 'skipped' ? cell.problems : []),
+    wrapped(tones.map((tone) => `${MARKS[tone]} ${LEGEND[tone]}`), '   ', WIDTH_MAX),
+    ...report.findings.map(findingLines),
+    overrideFile === undefined ? [] : [`The remedies that helped are in ${overrideFile}; your files are as they were.`],
+    [...remarks('?', cells, (cell) => [...cell.doubts,
+      ...(cell.state === 'skipped' && !cell.isNeedless ? cell.problems : []),
       ...(cell.state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(cell.service)] : [])]),
     ...remarks('!', cells.filter((cell) => toneOf(cell) !== 'bad'), ({ notes }) => notes),
     ...report.notes.map((note) => `! ${note}`), ...caveatLines(report.caveats)],
@@ -80,17 +88,21 @@ export function explanationLines(report: DrillReport): string[] {
   return blocks.filter(({ length }) => length > 0).flatMap((lines, place) => (place === 0 ? lines : ['', ...lines]));
 }
 
-/** Cells that share a run, as those of one host's power loss do, are explained once. */
-function failureBlocks(failed: readonly Cell[]): string[][] {
-  return failed.filter((cell) => failed.find(({ action }) => action === cell.action) === cell).map((cell) => {
-    const story = storyOf(cell);
-    const more = story.length - STORY_MAX;
-    const shown = more > 1 ? [...story.slice(0, STORY_MAX), `and ${more} more, on the page`] : story;
-    const lines = [...shown, ...cell.notes, consoleLineOf(cell) ?? []].flat();
-    const services = failed.filter(({ action }) => action === cell.action).map(({ service }) => service);
-    return [`✗ ${services.join(', ')} (${cell.fault}): ${cell.action}`,
-      ...lines.map((line) => `    ${line.replaceAll('\n', '\n      ')}`)];
-  });
+export function findingLines(finding: Finding): string[] {
+  const parts = findingParts(finding).flatMap(([label, texts]) => texts.flatMap((text) => text.split('\n'))
+    // A command stays on one line, for pasting.
+    .flatMap((text) => (label === 'open' ? [text] : wrapped(text.split(' '), ' ', WIDTH_MAX - LABEL_WIDTH)))
+    .map((line, index) => (index === 0 ? `    ${label}` : '').padEnd(LABEL_WIDTH) + line));
+  return [`${SEVERITY_MARKS[finding.severity]} ${finding.title}`, ...parts];
+}
+
+function wrapped(words: readonly string[], gap: string, width: number): string[] {
+  const lines: string[] = [];
+  for (const word of words) {
+    const fits = lines.length > 0 && lines.at(-1)!.length + gap.length + word.length <= width;
+    lines.push(fits ? `${lines.pop()!}${gap}${word}` : word);
+  }
+  return lines;
 }
 
 /** Each remark once, with the cells that it is about. */

@@ -1,0 +1,130 @@
+// Which services talk to each other over TCP, and when.
+
+import type { ContainerRow } from '@netreel/engine';
+import { type FrameBytes, MILLISECOND, type SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+import { ARP, ARP_OPERATION, ETHERNET, ETHERTYPE, IPV4, PROTOCOL, TCP, TCP_FLAG, ipv4HeaderBytes, mappedIpv4,
+  tcpHeaderBytes } from '@netreel/wire';
+import { serviceOf } from './containers.js';
+
+export interface Connection {
+  readonly client: string;
+  /** Empty if no container has the address. */
+  readonly server: string;
+  /** The server's; 0 while the client only asks who has the address. */
+  readonly port: number;
+}
+
+/** All connections from one service to one address and port. */
+export interface Flow extends Connection {
+  /** The server's; 0 for IPv6. */
+  readonly address: number;
+  /** When the client tried to connect. */
+  readonly attempts: SimTime[];
+  /** When data passed, in either direction. */
+  readonly exchanges: SimTime[];
+}
+
+interface Contact extends Pick<Flow, 'address' | 'port'> {
+  readonly kind: 'attempts' | 'exchanges';
+}
+
+/** Moments that are closer than this are kept as one. */
+const GRAIN_NS = 100 * MILLISECOND;
+const FLOWS_MAX = 2000;
+const MAC_BYTES = 6;
+const IPV6 = { NEXT_HEADER: 6, LENGTH: 40 } as const;
+
+export class FlowTally {
+  /** By the client's namespace, and the server's MAC, address and port. */
+  private readonly flows = new Map<string, Flow | undefined>();
+  /** By node, namespace and local port. */
+  private readonly isListening = new Map<string, boolean>();
+
+  constructor(private readonly fold: () => LabFold) {}
+
+  /** Takes a frame on an interface of a container. Only the client's end counts it. */
+  see(node: number, netns: string, isSent: boolean, { buffer, start, end }: FrameBytes, at: SimTime): void {
+    const bytes = Buffer.from(buffer.buffer, buffer.byteOffset + start, end - start);
+    const contact = contactOf(bytes, isSent, (port) => this.listens(node, netns, port));
+    if (contact === undefined) return;
+    const { kind, address, port } = contact;
+    const peerMac = bytes.readUIntBE(isSent ? ETHERNET.TARGET : ETHERNET.SOURCE, MAC_BYTES);
+    const key = `${node} ${netns} ${peerMac} ${address} ${port}`;
+    if (!this.flows.has(key) && this.flows.size < FLOWS_MAX) {
+      const fold = this.fold();
+      const client = tenantOf(fold, node, netns);
+      const server = ownerOf(fold, (endpoint) => endpoint.mac === peerMac);
+      this.flows.set(key, client === '' ? undefined : { client, server, address, port, attempts: [], exchanges: [] });
+    }
+    const times = this.flows.get(key)?.[kind];
+    if (times !== undefined && at - (times.at(-1) ?? -Infinity) >= GRAIN_NS) times.push(at);
+  }
+
+  all(): Flow[] {
+    return [...this.flows.values()].filter((flow) => flow !== undefined);
+  }
+
+  private listens(node: number, netns: string, port: number): boolean {
+    const key = `${node} ${netns} ${port}`;
+    if (!this.isListening.has(key)) this.isListening.set(key, hasListener(this.fold(), node, netns, port));
+    return this.isListening.get(key)!;
+  }
+}
+
+function contactOf(bytes: Buffer, isSent: boolean, listens: (port: number) => boolean): Contact | undefined {
+  const packet = ETHERNET.LENGTH;
+  if (bytes.length < packet + ARP.LENGTH) return undefined;
+  const type = bytes.readUInt16BE(ETHERNET.TYPE);
+  if (type === ETHERTYPE.arp) {
+    const isAsking = isSent && bytes.readUInt16BE(packet + ARP.OPERATION) === ARP_OPERATION.request;
+    return isAsking ? { kind: 'attempts', address: bytes.readUInt32BE(packet + ARP.TARGET_IP), port: 0 } : undefined;
+  }
+  const isIpv4 = type === ETHERTYPE.ipv4;
+  const protocol = bytes[packet + (isIpv4 ? IPV4.PROTOCOL : IPV6.NEXT_HEADER)];
+  const segment = packet + (isIpv4 ? ipv4HeaderBytes(bytes, packet) : IPV6.LENGTH);
+  if (protocol !== PROTOCOL.tcp || bytes.length < segment + TCP.LENGTH) return undefined;
+  const port = bytes.readUInt16BE(segment + (isSent ? TCP.TARGET_PORT : TCP.SOURCE_PORT));
+  const localPort = bytes.readUInt16BE(segment + (isSent ? TCP.SOURCE_PORT : TCP.TARGET_PORT));
+  const address = isIpv4 ? bytes.readUInt32BE(packet + (isSent ? IPV4.TARGET : IPV4.SOURCE)) : 0;
+  const isOpening = (bytes[segment + TCP.FLAGS]! & (TCP_FLAG.syn | TCP_FLAG.ack)) === TCP_FLAG.syn;
+  if (isOpening) return isSent ? { kind: 'attempts', address, port } : undefined;
+  const hasData = bytes.length > segment + tcpHeaderBytes(bytes, segment);
+  return hasData && !listens(localPort) ? { kind: 'exchanges', address, port } : undefined;
+}
+
+/** The connections that containers have open as clients, with or without traffic. */
+export function openConnections(fold: LabFold): Connection[] {
+  const found = new Map<string, Connection>();
+  for (const { node, tables } of fold.hosts()) {
+    for (const { netns, state, port, remoteAddress, remotePort = 0 } of tables.kernel.sockets.values()) {
+      const client = state === 'ESTABLISHED' ? tenantOf(fold, node, netns) : '';
+      if (client === '' || hasListener(fold, node, netns, port)) continue;
+      const peer = typeof remoteAddress === 'string' ? mappedIpv4(remoteAddress) ?? remoteAddress : remoteAddress;
+      const server = ownerOf(fold, ({ address, address6 }) => peer === address || peer === address6);
+      found.set(`${client} ${server} ${remotePort}`, { client, server, port: remotePort });
+    }
+  }
+  return [...found.values()];
+}
+
+const tablesOf = (fold: LabFold, node: number) => fold.host(fold.lab.nodes[node]!.name);
+
+function hasListener(fold: LabFold, node: number, netns: string, port: number): boolean {
+  return [...tablesOf(fold, node)?.kernel.sockets.values() ?? []]
+    .some((socket) => socket.state === 'LISTEN' && socket.port === port && socket.netns === netns);
+}
+
+/** The service that owns a namespace; empty for none. */
+function tenantOf(fold: LabFold, node: number, netns: string): string {
+  const rows = [...tablesOf(fold, node)?.engine.containers.values() ?? []];
+  const row = rows.find((each) => each.netns === netns && !each.sharesNetns);
+  return row === undefined ? '' : serviceOf(row);
+}
+
+/** The service that has such an endpoint; empty for none. */
+function ownerOf(fold: LabFold, matches: (endpoint: ContainerRow['endpoints'][number]) => boolean): string {
+  const rows = fold.hosts().flatMap(({ tables }) => [...tables.engine.containers.values()]);
+  const row = rows.find(({ endpoints }) => endpoints.some(matches));
+  return row === undefined ? '' : serviceOf(row);
+}

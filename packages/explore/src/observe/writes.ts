@@ -1,0 +1,33 @@
+// Where containers write, by folder.
+
+import { posix } from 'node:path';
+import type { FileCall } from '@netreel/engine';
+
+export interface FolderWrites {
+  readonly container: string;
+  readonly folder: string;
+  /** The number of times that a written file was synced. Log and lock files do not count. */
+  syncs: number;
+}
+
+const FOLDERS_MAX = 1000;
+const NO_DATA = /\.(log|out|err|pid|lock|pyc)$/;
+
+export class WriteTally {
+  private readonly folders = new Map<string, FolderWrites>();
+  private readonly unsynced = new Set<string>();
+
+  see(container: string, call: FileCall, path: string): void {
+    const folder = posix.dirname(path);
+    const [folderKey, fileKey] = [`${container} ${folder}`, `${container} ${path}`];
+    if (call === 'write') {
+      const isNew = !this.folders.has(folderKey) && this.folders.size < FOLDERS_MAX;
+      if (isNew) this.folders.set(folderKey, { container, folder, syncs: 0 });
+      if (this.folders.has(folderKey) && !NO_DATA.test(path)) this.unsynced.add(fileKey);
+    } else if (call === 'fsync' && this.unsynced.delete(fileKey)) this.folders.get(folderKey)!.syncs++;
+  }
+
+  all(): FolderWrites[] {
+    return [...this.folders.values()];
+  }
+}

@@ -1,0 +1,72 @@
+// Reads what a drill is asked for, and the scenario that it names.
+
+import { existsSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { EXIT, UserError } from '@netreel/errors';
+import { WrittenScenario } from '@netreel/explore';
+import { netreelLine } from '@netreel/lab';
+import { DRILL_FAULT_NAMES, ScenarioText, type Variables, composeFileIn, didYouMean, drillShape, exploreShape,
+  readScenarioFile, scenarioOf, summariseProject } from '@netreel/scenario';
+import { sharing } from '@netreel/share';
+import type { EngineVersion } from '@netreel/sim';
+import type { Scenario } from '@netreel/world';
+import { type ProjectContext, SCENARIO_FILE } from '../context.js';
+import type { DrillOptions } from './drill.js';
+import type { RunOptions } from './runs.js';
+import { DrillScript } from './script.js';
+import type { DrillFaultName } from './subject.js';
+
+export interface DrillRequest extends Omit<RunOptions, 'hosts'> {
+  readonly file?: string | undefined;
+  readonly faults?: readonly string[] | undefined;
+  readonly baseline?: string | undefined;
+  readonly strict?: boolean | undefined;
+  readonly seed?: number | undefined;
+  readonly engine?: EngineVersion | undefined;
+  /** Values of `--images`. */
+  readonly images?: readonly string[] | undefined;
+  readonly vars?: Variables | undefined;
+}
+
+export interface PreparedDrill {
+  readonly file: string;
+  readonly scenario: Scenario;
+  readonly script: DrillScript;
+  readonly options: DrillOptions;
+}
+
+const COMPOSE_FILE = /^(docker-)?compose\.ya?ml$/;
+
+export function prepareDrill(context: ProjectContext, request: DrillRequest): PreparedDrill {
+  const { seed, engine, vars } = request;
+  const file = scenarioFile(request.file);
+  const { text } = readScenarioFile(file, seed, sharing(context), { override: engine, vars }, request.images);
+  const source = new ScenarioText(file, text, { seed });
+  const scenario = scenarioOf(source, seed);
+  const { compose, explore, drill } = source.value as Readonly<Record<string, unknown>>;
+  const { targets, hosts } = exploreShape.parse(explore ?? {});
+  const options: DrillOptions = { ...request, hosts,
+    faults: request.faults?.map(faultNamed), services: request.services ?? targets,
+    full: drill === undefined ? undefined : drillShape.parse(drill ?? {}),
+    project: compose === undefined ? undefined : summariseProject(compose, dirname(file), process.env),
+    startTimesNs: new Map(Object.entries(scenario.lab.startTimes ?? {})) };
+  return { file, scenario, options, script: new DrillScript(new WrittenScenario(source, scenario.lab)) };
+}
+
+/** A user who has only a compose file is sent to `init`. */
+function scenarioFile(given: string | undefined): string {
+  const init = `\`${netreelLine('init')}\``;
+  if (given !== undefined && !COMPOSE_FILE.test(basename(given))) return given;
+  if (given === undefined && existsSync(SCENARIO_FILE)) return SCENARIO_FILE;
+  const compose = given ?? composeFileIn('.');
+  throw new UserError(EXIT.wrong, compose === undefined
+    ? `there is no ${SCENARIO_FILE} here; name a scenario, or run ${init} beside a compose file`
+    : `a drill needs a scenario; ${init} writes ${SCENARIO_FILE} from ${compose}`);
+}
+
+function faultNamed(name: string): DrillFaultName {
+  const fault = DRILL_FAULT_NAMES.find((each) => each === name);
+  if (fault !== undefined) return fault;
+  throw new UserError(EXIT.wrong, `no fault ${JSON.stringify(name)} in a drill; there are `
+    + DRILL_FAULT_NAMES.join(', ') + didYouMean(name, DRILL_FAULT_NAMES));
+}

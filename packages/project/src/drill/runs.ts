@@ -1,0 +1,98 @@
+// Executes the runs of a drill, each only once, and finds the healthy one that all others are compared with.
+
+import { EXIT, UserError } from '@netreel/errors';
+import type { Verdict, WorkerPool } from '@netreel/explore';
+import { SECOND } from '@netreel/sim';
+import { type Control, STEADY_NS, controlOf, failureLines, fittedTo, warmupFor } from './control.js';
+import { SHOWN_WARMUP_NS } from './requests.js';
+import type { DrillScript, Injection, Timing } from './script.js';
+import type { DrillSettings, Written } from './subject.js';
+import { type TargetChoice, isNeeded } from './targets.js';
+
+export interface Run {
+  readonly content: Written;
+  readonly verdict: Verdict;
+}
+
+export interface RunOptions extends DrillSettings, TargetChoice {
+  /** Wall time for one run. */
+  readonly runTimeMs?: number | undefined;
+}
+
+/** The requests of a short run go on for this long after the fault. */
+const SHORT_NS = 2 * STEADY_NS;
+/** The most runs that look for a healthy start. */
+const CONTROLS_MAX = 4;
+/** Without a given limit, the first run may take `firstMs`, and later ones `factor` times what it took. */
+const RUN_TIME = { firstMs: 600_000, factor: 40, leastMs: 120_000 } as const;
+/** That limit is for a fault of up to this length, and grows with a longer one. */
+const USUAL_FAULT_NS = 120 * SECOND;
+
+export class Interrupted extends Error {}
+
+export class DrillRuns {
+  /** By scenario: the services of one host share the run of its power loss. */
+  private readonly runs = new Map<string, Promise<Run>>();
+  private readonly interrupted: Promise<undefined>;
+  private limitMs: number;
+
+  constructor(private readonly script: DrillScript, private readonly options: RunOptions,
+    private readonly pool: WorkerPool, private readonly signal: AbortSignal | undefined) {
+    this.limitMs = options.runTimeMs ?? RUN_TIME.firstMs;
+    this.interrupted = new Promise((resolve) => { signal?.addEventListener('abort', () => resolve(undefined)); });
+  }
+
+  /** Runs the scenario without a fault, and moves the fault later until the system has started by then. */
+  async findControl(): Promise<Control> {
+    const { lastingNs, withinNs, runTimeMs } = this.options;
+    let timing: Timing = { warmupNs: SHOWN_WARMUP_NS + SECOND, lastingNs,
+      afterNs: Math.min(SHORT_NS, withinNs + STEADY_NS), tailNs: 2 * SECOND, leadsNs: new Map() };
+    for (let attempt = 1; ; attempt++) {
+      const startedMs = performance.now();
+      const { verdict } = await this.run(timing);
+      this.limitMs = runTimeMs ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
+      const control = this.controlOf(timing, verdict);
+      if (control === undefined) throw this.unhealthy(failureLines(verdict));
+      const { seen, problems } = control;
+      const fitted = fittedTo(timing, seen);
+      const warmupNs = Math.max(warmupFor(seen) ?? Infinity, SHOWN_WARMUP_NS + SECOND);
+      const next = { ...fitted, warmupNs: Math.min(warmupNs, withinNs + SHOWN_WARMUP_NS) };
+      const hasLeads = [...fitted.leadsNs].every(([name, ns]) => ns === (timing.leadsNs.get(name) ?? 0));
+      const isLast = attempt === CONTROLS_MAX || this.runs.has(JSON.stringify(this.script.content(next)));
+      if (problems.length > 0) {
+        if (isLast || verdict.failures.some(({ at }) => at < seen.waitAt)) throw this.unhealthy(problems);
+      } else if (isLast || (hasLeads && next.warmupNs >= timing.warmupNs)) return { ...control, timing: fitted };
+      timing = next;
+    }
+  }
+
+  run(timing: Timing, injections: readonly Injection[] = []): Promise<Run> {
+    const content = this.script.content(timing, injections);
+    const key = JSON.stringify(content);
+    if (!this.runs.has(key)) this.runs.set(key, this.execute(content, timing, injections[0]?.at));
+    return this.runs.get(key)!;
+  }
+
+  private async execute(content: Written, { warmupNs, lastingNs }: Timing, from: number | undefined): Promise<Run> {
+    const { pool, signal, script } = this;
+    const limitMs = this.options.runTimeMs ?? this.limitMs * Math.max(1, lastingNs / USUAL_FAULT_NS);
+    const job = { scenario: content, files: script.written.files, limitMs,
+      drill: { waitIndex: script.waitIndex, warmupNs, lastingNs, from } };
+    const report = await Promise.race([this.interrupted, pool.run(job, () => signal?.aborted !== true)]);
+    if (report === undefined) throw new Interrupted();
+    if ('refused' in report) throw new UserError(EXIT.wrong, `the scenario cannot be drilled: ${report.refused}`);
+    return { content, verdict: report };
+  }
+
+  controlOf(timing: Timing, verdict: Verdict): Control | undefined {
+    return controlOf(timing, verdict, (containers) => isNeeded(this.options, containers));
+  }
+
+  private unhealthy(problems: readonly string[]): UserError {
+    const hint = this.script.hasOwnFaults ? 'The scenario has faults of its own, which a drill keeps.'
+      : 'Mend that first. --within gives a slow start more time, and --exclude leaves a broken service out.';
+    const listed = [...new Set(problems)].map((each) => `  ${each}`);
+    const lines = ['the system is not healthy even without a fault:', ...listed, hint];
+    return new UserError(EXIT.failed, lines.join('\n'));
+  }
+}

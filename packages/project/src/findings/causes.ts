@@ -1,0 +1,89 @@
+// The table of rules, and the findings that it makes of a drill's runs. Rules go by what happened, never by the name
+// of an image.
+
+import type { Observation } from '@netreel/explore';
+import type { ProjectSummary } from '@netreel/scenario';
+import type { Timing } from '../drill/script.js';
+import type { Subject } from '../drill/subject.js';
+import { type Cell, hasFailed } from '../drill/table.js';
+import type { JudgedVariant } from '../drill/variants.js';
+import { deadConsumer, slowReconnect, staleAddress, staleConnections, startRace } from './connection-rules.js';
+import { addressTaken, crashLoop, leftoverFile, lostNamespace, noRestartPolicy, restartLimit }
+  from './container-rules.js';
+import { errorLines } from './evidence.js';
+import { type Cause, type Finding, type Rule, type RunFacts, type Severity, keyOf } from './finding.js';
+import { locationOf } from './location.js';
+import { cutRequests, dataOutsideVolume, ignoredStop, slowStop } from './redeploy-rules.js';
+
+interface RuleRow {
+  readonly match: Rule;
+  readonly severity: Severity;
+  /** What it recognises also follows from other causes, so it counts only if no earlier rule explains the failure. */
+  readonly isLastResort?: true;
+}
+
+/** The worst first. */
+export const RULES: Readonly<Record<string, RuleRow>> = {
+  'data-outside-volume': { match: dataOutsideVolume, severity: 'failure' },
+  'address-taken': { match: addressTaken, severity: 'failure' },
+  'no-restart-policy': { match: noRestartPolicy, severity: 'failure' },
+  'restart-limit': { match: restartLimit, severity: 'failure' },
+  'leftover-file': { match: leftoverFile, severity: 'failure' },
+  'lost-namespace': { match: lostNamespace, severity: 'failure' },
+  'stale-address': { match: staleAddress, severity: 'failure' },
+  'crash-loop': { match: crashLoop, severity: 'failure', isLastResort: true },
+  'start-race': { match: startRace, severity: 'failure', isLastResort: true },
+  'dead-consumer': { match: deadConsumer, severity: 'failure', isLastResort: true },
+  'ignored-stop': { match: ignoredStop, severity: 'warning' },
+  'slow-stop': { match: slowStop, severity: 'warning' },
+  'cut-requests': { match: cutRequests, severity: 'warning' },
+  'stale-connections': { match: staleConnections, severity: 'warning' },
+  'slow-reconnect': { match: slowReconnect, severity: 'warning' },
+};
+
+const UNEXPLAINED = 'unexplained';
+const EVIDENCE_MAX = 5;
+
+/** A cell that has failed has at least one cause. */
+export function causesOf(subject: Subject, cell: Cell, timing: Timing, seen: Observation | undefined): Cause[] {
+  const causes: Cause[] = [];
+  // Lost data explains a failed check, but not a system that stays down.
+  const isExplained = (): boolean => causes.some(({ severity, rule }) =>
+    severity === 'failure' && (rule !== 'data-outside-volume' || cell.state === 'check-failed'));
+  if (seen !== undefined) {
+    const facts: RunFacts = { ...subject, cell, timing, seen };
+    for (const [rule, { match, severity, isLastResort }] of Object.entries(RULES)) {
+      if ((severity === 'failure' && !hasFailed(cell)) || (isLastResort && isExplained())) continue;
+      causes.push(...match(facts).map((each) => ({ ...each, rule, severity })));
+    }
+  }
+  return hasFailed(cell) && !isExplained() ? [unexplained(cell), ...causes] : causes;
+}
+
+function unexplained(cell: Cell): Cause {
+  const { service, state, problems, failedChecks, notes, logs } = cell;
+  const checks = failedChecks.map(({ check, detail }) => `${check}: ${detail}`);
+  const containers = [...new Set(logs.map(({ container }) => container))];
+  const evidence = [...(problems.length > 0 ? problems : checks), ...errorLines(cell, containers), ...notes];
+  const outcomes: Partial<Record<Cell['state'], string>> =
+    { 'unfinished': 'the run gives no verdict', 'check-failed': 'a check fails' };
+  return { rule: UNEXPLAINED, severity: 'failure', service, evidence: evidence.slice(0, EVIDENCE_MAX),
+    title: `after a fault of ${service}, ${outcomes[state] ?? 'the system does not recover'}; no rule knows why` };
+}
+
+/** One finding for each cause, with the evidence of the first variant that shows it. */
+export function findingsOf(judged: readonly (readonly JudgedVariant[])[], project: ProjectSummary | undefined):
+  Finding[] {
+  const findings = new Map<string, Finding>();
+  for (const { cell: { service, fault, action, file }, causes } of judged.flat()) {
+    for (const cause of causes) {
+      const known = findings.get(keyOf(cause))
+        ?? { ...cause, action, file, cells: [], location: project && locationOf(project, cause) };
+      const isListed = known.cells.some((each) => each.service === service && each.fault === fault);
+      findings.set(keyOf(cause), isListed ? known : { ...known, cells: [...known.cells, { service, fault }] });
+    }
+  }
+  const order = [...Object.keys(RULES), UNEXPLAINED];
+  return [...findings.values()].sort((a, b) => Number(a.severity === 'warning') - Number(b.severity === 'warning')
+    || order.indexOf(a.rule) - order.indexOf(b.rule) || b.cells.length - a.cells.length);
+}
