@@ -1,7 +1,7 @@
 // npm test and its variants: sets up what is missing and runs the tests. The last line is `N passed, N failed`.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { passThrough } from './command.mjs';
@@ -14,6 +14,7 @@ import { prepareServers } from './servers.mjs';
 
 const QUICK_PROJECTS = ['unit', 'quick'];
 const FILES_SHOWN = 20;
+const WORKERS_MAX = 8;
 /** As in the launcher: simulations allocate many short-lived objects. Jest's workers inherit the flag. */
 const HEAP_FLAG = '--max-semi-space-size=64';
 
@@ -47,6 +48,8 @@ function printCpuTimes(log, setUpSeconds) {
 const words = process.argv.slice(2);
 const isQuick = !choosesFiles(words);
 const selection = isQuick ? ['--selectProjects', ...QUICK_PROJECTS] : [];
+// The quick tests seldom wait, and each further worker would load and optimise the product again.
+const workers = words.length === 0 ? [`--maxWorkers=${Math.min(availableParallelism(), WORKERS_MAX)}`] : [];
 
 const folder = mkdtempSync(join(tmpdir(), 'netreel-test-'));
 const report = join(folder, 'report.json');
@@ -64,7 +67,7 @@ try {
   const jest = join(root, 'node_modules', 'jest', 'bin', 'jest.js');
   const setUpSeconds = cpuSeconds();
   const status = await passThrough(process.execPath,
-    [HEAP_FLAG, jest, '--json', `--outputFile=${report}`, ...words, ...selection],
+    [HEAP_FLAG, jest, '--json', `--outputFile=${report}`, ...workers, ...words, ...selection],
     { cwd: root, env: { ...process.env, TEST_CPU_LOG: cpuLog } });
   printCpuTimes(cpuLog, setUpSeconds);
   const result = JSON.parse(readFileSync(report, 'utf8'));

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { IdMap } from './id-map.js';
 import { NumberMap } from './number-map.js';
 import { RandomStream } from './random.js';
@@ -13,14 +14,14 @@ function compare<K extends string | number>(tested: RowMap<K, Row>, keyOf: (numb
   for (let step = 0; step < steps; step++) {
     const key = keyOf(draws.below(steps / 4));
     // In the second half more go than come.
-    if (draws.below(10) < (step < steps / 2 ? 3 : 7)) expect(tested.delete(key)).toBe(known.delete(key));
+    if (draws.below(10) < (step < steps / 2 ? 3 : 7)) assert.equal(tested.delete(key), known.delete(key));
     else {
       const row = { id: String(key), value: step };
       tested.set(key, row);
       known.set(key, row);
     }
-    expect(tested.get(key)).toBe(known.get(key));
-    if (step % 97 === 0) expect([...tested]).toEqual([...known]);
+    assert.equal(tested.get(key), known.get(key));
+    if (step % 97 === 0) assert.deepEqual([...tested], [...known]);
   }
   expect([tested.size, [...tested.keys()], [...tested.values()]]).toEqual([known.size, [...known.keys()],
     [...known.values()]]);

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { DNS_ANSWER, DNS_NAME_ERROR, DNS_QUERY } from '../test/vectors.js';
 import { Generator } from '../test/generator.js';
 import { decodeDns, encodeDns, formatDns, isDnsName } from './dns.js';
@@ -133,7 +134,7 @@ describe('a DNS message', () => {
       bytes[32] = generator.flag() ? data.length : generator.below(50);
       const decoded = decodeDns(bytes);
       // What was read can be written again: a server answers with the question it got.
-      if (decoded.ok) expect(messageFrom(encodeDns(decoded.packet))).toEqual(decoded.packet);
+      if (decoded.ok) assert.deepEqual(messageFrom(encodeDns(decoded.packet)), decoded.packet);
     }
   });
 

@@ -57,7 +57,9 @@ module.exports = class extends Runtime {
     if (!environment.isShared) return;
     current.loader = this;
     this.transformCache.sourceMaps = sourceMaps;
-    forget((module) => writtenAt.has(module) && writtenAt.get(module) !== timeOf(module.filename));
+    if (environment.isWatching) {
+      forget((module) => writtenAt.has(module) && writtenAt.get(module) !== timeOf(module.filename));
+    }
     for (const [path, module] of kept) this.registries.getActiveCjsRegistry().set(path, module);
   }
 

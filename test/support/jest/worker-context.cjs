@@ -43,6 +43,7 @@ class WorkerContext extends TestEnvironment {
     } finally {
       vm.createContext = createContext;
     }
+    this.isWatching = config.globalConfig.watch || config.globalConfig.watchAll;
   }
 
   get isShared() {

@@ -82,12 +82,13 @@ describe('a capture of devices', () => {
     expect(tshark(file, '-Y', 'vxlan && icmp').length).toBeGreaterThanOrEqual(4);
     expect(tshark(file, '-Y', 'dns && dns.qry.name == "web"')[0]).toContain('Standard query');
     expect(tshark(file, '-Y', '_ws.malformed || _ws.expert.severity == "Error"')).toEqual(['']);
-    const interfaces = new Set(tshark(file, '-T', 'fields', '-e', 'frame.interface_name'));
+    const frames = tshark(file, '-T', 'fields', '-e', 'frame.interface_name', '-e', 'frame.packet_flags_direction',
+      '-e', 'frame.time_epoch').map((line) => line.split('\t'));
+    const interfaces = new Set(frames.map(([name]) => name));
     for (const name of ['host1/eth0', 'host1/docker0', 'host1/eth0 of alone', 'host2/eth0 of box',
       'host2/vxlan0 of network ov']) expect(interfaces).toContain(name);
-    expect(new Set(tshark(file, '-T', 'fields', '-e', 'frame.packet_flags_direction')))
-      .toEqual(new Set(['0x00000001', '0x00000002']));
-    const times = tshark(file, '-T', 'fields', '-e', 'frame.time_epoch');
+    expect(new Set(frames.map(([, direction]) => direction))).toEqual(new Set(['0x00000001', '0x00000002']));
+    const times = frames.map(([, , time]) => time!);
     expect(times.every((time) => /^\d+\.\d{9}$/.test(time))).toBe(true);
     expect(times.map(Number)).toEqual([...times.map(Number)].sort((a, b) => a - b));
   });

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { RandomStream } from '@netreel/sim';
 import { parseIpv4 } from '@netreel/wire';
 import type { IpamPool } from '../network/spec.js';
@@ -50,10 +51,10 @@ describe('the free addresses of a pool', () => {
       const listed: number[] = [];
       for (let at = 0; at < runs.length; at += 2) {
         // A run that touched the next one would be found twice as long to search.
-        if (at > 0) expect(runs[at]!).toBeGreaterThan(runs[at - 1]! + 1);
+        if (at > 0) assert.ok(runs[at]! > runs[at - 1]! + 1, 'two runs touch');
         for (let each = runs[at]!; each <= runs[at + 1]!; each++) listed.push(each);
       }
-      expect(listed).toEqual(free());
+      assert.deepEqual(listed, free());
     }
   });
 });

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { appendFileSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -43,7 +44,7 @@ function plain(value: unknown): unknown {
   const kind = Object.prototype.toString.call(value);
   if (kind === '[object Map]') return { map: [...value as Map<unknown, unknown>].map(plain) };
   if (kind === '[object Set]') return { set: [...value as Set<unknown>].map(plain) };
-  if (Array.isArray(value)) return value.map(plain);
+  if (Array.isArray(value)) return Array.from(value, plain);
   if (kind !== '[object Object]') return value;
   return Object.fromEntries(Object.entries(value as object).map(([key, each]) => [key, plain(each)]));
 }
@@ -66,12 +67,14 @@ describe.each(['file', 'compressed', 'memory'] as const)('a moment of a run in a
 
   it('has the tables that a fold from the beginning comes to, with marks and without', async () => {
     const seeker = seekerOf(journal, run, recorded, kind);
+    const wholeFolds = new Map([...momentsOf(recorded), NEVER]
+      .map((at) => [at, foldLab(recorded.lab, recorded.histories, at)]));
     // From late to early and back: marks are put up, then used.
     for (const at of [...momentsOf(recorded), ...momentsOf(recorded).reverse(), NEVER]) {
       const wanted = at === 0 ? [0, 1, 2, 3] : [0, 2];
       const { fold } = await seeker.tablesAt(at, wanted);
-      const whole = foldLab(recorded.lab, recorded.histories, at);
-      for (const node of wanted) expect(plain(fold.nodes[node])).toEqual(plain(whole.nodes[node]));
+      const whole = wholeFolds.get(at)!;
+      for (const node of wanted) assert.deepEqual(plain(fold.nodes[node]), plain(whole.nodes[node]));
     }
     expect(new Waymarks(join(folder, kind)).list().length).toBeGreaterThan(3);
   });
