@@ -71,23 +71,8 @@ export function placeOf(node: ts.Node): string {
 
 /** Calls `look` for a node and everything below it. */
 export function visit(node: ts.Node, look: (node: ts.Node) => void): void {
-  for (const each of subtreeOf(node)) look(each);
-}
-
-/** Several rules visit each file, and share one walk of its tree. */
-const subtrees = new WeakMap<ts.Node, readonly ts.Node[]>();
-
-function subtreeOf(top: ts.Node): readonly ts.Node[] {
-  const known = subtrees.get(top);
-  if (known !== undefined) return known;
-  const nodes: ts.Node[] = [];
-  const add = (node: ts.Node): void => {
-    nodes.push(node);
-    node.forEachChild(add);
-  };
-  add(top);
-  subtrees.set(top, nodes);
-  return nodes;
+  look(node);
+  node.forEachChild((child) => visit(child, look));
 }
 
 /** Fails with all complaints, one a line: what, where, and what to do instead. */
