@@ -52,7 +52,7 @@ export function runTrial(scenario: Scenario, options: TrialOptions = {}): Verdic
 export class TrialRun {
   /** The scenario's `meanwhile` steps, which `addSteps` extends. */
   private readonly meanwhile: Step[];
-  private readonly scenario: Scenario;
+  private readonly scenario: Scenario & { steps: readonly Step[] };
   private readonly operator: ScenarioOperator;
   private readonly driver: Operator;
   readonly maker: NodeMaker;
@@ -104,6 +104,11 @@ export class TrialRun {
     while (this.nextAt() + this.lookaheadNs <= at) {
       if (this.step() !== undefined) return;
     }
+  }
+
+  /** The new steps must begin with those that have started. */
+  replaceSteps(steps: readonly Step[]): void {
+    this.scenario.steps = steps;
   }
 
   /** Adds `meanwhile` steps. None may lie before the moment that the trial has reached. */

@@ -9,7 +9,7 @@ import { serviceOf } from './containers.js';
 
 export interface Connection {
   readonly client: string;
-  /** Empty if no container has the address. */
+  /** Empty if no container has the address, and for port 0. */
   readonly server: string;
   /** The server's; 0 while the client only asks who has the address. */
   readonly port: number;
@@ -54,7 +54,7 @@ export class FlowTally {
     if (!this.flows.has(key) && this.flows.size < FLOWS_MAX) {
       const fold = this.fold();
       const client = tenantOf(fold, node, netns);
-      const server = ownerOf(fold, (endpoint) => endpoint.mac === peerMac);
+      const server = port === 0 ? '' : ownerOf(fold, (endpoint) => endpoint.mac === peerMac);
       this.flows.set(key, client === '' ? undefined : { client, server, address, port, attempts: [], exchanges: [] });
     }
     const times = this.flows.get(key)?.[kind];

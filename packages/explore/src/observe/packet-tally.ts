@@ -22,9 +22,9 @@ export interface Activity {
   readonly host: string;
   readonly container: string;
   /** TCP and UDP packets on its interfaces, without loopback. */
-  readonly packets: number;
+  readonly hasPackets: boolean;
   /** Packets to Docker's DNS server. */
-  readonly lookups: number;
+  readonly hasLookups: boolean;
 }
 
 type Moment = Parameters<PacketObserver['frame']>[4];
@@ -40,7 +40,7 @@ export class PacketTally implements PacketObserver {
   faultedPackets = 0;
   readonly flows = new FlowTally(() => this.fold());
   /** By node and network namespace. */
-  private readonly counts = new Map<string, { packets: number; lookups: number }>();
+  private readonly active = new Map<string, { hasPackets: boolean; hasLookups: boolean }>();
   /** By node, place and reason. Only the first packet of each group is traced. */
   private readonly groups = new Map<string, { readonly tracer: TracingObserver; count: number }>();
 
@@ -52,11 +52,11 @@ export class PacketTally implements PacketObserver {
     const isLoopback = link.name === 'lo';
     if (!isLoopback && link.netns !== 'host') this.flows.see(node, link.netns, direction === 'out', frame, at);
     if (at >= this.activeUntil) return;
-    if (!(isLoopback ? isLookup : isTransport)(frame.buffer.subarray(frame.start, frame.end))) return;
     const key = `${node} ${link.netns}`;
-    const counts = this.counts.get(key) ?? { packets: 0, lookups: 0 };
-    this.counts.set(key, counts);
-    counts[isLoopback ? 'lookups' : 'packets']++;
+    const known = this.active.get(key) ?? { hasPackets: false, hasLookups: false };
+    this.active.set(key, known);
+    if (isLoopback) known.hasLookups ||= isLookup(frame.buffer.subarray(frame.start, frame.end));
+    else known.hasPackets ||= isTransport(frame.buffer.subarray(frame.start, frame.end));
   }
 
   lost(node: number, where: string, reason: string, frame: FrameBytes | undefined, moment: Moment, by?: string): void {
@@ -75,8 +75,8 @@ export class PacketTally implements PacketObserver {
   activity(): Activity[] {
     return this.fold().hosts().flatMap(({ node, name: host, tables }) => [...tables.engine.containers.values()]
       .flatMap(({ name, netns }) => {
-        const counts = this.counts.get(`${node} ${netns}`);
-        return counts === undefined ? [] : [{ host, container: name, ...counts }];
+        const known = this.active.get(`${node} ${netns}`);
+        return known === undefined ? [] : [{ host, container: name, ...known }];
       }));
   }
 

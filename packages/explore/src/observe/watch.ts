@@ -19,7 +19,7 @@ export interface WatchOrder {
   /** From the start of the wait to the fault. */
   readonly warmupNs: number;
   readonly lastingNs: number;
-  /** The moment of the fault's first step. A run that starts from a snapshot has seen nothing before it. */
+  /** The moment of the fault's first step, if the run has one. */
   readonly from?: SimTime | undefined;
 }
 

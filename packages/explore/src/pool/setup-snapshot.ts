@@ -37,15 +37,17 @@ interface Snapshot {
   ahead: { readonly copy: ProcessCopy; at: SimTime } | undefined;
 }
 
-/** The time of the job's first `meanwhile` step; undefined if the job cannot start from a snapshot. */
-export function firstFaultAt({ scenario, branch }: Job): SimTime | undefined {
+/** The time at which the job's own steps begin; undefined if the job cannot start from a snapshot. */
+export function firstFaultAt({ scenario, branch, sharedSetup }: Job): SimTime | undefined {
   const { meanwhile = [] } = scenario as { meanwhile?: readonly WrittenStep[] };
-  return branch !== undefined || meanwhile.length === 0 ? undefined : Math.min(...meanwhile.map(momentOf));
+  const at = Math.min(sharedSetup?.until ?? Infinity, ...meanwhile.map(momentOf));
+  return branch !== undefined || at === Infinity ? undefined : at;
 }
 
-/** Jobs with the same key are identical up to their first `meanwhile` step. */
-export function setupKeyOf({ scenario }: Job): string {
-  return JSON.stringify({ ...scenario as object, meanwhile: undefined, explore: undefined });
+/** Jobs with the same key are identical up to that time. */
+export function setupKeyOf({ scenario, sharedSetup }: Job): string {
+  const steps = (scenario as { steps?: readonly WrittenStep[] }).steps?.slice(0, sharedSetup?.steps);
+  return JSON.stringify({ ...scenario as object, steps, meanwhile: undefined, explore: undefined });
 }
 
 export class SetupSnapshot {
@@ -128,9 +130,10 @@ const schedulesOf = (report: Report): number => ('refused' in report ? undefined
 function advanceAndFork(system: ForkCalls, trial: TrialRun, request: string): string {
   const since = cpuMs();
   const job = JSON.parse(request) as Job;
-  const { meanwhile = [] } = readOf(job) as Scenario;
+  const { steps, meanwhile = [] } = readOf(job) as Scenario;
   trial.runUntil(firstFaultAt(job)!);
   const copy = ProcessCopy.of(system, () => {
+    trial.replaceSteps(steps);
     trial.addSteps(meanwhile);
     const report = trial.finish(job);
     return JSON.stringify({ report, cpuTimeMs: cpuMs() } satisfies Answer);

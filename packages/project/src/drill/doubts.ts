@@ -31,10 +31,10 @@ function missOf({ target: { name, containers }, fault, control, plan }: Subject,
   const resets = plan.full !== undefined && fault === 'dns';
   const activity = [...control.seen.activity, ...(resets ? observation?.activity ?? [] : [])]
     .filter(({ host, container }) => containers.some((each) => each.host === host && each.name === container));
-  if (containers.some(({ hasOwnNetwork }) => hasOwnNetwork) && activity.every(({ packets }) => packets === 0)) {
+  if (containers.some(({ hasOwnNetwork }) => hasOwnNetwork) && !activity.some(({ hasPackets }) => hasPackets)) {
     return { kind: 'no-traffic', text: `no request depends on ${name}: it has no traffic at all` };
   }
-  if (DRILL_FAULTS[fault].hits === 'lookups' && activity.every(({ lookups }) => lookups === 0)) {
+  if (DRILL_FAULTS[fault].hits === 'lookups' && !activity.some(({ hasLookups }) => hasLookups)) {
     const text = `the fault hit nothing: ${name} asks Docker's DNS server for no name in that time`;
     return { kind: 'no-lookups', text };
   }

@@ -47,7 +47,8 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     const { name, lab } = scenario;
     missedFolders(file, scenario).forEach(context.notice);
     const saved = baseline === undefined ? undefined : readBaseline(context, baseline, options, request.services);
-    if (options.project && !runner.isRemote) await requireImages(context, options.project, lab.images, file);
+    const imageWarnings = options.project === undefined || runner.isRemote ? []
+      : await requireImages(context, options.project, lab.images, file);
     if (options.full === undefined) context.progress?.(hintOf(prepared));
     const result = await execute(prepared, runner);
     const folder = join(context.paths.home, 'drills', slugOf(name) || 'scenario');
@@ -57,7 +58,8 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     const { services, faults, rows, images, notes, caveats } = result;
     const hosts = rows.map((row) => row.name).filter((row) => !services.includes(row));
     const table: DrillTable = { name, seed: written.seed, lastingNs, delayNs, withinNs, services, faults, rows, images,
-      cells: withDependence(judged.map(cellOfVariants), hosts), ...remedied, notes, caveats };
+      cells: withDependence(judged.map(cellOfVariants), hosts), ...remedied, caveats,
+      notes: [...imageWarnings, ...notes] };
     return { lab, folder, files: written.files, scenarios: judged.map((variants) => worstOf(variants).run?.content),
       report: reportOf(table, saved && compareTables(saved, table), strict) };
   });

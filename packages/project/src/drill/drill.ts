@@ -6,7 +6,7 @@ import { DRILL_FAULT_NAMES } from '@netreel/scenario';
 import { mergeCaveats } from '@netreel/views';
 import { type Cause, keyOf } from '../findings/finding.js';
 import { serviceImagesOf } from '../images/fidelity.js';
-import { emptyCell, faultMoment } from './cell.js';
+import { emptyCell } from './cell.js';
 import type { Control } from './control.js';
 import { BASIC_FAULTS, DRILL_FAULTS } from './faults.js';
 import { DrillRuns, Interrupted, type RunOptions } from './runs.js';
@@ -90,9 +90,7 @@ async function judgeAll(runs: DrillRuns, subjects: readonly Subject[], script: D
   };
   const results = new Map<Subject, JudgedVariant[]>();
   host.advanced?.(0, subjects.length);
-  // A worker keeps the set-up until the first fault that it meets, and has to repeat it for an earlier one.
-  const momentOf = (subject: Subject): number => faultMoment(subject, DRILL_FAULTS[subject.fault].plain(subject));
-  await Promise.all([...subjects].sort((a, b) => momentOf(a) - momentOf(b)).map(async (subject) => {
+  await Promise.all(subjects.map(async (subject) => {
     try {
       results.set(subject, skipped(subject, script) ?? await judgeVariants(runs, subject, tell));
       host.advanced?.(results.size, subjects.length);

@@ -162,14 +162,14 @@ function failingLookups(subject: Subject): Variant {
 function withoutLookups(subject: Subject): string | undefined {
   const { target: { name, containers }, control, plan } = subject;
   const asks = control.seen.activity
-    .some(({ container, lookups }) => lookups > 0 && containers.some((each) => each.name === container));
+    .some(({ container, hasLookups }) => hasLookups && containers.some((each) => each.name === container));
   if (plan.full === undefined || asks || serverPortsOf(subject).length > 0) return undefined;
   return `${name} looks up no name and connects to nothing`;
 }
 
 const hasRestartLimit = ({ target }: Subject): boolean => target.containers.some((each) => each.restartLimit > 0);
 
-/** In whole seconds, and the same for all rows, so that their runs share one set-up. */
+/** In whole seconds. */
 const longestStartNs = ({ plan }: Subject): number =>
   Math.ceil(Math.max(0, ...plan.startTimesNs.values()) / SECOND) * SECOND;
 

@@ -46,6 +46,8 @@ export class DrillScript {
   readonly hasOwnFaults: boolean;
   /** The index of the fault's wait among the steps of a run, which include those that deploy a project. */
   readonly waitIndex: number;
+  /** The number of written steps before the first workload, which all runs share. */
+  readonly setupSteps: number;
   private readonly before: readonly WrittenStep[];
   private readonly after: readonly WrittenStep[];
   /** Later steps and final checks come no sooner than the scenario's own wait says. */
@@ -62,6 +64,7 @@ export class DrillScript {
     const waitsNs = steps.map((step, place) => (place > workloads[0]! ? waitOf(step) : 0));
     const longestNs = waitsNs.reduce((a, b) => Math.max(a, b));
     const cut = longestNs > 0 ? waitsNs.indexOf(longestNs) : workloads.at(-1)! + 1;
+    this.setupSteps = workloads[0]!;
     this.before = steps.slice(0, cut);
     this.after = steps.slice(longestNs > 0 ? cut + 1 : cut);
     const content = written.with(written.trial, written.seed);

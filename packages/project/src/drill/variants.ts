@@ -9,7 +9,7 @@ import { DRILL_FAULTS } from './faults.js';
 import { totalOf } from './requests.js';
 import type { DrillRuns, Run } from './runs.js';
 import type { Timing } from './script.js';
-import { type Subject, type Variant, servicesOf } from './subject.js';
+import type { Subject, Variant } from './subject.js';
 import type { Cell, CellState } from './table.js';
 
 export interface JudgedVariant {
@@ -33,8 +33,8 @@ export async function judgeVariants(runs: DrillRuns, subject: Subject, onJudged:
   const plain = row.plain(subject);
   const first = await judge(plain);
   const seen = first.run?.verdict.observation;
-  const own = servicesOf(subject.target);
-  const neverStarts = own.every((name) => first.cell.troubled.some((each) => each.service === name && each.staysDown));
+  // No variant starts a container that has no policy for it.
+  const neverStarts = first.causes.some(({ rule }) => rule === 'no-restart-policy');
   const varies = subject.plan.full !== undefined || subject.fault === 'redeploy';
   if (seen === undefined || neverStarts || !varies) return [first];
   return [first, ...await Promise.all(row.more?.(subject, plain, seen).map(judge) ?? [])];

@@ -57,7 +57,7 @@ export const ignoredStop: Rule = (facts) => stopsOf(facts).flatMap((stop): Match
   const title = `${service} does not end on its stop signal, ${container.stopSignal}`;
   if (isBehindShell(container) && container.commands[1]![0] !== 'sleep') {
     const program = posix.basename(container.commands[1]![0] ?? '');
-    return [{ service, title, key: 'command', remedy: 'start the program with `exec`', ...withExec(facts, service),
+    return [{ service, title, key: 'command', remedy: 'start the program with `exec`', ...withExec(facts, container),
       evidence: [`${killedAfter(stop)}; its first process is a shell, which passes no signal on to ${program}`,
         ...harm] }];
   }
@@ -67,10 +67,12 @@ export const ignoredStop: Rule = (facts) => stopsOf(facts).flatMap((stop): Match
 });
 
 /** The Compose file's own `sh -c` line, with `exec` before its last command. */
-function withExec(facts: RunFacts, service: string): Pick<Match, 'override'> {
+function withExec(facts: RunFacts, { service, commands }: ContainerState): Pick<Match, 'override'> {
   const command = settingsOf(facts, service)?.command ?? [];
   const script = command.at(-1) ?? '';
-  if (!/^-\w*c$/.test(command.at(-2) ?? '') || !LAST_COMMAND.test(script)) return {};
+  const program = LAST_COMMAND.exec(script)?.[2]!.split(/\s/)[0];
+  const isRunning = program !== undefined && commands[1]!.join(' ').includes(posix.basename(program));
+  if (!/^-\w*c$/.test(command.at(-2) ?? '') || !isRunning) return {};
   return { override: { service: { command: [...command.slice(0, -1), script.replace(LAST_COMMAND, '$1exec $2')] } } };
 }
 

@@ -10,10 +10,10 @@ import { composeLine } from '../compose-line.js';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import { type ResolvedService, resolveServices } from './resolve.js';
 
-/** `file`: the scenario that deploys the project. */
+/** `file`: the scenario that deploys the project. Returns doubts, such as that a stored copy may be stale. */
 export async function requireImages(context: ProjectContext, project: ProjectSummary, images: LabImages | undefined,
-  file: string): Promise<void> {
-  if (!hasRealImages(images)) return;
+  file: string): Promise<string[]> {
+  if (!hasRealImages(images)) return [];
   const obstacle = realImagesObstacle();
   if (obstacle !== undefined) {
     throw new UserError(EXIT.wrong, [obstacle, ...imitationOffer(project, project.services, file)].join('\n'));
@@ -22,8 +22,10 @@ export async function requireImages(context: ProjectContext, project: ProjectSum
     context.notice(`${file} names the project ${project.name}, and Compose here does not; the drill tests the images `
       + `of: ${composeLine(project, dirname(file), ['build'])}`);
   }
-  const missing = missingOf(await resolveServices(context, project.services, images));
-  if (missing.length === 0) return;
+  const services = await resolveServices(context, project.services, images);
+  const missing = missingOf(services);
+  const warnings = services.flatMap(({ status }) => (status.kind === 'found' ? status.warnings : []));
+  if (missing.length === 0) return [...new Set(warnings)];
   const advice = missingAdvice(project, missing, file, images?.lookup === 'engine-first');
   throw new UserError(EXIT.failed, [`${file} asks for real images, and these are missing:`, ...advice].join('\n'));
 }

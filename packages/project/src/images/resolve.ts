@@ -7,7 +7,8 @@ import type { LabImages } from '@netreel/sim';
 import type { ProjectContext } from '../context.js';
 
 export type ImageStatus =
-  | { readonly kind: 'found'; readonly source: 'engine' | 'store' | 'registry' }
+  | { readonly kind: 'found'; readonly source: 'engine' | 'store' | 'registry';
+    readonly warnings: readonly string[] }
   /** The lab has what it needs to try the Dockerfile itself. */
   | { readonly kind: 'buildable' }
   | { readonly kind: 'simulated' }
@@ -56,7 +57,7 @@ async function lookUp(context: ProjectContext, name: string, images: LabImages |
     { order: images?.lookup ?? 'store-first', notice: context.notice, onProgress: context.onDownload });
   pinned.release();
   const resolution = pinned.resolutions.get(name)!;
-  if (resolution.isFound) return { kind: 'found', source: resolution.source };
+  if (resolution.isFound) return { kind: 'found', source: resolution.source, warnings: resolution.warnings };
   if (fallsBackToImitation(name, images)) return { kind: 'simulated' };
   return { kind: 'missing', reason: missingImageError(resolution).message };
 }
