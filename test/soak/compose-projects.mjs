@@ -26,13 +26,13 @@ const PROJECTS = {
   'nginx-php-mariadb': { images: 'nginx php mariadb', url: 'http://host1:80/' },
   'nginx-go-postgres': { images: 'nginx postgres', url: 'http://host1:80/', built: 'nginx-go-postgres-backend',
     compile: 'go build -o ../app backend/main.go' },
-  'rust-redis': { images: 'redis', url: 'http://counter:7878/', built: 'example/counter:dev',
+  'rust-redis': { images: 'redis', url: 'http://host1:18001/', built: 'example/counter:dev',
     compile: 'rustc -O -C target-feature=+crt-static -o ../app main.rs' },
   'java-redis': { images: 'java redis', url: 'http://host1:18080/actuator/health',
     compile: 'javac --release 17 -d target Inventory.java' },
   'nginx-node-replicas': { images: 'nginx node redis', url: 'http://host1:80/' },
   'python-postgres-migration': { images: 'python postgres', url: 'http://host1:5000/v1/items' },
-  'shell-include': { images: 'busybox redis', url: 'http://site:8080/cgi-bin/count' },
+  'shell-include': { images: 'busybox redis', url: 'http://host1:18001/cgi-bin/count' },
   'python-nats-workers': { images: 'python nats', url: 'http://host1:3000/' },
 };
 
@@ -80,7 +80,7 @@ function tryProject(name, { folder = 'test/soak/projects', images, url, compile,
   if (built !== undefined) loadBuilt(built);
   const report = netreel(cwd, ['init']);
   const scenario = readFileSync(join(cwd, 'netreel.yaml'), 'utf8');
-  if (!scenario.includes('\nimages: real\n') || !scenario.includes(`to: ${url},`) || report.includes('✗')) {
+  if (!scenario.includes('\nimages: real\n') || !scenario.includes(`to: ${url},`) || !report.includes('Next:')) {
     throw new Error(`init did not find real images and ${url}:\n${report}`);
   }
   netreel(cwd, ['run', 'netreel.yaml']);

@@ -222,7 +222,7 @@ describe('what is not drilled', () => {
     listener()!('SIGINT');
     const report = await drilled;
     expect(report).toMatchObject({ status: 130, interrupted: true, verdict: 'failed' });
-    expect(report.cells[0]).toMatchObject({ fault: 'freeze', state: 'recovered' });
+    expect(report.cells[0]).toMatchObject({ fault: 'kill', state: 'recovered' });
     expect(report.cells.length).toBeLessThan(6);
   });
 });

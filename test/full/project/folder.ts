@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { ROOT } from '../../support/command.js';
 
 export class ProjectFolder {
@@ -24,13 +24,13 @@ export class ProjectFolder {
   }
 
   read(name: string): string {
-    return readFileSync(join(this.path, name), 'utf8');
+    return readFileSync(resolve(this.path, name), 'utf8');
   }
 
   run(program: string, words: readonly string[]): Promise<{ status: unknown; stdout: string; stderr: string }> {
-    return new Promise((resolve) => {
+    return new Promise((done) => {
       execFile(program, words, { cwd: this.path, env: this.env, maxBuffer: 2 ** 26 },
-        (error, stdout, stderr) => resolve({ status: error === null ? 0 : error.code, stdout, stderr }));
+        (error, stdout, stderr) => done({ status: error === null ? 0 : error.code, stdout, stderr }));
     });
   }
 

@@ -25,8 +25,11 @@ const INSTANT_NS = MILLISECOND;
 const OTHER_PHASE_NS = 1100 * MILLISECOND;
 /** Containers that start within this time after a fault do so in the variant's order and speed. */
 const STARTING_NS = 5 * SECOND;
-/** A slow start takes twice as long, and this much more. At a boot, all services compete for the disk. */
-const SLOWER_NS = { alone: 500 * MILLISECOND, atBoot: 2 * SECOND } as const;
+/**
+ * A slow start takes twice as long, and this much more. Alone it thus outlasts the first repeat of a SYN, which hides
+ * a quicker restart from its clients. At a boot, all services compete for the disk.
+ */
+const SLOWER_NS = { alone: SECOND, atBoot: 2 * SECOND } as const;
 const SLOW_AT_BOOT_MAX = 4;
 const RESTARTS = { count: 8, apartNs: 5 * SECOND } as const;
 /** Requests in flight end before an idle restart, and timeouts such as a pause after a failed login end after it. */
@@ -138,8 +141,13 @@ function otherOrders({ control }: Subject, plain: Variant, seen: Observation): V
     seen.containers.some((each) => each.name === name && (each.startedAt > seen.faultAt || each.startError !== ''));
   const containers = control.seen.containers.filter((each) => hasStarted(each) && each.addresses.length > 0);
   const usual = servicesOf({ containers: containers.sort((a, b) => a.addresses[0]! - b.addresses[0]!) });
-  const orders = [['reversed', [...usual].reverse()], ['rotated', [...usual.slice(1), ...usual.slice(0, 1)]]] as const;
-  return orders.slice(0, Math.max(0, usual.length - 1)).map(([name, order]) => ({ ...plain, name,
+  const orders = new Map<string, string[]>();
+  const hasMoved = containers.some(({ name, addresses }) =>
+    seen.containers.some((each) => each.name === name && each.addresses.join() !== addresses.join()));
+  if (usual.length > 1 && hasMoved) orders.set('in-order', usual);
+  if (usual.length > 1) orders.set('reversed', [...usual].reverse());
+  if (usual.length > 2) orders.set('rotated', [...usual.slice(1), usual[0]!]);
+  return [...orders].map(([name, order]) => ({ ...plain, name,
     action: `${plain.action}, and the services start in the order ${order.join(', ')}`,
     steps: [faultStep({ 'start-order': order }, plain.lastingNs + STARTING_NS), ...plain.steps] }));
 }

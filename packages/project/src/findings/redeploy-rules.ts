@@ -46,11 +46,12 @@ const isBehindShell = ({ commands: [first, child] }: ContainerState): boolean =>
 
 const killedAfter = ({ signalledAt, endedAt }: Stop): string => `it was killed after ${roughly(endedAt - signalledAt)}`;
 
-/** A service that no request misses and that is its own first process, such as `sleep`, loses nothing by a kill. */
+/** A first process that serves nobody and has no child to pass the signal to, such as `sleep`, gets only a note. */
 export const ignoredStop: Rule = (facts) => stopsOf(facts).flatMap((stop): Match[] => {
   const { service } = stop;
   const [container] = facts.target.containers as [ContainerState];
-  const isServing = lostBefore(facts, Infinity) > 0;
+  const isServing = hasClients(facts.control.seen, service) || (settingsOf(facts, service)?.ports ?? []).length > 0
+    || lostBefore(facts, Infinity) > 0;
   if (!stop.wasKilled || stop.reaction !== undefined) return [];
   const lost = lostBefore(facts, stop.endedAt);
   const harm = lost === 0 ? [] : [`requests in flight were lost: ${lost}`];
