@@ -1,33 +1,37 @@
 // netreel drill of five real programs, from the shell to its table.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { whyGuestsCannotRun } from '../../../packages/supervisor/dist/index.js';
 import { measure } from '../measure.mjs';
 import { storeWith } from './real-images.mjs';
 
 const NETREEL = fileURLToPath(new URL('../../../netreel', import.meta.url));
-const SCENARIO = fileURLToPath(new URL('../lab/five-services/netreel.yaml', import.meta.url));
+const PROJECT = fileURLToPath(new URL('../lab/five-services', import.meta.url));
 
-export const variants = ['five services'];
+export const variants = ['five services', 'everything'];
 export const notes = {
   'five services': 'test/bench/lab/five-services on all cores: real nginx, Node.js, Python, Redis and PostgreSQL under '
     + 'six faults each, five requests a second',
+  'everything': 'the same with the keys that init writes: all faults, their variants and the remedies',
 };
 export const needs = { limitMs: 900_000 };
 
-export async function run(_variant, { quick }) {
+export async function run(variant, { quick }) {
   const obstacle = whyGuestsCannotRun();
   if (obstacle !== undefined) return { skipped: obstacle.cause };
   const store = process.env.NETREEL_IMAGE_STORE ?? await storeWith('nginx', 'node', 'python', 'redis', 'postgres');
   const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
-  const env = { ...process.env, NETREEL_HOME: home, NETREEL_IMAGE_STORE: store, NETREEL_REGISTRIES: 'none',
-    NETREEL_FROM_ENGINE: 'none' };
+  const env = { ...process.env, NETREEL_HOME: join(home, 'runs'), NETREEL_IMAGE_STORE: store,
+    NETREEL_REGISTRIES: 'none', NETREEL_FROM_ENGINE: 'none' };
   try {
-    const words = [NETREEL, 'drill', SCENARIO, '--json', ...(quick ? ['--fault', 'kill'] : [])];
+    const scenario = join(home, 'five-services/netreel.yaml');
+    cpSync(PROJECT, dirname(scenario), { recursive: true });
+    if (variant === 'everything') appendFileSync(scenario, 'start-times: {}\ndrill: {}\n');
+    const words = [NETREEL, 'drill', scenario, '--json', ...(quick ? ['--fault', 'kill'] : [])];
     const { result, wallUs } = measure(() => spawnSync(process.execPath, words, { env, encoding: 'utf8' }));
     if (result.stdout === '') throw new Error(`the drill gave no table: ${result.stderr}`);
     const { cells } = JSON.parse(result.stdout);
