@@ -21,6 +21,8 @@ export interface Confines {
   readonly capabilities: readonly number[];
   /** Whether a program is barred from gaining privileges that its parent lacks. */
   readonly noNewPrivileges: boolean;
+  /** `--init`: process 1 is spared no signal, and adopts no orphans. */
+  readonly hasInit: boolean;
   /** `--pid host`, which only nsenter heeds. */
   readonly sharesHostPids: boolean;
   /** The values of sysctls, by keys such as `net.core.somaxconn`. */

@@ -28,7 +28,7 @@ export function confinesOf(row: ContainerRow): Confines {
     capabilities: capabilitiesOf(host),
     noNewPrivileges: Array.isArray(sent['SecurityOpt']) && sent['SecurityOpt'].some(isNoNewPrivileges),
     mounts: mounts.map(({ source, target, readOnly }) => ({ source, target, readOnly })),
-    sharesHostPids: sent['PidMode'] === 'host',
+    sharesHostPids: sent['PidMode'] === 'host', hasInit: sent['Init'] === true,
   };
 }
 

@@ -72,7 +72,8 @@ export class Family {
   giveUpChildren(): void {
     let heir = this.parent;
     while (heir?.isSubreaper === false) heir = heir.parent;
-    heir ??= this.process.container.processes.get(1)?.family;
+    const first = this.process.container.processes.get(1);
+    if (first?.isInit === true) heir ??= first.family;
     for (const child of [...this.children]) {
       child.parent = heir;
       child.exitSignal = SIGNAL.CHLD;

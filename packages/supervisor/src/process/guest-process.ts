@@ -81,6 +81,8 @@ export class GuestProcess implements contract.GuestProcess {
     sys.onEnd((ending) => (ending === 'exit' ? this.close() : this.release(true)));
   }
 
+  /** With `--init` the container's command has the id 1, but Docker's own init has that role. */
+  get isInit(): boolean { return this.pid === 1 && this.container.confines?.hasInit !== true; }
   get groupId(): number { return this.sys.groupId; }
   get sessionId(): number { return this.sys.sessionId; }
   get signalArrivals(): contract.WakeSource { return this.signals; }

@@ -46,7 +46,7 @@ export class ProcessSignals implements WakeSource {
     const { handler } = this.actionOf(signal);
     if (handler !== DEFAULT.handler) return handler === IGNORED.handler ? 'ignore' : 'handle';
     // The first process of a namespace gets only the signals that it catches, pid_namespaces(7).
-    if (this.process.pid === 1 || (HARMLESS & setOf(signal)) !== 0n) return 'ignore';
+    if (this.process.isInit || (HARMLESS & setOf(signal)) !== 0n) return 'ignore';
     return (STOPS & setOf(signal)) === 0n ? 'end' : 'stop';
   }
 
@@ -56,7 +56,7 @@ export class ProcessSignals implements WakeSource {
     const signal = info[0]!;
     const [first] = process.threads;
     if (first === undefined) return;
-    if (signal === SIGNAL.KILL) return process.pid === 1 ? undefined : process.kill();
+    if (signal === SIGNAL.KILL) return process.isInit ? undefined : process.kill();
     if ((STOPS & setOf(signal)) !== 0n) this.discard(setOf(SIGNAL.CONT));
     if (signal === SIGNAL.CONT) {
       this.discard(STOPS);
