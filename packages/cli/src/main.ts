@@ -5,7 +5,6 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { JournalFault } from '@netreel/runtime';
 import { mustBeHome, mustBeOwn, mustTakeRuns, pathError, EXIT, UserError } from '@netreel/errors';
-import { withPinnedImages } from '@netreel/images';
 import { type Paths, hidePasswords, noteCall, pathsOf, pathsOfLab } from '@netreel/lab';
 import type { CommandContext } from './command/context.js';
 import { visible } from './report/visible.js';
@@ -58,7 +57,8 @@ export async function main(words: readonly string[], root: string): Promise<void
     const own = cut < 0 ? words : words.slice(0, cut);
     const program = programOf(context, cut < 0 ? [] : words.slice(cut + 1));
     const execute = (): Promise<unknown> => program.parseAsync([...own], { from: 'user' });
-    await (PINS_IMAGES.has(command ?? '') ? withPinnedImages(execute) : execute());
+    if (PINS_IMAGES.has(command ?? '')) await (await import('@netreel/images')).withPinnedImages(execute);
+    else await execute();
   } catch (error) {
     process.exitCode = await statusOf(error, err);
   }

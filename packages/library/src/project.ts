@@ -1,16 +1,18 @@
 // `netreel init` and `netreel drill` as functions.
 
+import { join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { fastPool, localPool } from '@netreel/explore';
 import { machineFor } from '@netreel/lab';
-import { adviceOf, drillProject, findingParts, imitationWords, initProject, serviceReports, verdictWords }
-  from '@netreel/project';
+import { type ProjectContext, adviceOf, drillProject, findingParts, imitationWords, initProject, serviceReports,
+  verdictWords } from '@netreel/project';
 import { MINUTE } from '@netreel/sim';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
 import { nearestPlaces } from './recording.js';
 import { type Vars, asTexts } from './scenario-run.js';
 
+const STORE_VARIABLE = 'NETREEL_IMAGE_STORE';
 const DURATION_MAX_NS = 30 * MINUTE;
 
 /** The arguments of `netreel init`. */
@@ -84,8 +86,8 @@ export class DrillFailed extends Error {
 export async function init(options: InitOptions = {}): Promise<InitOutcome> {
   const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, ci, ...rest } = options;
   refuseUnknown(rest);
-  const { written, inspection, workflowNotes } = await initProject({ paths: nearestPlaces(), notice: warn },
-    { files, images, trial, profiles, envFiles, hosts, ci });
+  const { written, inspection, workflowNotes } = await inNearestHome((context) =>
+    initProject(context, { files, images, trial, profiles, envFiles, hosts, ci }));
   if (inspection === undefined) return { written, services: [], advice: workflowNotes };
   return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...workflowNotes] };
 }
@@ -99,7 +101,7 @@ export async function drill(file?: string, options: DrillOptions = {}): Promise<
   const { lasting = '10s', within = '60s', delay = '100ms', exclude, vars, images, parallel,
     services, faults, baseline, strict, seed, ...rest } = options;
   refuseUnknown(rest);
-  const { report } = await drillProject({ paths: nearestPlaces(), notice: warn }, {
+  const { report } = await inNearestHome((context) => drillProject(context, {
     file, services, faults, baseline, strict, seed, excluded: exclude, vars: asTexts(vars), images: images && [images],
     lastingNs: durationOf('lasting', lasting), withinNs: durationOf('within', within),
     delayNs: durationOf('delay', delay),
@@ -109,7 +111,7 @@ export async function drill(file?: string, options: DrillOptions = {}): Promise<
       machineFor(lab);
       return parallel === 0 ? localPool() : fastPool(lab, warn, parallel);
     },
-  });
+  }));
   const outcome = { ...report, wallMs: Date.now() - startedMs };
   if (report.verdict === 'held') return outcome;
   const failures = [
@@ -119,6 +121,18 @@ export async function drill(file?: string, options: DrillOptions = {}): Promise<
       [finding.title, ...findingParts(finding).map(([label, lines]) => `  ${label}: ${lines.join('; ')}`)]),
   ];
   throw new DrillFailed([verdictWords(report), imitationWords(report) ?? [], failures].flat().join('\n  '), outcome);
+}
+
+/** Labs in other threads and processes learn the home's image store from the environment. */
+async function inNearestHome<T>(work: (context: ProjectContext) => Promise<T>): Promise<T> {
+  const paths = nearestPlaces();
+  const isSet = Boolean(process.env[STORE_VARIABLE]);
+  if (!isSet) process.env[STORE_VARIABLE] = join(paths.home, 'images');
+  try {
+    return await work({ paths, notice: warn });
+  } finally {
+    if (!isSet) delete process.env[STORE_VARIABLE];
+  }
 }
 
 function durationOf(key: string, given: Duration): number {

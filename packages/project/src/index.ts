@@ -3,7 +3,7 @@ export type { DrillRequest } from './drill/request.js';
 export { type FinishedDrill, drillProject } from './drill/drill-project.js';
 export { type DrillReport, changeOf, failsDrill } from './drill/report.js';
 export { SHOWN_WARMUP_NS, SLOT_NS } from './drill/requests.js';
-export { type Cell, hasFailed, roughly } from './drill/table.js';
+export { type Cell, type DrillTable, hasFailed, roughly } from './drill/table.js';
 export { LEGEND, MARKS, type Tone, consoleLineOf, harmOf, headlineOf, imitationWords, storyOf, toneOf, unnoticedWords,
   sectionsOf, verdictWords } from './drill/words.js';
 export type { Finding } from './findings/finding.js';

@@ -47,6 +47,24 @@ test.each([
   expect(checks.find(({ held }: { held: boolean }) => !held)).toMatchObject({ kind, container: 'shop-db-1' });
 });
 
+test('a drill whose image the lab cannot build names the command that does', async () => {
+  const folder = new ProjectFolder(top, { 'Dockerfile': 'FROM busybox\nRUN false',
+    'compose.yaml': 'services: { api: { build: . } }', 'netreel.yaml': `hosts: 1\ncompose: .
+steps: [{ workload: { name: web, from: router, to: "http://host1/", for: 9s } }]` });
+  expect(await folder.netreel('drill --parallel 0'))
+    .toMatchObject({ status: 1, stderr: expect.stringContaining('docker compose build api') });
+});
+
+test('init keeps a project on one host, and publishes there what the router cannot reach', async () => {
+  const files = { 'compose.yaml':
+    'services: { web: { image: nginx, ports: ["127.0.0.1:80:80"] }, db: { image: redis } }' };
+  const [one, spread] = [new ProjectFolder(top, files), new ProjectFolder(top, files)];
+  expect((await one.netreel('init --images simulated')).stdout).toContain('http://host1:18001/');
+  expect(one.read('netreel.yaml')).toMatch(/hosts: 1\n[^]*publish: \{ web: \[ "?18001:80/);
+  await spread.netreel('init --images simulated --no-trial --hosts 2');
+  expect(spread.read('netreel.yaml')).toMatch(/web: host1\n +db: host2/);
+});
+
 test('the library has init and the drill', async () => {
   const folder = new ProjectFolder(top, { 'compose.yaml': `services: { ${WEB} }`, 'test.mjs': `
     import { DrillFailed, drill, init } from ${JSON.stringify(join(ROOT, 'dist/library.mjs'))};

@@ -24,7 +24,7 @@ export async function initCommand(context: CommandContext, files: readonly strin
 }
 
 function paragraphsOf({ written, inspection, workflowNotes }: InitResult): string[] {
-  const wrote = `Wrote ${written.join(' and ')}.`;
+  const wrote = `Wrote ${new Intl.ListFormat('en-GB').format(written)}.`;
   if (inspection === undefined) return [marked(workflowNotes), `${wrote} ${SCENARIO_FILE} is as it was.`];
   const table = columns([['SERVICE', 'HOST', 'RUNS AS', '', 'REQUESTS'], ...serviceReports(inspection).map(rowOf)]);
   return [`\n${table.trimEnd()}`, marked([...adviceOf(inspection), ...workflowNotes]),

@@ -25,7 +25,8 @@ export function readImageName(text: string): ImageName {
   const reference = splitImageReference(text);
   const { repository, tag = '', digest = '' } = reference;
   const { registry: domain, path } = splitRegistry(repository);
-  if (path.toLowerCase() !== path) refuse(`invalid reference format: repository name (${path}) must be lowercase`);
+  const name = path.split(':')[0]!;
+  if (name.toLowerCase() !== name) refuse(`invalid reference format: repository name (${name}) must be lowercase`);
   if (!isValidReference(reference)) refuse('invalid reference format');
   const short = domain === DOCKER_HUB ? path.replace(/^library\/(?=[^/]+$)/, '') : `${domain}/${path}`;
   const version = `${tag === '' ? '' : `:${tag}`}${digest === '' ? '' : `@${digest}`}`;

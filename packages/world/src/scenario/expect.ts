@@ -44,10 +44,12 @@ function quoted(source: string): string {
 const ERROR_LINE = /^(docker: |[\w.]*(Error|Exception)\b|(error|fatal|panic)\b)/i;
 /** What Docker's client prints on its way: a pull's progress, and warnings. */
 const PROGRESS_LINE = /^(Unable to find image |\S+: Pulling from |[0-9a-f]{12}: |Digest: |Status: |WARNING: )/;
+const COMPOSE_PROGRESS_LINE = /^ ?(Network|Volume|Image|Container) \S+ {2}\w+\r?$/;
 
 /** The line of standard error that most likely says why a command failed. */
 function causeIn(stderr: string): string {
-  const lines = stderr.trim().split('\n').filter((line) => line !== '' && !PROGRESS_LINE.test(line));
+  const lines = stderr.trim().split('\n')
+    .filter((line) => line !== '' && !PROGRESS_LINE.test(line) && !COMPOSE_PROGRESS_LINE.test(line));
   const line = lines.find((each) => ERROR_LINE.test(each)) ?? lines[0];
   return line === undefined ? '' : `: ${shortened(line)}`;
 }
