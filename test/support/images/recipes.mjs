@@ -28,6 +28,7 @@ export const RECIPES = {
     links: { '/usr/bin/awk': 'mawk' },
     config: { Env: [`PATH=${PATH}`], Cmd: ['bash'] },
   },
+  rights: { from: 'base', debian: ['acl', 'libcap2-bin'] },
   redis: {
     from: 'base', debian: ['redis-server', 'redis-sentinel'], account: ['redis', 999, '/data'], owned: ['/data'],
     scripts: { '/usr/local/bin/docker-entrypoint.sh': 'redis.sh' },
@@ -70,6 +71,15 @@ export const RECIPES = {
     scripts: { '/etc/php-fpm.conf': 'php-fpm.conf', '/var/www/html/index.php': 'index.php' },
     config: { Cmd: ['php-fpm8.2', '--nodaemonize', '--fpm-config', '/etc/php-fpm.conf'], StopSignal: 'SIGQUIT',
       WorkingDir: '/var/www/html', ExposedPorts: names('9000/tcp') },
+  },
+  wordpress: {
+    from: 'base', debian: ['wordpress', 'wordpress-theme-twentytwentythree', 'libapache2-mod-php8.2', 'php8.2-mysql'],
+    without: ['apache2', 'php-common', 'php-gd', 'php8.2-cli', 'libmagic1', 'default-mysql-client', 'procps'],
+    account: ['www-data', 33, '/var/www'],
+    scripts: { '/etc/httpd.conf': 'wordpress-httpd.conf', '/etc/wordpress/config-default.php': 'wordpress-config.php' },
+    appended: { '/etc/php/8.2/apache2/php.ini': 'zend_extension=opcache\nmax_execution_time=0\n'
+      + ['mysqlnd', 'mysqli', 'ctype'].map((name) => `extension=${name}\n`).join('') },
+    config: { Cmd: ['apache2', '-f', '/etc/httpd.conf', '-DFOREGROUND'], ExposedPorts: names('80/tcp') },
   },
   python: {
     from: 'base', debian: ['python3', 'gunicorn'], links: { '/usr/local/bin/python': '/usr/bin/python3' },
