@@ -6,6 +6,7 @@ import type { DaemonSettings, EngineProfile, Handler, Json, LabImages, Operation
 import type { Address } from '@netreel/wire';
 import type { EngineEvent } from './events.js';
 import type { HeldFolder } from './file/host-tree.js';
+import type { Owner } from './file/node.js';
 import type { RealImages } from './image/real.js';
 import type { NetworkPlugin } from './network/plugin.js';
 import type { ProxyRefusal, PublishedPort } from './publish/publish.js';
@@ -69,6 +70,7 @@ export interface EnginePort {
   readonly realPrograms?: readonly string[] | undefined;
   /** Folders of the machine that the lab runs on, as they are given to all hosts; absent for none. */
   readonly sharedFolders?: readonly HeldFolder[] | undefined;
+  readonly shareOwner?: Owner | undefined;
   /** Images beside those of the built-in catalogue. */
   readonly images?: LabImages | undefined;
   readonly realImages?: RealImages | undefined;

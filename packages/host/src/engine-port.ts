@@ -56,7 +56,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     isBridge: (link) => kernel.linkByName(HOST_NETNS, link)?.kind === 'bridge',
     hasProgram: (container, program, path, cwd) => canRun(program,
       { files: dockerd.engine.files.of(container)!, path, cwd, packages: [] }, catalogue),
-    hostFiles: hostFiles(lab, index), sharedFolders: lab.sharedFolders,
+    hostFiles: hostFiles(lab, index), sharedFolders: lab.sharedFolders, shareOwner: lab.shareOwner,
     realPrograms: lab.realPrograms, images: lab.images,
     realImages: images && { ...images,
       lookUp: (image) => images.lookUp({ host: name, at: machine.trueNow(), name: image }, lab) },

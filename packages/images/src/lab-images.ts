@@ -2,7 +2,8 @@
 
 import type { ImageAnswer, RealImages } from '@netreel/engine';
 import type { CutOffs, ImageQuestion } from '@netreel/process';
-import type { LabImages, LabSpec } from '@netreel/sim';
+import { type LabImages, type LabSpec, hasRealImages } from '@netreel/sim';
+import type { ImageDates } from './dates.js';
 import type { LookupRules } from './resolve/resolution.js';
 import type { ImageStore } from './store/store.js';
 
@@ -13,6 +14,7 @@ export interface LabImageStore extends Omit<RealImages, 'lookUp'> {
 
 /* eslint-disable @typescript-eslint/no-require-imports -- an engine cannot wait for `import()` */
 const lookupCode = () => require('./lookup.js') as typeof import('./lookup.js');
+const datesCode = () => require('./dates.js') as typeof import('./dates.js');
 /* eslint-enable @typescript-eslint/no-require-imports */
 
 /** How a lab with these images looks a full name up. */
@@ -22,6 +24,16 @@ export const lookupRules = (name: string, images: LabImages | undefined): Lookup
 /** Whether a lab can do without building the image of this full name. `home` is the folder for runs. */
 export const isAvailableImage = (name: string, images: LabImages | undefined, home: string): boolean =>
   lookupCode().isAvailable(lookupCode().openStoreOf(home), name, lookupRules(name, images));
+
+/** The dates in the real images of these full names, and in other stored ones that `text` mentions. */
+export function imageDates(names: readonly string[], text: string, images: LabImages | undefined, home: string):
+Record<'resolved' | 'mentioned', readonly ImageDates[]> {
+  if (images === undefined || !hasRealImages(images)) return { resolved: [], mentioned: [] };
+  const { resolvedImageDates, mentionedImageDates } = datesCode();
+  const resolved = [...new Set(names)]
+    .flatMap((name) => resolvedImageDates(name, images, lookupRules(name, images), home));
+  return { resolved, mentioned: mentionedImageDates(text, names, images, home) };
+}
 
 /** `recorded` holds the answers of the run that the lab re-executes or continues. `home` is the folder for runs. */
 export function labImageStore(recorded: CutOffs, home?: string): LabImageStore {

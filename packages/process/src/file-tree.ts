@@ -80,9 +80,7 @@ export interface RealProgramFiles extends FileTree {
   readonly disk: object;
   makeSocket(path: string, mode: number): string | undefined;
   makePipe(path: string, mode: number): string | undefined;
-  /** The extended attributes of what is at a path. Here and in `setTraits`, a link is not followed. */
-  attributes(path: string): Readonly<Record<string, string>>;
-  /** Replaces the owner, or all extended attributes. */
+  /** Replaces the owner, or all extended attributes. A link is not followed. */
   setTraits(path: string, traits: { owner?: Owner; attributes?: Readonly<Record<string, string>> }): string | undefined;
 }
 
@@ -100,6 +98,8 @@ export interface FileStat {
   readonly mode: number;
   readonly sizeBytes: number;
   readonly modifiedAt: SimTime;
+  /** Set on a mount with `noexec`. */
+  readonly isNoExec?: true;
 }
 
 /** In the small images that an engine starts with, bash is a script that hands its arguments to /bin/sh. */

@@ -61,7 +61,7 @@ export function locate(name: string, { files, path, cwd }: SearchPlace): string 
     : path.split(':').map((folder) => absolutePath(cwd, `${folder === '' ? '.' : folder}/${name}`));
   return candidates.find((candidate) => {
     const found = files.stat(candidate);
-    return found?.kind === 'file' && (found.mode & 0o111) !== 0;
+    return found?.kind === 'file' && (found.mode & 0o111) !== 0 && found.isNoExec !== true;
   });
 }
 

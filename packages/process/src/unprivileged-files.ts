@@ -1,5 +1,5 @@
-// The write permissions of users other than root. Files have no owners here, so everything in or below a world-writable
-// folder (/tmp, or such a volume) counts as the user's, and all else as root's.
+// The permissions of users other than root. Simulated programs give their files no owner, so everything in or below a
+// folder that is the user's or world-writable (/tmp, or such a volume) counts as the user's, and all else as root's.
 
 import { STAND_IN_FILE, UNOWNED_FILE } from '@netreel/sim';
 import type { Credentials, FileTree } from './contract.js';
@@ -12,7 +12,7 @@ const OTHERS_READ = 0o004;
 
 /** The tree with the permissions of these credentials. */
 export function filesFor({ files, credentials }: { files: FileTree; credentials: Credentials }): FileTree {
-  return mayWriteAnywhere({ files, credentials }) ? files : new UnprivilegedFiles(files);
+  return mayWriteAnywhere({ files, credentials }) ? files : new UnprivilegedFiles(files, credentials.uid);
 }
 
 /** Stand-ins and simulated servers do not know which folders the real image gives to its user. */
@@ -22,19 +22,25 @@ export function mayWriteAnywhere({ files, credentials }: { files: FileTree; cred
 
 /** Whether a process may change what is at a path. */
 export function mayChange(sys: { files: FileTree; credentials: Credentials }, path: string): boolean {
-  return mayWriteAnywhere(sys) || isOwn(sys.files, path);
+  return mayWriteAnywhere(sys) || isOwn(sys.files, path, sys.credentials.uid);
 }
 
-function isOwn(files: FileTree, path: string): boolean {
+function isOwn(files: FileTree, path: string, uid: number): boolean {
   for (let at = path; ; at = at.slice(0, Math.max(at.lastIndexOf('/'), 1))) {
     if (((files.stat(at)?.mode ?? 0) & OTHERS_WRITE) !== 0) return true;
+    const status = files.status(at, true);
+    if (typeof status !== 'string' && status.owner?.uid === uid) return true;
     if (at.length <= 1) return false;
   }
 }
 
 class UnprivilegedFiles extends FilteredFiles {
+  constructor(below: FileTree, private readonly uid: number) {
+    super(below);
+  }
+
   protected refusal(path: string): string | undefined {
-    return isOwn(this.below, path) ? undefined : DENIED;
+    return isOwn(this.below, path, this.uid) ? undefined : DENIED;
   }
 
   override read(path: string): string | undefined {
@@ -67,10 +73,10 @@ class UnprivilegedFiles extends FilteredFiles {
   }
 
   override setMode(path: string, mode: number): string | undefined {
-    return isOwn(this.below, path) ? this.below.setMode(path, mode) : 'Operation not permitted';
+    return isOwn(this.below, path, this.uid) ? this.below.setMode(path, mode) : 'Operation not permitted';
   }
 
   private mayRead(path: string): boolean {
-    return ((this.stat(path)?.mode ?? 0o777) & OTHERS_READ) !== 0 || isOwn(this.below, path);
+    return ((this.stat(path)?.mode ?? 0o777) & OTHERS_READ) !== 0 || isOwn(this.below, path, this.uid);
   }
 }

@@ -15,7 +15,7 @@ export { ScenarioData, type ScenarioSource, ScenarioText, type Variables } from 
 export { knownOf, ownChecksOf, ownModelsOf, readScenario, readScenarioFile, readShared, scenarioOf } from './read.js';
 export { withImageOptions } from './read-images.js';
 export { scenarioSchema } from './schema.js';
-export { type ShareFolders, type WantedFolder, shareShape } from './share.js';
+export { type DateQuestion, type ShareFolders, type WantedFolder, shareShape } from './share.js';
 export { didYouMean } from './similar.js';
 export { readDuration, readSize } from './spelling.js';
 export { isFlag, readPort } from './values.js';

@@ -15,7 +15,7 @@ export function labImagesOf(source: ScenarioSource, shape: ScenarioShape): LabIm
   return { ...readImages(source, images ?? []), lookup, ...shape.compose && projectImages(source) };
 }
 
-function projectImages(source: ScenarioSource): Pick<LabImages, 'deployed' | 'local'> {
+export function projectImages(source: ScenarioSource): Pick<LabImages, 'deployed' | 'local'> {
   const { project } = snapshotOf(source);
   const services = Object.keys(project.services);
   const nameOf = (service: string): string => fullReference(imageOf(project, service));

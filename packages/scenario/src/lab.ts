@@ -26,10 +26,11 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
   if (shape.coordinator && Object.keys(shape.hosts).length > COORDINATED_HOSTS_MAX) {
     throw source.error(['hosts'], `more than ${COORDINATED_HOSTS_MAX} hosts need coordinator: false`);
   }
+  const epochSeconds = typeof shape.began === 'object' ? shape.began.earliest : shape.began;
   return defineLab({
     name: shape.name,
     seed: shape.seed,
-    ...(shape.began === undefined ? {} : { epochSeconds: shape.began }),
+    ...(epochSeconds === undefined ? {} : { epochSeconds }),
     ...(shape.engine === undefined ? {} : { engine: shape.engine }),
     ...(shape.api === undefined ? {} : { apiVersion: shape.api }),
     ...(shape.behaviour === undefined ? {} : { fixed: shape.behaviour }),
@@ -38,6 +39,7 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     ...(shape['start-times'] === undefined ? {} : { startTimes: shape['start-times'] }),
     ...(shape['flow-cache'] === false ? { flowCache: 'off' } : {}),
     ...(shape.shared === undefined ? {} : { sharedFolders: shape.shared }),
+    ...(shape['share-owner'] === undefined ? {} : { shareOwner: shape['share-owner'] }),
     ...(shape.assertions ?? mayAssert(source, shape) ? { assertions: true } : {}),
     ...new Topology(source, shape).build(),
   });

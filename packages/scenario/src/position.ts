@@ -173,7 +173,8 @@ const isSaid = (entry: WrittenEntry | undefined): entry is WrittenEntry => entry
 function completed(written: WrittenMapping, carried: Written | undefined, added: readonly string[],
   file: string): WrittenMapping {
   const beside = carried?.kind === 'mapping' ? carried.entries : [];
-  const said = [...written.entries.filter(isSaid), ...beside];
+  const isReplaced = (key: string): boolean => key === 'began' && beside.some((entry) => entry.key === key);
+  const said = [...written.entries.filter((entry) => isSaid(entry) && !isReplaced(entry.key)), ...beside];
   const name = basename(file).replace(/(?<=.)\.(ya?ml|json)$/i, '');
   const entries = said.some(({ key }) => key === 'name') ? said
     : [{ key: 'name', at: written.at, value: { kind: 'value', at: written.at, value: name } } as const, ...said];

@@ -13,10 +13,10 @@ import { deploy } from './compose/deploy.js';
 import { SNAPSHOT_FILE } from './compose/snapshot.js';
 import { type Include, VARS_OVERRIDE } from './expand.js';
 import type { KnownNodes } from './fault-rules.js';
-import { labImagesOf } from './lab-images.js';
+import { labImagesOf, projectImages } from './lab-images.js';
 import { labOf } from './lab.js';
 import { Mistakes } from './mistakes.js';
-import type { EngineVersion, SharedFolder } from '@netreel/sim';
+import type { EngineVersion, LabSpec, SharedFolder } from '@netreel/sim';
 import { IMAGES_ADDED, INCLUDED, type ScenarioSource, ScenarioText, type Variables } from './position.js';
 import { readAlways, readAvailability, readChecks, readHappening } from './read-check.js';
 import { imageEntries } from './read-images.js';
@@ -55,7 +55,10 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
   const scenario = scenarioOf(source, seed);
   compileChecks(scenario);
   const shared = share === undefined ? [] : readShared(source, share, file, text);
-  const chosen = { ...source.engineCarried, ...images && { [IMAGES_ADDED]: images } };
+  const lab = shared.length === 0 ? scenario.lab : { ...scenario.lab, sharedFolders: shared };
+  const epochSeconds = share && advancedDate(source, share, lab, text);
+  const chosen = { ...source.engineCarried, ...images && { [IMAGES_ADDED]: images },
+    ...epochSeconds !== undefined && { began: { earliest: new Date(epochSeconds * 1000).toISOString() } } };
   // Without a schema, 5 stays a number as in a file, where the default schema would put it in quotes.
   const variables = vars === undefined ? '' : stringify({ [VARS_OVERRIDE]: vars }, { schema: 'failsafe' });
   if (source.isNamed && source.included.size + shared.length + Object.keys(chosen).length + variables.length === 0) {
@@ -63,8 +66,18 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
   }
   const carried = { [INCLUDED]: Object.fromEntries(source.included), ...source.isNamed ? {} : { name: scenario.name },
     ...(shared.length === 0 ? {} : { shared }), ...chosen };
-  return { scenario: shared.length === 0 ? scenario : { ...scenario, lab: { ...scenario.lab, sharedFolders: shared } },
+  return { scenario: { ...scenario, lab: epochSeconds === undefined ? lab : { ...lab, epochSeconds } },
     text: `${text}\n---\n${stringify(carried)}${variables}` };
+}
+
+/** The date of a lab that begins later than `began.earliest`; undefined for any other. */
+function advancedDate(source: ScenarioText, share: ShareFolders, lab: LabSpec, text: string): number | undefined {
+  const { began, compose } = source.value as Readonly<Record<string, unknown>>;
+  const mayAdvance = typeof began === 'object';
+  const { deployed = [] } = (mayAdvance && compose !== undefined ? projectImages(source) : lab.images) ?? {};
+  const chosen = share.chooseDate?.(
+    { lab, mayAdvance, projectImages: deployed, text: [text, ...source.included.values()].join('\n') });
+  return mayAdvance && chosen !== lab.epochSeconds ? chosen : undefined;
 }
 
 /** What `share` makes of the folders that a scenario names. `file`: beside which they lie. */

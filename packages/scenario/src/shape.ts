@@ -15,7 +15,7 @@ import { recordName } from './fault-rules.js';
 import { hostsShape, underlayShape } from './host-shape.js';
 import { duration, flag, names, oneOf, port, size, text, textMatch, whole, word } from './values.js';
 import { imagesShape } from './image-shape.js';
-import { ignoreShape, shareShape, sharedShape } from './share.js';
+import { ignoreShape, ownerShape, shareShape, sharedShape } from './share.js';
 import { availabilityShape } from './workload-shape.js';
 
 const expectation = z.strictObject({
@@ -97,7 +97,7 @@ const behaviour = z.union([
   `{ faithful: [NAME, …] }; names are ${quirkNames.join(', ')}` });
 
 /** In seconds since 1970. */
-const began = text.transform((given) => Math.floor((readDate(given, 'Z') ?? NaN) / 1000))
+const date = text.transform((given) => Math.floor((readDate(given, 'Z') ?? NaN) / 1000))
   .refine((seconds) => seconds >= 0 && seconds < 2 ** 32,
     'expected a date from 1970 to 2105, such as 2026-03-01T14:00:00Z');
 
@@ -115,6 +115,8 @@ export const scenarioShape = z.strictObject({
     .describe('A Compose project to deploy before the steps: a file, a folder, a list of files, or settings'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),
   'share-ignore': ignoreShape.optional().describe('Files to leave out of every shared folder, as in .dockerignore'),
+  'share-owner': ownerShape.optional()
+    .describe('UID or UID:GID that owns shared folders and a Compose project\'s files (default: 0)'),
   shared: sharedShape.optional().describe('Digests of the shared folders; written by netreel into recorded runs'),
   assertions: flag.optional().describe('Whether programs get a file for assertions (default: if the scenario has '
     + 'share, compose or images, or names an ANTITHESIS_ variable)'),
@@ -125,7 +127,10 @@ export const scenarioShape = z.strictObject({
     .describe('Version of Docker Engine on the hosts: 20.10, 26, 27, 28 or 29 (default: NETREEL_ENGINE, else 20.10)'),
   api: text.refine((given) => /^1\.[4-9]\d$/.test(given), 'expected a Docker API version, such as 1.47').optional()
     .describe('Docker API version that the engines offer (default: their highest). Alone, it picks the engine too'),
-  began: began.optional().describe('Date and time at 0s, in UTC unless a zone is given (default: 2024-01-01)'),
+  began: date.or(z.strictObject({
+    earliest: date.describe('The date, unless the Compose project\'s images or a shared certificate are newer'),
+  })).optional()
+    .describe('Date and time at 0s, in UTC unless a zone is given, or { earliest: DATE } (default: 2024-01-01)'),
   coordinator: flag.default(true).describe('Whether overlay networks span hosts without a swarm. With false, hosts '
     + 'share them only after docker swarm join, as real engines do'),
   behaviour: behaviour.optional()

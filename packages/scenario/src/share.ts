@@ -3,9 +3,9 @@
 
 import { posix } from 'node:path';
 import { readIgnore } from '@netreel/patterns';
-import type { LabImages, SharedFolder } from '@netreel/sim';
+import type { LabImages, LabSpec, SharedFolder } from '@netreel/sim';
 import { z } from 'zod';
-import { word } from './values.js';
+import { text, word } from './values.js';
 
 /** A folder or a file that every host shall have. */
 export interface WantedFolder {
@@ -23,8 +23,22 @@ export interface WantedFolder {
   readonly images?: LabImages | undefined;
 }
 
-/** Reads folders. `text`: the scenario. Throws a UserError for what cannot be shared. */
-export type ShareFolders = (wanted: readonly WantedFolder[], file: string, text: string) => readonly SharedFolder[];
+export interface DateQuestion {
+  /** With its shared folders, and the date that `began` names. */
+  readonly lab: LabSpec;
+  readonly mayAdvance: boolean;
+  /** The scenario and all that it includes. */
+  readonly text: string;
+  /** The full names of the images that are to be resolved for their dates. */
+  readonly projectImages: readonly string[];
+}
+
+export interface ShareFolders {
+  /** Reads folders. `text`: the scenario. Throws a UserError for what cannot be shared. */
+  (wanted: readonly WantedFolder[], file: string, text: string): readonly SharedFolder[];
+  /** The lab's date in seconds since 1970, given its images and files. */
+  chooseDate?: (question: DateQuestion) => number | undefined;
+}
 
 const PLACES = 'a path on the hosts begins with /, such as share: { ./shop: /srv/shop }';
 const place = word.refine((path) => path.startsWith('/'), PLACES).transform((path) => posix.resolve('/', path));
@@ -35,12 +49,22 @@ export const shareShape = beside.transform((folder) => [folder]).or(z.array(besi
   .or(z.record(z.string(), place).transform((places) => Object.entries(places)
     .map(([source, at]): WantedFolder => ({ source, place: at }))));
 
-const pattern = word.superRefine((text, context) => {
-  const rules = readIgnore(text);
+const pattern = word.superRefine((line, context) => {
+  const rules = readIgnore(line);
   if (typeof rules === 'string') context.addIssue({ code: 'custom', message: rules });
 });
 
 export const ignoreShape = pattern.transform((one) => [one]).or(z.array(pattern));
+
+const ID_MAX = 2 ** 31 - 1;
+
+export const ownerShape = text
+  .refine((given) => /^\d+(?::\d+)?$/.test(given) && given.split(':').every((id) => Number(id) <= ID_MAX),
+    `expected UID or UID:GID, each from 0 to ${ID_MAX}, such as 1000:1000`)
+  .transform((given) => {
+    const [uid = 0, gid = uid] = given.split(':').map(Number);
+    return { uid, gid };
+  });
 
 const digest = z.string().regex(/^[0-9a-f]{64}$/, 'a digest has 64 hexadecimal digits');
 

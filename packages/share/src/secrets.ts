@@ -54,7 +54,7 @@ export function describeSecretFiles(folders: readonly SharedFolder[] = []): stri
     paths.slice(0, NAMED_MAX).join(', ')}${more})`;
 }
 
-function* filesOf(listed: Listed, name: string): Generator<readonly [name: string, digest: string]> {
+export function* filesOf(listed: Listed, name: string): Generator<readonly [name: string, digest: string]> {
   if (typeof listed === 'string' || 'bundle' in listed) return;
   if (listed.length === 3) yield [name, listed[2]];
   else for (const [base, inner] of listed[1]) yield* filesOf(inner, `${name}/${base}`);

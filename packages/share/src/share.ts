@@ -12,6 +12,7 @@ import { type ShareFolders, type WantedFolder, readTextFile, shareShape } from '
 import type { SharedFolder } from '@netreel/sim';
 import { FolderCache } from './folder-cache.js';
 import { FolderChanged, FolderReader, type Omission } from './folder-reader.js';
+import { chooseLabDate } from './lab-date.js';
 import type { Path } from './names.js';
 import { describeSecretFiles } from './secrets.js';
 import { FolderListing } from './folder-listing.js';
@@ -44,13 +45,24 @@ export interface Sharer {
 
 /** Reads the folders of a scenario file. A folder whose absolute path the file mentions also appears at that path. */
 export function sharing(sharer: Sharer): ShareFolders {
-  return (wanted, file, text) => shareFolders(sharer,
+  const share: ShareFolders = (wanted, file, text) => shareFolders(sharer,
     placed(needed(sharer, wanted), file, (absolute) => (text.includes(absolute) ? [absolute] : [])));
+  const told = new Set<string>();
+  share.chooseDate = (question) => chooseLabDate(question, sharer.paths.home, (text) => {
+    if (!told.has(text)) sharer.notice(text);
+    told.add(text);
+  });
+  return share;
 }
 
 /** Reads the folders of a live lab. They always appear at their absolute paths too, which Docker clients send. */
 export function liveSharing(sharer: Sharer): ShareFolders {
-  return (wanted, file) => shareFolders(sharer, placed(needed(sharer, wanted), file, absolutePaths));
+  const share: ShareFolders = (wanted, file) =>
+    shareFolders(sharer, placed(needed(sharer, wanted), file, absolutePaths));
+  // Without `began`, a live lab has the date of its start.
+  share.chooseDate = (question) =>
+    (question.lab.epochSeconds === undefined ? undefined : chooseLabDate(question, sharer.paths.home, sharer.notice));
+  return share;
 }
 
 /** The folders without those that a Compose project implies and a run does not need. */

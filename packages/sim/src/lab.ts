@@ -117,6 +117,8 @@ export interface LabSpec {
   readonly images?: LabImages;
   /** What all hosts have of the machine that the lab runs on. */
   readonly sharedFolders?: readonly SharedFolder[];
+  /** Who their files belong to; root when absent. */
+  readonly shareOwner?: { readonly uid: number; readonly gid: number };
   /** Containers get the variables that name a file for assertions, and what programs write to it is recorded. */
   readonly assertions?: boolean;
   /** Ports of the loopback of the user's machine that programs of the lab reach, at host.docker.internal. */

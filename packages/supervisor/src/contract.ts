@@ -1,6 +1,6 @@
 // What the handler of a system call gets and returns.
 
-import type { Errno, Sys } from '@netreel/process';
+import type { Confines, Errno, Sys } from '@netreel/process';
 import type { SimTime } from '@netreel/sim';
 import type { CallName } from './abi/call-numbers.js';
 
@@ -95,6 +95,8 @@ export interface Identity {
   readonly groups: readonly number[];
   /** Whether it has the effective capability of this number, capabilities(7). */
   can(capability: number): boolean;
+  /** Its capability sets, by their names in /proc/PID/status. */
+  readonly capabilitySets?: Readonly<Record<string, bigint>>;
 }
 
 /** The four ids of one kind. */
@@ -128,6 +130,7 @@ export interface GuestProcess {
 /** What the guests of one container share, from its start to its end. Other modules keep their own state of a
  * container in a WeakMap with this key. */
 export interface Container {
+  readonly confines: Confines | undefined;
   readonly clock: Clock;
   /** By pid. */
   readonly processes: ReadonlyMap<number, GuestProcess>;

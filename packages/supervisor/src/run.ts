@@ -4,6 +4,7 @@ import { type ProcessControl, SIGNAL_NAMES, type Signal, errnoText } from '@netr
 import { MICROSECOND, type Operation } from '@netreel/sim';
 import { HANDLERS } from './calls/table.js';
 import { AT_FDCWD, bufferOf, execute } from './exec/exec.js';
+import { ownStreams } from './files/description-status.js';
 import { whyGuestsCannotRun } from './machine.js';
 import { GuestContainer } from './process/container.js';
 import { GuestProcess } from './process/guest-process.js';
@@ -37,6 +38,7 @@ Operation<number> {
   sys.limits ??= confines?.limits;
   const process = new GuestProcess(sys, container,
     Ids.of(sys.credentials, confines?.capabilities, confines?.noNewPrivileges ?? false));
+  ownStreams(sys);
   SIGNAL_NAMES.forEach((name, signal) => {
     if (sys.ignores(`SIG${name}` as Signal)) process.signals.setAction(signal, IGNORED);
   });

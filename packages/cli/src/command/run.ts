@@ -52,7 +52,8 @@ function namesMany(name: string): boolean {
 }
 
 async function runOne(context: CommandContext, file: string, options: RunOptions): Promise<void> {
-  const { scenario, text } = readScenarioFile(file, options.seed, sharing(context),
+  const share = sharing(context);
+  const { scenario, text } = readScenarioFile(file, options.seed, share,
     { override: options.engine, vars: options.var }, options.images);
   missedFolders(file, scenario).forEach(context.notice);
   tellOfLeavingSecrets(context, scenario.lab, options);
@@ -67,6 +68,8 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
       results.push(result);
       steps.result(result);
     } }), options);
+  // Steps may have fetched images that are newer than the lab.
+  share.chooseDate?.({ lab: scenario.lab, text, mayAdvance: false, projectImages: [] });
   const { outcome, worker, store } = ran;
   const reproduce = reproduceLine(file, outcome, options);
   write(`${outcomeLines(outcome, reproduce).join('\n')}\n`);

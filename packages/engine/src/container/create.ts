@@ -12,6 +12,7 @@ import { keysOf, labelsOf, type ImageConfig, type ImageRow } from '../image/row.
 import { findImage } from '../image/store.js';
 import { createMounts, wantedMounts } from '../mount/create.js';
 import { missingSources } from '../mount/missing.js';
+import { provideSystemFiles } from '../mount/system-files.js';
 import { NO_MOUNTS, type MountSpec } from '../mount/spec.js';
 import { checkEndpoints } from '../network/endpoint-check.js';
 import { findNetwork, isUserDefined } from '../network/lookup.js';
@@ -68,6 +69,7 @@ export function createContainer(core: EngineCore, request: ContainerRequest): Cr
 
   const wanted = wantedMounts(core, request, image);
   if (isRefusal(wanted)) return wanted;
+  for (const { type, source } of wanted) if (type === 'bind') provideSystemFiles(core, source);
   const missing = missingSources(core, wanted, request.clientFolders ?? []);
   const mounts = createMounts(core, wanted, image, request.clientFolders);
   if (isRefusal(mounts)) return mounts;

@@ -1,7 +1,7 @@
 // A host's disk while the host has power: how much it holds, what is open or watched on it, and what is not synced yet.
 // File spaces tell it of each change after they have recorded it. None of this is in the tables.
 
-import type { SimTime, WallTime } from '@netreel/sim';
+import { type SimTime, type WallTime, reportCaveat } from '@netreel/sim';
 import { type FileContent, allocatedIn, lengthOf } from './content.js';
 import type { FileGate } from './gate.js';
 import { pathsOf, statusOf } from './inode.js';
@@ -80,7 +80,11 @@ export class Disk {
 
   /** Why a real program cannot write so many bytes into a file that then has this size. Holes take no room. */
   sparseRoomFor(sizeBytes: number, writtenBytes: number): string | undefined {
-    if (sizeBytes > SPARSE_FILE_MOST) return 'File too large';
+    if (sizeBytes > SPARSE_FILE_MOST) {
+      reportCaveat({ kind: 'limit',
+        detail: `a program was refused a file of more than ${SPARSE_FILE_MOST / (1 << 30)} GiB` });
+      return 'File too large';
+    }
     this.unmeasuredBytes = (this.unmeasuredBytes ?? 0) + writtenBytes;
     if (this.unmeasuredBytes < MEASURE_EVERY_BYTES || writtenBytes === 0 || this.unsynced.isRollingBack) {
       return undefined;

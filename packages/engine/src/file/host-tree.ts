@@ -3,7 +3,7 @@
 import type { SharedFolder } from '@netreel/sim';
 import { store } from './change.js';
 import { keptTree } from './kept.js';
-import { folderNode, namesOf, type FolderNode, type Node, type SeenNode, writableRoot } from './node.js';
+import { folderNode, namesOf, type FolderNode, type Node, type Owner, type SeenNode, writableRoot } from './node.js';
 import { merged } from './union.js';
 
 /** The name of their tree. */
@@ -14,7 +14,7 @@ export const ENGINE_SOCKET = '/run/docker.sock';
 export const ENGINE_SOCKET_MODE = 0o660;
 
 const FOLDERS = ['bin', 'dev', 'etc', 'home', 'mnt', 'opt', 'proc', 'root', 'srv', 'sys', 'usr', 'var'];
-/** What monitoring agents and others bind from any Docker host. An empty /etc/localtime means UTC. */
+/** What monitoring agents and others bind from any Docker host. The first bind fills /etc/localtime. */
 const BOUND_FOLDERS = ['/dev/disk', '/sys/fs', '/sys/fs/cgroup', '/var/log', '/var/lib', '/var/lib/docker',
   '/var/lib/docker/containers', '/var/lib/docker/volumes', '/run/docker', '/run/docker/netns'];
 const BOUND_FILES = [['/etc/localtime', ''], ['/etc/timezone', 'Etc/UTC\n'], ['/etc/machine-id', '']] as const;
@@ -23,18 +23,33 @@ const BOUND_FILES = [['/etc/localtime', ''], ['/etc/timezone', 'Etc/UTC\n'], ['/
 export type HeldFolder = Pick<SharedFolder, 'path' | 'digest'>;
 
 /** By the list in the tables, so that it is put together once. */
-const shared = new WeakMap<readonly HeldFolder[], FolderNode>();
+const shared = new WeakMap<readonly HeldFolder[], { readonly root: FolderNode; readonly owner: Owner | undefined }>();
+/** By digest and owner, for all hosts of this process. */
+const ownedTrees = new Map<string, SeenNode>();
 
-/** What shows through below a host's own files; undefined when nothing is shared. */
-export function sharedTree(folders: readonly HeldFolder[]): FolderNode | undefined {
+/** What shows through below a host's own files; undefined when nothing is shared. Without `owner`, any will do. */
+export function sharedTree(folders: readonly HeldFolder[], owner?: Owner): FolderNode | undefined {
   if (folders.length === 0) return undefined;
-  let root = shared.get(folders);
-  if (root === undefined) {
-    root = folders.reduce((tree: SeenNode, { path, digest }) => placedAt(tree, namesOf(path), keptTree(digest)),
-      folderNode(0o755, 0)) as FolderNode;
-    shared.set(folders, root);
-  }
+  const known = shared.get(folders);
+  if (known !== undefined && (owner === undefined || owner === known.owner)) return known.root;
+  const root = folders.reduce((tree: SeenNode, { path, digest }) =>
+    placedAt(tree, namesOf(path), ownedTree(digest, owner)), folderNode(0o755, 0)) as FolderNode;
+  shared.set(folders, { root, owner });
   return root;
+}
+
+function ownedTree(digest: string, owner: Owner | undefined): SeenNode {
+  if (owner === undefined) return keptTree(digest);
+  const key = `${digest} ${owner.uid}:${owner.gid}`;
+  let tree = ownedTrees.get(key);
+  if (tree === undefined) ownedTrees.set(key, tree = withOwner(keptTree(digest), owner));
+  return tree;
+}
+
+function withOwner(node: SeenNode, owner: Owner): SeenNode {
+  if (node.kind !== 'folder') return { ...node, owner };
+  const entries = new Map([...node.entries].map(([name, inner]) => [name, withOwner(inner as SeenNode, owner)]));
+  return { ...node, owner, entries };
 }
 
 /** The tree with something at a place; what is there already stays as it is, as others have it too. */

@@ -21,6 +21,7 @@ export interface NodeStatus {
   readonly kind: SeenNode['kind'];
   readonly mode: number;
   readonly owner: Owner | undefined;
+  readonly attributes: SeenNode['attributes'];
   readonly sizeBytes: number;
   /** The number of its tree. */
   readonly device: number;
@@ -73,7 +74,7 @@ export function statusOf(node: SeenNode, tree: string, path: string): NodeStatus
   const { kind, modifiedAt, inode } = node;
   return {
     kind, mode: node.kind === 'link' ? 0o777 : node.mode, owner: node.owner, sizeBytes: sizeOf(node),
-    device: deviceOf(tree), inode: inode?.number ?? lowerInode(path),
+    device: deviceOf(tree), inode: inode?.number ?? lowerInode(path), attributes: node.attributes,
     links: kind === 'folder' ? 2 : inode?.links ?? 1, createdAt: inode?.createdAt ?? 0,
     accessedAt: inode?.accessedAt ?? modifiedAt, modifiedAt, changedAt: inode?.changedAt ?? modifiedAt,
   };

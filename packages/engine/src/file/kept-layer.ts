@@ -2,7 +2,7 @@
 // and bytes are read when a program asks for them.
 
 import { SECOND, epochSeconds } from '@netreel/sim';
-import { byteCount } from './bytes.js';
+import { byteCount, textOf } from './bytes.js';
 import { type FileReader, keepFileOf } from './kept.js';
 import { LOWER_MODE, type FolderNode, type Node, folderNode, namesOf, nodeAt } from './node.js';
 
@@ -21,6 +21,8 @@ export interface LayerEntry {
   readonly digest: string;
   /** Where a link points to; of a hard link, the path of its file in this layer. */
   readonly target: string;
+  /** The bytes of the extended attribute `security.capability`. */
+  readonly capabilities?: readonly number[];
 }
 
 /** An unpacked layer on the machine that runs the lab. */
@@ -87,15 +89,18 @@ function factsOf({ mode, uid, gid, seconds }: LayerEntry): Pick<FolderNode, 'mod
 }
 
 function leafOf(entry: LayerEntry, tree: FolderNode): Node | undefined {
-  const { kind, digest, sizeBytes, target } = entry;
+  const { kind, digest, sizeBytes, target, capabilities } = entry;
   if (kind === 'whiteout') return { kind };
   if (kind === 'hardlink') {
     const file = nodeAt(tree, namesOf(target));
     return file?.kind === 'folder' ? undefined : file;
   }
   const facts = factsOf(entry);
-  return kind === 'file' ? { kind, content: { digest, sizeBytes }, ...facts }
-    : kind === 'link' ? { kind, target, ...facts } : { kind: 'pipe', ...facts };
+  if (kind === 'file') {
+    return { kind, content: { digest, sizeBytes }, ...facts,
+      ...capabilities && { attributes: { 'security.capability': textOf(Uint8Array.from(capabilities)) } } };
+  }
+  return kind === 'link' ? { kind, target, ...facts } : { kind: 'pipe', ...facts };
 }
 
 /** An archive need not name the folders that its files are in. */

@@ -15,6 +15,7 @@ export interface MountPoint {
   /** Where in that tree it begins. */
   readonly root: readonly string[];
   readonly readOnly: boolean;
+  readonly isNoExec?: boolean;
   /** What shows through from below that tree; absent for nothing. */
   readonly lower?: FolderNode | undefined;
 }
@@ -58,6 +59,7 @@ export interface SpaceStat {
   readonly mode: number;
   readonly sizeBytes: number;
   readonly modifiedAt: number;
+  readonly isNoExec?: true;
 }
 
 /** A socket lies in one tree, wherever that is mounted. */
@@ -105,6 +107,11 @@ export class SeenFiles<S extends FileSource = FileSource> {
   stat(path: string): SpaceStat | undefined {
     const found = this.find(path, true);
     if (typeof found === 'string') return undefined;
+    const stat = this.statOf(found);
+    return stat !== undefined && found.place.mount?.isNoExec === true ? { ...stat, isNoExec: true } : stat;
+  }
+
+  private statOf(found: Located): SpaceStat | undefined {
     const { node } = found;
     if (node?.kind === 'folder') return { kind: 'folder', ...folderFacts(found.place.pair), sizeBytes: FOLDER_BYTES };
     if (node?.kind === 'socket' || node?.kind === 'pipe') {
@@ -125,13 +132,6 @@ export class SeenFiles<S extends FileSource = FileSource> {
     if (node.kind === 'folder') return statusOf(shownFolder(node, pair), tree, inner);
     const kept = node.kind === 'file' ? this.source.kept()?.[found.path] : undefined;
     return statusOf(kept === undefined ? node : { ...node, kind: 'file', content: kept, mode: 0o644 }, tree, inner);
-  }
-
-  /** The extended attributes of what is at a path, a link itself. */
-  attributes(path: string): Readonly<Record<string, string>> {
-    const found = this.find(path, false);
-    if (typeof found === 'string') return {};
-    return (found.node?.kind === 'folder' ? folderTraits(found.place.pair) : found.node)?.attributes ?? {};
   }
 
   /** A file of the machine that runs the lab with the same content, if a real image has one. */

@@ -8,7 +8,7 @@ import type { ContainerRow, EngineTables, KeptFiles } from '../tables.js';
 import { mountpointOf, volumeTree } from '../volume/volume.js';
 import type { Disk } from './disk.js';
 import { HOST_TREE, sharedTree } from './host-tree.js';
-import { SHARED_MEMORY, makeTargets, tmpfsRoot } from './mount-points.js';
+import { SHARED_MEMORY, isNoExec, makeTargets, tmpfsRoot } from './mount-points.js';
 import { namesOf, type FolderNode } from './node.js';
 import { resolvedPath } from './resolved-path.js';
 import type { MountPoint } from './seen-files.js';
@@ -28,7 +28,7 @@ export function tmpfsTree(id: string, target: string): string {
 export function containerSpace(core: EngineCore, row: ContainerRow, bare = false, isForPrograms = false): FileSpace {
   const { mounts } = row.spec;
   const points = mounts.length === 0 ? NO_POINTS : mounts.filter((mount) => !bare || mount.type !== 'tmpfs')
-    .map((mount) => mountPoint(core.tables, row, mount));
+    .map((mount) => mountPoint(core, row, mount));
   return new FileSpace(new ContainerSource(core, row, points, isForPrograms), true);
 }
 
@@ -60,7 +60,7 @@ class ContainerSource implements SpaceSource {
       }
     }
     const added = points.some(({ target }) => target === SHARED_MEMORY) ? []
-      : [{ target: SHARED_MEMORY, tree, root: [], readOnly: false }];
+      : [{ target: SHARED_MEMORY, tree, root: [], readOnly: false, isNoExec: true }];
     return new ContainerSource(core, row, [...points, ...added], true, true);
   }
 
@@ -104,14 +104,15 @@ export function lowerOf(tables: EngineTables, row: ContainerRow): FolderNode {
 
 const NO_LAYERS: readonly string[] = [];
 
-function mountPoint(tables: EngineTables, row: ContainerRow, { type, name, source, target: asked,
+function mountPoint({ tables, port }: EngineCore, row: ContainerRow, { type, name, source, target: asked,
   readOnly }: MountSpec): MountPoint {
   const target = resolvedPath(ownTree(tables, row), asked);
   switch (type) {
     case 'volume': return { target, tree: volumeTree(name), root: [], readOnly };
-    case 'tmpfs': return { target, tree: tmpfsTree(row.id, asked), root: [], readOnly };
+    case 'tmpfs': return { target, tree: tmpfsTree(row.id, asked), root: [], readOnly,
+      isNoExec: isNoExec(row, asked) };
     case 'bind': return { target, tree: HOST_TREE, root: namesOf(onHost(tables, source)), readOnly,
-      lower: sharedTree(tables.sharedFolders) };
+      lower: sharedTree(tables.sharedFolders, port.shareOwner) };
   }
 }
 
@@ -134,7 +135,8 @@ export function onHost(tables: EngineTables, path: string): string {
 export function hostSpace(core: EngineCore): FileSpace {
   const { tables } = core;
   return new FileSpace({
-    tree: HOST_TREE, lower: () => sharedTree(tables.sharedFolders), treeOf: (name) => tables.trees.get(name),
+    tree: HOST_TREE, lower: () => sharedTree(tables.sharedFolders, core.port.shareOwner),
+    treeOf: (name) => tables.trees.get(name),
     disk: core.disk, shared: () => sharedTree(tables.sharedFolders), readOnly: false,
     mounts: () => [...tables.volumes.keys()].map((name) =>
       ({ target: mountpointOf(name), tree: volumeTree(name), root: [], readOnly: false })),

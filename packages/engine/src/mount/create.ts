@@ -14,6 +14,7 @@ import { hostSpace } from '../file/spaces.js';
 import { whyMissing } from './missing.js';
 import { parseBind, parseMount, plainMount, type WantedMount } from './parse.js';
 import { NO_MOUNTS, type MountSpec } from './spec.js';
+import { makeHostFolder } from './system-files.js';
 
 interface Asked {
   readonly volumes: readonly string[];
@@ -95,12 +96,6 @@ export function createMounts(core: EngineCore, wanted: readonly (WantedMount | M
   return made;
 }
 
-function makeHostFolder(core: EngineCore, path: string): void {
-  const names = namesOf(path);
-  const host = hostSpace(core);
-  for (let depth = 1; depth <= names.length; depth++) host.makeFolder(`/${names.slice(0, depth).join('/')}`);
-}
-
 /** An empty volume begins with what the image has at its place. */
 function copyUp(core: EngineCore, name: string, target: string, image: ImageRow): void {
   const tree = volumeTree(name);
@@ -131,5 +126,7 @@ export function copyTree(core: EngineCore, folder: FolderNode, tree: string, pat
     }
     const owner = node.kind === 'whiteout' ? undefined : node.owner;
     if (owner !== undefined && owner.uid + owner.gid > 0) core.emit({ type: 'FileOwned', tree, path: here, ...owner });
+    const attributes = node.kind === 'whiteout' ? undefined : node.attributes;
+    if (attributes !== undefined) core.emit({ type: 'FileAttributesSet', tree, path: here, attributes });
   }
 }

@@ -5,6 +5,7 @@ import { closeSync, fchmodSync, mkdirSync, openSync, renameSync, writeFileSync }
 import { dirname, join, posix } from 'node:path';
 import type { LayerEntry } from '@netreel/engine';
 import type { ImageStore } from '../store/store.js';
+import { CapabilityReader } from './capabilities.js';
 import { type Chunks, decompressed } from './compression.js';
 import { invalidImage } from './limits.js';
 import { type Member, namesOf, readTar } from './tar.js';
@@ -19,12 +20,14 @@ export async function storeLayer(store: ImageStore, digest: string, blob: Chunks
   await store.withScratch(async (scratch) => {
     const hash = createHash('sha256');
     const listing = new Listing(scratch);
+    const capabilities = new CapabilityReader();
     await readTar((async function* (): Chunks {
       for await (const chunk of decompressed(blob)) {
         hash.update(chunk);
+        capabilities.scan(chunk);
         yield chunk;
       }
-    })(), (member) => listing.add(member));
+    })(), (member) => listing.add(member, capabilities.take(member)));
     const found = `sha256:${hash.digest('hex')}`;
     if (found !== digest) throw invalidImage(`its content has the digest ${found}`);
     for (const digits of listing.files) {
@@ -43,7 +46,7 @@ class Listing {
 
   constructor(private readonly scratch: string) {}
 
-  async add({ header, content }: Member): Promise<void> {
+  async add({ header, content }: Member, capabilities: readonly number[] | undefined): Promise<void> {
     const { name, mode = 0, uid = 0, gid = 0, mtime, linkname, pax } = header;
     if (header.type === null || Object.keys(pax ?? {}).some((key) => key.startsWith('GNU.sparse.'))) {
       throw invalidImage(`${name} is a sparse file, or of an unknown type`);
@@ -51,7 +54,7 @@ class Listing {
     const path = this.resolved(name);
     const facts = { path, mode: mode & 0o7777, uid: Number(pax?.['uid'] ?? uid) || 0,
       gid: Number(pax?.['gid'] ?? gid) || 0, seconds: Math.floor(Number(mtime) / 1000) || 0, sizeBytes: 0, digest: '',
-      target: '' };
+      target: '', ...capabilities && { capabilities } };
     const entry = this.markerOf(facts) ?? await this.entryOf(header.type, facts, linkname ?? '', content);
     if (entry === undefined) return;
     if (path === '' && entry.kind !== 'folder') throw invalidImage(`its root is a ${entry.kind}`);

@@ -141,3 +141,13 @@ test('a file that was changed in the store is named', async () => {
   expect(() => listImages(store())).toThrow('is damaged');
   expect(removeImage(store(), 'app').id).toBe(image.id);
 });
+
+test('a file keeps capabilities whose bytes are no UTF-8', async () => {
+  const setuid = Buffer.from('0100000280000000'.padEnd(40, '0'), 'hex');
+  const placeholder = 'x'.repeat(setuid.length);
+  const member = { name: 'su', pax: { 'SCHILY.xattr.security.capability': placeholder } };
+  const layer = await tarOf([{ name: 'plain' }, member]);
+  setuid.copy(layer, layer.indexOf(placeholder));
+  await loadBytes(store(), await savedArchive('app', configurationOf([layer]), [layer]));
+  expect(store().entriesOf(digestOf(layer)).map(({ capabilities }) => capabilities)).toEqual([undefined, [...setuid]]);
+});

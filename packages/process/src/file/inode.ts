@@ -17,6 +17,8 @@ export interface FileStatus {
   readonly mode: number;
   /** Root when absent. Only real programs heed it. */
   readonly owner?: Owner | undefined;
+  /** Extended attributes, xattr(7). */
+  readonly attributes?: Readonly<Record<string, string>> | undefined;
   readonly sizeBytes: number;
   /** `device` and `inode` together tell a file from all others of its host. */
   readonly device: number;

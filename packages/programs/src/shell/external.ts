@@ -47,7 +47,8 @@ export function runnable(shell: Shell, argv: readonly string[]): readonly string
   }
   if (isFound) return argv;
   const found = path === undefined ? undefined : sys.files.stat(path);
-  const isDenied = found !== undefined && (found.kind !== 'file' || (found.mode & 0o111) === 0);
+  const isDenied = found !== undefined
+    && (found.kind !== 'file' || (found.mode & 0o111) === 0 || found.isNoExec === true);
   shell.complain(`${name}: ${isDenied || name === '' ? 'Permission denied' : 'not found'}`);
   return isDenied ? NOT_EXECUTABLE : NOT_FOUND;
 }
@@ -63,7 +64,7 @@ export function isProgram({ sys, state }: Shell, name: string): boolean {
 /** A script without `#!`, which the kernel refuses and the shell then runs itself. */
 function isPlainScript({ files }: Sys, path: string): boolean {
   const found = files.stat(path);
-  if (found?.kind !== 'file' || (found.mode & 0o111) === 0) return false;
+  if (found?.kind !== 'file' || (found.mode & 0o111) === 0 || found.isNoExec === true) return false;
   const start = String.fromCharCode(...files.bytes(path, 0, START_BYTES) ?? []);
   return !start.startsWith('\x7fELF') && !start.includes('\0') && !start.startsWith('#!');
 }

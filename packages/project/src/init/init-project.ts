@@ -81,6 +81,7 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const services = await resolveServices(context, project.services, images);
   // Networks and built images are named after the project, so its name must not follow that of another checkout.
   const keys: LabKeys = { 'name': project.name, 'engine': ENGINE, 'images': wantsReal ? 'real' : 'any',
+    'began': { earliest: new Date().toISOString().split('T')[0]! }, 'share-owner': projectOwner(),
     'image-lookup': 'engine-first', 'compose': { ...compose, project: project.name } };
   const endpoints = endpointsOf(project);
   let trial: Trial | undefined;
@@ -98,6 +99,12 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const clients = new Clients(project, requests.map(({ endpoint }) => endpoint));
   create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, trial?.startTimesNs));
   return { project, services: services.map((service) => afterTrial(service, trial)), obstacle, trial, requests };
+}
+
+/** Outside Linux, Docker's virtual machine hides the owner, so that of a usual Linux checkout is taken. */
+function projectOwner(): string {
+  const { uid, gid } = lstatSync('.');
+  return process.platform === 'linux' ? `${uid}:${gid}` : '1000:1000';
 }
 
 /** After one failed build, the user's engine had better build all images. */

@@ -11,6 +11,8 @@ export interface LabKeys {
   readonly 'engine': string;
   readonly 'images': 'real' | 'any';
   readonly 'image-lookup': 'engine-first';
+  readonly 'began': { readonly earliest: string };
+  readonly 'share-owner': string;
   /** Without placement. */
   readonly 'compose': object;
 }
@@ -37,6 +39,8 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     `engine: ${keys.engine}`,
     `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; real runs your own images'}`,
     `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
+    `began: { earliest: ${keys.began.earliest} }   # the lab's date; newer images and certificates move it`,
+    `share-owner: "${keys['share-owner']}"   # who owns the project's files on the hosts`,
     `hosts: ${clients.hostCount}`,
     'compose:',
     ...Object.entries(keys.compose).map(([key, value]) => `  ${key}: ${flow(value)}`),

@@ -20,6 +20,14 @@ type Volume = ComposeProject['volumes'][string];
 /** Paths of a host that mean the same in a lab. */
 const SYSTEM_PATH = /^\/(?:(?:var\/)?run\/docker\.sock|etc\/(?:localtime|timezone)|tmp|dev\/(?:null|u?random))\/?$/;
 
+/** Paths of which a host has a version of its own, with what that holds. */
+const REPLACED_PATHS: readonly (readonly [RegExp, string])[] = [
+  [/^\/etc\/(?:passwd|group)$/, 'has only a few system accounts and the owner of the project'],
+  [/^\/etc\/(?:ssl(?:\/certs(?:\/ca-certificates\.crt)?)?|pki(?:\/tls(?:\/certs(?:\/ca-bundle\.crt)?)?)?)\/?$/,
+    'lacks the certificate authorities of your machine'],
+  [/^\/(?:proc|sys)(?:\/|$)/, 'has constant figures, which only real images can read'],
+];
+
 /** Whether `path` is `folder` or lies in it. */
 export const isWithin = (path: string, folder: string): boolean => !/^\.\.(?:\/|$)/.test(relative(folder, path));
 
@@ -50,7 +58,9 @@ export class HostPaths {
       const { type, source = '' } = mount;
       if (type !== 'bind') return mount;
       if (this.isOwn(source)) return { ...mount, source: this.moved(source) };
-      if (!SYSTEM_PATH.test(source)) caveats.push(`${source} is outside the project, so the hosts lack its files`);
+      const [, difference] = REPLACED_PATHS.find(([pattern]) => pattern.test(source)) ?? [];
+      if (difference !== undefined) caveats.push(`${source} of a lab's host ${difference}`);
+      else if (!SYSTEM_PATH.test(source)) caveats.push(`${source} is outside the project, so the hosts lack its files`);
       return mount;
     });
     return { ...service, volumes, 'x-netreel-caveats': caveats };

@@ -114,7 +114,7 @@ function stackMapping({ sys }: GuestThread, { hasExecutableStack }: Elf): Mappin
 }
 
 /** The entries of the auxiliary vector that point to nothing on the stack. */
-function programFacts({ program: { elf }, identity: { uid, gid } }: Launch, base: number, interpreterBase: number):
+function programFacts({ program: { elf }, identity: { uid, gid, isElevated } }: Launch, base: number, interpreterBase: number):
 number[] {
   const { headersOffset } = elf;
   const holder = elf.segments.find(({ offset, fileBytes }) =>
@@ -124,7 +124,7 @@ number[] {
     AT.CLKTCK, 100, AT.PHDR, headers, AT.PHENT, ELF_BYTES.programHeader, AT.PHNUM, elf.headerCount,
     AT.BASE, interpreterBase, AT.FLAGS, 0, AT.ENTRY, base + elf.entry, AT.UID, uid.real, AT.EUID, uid.effective,
     AT.GID, gid.real, AT.EGID, gid.effective, AT.HWCAP2, 0,
-    AT.SECURE, Number(uid.real !== uid.effective || gid.real !== gid.effective)];
+    AT.SECURE, Number(isElevated)];
 }
 
 /** Lays the stack out as Linux does: counts and pointers below, and the strings above in their order. */

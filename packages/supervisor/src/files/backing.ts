@@ -5,6 +5,7 @@ import { SECOND } from '@netreel/sim';
 import type { Backing, Thread } from '../contract.js';
 import { GuestFile, SEAL } from './guest-file.js';
 import { Mirror } from './mirror.js';
+import { isOnNoExecMount } from './mounts.js';
 import { openFound } from './open.js';
 import { permits } from './permissions.js';
 import { existing } from './resolve.js';
@@ -17,6 +18,7 @@ const WRITE_BACK_NS = 30 * SECOND;
 export interface MappingKind {
   readonly isShared: boolean;
   readonly isWritable: boolean;
+  readonly isExecutable?: boolean;
 }
 
 /** The backing of a mapping, with one reference for the caller. `zero` asks for anonymous memory, as /dev/zero does. */
@@ -29,6 +31,7 @@ export function backingOf(thread: Thread, file: Description, kind: MappingKind):
   if (file.path === '/dev/zero') return 'zero';
   if (file.kind !== 'file' || file.inode.backingPath === undefined) return 'ENODEV';
   if (isStored && ((file.shared.seals ?? 0) & (SEAL.WRITE | SEAL.FUTURE_WRITE)) !== 0) return 'EPERM';
+  if (kind.isExecutable === true && isOnNoExecMount(thread, file.path ?? file.lastPath)) return 'EPERM';
   const mayChange = kind.isShared && access === OPEN.RDWR;
   const realPath = mayChange || file.shared.mirror !== undefined ? undefined : file.inode.backingPath();
   if (realPath === undefined) return new MirroredMapping(thread, file, isStored);
@@ -43,7 +46,7 @@ export function openExecutable(thread: Thread, folder: number, path: string, fla
   const { status } = found;
   if (status.kind === 'link') return 'ELOOP';
   if (status.kind !== 'file' || !permits(thread.process.identity, status, ACCESS.EXECUTE)) return 'EACCES';
-  return openFound(thread, found, OPEN.RDONLY);
+  return isOnNoExecMount(thread, found.path) ? 'EACCES' : openFound(thread, found, OPEN.RDONLY);
 }
 
 /** One call of mmap(2). As on Linux, it keeps its description open. */

@@ -2,6 +2,7 @@
 
 import { ACCESS, type Errno, type FileStatus, type RealProgramFiles, errnoOf } from '@netreel/process';
 import type { Thread } from '../contract.js';
+import { inheritedFrom } from './acl.js';
 import { CAPABILITY, MODE, isInGroup, ownerOf, owns, permits } from './permissions.js';
 import { type Found, folderOf } from './resolve.js';
 import { treeOf } from './trees.js';
@@ -23,7 +24,8 @@ export function create(thread: Thread, found: Found, asked: number, make: Maker,
   const mode = isFolder ? (asked & 0o1777) | (folder.mode & MODE.SETGID)
     : asked & (keepsGroupBit ? MODE.ALL : MODE.ALL & ~MODE.SETGID);
   const tree = treeOf(sys);
-  return errnoOf(make(tree, path, mode & ~sys.umask)
+  const { umask = sys.umask, attributes } = inheritedFrom(folder, isFolder) ?? {};
+  return errnoOf(make(tree, path, mode & ~umask) ?? (attributes && tree.setTraits(path, { attributes }))
     ?? (owner.uid === 0 && owner.gid === 0 ? undefined : tree.setTraits(path, { owner })));
 }
 

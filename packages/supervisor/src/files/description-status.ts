@@ -1,6 +1,6 @@
 // What fstat(2) and /proc/PID/fd tell of a description.
 
-import { type Description, type Errno, type FileStatus, OpenFile, PipeEnd } from '@netreel/process';
+import { type Description, type Errno, type FileStatus, OpenFile, PipeEnd, type Sys } from '@netreel/process';
 import type { Container, Thread } from '../contract.js';
 import { AnonymousDescription } from '../events/anonymous.js';
 import { terminalNodeAt, terminalPath } from '../events/terminal/pty.js';
@@ -14,7 +14,27 @@ const FIRST_INODE = 100_000;
 const lastInodes = new WeakMap<Container, number>();
 const inodes = new WeakMap<object, number>();
 
-/** Each pipe and socket has an inode number of its own, and belongs to whoever asks. */
+type Access = Partial<Pick<FileStatus, 'owner' | 'mode'>>;
+const pipeAccess = new WeakMap<object, Access>();
+const STANDARD_STREAMS = [0, 1, 2];
+
+const inodeKeyOf = (description: Description): object =>
+  (description instanceof PipeEnd ? description.channel : description);
+
+/** Sets who may open a pipe anew, through /proc/PID/fd. */
+export function setPipeAccess(description: Description, access: Access): void {
+  const key = inodeKeyOf(description);
+  if (description.kind === 'pipe') pipeAccess.set(key, { ...pipeAccess.get(key), ...access });
+}
+
+/** runc gives the standard streams to the user that it starts. After a change of user, /dev/stdout is refused. */
+export function ownStreams({ descriptors, credentials: { uid } }: Sys): void {
+  for (const stream of STANDARD_STREAMS.flatMap((number) => descriptors.get(number) ?? [])) {
+    if (!pipeAccess.has(inodeKeyOf(stream))) setPipeAccess(stream, { owner: { uid, gid: 0 } });
+  }
+}
+
+/** Each pipe and socket has an inode number of its own. A socket belongs to whoever asks. */
 export function descriptionStatus(thread: Thread, description: Description): FileStatus | Errno {
   const status = description.status();
   if (typeof status === 'string' || description instanceof OpenFile) return status;
@@ -25,13 +45,14 @@ export function descriptionStatus(thread: Thread, description: Description): Fil
   }
   if (description instanceof PipeEnd && description.channel.file !== undefined) return status;
   const { container, process: { identity } } = thread;
-  const key = description instanceof PipeEnd ? description.channel : description;
+  const key = inodeKeyOf(description);
   if (!inodes.has(key)) {
     lastInodes.set(container, (lastInodes.get(container) ?? FIRST_INODE) + 1);
     inodes.set(key, lastInodes.get(container)!);
   }
   return { ...status, device: UNNAMED_DEVICE, inode: inodes.get(key)!,
-    mode: status.kind === 'socket' ? 0o777 : status.mode, owner: { uid: identity.uid.files, gid: identity.gid.files } };
+    mode: status.kind === 'socket' ? 0o777 : status.mode, owner: { uid: identity.uid.files, gid: identity.gid.files },
+    ...pipeAccess.get(key) };
 }
 
 /** The target of its link in /proc/PID/fd. */

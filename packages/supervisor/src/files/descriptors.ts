@@ -3,6 +3,7 @@
 import { OPEN, createPipe } from '@netreel/process';
 import { ints } from '../abi/structs.js';
 import type { CallTable, Result, Thread } from '../contract.js';
+import { setPipeAccess } from './description-status.js';
 import { descriptionAt, install } from './guest-file.js';
 import { freeRecordLocks } from './locks.js';
 
@@ -48,7 +49,9 @@ function pipe(thread: Thread, flags: number): Result {
   if ((flags & ~(OPEN.CLOEXEC | OPEN.NONBLOCK)) !== 0) return 'EINVAL';
   // A bad address fails before there is anything to close.
   thread.memory.write(thread.long(0), thread.memory.read(thread.long(0), 8));
+  const { uid, gid } = thread.process.identity;
   const numbers = createPipe().map((end) => {
+    setPipeAccess(end, { owner: { uid: uid.files, gid: gid.files } });
     end.nonblocking = (flags & OPEN.NONBLOCK) !== 0;
     return install(thread, end, flags);
   });

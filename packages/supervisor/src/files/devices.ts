@@ -26,8 +26,9 @@ const MEMORY_DEVICES: ReadonlyMap<string, readonly [minor: number, source: Sourc
 export function deviceNodeAt(thread: Thread, path: string): KernelNode | undefined {
   if (path === '/dev') {
     return { kind: 'folder', names: () => [...new Set([...LINKS.keys(), ...MEMORY_DEVICES.keys(), 'ptmx', 'pts', 'tty',
-      ...treeOf(thread.sys).list(path) ?? []])].sort() };
+      'mqueue', ...treeOf(thread.sys).list(path) ?? []])].sort() };
   }
+  if (path === '/dev/mqueue') return { kind: 'folder', names: () => [] };
   if (path === ASSERTION_FILE) {
     // It is a regular file, since Go's SDK gives up on one that ftruncate(2) refuses.
     const { uid, gid } = thread.process.identity;

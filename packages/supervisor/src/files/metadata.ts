@@ -4,6 +4,8 @@ import { ACCESS, type Errno, type FileTimes, OpenFile, type Owner, errnoOf, from
 import { SECOND, type SimTime } from '@netreel/sim';
 import { longAt } from '../abi/structs.js';
 import { CallError, type CallTable, type Result, type Thread } from '../contract.js';
+import { dropCapabilities } from './capabilities.js';
+import { setPipeAccess } from './description-status.js';
 import { usable } from './guest-file.js';
 import { CAPABILITY, MODE, isInGroup, ownerOf, owns, permits } from './permissions.js';
 import { AT, type Existing, opened } from './resolve.js';
@@ -43,10 +45,11 @@ export const METADATA_CALLS: CallTable = {
     : namedWith(thread, thread.int(3)), timesAt(thread, thread.long(2), 1)),
 };
 
-/** Makes a change by the file's path, or by its inode if it has no name. Pipes, sockets and devices keep nothing. */
+/** Makes a change by the file's path, or by its inode if it has no name. Sockets and devices keep nothing. */
 function change({ sys }: Thread, { path, node, description }: Existing, what: Change): Errno | undefined {
   if (node !== undefined) return path.startsWith('/dev') ? undefined : 'EPERM';
   if (path === '') {
+    if (description !== undefined && !('times' in what)) setPipeAccess(description, what);
     const inode = description instanceof OpenFile ? description.inode : undefined;
     return errnoOf('mode' in what ? inode?.setMode(what.mode) : 'owner' in what ? inode?.setOwner?.(what.owner)
       : inode?.setTimes(what.times));
@@ -76,6 +79,7 @@ function setOwner(thread: Thread, found: Target, uid: number, gid: number): Resu
   const isOwnChange = before.uid === identity.uid.files && owner.uid === before.uid
     && (owner.gid === before.gid || isInGroup(identity, owner.gid));
   if (!isOwnChange && (uid !== -1 || gid !== -1) && !identity.can(CAPABILITY.CHOWN)) return 'EPERM';
+  dropCapabilities(thread, found.path, found.status);
   const dropped = kind === 'file' ? mode & (MODE.SETUID | ((mode & 0o010) === 0 ? 0 : MODE.SETGID)) : 0;
   return change(thread, found, { owner }) ?? (dropped === 0 ? undefined
     : change(thread, found, { mode: mode & ~dropped }));

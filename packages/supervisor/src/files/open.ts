@@ -4,6 +4,7 @@ import { ACCESS, Description, type Errno, type FileStatus, type Inode, OPEN, Pip
   errnoOf } from '@netreel/process';
 import { longAt } from '../abi/structs.js';
 import type { Blocking, CallTable, Result, Thread } from '../contract.js';
+import { dropCapabilities } from './capabilities.js';
 import { create } from './create.js';
 import { GuestFile, O, SEAL, install } from './guest-file.js';
 import { reportUse } from './inotify.js';
@@ -126,6 +127,7 @@ export function truncate(thread: Thread, found: Existing, sizeBytes: number): Er
   if (typeof file === 'string') return file;
   const refused = file.resize(sizeBytes);
   file.closeIfUnused();
+  if (refused === undefined) dropCapabilities(thread, found.path, found.status);
   return refused;
 }
 

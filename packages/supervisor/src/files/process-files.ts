@@ -1,6 +1,6 @@
 // /proc/PID of real programs, proc(5): the process layer's files, with what only the supervisor knows.
 
-import { OpenFile } from '@netreel/process';
+import { OpenFile, virtualStatus } from '@netreel/process';
 import type { GuestProcess, IdSet, Thread } from '../contract.js';
 import { descriptionName } from './description-status.js';
 import { statusFlags } from './control.js';
@@ -8,10 +8,15 @@ import { type KernelNode, generalNodeAt, textNode } from './kernel-files.js';
 import { CAPABILITY } from './permissions.js';
 
 const PROCESS_PATH = /^\/proc\/(\d+)(?:\/task\/(\d+))?(?:\/(.+))?$/;
-const OWN_NAMES = ['auxv', 'coredump_filter', 'fdinfo', 'io', 'maps', 'net', 'smaps', 'task'];
+const OWN_NAMES = ['auxv', 'coredump_filter', 'fdinfo', 'io', 'maps', 'net', 'ns', 'smaps', 'task'];
 /** The place of `num_threads` in `stat`, counted from the state. */
 const THREADS_FIELD = 17;
 const IO_COUNTERS = ['rchar', 'wchar', 'syscr', 'syscw', 'read_bytes', 'write_bytes', 'cancelled_write_bytes'];
+const NAMESPACES = ['cgroup', 'ipc', 'mnt', 'net', 'pid', 'time', 'user', 'uts'];
+/** A container shares these with its host, where Linux gives them fixed numbers. */
+const INITIAL_NAMESPACES: Readonly<Record<string, number>> =
+  { cgroup: 0xefff_fffb, time: 0xefff_fffa, user: 0xefff_fffd };
+const OWN_NAMESPACES = { first: 0xf000_0000, count: 0x1000_0000 } as const;
 const ADJUSTMENT_MAX = 1000;
 
 const adjustments = new WeakMap<GuestProcess, number>();
@@ -34,6 +39,7 @@ function ownNode(reader: Thread, process: GuestProcess, thread: Thread | undefin
   const common = (): string => files.read(`/proc/${process.pid}/${name}`) ?? '';
   const [first, descriptor] = name.split('/');
   if (first === 'fd' || first === 'fdinfo') return descriptorNode(reader, process, first, descriptor);
+  if (first === 'ns') return namespaceNode(reader, descriptor);
   if (name === 'net') return { kind: 'folder', names: () => files.list('/proc/net') ?? [] };
   if (first === 'net') return generalNodeAt(reader, `/proc/${name}`);
   switch (name) {
@@ -50,6 +56,17 @@ function ownNode(reader: Thread, process: GuestProcess, thread: Thread | undefin
     case 'oom_score_adj': return adjustmentNode(reader, process);
     default: return undefined;
   }
+}
+
+/** namespaces(7). Each link leads to an unlisted file beside it. */
+function namespaceNode({ sys, container }: Thread, name: string | undefined): KernelNode | undefined {
+  if (name === undefined) return { kind: 'folder', names: () => NAMESPACES };
+  const kind = name.split(':')[0]!;
+  if (!NAMESPACES.includes(kind)) return undefined;
+  const { inode } = virtualStatus('file', 0, `${kind} ${kind === 'net' ? sys.net.netns : container.confines?.id}`);
+  const target = `${kind}:[${INITIAL_NAMESPACES[kind] ?? OWN_NAMESPACES.first + inode % OWN_NAMESPACES.count}]`;
+  if (name === kind) return { kind: 'link', target };
+  return name === target ? textNode(() => '') : undefined;
 }
 
 /** The OOM killer here does not choose among processes, so the value is only kept. */
@@ -82,10 +99,12 @@ function stat(common: string, thread: Thread): string {
 }
 
 function status(common: string, { tid, name, process }: Thread): string {
-  const { uid, gid, groups } = process.identity;
+  const { uid, gid, groups, capabilitySets = {} } = process.identity;
+  const masks = Object.entries(capabilitySets)
+    .map(([key, set]) => [key, set.toString(16).padStart(16, '0')] as const);
   const ids = ({ real, effective, saved, files }: IdSet): string => [real, effective, saved, files].join('\t');
   const own: Readonly<Record<string, string | number>> = { Name: name, Pid: tid, Uid: ids(uid), Gid: ids(gid),
-    Umask: process.sys.umask.toString(8).padStart(4, '0'), Threads: process.threads.length,
+    Umask: process.sys.umask.toString(8).padStart(4, '0'), Threads: process.threads.length, ...Object.fromEntries(masks),
     FDSize: `64\nGroups:\t${groups.map((group) => `${group} `).join('')}` };
   return common.replace(/^(\w+):\t.*$/gm, (line, key: string) => (key in own ? `${key}:\t${own[key]!}` : line));
 }

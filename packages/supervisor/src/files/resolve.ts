@@ -3,6 +3,7 @@
 import { ACCESS, type Description, type Errno, type FileStatus, OpenFile, errnoOf } from '@netreel/process';
 import { CallError, type Thread } from '../contract.js';
 import { type KernelNode, isKernelPath, kernelNodeAt, kernelStatus } from './kernel-files.js';
+import { boundKernelPath } from './mounts.js';
 import { permits } from './permissions.js';
 import { descriptionStatus } from './description-status.js';
 import { treeOf } from './trees.js';
@@ -80,7 +81,8 @@ export function resolve(thread: Thread, folder: number, typed: string, followsLi
       here = lookUp(thread, name === '.' || path === root ? path : folderOf(path), name);
       continue;
     }
-    const next = lookUp(thread, joined(path, name), name, status);
+    const inner = joined(path, name);
+    const next = lookUp(thread, boundKernelPath(thread, inner, left) ?? inner, name, status);
     const isLast = left.every((rest) => rest === '');
     if (typeof next === 'string' || next.status?.kind !== 'link' || (isLast && !followsLink)) {
       here = next;

@@ -5,6 +5,7 @@ import { ACCESS, BLOCK_BYTES, type Errno, type FileStatus, bytesOf, errnoOf, mod
 import type { SimTime } from '@netreel/sim';
 import { longs, putLong } from '../abi/structs.js';
 import type { CallTable, Result, Thread } from '../contract.js';
+import { isOnNoExecMount } from './mounts.js';
 import { ownerOf, permits, realIdentity } from './permissions.js';
 import { AT, type Existing, existing, opened, resolve, targetOf } from './resolve.js';
 import { treeOf } from './trees.js';
@@ -18,7 +19,7 @@ const MAGIC = { overlay: 0x794c_7630, ext4: 0xef53, tmpfs: 0x0102_1994, proc: 0x
   cgroup: 0x27_e0eb, pipe: 0x5049_5045, socket: 0x534f_434b } as const;
 /** The disk of /proc/partitions. */
 const [DISK_BLOCKS, FREE_BLOCKS, INODES] = [5_242_880, 4_718_592, 1_310_720];
-const [ST_RDONLY, ST_VALID, ST_NOATIME] = [1, 0x20, 0x400];
+const [ST_RDONLY, ST_NOEXEC, ST_VALID, ST_NOATIME] = [1, 8, 0x20, 0x400];
 
 /** What the path in the first argument leads to. */
 export const named = (thread: Thread, flags = 0): Existing | Errno =>
@@ -109,7 +110,7 @@ function statfs(thread: Thread, { path, status }: Existing): Buffer {
   const isReadOnly = errnoOf(tree.writeRefusal(path)) === 'EROFS';
   const counts = [DISK_BLOCKS, FREE_BLOCKS, FREE_BLOCKS, INODES, INODES].map((count) => (hasBlocks ? count : 0));
   return longs(MAGIC[type], BLOCK_BYTES, ...counts, status.device, 255, BLOCK_BYTES,
-    ST_VALID | ST_NOATIME | (isReadOnly ? ST_RDONLY : 0), 0, 0, 0, 0);
+    ST_VALID | ST_NOATIME | (isReadOnly ? ST_RDONLY : 0) | (isOnNoExecMount(thread, path) ? ST_NOEXEC : 0), 0, 0, 0, 0);
 }
 
 function access(thread: Thread, folder: number, pathAddress: number, wanted: number, flags: number): Result {
@@ -128,6 +129,7 @@ function access(thread: Thread, folder: number, pathAddress: number, wanted: num
       : undefined;
     if (errnoOf(files?.writeRefusal(path)) === 'EROFS') return 'EROFS';
   }
+  if ((wanted & ACCESS.EXECUTE) !== 0 && status.kind === 'file' && isOnNoExecMount(thread, path)) return 'EACCES';
   return permits(identity, status, wanted) ? undefined : 'EACCES';
 }
 

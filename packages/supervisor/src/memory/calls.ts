@@ -80,7 +80,8 @@ function sourceOf(thread: GuestThread, flags: number, protection: number, sizeBy
   if (file === undefined) return 'EBADF';
   // A program that gets it takes the file for persistent memory and never syncs, as InnoDB does with its log.
   if ((flags & MAP_SYNC) !== 0 && (flags & MAP.TYPE) === MAP_SHARED_VALIDATE) return 'ENOTSUP';
-  const backing = backingOf(thread, file, { isShared, isWritable: (protection & PROT.WRITE) !== 0 });
+  const backing = backingOf(thread, file, { isShared, isWritable: (protection & PROT.WRITE) !== 0,
+    isExecutable: (protection & PROT.EXEC) !== 0 });
   if (typeof backing === 'string') return backing === 'zero' ? anonymousSource(isShared, sizeBytes) : backing;
   return { backing, shared: isShared ? backing.identity : undefined };
 }

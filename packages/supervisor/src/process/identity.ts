@@ -1,7 +1,8 @@
 // The user ids, group ids and capabilities of a process. credentials(7), capabilities(7).
 
 import type { Credentials, Errno, FileStatus } from '@netreel/process';
-import type { IdSet, Identity } from '../contract.js';
+import { CallError, type IdSet, type Identity } from '../contract.js';
+import { CAPABILITY_ATTRIBUTE, decodeCapabilities } from '../files/capabilities.js';
 
 /** The numbers of those that the supervisor asks for. */
 export const CAPABILITY = { KILL: 5, SETGID: 6, SETUID: 7, SETPCAP: 8, NET_RAW: 13, IPC_OWNER: 15, SYS_ADMIN: 21,
@@ -38,7 +39,7 @@ export class Ids implements Identity {
     gainsNothing: boolean): Ids {
     const bounding = capabilities?.reduce((set, number) => set | 1n << BigInt(number), 0n) ?? ALL_CAPABILITIES;
     const held = uid === 0 ? bounding : 0n;
-    return new Ids({ uid: allOf(uid), gid: allOf(gid), groups, effective: held, permitted: held, inheritable: 0n,
+    return new Ids({ uid: allOf(uid), gid: allOf(gid), groups, effective: held, permitted: bounding, inheritable: 0n,
       bounding, ambient: 0n, keepsCapabilities: false, gainsNothing });
   }
 
@@ -64,14 +65,31 @@ export class Ids implements Identity {
     return this.with({ uid, permitted, effective, ambient: leavesRoot ? 0n : this.state.ambient });
   }
 
-  /** After running a file with this status. */
+  /** After running a file with this status. Throws EPERM if the file needs a capability that it cannot get. */
   afterExec(status: FileStatus | Errno): Ids {
-    const { uid, gid, inheritable, bounding, ambient, gainsNothing } = this.state;
-    const { mode = 0, owner }: Partial<FileStatus> = typeof status === 'string' || gainsNothing ? {} : status;
-    const user = (mode & MODE.SETUID) === 0 ? uid.effective : owner?.uid ?? 0;
-    const group = (mode & MODE.SETGID) === MODE.SETGID ? owner?.gid ?? 0 : gid.effective;
-    const permitted = user === 0 || uid.real === 0 ? inheritable | bounding : ambient;
+    const { uid, gid, inheritable, bounding, gainsNothing } = this.state;
+    const { mode = 0, owner, attributes }: Partial<FileStatus> = typeof status === 'string' ? {} : status;
+    const user = gainsNothing || (mode & MODE.SETUID) === 0 ? uid.effective : owner?.uid ?? 0;
+    const group = gainsNothing || (mode & MODE.SETGID) !== MODE.SETGID ? gid.effective : owner?.gid ?? 0;
+    const file = decodeCapabilities(attributes?.[CAPABILITY_ATTRIBUTE]);
+    const ofFile = file === undefined ? 0n : (file.permitted & bounding) | (file.inheritable & inheritable);
+    const isEffective = file?.isEffective === true;
+    if (isEffective && (file.permitted & ALL_CAPABILITIES & ~ofFile) !== 0n) throw new CallError('EPERM');
+    const ambient = file === undefined ? this.state.ambient : 0n;
+    const offered = user === 0 || uid.real === 0 ? inheritable | bounding : ofFile;
+    const permitted = (gainsNothing ? offered & this.state.permitted : offered) | ambient;
     return this.with({ uid: { ...allOf(user), real: uid.real }, gid: { ...allOf(group), real: gid.real }, permitted,
-      effective: user === 0 ? permitted : ambient, keepsCapabilities: false });
+      effective: user === 0 || isEffective ? permitted : ambient, ambient, keepsCapabilities: false });
+  }
+
+  /** Whether the program that it has just started has more rights than its user: AT_SECURE of getauxval(3). */
+  get isElevated(): boolean {
+    const { uid, gid, permitted, ambient } = this.state;
+    return uid.real !== uid.effective || gid.real !== gid.effective || (uid.real !== 0 && permitted !== ambient);
+  }
+
+  get capabilitySets(): Readonly<Record<string, bigint>> {
+    const { inheritable, permitted, effective, bounding, ambient } = this.state;
+    return { CapInh: inheritable, CapPrm: permitted, CapEff: effective, CapBnd: bounding, CapAmb: ambient };
   }
 }
