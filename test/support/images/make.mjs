@@ -61,6 +61,7 @@ function build(name, below, work) {
   if (recipe.conda) {
     installConda(join(root, 'opt/conda'), '--always-copy', '--relocate-prefix', '/opt/conda', ...recipe.conda);
   }
+  if (recipe.npm) run('npm', ['install', '--prefix', root, '--no-save', '--ignore-scripts', ...recipe.npm]);
   for (const path of UNUSED) fs.rmSync(join(root, path), { recursive: true, force: true });
   addFiles(recipe, root, work);
   for (const { digest } of below.layers) {
@@ -102,6 +103,7 @@ function addFiles(recipe, root, work) {
     const source = join(HERE, 'files', file);
     if (path.endsWith('.node')) run('gcc', ['-shared', '-fPIC', source, '-o', place(path)]);
     else if (file.endsWith('.go')) compileGo(source, place(path), work);
+    else if (file.endsWith('.cs')) compileCSharp(source, place(path), work);
     else compileForMusl(source, place(path), work);
   }
   if (recipe.applets !== undefined) {
@@ -116,6 +118,15 @@ function compileGo(source, target, work) {
   installConda(join(work, 'go'), 'go-nocgo');
   run('env', ['CGO_ENABLED=0', 'GOTOOLCHAIN=local', `GOCACHE=${join(work, 'go-cache')}`, join(work, 'go/bin/go'),
     'build', '-trimpath', '-o', target, source]);
+}
+
+/** Calls the compiler itself, since `dotnet build` would ask NuGet. */
+function compileCSharp(source, target, work) {
+  installConda(join(work, 'sdk'), 'dotnet-sdk=10');
+  const home = join(work, 'sdk/lib/dotnet');
+  const found = (pattern) => run('find', [home, '-path', pattern]).trim().split('\n').sort();
+  run(join(home, 'dotnet'), [found('*/bincore/csc.dll')[0], '-nologo', '-deterministic', `-out:${target}`, source,
+    ...found('*/packs/*/ref/*.dll').map((library) => `-reference:${library}`)]);
 }
 
 function compileForMusl(source, target, work) {

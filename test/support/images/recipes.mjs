@@ -1,9 +1,9 @@
 // The test images. Each is named `test/NAME` and follows the official image of its server where that is cheap: the
 // account, the data folder, the port and the command.
 //
-// from: the image below; debian, conda: packages; without: packages that are left out with all that only they need;
+// from: the image below; debian, conda, npm: packages; without: packages left out with all that only they need;
 // account: [name, id, home]; owned: folders of that account; links: targets by path; scripts: files of `files/` by
-// path; compiled: the same for C and Go sources; appended: texts by path; config: as in the image specification.
+// path; compiled: the same for C, C# and Go sources; appended: texts by path; config: as in the OCI specification.
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const names = (...list) => Object.fromEntries(list.map((name) => [name, {}]));
@@ -99,6 +99,25 @@ export const RECIPES = {
   node: {
     from: 'base', conda: ['nodejs=22'], compiled: { '/opt/answer.node': 'answer-addon.c' },
     config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Cmd: ['node'] },
+  },
+  playwright: {
+    from: 'node', debian: ['chromium', 'fonts-dejavu-core'], npm: ['@playwright/test@1.66.1'],
+    without: ['libgtk-3-0', 'libgl1-mesa-dri', 'x11-utils', 'xdg-utils'],
+    config: { Env: [`PATH=/node_modules/.bin:/opt/conda/bin:${PATH}`], Cmd: ['playwright', 'test'] },
+  },
+  mysql: {
+    from: 'base', conda: ['mysql-server', 'mysql-client'], account: ['mysql', 999, '/var/lib/mysql'],
+    owned: ['/var/lib/mysql'], scripts: { '/usr/local/bin/docker-entrypoint.sh': 'mysql.sh' },
+    appended: { '/etc/my.cnf': '[mysqld]\ndatadir = /var/lib/mysql\nskip-name-resolve\n' },
+    config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Entrypoint: ['docker-entrypoint.sh'], Cmd: ['mysqld'],
+      User: 'mysql', Volumes: names('/var/lib/mysql'), ExposedPorts: names('3306/tcp') },
+  },
+  dotnet: {
+    from: 'base', debian: ['libicu72', 'libssl3'], conda: ['dotnet-aspnetcore=10'],
+    compiled: { '/app/Relay.dll': 'Relay.cs' },
+    appended: { '/app/Relay.runtimeconfig.json':
+      JSON.stringify({ runtimeOptions: { framework: { name: 'Microsoft.AspNetCore.App', version: '10.0.0' } } }) },
+    config: { Cmd: ['/opt/conda/lib/dotnet/dotnet', 'Relay.dll'], WorkingDir: '/app', ExposedPorts: names('80/tcp') },
   },
   'go-counter': {
     from: 'busybox', compiled: { '/usr/local/bin/counter': 'counter.go' }, folders: ['/data'],
