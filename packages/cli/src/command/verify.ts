@@ -35,7 +35,9 @@ export async function verifyCommand(context: CommandContext, reference: string,
     line.end();
     const { commits, records, history, difference, until, missing, isTruncated } = verified;
     const finished = await journal.summary(run) !== undefined;
-    if (!finished) {
+    const isEmpty = difference === undefined && records === 0;
+    const equal = difference === undefined && !isEmpty;
+    if (!finished && !isEmpty) {
       context.notice(`${run} is unfinished: its end was not recorded; nothing after ${formatTime(until)} was compared`);
     }
     for (const tail of isTruncated ? [] : missing) {
@@ -44,8 +46,10 @@ export async function verifyCommand(context: CommandContext, reference: string,
     }
     if (options.json === true) {
       context.out(`${JSON.stringify(
-        { run, equal: difference === undefined, commits, records, difference: difference ?? null, finished,
+        { run, equal, commits, records, difference: difference ?? null, finished,
           untilNs: until, missing, truncated: isTruncated })}\n`);
+    } else if (isEmpty) {
+      context.out(`✗ ${run}: nothing to verify; the run has stored no record\n`);
     } else if (difference === undefined) {
       context.out(`✓ ${run}: ${records} records in ${commits} commits re-executed, every one equal; ` +
         `${history}\n`);
@@ -56,7 +60,7 @@ export async function verifyCommand(context: CommandContext, reference: string,
     } else {
       context.out(`${[...differenceLines(run, difference), ...causeLines(manifest, difference)].join('\n')}\n`);
     }
-    context.exit(difference === undefined ? EXIT.held : EXIT.failed);
+    context.exit(equal ? EXIT.held : EXIT.failed);
   });
 }
 
