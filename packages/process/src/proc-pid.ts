@@ -32,10 +32,23 @@ export interface SeenProcess {
 export function seenProcess(sys: Sys, { confines }: Pick<ProcessStart, 'confines'>): SeenProcess {
   const { pid, hostname, cwd, env } = sys;
   const given = confines?.();
-  const [name = ''] = sys.processes().find((row) => row.pid === pid)?.command ?? [];
-  const file = sys.locate(name);
   return { pid, hostname, cwd, env, limits: sys.limits ?? given?.limits, confines: given,
-    executable: file === undefined ? name : followedPath(sys.files, file) };
+    get executable() { return executableOf(sys); } };
+}
+
+/** A command such as /proc/self/exe, or a link to it, leads back to the lookup of its own file. */
+const inLookup = new WeakSet<Sys>();
+
+function executableOf(sys: Sys): string {
+  const [name = ''] = sys.processes().find((row) => row.pid === sys.pid)?.command ?? [];
+  if (inLookup.has(sys)) return name;
+  inLookup.add(sys);
+  try {
+    const file = sys.locate(name);
+    return file === undefined ? name : followedPath(sys.files, file);
+  } finally {
+    inLookup.delete(sys);
+  }
 }
 
 const COMM_MAX = 15;

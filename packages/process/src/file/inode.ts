@@ -24,6 +24,8 @@ export interface FileStatus {
   readonly device: number;
   readonly inode: number;
   readonly links: number;
+  /** Only of a folder whose count of links tells them, as /proc/PID/task does. */
+  readonly subfolders?: number | undefined;
   /** Of a device: `st_rdev`. */
   readonly number?: number;
   readonly createdAt: SimTime;

@@ -9,7 +9,7 @@ import { MACHINE_FILES } from './machine-files.js';
 
 /** What the kernel has at a path. */
 export type KernelNode = { readonly owner?: Owner } & (
-  | { readonly kind: 'folder'; names(): readonly string[] }
+  | { readonly kind: 'folder'; names(): readonly string[]; subfolders?(): number }
   | { readonly kind: 'link'; readonly target: string; readonly description?: Description }
   | { readonly kind: 'file'; read(): Uint8Array; readonly write?: (text: string) => Errno | undefined }
   | { readonly kind: 'device'; readonly number: number; open(flags: number): Inode | Description | Errno });
@@ -57,7 +57,11 @@ export function kernelStatus(path: string, node: KernelNode): FileStatus {
   const mode = path === '/dev' ? 0o755 : node.kind === 'file' && node.write !== undefined ? 0o644 : MODES[node.kind];
   return { ...virtualStatus(node.kind, mode, path, node.kind === 'link' ? node.target.length : 0), owner: node.owner,
     device: DEVICES[path.split('/', 2)[1] as keyof typeof DEVICES], ...node.kind === 'device'
-      && { number: node.number } };
+      && { number: node.number }, subfolders: subfoldersOf(node) };
+}
+
+function subfoldersOf(node: KernelNode): number | undefined {
+  return node.kind === 'folder' ? node.subfolders?.() : undefined;
 }
 
 /** An open file or folder of the kernel. Reading from its start takes a new snapshot of a file. */
@@ -65,7 +69,7 @@ export function kernelInode(path: string, status: FileStatus, node: KernelNode):
   let snapshot: Uint8Array | undefined;
   const refused = (): string => errnoText('EPERM');
   return {
-    location: () => path, status: () => status, sizeBytes: () => 0,
+    location: () => path, status: () => ({ ...status, subfolders: subfoldersOf(node) }), sizeBytes: () => 0,
     read(at, mostBytes) {
       if (at === 0 || snapshot === undefined) snapshot = node.kind === 'file' ? node.read() : new Uint8Array(0);
       return snapshot.subarray(at, at + mostBytes);

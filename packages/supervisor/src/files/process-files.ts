@@ -44,7 +44,8 @@ function ownNode(reader: Thread, process: GuestProcess, thread: Thread | undefin
   if (first === 'net') return generalNodeAt(reader, `/proc/${name}`);
   switch (name) {
     case '': return { kind: 'folder', names: () => [...files.list(`/proc/${process.pid}`) ?? [], ...OWN_NAMES].sort() };
-    case 'task': return { kind: 'folder', names: () => process.threads.map(({ tid }) => String(tid)) };
+    case 'task': return { kind: 'folder', subfolders: () => process.threads.length,
+      names: () => process.threads.map(({ tid }) => String(tid)) };
     case 'exe': return { kind: 'link', target: process.executable };
     case 'auxv': return { kind: 'file', read: () => process.auxiliaryVector };
     case 'maps': case 'smaps': return textNode(() => process.maps());

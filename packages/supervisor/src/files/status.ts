@@ -52,8 +52,12 @@ function tell(thread: Thread, found: Existing | Errno, address: number, layOut: 
   return typeof found === 'string' ? found : void thread.memory.write(address, layOut(found));
 }
 
-/** A folder's count says nothing of its subfolders, which 1 tells to find(1), as on overlayfs. */
-const linksOf = ({ kind, links }: FileStatus): number => (kind === 'folder' ? Math.min(links, 1) : links);
+/** Most folders report 1, as on overlayfs, which tells find(1) that the count says nothing of their subfolders. */
+function linksOf({ kind, links, subfolders }: FileStatus): number {
+  if (subfolders !== undefined) return links + subfolders;
+  return kind === 'folder' ? Math.min(links, 1) : links;
+}
+
 const numberOf = ({ status, description }: Existing): number =>
   status.number ?? (description?.kind === 'terminal' ? TERMINAL_NUMBER : 0);
 const sectorsOf = (status: FileStatus): number => (status.kind === 'link' ? 0 : sectorCount(status));
