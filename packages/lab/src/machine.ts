@@ -14,18 +14,25 @@ export function realImagesObstacle(): string | undefined {
 }
 
 /** Refuses a lab with real images where they cannot run. Returns what its run records of this machine. */
-export function machineFor({ images }: LabSpec): Pick<RunManifest, 'machine'> {
+export function machineFor({ images, processor }: LabSpec): Pick<RunManifest, 'machine'> {
   if (!hasRealImages(images)) return {};
   const obstacle = realImagesObstacle();
   if (obstacle !== undefined) throw new UserError(EXIT.wrong, obstacle);
-  return { machine: machineFacts() };
+  const machine = machineFacts(processor);
+  if (processor !== undefined && machine.guestProcessor !== processor) {
+    throw new UserError(EXIT.wrong, `processor: this machine cannot show ${processor}, since it lacks ${
+      machine.hidesProcessor ? 'some of its features' : 'CPUID faulting'}. Leave the key out, or use another machine`);
+  }
+  return { machine };
 }
 
 /** What differs here from where a run with real images was recorded, each as `NAME THEN, here NOW`. */
-export function machineChanges({ machine }: RunManifest, here: () => Machine = machineFacts): readonly string[] {
+export function machineChanges({ machine, lab }: RunManifest,
+  here = (): Machine => machineFacts((lab as unknown as LabSpec).processor)): readonly string[] {
   if (machine === undefined) return [];
-  const shown = ({ processor, kernel, hidesProcessor }: Machine): Record<string, string> =>
-    ({ processor, kernel, 'CPUID faulting': hidesProcessor ? 'on' : 'off' });
+  const shown = ({ processor, kernel, hidesProcessor, guestProcessor }: Machine): Record<string, string> =>
+    ({ processor, kernel, 'CPUID faulting': hidesProcessor ? 'on' : 'off',
+      ...guestProcessor !== undefined && { 'processor of programs': guestProcessor } });
   const now = shown(here());
   return Object.entries(shown(machine)).filter(([name, then]) => now[name] !== then)
     .map(([name, then]) => `${name} ${then}, here ${now[name]!}`);

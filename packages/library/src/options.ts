@@ -40,6 +40,8 @@ export interface LabOptions {
   readonly images?: Images | 'any' | 'real';
   /** Where real images are looked for first: in your Docker engine, or by default in the image store. */
   readonly imageLookup?: 'engine-first' | 'store-first';
+  /** The processor that real programs see. The default is `x86-64-v3` where the machine can show it. */
+  readonly processor?: 'x86-64-v2' | 'x86-64-v3' | 'native';
   /**
    * A Compose project, which is running and healthy when {@link startLab} returns: a file, a folder, a list of files,
    * or settings. Paths count from the working folder.
@@ -75,7 +77,7 @@ export interface PlannedLab {
 }
 
 const KEYS: ReadonlySet<string> = new Set(['hosts', 'seed', 'name', 'files', 'images', 'share', 'underlay', 'behaviour',
-  'engine', 'within', 'compose', 'imageLookup']);
+  'engine', 'within', 'compose', 'imageLookup', 'processor']);
 
 /**
  * The lab that options describe; a mistake is told under its key.

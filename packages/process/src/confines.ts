@@ -1,5 +1,6 @@
 // A container's configuration, as its files in /proc and /sys show it.
 
+import type { ProcessorName } from '@netreel/sim';
 import type { ResourceLimits } from './resource-limits.js';
 
 export interface Confines {
@@ -14,6 +15,7 @@ export interface Confines {
   readonly cpuShares: number;
   /** The allowed CPUs, such as `0-1`; empty for all. */
   readonly cpuSet: string;
+  readonly processor?: ProcessorName | undefined;
   readonly processes: number;
   readonly sharedMemoryBytes: number;
   readonly limits: ResourceLimits;

@@ -1,9 +1,10 @@
 // The files of /proc about the host: meminfo, cpuinfo, stat, loadavg, uptime and others. proc(5). A container sees the
 // host's figures, whatever its own limits are.
 
-import { SECOND, type SimTime, type WallTime } from '@netreel/sim';
+import { type ProcessorName, SECOND, type SimTime, type WallTime } from '@netreel/sim';
 import { calendarAt } from './calendar.js';
 import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS } from './machine.js';
+import { CPU, processorOf } from './processor.js';
 
 /** The time and the reader's view when a file is read. */
 export interface Moment {
@@ -12,6 +13,7 @@ export interface Moment {
   /** The number of processes that the reader can see, and the newest id among them. */
   readonly processes: number;
   readonly lastPid: number;
+  readonly processor: ProcessorName | undefined;
 }
 
 const TICKS_A_SECOND = 100;
@@ -36,15 +38,16 @@ function meminfo(): string {
   return `${rows.map(line).join('')}${pages.join('')}${line(['Hugepagesize', 2048])}`;
 }
 
-function cpuinfo(): string {
+function cpuinfo({ processor }: Moment): string {
+  const { model, features } = processorOf(processor);
   return Array.from({ length: PROCESSORS }, (_, index) => {
-    const rows: readonly (readonly [string, string | number])[] = [['processor', index], ['vendor_id', 'GenuineIntel'],
-      ['cpu family', 6], ['model', 85], ['model name', 'Netreel Virtual CPU @ 2.00GHz'], ['stepping', 7],
-      ['cpu MHz', '2000.000'], ['cache size', '4096 KB'], ['physical id', 0], ['siblings', PROCESSORS],
-      ['core id', index], ['cpu cores', PROCESSORS], ['apicid', index], ['fpu', 'yes'], ['wp', 'yes'],
-      ['flags', 'fpu tsc msr cx8 cmov clflush mmx fxsr sse sse2 ht syscall nx lm constant_tsc pni ssse3 cx16 sse4_1 '
-        + 'sse4_2 popcnt aes avx hypervisor'], ['bogomips', '4000.00'], ['clflush size', 64], ['cache_alignment', 64],
-      ['address sizes', '46 bits physical, 48 bits virtual']];
+    const rows: readonly (readonly [string, string | number])[] = [['processor', index], ['vendor_id', CPU.vendor],
+      ['cpu family', CPU.family], ['model', model], ['model name', CPU.name], ['stepping', CPU.stepping],
+      ['cpu MHz', `${1000 * CPU.gigahertz}.000`], ['cache size', `${CPU.cacheKb} KB`], ['physical id', 0],
+      ['siblings', PROCESSORS], ['core id', index], ['cpu cores', PROCESSORS], ['apicid', index], ['fpu', 'yes'],
+      ['wp', 'yes'], ['flags', `${features.join(' ')} constant_tsc`], ['bogomips', `${2000 * CPU.gigahertz}.00`],
+      ['clflush size', 64], ['cache_alignment', 64],
+      ['address sizes', `${CPU.physicalBits} bits physical, ${CPU.virtualBits} bits virtual`]];
     return `${rows.map(([name, value]) => `${name}${'\t'.repeat(name.length < 8 ? 2 : 1)}: ${value}\n`).join('')}`
       + 'power management:\n\n';
   }).join('');

@@ -34,6 +34,7 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     ...(shape.engine === undefined ? {} : { engine: shape.engine }),
     ...(shape.api === undefined ? {} : { apiVersion: shape.api }),
     ...(shape.behaviour === undefined ? {} : { fixed: shape.behaviour }),
+    ...(shape.processor === undefined ? {} : { processor: shape.processor }),
     ...(shape.gossip === undefined ? {} : { largestSyncBytes: shape.gossip['largest-sync'] }),
     ...(shape.disk === undefined ? {} : { unsynced: shape.disk.unsynced }),
     ...(shape['start-times'] === undefined ? {} : { startTimes: shape['start-times'] }),

@@ -111,6 +111,8 @@ export const scenarioShape = z.strictObject({
       + 'a file, entries by name, or a list'),
   'image-lookup': z.enum(['engine-first', 'store-first']).optional()
     .describe('where real images are looked for first: in your Docker engine, or in the image store (default)'),
+  processor: z.enum(['x86-64-v2', 'x86-64-v3', 'native']).optional()
+    .describe('Processor that real programs see (default: x86-64-v3 where the machine can show it, else native)'),
   compose: composeShape.optional()
     .describe('A Compose project to deploy before the steps: a file, a folder, a list of files, or settings'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),

@@ -45,6 +45,9 @@ export interface LabImages {
   readonly local?: readonly string[];
 }
 
+/** The processor that real programs see. `native` is the machine's own. */
+export type ProcessorName = 'x86-64-v2' | 'x86-64-v3' | 'native';
+
 /** Where a real image is looked for first. */
 export type ImageLookup = 'engine-first' | 'store-first';
 

@@ -4,7 +4,7 @@
 import { assert } from './assert.js';
 import { MAX_NODES } from './agenda.js';
 import type { EngineVersion } from './engines/releases.js';
-import type { LabImages } from './lab-images.js';
+import type { LabImages, ProcessorName } from './lab-images.js';
 
 export type NodeKind = 'host' | 'overlay' | 'router';
 
@@ -121,6 +121,7 @@ export interface LabSpec {
   readonly shareOwner?: { readonly uid: number; readonly gid: number };
   /** Containers get the variables that name a file for assertions, and what programs write to it is recorded. */
   readonly assertions?: boolean;
+  readonly processor?: ProcessorName;
   /** Ports of the loopback of the user's machine that programs of the lab reach, at host.docker.internal. */
   readonly userPorts?: readonly number[];
   /** Programs of the user's machine, by their files, that containers of netreel/real run; absent where real ones would

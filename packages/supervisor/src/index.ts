@@ -1,6 +1,7 @@
 // Runs unmodified Linux programs in simulated containers. The first program loads the supervisor.
 
 import type { GuestRuntime } from '@netreel/process';
+import type { ProcessorName } from '@netreel/sim';
 import { ELF_BYTES, isProgram } from './exec/elf.js';
 import type { MachineFacts, Obstacle } from './machine.js';
 import type { SupervisorSettings } from './settings.js';
@@ -31,8 +32,8 @@ export function whyGuestsCannotRun(): Obstacle | undefined {
 }
 
 /** What may make the same run differ on another machine. */
-export function machineFacts(): MachineFacts {
-  return supervisor().machineFacts();
+export function machineFacts(wanted?: ProcessorName): MachineFacts {
+  return supervisor().machineFacts(wanted);
 }
 
 function supervisor(): NonNullable<typeof loaded> {

@@ -1,7 +1,10 @@
 // Whether this machine can run guests, and what of it they can notice.
 
+import { readFileSync } from 'node:fs';
 import { cpus, release } from 'node:os';
 import { OptionalFeature, traceCalls } from '@netreel/native';
+import { DEFAULT_PROCESSOR, V3_FEATURES } from '@netreel/process';
+import type { ProcessorName } from '@netreel/sim';
 import { emptyTracee } from './real/template.js';
 
 /** Why no guest can run, and what the user can do. */
@@ -14,8 +17,9 @@ export interface Obstacle {
 export interface MachineFacts {
   readonly processor: string;
   readonly kernel: string;
-  /** Whether guests see a simulated processor. Without CPUID faulting they see the real one's features. */
+  /** Whether it has CPUID faulting, without which guests see the real processor. */
   readonly hidesProcessor: boolean;
+  readonly guestProcessor: ProcessorName;
 }
 
 const WORKER = 'run on a Linux worker for x86-64 with --on';
@@ -23,7 +27,8 @@ const WORKER = 'run on a Linux worker for x86-64 with --on';
 const tracing = new OptionalFeature(() => {
   const tracee = emptyTracee();
   tracee.end();
-  return { trapsCpuid: tracee.machine.trapsCpuid };
+  const features = /^flags\s*: (.*)/m.exec(readFileSync('/proc/cpuinfo', 'latin1'))?.[1]!.split(' ') ?? [];
+  return { trapsCpuid: tracee.machine.trapsCpuid, hasV3: V3_FEATURES.every((name) => features.includes(name)) };
 });
 
 /** Undefined if guests can run. The first call starts a traced process to find out. */
@@ -41,7 +46,13 @@ export function whyGuestsCannotRun(): Obstacle | undefined {
 }
 
 /** The facts of this machine. */
-export function machineFacts(): MachineFacts {
+export function machineFacts(wanted?: ProcessorName): MachineFacts {
   return { processor: cpus()[0]?.model.trim() ?? 'unknown', kernel: release(),
-    hidesProcessor: tracing.get()?.trapsCpuid ?? false };
+    hidesProcessor: tracing.get()?.trapsCpuid ?? false, guestProcessor: guestProcessor(wanted) };
+}
+
+/** The processor that guests see: `native` where this machine cannot show the wanted one. */
+export function guestProcessor(wanted: ProcessorName = DEFAULT_PROCESSOR): ProcessorName {
+  const { trapsCpuid = false, hasV3 = false } = tracing.get() ?? {};
+  return trapsCpuid && (hasV3 || wanted !== 'x86-64-v3') ? wanted : 'native';
 }

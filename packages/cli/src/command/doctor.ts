@@ -21,8 +21,9 @@ export async function doctorCommand(context: CommandContext, { json }: { readonl
     ['Node.js', `${facts.node} on ${facts.platform}`],
     ['kernel', facts.kernel],
     ['processor', facts.processor],
-    ...obstacle !== null ? [] : [['CPUID faulting', facts.hidesProcessor ? 'on: real programs see a simulated processor'
-      : 'off: real programs see the features of this processor, so a run may differ on another']],
+    ...obstacle !== null ? [] : [['CPUID faulting', facts.hidesProcessor ? 'on' : 'off'],
+      ['programs see', facts.guestProcessor === 'native' ? 'this processor, so a run may differ on another'
+        : `a simulated processor, ${facts.guestProcessor}`]],
     ['image store', `${facts.store}, ${facts.images === 1 ? '1 image' : `${facts.images} images`}`],
     ['engine', describeEngine()],
     ['registries', facts.registries === null ? 'all' : facts.registries.join(', ') || 'none'],

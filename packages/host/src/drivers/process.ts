@@ -4,7 +4,7 @@ import { type ContainerRow, type Engine, type EngineEvent, type EngineTables, ty
   isContainerMode } from '@netreel/engine';
 import type { ProcessIo, ProcessOrigin, ProcessSpec, ProcessTable, ProgramMark, Signal,
   StandInContext } from '@netreel/process';
-import { TextMap, assert } from '@netreel/sim';
+import { TextMap, assert, type ProcessorName } from '@netreel/sim';
 import type { Assertions } from './assertions.js';
 import { confinesOf } from './confines.js';
 
@@ -27,7 +27,8 @@ export class ProcessDriver implements ProcessOrigin {
   private readonly early = new Map<string, EarlyInput>();
 
   constructor(private readonly processes: ProcessTable, private readonly engine: Engine,
-    private readonly tables: EngineTables, private readonly news = AT_ONCE, private readonly assertions?: Assertions) {}
+    private readonly tables: EngineTables, private readonly news = AT_ONCE, private readonly assertions?: Assertions,
+    private readonly processor?: ProcessorName) {}
 
   containerStarted({ id }: Of<'ContainerStarted'>): void {
     this.start(id, '');
@@ -129,7 +130,7 @@ export class ProcessDriver implements ProcessOrigin {
       init: exec === '' && !hasInit(row.spec.host), stdin: openStdin ? 'open' : 'closed', tty,
       pidns: container, credentials: { uid: identity.uid, gid: identity.gid,
         groups: identity.groups, rawSockets: identity.uid === 0 && mayUseRawSockets(row.spec.host) },
-      confines: () => ({ ...confinesOf(row), standIn: () => this.standInContext(row, exec) }),
+      confines: () => ({ ...confinesOf(row), processor: this.processor, standIn: () => this.standInContext(row, exec) }),
       privileged: mayChangeNetwork(row.spec.host) || this.tables.execs.get(exec)?.spec.privileged === true,
       ...(workingDir === '' ? {} : { workdir: workingDir }), ...limitsOf(row.spec.host) };
   }

@@ -23,7 +23,8 @@ export interface RunManifest {
   readonly nodeLibraries?: Readonly<Record<string, string>>;
   readonly packages?: Readonly<Record<string, string>>;
   /** What real programs can notice of the machine. Only in runs with real images. */
-  readonly machine?: { readonly processor: string; readonly kernel: string; readonly hidesProcessor: boolean };
+  readonly machine?: { readonly processor: string; readonly kernel: string; readonly hidesProcessor: boolean;
+    readonly guestProcessor?: string };
   /** The LabSpec. */
   readonly lab: Json;
   /** The scenario's text as it was given; empty for a live lab. */

@@ -1,6 +1,7 @@
 // Builds the address space of a new program: its segments, those of its interpreter, and its stack.
 
-import { type Errno, type OpenFile, RESOURCES, limitOf } from '@netreel/process';
+import { DEFAULT_PROCESSOR, type Errno, type OpenFile, RESOURCES, featureWord, limitOf,
+  processorOf } from '@netreel/process';
 import { longs } from '../abi/structs.js';
 import { type Backing, CallError } from '../contract.js';
 import { backingOf } from '../files/backing.js';
@@ -8,7 +9,6 @@ import { AddressSpace, type Mapping, PROT } from '../memory/address-space.js';
 import { ANONYMOUS, type Source } from '../memory/ranges.js';
 import type { GuestThread } from '../process/guest-thread.js';
 import type { Ids } from '../process/identity.js';
-import { BASIC_FEATURES } from '../real/instructions.js';
 import { LOWEST_ADDRESS, MAPPINGS_TOP, PAGE_BYTES, PROGRAM_BASE, STACK_TOP, VDSO, pageDown,
   pageUp } from '../real/layout.js';
 import { FRAME_BYTES } from '../signals/frame.js';
@@ -46,6 +46,7 @@ const STACK: Source = { label: '[stack]' };
 const STACK_LIMIT = RESOURCES.find(({ name }) => name === 'stack')!;
 /** The stack is mapped whole, and the arguments must fit whatever its limit is. */
 const STACK_BYTES = { least: 4 << 20, most: 1 << 30 } as const;
+const BASIC_FEATURES = featureWord(processorOf(DEFAULT_PROCESSOR), 'leaf1Edx');
 const NUL = Buffer.alloc(1);
 
 /** Throws a {@link CallError} if the program cannot be loaded. */
@@ -55,7 +56,7 @@ export function load(thread: GuestThread, launch: Launch): Loaded {
   const interpreterBase = interpreter?.elf.isMovable === true ? MAPPINGS_TOP - endOf(interpreter.elf) : 0;
   const parts = [{ ...program, base }, ...interpreter === undefined ? [] : [{ ...interpreter, base: interpreterBase }]];
   const backings: Backing[] = [];
-  const space = new AddressSpace();
+  const space = new AddressSpace(thread.container.processor);
   try {
     for (const { file } of parts) backings.push(privateBacking(thread, file));
     const mappings = parts.flatMap((part, index) => mappingsOf(part.elf, part.base, { backing: backings[index] }));

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { Errno } from '@netreel/process';
-import { assert } from '@netreel/sim';
+import { type ProcessorName, assert } from '@netreel/sim';
 import { CALL } from '../abi/call-numbers.js';
 import { LISTED_CALLS_MAX } from '../real/call-list.js';
 import { PAGE_BYTES, VDSO } from '../real/layout.js';
@@ -55,7 +55,8 @@ export class AddressSpace {
   heapEnd = 0;
   private users = 1;
 
-  constructor(private real: Tracee | SavedMemory = emptyTracee(), readonly ranges = new Ranges()) {
+  constructor(private readonly processor: ProcessorName, private real: Tracee | SavedMemory = emptyTracee(processor),
+    readonly ranges = new Ranges()) {
     running.add(this);
     this.memory = new TraceeMemory(this);
   }
@@ -78,7 +79,7 @@ export class AddressSpace {
 
   /** A copy, as fork(2) makes it. */
   fork(): AddressSpace {
-    const copy = new AddressSpace(this.tracee.fork(), this.ranges.copy());
+    const copy = new AddressSpace(this.processor, this.tracee.fork(), this.ranges.copy());
     copy.heapStart = this.heapStart;
     copy.heapEnd = this.heapEnd;
     return copy;
@@ -105,7 +106,7 @@ export class AddressSpace {
     tracee.end();
   }
 
-  /** The text of /proc/PID/maps. Only the real kernel knows the permissions, since mprotect(2) may not stop. */
+  /** The text of /proc/PID/maps. Only the real kernel keeps the permissions. */
   maps(): string {
     const lines: (Range & { readonly permissions: string })[] = [];
     const real = readFileSync(`/proc/${this.tracee.pid}/maps`, 'latin1').matchAll(/^(\w+)-(\w+) (\S+)/gm);
@@ -137,7 +138,7 @@ export class AddressSpace {
 
   private restore(saved: SavedMemory): Tracee {
     assert(this.users > 0, 'an address space is used after its end');
-    const tracee = this.real = emptyTracee();
+    const tracee = this.real = emptyTracee(this.processor);
     running.add(this);
     const error = this.mapReally(saved.areas.flatMap(({ start, end, protection }) =>
       this.ranges.within(start, end).map((range) => ({ ...range, protection }))));
@@ -167,11 +168,10 @@ export class AddressSpace {
   }
 
   private mapped({ protection, ...range }: Mapping): void {
-    const { pid, machine } = this.tracee;
     const { backing, shared } = range.source;
     this.ranges.add(range);
-    if (machine.trapsCpuid || backing === undefined || shared !== undefined || (protection & PROT.EXEC) === 0) return;
-    patchRandomInstructions(pid, backing.realPath, range);
+    if (backing === undefined || shared !== undefined || (protection & PROT.EXEC) === 0) return;
+    if (this.processor === 'native') patchRandomInstructions(this.tracee.pid, backing.realPath, range);
   }
 
   private measured(file: string, kilobytes: RegExp): number {

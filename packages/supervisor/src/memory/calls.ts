@@ -92,13 +92,13 @@ function anonymousSource(isShared: boolean, sizeBytes: number): Source {
   return { backing, shared: backing };
 }
 
-/** Only a call that allows writing stops. */
 function mprotect(thread: GuestThread): Result {
   const { ranges, tracee } = thread.process.space;
   const start = thread.long(0);
   let error = unmappedError(thread);
+  const allowsWriting = (thread.int(2) & PROT.WRITE) !== 0;
   for (const { source } of ranges.within(start, start + thread.long(1))) {
-    if (source.shared !== undefined) error ??= source.backing?.allowStores?.();
+    if (allowsWriting && source.shared !== undefined) error ??= source.backing?.allowStores?.();
   }
   return error ?? realError(tracee.call(CALL.mprotect, start, thread.long(1),
     thread.int(2) & (PROT.READ | PROT.WRITE | PROT.EXEC)));

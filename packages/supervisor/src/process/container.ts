@@ -2,8 +2,9 @@
 
 import { createCipheriv } from 'node:crypto';
 import type { Confines, Sys } from '@netreel/process';
-import type { RandomStream } from '@netreel/sim';
+import type { ProcessorName, RandomStream } from '@netreel/sim';
 import type { Container } from '../contract.js';
+import { guestProcessor } from '../machine.js';
 import type { SupervisorSettings } from '../settings.js';
 import { ContainerClock } from '../time/clock.js';
 import type { GuestProcess } from './guest-process.js';
@@ -27,6 +28,7 @@ export class GuestContainer implements Container {
   readonly processes = new Map<number, GuestProcess>();
   readonly threads = new Map<number, GuestThread>();
   readonly confines: Confines | undefined;
+  readonly processor: ProcessorName;
   private readonly reported = new Set<string>();
 
   /** `first` is its first guest, whose standard error is the log. */
@@ -35,6 +37,7 @@ export class GuestContainer implements Container {
     this.clock = new ContainerClock(first);
     this.draws = first.draws;
     this.confines = first.seen().confines;
+    this.processor = guestProcessor(this.confines?.processor);
   }
 
   /** The container of a process that is about to become a guest. */

@@ -30,6 +30,8 @@ const READINGS = 200;
 /** A thread that spins sleeps in between, each time twice as long. */
 const SPIN_SLEEP_NS = { first: 10 * MICROSECOND, most: 100 * MILLISECOND } as const;
 const SYSCALL_BYTES = 2;
+/** No handler has a number with this bit. */
+const FOREIGN_CALL = 0x4000_0000;
 const FAULTS = setOf(SIGNAL.ILL, SIGNAL.TRAP, SIGNAL.BUS, SIGNAL.FPE, SIGNAL.SEGV);
 const NEVER_READY = (): boolean => false;
 
@@ -171,6 +173,7 @@ export class GuestThread implements Thread {
     if (stop === 'spins') return this.sleepInSpin();
     this.spinSleepNs = SPIN_SLEEP_NS.first;
     if (stop !== AT_CALL) return this.fault(Buffer.from(tracee.signalInfo().subarray(0, INFO_BYTES)));
+    if (isLegacyCall(registers)) registers.words[2 * REGISTER.CALL]! |= FOREIGN_CALL;
     this.callNumber = registers.words[2 * REGISTER.CALL]!;
     if (this.isObserved) this.observed = callText(this, this.callNumber);
     this.answer();
@@ -186,7 +189,7 @@ export class GuestThread implements Thread {
       // A signal that the processor caused has a positive code.
       const isFault = finding !== 'computes' && (FAULTS & setOf(finding >> 8 & 0xff)) !== 0n;
       if (isFault && tracee.signalInfo().readInt32LE(8) > 0) return finding;
-      stop = tracee.proceed(PTRACE.CONT, registers);
+      stop = tracee.proceed(PTRACE.SYSEMU, registers);
     }
   }
 
@@ -256,6 +259,11 @@ export class GuestThread implements Thread {
     container.settings.observer!.called({ at: sys.trueNow() + container.clock.now - sys.now(),
       container: sys.container ?? '', tid: this.tid, text });
   }
+}
+
+/** `int 0x80` has the numbers of i386. Only `syscall` copies RIP to RCX, and the vsyscall page has a negative RIP. */
+function isLegacyCall(registers: Registers): boolean {
+  return registers.get(REGISTER.RCX) !== registers.get(REGISTER.RIP) && registers.get(REGISTER.RIP) > 0;
 }
 
 function unknownCall(thread: GuestThread): Result {

@@ -1,20 +1,18 @@
-// The seccomp filter of all guests. No call that names a file, a socket or another process gets past it: a traced call
-// is never carried out, and fails with ENOSYS if the tracer is gone.
+// The seccomp filter of all guests. Their own calls stop before any filter, so it confines the stub, and stops calls
+// through the vsyscall page. A traced call is never carried out, and fails with ENOSYS if the tracer is gone.
 
 import { CALL } from '../abi/call-numbers.js';
 import { STUB_AT } from './stub.js';
 
 /** What the stub may call for the supervisor. */
 const STUB_CALLS = [CALL.mmap, CALL.munmap, CALL.mremap, CALL.madvise, CALL.open, CALL.close, CALL.clone,
-  CALL.setitimer, CALL.mprotect];
+  CALL.setitimer, CALL.mprotect, CALL.arch_prctl];
 
 /** Offsets in `struct seccomp_data`. */
-const DATA = { number: 0, architecture: 4, pointerLow: 8, pointerHigh: 12, thirdArgument: 32 } as const;
+const DATA = { number: 0, architecture: 4, pointerLow: 8, pointerHigh: 12 } as const;
 const AUDIT_ARCH_X86_64 = 0xc000_003e;
-const MADV_DONTNEED = 4;
-const PROT_WRITE = 2;
 const WORD = 0x1_0000_0000;
-const BPF = { LOAD: 0x20, JUMP_IF_EQUAL: 0x15, JUMP_IF_SET: 0x45, RETURN: 0x06 } as const;
+const BPF = { LOAD: 0x20, JUMP_IF_EQUAL: 0x15, RETURN: 0x06 } as const;
 /** They end the program in this order. */
 const VERDICTS = { trace: 0x7ff0_0000, allow: 0x7fff_0000, enosys: 0x5_0026 } as const;
 
@@ -30,9 +28,6 @@ const test = (value: number, ifTrue: Target, ifFalse: Target): Instruction =>
 export function filterProgram(): Buffer {
   return assembled([
     load(DATA.architecture), test(AUDIT_ARCH_X86_64, 0, 'enosys'),
-    // Dropping pages, and protecting them against writing, concern only the caller and work alike on all machines.
-    load(DATA.number), test(CALL.madvise, 0, 2), load(DATA.thirdArgument), test(MADV_DONTNEED, 'allow', 3),
-    test(CALL.mprotect, 0, 2), load(DATA.thirdArgument), [BPF.JUMP_IF_SET, PROT_WRITE, 0, 'allow'],
     load(DATA.pointerHigh), test(Math.floor(STUB_AT.afterListedCall / WORD), 0, 'trace'),
     load(DATA.pointerLow), test(STUB_AT.afterListedCall % WORD, 0, 'trace'),
     load(DATA.number), ...STUB_CALLS.map((number) => test(number, 'allow', 0)),

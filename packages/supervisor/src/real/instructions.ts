@@ -1,43 +1,16 @@
 // The instructions that would tell a guest about the real machine. They fault, and are played here.
 
+import { CPU, processorOf } from '@netreel/process';
 import { CALL } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import type { GuestThread } from '../process/guest-thread.js';
 import { SI } from '../signals/info.js';
+import { cpuid } from './cpuid.js';
 import { PATCHED_OPCODE } from './random-instructions.js';
-import { REGISTER, type Registers } from './registers.js';
-
-type Leaf = readonly [eax: number, ebx: number, ecx: number, edx: number];
-
-/** EDX of leaf 1, which is also AT_HWCAP. */
-export const BASIC_FEATURES = 0x078b_fbff;
-/** ECX of leaf 1: x86-64-v2 with AES, PCLMULQDQ and a hypervisor. No AVX, XSAVE or RDRAND. */
-const MORE_FEATURES = 0x8298_2203;
-const WESTMERE = 0x2_06c2;
-const NOTHING: Leaf = [0, 0, 0, 0];
-
-const cache = (type: number, level: number, ways: number, sets: number): Leaf =>
-  [0x100 | level << 5 | type, (ways - 1) << 22 | 63, sets - 1, 0];
-const CACHES: readonly Leaf[] = [cache(1, 1, 8, 64), cache(2, 1, 8, 64), cache(3, 2, 8, 512), cache(3, 3, 16, 8192)];
-
-function textLeaf(text: string): Leaf {
-  const bytes = Buffer.from(text.padEnd(16, '\0'));
-  return [bytes.readUInt32LE(0), bytes.readUInt32LE(4), bytes.readUInt32LE(8), bytes.readUInt32LE(12)];
-}
-
-const LEAVES: ReadonlyMap<number, Leaf> = new Map([
-  // The vendor's name is read in the order EBX, EDX, ECX.
-  [0, textLeaf('\x04\0\0\0GenuntelineI')],
-  [1, [WESTMERE, 0x1_0800, MORE_FEATURES, BASIC_FEATURES]],
-  [2, [0xff01, 0, 0, 0]],
-  [0x8000_0000, [0x8000_0008, 0, 0, 0]],
-  [0x8000_0001, [0, 0, 1, 0x2810_0800]],
-  [0x8000_0002, textLeaf('Simulated CPU')],
-  [0x8000_0008, [0x3030, 0, 0, 0]],
-]);
+import { REGISTER } from './registers.js';
 
 const WORD = 0x1_0000_0000;
-/** The counter ticks once a nanosecond, and began this long before the lab. */
+/** The counter began this many nanoseconds before the lab. */
 const COUNTER_AT_START = 1e12;
 const INSTRUCTION_BYTES_MAX = 5;
 const OPERAND_SIZE = 0x66;
@@ -56,17 +29,17 @@ export function playInstruction(thread: GuestThread, info: Buffer): boolean {
   const readBytes = tracer.transfer(CALL.process_vm_readv, pid, at, INSTRUCTION_BYTES_MAX);
   const code = Buffer.from(tracer.data.bytes.subarray(0, Math.max(0, readBytes)));
   const sizeBytes = !isRefused ? playRandom(thread, code) : code[0] !== 0x0f ? 0
-    : code[1] === 0xa2 ? playCpuid(registers) : playCounter(thread, code);
+    : code[1] === 0xa2 ? playCpuid(thread) : playCounter(thread, code);
   registers.set(REGISTER.RIP, at + sizeBytes);
   return sizeBytes > 0;
 }
 
 /** These three return the size of the instruction, or 0 if it is another one. */
-function playCpuid(registers: Registers): number {
-  const number = registers.get(REGISTER.RAX) >>> 0;
-  const leaf = (number === 4 ? CACHES[registers.get(REGISTER.RCX) >>> 0] : LEAVES.get(number)) ?? NOTHING;
+function playCpuid({ registers, container }: GuestThread): number {
+  const leaf = cpuid(processorOf(container.processor), registers.words[2 * REGISTER.RAX]! >>> 0,
+    registers.words[2 * REGISTER.RCX]!);
   [REGISTER.RAX, REGISTER.RBX, REGISTER.RCX, REGISTER.RDX].forEach((register, index) =>
-    registers.set(register, leaf[index]! >>> 0));
+    registers.set(register, leaf[index]!));
   return 2;
 }
 
@@ -74,7 +47,7 @@ function playCpuid(registers: Registers): number {
 function playCounter({ registers, container }: GuestThread, code: Buffer): number {
   const namesProcessor = code[1] === 0x01 && code[2] === 0xf9;
   if (code[1] !== 0x31 && !namesProcessor) return 0;
-  const ticks = COUNTER_AT_START + container.clock.now;
+  const ticks = CPU.gigahertz * (COUNTER_AT_START + container.clock.now);
   registers.set(REGISTER.RAX, ticks % WORD);
   registers.set(REGISTER.RDX, Math.floor(ticks / WORD));
   if (namesProcessor) registers.set(REGISTER.RCX, 0);

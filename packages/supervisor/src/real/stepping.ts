@@ -32,7 +32,7 @@ export class SteppedThread {
     if (this.instruction.length < SYSCALL.length || this.instruction.startsWith(PUSHF)
       || this.instruction.startsWith(SYSCALL)) return 'computes';
     let status = AT_TICK;
-    while (status === AT_TICK) status = tracee.proceed(PTRACE.SINGLESTEP, registers);
+    while (status === AT_TICK) status = tracee.proceed(PTRACE.SYSEMU_SINGLESTEP, registers);
     return status >> 8 === SIGNAL.TRAP && tracee.signalInfo().readInt32LE(8) === TRAP_TRACE ? undefined : status;
   }
 

@@ -3,6 +3,7 @@
 
 import { closeSync, writeFileSync } from 'node:fs';
 import type { PinnedMemory } from '@netreel/native';
+import type { ProcessorName } from '@netreel/sim';
 import { CALL, type CallName } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { longs } from '../abi/structs.js';
@@ -13,15 +14,17 @@ import { ADDRESSES_END, SHARED, SHARED_AT, STUB } from './layout.js';
 import { MemoryFile } from './memory-file.js';
 import { ARGUMENTS, REGISTER, Registers } from './registers.js';
 import { STUB_AT, stubFile } from './stub.js';
-import { type RealMachine, Tracee } from './tracee.js';
+import { ITIMER_VIRTUAL, type RealMachine, Tracee } from './tracee.js';
 import { PTRACE, Tracer, isStop } from './tracer.js';
 
-/** PTRACE_O_TRACESECCOMP, and PTRACE_O_EXITKILL, by which no guest outlives the supervisor. Copies inherit both. */
-const OPTIONS = 0x80 | 0x10_0000;
+const PTRACE_O = { TRACESYSGOOD: 1, TRACESECCOMP: 0x80, EXITKILL: 0x10_0000 } as const;
+/** Copies inherit the options, so no guest outlives the supervisor. */
+const OPTIONS = PTRACE_O.TRACESYSGOOD | PTRACE_O.TRACESECCOMP | PTRACE_O.EXITKILL;
 /** What ps(1) of the real machine shows. */
 const NAME = 'netreel-guest';
 const READ_WRITE = 3;
 const MAP = { SHARED: 1, FIXED: 0x10 } as const;
+const MADV_DONTNEED = 4;
 const O_RDWR = 2;
 const PR = { SET_NAME: 15, SET_TSC: 26, TSC_SIGSEGV: 2, SET_NO_NEW_PRIVS: 38 } as const;
 const ARCH_SET_CPUID = 0x1012;
@@ -36,9 +39,11 @@ let tracer: Tracer | undefined;
 let present: Template | undefined;
 
 /** A new real process with an empty address space. Throws if this machine does not allow it. */
-export function emptyTracee(): Tracee {
+export function emptyTracee(processor?: ProcessorName): Tracee {
   present ??= new Template(tracer ??= new Tracer());
-  return present.tracee.fork();
+  const tracee = present.tracee.fork();
+  if (processor === 'native' && present.trapsCpuid) tracee.call(CALL.arch_prctl, ARCH_SET_CPUID, 1);
+  return tracee;
 }
 
 /** Whether this thread has any real process. */
@@ -71,6 +76,7 @@ class Template implements RealMachine {
       this.shared = tracer.native.view(address, SHARED_AT.end);
       this.calls = new CallList(this.shared);
       this.checkMemoryAccess();
+      this.checkStubCalls();
       this.confine();
     } catch (error) {
       if (pid !== 0 && tracer.call(CALL.kill, pid, SIGNAL.KILL) === 0) tracer.wait(pid);
@@ -102,7 +108,9 @@ class Template implements RealMachine {
     if (!isStop(status) || tracer.ptrace(PTRACE.SETOPTIONS, pid, 0, OPTIONS) !== 0) {
       throw new Error('ptrace is not allowed');
     }
-    tracer.ptrace(PTRACE.GETREGS, pid, 0, this.registers.address);
+    if (tracer.ptrace(PTRACE.GETREGS, pid, 0, this.registers.address) !== 0) {
+      throw new Error('ptrace cannot read registers, as under an emulator such as Rosetta');
+    }
     tracer.scratch.words.fill(0);
     tracer.ptrace(PTRACE.SETSIGMASK, pid, 8, tracer.scratch.address);
   }
@@ -125,6 +133,16 @@ class Template implements RealMachine {
   private checkMemoryAccess(): void {
     for (const name of ['process_vm_readv', 'process_vm_writev'] as const) {
       if (this.tracer.transfer(CALL[name], this.pid, SHARED, 1) !== 1) throw new Error(`${name} is not allowed`);
+    }
+  }
+
+  /** A seccomp profile that denies one of these would change what guests are answered. */
+  private checkStubCalls(): void {
+    const probes: readonly (readonly [CallName, ...number[]])[] = [['mprotect', SHARED, SHARED_AT.end, READ_WRITE],
+      ['madvise', SHARED, SHARED_AT.end, MADV_DONTNEED], ['mremap', SHARED, SHARED_AT.end, SHARED_AT.end],
+      ['setitimer', ITIMER_VIRTUAL, SHARED]];
+    for (const [name, ...values] of probes) {
+      if (this.call(name, ...values) < 0) throw new Error(`${name} is not allowed`);
     }
   }
 

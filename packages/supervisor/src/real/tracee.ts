@@ -27,7 +27,8 @@ export interface RealMachine {
 }
 
 /** The wait status of a stop at a system call. */
-export const AT_CALL = 0x7_057f;
+export const AT_CALL = 0x857f;
+const AT_VSYSCALL = 0x7_057f;
 /** The wait status of a stop for the timer that counts the guest's CPU time. */
 export const AT_TICK = SIGNAL.VTALRM << 8 | 0x7f;
 /** The CPU time between two ticks. Linux rounds it up to its own tick. */
@@ -38,7 +39,7 @@ export const EXTENDED_VECTORS_AT = 576;
 
 /** CLONE_PARENT, so that the supervisor can reap the copy, and CLONE_PTRACE. */
 const COPY_FLAGS = 0x8000 | 0x2000 | SIGNAL.CHLD;
-const ITIMER_VIRTUAL = 1;
+export const ITIMER_VIRTUAL = 1;
 const TICKS = longs(0, TICK_MS * 1000, 0, TICK_MS * 1000);
 
 /** The real kernel has killed a guest's process, or refused to make one. */
@@ -59,19 +60,20 @@ export class Tracee {
     if (!this.isReaped) this.core = this.machine.affinity.pin(this.pid, this.core);
   }
 
-  /** Runs a thread up to its next stop, and returns the wait status. */
+  /** Runs a thread up to its next stop, and returns the wait status. PTRACE_SYSEMU stops a call before seccomp sees
+   * it, so a filter around Netreel cannot answer in the supervisor's place. */
   resume(registers: Registers): number {
     if (!this.hasTicks) this.startTicks();
     if (this.holder !== registers) this.switchTo(registers);
     this.machine.tracer.ptrace(PTRACE.SETREGS, this.pid, 0, registers.address);
-    return this.proceed(PTRACE.CONT, registers);
+    return this.proceed(PTRACE.SYSEMU, registers);
   }
 
   /** Goes on from a stop at which nothing was changed. A signal that caused the stop is dropped. */
   proceed(request: number, registers: Registers): number {
     const status = this.nextStop(request);
     this.machine.tracer.ptrace(PTRACE.GETREGS, this.pid, 0, registers.address);
-    return status;
+    return status === AT_VSYSCALL ? AT_CALL : status;
   }
 
   /** The `siginfo_t` of the present stop. It lasts until the tracer's next call. */
