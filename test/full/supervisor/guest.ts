@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { guestRuntimes } from '@netreel/guests';
-import { MINUTE } from '@netreel/sim';
+import { type LabSpec, MINUTE } from '@netreel/sim';
 import { TestLab, labOf } from '@netreel/testkit';
 import { type CommandResult, MemoryFiles } from '@netreel/world';
 
@@ -36,9 +36,10 @@ export class GuestLab {
   private readonly files = new MemoryFiles();
 
   /** `executables` come with the libraries that they need. */
-  constructor(executables: readonly string[], { seed = 1, hosts = 1, real = true, runtimes = guestRuntimes() } = {}) {
+  constructor(executables: readonly string[], { seed = 1, hosts = 1, real = true, runtimes = guestRuntimes(),
+    spec = {} as Partial<LabSpec> } = {}) {
     const images = { any: false, described: {}, real, chosen: { busybox: 'simulated' } } as const;
-    this.lab = new TestLab({ ...labOf(hosts, seed, hosts > 1), images }, undefined, runtimes);
+    this.lab = new TestLab({ ...labOf(hosts, seed, hosts > 1), images, ...spec }, undefined, runtimes);
     labs.push(this);
     for (const executable of executables) {
       this.files.put(`root/app/${basename(executable)}`, 'file', 0o755, readFileSync(executable));

@@ -4,6 +4,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CALL } from '../../../packages/supervisor/src/abi/call-numbers.js';
 import { temporaryFolder } from '../../support/command.js';
@@ -12,15 +13,24 @@ import { compiled } from './guest.js';
 const PACKAGES = join(__dirname, '../../../packages');
 const folder = temporaryFolder();
 
-it.each(['ptrace', 'process_vm_writev'] as const)('names the cause where a seccomp profile denies %s', (name) => {
+it.each(['ptrace', 'process_vm_writev', 'madvise'] as const)('names the cause where seccomp denies %s', (name) => {
   const { stdout } = spawnSync(compiled('deny.c'), [String(CALL[name]), process.execPath, '-p',
     'JSON.stringify(require("./supervisor/dist").whyGuestsCannotRun())'], { cwd: PACKAGES, encoding: 'utf8' });
   expect(JSON.parse(stdout))
     .toEqual({ cause: `${name} is not allowed`, remedy: expect.stringMatching(/seccomp.*--on/) });
 });
 
+it('gives the same history under a seccomp filter that refuses a call of the guest', async () => {
+  const report = `docker('wait guest');
+    console.log(JSON.stringify(lab.commits.flat().flatMap(({ records }) => records)
+      .filter(({ body }) => body.type === 'ProgramMarked')));`;
+  const free = await text(supervising(report).stdout);
+  expect(free).toContain('set_robust_list');
+  expect(await text(supervising(report, [compiled('deny.c'), String(CALL.set_robust_list)]).stdout)).toBe(free);
+});
+
 /** Starts a process in whose lab `suspended.c` sleeps, and which then runs `rest`. */
-function supervising(rest: string) {
+function supervising(rest: string, wrapper: readonly string[] = []) {
   const script = join(folder, 'script.cjs');
   writeFileSync(script, `
     const from = (name) => require(${JSON.stringify(PACKAGES)} + '/' + name);
@@ -33,7 +43,7 @@ function supervising(rest: string) {
     ['create --name guest busybox /program', 'cp program guest:/', 'start guest'].forEach(docker);
     lab.wait(1e9);
     ${rest}`);
-  return spawn(process.execPath, ['--single-threaded', script, compiled('suspended.c')],
+  return spawn('env', [...wrapper, process.execPath, '--single-threaded', script, compiled('suspended.c')],
     { stdio: ['pipe', 'pipe', 'inherit'] });
 }
 

@@ -43,8 +43,8 @@ export class CallLog extends CallDigest {
     this.mark(true, cutOff ?? NOT_CUT_OFF);
   }
 
-  protected markNow(): void {
-    this.mark(false, NOT_CUT_OFF);
+  protected markNow(measured?: CutOff): void {
+    this.mark(false, measured ?? NOT_CUT_OFF);
   }
 
   /** The calls since the last mark, for runtimes that keep them. */

@@ -5,9 +5,10 @@
 import type { Commit, SimTime } from '@netreel/sim';
 
 export interface CutOff {
-  /** `heap`: the program's own `--max-old-space-size`. */
-  readonly limit: 'time' | 'memory' | 'heap';
-  /** For `time` the file and line, as far as known. For `memory` which limit it was. */
+  /** `heap`: the program's own `--max-old-space-size`. `calibration` ends nothing: CPU time became virtual time. */
+  readonly limit: 'time' | 'memory' | 'heap' | 'calibration';
+  /** For `time` the file and line, as far as known. For `memory` which limit it was. For `calibration` the clock
+   * readings before the stop and the milliseconds, as `READINGS/MS`. */
   readonly place: string;
 }
 

@@ -8,13 +8,14 @@ import { type ArgumentIndex, type Blocking, CallError, type Result, type Thread,
   type WaitOptions } from '../contract.js';
 import type { TraceeMemory } from '../memory/guest-memory.js';
 import { playInstruction } from '../real/instructions.js';
-import { ARGUMENTS, REGISTER, type Registers, setLong } from '../real/registers.js';
+import { ARGUMENTS, REGISTER, type Registers } from '../real/registers.js';
 import { AT_CALL, AT_TICK } from '../real/tracee.js';
 import { PTRACE } from '../real/tracer.js';
-import { CLOCK_WORD, READING_NS } from '../real/vdso.js';
 import { INFO_BYTES, SI, maskIn, setOf, signalInfo } from '../signals/info.js';
 import { SA } from '../signals/process-signals.js';
 import { ThreadSignals } from '../signals/thread-signals.js';
+import { Calibration } from '../time/calibration.js';
+import { Readings } from '../time/readings.js';
 import { callText, resultText, signalText } from '../trace/text.js';
 import type { GuestContainer } from './container.js';
 import { STOP } from './guest-log.js';
@@ -25,8 +26,6 @@ export type ThreadHandler = (thread: GuestThread) => Result | Blocking;
 /** Such handlers by the name of their call. */
 export type ThreadCalls = Readonly<Partial<Record<CallName, ThreadHandler>>>;
 
-/** How often a thread may read a clock between two stops. */
-const READINGS = 200;
 /** A thread that spins sleeps in between, each time twice as long. */
 const SPIN_SLEEP_NS = { first: 10 * MICROSECOND, most: 100 * MILLISECOND } as const;
 const SYSCALL_BYTES = 2;
@@ -47,6 +46,8 @@ export class GuestThread implements Thread {
   usedNs = 0;
   /** When its present wait ends at the latest. */
   until: SimTime = NEVER;
+  private readonly readings = new Readings();
+  private readonly calibration: Calibration;
   private isAwake = true;
   /** The stops that are left of its turn. */
   private slice = 0;
@@ -61,6 +62,7 @@ export class GuestThread implements Thread {
   constructor(readonly process: GuestProcess, public tid: number, public name: string, public registers: Registers) {
     this.sys = process.sys;
     this.container = process.container;
+    this.calibration = new Calibration(process);
   }
 
   // --- Thread ---
@@ -75,6 +77,7 @@ export class GuestThread implements Thread {
       : heedsSignals && this.signals.settle() !== undefined ? 'signal' : undefined);
     let end = endOf();
     if (end !== undefined) return end;
+    this.calibration.waited();
     const subscriptions = sources.map((source) => source.subscribe(() => this.wake()));
     try {
       for (this.until = until; end === undefined; end = endOf()) {
@@ -163,13 +166,12 @@ export class GuestThread implements Thread {
     if (!process.isRunning || process.limits.endIfOver()) return;
     const { tracee } = process.space;
     const page = tracee.machine.shared.words;
-    setLong(page, CLOCK_WORD.now, this.container.clock.now);
-    page[CLOCK_WORD.readings] = READINGS;
+    this.readings.offer(page, process, process.log.recordedCharge?.readings);
     registers.set(REGISTER.CALL, -1);
     const first = tracee.resume(registers);
     const stop = first === AT_CALL ? first : this.passInterruptions(first);
     if (stop === 'ended') return;
-    process.charge(this, Math.min(READINGS, (READINGS - page[CLOCK_WORD.readings]!) >>> 0) * READING_NS);
+    process.charge(this, this.readings.settle(page) + this.calibration.settle(page));
     if (stop === 'spins') return this.sleepInSpin();
     this.spinSleepNs = SPIN_SLEEP_NS.first;
     if (stop !== AT_CALL) return this.fault(Buffer.from(tracee.signalInfo().subarray(0, INFO_BYTES)));
@@ -184,6 +186,7 @@ export class GuestThread implements Thread {
     const { registers, process: { limits, space: { tracee } } } = this;
     let stop = first;
     for (let ticks = 0; ;) {
+      if (stop === AT_TICK) this.calibration.tick(tracee.machine.shared.words, this.callNumber);
       const finding = stop === AT_TICK ? limits.tick(this, ++ticks) : stop;
       if (finding === 'spins' || finding === 'ended' || finding === AT_CALL) return finding;
       // A signal that the processor caused has a positive code.
@@ -195,7 +198,8 @@ export class GuestThread implements Thread {
 
   private fault(info: Buffer): void {
     const isPlayed = playInstruction(this, info);
-    this.process.log.call(this, isPlayed ? STOP.instruction : STOP.fault, info[0]!);
+    this.callNumber = isPlayed ? STOP.instruction : STOP.fault;
+    this.process.log.call(this, this.callNumber, info[0]!);
     if (!isPlayed) this.signals.force(info);
   }
 

@@ -28,8 +28,9 @@ export class MeasuredLimits {
   /** Ends the process if a limit struck at this call, in this run or the recorded one. */
   endIfOver(): boolean {
     const cutOff = this.process.log.recordedCutOff ?? this.passed;
-    if (cutOff !== undefined) this.cutOff(cutOff);
-    return cutOff !== undefined;
+    if (cutOff === undefined || cutOff.limit === 'calibration') return false;
+    this.cutOff(cutOff);
+    return true;
   }
 
   /** A thread has used another tick of CPU time, and so many since its last stop. */

@@ -26,7 +26,18 @@ export function shorts(...values: readonly number[]): Buffer {
   return Buffer.from(Uint16Array.from(values).buffer);
 }
 
-/** Instructions from their hexadecimal bytes. */
-export function machineCode(...lines: readonly string[]): Buffer {
-  return Buffer.from(lines.join('').replaceAll(' ', ''), 'hex');
+/** Instructions from their bytes, of which texts are hexadecimal. */
+export function machineCode(...parts: readonly (string | Buffer)[]): Buffer {
+  return Buffer.concat(parts.map((part) =>
+    (typeof part === 'string' ? Buffer.from(part.replaceAll(' ', ''), 'hex') : part)));
+}
+
+/** Opcodes of short jumps. */
+export const JUMP = { IF_NOT_BELOW: 0x73, IF_EQUAL: 0x74, IF_ABOVE: 0x77, ALWAYS: 0xeb } as const;
+
+/** A short jump, and the instructions that it skips. */
+export function jumpOver(opcode: number, ...parts: readonly (string | Buffer)[]): Buffer {
+  const code = machineCode(Buffer.of(opcode, 0), ...parts);
+  code.writeInt8(code.length - 2, 1);
+  return code;
 }

@@ -1,17 +1,17 @@
 // The instructions that would tell a guest about the real machine. They fault, and are played here.
 
 import { CPU, processorOf } from '@netreel/process';
-import { CALL } from '../abi/call-numbers.js';
+import { SECOND } from '@netreel/sim';
 import { SIGNAL } from '../abi/signals.js';
 import type { GuestThread } from '../process/guest-thread.js';
 import { SI } from '../signals/info.js';
+import { BOOT_SECONDS } from '../time/clock.js';
+import { counterStopped, movedInstruction } from './clock-patches.js';
 import { cpuid } from './cpuid.js';
 import { PATCHED_OPCODE } from './random-instructions.js';
 import { REGISTER } from './registers.js';
 
 const WORD = 0x1_0000_0000;
-/** The counter began this many nanoseconds before the lab. */
-const COUNTER_AT_START = 1e12;
 const INSTRUCTION_BYTES_MAX = 5;
 const OPERAND_SIZE = 0x66;
 const REX = { first: 0x40, W: 8, B: 1 } as const;
@@ -24,18 +24,22 @@ const FLAGS = { CARRY: 1, ARITHMETIC: 0x8d5 } as const;
 export function playInstruction(thread: GuestThread, info: Buffer): boolean {
   const isRefused = info[0] === SIGNAL.SEGV && info.readInt32LE(8) === SI.KERNEL;
   if (!isRefused && info[0] !== SIGNAL.ILL) return false;
-  const { registers, process: { space: { tracee: { pid, machine: { tracer } } } } } = thread;
+  const { registers, process: { space } } = thread;
   const at = registers.get(REGISTER.RIP);
-  const readBytes = tracer.transfer(CALL.process_vm_readv, pid, at, INSTRUCTION_BYTES_MAX);
-  const code = Buffer.from(tracer.data.bytes.subarray(0, Math.max(0, readBytes)));
-  const sizeBytes = !isRefused ? playRandom(thread, code) : code[0] !== 0x0f ? 0
-    : code[1] === 0xa2 ? playCpuid(thread) : playCounter(thread, code);
+  const moved = isRefused ? undefined : movedInstruction(space, at);
+  if (moved !== undefined) {
+    registers.set(REGISTER.RIP, moved);
+    return true;
+  }
+  const code = space.tracee.readCode(at, INSTRUCTION_BYTES_MAX);
+  const sizeBytes = isRefused ? playCpuid(thread, code) || playCounter(thread, code) : playRandom(thread, code);
   registers.set(REGISTER.RIP, at + sizeBytes);
   return sizeBytes > 0;
 }
 
 /** These three return the size of the instruction, or 0 if it is another one. */
-function playCpuid({ registers, container }: GuestThread): number {
+function playCpuid({ registers, container }: GuestThread, code: Buffer): number {
+  if (code[0] !== 0x0f || code[1] !== 0xa2) return 0;
   const leaf = cpuid(processorOf(container.processor), registers.words[2 * REGISTER.RAX]! >>> 0,
     registers.words[2 * REGISTER.RCX]!);
   [REGISTER.RAX, REGISTER.RBX, REGISTER.RCX, REGISTER.RDX].forEach((register, index) =>
@@ -44,14 +48,16 @@ function playCpuid({ registers, container }: GuestThread): number {
 }
 
 /** RDTSC and RDTSCP. */
-function playCounter({ registers, container }: GuestThread, code: Buffer): number {
+function playCounter({ registers, container, process }: GuestThread, code: Buffer): number {
   const namesProcessor = code[1] === 0x01 && code[2] === 0xf9;
-  if (code[1] !== 0x31 && !namesProcessor) return 0;
-  const ticks = CPU.gigahertz * (COUNTER_AT_START + container.clock.now);
+  if (code[0] !== 0x0f || (code[1] !== 0x31 && !namesProcessor)) return 0;
+  const ticks = CPU.gigahertz * (BOOT_SECONDS * SECOND + container.clock.now);
   registers.set(REGISTER.RAX, ticks % WORD);
   registers.set(REGISTER.RDX, Math.floor(ticks / WORD));
   if (namesProcessor) registers.set(REGISTER.RCX, 0);
-  return namesProcessor ? 3 : 2;
+  const sizeBytes = namesProcessor ? 3 : 2;
+  counterStopped(process.space, registers.get(REGISTER.RIP), sizeBytes);
+  return sizeBytes;
 }
 
 /** RDRAND and RDSEED, once they are patched. */

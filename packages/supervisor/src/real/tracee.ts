@@ -83,6 +83,13 @@ export class Tracee {
     return tracer.scratch.bytes;
   }
 
+  /** As many of these bytes as can be read. */
+  readCode(address: number, sizeBytes: number): Buffer {
+    const { tracer } = this.machine;
+    const readBytes = tracer.transfer(CALL.process_vm_readv, this.pid, address, sizeBytes);
+    return Buffer.from(tracer.data.bytes.subarray(0, Math.max(0, readBytes)));
+  }
+
   /** The present vector registers of a thread. After a change to them, call {@link loadVectors}. */
   vectorsOf(registers: Registers): Buffer {
     const { tracer, initialVectors } = this.machine;

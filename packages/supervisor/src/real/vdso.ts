@@ -1,18 +1,9 @@
 // A vDSO that reads virtual time from the page behind it, so that looking at a clock needs no stop. vdso(7).
 
 import { ints, longs } from '../abi/structs.js';
-import { elfHeader, machineCode, programHeader, shorts } from './elf-writing.js';
+import { CHECK_READINGS, TAKE_READING } from './clock-page.js';
+import { JUMP, elfHeader, jumpOver, machineCode, programHeader, shorts } from './elf-writing.js';
 import { PAGE_BYTES } from './layout.js';
-
-/**
- * Places in the clock page, in 32-bit words. `readings` counts down, and at 0 a real call is made, so that a loop which
- * watches the clock lets others run. Each clock id has the seconds and nanoseconds that it adds to `now`; 0 seconds
- * mean that the supervisor must be asked.
- */
-export const CLOCK_WORD = { now: 0, readings: 2, clocks: 16, perClock: 4 } as const;
-
-/** The virtual time that one reading takes. The code below has it too. */
-export const READING_NS = 100;
 
 const AT = { dynamic: 0x100, hash: 0x1c0, symbols: 0x200, versions: 0x280, definitions: 0x2a0, names: 0x300,
   code: 0x400 } as const;
@@ -21,14 +12,14 @@ const SYMBOL_BYTES = 24;
 
 /** Returns the clock edi in rax and rdx, or sets the carry flag. */
 const READ = machineCode(
-  '4c8d05f90b0000 83ff07 7737', //     lea r8, [page]; cmp edi, 7; ja no
-  '4189f9 41c1e104 4f8d4c0840', //     lea r9, [r8 + 64 + 16 * edi]
-  '49833900 7425', //                  cmp qword [r9], 0; je no
-  '4183780800 7e1e 41ff4808', //       cmp dword [r8 + 8], 0; jle no; dec dword [r8 + 8]
-  '49830064 498b00 49034108', //       add qword [r8], 100; mov rax, [r8]; add rax, [r9 + 8]
-  '31d2 b900ca9a3b 48f7f1', //         divide by 10^9
-  '490301 f8 c3', //                   add rax, [r9]; clc; ret
-  'f9 c3', //                      no: stc; ret
+  '488d15f90b0000 83ff07', //                        lea rdx, [page]; cmp edi, 7
+  jumpOver(JUMP.IF_ABOVE,
+    '4189f9 41c1e104 4e8d4c0a40 49833900', //        lea r9, [rdx + 64 + 16 * edi]; cmp qword [r9], 0
+    jumpOver(JUMP.IF_EQUAL, CHECK_READINGS,
+      jumpOver(JUMP.IF_NOT_BELOW, TAKE_READING,
+        '49034108 31d2 b900ca9a3b 48f7f1', //        add rax, [r9 + 8]; divide by 10^9
+        '490301 f8 c3'))), //                        add rax, [r9]; clc; ret
+  'f9 c3', //                                        stc; ret
 );
 
 /** They follow READ at distances of FUNCTION_BYTES, on which their calls rely. */

@@ -5,10 +5,11 @@ import { MICROSECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import { deadlineAt, longs, timespec, timespecAt } from '../abi/structs.js';
 import { type Blocking, CallError, type Result } from '../contract.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
-import { CLOCK, isSystemClock } from './clock.js';
+import { timesStopped } from '../real/clock-patches.js';
+import { REGISTER } from '../real/registers.js';
+import { CLOCK, TICK_NS, isSystemClock } from './clock.js';
 
 const TIMER_ABSTIME = 1;
-const TICK_NS = SECOND / 100;
 const RUSAGE = { SELF: 0, CHILDREN: -1, THREAD: 1, bytes: 144 } as const;
 const TIMEX_BYTES = 208;
 /** The bit of a negative clock id that says it names a thread. */
@@ -44,6 +45,7 @@ export const TIME_CALLS: ThreadCalls = {
     const [seconds, ns] = thread.container.clock.read(CLOCK.MONOTONIC);
     const ticks = longs(Math.floor(own / TICK_NS), 0, Math.floor(childrenUsedNs / TICK_NS), 0);
     if (thread.long(0) !== 0) thread.memory.write(thread.long(0), ticks);
+    timesStopped(thread.process.space, thread.registers.get(REGISTER.RIP));
     return Math.floor((seconds * SECOND + ns) / TICK_NS);
   },
   getrusage(thread) {

@@ -5,7 +5,7 @@ import type { Sys } from '@netreel/process';
 import { NEVER, SECOND, type SimTime, epochSeconds, nanosecondsOf } from '@netreel/sim';
 import type { Clock } from '../contract.js';
 import { setLong } from '../real/registers.js';
-import { CLOCK_WORD } from '../real/vdso.js';
+import { CLOCK_WORD } from '../real/clock-page.js';
 
 /** Ids of clock_gettime(2). */
 export const CLOCK = { REALTIME: 0, MONOTONIC: 1, PROCESS: 2, THREAD: 3, MONOTONIC_RAW: 4, REALTIME_COARSE: 5,
@@ -15,7 +15,9 @@ const WALL_CLOCKS: readonly number[] = [CLOCK.REALTIME, CLOCK.REALTIME_COARSE, C
 const VDSO_CLOCKS: readonly number[] = [CLOCK.REALTIME, CLOCK.MONOTONIC, CLOCK.MONOTONIC_RAW, CLOCK.REALTIME_COARSE,
   CLOCK.MONOTONIC_COARSE, CLOCK.BOOTTIME];
 /** What the monotonic clocks show when the lab begins. Programs take small values for "never". */
-const BOOT_SECONDS = 1000;
+export const BOOT_SECONDS = 1000;
+/** The unit of times(2). */
+export const TICK_NS = SECOND / 100;
 
 /** Whether this id is that of a clock which shows the date or the time since boot. */
 export function isSystemClock(clockId: number): boolean {

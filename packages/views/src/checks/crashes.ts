@@ -78,7 +78,7 @@ export class CrashCheck implements LabCheck {
         this.disturbances.happened(at);
         return this.excuse(at + ENDING_NS.byEngine, node);
       case 'ProgramMarked':
-        if (event.limit !== '') this.excuse(at + ENDING_NS.byLimit, node, event.container);
+        if (event.ended && event.limit !== '') this.excuse(at + ENDING_NS.byLimit, node, event.container);
         return;
       case 'CaveatReported':
         if (event.kind === 'limit') this.excuse(at + ENDING_NS.byLimit, node, event.container);

@@ -1,0 +1,46 @@
+// The virtual time that a thread's clock readings take between two stops.
+//
+// Computing takes no time, so a program that calibrates a loop against the clock would lengthen it without end. Such a
+// program reads the clock many times in a row. Those readings are slow, which satisfies calibrations over microseconds
+// at once, and a token bucket bounds what that costs other programs. `calibration.ts` handles longer ones.
+
+import { MILLISECOND, type SimTime } from '@netreel/sim';
+import type { GuestProcess } from '../process/guest-process.js';
+import { CLOCK_WORD, FIRST_QUICK_READINGS, READING_NS } from '../real/clock-page.js';
+import { setLong } from '../real/registers.js';
+import { TICK_NS } from './clock.js';
+
+const READINGS_BETWEEN_STOPS = 200;
+const BUCKET = { tokens: 128, refillNs: MILLISECOND } as const;
+
+export class Readings {
+  /** When the bucket of slow readings would have been empty, had it only been filled since. */
+  private emptyAt: SimTime = -Infinity;
+  private tokens = 0;
+
+  /** Prepares the clock page before the thread runs. */
+  offer(page: Int32Array, { container, usedNs, family }: GuestProcess, allowed = READINGS_BETWEEN_STOPS): void {
+    const { now } = container.clock;
+    this.emptyAt = Math.max(this.emptyAt, now - BUCKET.tokens * BUCKET.refillNs);
+    this.tokens = Math.max(0, Math.floor((now - this.emptyAt) / BUCKET.refillNs));
+    setLong(page, CLOCK_WORD.now, now);
+    setLong(page, CLOCK_WORD.usedTicks / 2, Math.floor(usedNs / TICK_NS));
+    setLong(page, CLOCK_WORD.childrenTicks / 2, Math.floor(family.childrenUsedNs / TICK_NS));
+    page[CLOCK_WORD.taken] = 0;
+    page[CLOCK_WORD.allowed] = allowed;
+    page[CLOCK_WORD.slow] = this.tokens;
+  }
+
+  /** Returns the time that the readings since the offer have taken. */
+  settle(page: Int32Array): number {
+    const taken = takenReadings(page);
+    const slow = Math.min(this.tokens, Math.max(0, taken - FIRST_QUICK_READINGS));
+    this.emptyAt += slow * BUCKET.refillNs;
+    return slow * READING_NS.slow + (taken - slow) * READING_NS.quick;
+  }
+}
+
+/** The guest can write to the page, so the count is bounded. */
+export function takenReadings(page: Int32Array): number {
+  return Math.min(READINGS_BETWEEN_STOPS, page[CLOCK_WORD.taken]! >>> 0);
+}

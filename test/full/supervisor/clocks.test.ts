@@ -1,0 +1,39 @@
+// Programs that read clocks often, or calibrate loops against them.
+
+import { CutOffs, guestRuntimes } from '@netreel/guests';
+import { GuestLab, compiled, sameAsNative } from './guest.js';
+
+function run(kind: string, cutOffs = new CutOffs()) {
+  const guests = new GuestLab([compiled('clocks.c')], { runtimes: guestRuntimes(cutOffs) });
+  const { stdout, exit } = guests.run(`/app/clocks ${kind}`);
+  expect(exit).toBe(0);
+  const commits = guests.lab.commits.flat();
+  const bodies = (type: string) => commits.flatMap(({ records }) => records)
+    .filter(({ body }) => body.type === type).map(({ body }) => body as { calls?: number; type: string });
+  return { stdout, commits, marks: bodies('ProgramMarked'), caveats: JSON.stringify(bodies('CaveatReported')) };
+}
+
+it('ends a calibration over microseconds at once, without measuring', () => {
+  const { stdout, caveats } = run('short');
+  expect(Number(stdout)).toBeLessThan(10);
+  expect(caveats).toBe('[]');
+});
+
+it('ends a calibration over milliseconds with a caveat, and repeats it in a re-execution', () => {
+  const { stdout, marks, caveats, commits } = run('long');
+  expect(caveats).toContain('/app/clocks timed ever longer loops');
+  const cutOffs = new CutOffs();
+  for (const commit of commits) cutOffs.learn(commit);
+  expect(run('long', cutOffs)).toMatchObject({ stdout, marks, caveats });
+});
+
+it('keeps the readings of a busy program near 100 ns', () => {
+  expect(Number(run('cost').stdout)).toBeLessThan(120);
+});
+
+it('answers 800,000 of RDTSC, RDTSCP and times as Linux does, with few stops', () => {
+  expect(sameAsNative('clocks.c', ['often'], 'dynamic')).toContain('wrong = 0');
+  const { stdout, marks } = run('often');
+  expect(stdout.match(/wrong = 0/g)).toHaveLength(2);
+  expect(Math.max(...marks.map(({ calls }) => calls!))).toBeLessThan(3000);
+});
