@@ -27,6 +27,8 @@ export interface CpuSample {
   readonly container: string;
   /** It stems from a `docker exec` or a health check, not from the container's own command. */
   readonly isOfExec: boolean;
+  /** The name of its executable, without the folder. */
+  readonly program: string;
   readonly cpuMs: number;
 }
 

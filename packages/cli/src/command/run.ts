@@ -63,7 +63,7 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   const steps = stepPrinter(context, scenario.steps.length, options.json);
   const results: StepResult[] = [];
   const ran = judged(await execute(context, scenario, text, options, {
-    notice: (notice) => steps.notice(notice),
+    ...steps,
     result: (result) => {
       results.push(result);
       steps.result(result);

@@ -22,6 +22,7 @@ export function timeLeft(share: number, wallMs: number): string {
 export class ProgressLine {
   private readonly terminal = process.stderr.isTTY === true;
   private lastMs = this.terminal ? 0 : Date.now();
+  private isShown = false;
 
   constructor(private readonly context: CommandContext) {}
 
@@ -30,6 +31,7 @@ export class ProgressLine {
     const now = Date.now();
     if (now - this.lastMs < (this.terminal ? 100 : 10_000)) return;
     this.lastMs = now;
+    this.isShown = true;
     this.replace(this.terminal ? text() : `${text()}\n`);
   }
 
@@ -39,7 +41,8 @@ export class ProgressLine {
   }
 
   end(): void {
-    if (this.terminal) this.replace('');
+    if (this.terminal && this.isShown) this.replace('');
+    this.isShown = false;
   }
 
   private replace(text: string): void {

@@ -6,6 +6,8 @@ import { readableLoad } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import type { RunObserver } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
+import { BusyPrograms } from './busy-program.js';
+import { ProgressLine } from './progress.js';
 import { visible } from './visible.js';
 
 /** Lines of a command's output that are shown; the history has them all. */
@@ -15,8 +17,14 @@ const LINES_SHOWN = 10;
 export type StepPrinter = RunObserver;
 
 /** Prints to standard output, or with `isJson` to standard error. `steps`: how many there are in all. */
-export function stepPrinter({ raw, colour }: CommandContext, steps: number, isJson = false): StepPrinter {
-  const write = isJson ? raw.err : raw.out;
+export function stepPrinter(context: CommandContext, steps: number, isJson = false): StepPrinter {
+  const { raw, colour } = context;
+  const progress = new ProgressLine(context);
+  const busy = new BusyPrograms();
+  const write = (text: string): void => {
+    progress.end();
+    (isJson ? raw.err : raw.out)(text);
+  };
   const paint = (code: number, text: string): string =>
     (colour ? `\u001b[${code}m${visible(text)}\u001b[0m` : visible(text));
   return {
@@ -33,6 +41,11 @@ export function stepPrinter({ raw, colour }: CommandContext, steps: number, isJs
       if (shows) for (const line of shown(result)) write(`      ${paint(2, line)}\n`);
       for (const complaint of result.complaints) write(`      ${paint(31, complaint)}\n`);
     },
+    computed(container, sample) {
+      const line = busy.add(container, sample);
+      if (line !== undefined) progress.show(() => line);
+    },
+    simulated: () => progress.end(),
     notice: (text) => write(`${paint(33, `! ${text}`)}\n`),
   };
 }

@@ -1,6 +1,7 @@
 // Ends a process at its measured limits, CPU time and memory. No input says when these strike, so the history records
 // the call, and a re-execution ends the process there and measures nothing.
 
+import { basename } from 'node:path';
 import { type CutOff, MEMORY } from '@netreel/process';
 import { SIGNAL } from '../abi/signals.js';
 import { REGISTER } from '../real/registers.js';
@@ -37,7 +38,8 @@ export class MeasuredLimits {
   tick(thread: GuestThread, ticks: number): Finding | 'ended' {
     const { log, space, container, sys } = this.process;
     container.settings.observer?.computed?.(
-      { at: sys.trueNow(), container: sys.container ?? '', isOfExec: isOfExec(this.process), cpuMs: TICK_MS });
+      { at: sys.trueNow(), container: sys.container ?? '', isOfExec: isOfExec(this.process), cpuMs: TICK_MS,
+        program: basename(this.process.executable) });
     const { isReplaying } = log;
     const place = ++this.ticks % TICKS_BETWEEN_MEASUREMENTS === 0 && !isReplaying ? this.exceededMemory() : undefined;
     if (place !== undefined) this.passed = { limit: 'memory', place };
