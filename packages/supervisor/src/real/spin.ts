@@ -18,13 +18,25 @@ import { TRANSFER_BYTES } from './tracer.js';
 /** What a look at a thread has found. */
 export type Finding = 'spins' | Departure;
 
+/** The first bytes of instructions that store nothing, or only registers and constants. A cycle of these stores the
+ * same in every round, so memory need not be compared, which takes a second for a gigabyte. */
+const IDEMPOTENT = new RegExp(`^(?:66|f2|f3)?(?:4.)?(?:${[
+  '90|0f1[ef]|0fae(?:e8|f0|f8)', //                                  nop, pause, endbr64, fences
+  '7.|0f8.|e[89b]|c[39]|5.|ff[12569ade][0-7]', //             jumps, calls, ret, leave, push, pop
+  '8[6-9abd]|63|b.|c[67]|0fb[67ef]|0f4.', //                         moves, xchg, lea
+  '3[89]|8[45]|a[89]|8[013][37b][89a-f]|f[67][048][0-7]', //         cmp and test
+  '[0-3][2-5a-d]|(?:[0-3][0189]|8[013]|c[01]|f[67]|0f9.)[c-f]', //   arithmetic into a register
+].join('|')})`);
+
 /** Looks for a cycle of at most so many instructions. */
 export function findSpin(tracee: Tracee, registers: Registers, mostSteps: number): Finding {
   const thread = new SteppedThread(tracee, registers);
   const states = [thread.state()];
+  let isIdempotent = true;
   for (;;) {
     const departure = thread.step();
     if (departure !== undefined) return departure;
+    isIdempotent &&= IDEMPOTENT.test(thread.instruction);
     const state = thread.state();
     if (state === states[0]) break;
     if (states.push(state) > mostSteps) return 'computes';
@@ -38,6 +50,7 @@ export function findSpin(tracee: Tracee, registers: Registers, mostSteps: number
     }
     return undefined;
   };
+  if (isIdempotent) return follow(placeOfSmallest(states) + states.length) ?? 'spins';
   return follow(placeOfSmallest(states)) ?? compareMemory(thread, (afterStep) => follow(states.length, afterStep));
 }
 

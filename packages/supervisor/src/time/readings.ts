@@ -11,7 +11,7 @@ import { setLong } from '../real/registers.js';
 import { TICK_NS } from './clock.js';
 
 const READINGS_BETWEEN_STOPS = 200;
-const BUCKET = { tokens: 128, refillNs: MILLISECOND } as const;
+const BUCKET = { tokens: 2048, refillNs: MILLISECOND } as const;
 
 export class Readings {
   /** When the bucket of slow readings would have been empty, had it only been filled since. */

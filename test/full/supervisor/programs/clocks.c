@@ -52,7 +52,7 @@ int main(int argc, char **argv) {
   }
   if (strcmp(argv[1], "cost") == 0) {
     long began = now();
-    for (int i = 0; i < 100000; i++) now();
-    printf("%ld\n", (now() - began) / 100000);
+    for (int i = 0; i < 1000000; i++) now();
+    printf("%ld\n", (now() - began) / 1000000);
   }
 }
