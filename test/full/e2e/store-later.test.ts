@@ -163,6 +163,14 @@ describe('verify of an unfinished run', () => {
     expect(await verifyRun(growing, manifest.run)).toMatchObject({ difference: undefined, isTruncated: false });
   });
 
+  it('fails a run without a record', async () => {
+    const path = join(dirname(file), 'empty.reel');
+    await (await cutCopy(1, 0, reelFile(path))).close();
+    const verify = (...words: string[]) => netreel(['verify', path, '--anyway', ...words], { home: dirname(file) });
+    expect(await verify()).toMatchObject({ status: 1, stdout: expect.stringMatching(/^✗ .*nothing to verify/) });
+    expect(JSON.parse((await verify('--json')).stdout)).toMatchObject({ equal: false, records: 0 });
+  });
+
   it('tells once of a torn file', async () => {
     const path = join(dirname(file), 'torn.reel');
     await (await cutCopy(10, Infinity, reelFile(path))).close();
