@@ -138,7 +138,7 @@ export const engineEvents = defineRecords({
    * since it began; `digest`: of them, their answers and moments. `limit`: 'time', 'memory' or 'heap' when a measured
    * limit ended it, which no input says. `place`: where it was, or which memory limit. A real program also has
    * two `callChecks` for each call since then: its place in the list `callNames`, and a byte of the digest. Changes no
-   * table. The `limit` 'calibration' ends nothing; see `CutOff`. */
+   * table. The `limit` 'calibration' ends nothing; see `Charge`. */
   ProgramMarked: {
     number: 1406,
     fields: { container: 'text', pid: 'int', program: 'text', since: 'ns', calls: 'int', digest: 'int', ended: 'flag',

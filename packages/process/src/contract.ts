@@ -214,7 +214,7 @@ export interface ProgramMark extends CallTrail {
   readonly digest: number;
   readonly ended: boolean;
   /** The limit of the real machine that ended the program, if any. The inputs do not determine when it is reached. */
-  readonly limit: '' | 'time' | 'memory' | 'heap';
+  readonly limit: '' | 'time' | 'memory' | 'heap' | 'calibration';
   /** For `time`, the program's position if it is known. For `memory`, the limit that was exceeded. */
   readonly place: string;
 }

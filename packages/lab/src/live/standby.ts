@@ -43,6 +43,10 @@ class PastCutOffs extends CutOffs {
   override at(calls: number, digest: number): ReturnType<CutOffs['at']> {
     return this.past.plan.cutOffs.at(calls, digest);
   }
+
+  override chargeAt(calls: number, digest: number): ReturnType<CutOffs['chargeAt']> {
+    return this.past.plan.cutOffs.chargeAt(calls, digest);
+  }
 }
 
 export class Standby {

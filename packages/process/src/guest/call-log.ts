@@ -2,9 +2,9 @@
 // finds the point where a measured limit ended the guest.
 
 import type { SimTime } from '@netreel/sim';
-import type { CallTrail, Sys } from '../contract.js';
+import type { CallTrail, ProgramMark, Sys } from '../contract.js';
 import { CallDigest } from './call-digest.js';
-import type { CutOff, CutOffs } from './cut-offs.js';
+import type { Charge, CutOff, CutOffs } from './cut-offs.js';
 
 /** After its first record, the digest is recorded after at least this many calls. */
 const CALLS_BETWEEN_MARKS = 25;
@@ -28,6 +28,11 @@ export class CallLog extends CallDigest {
     return this.cutOffs.at(this.calls, this.value);
   }
 
+  /** What the run that is being re-executed charged before the next call. */
+  get recordedCharge(): Charge | undefined {
+    return this.cutOffs.chargeAt(this.calls, this.value);
+  }
+
   /** True while a recorded run is re-executed: its records decide about limits, and measurements must not. */
   get isReplaying(): boolean {
     return this.cutOffs.covers(this.sys.trueNow());
@@ -43,8 +48,12 @@ export class CallLog extends CallDigest {
     this.mark(true, cutOff ?? NOT_CUT_OFF);
   }
 
-  protected markNow(measured?: CutOff): void {
-    this.mark(false, measured ?? NOT_CUT_OFF);
+  markCharge({ readings, cpuMs }: Charge): void {
+    this.mark(false, { limit: 'calibration', place: `${readings}/${cpuMs}` });
+  }
+
+  protected markNow(): void {
+    this.mark(false, NOT_CUT_OFF);
   }
 
   /** The calls since the last mark, for runtimes that keep them. */
@@ -52,7 +61,7 @@ export class CallLog extends CallDigest {
     return NO_TRAIL;
   }
 
-  private mark(ended: boolean, { limit, place }: CutOff | typeof NOT_CUT_OFF): void {
+  private mark(ended: boolean, { limit, place }: Pick<ProgramMark, 'limit' | 'place'>): void {
     if (this.hasEnded) return;
     const { sys, calls } = this;
     sys.mark({ pid: sys.pid, program: this.program(), since: this.markedAt, calls, digest: this.value, ended, limit,

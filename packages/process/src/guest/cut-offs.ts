@@ -3,13 +3,20 @@
 // the run found: a re-execution gets those, whatever its own store has under their names.
 
 import type { Commit, SimTime } from '@netreel/sim';
+import type { ProgramMark } from '../contract.js';
 
 export interface CutOff {
-  /** `heap`: the program's own `--max-old-space-size`. `calibration` ends nothing: CPU time became virtual time. */
-  readonly limit: 'time' | 'memory' | 'heap' | 'calibration';
-  /** For `time` the file and line, as far as known. For `memory` which limit it was. For `calibration` the clock
-   * readings before the stop and the milliseconds, as `READINGS/MS`. */
+  /** `heap`: the program's own `--max-old-space-size`. */
+  readonly limit: 'time' | 'memory' | 'heap';
+  /** For `time` the file and line, as far as known. For `memory` which limit it was. */
   readonly place: string;
+}
+
+/** Real CPU time that counted as virtual time at a program's stop, and its clock readings before that stop. Its mark
+ * has the limit `calibration`, and `READINGS/MS` as its place. */
+export interface Charge {
+  readonly readings: number;
+  readonly cpuMs: number;
 }
 
 /** A host's search for a real image, at the lab's time. */
@@ -27,10 +34,10 @@ export interface RecordedImage {
 }
 
 /** The same as plain data, which passes between threads. */
-export type CutOffRows = readonly (readonly [key: string, recorded: CutOff | RecordedImage])[];
+export type CutOffRows = readonly (readonly [key: string, recorded: CutOff | Charge | RecordedImage])[];
 
 export class CutOffs {
-  private readonly known: Map<string, CutOff | RecordedImage>;
+  private readonly known: Map<string, CutOff | Charge | RecordedImage>;
 
   /** `until`: the end of the recorded past. */
   constructor(rows: CutOffRows = [], private until: SimTime = 0) {
@@ -54,8 +61,13 @@ export class CutOffs {
         if (id !== '') this.known.set(`image ${name}`, { name, id, failure });
       }
       if (body.type !== 'ProgramMarked') continue;
-      const { calls, digest, limit, place } = body as unknown as CutOff & { calls: number; digest: number };
-      if (limit) this.known.set(`${calls}/${digest}`, { limit, place });
+      const { calls, digest, limit, place } = body as unknown as ProgramMark;
+      if (limit === 'calibration') {
+        const [readings = 0, cpuMs = 0] = place.split('/').map(Number);
+        this.known.set(`charge ${calls}/${digest}`, { readings, cpuMs });
+      } else if (limit) {
+        this.known.set(`${calls}/${digest}`, { limit, place });
+      }
     }
   }
 
@@ -67,6 +79,10 @@ export class CutOffs {
   /** Of the program that has made so many calls, with this digest. */
   at(calls: number, digest: number): CutOff | undefined {
     return this.known.size === 0 ? undefined : this.known.get(`${calls}/${digest}`) as CutOff | undefined;
+  }
+
+  chargeAt(calls: number, digest: number): Charge | undefined {
+    return this.known.size === 0 ? undefined : this.known.get(`charge ${calls}/${digest}`) as Charge | undefined;
   }
 
   /** What the recorded run was answered. */

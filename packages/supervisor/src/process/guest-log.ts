@@ -13,12 +13,6 @@ const MARK_INTERVAL_NS = SECOND;
 const TRAIL_CALLS_MAX = 8192;
 const TRAIL_NAMES_MAX = 256;
 
-/** Real CPU time that counts as virtual time at a stop, and the clock readings before that stop. */
-interface Charge {
-  readonly readings: number;
-  readonly cpuMs: number;
-}
-
 /** Each mark also has a trail of the single calls. */
 export class GuestLog extends CallLog {
   private earliestMark: SimTime = 0;
@@ -28,18 +22,6 @@ export class GuestLog extends CallLog {
 
   /** When the calls so far are to be marked. */
   get markAt(): SimTime { return this.checks.length === 0 ? NEVER : this.earliestMark; }
-
-  /** What the run that is being re-executed charged at the next stop. */
-  get recordedCharge(): Charge | undefined {
-    const recorded = this.recordedCutOff;
-    if (recorded?.limit !== 'calibration') return undefined;
-    const [readings = 0, cpuMs = 0] = recorded.place.split('/').map(Number);
-    return { readings, cpuMs };
-  }
-
-  markCharge({ readings, cpuMs }: Charge): void {
-    this.markNow({ limit: 'calibration', place: `${readings}/${cpuMs}` });
-  }
 
   /** Adds who made which call, when, and with which result. Other registers are left out: they may hold what CPUID
    * said about the real core. */

@@ -29,9 +29,8 @@ export class MeasuredLimits {
   /** Ends the process if a limit struck at this call, in this run or the recorded one. */
   endIfOver(): boolean {
     const cutOff = this.process.log.recordedCutOff ?? this.passed;
-    if (cutOff === undefined || cutOff.limit === 'calibration') return false;
-    this.cutOff(cutOff);
-    return true;
+    if (cutOff !== undefined) this.cutOff(cutOff);
+    return cutOff !== undefined;
   }
 
   /** A thread has used another tick of CPU time, and so many since its last stop. */
