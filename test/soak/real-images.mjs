@@ -8,13 +8,15 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { RECIPES } from '../support/images/recipes.mjs';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const TRIALS = join(ROOT, 'test/support/images/trials');
+/** Chromium asks netlink for events of devices. */
+const WITH_CAVEATS = ['playwright.yaml'];
 const RUN_MS = 30 * 60_000;
 /** It ends by itself when this script has died. */
 const BUSY_LOOP = 'for (const parent = process.ppid; process.ppid === parent;);';
@@ -52,7 +54,8 @@ function run(file, loopCount) {
   const loops = Array.from({ length: loopCount },
     () => spawn(process.execPath, ['-e', BUSY_LOOP], { stdio: 'ignore' }));
   const before = childrenCpuSeconds();
-  const { status, stdout, stderr } = netreel('run', file, '--json', '--strict');
+  const { status, stdout, stderr } = netreel('run', file, '--json',
+    ...WITH_CAVEATS.includes(basename(file)) ? [] : ['--strict']);
   const cpuSeconds = childrenCpuSeconds() - before;
   for (const loop of loops) loop.kill();
   return status === 0 ? { ...JSON.parse(stdout.trim().split('\n').at(-1)), cpuSeconds }

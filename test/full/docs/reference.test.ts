@@ -5,6 +5,7 @@ import { allCommands, commandReference } from './command-reference.js';
 import { libraryReference } from './library-reference.js';
 import { expectGenerated, pageText } from '../../support/markdown.js';
 import { checkReference, faultReference, keyReference } from './scenario-reference.js';
+import { systemCallReference } from './system-call-reference.js';
 
 it.each([
   ['docs/commands.md', commandReference],
@@ -12,6 +13,7 @@ it.each([
   ['docs/reference/faults.md', faultReference],
   ['docs/reference/checks.md', checkReference],
   ['docs/reference/library.md', libraryReference],
+  ['docs/reference/system-calls.md', systemCallReference],
 ])('%s is current, and describes every entry', (page, generate) => {
   const generated = generate();
   expectGenerated(page, generated);

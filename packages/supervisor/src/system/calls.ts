@@ -20,13 +20,14 @@ const RESOURCE_NAMES = ['cpu', 'fsize', 'data', 'stack', 'core', 'rss', 'nproc',
   'sigpending', 'msgqueue', 'nice', 'rtprio', 'rttime'];
 
 /** Docker's default seccomp profile, or its default capabilities, refuse these. */
-const REFUSED: readonly CallName[] = ['acct', 'add_key', 'bpf', 'delete_module', 'finit_module', 'get_mempolicy',
+export const REFUSED: readonly CallName[] = ['acct', 'add_key', 'bpf', 'delete_module', 'finit_module',
+  'clock_settime', 'settimeofday', 'get_mempolicy',
   'init_module', 'io_uring_enter', 'io_uring_register', 'io_uring_setup', 'ioperm', 'iopl', 'kcmp', 'kexec_load',
   'keyctl', 'mbind', 'migrate_pages', 'move_pages', 'perf_event_open', 'reboot', 'request_key', 'set_mempolicy',
   'setdomainname', 'sethostname', 'setns', 'swapoff', 'swapon', 'syslog', 'unshare', 'userfaultfd'];
 /** Programs probe for these and do without. rseq(2) would tell the real core. */
-const ABSENT: readonly CallName[] = ['rseq', 'pidfd_open', 'pidfd_send_signal', 'pkey_alloc', 'futex_waitv',
-  'map_shadow_stack', 'mseal', 'landlock_create_ruleset', 'sched_getattr', 'sched_setattr'];
+export const ABSENT: readonly CallName[] = ['rseq', 'pidfd_open', 'pidfd_send_signal', 'pkey_alloc', 'futex_waitv',
+  'map_shadow_stack', 'mseal', 'landlock_create_ruleset', 'sched_getattr', 'sched_setattr', 'name_to_handle_at'];
 
 const niceness = new WeakMap<GuestThread, number>();
 

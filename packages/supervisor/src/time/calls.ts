@@ -66,9 +66,6 @@ export const TIME_CALLS: ThreadCalls = {
     }
     return sleep(thread, thread.container.clock.momentOf(id, ...timespecAt(thread.memory.read(thread.long(2), 16))), 0);
   },
-  // A container may not set the clock.
-  settimeofday: () => 'EPERM',
-  clock_settime: () => 'EPERM',
   adjtimex: (thread) => adjust(thread, thread.long(0)),
   clock_adjtime: (thread) => adjust(thread, thread.long(1)),
 };
