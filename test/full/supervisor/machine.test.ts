@@ -13,7 +13,7 @@ import { compiled } from './guest.js';
 const PACKAGES = join(__dirname, '../../../packages');
 const folder = temporaryFolder();
 
-it.each(['ptrace', 'process_vm_writev', 'madvise'] as const)('names the cause where seccomp denies %s', (name) => {
+it.each(['ptrace', 'process_vm_writev', 'setitimer'] as const)('names the cause where seccomp denies %s', (name) => {
   const { stdout } = spawnSync(compiled('deny.c'), [String(CALL[name]), process.execPath, '-p',
     'JSON.stringify(require("./supervisor/dist").whyGuestsCannotRun())'], { cwd: PACKAGES, encoding: 'utf8' });
   expect(JSON.parse(stdout))
