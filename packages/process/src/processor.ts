@@ -39,5 +39,5 @@ export function processorOf(name: ProcessorName | undefined): Processor {
 
 export function featureWord({ features }: Processor, word: keyof typeof FEATURE_BITS): number {
   return Object.entries(FEATURE_BITS[word]).filter(([name]) => features.includes(name))
-    .reduce((sum, [, bit]) => sum + 2 ** bit, 0);
+    .reduce((bits, [, bit]) => bits | 1 << bit, 0) >>> 0;
 }

@@ -130,7 +130,8 @@ export class ProcessDriver implements ProcessOrigin {
       init: exec === '' && !hasInit(row.spec.host), stdin: openStdin ? 'open' : 'closed', tty,
       pidns: container, credentials: { uid: identity.uid, gid: identity.gid,
         groups: identity.groups, rawSockets: identity.uid === 0 && mayUseRawSockets(row.spec.host) },
-      confines: () => ({ ...confinesOf(row), processor: this.processor, standIn: () => this.standInContext(row, exec) }),
+      confines: () => ({ ...confinesOf(row), processor: this.processor,
+        standIn: () => this.standInContext(row, exec) }),
       privileged: mayChangeNetwork(row.spec.host) || this.tables.execs.get(exec)?.spec.privileged === true,
       ...(workingDir === '' ? {} : { workdir: workingDir }), ...limitsOf(row.spec.host) };
   }

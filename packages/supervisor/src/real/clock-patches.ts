@@ -26,7 +26,8 @@ const DISTANCES = INVALID_OPCODES.flatMap((high) => INVALID_OPCODES.map((next) =
 /** As hexadecimal bytes: a ModRM byte that names a register, or memory at a register plus at most one byte. */
 const OPERAND = '(?:[c-f].|[0-3][0-36-9abef]|[0-3][4c].[^5d]|[4-7][4c].{4}|[4-7]...)';
 /** Instructions that do the same at any address: arithmetic, moves, shifts, push, pop, nop and fences. */
-const MOVABLE = new RegExp(`^(?:4.)?(?:(?:[0-3][139b]|63|8[59bd])${OPERAND}|(?:83|c1)${OPERAND}..|5.|90|0fae(?:e8|f0))`);
+const MOVABLE =
+  new RegExp(`^(?:4.)?(?:(?:[0-3][139b]|63|8[59bd])${OPERAND}|(?:83|c1)${OPERAND}..|5.|90|0fae(?:e8|f0))`);
 
 const LOAD_PAGE = machineCode('48ba', longs(SHARED)); //           mov rdx, page
 const RESTORE_FLAGS = machineCode('8b4218 047f 9e'); //            mov eax, [savedFlags]; add al, 127; sahf
