@@ -106,6 +106,18 @@ test('cells that continue a copy of the set-up equal those that run from the sta
   expect(await cellsWith(1)).toEqual(await cellsWith(0));
 });
 
+test('on-failure survives a power loss, and not an orderly restart of Docker', async () => {
+  const folder = projectOf({ services: { web: { image: 'nginx', restart: 'on-failure', ports: ['8080:80'] } } });
+  const { findings } = await drill(folder, { faults: ['restarts', 'power-loss'] });
+  expect(findings).toMatchObject([{ title: expect.stringContaining('on-failure ignores an exit with status 0'),
+    cells: [{ service: 'host1', fault: 'restarts' }], trial: { passed: 1 } }]);
+});
+
+test('a sidecar survives a boot, and a redeploy of the owner of its network', async () => {
+  const report = await drill(projectOf(RULE_CASES['lost-namespace']!), { faults: ['redeploy', 'power-loss'] });
+  expect(report.verdict).toBe('held');
+});
+
 test('a remedy names what it uncovers', async () => {
   const services = { web: { ...RULE_CASES['leftover-file']!.services['web'], restart: 'no' } };
   const { findings } = await drill(projectOf({ services }), { faults: ['kill'] });

@@ -62,7 +62,7 @@ export const RULE_CASES: Record<string, RuleCase> = {
   },
   'restart-limit': {
     cell: ['web', 'restarts'],
-    services: { web: { ...web, restart: 'on-failure:3' } },
+    services: { web: { ...web, restart: 'on-failure:3', stop_signal: 'SIGKILL' } },
     finding: ['web', 'status 137'],
   },
   'leftover-file': {

@@ -5,7 +5,7 @@
 //
 // The engine has to be meant for tests, and to have the project's images: nothing is pulled. --image names one with
 // python3 and iptables. --power COMMAND switches the engine's host by `COMMAND off` and `COMMAND on`. With --repeats,
-// a cell fails if any run does. The columns delay, dns and disk are not repeated.
+// a cell fails if any run does. The columns delay, dns and disk, and a host's restart, are not repeated.
 
 import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
@@ -76,7 +76,7 @@ async function agrees(cell) {
 }
 
 const cells = table.cells.filter(({ service, fault, state }) => fault in FAULTS && state !== 'skipped'
-  && (fault !== 'power-loss' || options.power)
+  && (fault !== 'power-loss' || options.power) && (fault !== 'restarts' || table.services.includes(service))
   && (positionals.length === 0 || positionals.includes(`${service}:${fault}`)));
 await project.refuseSharedData();
 process.once('SIGINT', () => remove().finally(() => process.exit(130)));

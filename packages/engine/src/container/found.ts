@@ -58,7 +58,8 @@ export function* restartEngine(core: EngineCore, stopped: readonly ContainerRow[
 export function* shutDownEngine(core: EngineCore): Operation<readonly ContainerRow[]> {
   const running = notRestored(core).filter(isRunning);
   yield* stopAll(core, running);
-  return running.filter((row) => runsAgain(row, true));
+  return running.filter((row) =>
+    runsAgain(row, row.spec.host.restartPolicy.name !== 'on-failure' || row.exitCode !== 0));
 }
 
 /** All containers except those that live restore keeps running. */
@@ -88,7 +89,8 @@ function* startInTurn(core: EngineCore, row: ContainerRow): Operation<unknown> {
   if (isContainerMode(row.spec)) needed.push(core.tables.containers.get(sharedTarget(row.spec)) ?? row);
   for (const other of needed) {
     // Only older containers are awaited, so no two wait for each other.
-    if (other.createdAt < row.createdAt && !isRunning(other)) yield* core.locked(other.id, () => core.sleep(0));
+    const first = [...core.tables.containers.values()].find((each) => each === row || each === other);
+    if (first !== row && !isRunning(other)) yield* core.locked(other.id, () => core.sleep(0));
   }
   return yield* startLocked(core, row);
 }

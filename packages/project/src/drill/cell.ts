@@ -44,7 +44,8 @@ export function cellOf(subject: Subject, variant: Variant, timing: Timing, verdi
     return [countRequests(name, own, usual, empty.faultAt, variant.isIdle ? variant.lastingNs : 0)];
   });
   // A service that is slow to stop may serve until then.
-  const stoppedAt = variant.graceNs === undefined ? [] : seen.stops.slice(0, 1).map(({ endedAt }) => endedAt);
+  const stoppedAt = variant.graceNs === undefined ? [] : servicesOf(subject.target)
+    .flatMap((name) => seen.stops.find(({ service }) => service === name)?.endedAt ?? []);
   const overAt = Math.max(empty.faultAt + empty.lastingNs, ...stoppedAt);
   const deadline = Math.min(overAt + plan.withinNs, requestsEndOf(seen, timing) - STEADY_NS);
   const { recoveryNs, ...end } = recoveryOf(control, seen, overAt, deadline);
@@ -82,9 +83,9 @@ export function primarySilences({ control, target }: Subject, seen: Observation,
 function commandProblems({ steps }: Variant, { commands }: Observation): string[] {
   const expected = steps.filter(({ step }) => step['fault'] === undefined).length;
   if (expected === 0) return [];
-  if (commands.length < expected) return ['docker compose has not ended'];
+  if (commands.length < expected) return ['the command that causes the fault has not ended'];
   return commands.filter(({ exit }) => exit !== 0)
-    .map(({ stderr }) => `docker compose failed: ${stderr.trim().split('\n').at(-1)}`);
+    .map(({ stderr }) => `the command that causes the fault failed: ${stderr.trim().split('\n').at(-1)}`);
 }
 
 function withLostData(cell: Cell, subject: Subject, seen: Observation): Cell {
@@ -96,8 +97,9 @@ function withLostData(cell: Cell, subject: Subject, seen: Observation): Cell {
 }
 
 /** Whether a longer run could not end better: a service has exited, and no container could start it. */
-export function cannotRecover({ troubled, fault }: Cell, { containers, commands }: Observation): boolean {
-  if (fault === 'redeploy' && commands.length === 0) return false;
+export function cannotRecover({ troubled }: Cell, { graceNs }: Variant, { containers, commands }: Observation):
+  boolean {
+  if (graceNs !== undefined && commands.length === 0) return false;
   return troubled.some((each) => each.staysDown) && !containers.some((each) => each.reachesEngine && isRunning(each));
 }
 

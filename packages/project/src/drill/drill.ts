@@ -8,7 +8,7 @@ import { type Cause, keyOf } from '../findings/finding.js';
 import { serviceImagesOf } from '../images/fidelity.js';
 import { emptyCell } from './cell.js';
 import type { Control } from './control.js';
-import { BASIC_FAULTS, DRILL_FAULTS } from './faults.js';
+import { BASIC_FAULTS, DRILL_FAULTS, HOST_FAULTS } from './faults.js';
 import { DrillRuns, Interrupted, type RunOptions } from './runs.js';
 import type { DrillScript } from './script.js';
 import { type DrillFaultName, type DrillPlan, type Subject, type Target, servicesOf } from './subject.js';
@@ -74,7 +74,7 @@ function rowsOf(control: Control, services: readonly Target[], faults: readonly 
   { target: Target; faults: readonly DrillFaultName[] }[] {
   if (full === undefined) return services.map((target) => ({ target, faults }));
   const ofServices = faults.filter((fault) => fault !== 'power-loss');
-  const ofHosts = faults.filter((fault) => fault === 'power-loss' || fault === 'idle');
+  const ofHosts = faults.filter((fault) => HOST_FAULTS.includes(fault));
   return [...services.map((target) => ({ target, faults: ofServices })),
     ...hostTargetsOf(control, services).map((target) => ({ target, faults: ofHosts }))];
 }

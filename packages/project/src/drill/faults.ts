@@ -4,7 +4,8 @@ import type { ContainerState, Observation } from '@netreel/explore';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
 import { connectionsOf, hasClients } from './conversations.js';
 import { redeployVariant } from './redeploy.js';
-import { type DrillFaultName, type Subject, type Variant, type Written, hostsOf, servicesOf } from './subject.js';
+import { type DrillFaultName, type Subject, type Variant, type Written, hostsOf, longestGraceNs, servicesOf }
+  from './subject.js';
 
 interface DrillFault {
   /** What it acts on. A fault on packets or lookups hits nothing while there are none. */
@@ -18,6 +19,8 @@ interface DrillFault {
 
 /** The columns of a scenario without the key `drill`. */
 export const BASIC_FAULTS: readonly DrillFaultName[] = ['kill', 'freeze', 'partition', 'delay', 'dns', 'power-loss'];
+
+export const HOST_FAULTS: readonly DrillFaultName[] = ['restarts', 'power-loss', 'idle'];
 
 /** A kill is over at once, but a fault needs a duration to end. */
 const INSTANT_NS = MILLISECOND;
@@ -75,8 +78,8 @@ export const DRILL_FAULTS: Readonly<Record<DrillFaultName, DrillFault>> = {
   },
   'restarts': {
     hits: 'processes',
-    plain: restartsInARow,
-    needless: (subject) => (hasRestartLimit(subject) ? undefined : withoutClients(subject)),
+    plain: (subject) => (subject.target.isHost ? engineRestart(subject) : restartsInARow(subject)),
+    needless: (subject) => (subject.target.isHost || hasRestartLimit(subject) ? undefined : withoutClients(subject)),
   },
   'disk': {
     hits: 'processes',
@@ -191,9 +194,16 @@ function restartsInARow(subject: Subject): Variant {
     steps: Array.from({ length: RESTARTS.count }, (_, index) => faultStep(fault, INSTANT_NS, index * apartNs)) };
 }
 
+/** Unlike a power loss, it lets programs exit with status 0. */
+function engineRestart({ target }: Subject): Variant {
+  return { name: '', action: `Docker on ${target.name} is stopped and started, as at an upgrade or a reboot`,
+    lastingNs: 0, graceNs: longestGraceNs(target),
+    steps: [{ afterNs: 0, step: { [target.name]: 'systemctl restart docker' } }] };
+}
+
 function idleRestart(subject: Subject): Variant {
-  const { name, containers } = subject.target;
-  const graceNs = Math.max(...containers.map((each) => each.graceNs));
+  const { name } = subject.target;
+  const graceNs = longestGraceNs(subject.target);
   return { name: '', action: `${name} is restarted while no requests come`, isIdle: true,
     lastingNs: IDLE_RESTART.beforeNs + graceNs + 2 * longestStartNs(subject) + IDLE_RESTART.afterNs,
     steps: [faultStep({ restart: name, id: 'drill' }, INSTANT_NS, IDLE_RESTART.beforeNs)] };

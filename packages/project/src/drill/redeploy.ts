@@ -2,7 +2,7 @@
 
 import { shellWord } from '@netreel/lab';
 import { SIMULATED_PREFIX } from '@netreel/sim';
-import { type Subject, type Variant, hostsOf, servicesOf } from './subject.js';
+import { type Subject, type Variant, hostsOf, longestGraceNs, servicesOf } from './subject.js';
 
 /** Stands for any other container that starts in the meantime, such as a job or a second redeployed service. */
 const PLACEHOLDER = 'netreel-placeholder';
@@ -12,7 +12,7 @@ export function redeployVariant(subject: Subject, moves: boolean): Variant {
   const { target } = subject;
   return { name: moves ? 'moved' : '', lastingNs: 0,
     action: `${target.name} is stopped, removed and created anew${moves ? ', at another address' : ''}`,
-    graceNs: Math.max(...target.containers.map(({ graceNs }) => graceNs)),
+    graceNs: longestGraceNs(target),
     steps: hostsOf(target).map((host) => ({ afterNs: 0, step: { [host]: commandOf(subject, moves) } })) };
 }
 

@@ -38,6 +38,7 @@ export function serviceTrouble(service: string, containers: readonly ContainerSt
 
 function containerTrouble(container: ContainerState, { runningSince, checkedSince }: Demand): string | undefined {
   const { status, exitCode, restartPolicy, startedAt, health } = container;
+  if (staysDown(container) && container.startError !== '') return `cannot be started: ${container.startError}`;
   if (staysDown(container)) {
     return `stays down: it exited with status ${exitCode}, and ${restartPolicy === 'no' ? 'it has no restart policy'
       : `its restart policy ${restartPolicy} did not start it again`}`;

@@ -60,5 +60,7 @@ export interface Variant {
 /** The hosts of a target's containers, each once. */
 export const hostsOf = ({ containers }: Target): string[] => [...new Set(containers.map(({ host }) => host))];
 
+export const longestGraceNs = ({ containers }: Target): number => Math.max(...containers.map(({ graceNs }) => graceNs));
+
 export const servicesOf = ({ containers }: Pick<Target, 'containers'>): string[] =>
   [...new Set(containers.map(({ service }) => service))];

@@ -77,7 +77,7 @@ export function obstacleTo({ fault, target, plan, control: { seen } }: Subject, 
   if (fault === 'redeploy' && plan.project?.services.some(({ name }) => name === target.name) !== true) {
     return 'only a whole service of the key compose can be redeployed';
   }
-  const { hits } = DRILL_FAULTS[fault];
+  const hits = target.isHost && fault === 'restarts' ? 'hosts' : DRILL_FAULTS[fault].hits;
   if (hits === 'processes') return undefined;
   if (hits !== 'hosts') {
     return target.containers.every(({ hasOwnNetwork }) => hasOwnNetwork) ? undefined
@@ -85,6 +85,6 @@ export function obstacleTo({ fault, target, plan, control: { seen } }: Subject, 
   }
   const hosts = hostsOf(target);
   const sender = seen.workloads.find(({ host }) => hosts.includes(host));
-  return sender && `the requests of ${sender.name} are sent on ${sender.host}, and would end with its power; ` +
+  return sender && `the requests of ${sender.name} are sent on ${sender.host}, and would end with it; ` +
     'send them from the router or from another host';
 }

@@ -53,7 +53,7 @@ async function judgeVariant(runs: DrillRuns, subject: Subject, variant: Variant)
   const lastingNs = isIdle ? variant.lastingNs : Math.max(plan.lastingNs, variant.lastingNs, graceNs);
   const shortTiming: Timing = { ...control.timing, lastingNs, ...(isIdle && { isIdle }) };
   const short = judged(subject, variant, shortTiming, await runs.run(shortTiming, injections));
-  if (isFinal(short)) return short;
+  if (isFinal(short, variant)) return short;
   const timing = { ...shortTiming, afterNs: plan.withinNs + STEADY_NS };
   // Idling is itself a fault, so the run that it is compared with has steady requests.
   const usualTiming = isIdle ? { ...control.timing, afterNs: timing.afterNs } : timing;
@@ -71,8 +71,8 @@ function judged(subject: Subject, variant: Variant, timing: Timing, run: Run): J
   return { name: variant.name, cell, run, causes: causesOf(subject, cell, timing, run.verdict.observation) };
 }
 
-function isFinal({ cell, run }: JudgedVariant): boolean {
+function isFinal({ cell, run }: JudgedVariant, variant: Variant): boolean {
   const seen = run?.verdict.observation;
   if (seen === undefined || cell.state === 'check-failed') return true;
-  return cell.state === 'not-recovered' ? cannotRecover(cell, seen) : seen.isSettled;
+  return cell.state === 'not-recovered' ? cannotRecover(cell, variant, seen) : seen.isSettled;
 }
