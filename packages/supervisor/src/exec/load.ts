@@ -115,8 +115,8 @@ function stackMapping({ sys }: GuestThread, { hasExecutableStack }: Elf): Mappin
 }
 
 /** The entries of the auxiliary vector that point to nothing on the stack. */
-function programFacts({ program: { elf }, identity: { uid, gid, isElevated } }: Launch, base: number, interpreterBase: number):
-number[] {
+function programFacts({ program: { elf }, identity: { uid, gid, isElevated } }: Launch, base: number,
+  interpreterBase: number): number[] {
   const { headersOffset } = elf;
   const holder = elf.segments.find(({ offset, fileBytes }) =>
     offset <= headersOffset && headersOffset < offset + fileBytes);
