@@ -2,7 +2,7 @@
 hosts: 2
 images: real
 vars:
-  sql: docker exec client mysql -N -u root -h db -e
+  sql: docker exec client mysql --connect-timeout=2 -N -u root -h db -e
 steps:
   - host1: docker network create -d overlay --attachable net
   - host1: docker run -d --name db --restart always --network net test/mysql
