@@ -1,7 +1,8 @@
 // What programs may see and do on a node: the clock, draws, sockets, and the interfaces of their namespace.
 
 import { type DeviceCounters, type FilterRow, type Gauges, type Kernel, type LinkRow, type NeighbourRow, type NetnsRow,
-  type SnmpCounters, type SocketRow, type UnixListeners, gaugesOf } from '@netreel/kernel';
+  type KernelEvent, type RawSocket, type SnmpCounters, type SocketRow, type UnixListeners,
+  gaugesOf } from '@netreel/kernel';
 import type { NetControl, NetView, NetnsDirectory, ProcessPort, RealProgram, ServiceControl,
   WantedProgram } from '@netreel/process';
 import { linkNumber } from '@netreel/process';
@@ -66,6 +67,17 @@ class NamespaceView implements NetView {
     const watcher = { netns: this.netns, ending };
     netnsWatchers.add(watcher);
     return { close: () => { netnsWatchers.delete(watcher); } };
+  }
+
+  watchEvents(changed: (event: KernelEvent) => void): { close(): void } {
+    const { tables, eventWatchers } = this.kernel;
+    const watcher = (event: KernelEvent): void => { if (tables.netns.has(this.netns)) changed(event); };
+    eventWatchers.add(watcher);
+    return { close: () => { eventWatchers.delete(watcher); } };
+  }
+
+  rawSocket(family: 'ipv4' | 'ipv6', protocol: number): RawSocket {
+    return this.kernel.stack(this.netns)!.raw.open(family, protocol);
   }
 
   get linkLocal(): boolean {

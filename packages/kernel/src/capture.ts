@@ -72,12 +72,12 @@ export class PacketSocket implements Tap {
 
   /** `link` 0: every link of the namespace. */
   constructor(private readonly netns: string, private readonly link: number, private readonly now: () => SimTime,
-    private readonly transmit: (bytes: Uint8Array) => Errno | undefined,
+    private readonly transmit: (bytes: Uint8Array, link: number) => Errno | undefined,
     private readonly closed: (socket: PacketSocket) => void) {}
 
-  /** Sends a whole Ethernet frame out of its link. */
-  send(bytes: Uint8Array): Errno | undefined {
-    return this.transmit(bytes);
+  /** Sends a whole Ethernet frame out of a link. */
+  send(bytes: Uint8Array, link = this.link): Errno | undefined {
+    return this.transmit(bytes, link);
   }
 
   frame(direction: 'in' | 'out', link: LinkRow, frame: Frame): void {

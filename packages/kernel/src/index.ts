@@ -18,7 +18,7 @@ export type { RouteSpec } from './control/routes.js';
 export type { Route6Spec } from './control/ipv6.js';
 export { isEffectiveSysctl } from './control/sysctl.js';
 export { DEFAULT_TUNABLES, type Tunables, formatTunable, isReservedPort, isTunable, withTunable } from './tunables.js';
-export { isRefused } from './refusal.js';
+export { isRefused, netlinkRefusal, refusalErrorText } from './refusal.js';
 export type { Refused } from './refusal.js';
 export { VETH_DELAY_NS, VethDevice } from './device/veth.js';
 export type { Outlet } from './device/veth.js';
@@ -36,6 +36,7 @@ export type { Cut, Impairment, SocketFaults } from './transport/tcp/impairment.j
 export type { ListeningSocket } from './sockets.js';
 export type { Ancillary, UnixIdentity } from './transport/unix-socket.js';
 export { UnixListeners, UnixSocket } from './transport/unix-socket.js';
+export type { RawPacket, RawSocket } from './transport/raw-socket.js';
 export { PacketSocket } from './capture.js';
 export type { CapturedFrame } from './capture.js';
 export * from './tools.js';

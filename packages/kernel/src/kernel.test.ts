@@ -64,24 +64,24 @@ describe('ip link', () => {
 
   it('refuses names that are taken, no names, or in no namespace', () => {
     const { kernel } = host;
-    expect(kernel.addBridge({ netns: 'one', name: 'left' })).toEqual(EXISTS);
-    expect(kernel.addVeth({ netns: 'one', name: 'x' }, { netns: 'one', name: 'x' })).toEqual(EXISTS);
-    expect(kernel.addVeth({ netns: 'one', name: 'x' }, { netns: 'two', name: 'right' })).toEqual(EXISTS);
+    expect(kernel.addBridge({ netns: 'one', name: 'left' })).toMatchObject(EXISTS);
+    expect(kernel.addVeth({ netns: 'one', name: 'x' }, { netns: 'one', name: 'x' })).toMatchObject(EXISTS);
+    expect(kernel.addVeth({ netns: 'one', name: 'x' }, { netns: 'two', name: 'right' })).toMatchObject(EXISTS);
     expect(kernel.addBridge({ netns: 'one', name: 'a/b' })).toEqual(
       { refused: 'Error: argument "a/b" is wrong: "name" not a valid ifname' });
     expect(kernel.addBridge({ netns: 'one', name: 'sixteen-letters-' })).toHaveProperty('refused');
     expect(kernel.addBridge({ netns: 'six', name: 'x' })).toEqual(
       { refused: 'Cannot open network namespace "six": No such file or directory' });
-    expect(kernel.setUp(77)).toEqual({ refused: 'RTNETLINK answers: No such device' });
+    expect(kernel.setUp(77)).toMatchObject({ refused: 'RTNETLINK answers: No such device' });
   });
 
   it('refuses group addresses and sizes that no device has', () => {
     const { kernel } = host;
     const noAddress = { refused: 'RTNETLINK answers: Cannot assign requested address' };
-    expect(kernel.addBridge({ netns: 'one', name: 'x', mac: 0x0100_0000_0001 })).toEqual(noAddress);
-    expect(kernel.setMac(left, 0x0100_0000_0001)).toEqual(noAddress);
-    expect(kernel.setMtu(left, 67)).toEqual({ refused: 'Error: mtu less than device minimum.' });
-    expect(kernel.setMtu(left, 65536)).toEqual({ refused: 'Error: mtu greater than device maximum.' });
+    expect(kernel.addBridge({ netns: 'one', name: 'x', mac: 0x0100_0000_0001 })).toMatchObject(noAddress);
+    expect(kernel.setMac(left, 0x0100_0000_0001)).toMatchObject(noAddress);
+    expect(kernel.setMtu(left, 67)).toMatchObject({ refused: 'Error: mtu less than device minimum.' });
+    expect(kernel.setMtu(left, 65536)).toMatchObject({ refused: 'Error: mtu greater than device maximum.' });
     done(kernel.setMtu(left, 68));
     done(kernel.setMac(left, 0x0200_0000_0042));
     expect(left).toMatchObject({ mtu: 68, mac: 0x0200_0000_0042 });
@@ -119,11 +119,11 @@ describe('ip link', () => {
     const { kernel } = host;
     const second = done(kernel.addBridge({ netns: 'one', name: 'br1' }));
     expect(kernel.setMaster(second, bridge))
-      .toEqual({ refused: 'RTNETLINK answers: Too many levels of symbolic links' });
+      .toMatchObject({ refused: 'RTNETLINK answers: Too many levels of symbolic links' });
     expect(kernel.setMaster(linkOf(kernel, 'one', 'lo'), bridge))
-      .toEqual({ refused: 'RTNETLINK answers: Invalid argument' });
-    expect(kernel.setMaster(bridge, left)).toEqual({ refused: 'RTNETLINK answers: Operation not supported' });
-    expect(kernel.setMaster(right, bridge)).toEqual({ refused: 'RTNETLINK answers: No such device' });
+      .toMatchObject({ refused: 'RTNETLINK answers: Invalid argument' });
+    expect(kernel.setMaster(bridge, left)).toMatchObject({ refused: 'RTNETLINK answers: Operation not supported' });
+    expect(kernel.setMaster(right, bridge)).toMatchObject({ refused: 'RTNETLINK answers: No such device' });
     done(kernel.setMaster(left, bridge));
     done(kernel.setMaster(left, second));
     expect(left.master).toBe(second.index);
@@ -137,7 +137,7 @@ describe('ip link', () => {
       const port = done(kernel.addVeth({ netns: 'one', name: `p${i}` }, { netns: 'two', name: `q${i}` }));
       done(kernel.setMaster(port, bridge));
     }
-    expect(kernel.setMaster(left, bridge)).toEqual({ refused: 'RTNETLINK answers: Exchange full' });
+    expect(kernel.setMaster(left, bridge)).toMatchObject({ refused: 'RTNETLINK answers: Exchange full' });
   });
 
   it('moves a link down and bare to another namespace, under another name', () => {
@@ -157,12 +157,13 @@ describe('ip link', () => {
   it('refuses moves that cannot be', () => {
     const { kernel } = host;
     expect(kernel.setNetns(left, 'six')).toEqual({ refused: 'Error: argument "six" is wrong: Invalid "netns" value' });
-    expect(kernel.setNetns(left, 'two', 'right')).toEqual(EXISTS);
-    expect(kernel.setNetns(bridge, 'two')).toEqual({ refused: 'RTNETLINK answers: Invalid argument' });
+    expect(kernel.setNetns(left, 'two', 'right')).toMatchObject(EXISTS);
+    expect(kernel.setNetns(bridge, 'two')).toMatchObject({ refused: 'RTNETLINK answers: Invalid argument' });
     done(kernel.setUp(left));
-    expect(kernel.setNetns(left, 'one', 'new')).toEqual({ refused: 'RTNETLINK answers: Device or resource busy' });
+    expect(kernel.setNetns(left, 'one', 'new'))
+      .toMatchObject({ refused: 'RTNETLINK answers: Device or resource busy' });
     expect(kernel.deleteLink(linkOf(kernel, 'one', 'lo')))
-      .toEqual({ refused: 'RTNETLINK answers: Operation not supported' });
+      .toMatchObject({ refused: 'RTNETLINK answers: Operation not supported' });
   });
 });
 
@@ -187,11 +188,12 @@ describe('ip address and ip route', () => {
   it('makes the connected route come and go with its address', () => {
     done(host.kernel.addAddress(link, TEN + 2, 24));
     expect(routes()).toEqual(['0/24 src 2']);
-    expect(host.kernel.addAddress(link, TEN + 2, 24)).toEqual({ refused: 'Error: ipv4: Address already assigned.' });
+    expect(host.kernel.addAddress(link, TEN + 2, 24))
+      .toMatchObject({ refused: 'Error: ipv4: Address already assigned.' });
     done(host.kernel.deleteAddress(link, TEN + 2, 24));
     expect(routes()).toEqual([]);
     expect(host.kernel.deleteAddress(link, TEN + 2, 24))
-      .toEqual({ refused: 'Error: ipv4: Address not found.' });
+      .toMatchObject({ refused: 'Error: ipv4: Address not found.' });
   });
 
   it('gives a single address no connected route', () => {
@@ -235,17 +237,18 @@ describe('ip address and ip route', () => {
   it('refuses routes that lead nowhere, and a second one of the same metric', () => {
     done(host.kernel.addAddress(link, TEN + 2, 24));
     const spec = { netns: 'one', destination: TEN + 0x100, prefix: 24, gateway: 0, link };
-    expect(viaGateway(TEN + 0x1_0001)).toEqual({ refused: 'Error: Nexthop has invalid gateway.' });
-    expect(host.kernel.addRoute({ ...spec, destination: TEN + 0x101 })).toEqual(
+    expect(viaGateway(TEN + 0x1_0001)).toMatchObject({ refused: 'Error: Nexthop has invalid gateway.' });
+    expect(host.kernel.addRoute({ ...spec, destination: TEN + 0x101 })).toMatchObject(
       { refused: 'Error: Invalid prefix for given prefix length.' });
-    expect(host.kernel.addRoute({ ...spec, source: TEN + 9 })).toEqual({ refused: 'Error: Invalid prefsrc address.' });
-    expect(host.kernel.addRoute({ ...spec, link: 99 })).toEqual({ refused: 'RTNETLINK answers: No such device' });
+    expect(host.kernel.addRoute({ ...spec, source: TEN + 9 }))
+      .toMatchObject({ refused: 'Error: Invalid prefsrc address.' });
+    expect(host.kernel.addRoute({ ...spec, link: 99 })).toMatchObject({ refused: 'RTNETLINK answers: No such device' });
     done(viaGateway(TEN + 1) ?? 'added');
-    expect(viaGateway(TEN + 3)).toEqual(EXISTS);
+    expect(viaGateway(TEN + 3)).toMatchObject(EXISTS);
     done(viaGateway(TEN + 3, 100) ?? 'added');
     expect(routes()).toEqual(['0/24 src 2', '0/0 via 1', '0/0 via 3']);
     done(host.kernel.setDown(link));
-    expect(host.kernel.addRoute(spec)).toEqual({ refused: 'Error: Device for nexthop is not up.' });
+    expect(host.kernel.addRoute(spec)).toMatchObject({ refused: 'Error: Device for nexthop is not up.' });
   });
 
   it('finds the link of a route by its gateway', () => {
@@ -260,7 +263,7 @@ describe('ip address and ip route', () => {
     done(viaGateway(TEN + 1) ?? 'added');
     const spec = { netns: 'one', destination: 0, prefix: 0, gateway: 0, link: 0 };
     expect(host.kernel.deleteRoute({ ...spec, gateway: TEN + 7 }))
-      .toEqual({ refused: 'RTNETLINK answers: No such process' });
+      .toMatchObject({ refused: 'RTNETLINK answers: No such process' });
     expect(host.kernel.deleteRoute(spec)).toBeUndefined();
     expect(routes()).toEqual(['0/24 src 2']);
   });
@@ -273,22 +276,22 @@ describe('ip neighbour and bridge fdb', () => {
     const link = done(kernel.addVxlan({ netns: 'one', name: 'vx', vni: 7, local: 1, underlayNetns: 'one' }));
     const missing = { refused: 'RTNETLINK answers: No such file or directory' };
     expect(kernel.addNeighbour(link, TEN + 2, 2)).toBeUndefined();
-    expect(kernel.addNeighbour(link, TEN + 2, 4)).toEqual(EXISTS);
+    expect(kernel.addNeighbour(link, TEN + 2, 4)).toMatchObject(EXISTS);
     expect(kernel.addNeighbour(link, TEN + 2, 4, true)).toBeUndefined();
     expect(link.neighbours.get(TEN + 2)).toEqual({ address: TEN + 2, mac: 4, state: 'PERMANENT' });
     expect(kernel.deleteNeighbour(link, TEN + 2)).toBeUndefined();
-    expect(kernel.deleteNeighbour(link, TEN + 2)).toEqual(missing);
+    expect(kernel.deleteNeighbour(link, TEN + 2)).toMatchObject(missing);
     expect(kernel.addFdb(link, 2, 8)).toBeUndefined();
-    expect(kernel.addFdb(link, 2, 9)).toEqual(EXISTS);
-    expect(kernel.addFdb(link, 2, 8)).toEqual(EXISTS);
+    expect(kernel.addFdb(link, 2, 9)).toMatchObject(EXISTS);
+    expect(kernel.addFdb(link, 2, 8)).toMatchObject(EXISTS);
     expect(kernel.addFdb(link, 2, 9, true)).toBeUndefined();
     expect(kernel.addFdb(link, 0, 8)).toBeUndefined();
     expect(kernel.addFdb(link, 0, 9)).toBeUndefined();
     expect([...link.base.remotes]).toEqual([[2, [9]], [0, [8, 9]]]);
-    expect(kernel.deleteFdb(link, 2, 8)).toEqual(missing);
+    expect(kernel.deleteFdb(link, 2, 8)).toMatchObject(missing);
     expect(kernel.deleteFdb(link, 2, 9)).toBeUndefined();
     expect(kernel.addFdb(linkOf(kernel, 'one', 'lo'), 2, 8))
-      .toEqual({ refused: 'RTNETLINK answers: Operation not supported' });
+      .toMatchObject({ refused: 'RTNETLINK answers: Operation not supported' });
   });
 });
 

@@ -32,6 +32,7 @@ import type { NetDevice } from './device/device.js';
 import { Unheard } from './device/unheard.js';
 import type { VxlanPort } from './device/vxlan-port.js';
 import { type DropCount, DropCounts, type DropReason } from './drop.js';
+import type { KernelEvent } from './events.js';
 import type { FlowSelector } from './filter/conntrack.js';
 import type { TableKey } from './filter/tables.js';
 import { FlowCache } from './flow-cache/flow-cache.js';
@@ -83,10 +84,15 @@ export class Kernel implements KernelCore {
   readonly typed: TypedCommands = new TypedCommands(this);
   /** Each is called before its namespace is deleted. */
   readonly netnsWatchers = new Set<{ readonly netns: string; readonly ending: () => void }>();
+  /** Each is called after an event has changed the tables. */
+  readonly eventWatchers = new Set<(event: KernelEvent) => void>();
 
   constructor(port: KernelPort, readonly pool: FramePool = new FramePool(),
     readonly tables: KernelTables = emptyKernelTables(), readonly habits: KernelHabits = {}) {
-    this.port = this.flowCache.watching(port);
+    this.port = this.flowCache.watching({ ...port, emit: (event) => {
+      port.emit(event);
+      if (this.eventWatchers.size > 0) for (const watcher of this.eventWatchers) watcher(event);
+    } });
     this.neighbourRoom = new NeighbourRoom(tables, habits.countsPermanentNeighbours ?? false, () => port.now(),
       () => this.awakeStacks());
   }
@@ -151,7 +157,7 @@ export class Kernel implements KernelCore {
 
   /** A packet socket on one link of a namespace, or on all of them (0). */
   packetSocket(netns: string, link = 0): PacketSocket {
-    const socket = new PacketSocket(netns, link, () => this.port.now(), (bytes) => this.transmit(link, bytes),
+    const socket = new PacketSocket(netns, link, () => this.port.now(), (bytes, out) => this.transmit(out, bytes),
       (closed) => this.removeTap(closed));
     this.addTap(socket);
     return socket;
@@ -355,7 +361,7 @@ export class Kernel implements KernelCore {
     return addNeighbour(this, link, address, mac, replace);
   }
 
-  deleteNeighbour(link: LinkReference, address: Ipv4): Refused | undefined {
+  deleteNeighbour(link: LinkReference, address: Address): Refused | undefined {
     return deleteNeighbour(this, link, address);
   }
 

@@ -30,7 +30,7 @@ const ERRORS = {
   ENOMSG: [42, 'No message of desired type'], EIDRM: [43, 'Identifier removed'], ENODATA: [61, 'No data available'],
   EOVERFLOW: [75, 'Value too large for data type'], ELIBBAD: [80, 'Accessing a corrupted shared library'],
   EPROTOTYPE: [91, 'Protocol wrong type for socket'], EPROTONOSUPPORT: [93, 'Protocol not supported'],
-  ESOCKTNOSUPPORT: [94, 'Socket type not supported'],
+  ESOCKTNOSUPPORT: [94, 'Socket type not supported'], EXFULL: [54, 'Exchange full'],
 } as const satisfies Record<SocketErrno, unknown> & Record<string, readonly [number: number, text: string]>;
 
 /** Why a system call failed. Calls return it in the place of their result. */

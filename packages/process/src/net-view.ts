@@ -1,7 +1,7 @@
 // What a process sees and may change of its network namespace.
 
-import type { BalancerRow, FilterRow, Gauges, Kernel, LinkRow, NeighbourRow, NetnsRow, SnmpCounters,
-  SocketRow } from '@netreel/kernel';
+import type { BalancerRow, FilterRow, Gauges, Kernel, KernelEvent, LinkRow, NeighbourRow, NetnsRow, SnmpCounters,
+  RawSocket, SocketRow } from '@netreel/kernel';
 import type { SimTime } from '@netreel/sim';
 import type { Ipv6 } from '@netreel/wire';
 import type { NetnsDirectory } from './netns-files.js';
@@ -14,7 +14,7 @@ import type { RealProgram, WantedProgram } from './real-programs.js';
 export type NetControl = Pick<Kernel, 'addAddress' | 'deleteAddress' | 'addRoute' | 'deleteRoute' | 'addNeighbour'
   | 'deleteNeighbour' | 'addFdb' | 'deleteFdb' | 'addVeth' | 'addBridge' | 'addVxlan' | 'addMacvlan' | 'addVlan'
   | 'addDummy' | 'deleteLink' | 'setUp' | 'setDown' | 'setMaster' | 'noMaster' | 'setNetns' | 'setMac' | 'setMtu'
-  | 'addAddress6' | 'deleteAddress6' | 'addRoute6' | 'deleteRoute6'
+  | 'addAddress6' | 'deleteAddress6' | 'addRoute6' | 'deleteRoute6' | 'addNeighbour6'
   | 'addIpvlan' | 'createChain' | 'deleteChain' | 'setPolicy' | 'addNetns' | 'deleteNetns' | 'traffic' | 'typed'>;
 
 /** What `ip`, `ifconfig`, `route`, `arp`, `bridge` and /proc/net show of the process' namespace. */
@@ -47,6 +47,10 @@ export interface NetView {
   faultEnds?(): readonly SimTime[];
   /** Calls `ending` before the namespace is deleted, unless the watch has been closed. */
   watch?(ending: () => void): { close(): void };
+  /** Calls `changed` after each event of the host's kernel, until the watch is closed. Absent in the past. */
+  watchEvents?(changed: (event: KernelEvent) => void): { close(): void };
+  /** A raw socket of an IP protocol, which the caller must close. Absent in the past. */
+  rawSocket?(family: 'ipv4' | 'ipv6', protocol: number): RawSocket;
   /** Undefined for a process that may change nothing. */
   readonly control: NetControl | undefined;
   /** Starts a program of the user's machine that has this namespace's interfaces; undefined where none may run. */

@@ -54,6 +54,11 @@ export const RECIPES = {
         'LANG=C.UTF-8'],
       Volumes: names('/var/lib/postgresql/data'), ExposedPorts: names('5432/tcp') },
   },
+  keepalived: {
+    from: 'base', debian: ['keepalived', 'iproute2', 'iputils-arping', 'tcpdump'],
+    account: ['tcpdump', 999, '/nonexistent'],
+    config: { Cmd: ['keepalived', '--dont-fork', '--log-console'] },
+  },
   nats: {
     from: 'base', debian: ['nats-server'],
     config: { Entrypoint: ['nats-server'], Cmd: [], ExposedPorts: names('4222/tcp', '6222/tcp', '8222/tcp') },

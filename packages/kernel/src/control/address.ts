@@ -2,15 +2,16 @@
 
 import { type Ipv4, inSubnet, networkOf } from '@netreel/wire';
 import type { Kernel, LinkReference } from '../kernel.js';
-import { NO_SUCH_DEVICE, type Refused } from '../refusal.js';
+import { NO_SUCH_DEVICE, type Refused, netlinkRefusal } from '../refusal.js';
 import type { AddressRow, LinkRow } from '../tables.js';
+import { deleteRoutesOf } from './routes.js';
 import { announce } from './state.js';
 
 export function addAddress(kernel: Kernel, link: LinkReference, address: Ipv4, prefix: number): Refused | undefined {
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
   if (row.addresses.some((held) => held.address === address && held.prefix === prefix)) {
-    return { refused: 'Error: ipv4: Address already assigned.' };
+    return netlinkRefusal('EEXIST', 'ipv4: Address already assigned');
   }
   kernel.port.emit({ type: 'AddressAdded', link: row.index, address, prefix });
   addConnectedRoute(kernel, row, { address, prefix });
@@ -22,10 +23,11 @@ export function deleteAddress(kernel: Kernel, link: LinkReference, address: Ipv4
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
   if (!row.addresses.some((held) => held.address === address && held.prefix === prefix)) {
-    return { refused: 'Error: ipv4: Address not found.' };
+    return netlinkRefusal('EADDRNOTAVAIL', 'ipv4: Address not found');
   }
   kernel.port.emit({ type: 'AddressDeleted', link: row.index, address, prefix });
   deleteRoutesFrom(kernel, row, address);
+  if (row.addresses.length === 0) deleteRoutesOf(kernel, row);
   // Another address of the same subnet takes over the connected route (promote_secondaries, as systemd sets it).
   for (const held of row.addresses) {
     if (held.prefix === prefix && inSubnet(held.address, address, prefix)) addConnectedRoute(kernel, row, held);

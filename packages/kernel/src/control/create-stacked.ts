@@ -82,7 +82,7 @@ export function parentRefusal(kernel: Kernel, parent: LinkRow, kind: 'macvlan' |
   if (parent.kind === 'loopback') return INVALID_ARGUMENT;
   const { macvlans = [], ipvlans = [] } = deviceOf(kernel, parent).stacked ?? {};
   const rivals = kind === 'macvlan' ? ipvlans : macvlans;
-  if (parent.master !== 0 || rivals.length > 0) return netlinkRefusal('Device or resource busy');
+  if (parent.master !== 0 || rivals.length > 0) return netlinkRefusal('EBUSY');
   const [first] = macvlans;
   return first !== undefined && (mode === 'passthru' || first.row.base.mode === 'passthru') ? INVALID_ARGUMENT
     : undefined;

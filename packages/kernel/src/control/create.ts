@@ -173,7 +173,7 @@ export function addNic(kernel: Kernel, spec: NicSpec): LinkRow | Refused {
 
 export function macRefusal(mac: Mac | undefined): Refused | undefined {
   return mac !== undefined && (mac === 0 || isGroupMac(mac))
-    ? netlinkRefusal('Cannot assign requested address') : undefined;
+    ? netlinkRefusal('EADDRNOTAVAIL') : undefined;
 }
 
 /** A locally administered unicast address (IEEE 802 clause 8.2.2). */

@@ -7,8 +7,8 @@ import type { Kernel, LinkReference } from '../kernel.js';
 import { FILE_EXISTS, NOT_SUPPORTED, NO_SUCH_DEVICE, type Refused, netlinkRefusal } from '../refusal.js';
 import { announce } from './state.js';
 
-const NO_BUFFER_SPACE = netlinkRefusal('No buffer space available');
-const NO_SUCH_ROW = netlinkRefusal('No such file or directory');
+const NO_BUFFER_SPACE = netlinkRefusal('ENOBUFS');
+const NO_SUCH_ROW = netlinkRefusal('ENOENT');
 
 export function addNeighbour(kernel: Kernel, link: LinkReference, address: Ipv4, mac: Mac,
   replace: boolean): Refused | undefined {
@@ -23,11 +23,13 @@ export function addNeighbour(kernel: Kernel, link: LinkReference, address: Ipv4,
   return undefined;
 }
 
-export function deleteNeighbour(kernel: Kernel, link: LinkReference, address: Ipv4): Refused | undefined {
+export function deleteNeighbour(kernel: Kernel, link: LinkReference, address: Address): Refused | undefined {
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
-  if (!row.neighbours.has(address)) return NO_SUCH_ROW;
-  kernel.port.emit({ type: 'NeighbourDeleted', link: row.index, address });
+  const isIpv4 = typeof address === 'number';
+  if (!(isIpv4 ? row.neighbours.has(address) : row.neighbours6.has(address))) return NO_SUCH_ROW;
+  kernel.port.emit(isIpv4 ? { type: 'NeighbourDeleted', link: row.index, address }
+    : { type: 'Neighbour6Deleted', link: row.index, address });
   announce(kernel, row);
   return undefined;
 }

@@ -54,7 +54,7 @@ export function addAddress6(kernel: Kernel, link: LinkReference, address: Ipv6, 
   known = false): Refused | undefined {
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
-  if (!row.ipv6) return netlinkRefusal('Permission denied');
+  if (!row.ipv6) return netlinkRefusal('EACCES');
   if (row.addresses6.some((held) => held.address === address)) return FILE_EXISTS;
   const state = nodad || known || row.kind === 'loopback' || !hasArp(row) ? 'preferred' : 'tentative';
   kernel.port.emit({ type: 'Address6Added', link: row.index, address, prefix, state, nodad });
@@ -67,7 +67,7 @@ export function deleteAddress6(kernel: Kernel, link: LinkReference, address: Ipv
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
   const held = row.addresses6.find((each) => each.address === address);
-  if (held === undefined) return netlinkRefusal('Cannot assign requested address');
+  if (held === undefined) return netlinkRefusal('EADDRNOTAVAIL');
   kernel.port.emit({ type: 'Address6Deleted', link: row.index, address });
   const destination = networkOf6(address, held.prefix);
   const shared = row.addresses6.some((each) => each.prefix === held.prefix
@@ -93,10 +93,10 @@ export function addRoute6(kernel: Kernel, spec: Route6Spec): Refused | undefined
       && inSubnet6(gateway, route.destination, route.prefix));
   const row = kernel.link(reached?.link ?? asked);
   if (gateway !== IPV6_UNSPECIFIED && reached === undefined && !isLinkLocalIpv6(gateway)) {
-    return netlinkRefusal('No route to host');
+    return netlinkRefusal('EHOSTUNREACH');
   }
   if (row === undefined || row.netns !== spec.netns) return NO_SUCH_DEVICE;
-  if (!row.up) return netlinkRefusal('Network is down');
+  if (!row.up) return netlinkRefusal('ENETDOWN');
   const same = netns.routes6.some((route) => route.destination === destination && route.prefix === prefix
     && route.metric === metric && route.link === row.index);
   if (same) return FILE_EXISTS;
@@ -112,7 +112,7 @@ export function deleteRoute6(kernel: Kernel, spec: Route6Spec): Refused | undefi
   const link = typeof spec.link === 'number' ? spec.link : spec.link.index;
   const found = netns.routes6.find((route) => route.destination === spec.destination && route.prefix === spec.prefix
     && (spec.gateway === IPV6_UNSPECIFIED || route.gateway === spec.gateway) && (link === 0 || route.link === link));
-  if (found === undefined) return netlinkRefusal('No such process');
+  if (found === undefined) return netlinkRefusal('ESRCH');
   emitRouteDeleted(kernel, spec.netns, found);
   return undefined;
 }

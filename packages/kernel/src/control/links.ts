@@ -22,11 +22,11 @@ export function setMaster(kernel: Kernel, link: LinkReference, master: LinkRefer
   if (row === undefined || masterRow === undefined || row.netns !== masterRow.netns) return NO_SUCH_DEVICE;
   const bridge = kernel.devices.get(masterRow.index);
   if (!(bridge instanceof BridgeDevice)) return NOT_SUPPORTED;
-  if (row.kind === 'bridge') return netlinkRefusal('Too many levels of symbolic links');
+  if (row.kind === 'bridge') return netlinkRefusal('ELOOP');
   if (row.kind === 'loopback') return INVALID_ARGUMENT;
-  if (isTakenParent(kernel, row)) return netlinkRefusal('Device or resource busy');
+  if (isTakenParent(kernel, row)) return netlinkRefusal('EBUSY');
   if (row.master === masterRow.index) return undefined;
-  if (bridge.ports.length >= BRIDGE_PORTS_MAX) return netlinkRefusal('Exchange full');
+  if (bridge.ports.length >= BRIDGE_PORTS_MAX) return netlinkRefusal('EXFULL');
   if (row.master !== 0) release(kernel, row);
   kernel.port.emit({ type: 'LinkEnslaved', link: row.index, master: masterRow.index });
   bridge.addPort(row, kernel.devices.get(row.index));
@@ -74,7 +74,7 @@ export function setNetns(kernel: Kernel, link: LinkReference, netns: string, new
     if (!LINK_KINDS[row.kind].isMovable) return INVALID_ARGUMENT;
     strip(kernel, row);
   } else if (row.up) {
-    return netlinkRefusal('Device or resource busy');
+    return netlinkRefusal('EBUSY');
   }
   kernel.port.emit({ type: 'LinkMoved', link: row.index, netns, name });
   kernel.devices.get(row.index)?.moved(kernel.stack(netns)!);
@@ -122,8 +122,8 @@ export function setMac(kernel: Kernel, link: LinkReference, mac: Mac): Refused |
 export function setMtu(kernel: Kernel, link: LinkReference, mtu: number): Refused | undefined {
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
-  if (mtu < MTU_MIN) return { refused: 'Error: mtu less than device minimum.' };
-  if (mtu > MTU_MAX) return { refused: 'Error: mtu greater than device maximum.' };
+  if (mtu < MTU_MIN) return netlinkRefusal('EINVAL', 'mtu less than device minimum');
+  if (mtu > MTU_MAX) return netlinkRefusal('EINVAL', 'mtu greater than device maximum');
   const device = kernel.devices.get(row.index);
   if (device instanceof BridgeDevice) device.mtuIsChosen = true;
   if (row.mtu === mtu) return undefined;

@@ -29,11 +29,11 @@ export function addRoute(kernel: Kernel, spec: RouteSpec): Refused | undefined {
   if (netns === undefined) return noSuchNetns(spec.netns);
   const { destination, prefix, gateway, source = 0, metric = 0, table = ROUTE_TABLES.main, kind = 'unicast' } = spec;
   if (networkOf(destination, prefix) !== destination) {
-    return { refused: 'Error: Invalid prefix for given prefix length.' };
+    return netlinkRefusal('EINVAL', 'Invalid prefix for given prefix length');
   }
-  if (table === ROUTE_TABLES.local) return { refused: 'Error: Changes of table local are not simulated.' };
+  if (table === ROUTE_TABLES.local) return netlinkRefusal('EINVAL', 'Changes of table local are not simulated');
   const link = kind === 'unicast' ? linkFor(kernel, netns, spec) : gateway === 0 && spec.link === 0 ? 0
-    : { refused: 'Error: Gateway, device and multipath can not be specified for this route type.' };
+    : netlinkRefusal('EINVAL', 'Gateway, device and multipath can not be specified for this route type');
   if (typeof link !== 'number') return link;
   const same = routesOfTable(netns, table).find((route) => route.destination === destination
     && route.prefix === prefix && route.metric === metric);
@@ -48,11 +48,11 @@ export function addRoute(kernel: Kernel, spec: RouteSpec): Refused | undefined {
 /** The index of the link by which a route leads. */
 function linkFor(kernel: Kernel, netns: NetnsRow, { gateway, link, source = 0 }: RouteSpec): number | Refused {
   const reachedBy = gateway === 0 ? undefined : connectedRoute(netns, gateway, link);
-  if (gateway !== 0 && reachedBy === undefined) return { refused: 'Error: Nexthop has invalid gateway.' };
+  if (gateway !== 0 && reachedBy === undefined) return netlinkRefusal('ENETUNREACH', 'Nexthop has invalid gateway');
   const row = kernel.link(reachedBy?.link ?? link);
   if (row === undefined || row.netns !== netns.name) return NO_SUCH_DEVICE;
-  if (!row.up) return { refused: 'Error: Device for nexthop is not up.' };
-  return source !== 0 && !holds(kernel, netns, source) ? { refused: 'Error: Invalid prefsrc address.' } : row.index;
+  if (!row.up) return netlinkRefusal('ENETDOWN', 'Device for nexthop is not up');
+  return source === 0 || holds(kernel, netns, source) ? row.index : netlinkRefusal('EINVAL', 'Invalid prefsrc address');
 }
 
 export function deleteRoute(kernel: Kernel, spec: RouteSpec): Refused | undefined {
@@ -63,12 +63,12 @@ export function deleteRoute(kernel: Kernel, spec: RouteSpec): Refused | undefine
     route.destination === spec.destination && route.prefix === spec.prefix
     && (spec.gateway === 0 || route.gateway === spec.gateway) && (link === 0 || route.link === link)
     && (spec.metric ?? route.metric) === route.metric && (spec.kind ?? route.kind) === route.kind);
-  if (found === undefined) return netlinkRefusal('No such process');
+  if (found === undefined) return netlinkRefusal('ESRCH');
   emitDeleted(kernel, spec.netns, found);
   return undefined;
 }
 
-/** All routes through a link, as it goes down. */
+/** All routes through a link, as it goes down or loses its last address. */
 export function deleteRoutesOf(kernel: Kernel, row: LinkRow): void {
   const { routes, policy } = kernel.tables.netns.get(row.netns)!;
   for (const route of [...routes, ...policy.routes]) {

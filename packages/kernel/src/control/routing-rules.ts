@@ -5,7 +5,7 @@ import { FOR_ALL, ROUTE_TABLES, type RoutingRuleRow, agrees } from '../policy/ta
 import { FILE_EXISTS, type Refused, netlinkRefusal } from '../refusal.js';
 
 const RULES_MAX = 1024;
-const LOCAL_STAYS: Refused = { refused: 'Error: Rules for table local, and rules before it, are not simulated.' };
+const LOCAL_STAYS: Refused = netlinkRefusal('EINVAL', 'Rules for table local, and rules before it, are not simulated');
 
 /** Without a priority it goes before all rules but the one for table local. */
 export function addRoutingRule(kernel: Kernel, netns: string, spec: Partial<RoutingRuleRow>): Refused | undefined {
@@ -21,7 +21,7 @@ export function addRoutingRule(kernel: Kernel, netns: string, spec: Partial<Rout
 /** Deletes the first rule that has all that `spec` names. */
 export function deleteRoutingRule(kernel: Kernel, netns: string, spec: Partial<RoutingRuleRow>): Refused | undefined {
   const rule = kernel.tables.netns.get(netns)!.policy.rules.find((each) => agrees(each, spec));
-  if (rule === undefined) return netlinkRefusal('No such file or directory');
+  if (rule === undefined) return netlinkRefusal('ENOENT');
   if (rule.table === ROUTE_TABLES.local) return LOCAL_STAYS;
   kernel.port.emit({ type: 'RoutingRuleDeleted', netns, ...rule });
   return undefined;

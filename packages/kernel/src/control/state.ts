@@ -32,8 +32,8 @@ export function setUp(kernel: Kernel, link: LinkReference): Refused | undefined 
   const row = kernel.link(link);
   if (row === undefined) return NO_SUCH_DEVICE;
   if (row.up) return undefined;
-  if (row.kind === 'vlan' && kernel.link(row.base.parent)?.up !== true) return netlinkRefusal('Network is down');
-  if (kernel.devices.get(row.index)?.open() === false) return netlinkRefusal('Address already in use');
+  if (row.kind === 'vlan' && kernel.link(row.base.parent)?.up !== true) return netlinkRefusal('ENETDOWN');
+  if (kernel.devices.get(row.index)?.open() === false) return netlinkRefusal('EADDRINUSE');
   kernel.port.emit({ type: 'LinkUp', link: row.index });
   if (row.kind === 'loopback' && row.addresses.length === 0) addAddress(kernel, row, LOOPBACK_ADDRESS, 8);
   restoreConnectedRoutes(kernel, row);

@@ -62,9 +62,9 @@ describe('VLANs on a NIC', () => {
     done(kernel.setCarrier(nic, false));
     expect(vlan['0/10']!.carrier).toBe(false);
     expect(kernel.addVlan({ netns: 'host', name: 'again', parent: nic, number: 10 }))
-      .toEqual({ refused: 'RTNETLINK answers: File exists' });
+      .toMatchObject({ refused: 'RTNETLINK answers: File exists' });
     expect(kernel.addVlan({ netns: 'host', name: 'odd', parent: nic, number: 4095 }))
-      .toEqual({ refused: 'RTNETLINK answers: Invalid argument' });
+      .toMatchObject({ refused: 'RTNETLINK answers: Invalid argument' });
     done(kernel.deleteLink(vlan['0/20']!));
     done(kernel.deleteNetns('host'));
     expect([...kernel.tables.links.values()]).toEqual([]);
@@ -103,7 +103,7 @@ describe('macvlan devices of other modes', () => {
     done(host.kernel.addNetns('m2'));
     for (const mode of ['bridge', 'passthru'] as const) {
       expect(host.kernel.addMacvlan({ netns: 'm2', name: 'eth0', parent: nic, mode }))
-        .toEqual({ refused: 'RTNETLINK answers: Invalid argument' });
+        .toMatchObject({ refused: 'RTNETLINK answers: Invalid argument' });
     }
     const seen = watchFrames(host.kernel);
     for (const target of [nic.mac, macOfHost(9), child['m1']!.mac]) {

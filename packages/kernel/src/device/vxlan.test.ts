@@ -136,7 +136,7 @@ describe('a vxlan device', () => {
   it('is the only one with its VNI on a port of a namespace', () => {
     const again = { netns: 'overlay', name: 'again', vni: VNI, local: addressOfHost(0), underlayNetns: 'host',
       port: 4789 };
-    expect(hosts[0]!.kernel.addVxlan(again)).toEqual({ refused: 'RTNETLINK answers: File exists' });
+    expect(hosts[0]!.kernel.addVxlan(again)).toMatchObject({ refused: 'RTNETLINK answers: File exists' });
     done(hosts[0]!.kernel.addVxlan({ ...again, port: 4790 }));
   });
 
@@ -145,7 +145,7 @@ describe('a vxlan device', () => {
     expect(kernel.sockets('host').udp().bind(0, 5000)).toBeUndefined();
     const link = done(kernel.addVxlan({ netns: 'overlay', name: 'vx', vni: 9, local: 0, underlayNetns: 'host',
       port: 5000 }));
-    expect(kernel.setUp(link)).toEqual({ refused: 'RTNETLINK answers: Address already in use' });
+    expect(kernel.setUp(link)).toMatchObject({ refused: 'RTNETLINK answers: Address already in use' });
     expect(link.up).toBe(false);
   });
 

@@ -7,6 +7,7 @@ import {
 } from '@netreel/wire';
 import type { Device, KernelCore } from '../contract.js';
 import type { LinkRow } from '../tables.js';
+import type { RawSockets } from '../transport/raw-socket.js';
 import type { Tcp } from '../transport/tcp/tcp.js';
 import type { Filter } from '../filter/filter.js';
 import type { Balancer } from '../ipvs/balancer.js';
@@ -30,6 +31,7 @@ export interface Receivers {
   readonly icmp: Icmp;
   readonly udp: Udp;
   readonly tcp: Tcp;
+  readonly raw: RawSockets;
   readonly reassemblies: Reassemblies;
   readonly forwarding: Forwarding;
   readonly filter: Filter;
@@ -76,10 +78,10 @@ export class Input {
     if (this.to.filter.active) return this.receiveFiltered(device, frame, unicast);
     const path = this.routes.find(target);
     switch (path.kind) {
-      case 'local': return this.deliver(path, frame, unicast);
-      case 'broadcast': return this.deliver(path, frame, false);
+      case 'local': return this.deliver(path, frame, unicast, device.row);
+      case 'broadcast': return this.deliver(path, frame, false, device.row);
       case 'multicast':
-        if (this.isMember(target)) return this.deliver(path, frame, false);
+        if (this.isMember(target, device.row)) return this.deliver(path, frame, false, device.row);
         return this.core.drop(placeOf(device.row), 'not-for-us', frame);
       case 'unicast': case 'unreachable': return this.to.forwarding.forward(path, frame, unicast, device);
     }
@@ -101,15 +103,15 @@ export class Input {
     if (path.kind === 'unicast' || path.kind === 'unreachable') {
       return forwarding.forward(path, frame, unicast, device);
     }
-    if (path.kind === 'multicast' && !this.isMember(target)) {
+    if (path.kind === 'multicast' && !this.isMember(target, device.row)) {
       return this.core.drop(placeOf(device.row), 'not-for-us', frame);
     }
     if (!filter.input(frame, device.row) || (balancer.active && balancer.takes(frame))) return;
     if (filter.arrive(frame)) this.dispatch(path, frame, unicast && path.kind === 'local', device.row);
   }
 
-  private isMember(group: Ipv4): boolean {
-    return group === ALL_HOSTS || this.to.udp.hasMember(group);
+  private isMember(group: Ipv4, link: LinkRow): boolean {
+    return group === ALL_HOSTS || this.to.udp.hasMember(group) || this.to.raw.hasMember(group, link);
   }
 
   /** RFC 1122 section 3.2.1.3: addresses that no packet from outside may carry. */
@@ -122,22 +124,23 @@ export class Input {
     return kind === 'local' || kind === 'broadcast';
   }
 
-  private deliver(path: Path, frame: Frame, unicast: boolean): void {
+  private deliver(path: Path, frame: Frame, unicast: boolean, link: LinkRow): void {
     if (isFragment(frame.buffer, frame.start)) {
       const whole = this.to.reassemblies.add(frame, unicast);
-      if (whole !== undefined) this.dispatch(path, whole, unicast);
+      if (whole !== undefined) this.dispatch(path, whole, unicast, link);
     } else {
-      this.dispatch(path, frame, unicast);
+      this.dispatch(path, frame, unicast, link);
     }
   }
 
-  /** `link`: by which the packet came, if it has passed rules. */
-  private dispatch(path: Path, frame: Frame, unicast: boolean, link?: LinkRow): void {
+  private dispatch(path: Path, frame: Frame, unicast: boolean, link: LinkRow): void {
     const { buffer, start } = frame;
     const at = start + ipv4HeaderBytes(buffer, start);
     this.counters.ipInDelivers += frame.segments;
     this.core.flowCache.trace?.dispatches(this.counters);
-    switch (buffer[start + IPV4.PROTOCOL]) {
+    const protocol = buffer[start + IPV4.PROTOCOL]!;
+    const isTaken = this.to.raw.receive('ipv4', protocol, frame, at, link);
+    switch (protocol) {
       case PROTOCOL.udp: return this.to.udp.receive(frame, at, unicast, read32(buffer, start + IPV4.SOURCE),
         read32(buffer, start + IPV4.TARGET));
       case PROTOCOL.tcp: return this.to.tcp.receive(frame, at, unicast, read32(buffer, start + IPV4.SOURCE),
@@ -145,6 +148,7 @@ export class Input {
       case PROTOCOL.icmp: return this.to.icmp.receive(frame, at, unicast);
       case PROTOCOL.esp: return this.receiveSealed(frame, at, unicast, link);
       default:
+        if (isTaken) return this.core.pool.release(frame);
         // RFC 1122 section 3.2.2.1.
         if (path.kind === 'local') {
           this.to.icmp.sendError(frame, ICMP_TYPE.unreachable, ICMP_UNREACHABLE.protocol, 0, unicast);
@@ -153,7 +157,7 @@ export class Input {
     }
   }
 
-  private receiveSealed(frame: Frame, at: number, unicast: boolean, link: LinkRow | undefined): void {
+  private receiveSealed(frame: Frame, at: number, unicast: boolean, link: LinkRow): void {
     const { security, udp } = this.to;
     const source = read32(frame.buffer, frame.start + IPV4.SOURCE);
     const target = read32(frame.buffer, frame.start + IPV4.TARGET);
@@ -161,7 +165,7 @@ export class Input {
     const inner = security.open(frame, at, target);
     if (inner === 0) return;
     const { filter } = this.to;
-    if (link !== undefined && this.core.filtersDecrypted) {
+    if (filter.active && this.core.filtersDecrypted) {
       frame.start = inner - IPV4.LENGTH;
       writeIpv4Header(frame.buffer, frame.start, frame.end - frame.start, 0, 0, ttl, PROTOCOL.udp, source, target);
       if (!(filter.prerouting(frame, link) && filter.input(frame, link) && filter.arrive(frame))) return;

@@ -13,6 +13,7 @@ import type { LinkRow } from '../tables.js';
 import { Pings } from '../transport/icmp-socket.js';
 import { Security } from '../xfrm/security.js';
 import { Payloads } from '../transport/payloads.js';
+import { RawSockets } from '../transport/raw-socket.js';
 import { Tcp } from '../transport/tcp/tcp.js';
 import { Udp } from '../transport/udp.js';
 import { Arp } from './arp.js';
@@ -30,6 +31,7 @@ import { Routes } from './route.js';
 /** A namespace's stack as the kernel holds it: what devices see, and what programs do. */
 export interface NamespaceStack extends Stack {
   readonly sockets: SocketFactory;
+  readonly raw: RawSockets;
   /** Undefined while the namespace sleeps. */
   readonly filter: Filter | undefined;
   readonly filter6: Filter | undefined;
@@ -70,6 +72,10 @@ class Ipv4Stack implements NamespaceStack {
 
   get sockets(): SocketFactory {
     return this.awake().sockets;
+  }
+
+  get raw(): RawSockets {
+    return this.awake().raw;
   }
 
   get isAwake(): boolean {
@@ -215,6 +221,7 @@ class Protocols {
   readonly input: Input;
   readonly output: Output;
   readonly icmp: Pings;
+  readonly raw: RawSockets;
   private readonly reassemblies: Reassemblies;
 
   six: Internet6 | undefined = undefined;
@@ -252,9 +259,10 @@ class Protocols {
     icmp.useEchoes(this.icmp);
     const forwarding = new Forwarding(core, netns, routes, output, icmp, this.filter);
     this.balancer = new Balancer(core, netns, routes, { filter: this.filter, forwarding, icmp });
+    this.raw = new RawSockets(core, layers, routes, output);
     this.input = new Input(core, netns, routes, { arp, icmp, udp: this.udp, tcp: this.tcp,
       reassemblies: this.reassemblies, filter: this.filter, forwarding,
-      balancer: this.balancer, security });
+      balancer: this.balancer, security, raw: this.raw });
     this.sockets = {
       udp: () => this.udp.socket(++sharedBy(core).lastSocket),
       icmp: () => this.icmp.socket(++sharedBy(core).lastSocket),
@@ -279,7 +287,7 @@ class Protocols {
   internet6(): Internet6 {
     if (this.six !== undefined) return this.six;
     const six = this.six = new Internet6(this.core, this.netns, this.filter.flows);
-    six.use(this.udp, this.tcp);
+    six.use(this.udp, this.tcp, this.raw);
     const { tables } = this.core;
     for (const index of tables.netns.get(this.netns)?.links ?? []) {
       const link = tables.links.get(index);

@@ -10,6 +10,7 @@ import type { Device, KernelCore } from '../contract.js';
 import type { Filter } from '../filter/filter.js';
 import { placeOf } from '../network/neighbour.js';
 import type { LinkRow } from '../tables.js';
+import type { RawSockets } from '../transport/raw-socket.js';
 import type { Tcp } from '../transport/tcp/tcp.js';
 import type { Udp } from '../transport/udp.js';
 import type { Forwarding6 } from './forward.js';
@@ -22,6 +23,7 @@ export interface Receivers6 {
   readonly icmp: Icmp6;
   readonly udp: Udp;
   readonly tcp: Tcp;
+  readonly raw: RawSockets;
   readonly reassemblies: Reassemblies6;
   readonly forwarding: Forwarding6;
   readonly filter: Filter;
@@ -48,7 +50,9 @@ export class Input6 {
     if (isMulticastIpv6(source) || (fromOutside && (source === IPV6_LOOPBACK || target === IPV6_LOOPBACK))) {
       return this.core.drop(placeOf(row), 'martian', frame);
     }
-    if (isMulticastIpv6(target) && !isMember(row, target)) return this.core.drop(placeOf(row), 'not-for-us', frame);
+    if (isMulticastIpv6(target) && !isMember(row, target) && !this.to.raw.hasMember(target, row)) {
+      return this.core.drop(placeOf(row), 'not-for-us', frame);
+    }
     if (this.to.filter.active) this.receiveFiltered(device, frame, unicast);
     else this.route(device, frame, unicast, frame.length);
   }
@@ -119,8 +123,10 @@ export class Input6 {
   private deliver(device: Device, frame: Frame, unicast: boolean, walk: HeaderWalk & { kind: 'payload' }): void {
     const { buffer, start } = frame;
     const { at } = walk;
+    const isTaken = this.to.raw.receive('ipv6', walk.protocol, frame, at, device.row);
     if (walk.protocol === PROTOCOL.icmpv6) return this.to.icmp.receive(frame, at, unicast, device);
     if (walk.protocol !== PROTOCOL.udp && walk.protocol !== PROTOCOL.tcp) {
+      if (isTaken) return this.core.pool.release(frame);
       // RFC 8200 section 4: the byte that names what nobody here knows.
       this.to.icmp.sendError(frame, ICMPV6_TYPE.parameterProblem, PARAMETER_PROBLEM.nextHeader, walk.named - start,
         unicast, device.row.index);

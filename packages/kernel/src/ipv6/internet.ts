@@ -8,6 +8,7 @@ import { Filter } from '../filter/filter.js';
 import { Neighbours, placeOf } from '../network/neighbour.js';
 import type { LinkRow } from '../tables.js';
 import { Pings } from '../transport/icmp-socket.js';
+import type { RawSockets } from '../transport/raw-socket.js';
 import type { Tcp } from '../transport/tcp/tcp.js';
 import type { Udp } from '../transport/udp.js';
 import { NeighbourDiscovery } from './discovery.js';
@@ -59,11 +60,11 @@ export class Internet6 {
   }
 
   /** Whom packets are for. Transports and this need each other: handed over once, after both are made. */
-  use(udp: Udp, tcp: Tcp): void {
+  use(udp: Udp, tcp: Tcp, raw: RawSockets): void {
     const { core, netns, routes, icmp, reassemblies, filter } = this;
     icmp.useErrors(PROTOCOL.udp, udp);
     icmp.useErrors(PROTOCOL.tcp, tcp);
-    this.input = new Input6(core, netns, routes, { icmp, udp, tcp, reassemblies, filter,
+    this.input = new Input6(core, netns, routes, { icmp, udp, tcp, raw, reassemblies, filter,
       forwarding: new Forwarding6(core, netns, routes, this.output, icmp, filter) });
   }
 

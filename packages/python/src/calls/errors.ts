@@ -10,7 +10,8 @@ export const ERRORS = { EACCES: 2, EADDRINUSE: 3, EADDRNOTAVAIL: 4, EAFNOSUPPORT
   ENOTSUP: 58, ENOTTY: 59, ENXIO: 60, EPERM: 63, EPIPE: 64, ERANGE: 68, EROFS: 69, ESPIPE: 70, ESRCH: 71,
   ETIMEDOUT: 73, EXDEV: 75, E2BIG: 1, EDEADLK: 16, EDOM: 18, EFAULT: 21, EIDRM: 24, EMLINK: 34, ENFILE: 41, ENOLCK: 46,
   ENOMSG: 49, EOVERFLOW: 61, EPROTONOSUPPORT: 66, EPROTOTYPE: 67, ETXTBSY: 74, ENODATA: 116, ELIBBAD: 130,
-  ESOCKTNOSUPPORT: 137 } as const satisfies Record<Errno, number>;
+  ESOCKTNOSUPPORT: 137,
+  EXFULL: 115 } as const satisfies Record<Errno, number>;
 
 /** The return value for a result of the process layer: a negative errno for an error, and 0 for no result. */
 export function resultOf(result: number | Errno | undefined): number {

@@ -9,7 +9,8 @@ import { type CallResult, type Call, whenReady } from './call.js';
 import { reading, writing } from './descriptors.js';
 import { ERRORS, resultOf } from './errors.js';
 
-const FAMILIES: Readonly<Record<SocketFamily, number>> = { unix: UNIX, ipv4: INET, ipv6: INET6, netlink: 16 };
+const FAMILIES: Readonly<Record<SocketFamily, number>> = { unix: UNIX, ipv4: INET, ipv6: INET6, netlink: 16,
+  packet: 17 };
 const SHUTDOWNS = ['read', 'write', 'both'] as const;
 const STREAM = 1;
 const DATAGRAM = 2;

@@ -6,6 +6,7 @@ import type { Result } from '../contract.js';
 import { backingOf } from '../files/backing.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
 import { LOWEST_ADDRESS, MAPPINGS_TOP, PAGE_BYTES, STACK_TOP, pageDown, pageUp } from '../real/layout.js';
+import { PacketDescription } from '../sockets/raw/packet-socket.js';
 import { type AddressSpace, MAP, PROT, realError } from './address-space.js';
 import { ANONYMOUS, type Source } from './ranges.js';
 import { SharedPages } from './shared-pages.js';
@@ -78,6 +79,10 @@ function sourceOf(thread: GuestThread, flags: number, protection: number, sizeBy
   if ((flags & MAP.ANONYMOUS) !== 0) return anonymousSource(isShared, sizeBytes);
   const file = thread.sys.descriptors.get(thread.int(4));
   if (file === undefined) return 'EBADF';
+  if (file instanceof PacketDescription) {
+    const pages = thread.long(5) === 0 ? file.ring?.map(sizeBytes) : undefined;
+    return pages === undefined ? 'EINVAL' : { backing: pages, shared: pages };
+  }
   // A program that gets it takes the file for persistent memory and never syncs, as InnoDB does with its log.
   if ((flags & MAP_SYNC) !== 0 && (flags & MAP.TYPE) === MAP_SHARED_VALIDATE) return 'ENOTSUP';
   const backing = backingOf(thread, file, { isShared, isWritable: (protection & PROT.WRITE) !== 0,

@@ -7,7 +7,7 @@ import { MemoryFile } from '../real/memory-file.js';
 export class SharedPages implements Backing {
   readonly name = '/dev/zero (deleted)';
   readonly identity = this;
-  private readonly file: MemoryFile;
+  readonly file: MemoryFile;
   private references = 1;
 
   constructor(sizeBytes: number) {

@@ -4,9 +4,11 @@ import { type InternetAddress, type SocketAddress, type SocketFamily, bytesOf, l
   textOf } from '@netreel/process';
 import { type Address, inZone, mappedIpv4, mappedOf, readIpv6, withoutZone, writeIpv6, zoneOf } from '@netreel/wire';
 import { CallError, type Thread } from '../contract.js';
+import { AF_PACKET, type LinkAddress, decodeLinkAddress, encodeLinkAddress } from './raw/link-address.js';
 
 /** AF_UNIX and its relatives. */
-export const FAMILY: Readonly<Record<SocketFamily, number>> = { unix: 1, ipv4: 2, ipv6: 10, netlink: 16 };
+export const FAMILY: Readonly<Record<SocketFamily, number>> = { unix: 1, ipv4: 2, ipv6: 10, netlink: 16,
+  packet: AF_PACKET };
 
 const STORAGE_BYTES = 128;
 const UNIX_BYTES = 110;
@@ -21,6 +23,7 @@ export function readAddress(thread: Thread, family: SocketFamily, at: number, si
   SocketAddress | undefined {
   if (sizeBytes < 2 || sizeBytes > STORAGE_BYTES) throw new CallError('EINVAL');
   const bytes = thread.memory.read(at, sizeBytes);
+  if (family === 'packet') return decodeLinkAddress(bytes);
   const given = bytes.readUInt16LE(0);
   if (given === 0) return undefined;
   if (family === 'unix' || family === 'netlink') {
@@ -49,6 +52,7 @@ function ipv6Of({ sys }: Thread, bytes: Buffer): Address {
 
 /** An address as a socket of `family` shows it. */
 export function encodeAddress(thread: Thread, family: SocketFamily, address: SocketAddress): Buffer {
+  if (family === 'packet') return encodeLinkAddress(address as LinkAddress);
   const bytes = 'path' in address ? encodePath(address.path) : family === 'netlink' ? encodeNetlink(address)
     : encodeInternet(thread, family, address);
   bytes.writeUInt16LE(FAMILY[family], 0);

@@ -6,6 +6,7 @@ import { encodeAddress, putAddress, readAddress } from './address.js';
 import { andThen, callerOf, retried, socketOf } from './calling.js';
 import { SOCKET_FLAGS, addSocket } from './create.js';
 import { inheritOptions, keptOption } from './options/kept.js';
+import { checkDestination, reportBoundDevice } from './options/routing.js';
 
 const SHUTDOWNS = ['read', 'write', 'both'] as const;
 
@@ -17,6 +18,7 @@ export const CONNECTION_CALLS: CallTable = {
     const error = address === undefined ? 'EAFNOSUPPORT' : socket.bind(address, callerOf(thread));
     // MariaDB always sets this option, which matters only for an address that the container lacks.
     if (error === 'EADDRNOTAVAIL' && keptOption(socket, 'IP_FREEBIND') !== 0) thread.unsupported('IP_FREEBIND');
+    if (address !== undefined && 'port' in address && address.port !== 0) reportBoundDevice(thread, socket);
     return error;
   },
   // A negative backlog counts as the largest.
@@ -72,6 +74,7 @@ function connect(thread: Thread): Result | Blocking {
     socket.disconnect?.();
     return undefined;
   }
+  checkDestination(thread, socket, address);
   const isTcp = socket instanceof TcpDescription;
   const unfinished = !isTcp ? 'EAGAIN' : socket.isConnecting ? 'EALREADY' : 'EINPROGRESS';
   return andThen(retried(thread, socket, socket.nonblocking ? undefined : socket.options.sendTimeoutNs, () => {

@@ -19,6 +19,7 @@ const RIGHTS_MAX = 253;
 const SCM = { RIGHTS: 1, CREDENTIALS: 2, TIMESTAMP: 29, TIMESTAMPNS: 35 } as const;
 const IP = { TOS: 1, TTL: 2, PKTINFO: 8, RECVERR: 11 } as const;
 const IPV6 = { RECVERR: 25, PKTINFO: 50, HOPLIMIT: 52, TCLASS: 67 } as const;
+const PACKET_AUXDATA = 8;
 const ORIGIN = { ipv4: 2, ipv6: 3 } as const;
 /** overflowuid, which stands for a sender that is not known. */
 const NOBODY = 65_534;
@@ -26,23 +27,26 @@ const NOBODY = 65_534;
 const aligned = (sizeBytes: number): number => (sizeBytes + 7) & ~7;
 
 /** Reads the control messages of sendmsg(2). */
-export function readControl(thread: Thread, { address, sizeBytes }: Span): Pick<Sending, 'rights' | 'source'> {
+export function readControl(thread: Thread, { address, sizeBytes }: Span): Omit<Sending, 'to' | 'caller'> {
   if (sizeBytes === 0) return {};
   if (sizeBytes < 0 || sizeBytes > CONTROL_BYTES_MAX) throw new CallError('ENOBUFS');
   const bytes = thread.memory.read(address, sizeBytes);
   const rights: Description[] = [];
   let source: Address | undefined;
+  let interfaceNumber: number | undefined;
   for (let at = 0; at + HEADER_BYTES <= sizeBytes; at += aligned(longAt(bytes, at))) {
     const end = at + longAt(bytes, at);
     if (end < at + HEADER_BYTES || end > sizeBytes) throw new CallError('EINVAL');
     const [level, type] = [bytes.readInt32LE(at + 8), bytes.readInt32LE(at + 12)];
     const data = bytes.subarray(at + HEADER_BYTES, end);
     if (level === LEVEL.socket && type === SCM.RIGHTS) rights.push(...readRights(thread, data, rights.length));
-    else if (level === LEVEL.ip && type === IP.PKTINFO && data.length >= 12) source = data.readUInt32BE(4);
-    else if (level === LEVEL.ipv6 && type === IPV6.PKTINFO && data.length >= 20) source = ipv6SourceOf(data);
-    else if (!isHarmless(thread, level, type, data)) thread.unsupported(`control message ${type} of level ${level}`);
+    else if (level === LEVEL.ip && type === IP.PKTINFO && data.length >= 12) {
+      [interfaceNumber, source] = [data.readInt32LE(0), data.readUInt32BE(4)];
+    } else if (level === LEVEL.ipv6 && type === IPV6.PKTINFO && data.length >= 20) {
+      [source, interfaceNumber] = [ipv6SourceOf(data), data.readInt32LE(16)];
+    } else if (!isHarmless(thread, level, type, data)) thread.unsupported(`control message ${type} of level ${level}`);
   }
-  return { rights, source: source === 0 || source === IPV6_UNSPECIFIED ? undefined : source };
+  return { rights, interfaceNumber, source: source === 0 || source === IPV6_UNSPECIFIED ? undefined : source };
 }
 
 function readRights({ sys }: Thread, data: Buffer, earlier: number): Description[] {
@@ -74,7 +78,7 @@ export class ControlWriter {
     private readonly room: Span) {}
 
   /** Adds what the socket's options ask for, and gives the descriptions that came their descriptors. */
-  addAll({ rights = [], credentials, target, ttl }: Received, flags: number): void {
+  addAll({ rights = [], credentials, target, ttl, interfaceNumber, packetData }: Received, flags: number): void {
     const { socket } = this;
     try {
       if (socket.type !== 'stream') this.addTimestamp();
@@ -82,7 +86,10 @@ export class ControlWriter {
         const { pid = 0, uid = NOBODY, gid = NOBODY } = credentials ?? {};
         this.add(LEVEL.socket, SCM.CREDENTIALS, ints(pid, uid, gid));
       }
-      if (target !== undefined) this.addArrival(target, ttl!);
+      if (target !== undefined) this.addArrival(target, ttl!, interfaceNumber);
+      if (packetData !== undefined && keptOption(socket, 'PACKET_AUXDATA') !== 0) {
+        this.add(LEVEL.packet, PACKET_AUXDATA, Buffer.from(packetData));
+      }
       if (rights.length > 0) this.addRights(rights, (flags & MSG.CMSG_CLOEXEC) !== 0);
     } finally {
       for (const description of rights) description.release();
@@ -109,10 +116,10 @@ export class ControlWriter {
       longs(epochSeconds() + seconds, Math.floor((ns - seconds * SECOND) / (isPrecise ? 1 : 1000))));
   }
 
-  private addArrival(target: Address, ttl: number): void {
+  private addArrival(target: Address, ttl: number, interfaceNumber: number | undefined): void {
     const { socket } = this;
     if (keptOption(socket, 'IPV6_RECVPKTINFO') !== 0) {
-      const [link] = this.arrivalAt(target);
+      const [link] = this.arrivalAt(target, interfaceNumber);
       this.add(LEVEL.ipv6, IPV6.PKTINFO, Buffer.concat([addressBytes(target, 'ipv6'), ints(link)]));
     }
     if (typeof target === 'string') {
@@ -120,18 +127,18 @@ export class ControlWriter {
       return;
     }
     if (keptOption(socket, 'IP_PKTINFO') !== 0) {
-      const [link, local] = this.arrivalAt(target);
+      const [link, local] = this.arrivalAt(target, interfaceNumber);
       this.add(LEVEL.ip, IP.PKTINFO, Buffer.concat([ints(link), addressBytes(local), addressBytes(target)]));
     }
     if (keptOption(socket, 'IP_RECVTTL') !== 0) this.add(LEVEL.ip, IP.TTL, ints(ttl));
   }
 
   /** The interface that has an address. A broadcast or multicast counts for the first interface beside `lo`. */
-  private arrivalAt(target: Address): readonly [link: number, local: Address] {
+  private arrivalAt(target: Address, known: number | undefined): readonly [link: number, local: Address] {
     const links = this.thread.sys.net.links();
     const plain = typeof target === 'number' ? target : withoutZone(target);
     const own = links.find((link) => [...link.addresses, ...link.addresses6].some(({ address }) => address === plain));
-    const link = own ?? links[1] ?? links[0]!;
+    const link = links.find((each) => linkNumber(each) === known) ?? own ?? links[1] ?? links[0]!;
     return [linkNumber(link), own === undefined ? link.addresses[0]?.address ?? 0 : target];
   }
 

@@ -1,22 +1,26 @@
 // socket(2) and socketpair(2).
 
-import { type Errno, IcmpDescription, OPEN, type SocketDescription, type SocketFamily, TcpDescription, UdpDescription,
+import { type Errno, IcmpDescription, OPEN, type SocketDescription, TcpDescription, UdpDescription,
   UnixDescription, createSocketPair } from '@netreel/process';
 import { PROTOCOL } from '@netreel/wire';
 import { ints } from '../abi/structs.js';
 import type { Result, Thread } from '../contract.js';
 import { FAMILY } from './address.js';
 import { NetlinkDescription } from './netlink/socket.js';
+import { PROTOCOL_RAW, RawIpDescription } from './raw/ip-socket.js';
+import { PacketDescription } from './raw/packet-socket.js';
 
 /** SOCK_STREAM and its relatives. */
 export const TYPE = { stream: 1, datagram: 2, raw: 3, seqpacket: 5 } as const;
 
 const TYPE_MASK = 0xf;
-const TYPE_MAX = 10;
+const SOCK_PACKET = 10;
+const TYPE_MAX = SOCK_PACKET;
 /** SOCK_NONBLOCK and SOCK_CLOEXEC have the values of the flags of open(2). */
 export const SOCKET_FLAGS = OPEN.NONBLOCK | OPEN.CLOEXEC;
-const AF_PACKET = 17;
 const NETLINK_ROUTE = 0;
+/** libpcap opens it only for the ioctls of interfaces. */
+const NETLINK_GENERIC = 16;
 /** Login programs ask for it, and go on where a kernel has no auditing. */
 const NETLINK_AUDIT = 9;
 const CAP_NET_RAW = 13;
@@ -68,17 +72,26 @@ function create(thread: Thread): SocketDescription | Errno {
     }
     case FAMILY.netlink:
       if (type !== TYPE.raw && type !== TYPE.datagram) return 'ESOCKTNOSUPPORT';
-      if (protocol === NETLINK_ROUTE) return new NetlinkDescription(thread, type === TYPE.raw ? 'raw' : 'datagram');
+      if (protocol === NETLINK_ROUTE || protocol === NETLINK_GENERIC) {
+        return new NetlinkDescription(thread, type === TYPE.raw ? 'raw' : 'datagram', protocol === NETLINK_GENERIC);
+      }
       if (protocol !== NETLINK_AUDIT) thread.unsupported(`netlink protocol ${protocol}`);
       return 'EPROTONOSUPPORT';
-    default:
-      if (family === AF_PACKET) thread.unsupported('packet sockets');
-      return 'EAFNOSUPPORT';
+    case FAMILY.packet: return createPacket(thread, type, protocol);
+    default: return 'EAFNOSUPPORT';
   }
 }
 
+/** `protocol` is in network byte order. */
+function createPacket(thread: Thread, type: number, protocol: number): SocketDescription | Errno {
+  if (!thread.process.identity.can(CAP_NET_RAW)) return 'EPERM';
+  if (type === SOCK_PACKET) thread.unsupported('SOCK_PACKET');
+  if (type !== TYPE.raw && type !== TYPE.datagram) return 'ESOCKTNOSUPPORT';
+  return new PacketDescription(thread.sys, type === TYPE.raw ? 'raw' : 'datagram', ints(protocol).readUInt16BE());
+}
+
 /** SCTP and Multipath TCP fail as in a kernel that was built without them. */
-function createInternet(thread: Thread, family: SocketFamily, type: number, protocol: number):
+function createInternet(thread: Thread, family: 'ipv4' | 'ipv6', type: number, protocol: number):
   SocketDescription | Errno {
   const { sys } = thread;
   const isIcmp = protocol === (family === 'ipv4' ? PROTOCOL.icmp : PROTOCOL.icmpv6);
@@ -92,7 +105,11 @@ function createInternet(thread: Thread, family: SocketFamily, type: number, prot
       if (protocol === 0) return 'EPROTONOSUPPORT';
       if (!thread.process.identity.can(CAP_NET_RAW)) return 'EPERM';
       if (isIcmp) return new IcmpDescription(sys, family, 'raw');
-      thread.unsupported(`raw sockets of IP protocol ${protocol}`);
+      if (protocol < 0 || protocol > PROTOCOL_RAW) return 'EINVAL';
+      if (family === 'ipv4' || protocol !== PROTOCOL_RAW) {
+        return new RawIpDescription(sys, sys.net.rawSocket!(family, protocol));
+      }
+      thread.unsupported('IPPROTO_RAW of IPv6');
       return 'EPROTONOSUPPORT';
     default: return 'ESOCKTNOSUPPORT';
   }

@@ -7,12 +7,16 @@ import type { Result, Thread } from '../contract.js';
 import { encodeAddress } from './address.js';
 import { hardwareType, interfaceFlags, macBytes } from './interfaces.js';
 
-const REQUEST = { OUTQ: 0x5411, ATMARK: 0x8905, GIFNAME: 0x8910, GIFCONF: 0x8912, ETHTOOL: 0x8946 } as const;
+const REQUEST = { OUTQ: 0x5411, ATMARK: 0x8905, GIFNAME: 0x8910, GIFCONF: 0x8912, ETHTOOL: 0x8946,
+  GARP: 0x8954 } as const;
 /** The requests of sockets have this type. Those of other types, such as TCGETS, fail with ENOTTY. */
 const SOCKET_TYPE = 0x89;
 /** IFNAMSIZ, and the size of `struct ifreq`. */
 const NAME_BYTES = 16;
 const REQUEST_BYTES = 40;
+/** The offsets in `struct arpreq`, and its flags. */
+const ARP_REQUEST = { ADDRESS: 4, HARDWARE: 16, FLAGS: 32, DEVICE: 52, LENGTH: 68 } as const;
+const ATF = { COM: 2, PERM: 4 } as const;
 
 /** What follows the name in `struct ifreq`, by request; undefined for an interface without an address. */
 const READERS: Readonly<Record<number, (link: LinkRow, thread: Thread) => Buffer | undefined>> = {
@@ -23,7 +27,7 @@ const READERS: Readonly<Record<number, (link: LinkRow, thread: Thread) => Buffer
   0x891b: ofAddress((_address, prefix) => maskOf(prefix)), // SIOCGIFNETMASK
   0x891d: () => ints(0), // SIOCGIFMETRIC
   0x8921: (link) => ints(link.mtu), // SIOCGIFMTU
-  0x8927: (link) => Buffer.concat([ints(hardwareType(link)).subarray(0, 2), macBytes(link.mac)]), // SIOCGIFHWADDR
+  0x8927: (link) => hardwareAddress(link, link.mac), // SIOCGIFHWADDR
   0x8933: (link) => ints(linkNumber(link)), // SIOCGIFINDEX
   0x8942: (link) => ints(queueLength(link)), // SIOCGIFTXQLEN
   0x8970: () => Buffer.alloc(REQUEST_BYTES - NAME_BYTES), // SIOCGIFMAP
@@ -39,6 +43,7 @@ export function socketIoctl(thread: Thread, socket: SocketDescription, request: 
     case REQUEST.GIFCONF: return void listAddresses(thread, at);
     // So answers a driver without statistics or settings, and programs such as MongoDB then do without them.
     case REQUEST.ETHTOOL: return 'ENOTSUP';
+    case REQUEST.GARP: return readNeighbour(thread, at);
     case REQUEST.GIFNAME: {
       const number = memory.readInt(at + NAME_BYTES);
       const link = net.links().find((each) => linkNumber(each) === number);
@@ -59,6 +64,24 @@ function readInterface(thread: Thread, request: number, at: number): Result {
   if (link === undefined) return 'ENODEV';
   const bytes = reader(link, thread);
   return bytes === undefined ? 'EADDRNOTAVAIL' : void thread.memory.write(at + NAME_BYTES, bytes);
+}
+
+/** arp(7). */
+function readNeighbour({ memory, sys: { net } }: Thread, at: number): Result {
+  const request = memory.read(at, ARP_REQUEST.LENGTH);
+  const [name] = request.subarray(ARP_REQUEST.DEVICE).toString().split('\0');
+  const link = net.links().find((each) => each.name === name);
+  if (link === undefined) return 'ENODEV';
+  const row = link.neighbours.get(request.readUInt32BE(ARP_REQUEST.ADDRESS));
+  if (row === undefined) return 'ENXIO';
+  const isComplete = row.state !== 'INCOMPLETE' && row.state !== 'FAILED';
+  memory.write(at + ARP_REQUEST.HARDWARE, hardwareAddress(link, row.mac));
+  memory.writeInt(at + ARP_REQUEST.FLAGS, (isComplete ? ATF.COM : 0) | (row.state === 'PERMANENT' ? ATF.PERM : 0));
+  return undefined;
+}
+
+function hardwareAddress(link: LinkRow, mac: number): Buffer {
+  return Buffer.concat([ints(hardwareType(link)).subarray(0, 2), macBytes(mac)]);
 }
 
 /** Fills a `struct ifconf`. Without a buffer it only tells the size. */

@@ -7,6 +7,7 @@ import { readAddress } from './address.js';
 import { andThen, callerOf, retried, settled, socketOf } from './calling.js';
 import { readControl } from './control.js';
 import { HEADER, MSG, type MessagePlaces, VECTOR_MAX, plainMessage, readHeader } from './message.js';
+import { checkDestination } from './options/routing.js';
 
 /** A stream is copied out of the guest in pieces of this size. No datagram is as large. */
 const PIECE_BYTES = 256 * 1024;
@@ -57,6 +58,7 @@ function send(thread: Thread, socket: SocketDescription, message: MessagePlaces,
   const { name, spans, sizeBytes } = message;
   const isAddressed = name.address !== 0 && name.sizeBytes !== 0 && (!isStream || socket.family === 'unix');
   const to = isAddressed ? readAddress(thread, socket.family, name.address, name.sizeBytes) : undefined;
+  if (to !== undefined) checkDestination(thread, socket, to);
   let sending: Sending = { to, caller: isAddressed ? callerOf(thread) : thread.sys,
     ...readControl(thread, message.control) };
   if (!isStream && socket.family !== 'unix' && ((flags & MSG.MORE) !== 0 || begunDatagrams.has(socket))) {

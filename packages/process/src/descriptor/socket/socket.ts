@@ -7,7 +7,7 @@ import type { Errno } from '../../errno.js';
 import type { UnixName } from '../../unix.js';
 import { Description } from '../description.js';
 
-export type SocketFamily = 'unix' | 'ipv4' | 'ipv6' | 'netlink';
+export type SocketFamily = 'unix' | 'ipv4' | 'ipv6' | 'netlink' | 'packet';
 
 type SocketType = 'stream' | 'datagram' | 'seqpacket' | 'raw';
 
@@ -65,6 +65,8 @@ export interface Sending {
   readonly to?: SocketAddress | undefined;
   /** IP_PKTINFO: the local address to send from. */
   readonly source?: Address | undefined;
+  /** IP_PKTINFO: the number of the interface to send by. Only raw sockets heed it. */
+  readonly interfaceNumber?: number | undefined;
   /** SCM_RIGHTS. */
   readonly rights?: readonly Description[] | undefined;
   readonly caller?: SocketCaller | undefined;
@@ -80,6 +82,10 @@ export interface Received {
   /** The address that a datagram was sent to, and the hops that it had left. */
   readonly target?: Address;
   readonly ttl?: number;
+  /** The number of the interface by which it came, where that is known. */
+  readonly interfaceNumber?: number;
+  /** PACKET_AUXDATA: `struct tpacket_auxdata`. */
+  readonly packetData?: Uint8Array;
   /** SCM_RIGHTS. Each has a reference that the caller must release. */
   readonly rights?: readonly Description[];
   /** SCM_CREDENTIALS. */

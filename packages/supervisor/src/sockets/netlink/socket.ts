@@ -1,108 +1,138 @@
-// A socket of NETLINK_ROUTE, netlink(7). It reads the namespace's tables and changes none.
+// A socket of NETLINK_ROUTE, netlink(7), or one of NETLINK_GENERIC, which has no families.
 
-import { type Errno, type InternetAddress, type NetView, POLL, type Received, type SocketAddress, SocketDescription,
-  errnoNumber, linkNumber } from '@netreel/process';
+import type { NetnsRow } from '@netreel/kernel';
+import { DatagramDescription, type Errno, type InternetAddress, type Received, type Sending, type SocketAddress,
+  errnoNumber } from '@netreel/process';
 import { ints } from '../../abi/structs.js';
 import type { Thread } from '../../contract.js';
-import { FAMILY } from '../address.js';
-import { IFLA, RTA, addressMessages, aligned, attributeOf, linkMessage, neighbourMessages, pathMessage,
-  routeMessages } from './messages.js';
+import { CAP_NET_ADMIN } from '../interfaces.js';
+import { keptOption } from '../options/kept.js';
+import { aligned, message, text } from './attributes.js';
+import { FLAG } from './object-kind.js';
+import { OPERATION, type Outcome, carryOut } from './requests.js';
+import { Subscription } from './subscription.js';
 
-const HEADER_BYTES = 16;
+const HEADER = { TYPE: 4, FLAGS: 6, SEQUENCE: 8, LENGTH: 16 } as const;
 const NLMSG = { ERROR: 2, DONE: 3, MIN_TYPE: 16 } as const;
-const FLAG = { REQUEST: 0x1, MULTI: 0x2, ACK: 0x4, DUMP: 0x300 } as const;
-/** Each kind of object has the types new, delete, get and set, in this order. */
-const GET = { LINK: 18, ADDRESS: 22, ROUTE: 26, NEIGHBOUR: 30 } as const;
-const GET_OFFSET = 2;
-const LINK_HEAD_BYTES = 16;
-const ROUTE_HEAD_BYTES = 12;
+const NLMSGERR_ATTR_MSG = 1;
 const QUEUED_MESSAGES_MAX = 65_536;
-const CAP_NET_ADMIN = 12;
+/** An address has bits for the first 32 groups. The others are about nothing that is simulated. */
+const GROUPS = { inAddress: 32, all: 36 } as const;
+/** A socket whose process id is taken gets a port id from here downwards. */
+const FIRST_SPARE_PORT = -4097 >>> 0;
 const KERNEL: InternetAddress = { address: 0, port: 0 };
 
-const DUMPS: Readonly<Record<number, (net: NetView) => Buffer[]>> = {
-  [GET.LINK]: (net) => net.links().map((link) => linkMessage(net, link)),
-  [GET.ADDRESS]: addressMessages, [GET.ROUTE]: routeMessages, [GET.NEIGHBOUR]: neighbourMessages,
-};
+/** The request that a message answers or results from. */
+interface Cause { readonly sequence: number; readonly port: number }
+
+/** What the sockets of a namespace share. `cause` is the request that is being carried out. */
+interface Peers { readonly ports: Set<number>; cause: Cause }
+
+const NO_CAUSE: Cause = { sequence: 0, port: 0 };
+const PEERS = new WeakMap<NetnsRow, Peers>();
 
 /** Its addresses have the port id as `port`, and the groups as `address`. */
-export class NetlinkDescription extends SocketDescription {
-  localAddress = KERNEL;
-  readonly peerAddress = KERNEL;
-  private readonly queue: Buffer[] = [];
+export class NetlinkDescription extends DatagramDescription {
+  override peerAddress = KERNEL;
+  private port = 0;
+  private groups = 0;
+  private subscription: Subscription | undefined = undefined;
+  private readonly queue: Received[] = [];
+  private readonly peers: Peers;
 
-  constructor(private readonly opener: Thread, readonly type: 'raw' | 'datagram') { super(opener.sys, 'netlink'); }
+  constructor(private readonly opener: Thread, readonly type: 'raw' | 'datagram', private readonly isGeneric: boolean) {
+    super(opener.sys, 'netlink');
+    const namespace = this.sys.net.namespace();
+    this.peers = PEERS.get(namespace) ?? { ports: new Set(), cause: NO_CAUSE };
+    PEERS.set(namespace, this.peers);
+  }
 
-  bind(address: SocketAddress): undefined {
+  get localAddress(): InternetAddress { return { address: this.groups, port: this.port }; }
+
+  bind(address: SocketAddress): Errno | undefined {
     const { address: groups, port } = address as InternetAddress;
-    this.localAddress = { address: groups, port: port || this.sys.pid };
-    if (groups !== 0) this.opener.sys.caveat('no-effect', 'netlink reports no changes of interfaces and routes');
+    if (this.port !== 0 && port !== this.port) return 'EINVAL';
+    if (this.port === 0 && this.peers.ports.has(port)) return 'EADDRINUSE';
+    if (this.port === 0) this.takePort(port);
+    this.listenTo(groups as number);
+    return undefined;
+  }
+
+  setMembership(group: number, isMember: boolean): Errno | undefined {
+    if (group < 1 || group > GROUPS.all) return 'EINVAL';
+    const bit = group > GROUPS.inAddress ? 0 : 1 << (group - 1);
+    this.listenTo(isMember ? this.groups | bit : this.groups & ~bit);
+    return undefined;
   }
 
   connect(): undefined {}
-  listen(): Errno { return 'ENOTSUP'; }
-  accept(): Errno { return 'ENOTSUP'; }
-  shutdown(): Errno { return 'ENOTSUP'; }
-  takeError(): undefined {}
-  unreadBytes(): number { return this.queue[0]?.length ?? 0; }
+  override shutdown(): Errno { return 'ENOTSUP'; }
 
-  receiveMessage(mostBytes: number, peeks: boolean): Received | Errno {
-    const first = peeks ? this.queue[0] : this.queue.shift();
-    if (first === undefined) return 'EAGAIN';
-    return { bytes: first.subarray(0, mostBytes), sizeBytes: first.length, sender: KERNEL };
-  }
-
-  sendMessage(bytes: Uint8Array): number | Errno {
-    if (this.localAddress === KERNEL) this.bind(KERNEL);
-    for (let rest = Buffer.from(bytes); rest.length >= HEADER_BYTES;) {
+  sendMessage(bytes: Uint8Array, { caller = this.sys }: Sending): number | Errno {
+    const { identity } = this.opener.container.processes.get(caller.pid) ?? this.opener.process;
+    if (this.port === 0) this.takePort(0);
+    for (let rest = Buffer.from(bytes); rest.length >= HEADER.LENGTH;) {
       const sizeBytes = rest.readUInt32LE(0);
-      if (sizeBytes < HEADER_BYTES || sizeBytes > rest.length) break;
+      if (sizeBytes < HEADER.LENGTH || sizeBytes > rest.length) break;
       if (this.queue.length > QUEUED_MESSAGES_MAX) return 'ENOBUFS';
-      this.answer(rest.subarray(0, sizeBytes));
+      this.answer(rest.subarray(0, sizeBytes), identity.can(CAP_NET_ADMIN));
       rest = rest.subarray(aligned(sizeBytes));
     }
     this.notify();
     return bytes.length;
   }
 
-  protected readiness(): number { return POLL.OUT | (this.queue.length > 0 ? POLL.IN : 0); }
-  protected close(): void {}
+  protected takeDatagram(): Received | undefined { return this.queue.shift(); }
 
-  private answer(request: Buffer): void {
-    const [type, flags, sequence] = [request.readUInt16LE(4), request.readUInt16LE(6), request.readUInt32LE(8)];
-    const body = request.subarray(HEADER_BYTES);
-    if ((flags & FLAG.REQUEST) === 0 || type < NLMSG.MIN_TYPE) return;
-    const reply = (kind: number, bits: number, content: Buffer): void => {
-      const header = ints(HEADER_BYTES + content.length, kind | bits << 16, sequence, this.localAddress.port);
-      this.queue.push(Buffer.concat([header, content]));
-    };
-    const dump = (flags & FLAG.DUMP) === 0 ? undefined : DUMPS[type];
-    if (dump !== undefined) {
-      const family = type === GET.LINK ? 0 : body[0] ?? 0;
-      for (const each of dump(this.sys.net)) {
-        if (family === 0 || each[0] === family) reply(type - GET_OFFSET, FLAG.MULTI, each);
-      }
-      return reply(NLMSG.DONE, FLAG.MULTI, ints(0));
-    }
-    const found = this.find(type, body);
-    if (typeof found === 'string') return reply(NLMSG.ERROR, 0, Buffer.concat([ints(-errnoNumber(found)), request]));
-    reply(type - GET_OFFSET, 0, found);
-    if ((flags & FLAG.ACK) !== 0) reply(NLMSG.ERROR, 0, Buffer.concat([ints(0), request.subarray(0, HEADER_BYTES)]));
+  protected close(): void {
+    this.subscription?.close();
+    this.peers.ports.delete(this.port);
   }
 
-  private find(type: number, body: Buffer): Buffer | Errno {
-    const { net } = this.sys;
-    if (type === GET.LINK && body.length >= LINK_HEAD_BYTES) {
-      const name = attributeOf(body, LINK_HEAD_BYTES, IFLA.IFNAME)?.toString().split('\0')[0];
-      const link = net.links().find((each) => linkNumber(each) === body.readInt32LE(4) || each.name === name);
-      return link === undefined ? 'ENODEV' : linkMessage(net, link);
+  private takePort(wanted: number): void {
+    this.port = wanted || this.sys.pid;
+    for (let spare = FIRST_SPARE_PORT; this.peers.ports.has(this.port); spare--) this.port = spare;
+    this.peers.ports.add(this.port);
+  }
+
+  private listenTo(groups: number): void {
+    this.groups = groups >>> 0;
+    this.subscription?.close();
+    if (this.isGeneric) return;
+    this.subscription = groups === 0 ? undefined : new Subscription(this.sys.net, groups, (type, body, groupBit) => {
+      if (this.queue.length < QUEUED_MESSAGES_MAX) this.push(this.peers.cause, type, 0, body, groupBit);
+      else if (keptOption(this, 'NETLINK_NO_ENOBUFS') === 0) this.error = 'ENOBUFS';
+      this.notify();
+    });
+  }
+
+  private answer(request: Buffer, isAdmin: boolean): void {
+    const [type, flags] = [request.readUInt16LE(HEADER.TYPE), request.readUInt16LE(HEADER.FLAGS)];
+    if ((flags & FLAG.REQUEST) === 0 || type < NLMSG.MIN_TYPE) return;
+    const cause = this.peers.cause = { sequence: request.readUInt32LE(HEADER.SEQUENCE), port: this.port };
+    if (this.isGeneric) this.opener.unsupported('generic netlink');
+    const outcome: Outcome = this.isGeneric ? { errno: 'ENOENT' }
+      : carryOut(this.opener, { type, flags, body: request.subarray(HEADER.LENGTH) }, isAdmin);
+    this.peers.cause = NO_CAUSE;
+    if (outcome.dump !== undefined) {
+      for (const each of outcome.dump) this.push(cause, type - OPERATION.GET, FLAG.MULTI, each);
+      return this.push(cause, NLMSG.DONE, FLAG.MULTI, ints(0));
     }
-    const destination = type === GET.ROUTE ? attributeOf(body, ROUTE_HEAD_BYTES, RTA.DST) : undefined;
-    if (destination?.length === 4 && body[0] === FAMILY.ipv4) {
-      return pathMessage(net, destination.readUInt32BE(0)) ?? 'ENETUNREACH';
-    }
-    if (type % 4 !== GET_OFFSET && !this.opener.process.identity.can(CAP_NET_ADMIN)) return 'EPERM';
-    this.opener.unsupported(`netlink request ${type}`);
-    return 'ENOTSUP';
+    if (outcome.found !== undefined) this.push(cause, type - OPERATION.GET, 0, outcome.found);
+    if (outcome.errno !== undefined || (flags & FLAG.ACK) !== 0) this.acknowledge(cause, request, outcome);
+  }
+
+  private acknowledge(cause: Cause, request: Buffer, { errno, explanation }: Outcome): void {
+    const isCapped = errno === undefined || keptOption(this, 'NETLINK_CAP_ACK') !== 0;
+    const explains = explanation !== undefined && keptOption(this, 'NETLINK_EXT_ACK') !== 0;
+    const quoted = Buffer.concat([request], isCapped ? HEADER.LENGTH : aligned(request.length));
+    const head = Buffer.concat([ints(errno === undefined ? 0 : -errnoNumber(errno)), quoted]);
+    this.push(cause, NLMSG.ERROR, (isCapped ? FLAG.CAPPED : 0) | (explains ? FLAG.ACK_TLVS : 0),
+      message(head, { [NLMSGERR_ATTR_MSG]: explains ? text(explanation) : undefined }));
+  }
+
+  private push({ sequence, port }: Cause, type: number, flags: number, body: Buffer, groupBit = 0): void {
+    const bytes = Buffer.concat([ints(HEADER.LENGTH + body.length, type | flags << 16, sequence, port), body]);
+    this.queue.push({ bytes, sizeBytes: bytes.length, sender: { address: groupBit, port: 0 } });
   }
 }

@@ -4,16 +4,26 @@ import { type Errno, IcmpDescription, type SocketDescription, TcpDescription, Ud
 import { ints } from '../../abi/structs.js';
 import type { CallTable, Thread } from '../../contract.js';
 import { socketOf } from '../calling.js';
+import type { NetlinkDescription } from '../netlink/socket.js';
+import { FilteredDescription } from '../raw/filtered.js';
 import { GENERAL_OPTIONS } from './general.js';
 import { ICMP_OPTIONS, IPV6_OPTIONS, IP_OPTIONS, UDP_OPTIONS } from './ip.js';
 import { LEVEL } from './kept.js';
-import { ABSENT, type Option, type Options, kept } from './option.js';
+import { ABSENT, type Option, type Options, intOf, kept } from './option.js';
+import { PACKET_OPTIONS, RAW_IPV4_OPTIONS, RAW_IPV6_OPTIONS } from './raw.js';
 import { TCP_OPTIONS } from './tcp.js';
 
 /** No option that is simulated has a longer value. */
 const VALUE_BYTES_MAX = 256;
-/** Without NETLINK_GET_STRICT_CHK, programs filter the dumps themselves. */
-const NETLINK_OPTIONS: Options = { 10: kept('NETLINK_CAP_ACK'), 11: kept('NETLINK_EXT_ACK'), 12: ABSENT };
+const NETLINK_OPTIONS: Options = {
+  1: { set: (socket: NetlinkDescription, value) => socket.setMembership(intOf(value), true) },
+  2: { set: (socket: NetlinkDescription, value) => socket.setMembership(intOf(value), false) },
+  5: kept('NETLINK_NO_ENOBUFS'),
+  10: kept('NETLINK_CAP_ACK'),
+  11: kept('NETLINK_EXT_ACK'),
+  12: ABSENT, // NETLINK_GET_STRICT_CHK: without it programs filter the dumps themselves
+};
+const RAW_OPTIONS = { packet: PACKET_OPTIONS, ipv4: RAW_IPV4_OPTIONS, ipv6: RAW_IPV6_OPTIONS };
 
 /** Their handlers. */
 export const OPTION_CALLS: CallTable = {
@@ -46,7 +56,9 @@ export const OPTION_CALLS: CallTable = {
 /** `wrongLevel`: how an IPv4 socket refuses a level that it does not have. */
 function optionOf(thread: Thread, socket: SocketDescription, wrongLevel: Errno): Option | Errno {
   const [level, number] = [thread.int(1), thread.int(2)];
-  const options = optionsOf(socket, level);
+  const own = socket instanceof FilteredDescription ? RAW_OPTIONS[socket.family as keyof typeof RAW_OPTIONS][level]
+    : undefined;
+  const options = own === undefined ? optionsOf(socket, level) : { ...optionsOf(socket, level), ...own };
   if (options === undefined) {
     return socket.family === 'unix' ? 'ENOTSUP' : socket.family === 'ipv4' ? wrongLevel : 'ENOPROTOOPT';
   }

@@ -6,11 +6,15 @@ import { PROTOCOL } from '@netreel/wire';
 import { ints, longAt, timespec } from '../../abi/structs.js';
 import { FAMILY } from '../address.js';
 import { TYPE } from '../create.js';
+import { CAP_NET_ADMIN } from '../interfaces.js';
+import { RawIpDescription } from '../raw/ip-socket.js';
 import { keepOption, keptOption } from './kept.js';
 import { ABSENT, type Option, type Options, flag, ignored, intOf, kept } from './option.js';
+import { BIND_TO_DEVICE } from './routing.js';
 
 /** net.core.wmem_max and rmem_max, and the defaults of the same names. */
 const BUFFER_BYTES = 212_992;
+const FORCED_BUFFER_BYTES_MAX = 2 ** 26;
 const MICROSECONDS = 1_000_000;
 
 /** By number. */
@@ -22,7 +26,7 @@ export const GENERAL_OPTIONS: Options = {
     const error = socket.takeError();
     return error === undefined ? 0 : errnoNumber(error);
   } },
-  5: ignored('SO_DONTROUTE'),
+  5: kept('SO_DONTROUTE'),
   6: flag('broadcast'),
   7: bufferSize('sendBufferBytes', 2304, 87_040),
   8: bufferSize('receiveBufferBytes', 1152, 131_072),
@@ -49,14 +53,14 @@ export const GENERAL_OPTIONS: Options = {
   19: { get: () => 1 },
   20: timeout('receiveTimeoutNs'),
   21: timeout('sendTimeoutNs'),
-  25: { get: () => Buffer.alloc(0), set(_socket, value, { sys }) {
-    if ((value[0] ?? 0) !== 0) sys.caveat('no-effect', 'the socket option SO_BINDTODEVICE has no effect');
-  } },
+  25: BIND_TO_DEVICE,
   26: { set: (_socket, _value, { sys }) =>
     sys.caveat('no-effect', 'the socket option SO_ATTACH_FILTER has no effect') },
   29: kept('SO_TIMESTAMP'),
   30: { get: ({ isListening }) => (isListening ? 1 : 0) },
   31: ABSENT, // SO_PEERSEC
+  32: forcedBufferSize('sendBufferBytes', 2304),
+  33: forcedBufferSize('receiveBufferBytes', 1152),
   35: kept('SO_TIMESTAMPNS'),
   36: ignored('SO_MARK'),
   38: { get: protocolOf },
@@ -77,6 +81,14 @@ function bufferSize(name: 'sendBufferBytes' | 'receiveBufferBytes', leastBytes: 
   };
 }
 
+/** SO_SNDBUFFORCE and SO_RCVBUFFORCE. */
+function forcedBufferSize(name: 'sendBufferBytes' | 'receiveBufferBytes', leastBytes: number): Option {
+  return { set(socket, value, { process }) {
+    if (!process.identity.can(CAP_NET_ADMIN)) return 'EPERM';
+    return socket.setOptions({ [name]: Math.max(leastBytes, Math.min(intOf(value), FORCED_BUFFER_BYTES_MAX)) });
+  } };
+}
+
 function timeout(name: 'receiveTimeoutNs' | 'sendTimeoutNs'): Option {
   return {
     get: ({ options }) => timespec(options[name], 1000),
@@ -93,7 +105,8 @@ function timeout(name: 'receiveTimeoutNs' | 'sendTimeoutNs'): Option {
 
 function protocolOf(socket: SocketDescription): number {
   const { family, type } = socket;
-  if (family === 'unix' || family === 'netlink') return 0;
+  if (family === 'unix' || family === 'netlink' || family === 'packet') return 0;
+  if (socket instanceof RawIpDescription) return socket.socket.protocol;
   if (socket instanceof IcmpDescription) return family === 'ipv4' ? PROTOCOL.icmp : PROTOCOL.icmpv6;
   return type === 'stream' ? PROTOCOL.tcp : PROTOCOL.udp;
 }
