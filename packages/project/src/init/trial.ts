@@ -49,7 +49,8 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
   const folder = mkdtempSync(join(context.paths.home, 'init-'));
   try {
     const file = join(folder, 'trial.yaml');
-    writeFileSync(file, JSON.stringify({ ...keys, name: `${keys.name}-init`, hosts: clients.hostCount, 'start-times': {},
+    writeFileSync(file, JSON.stringify({ ...keys, name: `${keys.name}-init`, hosts: clients.hostCount,
+      'start-times': {},
       compose: composeElsewhere({ ...keys.compose, ...publishKey(endpoints) }, SCENARIO_FILE, file), steps }));
     const { scenario, text } = readScenarioFile(file, undefined, sharing(context), {},
       imageOptions.length > 0 ? imageOptions : undefined);
