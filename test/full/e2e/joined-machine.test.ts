@@ -9,8 +9,9 @@ const call = (...words: string[]): Promise<Ended> => netreel(words, { home });
 const docker = (host: string, ...words: string[]): Promise<Ended> => call('docker', host, ...words);
 
 const MACHINE = `netreel-${process.pid}`;
-const DEVICE = 'nr-test';
-const [HERE, THERE] = ['198.18.77.1', '198.18.77.2'];
+const DEVICE = `nr-${process.pid}`;
+const SUBNET = `198.18.${process.pid % 256}`;
+const [HERE, THERE] = [`${SUBNET}.1`, `${SUBNET}.2`];
 const ip = (...words: string[]): string => {
   const { status, stdout, stderr, error } = spawnSync('ip', words, { encoding: 'utf8' });
   if (status !== 0) throw error ?? new Error(stderr);
@@ -21,27 +22,31 @@ const ip = (...words: string[]): string => {
 const there = async (...words: string[]): Promise<string> =>
   (await promisify(execFile)('ip', ['netns', 'exec', MACHINE, ...words])).stdout;
 
+const takeAway = (): void => { spawnSync('ip', ['netns', 'del', MACHINE]); };
+
 /** Why this machine cannot have another one beside it; empty when it can. */
 function missing(): string {
   try {
     ip('netns', 'add', MACHINE);
-    ip('link', 'add', DEVICE, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', MACHINE);
+    ip('-n', MACHINE, 'link', 'add', 'type', 'veth');
     ip('-n', MACHINE, 'link', 'add', 'x', 'type', 'vxlan', 'id', '9', 'dstport', '4789');
-    ip('-n', MACHINE, 'link', 'del', 'x');
     return '';
   } catch (error) {
     return (error as Error).message;
+  } finally {
+    takeAway();
   }
 }
 
 const why = missing();
 if (why !== '') process.stderr.write(`machines that join a lab are not tested here: ${why}\n`);
-const takeAway = (): void => { spawnSync('ip', ['netns', 'del', MACHINE]); };
 
 (why === '' ? describe : describe.skip)('a machine that joins an overlay', () => {
   let script = '';
 
   beforeAll(async () => {
+    ip('netns', 'add', MACHINE);
+    ip('link', 'add', DEVICE, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', MACHINE);
     ip('address', 'add', `${HERE}/24`, 'dev', DEVICE);
     ip('link', 'set', DEVICE, 'up');
     ip('-n', MACHINE, 'address', 'add', `${THERE}/24`, 'dev', 'eth0');
@@ -99,4 +104,3 @@ const takeAway = (): void => { spawnSync('ip', ['netns', 'del', MACHINE]); };
     expect((await call('verify', 'last')).stdout).toMatch(/every one equal/);
   });
 });
-if (why !== '') takeAway();
