@@ -86,7 +86,7 @@ describe('a node as a machine', () => {
     const detail = 'a timer that follows from the boot was ended: it fired 1000000 times while no time passed';
     expect(heard).toEqual([expect.stringContaining(detail)]);
     expect(a.machine.takeCommit(0, 1)?.records.map(({ body }) => body))
-      .toContainEqual({ type: 'CaveatReported', kind: 'limit', subject: '', detail });
+      .toContainEqual({ type: 'CaveatReported', kind: 'limit', subject: '', container: '', detail });
     expect(a.log).toContain('Asked@50');
   });
 

@@ -22,6 +22,8 @@ const FAULTS = [
   { cut: 100, container: 'x', direction: 'in', times: 1 },
   { slow: 'x', disk: 'slow', by: '2s' },
   { disk: 'full', container: 'x' },
+  { 'slow-start': 'x', by: '3s' },
+  { 'start-order': ['y', 'x'] },
 ];
 
 const rulesFor = (fault: object): FaultRule[] => rulesOf(faultShape.parse(fault), 'f', knownOf(['a', 'b', 'c']));

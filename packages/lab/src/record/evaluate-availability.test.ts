@@ -50,6 +50,6 @@ describe('availability', () => {
     const scenario = readScenario('lab.yaml', text);
     const { results, ending } = await runEmbedded(scenario, 'run', undefined, () => undefined);
     expect(evaluateSteps(scenario, results, ending)).toContainEqual({ name: 'availability of visitors', held: false,
-      detail: 'no result: the workload did not come to its end' });
+      kind: 'availability', detail: 'no result: the workload did not come to its end' });
   });
 });
