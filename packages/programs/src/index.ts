@@ -40,4 +40,4 @@ export { logTime } from './program/stream/log-time.js';
 export { substituted } from './program/text/envsubst.js';
 export { searching } from './program/text/pattern.js';
 export { errorText } from './usage.js';
-export { LATE } from './program/load/request.js';
+export { LATE } from './program/load/reasons.js';

@@ -39,7 +39,8 @@ export const clientsKeys = {
 };
 
 type Written = z.output<z.ZodObject<typeof clientsKeys>> & { readonly name: string; readonly for: number;
-  readonly timeout: number; readonly to?: readonly string[] | undefined };
+  readonly timeout: number; readonly to?: readonly string[] | undefined;
+  readonly via?: readonly string[] | undefined; readonly 'keep-alive'?: boolean | undefined };
 
 /** Makes the error for a mistake under a key of the workload. */
 export type Mistake = (path: readonly string[], problem: string) => Error;
@@ -85,7 +86,12 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
   if (targets.length > 0 && !operations.some((each) => usesPlaceholder(each, 'target'))) {
     throw mistake(['to'], 'no operation uses $target');
   }
-  return { ...plan, operations };
+  const { via, 'keep-alive': keepsAlive } = written;
+  const unused = (['via', 'keep-alive'] as const).find((key) => written[key] !== undefined);
+  if (unused !== undefined && !operations.some(({ transport }) => transport.kind === 'http')) {
+    throw mistake([unused], `${unused} belongs to HTTP requests, and no operation is one`);
+  }
+  return { ...plan, operations, ...(via && { via }), ...(keepsAlive && { keepsAlive }) };
 }
 
 /** The check of a workload. `modelSource` is the text of its model's file. */

@@ -28,3 +28,6 @@ export { composeFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { readCheckedWorkload } from './workload-shape.js';
 export { DRILL_FAULT_NAMES, type DrillShape, drillShape } from './drill-shape.js';
+export { type HarBody, type HarEntry, type HarHeader, type HarRequest, type HarResponse,
+  headerOf } from './har/entry.js';
+export { readHar, readHarFile } from './har/read.js';

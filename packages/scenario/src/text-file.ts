@@ -4,7 +4,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { decodeText } from '@netreel/compose';
 import { EXIT, UserError } from '@netreel/errors';
 
-const FILE_MEGABYTES_MAX = 32;
+const SCENARIO_LIMIT = { kind: 'a scenario', megabytes: 32 };
 
 const REASONS: Readonly<Record<string, string>> = { ENOENT: 'no such file', EISDIR: 'it is a folder',
   ENOTDIR: 'no such file', EACCES: 'you have no permission to read it', ELOOP: 'its symbolic links form a loop' };
@@ -14,13 +14,13 @@ export const isAbsent = (error: unknown): boolean => error instanceof UserError
   && ['ENOENT', 'ENOTDIR'].includes(String((error.cause as NodeJS.ErrnoException | undefined)?.code));
 
 /** Throws a UserError for what cannot be read. */
-export function readTextFile(file: string): string {
+export function readTextFile(file: string, limit = SCENARIO_LIMIT): string {
   let bytes: Uint8Array;
   try {
     const { size } = statSync(file);
-    if (size > FILE_MEGABYTES_MAX * 1_000_000) {
-      throw new UserError(EXIT.wrong, `${file}: ${Math.round(size / 1_000_000)} MB is too large for a scenario; ` +
-        `the limit is ${FILE_MEGABYTES_MAX} MB`);
+    if (size > limit.megabytes * 1_000_000) {
+      throw new UserError(EXIT.wrong, `${file}: ${Math.round(size / 1_000_000)} MB is too large for ${limit.kind}; ` +
+        `the limit is ${limit.megabytes} MB`);
     }
     bytes = readFileSync(file);
   } catch (error) {

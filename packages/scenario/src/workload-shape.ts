@@ -9,7 +9,7 @@ import { type Mistake, clientsKeys, clientsPlanOf, workloadCheckOf } from './cli
 import { ScenarioData, type ScenarioSource } from './position.js';
 import { isCheckFile } from './own-check.js';
 import { readRate } from './spelling.js';
-import { duration, names, share, text, word } from './values.js';
+import { duration, flag, names, share, text, word } from './values.js';
 
 const EXPECTED_TARGET = 'expected a target, such as http://web/ or tcp://redis:6379';
 const ADDRESS = /^(http:\/\/|tcp:\/\/[^/]+:\d+)/;
@@ -38,6 +38,10 @@ export const workloadShape = z.strictObject({
     after: duration.describe('Time from the first request to the pause'),
     for: duration.describe('Its length, which the workload\'s own for does not count'),
   }).optional().describe('A time without requests'),
+  slow: duration.optional().describe('The last byte of each request is sent so much later, which no timeout counts'),
+  via: names.refine((all) => all.every((each) => /^\w[\w.-]*$/.test(each)), 'expected hosts, such as [host1, host2]')
+    .optional().describe('Hosts that get the connections in turn, at the port of the URL'),
+  'keep-alive': flag.optional().describe('Use HTTP connections again (default: false)'),
   ...clientsKeys,
 });
 
@@ -61,7 +65,7 @@ export function workloadStep(source: ScenarioSource, path: Path, workload: Workl
   Omit<CommandStep, 'line' | 'title'> {
   const mistake: Mistake = (under, problem) => source.error([...path, ...under], problem);
   const { name, model = '' } = workload;
-  const lastsNs = workload.for + (workload.pause?.for ?? 0);
+  const lastsNs = workload.for + (workload.pause?.for ?? 0) + (workload.slow ?? 0);
   const intervalNs = intervalOf(workload, mistake);
   const file = model.replace(/#\w+$/, '');
   const { command, check } = Object.keys(clientsKeys).some((key) => workload[key as keyof Workload] !== undefined)
@@ -89,7 +93,7 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
-  for (const key of ['send', 'pause'] as const) {
+  for (const key of ['send', 'pause', 'slow'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -108,16 +112,25 @@ function intervalOf({ rate, for: lastsNs }: Workload, mistake: Mistake): number 
 }
 
 /** The command line of a workload without operations. */
-function steadyLoad({ to: targets, rate, for: lastsNs, timeout, send, pause }: Workload, mistake: Mistake): string {
+function steadyLoad(workload: Workload, mistake: Mistake): string {
+  const { to: targets, rate, for: lastsNs, timeout, send, pause, via, slow, 'keep-alive': keepsAlive } = workload;
   if (targets === undefined) throw mistake(['to'], 'to is missing');
   const [to] = targets as [string];
   if (targets.length > 1) throw mistake(['to'], 'several targets need operations, such as read and write');
   if (!ADDRESS.test(to)) throw mistake(['to'], EXPECTED_TARGET);
-  const line = send === undefined ? '' : ` --send ${inQuotes(send)}`;
-  const paused = pause === undefined ? '' : ` --pause ${writeDuration(pause.after)}+${writeDuration(pause.for)}`;
-  const address = /[&;()<>|$`*?\\#~]/.test(to) ? inQuotes(to) : to;
-  const [lasts, patience] = [lastsNs, timeout].map(writeDuration);
-  return `load --json --rate ${rate} --for ${lasts} --timeout ${patience}${line}${paused} ${address}`;
+  if (to.startsWith('tcp:')) {
+    if (keepsAlive) throw mistake(['keep-alive'], 'keep-alive belongs to HTTP');
+    if (slow && send === undefined) throw mistake(['slow'], 'over tcp, slow needs a line to send');
+  }
+  return [
+    `load --json --rate ${rate} --for ${writeDuration(lastsNs)} --timeout ${writeDuration(timeout)}`,
+    send !== undefined && `--send ${inQuotes(send)}`,
+    pause && `--pause ${writeDuration(pause.after)}+${writeDuration(pause.for)}`,
+    via && `--via ${via.join(',')}`,
+    keepsAlive && '--keep-alive',
+    slow && `--slow ${writeDuration(slow)}`,
+    /[&;()<>|$`*?\\#~]/.test(to) ? inQuotes(to) : to,
+  ].filter(Boolean).join(' ');
 }
 
 /** A text as one word of a shell. */

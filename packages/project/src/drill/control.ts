@@ -65,7 +65,7 @@ export function fittedTo(timing: Timing, { workloads, containers, waitAt }: Obse
     throw new UserError(EXIT.wrong, `the workload ${name} is too slow for a drill: it must send a request at least ` +
       `every ${writeDuration(mostNs)}`);
   }
-  const tailNs = SECOND + [...workloads.map(({ load }) => load?.timeoutNs),
+  const tailNs = SECOND + [...workloads.map(({ load }) => load && load.timeoutNs + (load.slowNs ?? 0)),
     ...containers.filter(isRunning).map(({ health }) => health?.intervalNs)]
     .reduce<number>((most, each = 0) => Math.max(most, each), 0);
   return { ...timing, tailNs, leadsNs: new Map(workloads.map(({ name, startedAt }) =>

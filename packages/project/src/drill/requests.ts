@@ -68,7 +68,9 @@ export function countRequests(workload: string, load: Load, usual: Load, faultAt
   // A request that is under way when the fault begins may fail too, and none fails in the warm-up before it.
   const from = faultAt - SHOWN_WARMUP_NS;
   const slowNs = slowestOf(requestsOf(usual, from)) * SLOW.factor + SLOW.marginNs;
-  const requests = requestsOf(load, from);
+  // Long requests begin before the warm-up. Those that fail without the fault too are left out.
+  const healthyAt = Math.min(from, lastFailure(usual)?.overAt ?? 0);
+  const requests = requestsOf(load, Math.max(healthyAt, from - (load.slowNs ?? 0)));
   const markOf = ({ failure, latencyNs }: Request): string => {
     if (failure !== undefined) return failure === TIMED_OUT_REASON ? 'h' : 'e';
     return latencyNs > slowNs ? 's' : '.';
@@ -79,7 +81,7 @@ export function countRequests(workload: string, load: Load, usual: Load, faultAt
   slots.fill(0, SHOWN_WARMUP_NS / SLOT_NS, (SHOWN_WARMUP_NS + idleNs) / SLOT_NS);
   for (const request of requests) {
     if (request.failure !== undefined) reasons.set(request.failure, (reasons.get(request.failure) ?? 0) + 1);
-    const first = Math.floor((request.dueAt - from) / SLOT_NS);
+    const first = Math.max(0, Math.floor((request.dueAt - from) / SLOT_NS));
     const end = Math.min(first + Math.ceil(load.intervalNs / SLOT_NS), slots.length);
     for (let slot = first; slot < end; slot++) slots[slot] = Math.max(slots[slot]!, MARKS.indexOf(markOf(request)));
   }

@@ -35,7 +35,7 @@ export interface Injection {
 const WAIT_TITLE = 'The fault, and the time to recover';
 const FINAL_CHECKS = ['eventually', 'never', 'availability'];
 /** The keys of a workload that only sends requests. One with operations also reads and checks at its end. */
-const STEADY_KEYS = ['name', 'from', 'to', 'rate', 'for', 'timeout', 'send'];
+const STEADY_KEYS = ['name', 'from', 'to', 'rate', 'for', 'timeout', 'send', 'via', 'keep-alive', 'slow'];
 
 export class DrillScript {
   /** The containers and hosts that send the requests. */

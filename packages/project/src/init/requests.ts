@@ -12,6 +12,8 @@ export interface Endpoint {
   readonly service: string;
   readonly host: string;
   readonly port: number;
+  /** The hosts that get the connections in turn; `host` is then only the name in the URL. */
+  readonly via?: readonly string[];
   /** The network on which the client reaches it; undefined if the router does. */
   readonly network: string | undefined;
   /** The container's port, if only the lab publishes it. */
@@ -147,6 +149,17 @@ export const urlOf = ({ host, port }: Endpoint, path: string | undefined): strin
   (path === undefined ? `tcp://${host}:${port}` : `http://${host}:${port}${path}`);
 
 export const clientOf = ({ network }: Endpoint): string => (network === undefined ? 'router' : CLIENT);
+
+/** The keys of a workload that say where its requests go. */
+export const targetKeys = (endpoint: Endpoint, path: string | undefined): object =>
+  ({ from: clientOf(endpoint), to: urlOf(endpoint, path), ...(endpoint.via && { via: endpoint.via }) });
+
+/** A command that succeeds if the endpoint answers, at any of its hosts. */
+export function answerCommand(endpoint: Endpoint, path: string | undefined): string {
+  const { host, port, via } = endpoint;
+  if (via !== undefined) return `load --once --timeout 5s --via ${via.join(',')} ${urlOf(endpoint, path)}`;
+  return path === undefined ? `nc -z -w 5 ${host} ${port}` : `curl -fsS -m 5 -o /dev/null ${urlOf(endpoint, path)}`;
+}
 
 /** Where the commands for a project's endpoints run. */
 export class Clients {

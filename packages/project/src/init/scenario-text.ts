@@ -3,7 +3,7 @@
 import type { ProjectSummary } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { stringify } from 'yaml';
-import { type Clients, type Requests, clientOf, publishKey, urlOf } from './requests.js';
+import { type Clients, type Requests, answerCommand, publishKey, targetKeys } from './requests.js';
 
 /** The keys that the scenario shares with the trial before it. */
 export interface LabKeys {
@@ -58,7 +58,7 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
       : ['  # No port was found to send requests to, and netreel drill needs some, such as:',
         '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }'],
     ...requests.map(({ name, endpoint, path, rate }) => `  - workload: ${flow({ name,
-      from: clientOf(endpoint), to: urlOf(endpoint, path), rate, for: LASTING })}`),
+      ...targetKeys(endpoint, path), rate, for: LASTING })}`),
     `  - wait: ${LASTING}`,
     ...asked ? ['  - use: answers'] : [],
     '  # Your own test goes here. It must exit with 0 after every fault.',
@@ -70,8 +70,7 @@ const startLine = (service: string, ns: number | undefined): string =>
   `  ${flow(service)}: ${ns === undefined ? `${ASSUMED_START}   # not measured` : writeDuration(ns)}`;
 
 const answerStep = (clients: Clients) => ({ endpoint, path }: Requests): readonly string[] => [
-  `    - ${stepLine(clients.step(endpoint, path === undefined ? `nc -z -w 5 ${endpoint.host} ${endpoint.port}`
-    : `curl -fsS -m 5 -o /dev/null ${urlOf(endpoint, path)}`))}`,
+  `    - ${stepLine(clients.step(endpoint, answerCommand(endpoint, path)))}`,
   '      within: 1m'];
 
 function testExample({ services }: ProjectSummary, requests: readonly Requests[]): string {

@@ -8,7 +8,7 @@ import { sharing } from '@netreel/share';
 import { type CaveatGroup, readLoad, standInsOf } from '@netreel/views';
 import type { Deployment, StepResult } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
-import { type Answers, type Clients, type Endpoint, clientOf, pathsToTry, publishKey, urlOf } from './requests.js';
+import { type Answers, type Clients, type Endpoint, pathsToTry, publishKey, targetKeys, urlOf } from './requests.js';
 import type { LabKeys } from './scenario-text.js';
 import type { StartMeter } from './start-times.js';
 
@@ -71,10 +71,11 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
 
 /** Ends when the endpoint is ready, or has had its time. */
 function waitCommand(endpoint: Endpoint): string {
-  const { host, port, isHttp } = endpoint;
+  const { port, isHttp } = endpoint;
+  const host = endpoint.via?.[0] ?? endpoint.host;
   const retried = (times: number, test: string): string => `for try in $(seq ${times}); do ${test}; sleep 1; done`;
   const connects = `nc -z -w 1 ${host} ${port}`;
-  const status = `$(curl -s -m 5 -o /dev/null -w %{http_code} ${urlOf(endpoint, '/')})`;
+  const status = `$(curl -s -m 5 -o /dev/null -w %{http_code} ${urlOf({ ...endpoint, host }, '/')})`;
   const answers = retried(isHttp === true ? PATIENCE_SECONDS : 2, `case ${status} in [1-4]*) break;; esac`);
   const lines = [retried(PATIENCE_SECONDS, `${connects} && break`),
     ...(isHttp === false ? [] : [`${connects} && ${answers}`]), 'exit 0'];
@@ -82,8 +83,7 @@ function waitCommand(endpoint: Endpoint): string {
 }
 
 const stepOf = ({ name, endpoint, path }: Probe): object =>
-  ({ workload: { name, from: clientOf(endpoint), to: urlOf(endpoint, path), rate: '1/s', for: '1s',
-    timeout: PROBE_TIMEOUT } });
+  ({ workload: { name, ...targetKeys(endpoint, path), rate: '1/s', for: '1s', timeout: PROBE_TIMEOUT } });
 
 function answersOf(probes: readonly Probe[], results: readonly StepResult[]): ReadonlyMap<Endpoint, Answers> {
   const answered = probes.filter(({ name }) => {

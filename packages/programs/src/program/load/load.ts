@@ -4,9 +4,12 @@ import type { Sys } from '@netreel/process';
 import { MICROSECOND, type Operation } from '@netreel/sim';
 import { runClientProcesses } from './clients/in-process.js';
 import { readClientsPlan } from './clients/plan.js';
+import { Deadline } from './deadline.js';
+import { HttpTransport } from './http/transport.js';
 import { LOAD_USAGE, type LoadPlan, readPlan } from './plan.js';
 import { type LoadRecord, describeLoad, summarise } from './record.js';
-import { LATE, request } from './request.js';
+import { LATE } from './reasons.js';
+import { request } from './request.js';
 
 export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
   if (argv.length === 2 && argv[1] === '--help') {
@@ -19,6 +22,7 @@ export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stderr(`load: ${plan}\n\n${LOAD_USAGE}`);
     return 2;
   }
+  if (plan.isOnce) return yield* once(sys, plan);
   const record = yield* new Load(sys, plan).run();
   sys.stdout(plan.json ? `${JSON.stringify({ ...summarise(record), ...record })}\n` : describeLoad(record));
   return 0;
@@ -35,7 +39,21 @@ function* clients(sys: Sys, json: string): Operation<number> {
   return 0;
 }
 
+function* once(sys: Sys, plan: LoadPlan): Operation<number> {
+  const { via = [], target, timeoutNs, slowNs } = plan;
+  const failures: string[] = [];
+  for (const hosts of via.length === 0 ? [[]] : via.map((host) => [host])) {
+    const transport = new HttpTransport(sys, { ...plan, via: hosts });
+    const failure = yield* request(sys, transport, plan, new Deadline(sys.now() + timeoutNs, slowNs));
+    if (failure === undefined) return 0;
+    failures.push(`load: ${[target.text, ...hosts].join(' via ')}: ${failure}\n`);
+  }
+  sys.stderr(failures.join(''));
+  return 1;
+}
+
 class Load {
+  private readonly transport: HttpTransport;
   private readonly reasons: string[] = [];
   private readonly requests: number[] = [];
   private underWay = 0;
@@ -43,10 +61,12 @@ class Load {
   /** Ready when nothing is under way. */
   private readonly rest = { onReadable: undefined as (() => void) | undefined, readable: () => this.underWay === 0 };
 
-  constructor(private readonly sys: Sys, private readonly plan: LoadPlan) {}
+  constructor(private readonly sys: Sys, private readonly plan: LoadPlan) {
+    this.transport = new HttpTransport(sys, plan);
+  }
 
   *run(): Operation<LoadRecord> {
-    const { sys, plan: { target, count, intervalNs, timeoutNs, pause } } = this;
+    const { sys, plan: { target, count, intervalNs, timeoutNs, slowNs, pause } } = this;
     // What was sent until then is told all the same.
     for (const signal of ['SIGINT', 'SIGTERM'] as const) sys.catchSignal(signal, () => { this.stopped = true; });
     const beganAt = sys.now();
@@ -60,27 +80,27 @@ class Load {
       if (this.stopped) break;
       this.begin(place, dueAt);
     }
-    const endsAt = sys.now() + timeoutNs;
+    const endsAt = sys.now() + slowNs + timeoutNs;
     while (!this.rest.readable() && sys.now() < endsAt) yield* sys.waitReadable([this.rest], endsAt);
     return { target: target.text, beganAt, intervalNs, timeoutNs, reasons: this.reasons, requests: this.requests,
-      ...(pause && { sentAt: this.requests.map((_, place) => dueAtOf(place)) }) };
+      ...(slowNs > 0 && { slowNs }), ...(pause && { sentAt: this.requests.map((_, place) => dueAtOf(place)) }) };
   }
 
   /** Latency counts from when a request was due: one that was sent late has kept somebody waiting, too. */
   private begin(place: number, dueAt: number): void {
     const { plan, requests } = this;
-    const until = dueAt + plan.timeoutNs;
     // Until something better is known.
     requests[place] = this.failed(LATE);
     this.underWay++;
-    const one = (child: Sys): Operation<number> => this.one(child, place, dueAt, until);
+    const one = (child: Sys): Operation<number> => this.one(child, place, dueAt);
     this.sys.fork(one, ['load', plan.target.text], { input: '' });
   }
 
-  private *one(sys: Sys, place: number, dueAt: number, until: number): Operation<number> {
-    const failure = yield* request(sys, this.plan, until);
-    if (sys.now() <= until) {
-      this.requests[place] = failure === undefined ? Math.floor((sys.now() - dueAt) / MICROSECOND)
+  private *one(sys: Sys, place: number, dueAt: number): Operation<number> {
+    const deadline = new Deadline(dueAt + this.plan.timeoutNs, this.plan.slowNs);
+    const failure = yield* request(sys, this.transport, this.plan, deadline);
+    if (sys.now() <= deadline.at) {
+      this.requests[place] = failure === undefined ? Math.floor((sys.now() - dueAt - deadline.heldNs) / MICROSECOND)
         : this.failed(failure);
     }
     this.underWay--;

@@ -3,8 +3,9 @@
 import { HOUR, MINUTE, SECOND, parseDuration } from '@netreel/sim';
 import { parseOptions } from '../../usage.js';
 import { type HttpAddress, parseAddress } from '../http/address.js';
+import type { ConnectionPlan } from './http/transport.js';
 
-export interface LoadPlan {
+export interface LoadPlan extends ConnectionPlan {
   readonly target: HttpAddress;
   readonly intervalNs: number;
   readonly count: number;
@@ -13,29 +14,36 @@ export interface LoadPlan {
   readonly pause: { readonly afterNs: number; readonly forNs: number } | undefined;
   /** What a request over plain TCP says; without, a connection is answer enough. */
   readonly line: string | undefined;
+  readonly slowNs: number;
+  readonly isOnce: boolean;
   readonly json: boolean;
 }
 
 export const LOAD_USAGE = `Usage: load [OPTIONS] http://HOST[:PORT][/PATH] | tcp://HOST:PORT
 
-Sends requests at a steady rate, each over a connection of its own, and tells how they went.
+Sends requests at a steady rate, and tells how they went.
 
   -r, --rate N/s     How many a second (/m: a minute, /h: an hour); 10/s
   -f, --for TIME     How long, such as 30s; 10s
   -t, --timeout TIME How long each may take, with the question for its name; 1s
   -s, --send TEXT    Over tcp: a line to send; whatever comes back is the answer
   -p, --pause A+B    After the time A, send nothing for the time B, which --for does not count
+  -v, --via A,B      Connect to these hosts in turn, and to the next if one does not accept
+  -k, --keep-alive   Use connections again
+  -w, --slow TIME    Send the last byte of each request so much later
+  -1, --once         Send one request, and exit with 1 unless it succeeds at any host of --via
   -j, --json         The result for programs, with every request
 `;
 
 /** One record in the history has to hold the result. */
 const REQUESTS_MAX = 50_000;
 const UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR };
+const LONG_OPTIONS = { 'rate': 'r', 'for': 'f', 'timeout': 't', 'send': 's', 'pause': 'p', 'via': 'v',
+  'keep-alive': 'k', 'slow': 'w', 'once': '1', 'json': 'j' };
 
 /** A string says what is wrong. */
 export function readPlan(argv: readonly string[]): LoadPlan | string {
-  const parsed = parseOptions(argv, 'j', 'rftsp', true,
-    { rate: 'r', for: 'f', timeout: 't', send: 's', pause: 'p', json: 'j' });
+  const parsed = parseOptions(argv, 'jk1', 'rftspvw', true, LONG_OPTIONS);
   if (typeof parsed === 'string') return parsed;
   const { values, flags, rest } = parsed;
   if (rest.length !== 1) return 'one address is wanted';
@@ -47,7 +55,8 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   if (rate === null) return `'${values.get('r')!}' is no rate such as 50/s`;
   const forNs = parseDuration(values.get('f') ?? '10s') ?? 0;
   const timeoutNs = parseDuration(values.get('t') ?? '1s') ?? 0;
-  if (forNs === 0 || timeoutNs === 0) return 'a time is written as 30s or 500ms';
+  const slowNs = parseDuration(values.get('w') ?? '0s');
+  if (forNs === 0 || timeoutNs === 0 || slowNs === undefined) return 'a time is written as 30s or 500ms';
   const intervalNs = Math.floor(UNITS[rate[2]!]! / Number(rate[1]));
   const count = Math.max(1, Math.floor(forNs / intervalNs));
   if (count > REQUESTS_MAX) return `${count} requests are more than ${REQUESTS_MAX}`;
@@ -55,5 +64,6 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   const pause = afterNs === undefined || pauseNs === undefined ? undefined : { afterNs, forNs: pauseNs };
   if (values.has('p') && pause === undefined) return 'a pause is written as 10s+5m';
   return { target: { ...target, text: rest[0]! }, intervalNs, count, timeoutNs, line: values.get('s'),
-    pause, json: flags.has('j') };
+    pause, via: values.get('v')?.split(',') ?? [], keepsAlive: flags.has('k'), slowNs, isOnce: flags.has('1'),
+    json: flags.has('j') };
 }

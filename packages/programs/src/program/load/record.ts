@@ -10,6 +10,8 @@ export interface LoadRecord {
   /** From one to the next. */
   readonly intervalNs: number;
   readonly timeoutNs: number;
+  /** How long the client held each request back, which neither its timeout nor its latency counts. */
+  readonly slowNs?: number;
   /** Why requests failed. */
   readonly reasons: readonly string[];
   /** One for each request: microseconds until its answer was complete; below 0 which reason, -1 the first. */

@@ -1,7 +1,7 @@
 // The reads around the clients' work: first ones that find the initial state, and final ones on every target.
 
 import { MILLISECOND, type Operation, writeDuration } from '@netreel/sim';
-import { LATE } from '../request.js';
+import { LATE } from '../reasons.js';
 import { shortened } from './answer.js';
 import { type ClientOperation, sumOf } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from './plan.js';

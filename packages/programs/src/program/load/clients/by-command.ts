@@ -3,7 +3,7 @@
 import type { Sys } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
 import { plainCommand } from '../../../shell/survey.js';
-import { LATE } from '../request.js';
+import { LATE } from '../reasons.js';
 import { ANSWER_LENGTH_MAX, type Reply, TOO_LONG } from './answer.js';
 import { Awaited } from './awaited.js';
 

@@ -3,7 +3,7 @@
 
 import { Pipe, type Sys } from '@netreel/process';
 import { NEVER, type Operation, SECOND, type SimTime } from '@netreel/sim';
-import { LATE } from '../request.js';
+import { LATE } from '../reasons.js';
 import { ANSWER_LENGTH_MAX, type Reply, TOO_LONG, shortened } from './answer.js';
 import { Awaited } from './awaited.js';
 import type { Call } from './runtime.js';

@@ -3,6 +3,7 @@
 import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
 import { toBase64 } from '../../bytes/base64.js';
+import { HttpTransport } from '../http/transport.js';
 import type { Reply } from './answer.js';
 import { byCommand } from './by-command.js';
 import { FunctionHost } from './by-function.js';
@@ -20,10 +21,10 @@ export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<Clie
   const functions = new FunctionHost(names);
   const problem = names.length === 0 ? undefined : yield* functions.start(sys, sys.now() + plan.recoverNs);
   if (problem !== undefined) return historyOf(plan, [], `the functions cannot be loaded: ${problem}`);
-  return yield* runClients(runtimeOf(sys, plan, functions), plan, sys.draws.word());
+  return yield* runClients(runtimeOf(sys, plan, functions, new HttpTransport(sys, plan)), plan, sys.draws.word());
 }
 
-function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost): ClientRuntime {
+function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, http: HttpTransport): ClientRuntime {
   return {
     now: () => sys.now(),
     trueNow: () => sys.trueNow(),
@@ -31,10 +32,10 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost): Client
     faultEnds: () => sys.net.faultEnds?.() ?? [],
     caveat: (kind, detail) => sys.caveat(kind, detail),
     send: ({ transport }, call, until) => (transport.kind === 'function' ? functions.call(sys, transport, call, until)
-      : sendFilled(sys, transport, call, plan.isBase64, until)),
+      : sendFilled(sys, http, transport, call, plan.isBase64, until)),
     * together(tasks) {
       const children = tasks.map((task) => sys.fork(function* (own) {
-        yield* task(runtimeOf(own, plan, functions));
+        yield* task(runtimeOf(own, plan, functions, http));
         return 0;
       }, ['load', 'client'], { input: '' }));
       for (const child of children) {
@@ -46,8 +47,8 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost): Client
   };
 }
 
-function sendFilled(sys: Sys, transport: Exclude<Transport, { kind: 'function' }>, call: Call, isBase64: boolean,
-  until: SimTime): Operation<Reply> {
+function sendFilled(sys: Sys, http: HttpTransport, transport: Exclude<Transport, { kind: 'function' }>, call: Call,
+  isBase64: boolean, until: SimTime): Operation<Reply> {
   const isEncoded = (name: string): boolean => isBase64 && ENCODED.has(name);
   const valueOf = (name: string): string => {
     const text = String((call[name as keyof Call] ?? '') as string | number);
@@ -59,5 +60,5 @@ function sendFilled(sys: Sys, transport: Exclude<Transport, { kind: 'function' }
     (name) => (isEncoded(name) ? encodeURIComponent(valueOf(name)) : valueOf(name)));
   const headers = Object.fromEntries(Object.entries(transport.headers).map(([name, text]) => [name, filled(text)]));
   const body = transport.body === undefined ? undefined : filled(transport.body);
-  return byHttp(sys, { method: transport.method, url, body, headers }, until);
+  return byHttp(sys, http, { method: transport.method, url, body, headers, isIdempotent: call.type === 'read' }, until);
 }

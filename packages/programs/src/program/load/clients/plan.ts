@@ -1,6 +1,7 @@
 // What the clients of a workload do. A scenario's reader writes this plan, and `load --clients` gets it as JSON.
 
 import type { DataType } from '@netreel/checkers';
+import type { ConnectionPlan } from '../http/transport.js';
 
 /** Recognises an answer by its HTTP or exit status, by a text that occurs in it, or by a regular expression. */
 export type AnswerPattern = { readonly status: number } | { readonly text: string }
@@ -31,7 +32,7 @@ export interface OperationPlan {
   readonly absent: readonly AnswerPattern[];
 }
 
-export interface ClientsPlan {
+export interface ClientsPlan extends ConnectionPlan {
   readonly name: string;
   readonly data: DataType;
   readonly operations: readonly OperationPlan[];

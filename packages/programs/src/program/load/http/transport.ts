@@ -1,0 +1,123 @@
+// One HTTP/1.1 request and its answer, on a new or a kept connection.
+
+import type { StreamSocket } from '@netreel/kernel';
+import { type Sys, TextReader, bytesOf } from '@netreel/process';
+import type { Operation } from '@netreel/sim';
+import { toBase64 } from '../../bytes/base64.js';
+import type { HttpAddress } from '../../http/address.js';
+import { AnswerReader, type HttpHead, type ReadFailure } from '../../http/answer.js';
+import type { NoAnswer } from '../clients/answer.js';
+import type { Deadline } from '../deadline.js';
+import { Dialer, discard } from '../dialer.js';
+import { inWords } from '../reasons.js';
+import { ConnectionPool } from './pool.js';
+
+export interface ConnectionPlan {
+  /** The hosts that get the connections, in place of a URL's own. */
+  readonly via?: readonly string[];
+  readonly keepsAlive?: boolean;
+}
+
+export interface HttpRequest {
+  readonly method: string;
+  readonly address: HttpAddress;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: string | undefined;
+  /** Whether it may be sent again if a kept connection ends without an answer. */
+  readonly isIdempotent: boolean;
+  /** The answer's text is collected until it is longer than this; with 0 not at all. */
+  readonly textLengthMax: number;
+}
+
+export interface HttpAnswer {
+  readonly head: HttpHead;
+  readonly text: string;
+}
+
+interface Broken {
+  readonly failure: ReadFailure;
+  readonly isBeforeAnswer: boolean;
+}
+
+const CLOSED: readonly ReadFailure[] = ['empty', 'ECONNRESET', 'EPIPE'];
+
+export class HttpTransport {
+  readonly dialer: Dialer;
+  private readonly pool: ConnectionPool | undefined;
+
+  /** `owner` outlives all requests. */
+  constructor(owner: Sys, { via, keepsAlive }: ConnectionPlan) {
+    this.dialer = new Dialer(via);
+    this.pool = keepsAlive === true ? new ConnectionPool(owner) : undefined;
+  }
+
+  *send(sys: Sys, request: HttpRequest, deadline: Deadline): Operation<HttpAnswer | NoAnswer> {
+    const kept = this.pool?.take(sys, originOf(request.address));
+    if (kept !== undefined) {
+      const result = yield* this.exchange(sys, kept, request, deadline);
+      const wasStale = 'failure' in result && result.isBeforeAnswer && CLOSED.includes(result.failure);
+      if (!wasStale || !request.isIdempotent) return replyOf(result);
+    }
+    const socket = yield* this.dialer.connect(sys, request.address, deadline.at);
+    if (typeof socket === 'string') return { reason: socket, wasSent: kept !== undefined };
+    return replyOf(yield* this.exchange(sys, socket, request, deadline));
+  }
+
+  private *exchange(sys: Sys, socket: StreamSocket, request: HttpRequest, deadline: Deadline):
+  Operation<HttpAnswer | Broken> {
+    const { pool } = this;
+    const reader = new AnswerReader(sys, socket, () => deadline.at);
+    const answer = (yield* deadline.send(sys, socket, bytesOf(messageOf(request, pool !== undefined))))
+      ?? (yield* readAnswer(reader, request));
+    const isClean = typeof answer !== 'string' && isPersistent(answer.head) && reader.unread.length === 0;
+    if (pool !== undefined && isClean) pool.put(sys, originOf(request.address), socket);
+    else discard(sys, socket);
+    if (typeof answer !== 'string') return answer;
+    return { failure: answer, isBeforeAnswer: reader.headBytes + reader.unread.length === 0 };
+  }
+}
+
+export const originOf = ({ scheme, named }: HttpAddress): string => `${scheme}://${named}`;
+
+const replyOf = (result: HttpAnswer | Broken): HttpAnswer | NoAnswer =>
+  ('failure' in result ? { reason: inWords(result.failure), wasSent: true } : result);
+
+function messageOf({ method, address, headers, body }: HttpRequest, keepsAlive: boolean): string {
+  const hasLength = body !== undefined || !['GET', 'HEAD'].includes(method);
+  const usual: Record<string, string | undefined> = {
+    'Host': address.named,
+    'User-Agent': 'load',
+    'Connection': keepsAlive ? 'keep-alive' : 'close',
+    'Authorization': address.user === undefined ? undefined : `Basic ${toBase64(bytesOf(address.user))}`,
+    'Content-Type': body === undefined ? undefined : contentTypeOf(body),
+    'Content-Length': hasLength ? String(bytesOf(body ?? '').length) : undefined,
+  };
+  const given = new Set(Object.keys(headers).map((name) => name.toLowerCase()));
+  const fields = [...Object.entries(usual).filter(([name]) => !given.has(name.toLowerCase())),
+    ...Object.entries(headers)].flatMap(([name, value]) => (value === undefined ? [] : [`${name}: ${value}\r\n`]));
+  return `${method} ${address.path} HTTP/1.1\r\n${fields.join('')}\r\n${body ?? ''}`;
+}
+
+export function contentTypeOf(body: string): string {
+  if (/^\s*[[{]/.test(body)) return 'application/json';
+  return /^[\w.-]+=/.test(body) ? 'application/x-www-form-urlencoded' : 'text/plain';
+}
+
+function* readAnswer(reader: AnswerReader, { method, textLengthMax }: HttpRequest):
+  Operation<HttpAnswer | ReadFailure> {
+  const head = yield* reader.head(method === 'HEAD');
+  if (typeof head === 'string') return head;
+  const decoder = new TextReader();
+  for (let text = ''; ;) {
+    const piece = yield* reader.piece();
+    if (typeof piece === 'string') return piece;
+    if (piece.length === 0) return { head, text };
+    if (textLengthMax > 0 && text.length <= textLengthMax) text += decoder.read(piece);
+  }
+}
+
+/** RFC 9112 section 9.3. */
+function isPersistent({ version, field }: HttpHead): boolean {
+  const options = field('connection') ?? '';
+  return version === '1.0' ? /\bkeep-alive\b/i.test(options) : !/\bclose\b/i.test(options);
+}
