@@ -7,7 +7,7 @@ import { type ReachFilter, judgeReach, surveyReach } from '@netreel/reach';
 import { CaveatCollector, Judge, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
   type Step, World, isAnswerEvent, sideBySide } from '@netreel/world';
-import { questionsOf } from '@netreel/lab';
+import { cpuObserver, questionsOf } from '@netreel/lab';
 import { DrillWatch } from './observe/watch.js';
 import { faultSpanOf } from './fault-span.js';
 import type { Job } from './job.js';
@@ -70,7 +70,8 @@ export class TrialRun {
     this.operator = new ScenarioOperator(scenario, beside === undefined ? 0 : STEP_CALLS_FROM);
     this.driver = beside !== undefined ? sideBySide(beside, this.operator)
       : branch === undefined ? this.operator : branched(scenario, this.operator, branch);
-    const maker = this.maker = new NodeMaker(guests ?? labGuests(new CutOffs(cutOffs, cutOffs && branch?.at)));
+    const maker = this.maker = new NodeMaker(guests
+      ?? labGuests(new CutOffs(cutOffs, cutOffs && branch?.at), undefined, cpuObserver(() => this.fold)));
     // `never` and `sometimes` can match any record. The other checks need few, so the rest are not created.
     const asksForRecords = sink !== undefined || (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.caveats = new CaveatCollector(scenario.lab);

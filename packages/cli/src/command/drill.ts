@@ -75,7 +75,7 @@ function requestOf(file: string | undefined, options: DrillCommandOptions): Dril
 /** `onStart` is called when the images are there, before the first run. */
 async function runDrill(context: CommandContext, file: string | undefined, options: DrillCommandOptions,
   signal: AbortSignal, onStart: () => void): Promise<FinishedDrill> {
-  const progress = new ProgressLine(context);
+  const progress = ProgressLine.withBusyPrograms(context);
   let line = (): string => '';
   let firstMs: number | undefined;
   const advanced = (done: number, all: number): void => {

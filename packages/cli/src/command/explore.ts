@@ -62,7 +62,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
   let interrupted = false;
   const interrupt = (): void => { interrupted = true; };
   process.once('SIGINT', interrupt);
-  const progress = new ProgressLine(context);
+  const progress = ProgressLine.withBusyPrograms(context);
   const pace = new Pace();
   const write = options.json === true ? context.err : context.out;
   const log = new SearchLog(context.paths.home,
@@ -91,6 +91,8 @@ export async function exploreCommand(context: CommandContext, file: string, opti
       progress.end();
       const record = options.record ? await withRecordedRun(context, writer.write(finding)) : writer.write(finding);
       log.add(record);
+      // The recorded run may have named a busy program.
+      progress.end();
       write(`${[...findingLines(finding), ...repeatLines(record)].join('\n')}\n\n`);
       pace.rest();
     });

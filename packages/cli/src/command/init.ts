@@ -3,6 +3,7 @@
 import { netreelLine } from '@netreel/lab';
 import { type InitResult, SCENARIO_FILE, type ServiceReport, adviceOf, initProject, isReady, serviceReports }
   from '@netreel/project';
+import { ProgressLine } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { projectContext } from './project-context.js';
 import { columns } from './table.js';
@@ -19,7 +20,9 @@ export interface InitOptions {
 export async function initCommand(context: CommandContext, files: readonly string[], options: InitOptions):
   Promise<void> {
   const request = { ...options, files, profiles: options.profile, envFiles: options.envFile };
-  const result = await initProject(await projectContext(context), request);
+  const progress = ProgressLine.withBusyPrograms(context);
+  const result = await initProject(await projectContext(context), request)
+    .finally(() => progress.end());
   context.out(`${paragraphsOf(result).filter((each) => each !== '').join('\n\n')}\n`);
 }
 

@@ -43,7 +43,7 @@ export async function likelyCommand(context: CommandContext, reference: string, 
     const grain = 100_000_000;
     const moments = [...new Set(Array.from({ length: options.moments }, (_, place) =>
       Math.max(grain, Math.round((until * place) / options.moments / grain) * grain)))];
-    const progress = new ProgressLine(context);
+    const progress = ProgressLine.withBusyPrograms(context);
     const pool = threadPool(options.parallel);
     let lived = 0;
     const all = moments.length * options.futures;

@@ -1,10 +1,15 @@
 // The progress line of a long command. It is redrawn in place on a terminal, and printed at intervals elsewhere.
 
+import { setBusyProgramListener } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
 import { visible } from './visible.js';
 
 const BAR = 24;
 const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'];
+/** How long a busy program stays on the line after its last report. */
+const BUSY_SHOWN_MS = 2000;
+/** A terminal that is too narrow for the status and a busy program shows them in turns of this length. */
+const TURN_MS = 2000;
 
 /** A progress bar filled to `share`, from 0 to 1. */
 export function bar(share: number, width = BAR): string {
@@ -23,16 +28,30 @@ export class ProgressLine {
   private readonly terminal = process.stderr.isTTY === true;
   private lastMs = this.terminal ? 0 : Date.now();
   private isShown = false;
+  private status = (): string => '';
+  private busy = { line: '', untilMs: 0 };
 
   constructor(private readonly context: CommandContext) {}
 
+  /** A line that also names a real program which computes while virtual time hardly moves. */
+  static withBusyPrograms(context: CommandContext): ProgressLine {
+    const progress = new ProgressLine(context);
+    setBusyProgramListener((line) => {
+      progress.busy = { line, untilMs: Date.now() + BUSY_SHOWN_MS };
+      progress.show(progress.status);
+    });
+    return progress;
+  }
+
   /** Calls `text` only if the line is due for an update. */
   show(text: () => string): void {
+    this.status = text;
     const now = Date.now();
     if (now - this.lastMs < (this.terminal ? 100 : 10_000)) return;
     this.lastMs = now;
     this.isShown = true;
-    this.replace(this.terminal ? text() : `${text()}\n`);
+    const line = this.textAt(now);
+    this.replace(this.terminal ? line : `${line}\n`);
   }
 
   /** Prints a permanent line above the progress line. */
@@ -43,6 +62,15 @@ export class ProgressLine {
   end(): void {
     if (this.terminal && this.isShown) this.replace('');
     this.isShown = false;
+  }
+
+  private textAt(nowMs: number): string {
+    const parts = [this.status(), nowMs < this.busy.untilMs ? this.busy.line : ''].filter((part) => part !== '');
+    const whole = parts.join('; ');
+    // A line that wraps cannot be redrawn in place.
+    const width = (process.stderr.columns || Infinity) - 1;
+    if (whole.length <= width) return whole;
+    return parts[Math.floor(nowMs / TURN_MS) % parts.length]!.slice(0, width);
   }
 
   private replace(text: string): void {

@@ -6,7 +6,6 @@ import { readableLoad } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import type { RunObserver } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
-import { BusyPrograms } from './busy-program.js';
 import { ProgressLine } from './progress.js';
 import { visible } from './visible.js';
 
@@ -19,8 +18,7 @@ export type StepPrinter = RunObserver;
 /** Prints to standard output, or with `isJson` to standard error. `steps`: how many there are in all. */
 export function stepPrinter(context: CommandContext, steps: number, isJson = false): StepPrinter {
   const { raw, colour } = context;
-  const progress = new ProgressLine(context);
-  const busy = new BusyPrograms();
+  const progress = ProgressLine.withBusyPrograms(context);
   const write = (text: string): void => {
     progress.end();
     (isJson ? raw.err : raw.out)(text);
@@ -40,10 +38,6 @@ export function stepPrinter(context: CommandContext, steps: number, isJson = fal
       const shows = step.kind === 'command' && !(held && step.brief === true);
       if (shows) for (const line of shown(result)) write(`      ${paint(2, line)}\n`);
       for (const complaint of result.complaints) write(`      ${paint(31, complaint)}\n`);
-    },
-    computed(container, sample) {
-      const line = busy.add(container, sample);
-      if (line !== undefined) progress.show(() => line);
     },
     simulated: () => progress.end(),
     notice: (text) => write(`${paint(33, `! ${text}`)}\n`),

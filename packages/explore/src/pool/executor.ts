@@ -7,6 +7,11 @@ export interface TrialBatch {
   readonly jobs: readonly Job[];
 }
 
+/** What a worker thread or process sends while a trial runs. */
+export interface WorkerProgress {
+  readonly busyProgram: string;
+}
+
 /**
  * Runs batches. Reports depend only on the batch, the build and the shared folders that the scenario names by digest,
  * so an executor may reorder, retry and duplicate batches without changing what a search finds.

@@ -4,10 +4,12 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
+import { reportBusyProgram } from '@netreel/lab';
 import { filesForThreads } from '@netreel/share';
 import { useProcessCopies } from '@netreel/native';
 import { type LabSpec, type SimTime, hasRealImages } from '@netreel/sim';
 import type { Job, Report } from '../job.js';
+import type { WorkerProgress } from './executor.js';
 import { FrameReader, framed } from './frames.js';
 import { firstFaultAt, setupKeyOf } from './setup-snapshot.js';
 import { type WorkerPool, threadPool } from './worker-pool.js';
@@ -67,9 +69,11 @@ class SearchProcess {
     // A detached worker does not receive Ctrl-C, so its trial can finish.
     { stdio: ['pipe', 'inherit', 'inherit', 'pipe'], detached: true, env: process.env });
     const reader = new FrameReader((text) => {
+      const message = JSON.parse(text) as Report | WorkerProgress;
+      if ('busyProgram' in message) return reportBusyProgram(message.busyProgram);
       const { busy } = this;
       this.busy = undefined;
-      busy?.resolve(JSON.parse(text) as Report);
+      busy?.resolve(message);
       this.free();
     });
     this.child.stdio[3]!.on('data', (piece: Buffer) => reader.take(piece));

@@ -2,9 +2,11 @@
 // job.
 
 import { closeSync } from 'node:fs';
+import { setBusyProgramListener } from '@netreel/lab';
 import { takeFiles } from '@netreel/share';
 import { forkCalls } from '@netreel/native';
 import type { Job } from '../job.js';
+import type { WorkerProgress } from './executor.js';
 import { readFrame, writeFrame } from './frames.js';
 import { SetupSnapshot } from './setup-snapshot.js';
 
@@ -17,6 +19,10 @@ system?.endWithParent();
 for (let digest = readFrame(JOBS)!; digest.length > 0; digest = readFrame(JOBS)!) {
   takeFiles([[digest.toString(), readFrame(JOBS)!]]);
 }
+// Copies inherit the descriptor, and write while this process waits for them.
+setBusyProgramListener((busyProgram) => {
+  writeFrame(REPORTS, JSON.stringify({ busyProgram } satisfies WorkerProgress));
+});
 const snapshot = new SetupSnapshot(system);
 serve();
 

@@ -3,9 +3,10 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { reportBusyProgram } from '@netreel/lab';
 import { filesForThreads } from '@netreel/share';
 import type { Report } from '../job.js';
-import type { TrialBatch, TrialExecutor } from './executor.js';
+import type { TrialBatch, TrialExecutor, WorkerProgress } from './executor.js';
 
 interface Request {
   readonly batch: TrialBatch;
@@ -23,8 +24,9 @@ export function threadExecutor(concurrency = availableParallelism()): TrialExecu
     const thread = new Worker(join(__dirname, 'search-thread.js'),
       { workerData, trackUnmanagedFds: false, env: { ...process.env } });
     threads.set(thread, undefined);
-    return thread.on('message', (reports: Report[]) => {
-      threads.get(thread)?.resolve(reports);
+    return thread.on('message', (message: Report[] | WorkerProgress) => {
+      if ('busyProgram' in message) return reportBusyProgram(message.busyProgram);
+      threads.get(thread)?.resolve(message);
       threads.set(thread, undefined);
       dispatch();
     }).on('error', (error) => {

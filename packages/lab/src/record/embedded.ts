@@ -1,12 +1,13 @@
 // A scenario in this one process: no server, no other process, as fast as it goes.
 
 import { NodeMaker } from '@netreel/host';
-import { type CallObserver, type CpuSample, CutOffs, labGuests } from '@netreel/guests';
+import { CutOffs, labGuests } from '@netreel/guests';
 import { type Journal, failureLog } from '@netreel/runtime';
 import { type CommitSink, type Ending, type Operator, type Scenario, ScenarioOperator, type StepResult,
   World } from '@netreel/world';
 import type { LabSpec, SimTime } from '@netreel/sim';
 import { type CaveatGroup, liveLab } from '@netreel/views';
+import { type CpuListener, cpuObserver } from '../busy-program.js';
 import { Recorder } from './record.js';
 
 export interface Simulated {
@@ -21,9 +22,6 @@ export interface Simulated {
   readonly hasAssertions?: boolean;
 }
 
-/** Called while real programs compute. `name` is their container's. */
-export type CpuListener = (name: string, sample: CpuSample) => void;
-
 /** Windows between two appends to the journal. */
 const WINDOWS_A_BATCH = 256;
 
@@ -33,12 +31,7 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
   journal: Journal | undefined, watch?: CommitSink, cutOffs = new CutOffs(), computed?: CpuListener):
   Promise<Omit<Simulated, 'results'>> {
   const recorder = await Recorder.open(lab, run, journal);
-  const observer: CallObserver | undefined = computed && { wants: () => false, called: () => undefined,
-    computed: (sample) => {
-      const rows = liveLab(lab, maker.nodes).hosts()
-        .map(({ tables }) => tables.engine.containers.get(sample.container));
-      computed(rows.find((row) => row !== undefined)?.name ?? '', sample);
-    } };
+  const observer = cpuObserver(() => liveLab(lab, maker.nodes), computed);
   const maker: NodeMaker = new NodeMaker(labGuests(cutOffs, undefined, observer));
   maker.onFailure = failureLog();
   const sink: CommitSink = watch === undefined ? recorder.sink : (commit, node) => {

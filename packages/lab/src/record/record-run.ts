@@ -2,10 +2,11 @@
 
 import { fileJournal, type Journal, type RunManifest, threadedJournal } from '@netreel/runtime';
 import type { Scenario, StepResult } from '@netreel/world';
+import type { CpuListener } from '../busy-program.js';
 import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { withCauses } from './causes.js';
-import { type CpuListener, type Simulated, runEmbedded } from './embedded.js';
+import { type Simulated, runEmbedded } from './embedded.js';
 import { caveatsIn, historyIn } from './histories.js';
 import { evaluate } from './evaluate.js';
 import { createRun, keepBuild, namedAsIn } from './manifest.js';

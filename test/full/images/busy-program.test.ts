@@ -1,0 +1,54 @@
+// Each command is ended as soon as its progress line names the program that computes without end.
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT, temporaryFolder } from '../../support/command.js';
+import { testImageStore } from '../../support/images/store.js';
+
+const BUSY_LINE = /shop-api-1's program \w+ is busy: \d+ s of CPU/;
+const FILES = {
+  'compose.yaml': `name: shop
+services:
+  api:
+    image: test/busybox
+    ports: ['8080:80']
+    command: [sh, -c, 'while :; do i=$$((i+1)); done']
+`,
+  'shop.yaml': `hosts: 1
+images: { test/busybox: real }
+compose: compose.yaml
+steps:
+  - workload: { name: visits, from: host1, to: 'http://host1:8080/', rate: 1/s, for: 10s }
+`,
+  // Without a terminal the first line comes after ten seconds.
+  'terminal.cjs': 'process.stderr.isTTY = true;',
+};
+
+const folder = temporaryFolder();
+let store: string;
+
+beforeAll(async () => {
+  store = await testImageStore('busybox');
+  for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
+});
+
+it.each([
+  'run shop.yaml',
+  'init',
+  'drill shop.yaml --parallel 1',
+  'explore shop.yaml --runs 1 --parallel 0',
+])('%s names a busy program', async (line) => {
+  const env = { ...process.env, NETREEL_HOME: join(folder, 'home'), NETREEL_IMAGE_STORE: store };
+  const child = spawn(process.execPath,
+    ['--require', './terminal.cjs', join(ROOT, 'netreel'), ...line.split(' ')],
+    { cwd: folder, env, stdio: ['ignore', 'ignore', 'pipe'] });
+  let output = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => {
+    output += text;
+    if (BUSY_LINE.test(output)) child.kill('SIGKILL');
+  });
+  await once(child, 'close');
+  expect(output).toMatch(BUSY_LINE);
+});
