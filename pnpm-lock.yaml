@@ -396,9 +396,15 @@ importers:
       '@netreel/python':
         specifier: workspace:*
         version: link:../python
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
       '@netreel/supervisor':
         specifier: workspace:*
         version: link:../supervisor
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../wire
 
   packages/host:
     dependencies:
@@ -1273,6 +1279,9 @@ importers:
 
   services/overlay:
     dependencies:
+      '@netreel/guests':
+        specifier: workspace:*
+        version: link:../../packages/guests
       '@netreel/host':
         specifier: workspace:*
         version: link:../../packages/host

@@ -17,6 +17,8 @@ export interface ApplicationFacts {
   readonly span: FaultSpan;
   readonly survey: SurveyResult;
   readonly hasPrograms: boolean;
+  /** The names of outside services. */
+  readonly outside: readonly string[];
 }
 
 export interface ApplicationBudget {
@@ -35,14 +37,16 @@ const IRREVERSIBLE_NOTE = 'not drawn: operations that lose data or add container
 
 /** `base` is the budget that the file would give to a search for Docker's bugs. */
 export function applicationBudget(base: Budget, facts: ApplicationFacts): ApplicationBudget {
-  const { source, stated, steps, survey: { inventory }, hasPrograms } = facts;
-  const choice = chooseTargets(source, steps, inventory.residents, { named: stated.targets, hosts: base.hosts });
+  const { source, stated, steps, survey: { inventory }, hasPrograms, outside } = facts;
+  const choice = chooseTargets(source, steps, inventory.residents,
+    { named: stated.targets, hosts: base.hosts, outside });
   const { between, lastingNs, healedAt, longerWaitNs } = timesOf(base, facts);
   const withTargets = base.hosts.filter((host) => choice.targets.some((target) => target.host === host));
   const isNarrow = stated.targets !== undefined || (hasPrograms && withTargets.length > 0);
   const ownHosts = (isNarrow ? withTargets : base.hosts).filter((host) => !choice.sparedHosts.has(host));
   const application: Application = { ownHosts, healedAt, hasPrograms,
     targets: choice.targets.map(({ reference, host }) => ({ name: reference, host })),
+    outside: outside.filter((name) => stated.targets?.includes(name) ?? true).map((name) => ({ name, host: 'router' })),
     clocks: { stepNs: stated.clocks?.step ?? 0, driftPpm: stated.clocks?.drift ?? 0 } };
   // A fault of a host's network reaches all its containers.
   const hosts = stated.targets !== undefined ? ownHosts : isNarrow ? withTargets : base.hosts;
@@ -119,7 +123,8 @@ string[] {
   };
   const reasons = [...new Set(spared.values())].map((reason) =>
     `${list([...spared].filter(([, each]) => each === reason).map(([{ reference }]) => reference))} (${reason})`);
-  return [`faults hit ${list(targets.map(({ reference }) => reference)) || 'no container'} from ${
+  const hit = [...targets.map(({ reference }) => reference), ...application!.outside!.map(({ name }) => name)];
+  return [`faults hit ${list(hit) || 'no container'} from ${
     writeDuration(between[0])} on, and are over at ${writeDuration(application!.healedAt)}`,
   ...(reasons.length === 0 ? [] : [`spared: ${reasons.join('; ')}`])];
 }

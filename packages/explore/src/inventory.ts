@@ -1,6 +1,7 @@
 // The containers and services of a running lab. Command lines do not name those that come from compose and stack files.
 
 import { serviceNamesOf } from '@netreel/host';
+import { isClusterHost } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
 import type { Cluster, Subject } from '@netreel/world';
 
@@ -24,7 +25,7 @@ export interface Inventory extends Pick<Cluster, 'containers' | 'services'> {
 }
 
 export function inventoryOf(fold: LabFold): Inventory {
-  const hosts = fold.hosts();
+  const hosts = fold.hosts().filter(({ node }) => isClusterHost(fold.lab.nodes[node]!));
   const rows = hosts.flatMap(({ name: host, tables }) => [...tables.engine.containers.values()]
     .map((row) => ({ host, row })));
   const containers = rows.filter(({ row }) => row.status === 'running' && row.binding === 'open')

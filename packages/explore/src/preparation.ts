@@ -36,9 +36,11 @@ export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bu
   const stated = exploreOf(source);
   const { steps, lab, never = [] } = scenarioOf(source);
   const workloads = steps.flatMap((step) => (step.kind === 'command' ? step.workload ?? [] : []));
+  const outside = lab.outside?.services.map(({ name }) => name) ?? [];
   // A scenario that names targets, a checker or a fault for programs is searched as one that runs programs.
   const hasPrograms = baseline.ranPrograms === true || hasRealImages(lab.images) || stated.targets !== undefined
-    || workloads.some(({ check }) => check !== undefined) || base.kinds.some((kind) => 'drawFor' in kind);
+    || workloads.some(({ check }) => check !== undefined) || base.kinds.some((kind) => 'drawFor' in kind)
+    || outside.length > 0;
   // The commands of a scenario without a wait run beside the faults, and judge too.
   if (!hasPrograms && !span.hasFinalSteps && never.length + workloads.length === 0 && span.to > span.from) {
     return { budget: base, baseline, moments: [], graceNs: 0 };
@@ -48,7 +50,7 @@ export async function prepare(source: ScenarioSource, runner: ScheduleRunner, bu
   const room = span.to > span.from ? span : { ...span, from: base.between[0], to: base.between[1] };
   const { survey, moments = [] } = await undisturbed({ survey: [room.from, room.to], moments: [room.from, room.to] });
   const { budget, longerWaitNs, notes } =
-    applicationBudget(base, { source, stated, steps, span: room, survey: survey!, hasPrograms });
+    applicationBudget(base, { source, stated, steps, span: room, survey: survey!, hasPrograms, outside });
   notes.forEach(notice);
   if (budget.kinds.length + budget.operations.length + budget.steps.length === 0 && stated.kinds?.length !== 0) {
     throw source.error(['explore'], 'no fault can be drawn: all containers and hosts are spared; name explore.targets');

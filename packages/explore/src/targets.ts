@@ -16,15 +16,17 @@ export interface TargetBounds {
   /** The value of `explore.targets`. */
   readonly named: readonly string[] | undefined;
   readonly hosts: readonly string[];
+  /** The outside services, which `named` may have too. */
+  readonly outside?: readonly string[];
 }
 
 /** Sorts the containers of a scenario with these steps. A name that fits none is a mistake in `source`. */
 export function chooseTargets(source: ScenarioSource, steps: readonly Step[], residents: readonly Resident[],
-  { named, hosts }: TargetBounds): TargetChoice {
+  { named, hosts, outside = [] }: TargetBounds): TargetChoice {
   const running = residents.filter(({ isRunning }) => isRunning);
   named?.forEach((name, place) => {
-    if (running.some((each) => isNamed(each, name))) return;
-    const names = [...new Set(running.flatMap((each) => each.names.slice(each.names.length > 1 ? 1 : 0)))];
+    if (outside.includes(name) || running.some((each) => isNamed(each, name))) return;
+    const names = [...new Set(running.flatMap((each) => each.names.slice(each.names.length > 1 ? 1 : 0))), ...outside];
     throw source.error(['explore', 'targets', place], `no container, service or label ${JSON.stringify(name)} runs `
       + `until the faults are over; there are ${names.join(', ') || 'none'}${didYouMean(name, names)}`);
   });

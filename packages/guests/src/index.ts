@@ -5,6 +5,7 @@ import { type Debugging, NodejsRuntime } from '@netreel/nodejs';
 import { type CutOffRows, CutOffs, type GuestRuntime } from '@netreel/process';
 import { pythonRuntime } from '@netreel/python';
 import { type CallObserver, supervisorRuntime } from '@netreel/supervisor';
+import { gatewayRuntime } from './gateway/runtime.js';
 import { postgresRuntime } from './postgres.js';
 
 export type { CallObserver, CpuSample, TracedCall } from '@netreel/supervisor';
@@ -16,7 +17,8 @@ export { machineFacts, whyGuestsCannotRun } from '@netreel/supervisor';
 export function guestRuntimes(cutOffs = new CutOffs(), debugging?: Debugging, observer?: CallObserver):
 readonly GuestRuntime[] {
   const nodejs = new NodejsRuntime(cutOffs, debugging);
-  return [nodejs, pythonRuntime(cutOffs), postgresRuntime(nodejs), supervisorRuntime({ cutOffs, observer })];
+  return [nodejs, pythonRuntime(cutOffs), postgresRuntime(nodejs), gatewayRuntime(nodejs),
+    supervisorRuntime({ cutOffs, observer })];
 }
 
 /** The runtimes and the real images of one lab. `home` is the folder for runs, where the environment names none. */

@@ -4,7 +4,7 @@ import { type ContainedFailure, type Envelope, type FrameBytes, type Machine, ha
 import { Frame, FramePool } from '@netreel/wire';
 import type { ActivityObserver } from './fault/activity.js';
 import type { Guests } from './guests.js';
-import { HostNode } from './host.js';
+import type { HostNode } from './host.js';
 import type { OutsideNews, TellOutside } from './outside/news.js';
 import { OverlayNode } from './overlay-node.js';
 import { PoweredHost } from './power.js';
@@ -53,7 +53,7 @@ export class NodeMaker {
 
   /** The lab has ended, and no node executes again. Without this, users' running programs would keep it in memory. */
   close(): void {
-    for (const node of this.nodes.values()) if (node instanceof HostNode) node.processes.discard('lab-end');
+    for (const node of this.nodes.values()) if (!(node instanceof OverlayNode)) node.processes.discard('lab-end');
     for (const runtime of this.guests.runtimes ?? []) runtime.close?.();
   }
 
@@ -77,7 +77,7 @@ export class NodeMaker {
 
   private make(machine: Machine): LiveNode {
     return machine.lab.nodes[machine.index]!.kind === 'overlay' ? new OverlayNode(machine, this.pool)
-      : new RouterNode(machine, this.pool, this.tellerOf(machine));
+      : new RouterNode(machine, this.pool, this.tellerOf(machine), this.withoutReal.runtimes);
   }
 
   private tellerOf({ index }: Machine): TellOutside {

@@ -45,3 +45,4 @@ export { isOfSystem } from './client/system-files.js';
 export { dockerWords, flawOfLine, lineWith, lineWithWritten, matchesFiles } from './lines/lines.js';
 export type { ValueOf } from './lines/line-reader.js';
 export { gatewayOf } from './fabric.js';
+export type { OutsideCallEvent } from './outside/services.js';

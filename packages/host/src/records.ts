@@ -34,6 +34,14 @@ export const hostEvents = defineRecords({
   FaultRemoved: { number: 27, fields: { id: 'text' } },
   /** The host has what the rule with this id names. `target`: such as `container web`. Changes no table. */
   FaultTargetFound: { number: 2691, fields: { rule: 'text', target: 'text' } },
+  /** An outside service got a request, or a connection if `method` is empty. `address` and `port`: the caller's,
+   * after NAT. `digest`: of method, path, query and body. `fault`: the id of the rule that struck it. */
+  OutsideCalled: { number: 2960, fields: { call: 'int', service: 'text', address: 'ipv4', port: 'int', method: 'text',
+    path: 'text', digest: 'text', isWrite: 'flag', idempotencyKey: 'text', fault: 'text' } },
+  /** `ending`: answered, reset, or abandoned by the caller. `status`: of the answer, also of a lost one. */
+  OutsideCallEnded: { number: 2961, fields: { call: 'int', ending: 'text', status: 'int' } },
+  /** The router was first asked for this name, which no outside service has. */
+  OutsideNameMissed: { number: 2962, fields: { name: 'text' } },
   /** The head of an answer that comes in pieces, an AnswerHead; ApiAnswered is its end. */
   ApiBegun: { number: 28, fields: { call: 'int', status: 'int', framing: 'text', duplex: 'flag', media: 'text' } },
   /** The machine has no power: of its tables only those on its disk are left. */

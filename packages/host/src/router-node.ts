@@ -2,19 +2,22 @@
 // like a host, without Docker; lines can be typed on it, so it is the client outside too.
 
 import { type KernelEvent, Kernel, type KernelTables, emptyKernelTables, evolveKernel } from '@netreel/kernel';
-import { MemoryTree, type ProcessTable, Processes } from '@netreel/process';
+import { type GuestRuntime, MemoryTree, type ProcessTable, Processes, type Program,
+  guestFor } from '@netreel/process';
 import { DnsServer, catalogueOf, whoami } from '@netreel/programs';
-import { type AnyRecord, type Behaviour, type Envelope, type Machine, assert } from '@netreel/sim';
-import { type FramePool } from '@netreel/wire';
+import { type AnyRecord, type Behaviour, type Envelope, type Machine, assert, reportCaveat } from '@netreel/sim';
+import { type FramePool, formatIpv4 } from '@netreel/wire';
 import { catalogue } from './catalogue.js';
 import { HOST_NETNS } from './drivers/bridge.js';
 import { made } from './drivers/links.js';
+import { resetFor } from './fault/answer.js';
 import { Faults } from './fault/faults.js';
 import { type FaultRules, evolveFaults } from './fault/tables.js';
 import { kernelPort } from './kernel-port.js';
 import { Nics } from './nics.js';
 import { OutsideConnections } from './outside/connections.js';
 import type { TellOutside } from './outside/news.js';
+import { OutsideServices } from './outside/services.js';
 import { openUserMachine } from './outside/user-machine.js';
 import { hostFiles, processPort } from './process-port.js';
 import type { HostInput } from './records.js';
@@ -47,10 +50,12 @@ export class RouterNode implements Behaviour {
   readonly faults: Faults;
   /** Connections between the lab and real programs. */
   readonly outside: OutsideConnections;
+  readonly services: OutsideServices;
   private readonly lines: TypedLines;
   private readonly nics: Nics;
 
-  constructor(private readonly machine: Machine, private readonly pool: FramePool, tellOutside: TellOutside) {
+  constructor(private readonly machine: Machine, private readonly pool: FramePool, tellOutside: TellOutside,
+    private readonly runtimes: readonly GuestRuntime[] = []) {
     this.kernel = new Kernel(kernelPort(machine, (frame, waitNs) => this.uplink.frame(frame, waitNs)), pool);
     this.kernel.flowCache.mode = machine.lab.flowCache ?? 'on';
     this.tables = emptyRouterTables(this.kernel.tables);
@@ -59,6 +64,7 @@ export class RouterNode implements Behaviour {
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
     this.processes = new Processes(processPort(machine, this.kernel), catalogueOf(catalogue));
     this.outside = new OutsideConnections(this.kernel, tellOutside);
+    this.services = new OutsideServices(machine, this.faults);
     this.lines = new TypedLines(machine, this.processes, machine.name, this.files());
   }
 
@@ -75,16 +81,35 @@ export class RouterNode implements Behaviour {
     assert(socket.bind(0, DNS_PORT) === undefined, 'the router found its DNS port taken');
     const listener = kernel.sockets(HOST_NETNS).tcpListener();
     assert(listener.bind(0, DNS_PORT) === undefined, 'the router found its DNS port taken');
+    const names = new Map([['router.lab', spec.address], ['outside.lab', OUTSIDE_ADDRESS],
+      ...openUserMachine(kernel, this.outside, machine.lab)]);
     new DnsServer({
-      socket, listener, zone: new Map([['router.lab', spec.address], ['outside.lab', OUTSIDE_ADDRESS],
-        ...openUserMachine(kernel, this.outside, machine.lab)]),
+      socket, listener, zone: { get: (name) => names.get(name) ?? this.services.resolve(name) },
       now: () => machine.now(),
       schedule: (at, handler, argument) => machine.schedule(at, handler, argument),
       cancel: (ticket) => machine.cancel(ticket),
     });
-    this.processes.start({ program: whoami, argv: ['whoami'], env: new Map(), netns: HOST_NETNS, hostname: machine.name,
+    if (this.services.services.length === 0) return this.start(whoami, ['whoami']);
+    // Outside services need port 80 of their addresses.
+    for (const { address } of [spec, ...spec.interfaces ?? [], { address: OUTSIDE_ADDRESS }]) {
+      this.start(whoami, ['whoami', formatIpv4(address)]);
+    }
+    this.startGateway();
+  }
+
+  private startGateway(): void {
+    this.services.boot(this.kernel);
+    const gateway = guestFor(this.runtimes, { kind: 'gateway', port: this.services });
+    const report = (cause: string): void =>
+      reportCaveat({ kind: 'limit', detail: `outside services do not answer, as ${cause}` });
+    if (gateway === undefined) return report('this lab has no runtime for Node.js');
+    this.start(gateway, ['gateway'], (status) => report(`their server has ended with status ${status}`));
+  }
+
+  private start(program: Program, argv: readonly string[], ended: (status: number) => void = () => undefined): void {
+    this.processes.start({ program, argv, env: new Map(), netns: HOST_NETNS, hostname: this.machine.name,
       files: this.files(), init: false, stdin: 'closed', tty: false, privileged: true },
-    { write: () => undefined, ended: () => undefined });
+    { write: () => undefined, ended });
   }
 
   /** From now on only the kernel acts: for a copy of the lab that is probed. */
@@ -102,7 +127,11 @@ export class RouterNode implements Behaviour {
 
   onEnvelope({ body, source }: Envelope): void {
     if (body.type !== 'FrameCrossed') return;
-    this.nics.receive(crossedFrame(body, this.pool), source);
+    const frame = crossedFrame(body, this.pool);
+    if (!this.services.refuses(frame)) return this.nics.receive(frame, source);
+    const reset = resetFor(frame);
+    this.pool.release(frame);
+    if (reset !== undefined) this.uplink.frame(this.pool.adopt({ buffer: reset, start: 0, end: reset.length }), 0);
   }
 
   private files(): MemoryTree {

@@ -15,6 +15,8 @@ export interface PlayedSteps {
 export interface LabState {
   /** Of the scenario that it was started with. */
   readonly steps?: PlayedSteps;
+  /** The names of its outside services. */
+  readonly outside?: readonly string[];
   /** Absent for the first lab. */
   readonly name?: string;
   readonly pid: number;

@@ -3,7 +3,7 @@
 import { EXIT, UserError } from '@netreel/errors';
 import { type WrittenFault, faultShape, faultError, knownOf, problemsOf, rulesOf } from '@netreel/scenario';
 import type { FaultRule } from '@netreel/host';
-import type { LabSpec } from '@netreel/sim';
+import { type LabSpec, isClusterHost } from '@netreel/sim';
 import { type Duration, nanosecondsOf } from './duration.js';
 
 /** A percentage, such as `'10%'`. */
@@ -84,6 +84,8 @@ export interface Fault {
   readonly 'start-order'?: Names;
   /** Break the disk for container, or for all: full (ENOSPC), error (EIO) or slow (fsync waits). */
   readonly disk?: 'full' | 'error' | 'slow';
+  /** Break the outside service in about, or all: hang, refuse, slow, lose-answer, or a status such as 503. */
+  readonly outside?: 'hang' | 'refuse' | 'slow' | 'lose-answer' | number;
   /** Take down links of the hosts in from: eth0, docker0, or a container's by its name. */
   readonly 'link-down'?: Names;
   /** Limit the size of the neighbour table (gc_thresh3). */
@@ -99,7 +101,10 @@ export interface Fault {
   readonly correlation?: Share;
   /** With duplicate: delay of the copy (default: none). */
   readonly after?: Duration;
-  /** The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), slow-start (2s) or disk: slow (1s). */
+  /**
+   * The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), slow-start (2s), disk: slow (1s) or
+   * outside: slow (2s).
+   */
   readonly by?: Duration;
   /** With corrupt: number of changed bytes (default: 1). */
   readonly bytes?: number;
@@ -132,7 +137,7 @@ export interface Fault {
   readonly address?: Names;
   /** Traffic on these Docker networks, and control messages about them. */
   readonly network?: Names;
-  /** A name, id or address in a control message; with dns, the queried name. */
+  /** A name, id or address in a control message; with dns, the queried name; with outside, the service. */
   readonly about?: string;
   /** Only segments that open a TCP connection. */
   readonly opening?: boolean;
@@ -164,8 +169,8 @@ export function readFault(fault: Fault, name: string, lab: LabSpec):
   const written = withUnits(fault);
   const read = faultShape.safeParse(written);
   if (!read.success) throw mistake(problemsOf(read.error.issues, faultShape, written));
-  const hosts = lab.nodes.filter(({ kind }) => kind === 'host').map((node) => node.name);
-  const known = { ...knownOf(hosts), place: 'this lab' };
+  const hosts = lab.nodes.filter(isClusterHost).map((node) => node.name);
+  const known = { ...knownOf(hosts), place: 'this lab', outside: lab.outside?.services.map((each) => each.name) ?? [] };
   const flaw = faultError(read.data, known);
   if (flaw !== undefined) throw mistake([{ at: flaw.path, problem: flaw.problem }]);
   return { rules: rulesOf(read.data, read.data.id ?? name, known), forNs: read.data.for };

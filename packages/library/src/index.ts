@@ -25,3 +25,4 @@ export type { HistoryOperation, Model } from './history.js';
 export type { OperationCall, WorkloadOperation, WorkloadOptions } from './workload.js';
 export { DrillFailed, drill, init } from './project.js';
 export type { DrillOptions, DrillOutcome, InitOptions, InitOutcome } from './project.js';
+export type { OutsideOptions } from './outside.js';

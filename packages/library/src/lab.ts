@@ -100,19 +100,23 @@ export class Lab implements AsyncDisposable {
   private readonly faults = new Map<string, SimTime>();
   /** What somebody may still wait for. */
   private readonly pending = new Set<{ readonly promise?: Promise<unknown> }>();
+  /** With the host of outside services. */
+  private readonly allHosts: readonly Host[];
   private faultCount = 0;
   private ending: Promise<void> | undefined;
 
   /** @internal */
   constructor(private readonly planned: PlannedLab, private readonly driver: Driver,
     private readonly recording: Recording, private readonly test: RunningTest) {
-    this.hosts = planned.lab.nodes.map((node, index) => ({ ...node, index })).filter(({ kind }) => kind === 'host')
+    this.allHosts = planned.lab.nodes.map((node, index) => ({ ...node, index })).filter(({ kind }) => kind === 'host')
       .sort((a, b) => a.address - b.address)
       .map(({ name, index }) => new Host(name, {
         type: (line, within) => this.type(index, line, within),
         failed: (line, result, since) => this.noted(new CommandFailed(name, line, result, this.place(since))),
         watched: (work) => this.watched(work), now: () => this.driver.operator.until,
         socket: () => this.socketOf(index) }));
+    const outsideHost = planned.lab.nodes.find(({ isOutside }) => isOutside)?.name;
+    this.hosts = this.allHosts.filter(({ name }) => name !== outsideHost);
   }
 
   /** The seed of all random numbers. The same test with the same seed has the same history. */
@@ -132,7 +136,7 @@ export class Lab implements AsyncDisposable {
 
   /** A host by its name. Throws when there is none. */
   host(name: string): Host {
-    const found = this.hosts.find((host) => host.name === name);
+    const found = this.allHosts.find((host) => host.name === name);
     if (found !== undefined) return found;
     throw new UserError(EXIT.missing,
       `no host ${JSON.stringify(name)} in this lab; there are ${this.hosts.map((host) => host.name).join(', ')}`);

@@ -3,7 +3,8 @@
 import { resolve } from 'node:path';
 import { liveSharing } from '@netreel/share';
 import { EXIT, UserError } from '@netreel/errors';
-import { ScenarioData, composeFiles, defaultEngine, hostNames, readShared, scenarioOf } from '@netreel/scenario';
+import { ScenarioData, composeFiles, defaultEngine, harReaders, hostNames, readShared,
+  scenarioOf } from '@netreel/scenario';
 import type { LabSpec } from '@netreel/sim';
 import type { Deployment, Step } from '@netreel/world';
 import { nearestPlaces } from './recording.js';
@@ -11,6 +12,7 @@ import { type ComposeOptions, composeKey } from './compose.js';
 import { type Duration, nanosecondsOf } from './duration.js';
 import type { Images } from './image.js';
 import { type OwnImages, readImages, splitImages } from './images.js';
+import { type OutsideOptions, outsideKey } from './outside.js';
 
 /** Options of {@link startLab}. */
 export interface LabOptions {
@@ -47,6 +49,8 @@ export interface LabOptions {
    * or settings. Paths count from the working folder.
    */
   readonly compose?: string | readonly string[] | ComposeOptions;
+  /** Services outside the lab, by host name. Containers reach them over HTTP and HTTPS. */
+  readonly outside?: { readonly [name: string]: OutsideOptions };
   /** The network between the hosts. */
   readonly underlay?: {
     /** One-way delay between any two nodes: 200 us by default. */
@@ -77,7 +81,7 @@ export interface PlannedLab {
 }
 
 const KEYS: ReadonlySet<string> = new Set(['hosts', 'seed', 'name', 'files', 'images', 'share', 'underlay', 'behaviour',
-  'engine', 'within', 'compose', 'imageLookup', 'processor']);
+  'engine', 'within', 'compose', 'imageLookup', 'processor', 'outside']);
 
 /**
  * The lab that options describe; a mistake is told under its key.
@@ -93,11 +97,13 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
   const written = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
   const value = { hosts: 1, ...written, name, seed: seedOf(options, environment),
     ...enginesOf(engine, options.hosts, environment),
+    ...(options.outside && { outside: outsideKey(options.outside) }),
     ...(chosen === undefined ? {} : { images: chosen }),
     ...(imageLookup === undefined ? {} : { 'image-lookup': imageLookup }),
     ...(compose === undefined ? {} : { compose: composeKey(compose) }),
     ...(underlay === undefined ? {} : { underlay: withUnits(underlay) }) };
-  const source = new ScenarioData(value, composeFiles(value, resolve('test'), environment));
+  const hars = Object.fromEntries([...harReaders(value, 'test')].map(([file, read]) => [file, read()]));
+  const source = new ScenarioData(value, { ...hars, ...composeFiles(value, resolve('test'), environment) });
   const { lab, files, steps, compose: deployment } = scenarioOf(source);
   const sharedFolders = readShared(source, liveSharing({ paths: nearestPlaces(), notice: warn }), resolve('test'), '');
   const images = own === undefined ? undefined : readImages(own);

@@ -7,6 +7,7 @@ import { checked } from './checked.js';
 import { withDraws } from './draw.js';
 import { type ExploreShape, PATTERNS, exploreShape } from './explore-shape.js';
 import { FAULT_PATTERNS } from './fault-kinds.js';
+import type { KnownNodes } from './fault-rules.js';
 import type { ScenarioSource } from './position.js';
 import { StepReader } from './read-step.js';
 import { checkHost, knownOf, scenarioOf } from './read.js';
@@ -31,7 +32,8 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
   const drawStep = (step: WrittenStep, stream: RandomStream): WrittenStep =>
     withDraws(step, stream, hosts) as WrittenStep;
   const steps = explore.steps as readonly WrittenStep[];
-  steps.forEach((step, place) => checkOwnStep(source, place, drawStep(step, new RandomStream(1, '')), hosts));
+  steps.forEach((step, place) => checkOwnStep(source, place, drawStep(step, new RandomStream(1, '')),
+    knownOf(hosts, shape.outside)));
   const cluster = clusterOf(hosts, shape.steps as readonly WrittenStep[]);
   const drivers = explore.drivers
     ?? DRIVERS.filter((each) => each === 'bridge' || cluster.networks.some(({ driver }) => driver === each));
@@ -43,13 +45,13 @@ export function readBudget(source: ScenarioSource, between: Budget['between']): 
     hasRealImages: hasRealImages(lab.images) };
 }
 
-function checkOwnStep(source: ScenarioSource, place: number, { undo, ...step }: WrittenStep, hosts: readonly string[]):
+function checkOwnStep(source: ScenarioSource, place: number, { undo, ...step }: WrittenStep, known: KnownNodes):
 void {
   const path = ['explore', 'steps', place];
-  const reader = new StepReader(source, knownOf(hosts));
+  const reader = new StepReader(source, known);
   reader.readMeanwhile(path, { ...step, at: '1s' });
   if (undo === undefined) return;
-  const host = hosts.find((each) => each in step);
+  const host = known.hosts.find((each) => each in step);
   if (host === undefined || typeof undo !== 'string') {
     throw source.error([...path, 'undo'], 'undo is a command line, and belongs to a command on a host');
   }

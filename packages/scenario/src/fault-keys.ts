@@ -34,7 +34,7 @@ export const FAULT_PARAMETERS = {
   correlation: share.describe('With jitter: correlation between consecutive delays'),
   after: faultDuration.describe('With duplicate: delay of the copy (default: none)'),
   by: faultDuration.describe('The added delay: with reorder (default: 1ms), dns: slow (2s), slow (50ms), ' +
-    'slow-start (2s) or disk: slow (1s)'),
+    'slow-start (2s), disk: slow (1s) or outside: slow (2s)'),
   bytes: count.describe('With corrupt: number of changed bytes (default: 1)'),
   queue: count.describe('With bandwidth: queue length in messages (default: 1000)'),
   icmp: flag.describe('With mtu: notify senders by ICMP instead of dropping silently'),
@@ -61,7 +61,7 @@ export const FAULT_SELECTORS = {
   address: subnets.describe('Source or destination address or subnet, also inside tunnels'),
   network: names.describe('Traffic on these Docker networks, and control messages about them'),
   about: text.refine((name) => name.length >= 3, 'a name of three letters or more')
-    .describe('A name, id or address in a control message; with dns, the queried name'),
+    .describe('A name, id or address in a control message; with dns, the queried name; with outside, the service'),
   opening: flag.describe('Only segments that open a TCP connection'),
   'larger-than': count.describe('Only frames larger than this many bytes'),
   'smaller-than': count.describe('Only frames smaller than this many bytes'),

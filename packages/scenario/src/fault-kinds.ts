@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { type FaultOptions, type FaultParameter, count, faultDuration, signedDuration } from './fault-keys.js';
 import { PROGRAM_FAULTS } from './fault-programs.js';
 import { type PartialRule, type PatternRow, row } from './fault-row.js';
+import { OUTSIDE_FAULT } from './outside/fault.js';
 import { bandwidth, names, oneOf, percentage, share, whole } from './values.js';
 
 export const ALWAYS_PPM = 1_000_000;
@@ -182,6 +183,7 @@ export const FAULT_TABLE = {
   restart: onContainers('restart', [],
     'Stop these containers, or those of these services, as docker stop does; they start when the fault ends'),
   ...PROGRAM_FAULTS,
+  outside: OUTSIDE_FAULT,
   'link-down': row({
     scope: 'host', description: 'Take down links of the hosts in from: eth0, docker0, or a container\'s by its name',
     value: names, example: 'eth0',

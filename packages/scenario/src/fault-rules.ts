@@ -19,6 +19,10 @@ export interface KnownNodes {
   readonly hosts: readonly string[];
   /** Hosts, and what else sends and receives. */
   readonly nodes: readonly string[];
+  /** The names of outside services. */
+  readonly outside: readonly string[];
+  /** The host of their containers, if there is one. It takes commands, and is not among `hosts`. */
+  readonly outsideHost?: string;
   /** Record types that cross between nodes. */
   readonly kinds: readonly string[];
   /** What they are all in, as messages call it: `this scenario`. */
@@ -43,7 +47,17 @@ export function faultError(fault: FaultShape, known: KnownNodes): FaultError | u
     return { path: ['to'], problem: 'to cannot be combined with container; use direction instead' };
   }
   return isolationError(fault) ?? selectorError(fault) ?? parameterError(fault) ?? unknownKind(fault, known)
-    ?? unknownNode(fault, known);
+    ?? unknownNode(fault, known) ?? unknownService(fault, known);
+}
+
+function unknownService({ outside, about }: FaultShape, known: KnownNodes): FaultError | undefined {
+  if (outside === undefined) return undefined;
+  if (known.outside.length === 0) {
+    return { path: ['outside'], problem: `${known.place} has no outside service; the key outside adds them` };
+  }
+  if (about === undefined || known.outside.includes(about.toLowerCase())) return undefined;
+  return { path: ['about'],
+    problem: `no outside service ${JSON.stringify(about)} in ${known.place}; there are ${choices(known.outside)}` };
 }
 
 function selectorError(fault: FaultShape): FaultError | undefined {
@@ -56,8 +70,9 @@ function selectorError(fault: FaultShape): FaultError | undefined {
 }
 
 function parameterError(fault: FaultShape): FaultError | undefined {
-  if (fault.by !== undefined && fault.disk !== undefined && fault.disk !== 'slow' && kindsIn(fault).length === 1) {
-    return { path: ['by'], problem: `by has no effect on disk: ${fault.disk}` };
+  const mode = fault.disk ?? fault.outside;
+  if (fault.by !== undefined && mode !== undefined && mode !== 'slow' && kindsIn(fault).length === 1) {
+    return { path: ['by'], problem: `by has no effect on ${kindsIn(fault)[0]!}: ${mode}` };
   }
   if (fault['after-file-calls'] === undefined) return undefined;
   if (fault.every !== undefined) return { path: ['every'], problem: 'every cannot be combined with after-file-calls' };

@@ -31,3 +31,6 @@ export { DRILL_FAULT_NAMES, type DrillShape, drillShape } from './drill-shape.js
 export { type HarBody, type HarEntry, type HarHeader, type HarRequest, type HarResponse,
   headerOf } from './har/entry.js';
 export { readHar, readHarFile } from './har/read.js';
+export { authorityCertificate, issue } from './certificate/authority.js';
+export { privateCredentials } from './certificate/private.js';
+export { harReaders } from './outside/recorded.js';

@@ -10,6 +10,7 @@ import type { Path } from './checked.js';
 import { unknownSetting } from './daemon-shape.js';
 import type { HostShape } from './host-shape.js';
 import { COORDINATED_HOSTS_MAX } from './hosts-max.js';
+import { OUTSIDE_HOST, hasContainers } from './outside/containers.js';
 import type { ScenarioSource } from './position.js';
 import type { ScenarioShape } from './shape.js';
 import { didYouMean } from './similar.js';
@@ -75,9 +76,18 @@ class Topology {
     const coordinator = shape.coordinator
       ? [this.node('overlay', 'overlay', plan.assignLowest(['hosts'], first, 'the coordinator'), [])] : [];
     const { latency, bandwidth, mtu } = shape.underlay;
-    return { nodes: [router, ...coordinator, ...hosts],
+    return { nodes: [router, ...coordinator, ...hosts, ...this.outsideHost(first)],
       underlay: { latencyNs: latency, bitsPerSecond: bandwidth, mtu, subnet: first.address, prefix: first.prefix,
         gateway: router.address, pairs: this.pairs(hosts) } };
+  }
+
+  private outsideHost(subnet: Subnet): NodeSpec[] {
+    if (!hasContainers(this.shape.outside)) return [];
+    if (Object.hasOwn(this.shape.hosts, OUTSIDE_HOST)) {
+      throw this.source.error(['hosts'], `${OUTSIDE_HOST} is the host of outside services; choose another name`);
+    }
+    const address = this.plan.assignHost(['outside'], subnet, OUTSIDE_HOST);
+    return [{ ...this.node(OUTSIDE_HOST, 'host', address, []), isOutside: true }];
   }
 
   private reserveWritten(): void {

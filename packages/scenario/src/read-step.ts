@@ -133,7 +133,7 @@ export class StepReader {
   private command(path: Path, head: Head, options: Options, host: string, value: unknown): CommandStep {
     const { source } = this;
     const { hosts } = this.known;
-    if (host !== ROUTER && !hosts.includes(host)) throw source.error(path,
+    if (host !== ROUTER && host !== this.known.outsideHost && !hosts.includes(host)) throw source.error(path,
       `no host ${JSON.stringify(host)} in this scenario; there are ${choices(hosts)}${
         didYouMean(host, [...hosts, ROUTER, ...Object.keys(this.acts)])}`);
     const command = this.commandLine(path, value);

@@ -16,6 +16,10 @@ import type { KnownNodes } from './fault-rules.js';
 import { labImagesOf, projectImages } from './lab-images.js';
 import { labOf } from './lab.js';
 import { Mistakes } from './mistakes.js';
+import { OUTSIDE_HOST, hasContainers } from './outside/containers.js';
+import { withOutside } from './outside/read.js';
+import { harReaders } from './outside/recorded.js';
+import type { OutsideShape } from './outside/shape.js';
 import type { EngineVersion, LabSpec, SharedFolder } from '@netreel/sim';
 import { IMAGES_ADDED, INCLUDED, type ScenarioSource, ScenarioText, type Variables } from './position.js';
 import { readAlways, readAvailability, readChecks, readHappening } from './read-check.js';
@@ -48,10 +52,14 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
   const text = readTextFile(file);
   const images = imageOptions && imageEntries(imageOptions);
   let snapshot: string | undefined;
-  const include: Include = (name, from) => (name !== SNAPSHOT_FILE ? beside(name, from)
-    : { name, text: snapshot ??= snapshotText(source, file, environment) });
+  let hars: ReturnType<typeof harReaders> = new Map();
+  const include: Include = (name, from) => {
+    if (name === SNAPSHOT_FILE) return { name, text: snapshot ??= snapshotText(source, file, environment) };
+    return hars.has(name) ? { name, text: source.included.get(name) ?? hars.get(name)!() } : beside(name, from);
+  };
   const source: ScenarioText = new ScenarioText(file, text,
     { seed, include, engine: override, defaultEngine: defaultEngine(environment), images, vars });
+  hars = harReaders(source.value, file);
   const scenario = scenarioOf(source, seed);
   compileChecks(scenario);
   const shared = share === undefined ? [] : readShared(source, share, file, text);
@@ -130,8 +138,10 @@ const beside: Include = (path, from) => {
 };
 
 /** What faults of a scenario with these hosts may name. */
-export function knownOf(hosts: readonly string[]): KnownNodes {
-  return { hosts, nodes: [...hosts, 'router', 'overlay'], kinds: MESSAGE_KINDS, place: 'this scenario' };
+export function knownOf(hosts: readonly string[], outside: OutsideShape = {}): KnownNodes {
+  return { hosts, nodes: [...hosts, 'router', 'overlay'], kinds: MESSAGE_KINDS, place: 'this scenario',
+    outside: Object.keys(outside).map((name) => name.toLowerCase()),
+    ...(hasContainers(outside) && { outsideHost: OUTSIDE_HOST }) };
 }
 
 /** The scenario that stands in `source`; `seed`, where given, stands in for its own. */
@@ -149,7 +159,7 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const deployed = mistakes.attempt(() => deploy(source, shape, images));
   // The steps may name the project's services.
   if (shape.compose !== undefined && deployed === undefined) mistakes.raise();
-  const reader = new StepReader(source, knownOf(hosts), deployed?.deployment);
+  const reader = new StepReader(source, knownOf(hosts, shape.outside), deployed?.deployment);
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
     given.flatMap((step, index) => mistakes.attempt(() => reader[how]([key, index], step)) ?? []);
   const steps = [...deployed?.steps ?? [], ...read('steps', shape.steps, 'read')];
@@ -158,14 +168,14 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const checks = mistakes.attempt(() => checksOf(source, shape, steps, reader.workloads));
   mistakes.attempt(() => checkTotals(source, steps));
   mistakes.raise();
-  return {
+  return withOutside(source, shape.outside, {
     name: shape.name, ...(shape.files === undefined ? {} : { files: shape.files }),
     ...(deployed && { compose: deployed.deployment, files: deployed.files }),
     lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images && { images }, ...deployed?.lab },
     thinkTimeNs: shape['think-time'],
     stepLimitNs: shape['step-limit'],
     steps, ...(meanwhile === undefined ? {} : { meanwhile }), ...checks!,
-  };
+  });
 }
 
 /** The file by its shape. What is wrong under one key is no reason not to look at the others. */

@@ -15,6 +15,7 @@ import { recordName } from './fault-rules.js';
 import { hostsShape, underlayShape } from './host-shape.js';
 import { duration, flag, names, oneOf, port, size, text, textMatch, whole, word } from './values.js';
 import { imagesShape } from './image-shape.js';
+import { outsideShape } from './outside/shape.js';
 import { ignoreShape, ownerShape, shareShape, sharedShape } from './share.js';
 import { availabilityShape } from './workload-shape.js';
 
@@ -115,6 +116,7 @@ export const scenarioShape = z.strictObject({
     .describe('Processor that real programs see (default: x86-64-v3 where the machine can show it, else native)'),
   compose: composeShape.optional()
     .describe('A Compose project to deploy before the steps: a file, a folder, a list of files, or settings'),
+  outside: outsideShape.optional().describe('Services outside the lab, such as a payment API, by host name'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),
   'share-ignore': ignoreShape.optional().describe('Files to leave out of every shared folder, as in .dockerignore'),
   'share-owner': ownerShape.optional()

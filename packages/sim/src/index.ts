@@ -16,6 +16,7 @@ import * as fold from './fold.js';
 import * as idMap from './id-map.js';
 import * as lab from './lab.js';
 import * as labImages from './lab-images.js';
+import * as labOutside from './lab-outside.js';
 import * as machine from './machine.js';
 import * as part from './part.js';
 import * as numberMap from './number-map.js';
@@ -63,7 +64,7 @@ export type { AssertionEvent } from './assertion.js';
 export type { Caveat, CaveatEvent, CaveatKind } from './caveat.js';
 export const { runOperation, suspended, startOperation } = task;
 export type { Suspension, Operation, OperationOwner, Running } from './task.js';
-export const { SPREAD_BRIDGE_LABEL, defineLab } = lab;
+export const { SPREAD_BRIDGE_LABEL, defineLab, isClusterHost } = lab;
 export import Underlay = lab.Underlay;
 export type { NodeKind, NodeSpec, UnderlaySpec, InterfaceSpec, DaemonSettings, FlowCacheMode, LabSpec,
   SharedFolder, UnsyncedFate } from './lab.js';
@@ -99,3 +100,6 @@ export type { ImageDescription, ImageLookup, LabImages, ProcessorName } from './
 export const { FAILED_SCRIPT, STAND_IN_FILE, UNFETCHED_FILE, UNOWNED_FILE, distributionName } = labImages;
 export const { SIMULATED_PREFIX, hasRealImages } = labImages;
 export const { SPIN_GAP_NS } = spinWatch;
+export type { LabOutside, OutsideAnswer, OutsideListener, OutsideService, RecordedAnswer,
+  RequestPattern } from './lab-outside.js';
+export const { serviceNamed } = labOutside;

@@ -5,6 +5,7 @@ import { assert } from './assert.js';
 import { MAX_NODES } from './agenda.js';
 import type { EngineVersion } from './engines/releases.js';
 import type { LabImages, ProcessorName } from './lab-images.js';
+import type { LabOutside } from './lab-outside.js';
 
 export type NodeKind = 'host' | 'overlay' | 'router';
 
@@ -23,6 +24,8 @@ export interface NodeSpec {
   readonly daemon?: DaemonSettings;
   /** The version of Docker Engine that the host starts with; absent: the lab's. */
   readonly engine?: EngineVersion;
+  /** A host that runs the containers of outside services, and is no part of the cluster. */
+  readonly isOutside?: true;
 }
 
 /** What a host's daemon.json says. */
@@ -115,6 +118,7 @@ export interface LabSpec {
   readonly startTimes?: { readonly [name: string]: number };
   /** Images beside those of the built-in catalogue. */
   readonly images?: LabImages;
+  readonly outside?: LabOutside;
   /** What all hosts have of the machine that the lab runs on. */
   readonly sharedFolders?: readonly SharedFolder[];
   /** Who their files belong to; root when absent. */
@@ -146,6 +150,8 @@ export interface LabSpec {
 
 /** Marks an overlay network that replaces a bridge of a Compose project. It assigns addresses as the bridge would. */
 export const SPREAD_BRIDGE_LABEL = 'netreel.spread-bridge';
+
+export const isClusterHost = ({ kind, isOutside }: NodeSpec): boolean => kind === 'host' && isOutside !== true;
 
 /** Puts the nodes in their order and refuses labs that no window could separate. */
 export function defineLab(spec: LabSpec): LabSpec {

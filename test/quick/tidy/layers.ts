@@ -41,7 +41,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'supervisor': [...PURE_BASE, 'kernel', 'process', 'native'],
   'docker-socket': ['sim', 'docker-api', 'errors'],
   'images': ['docker-socket', 'engine', 'errors', 'patterns', 'process', 'sim'],
-  'guests': ['process', 'nodejs', 'python', 'supervisor', 'postgres', 'images'],
+  'guests': [...PURE_BASE, 'process', 'nodejs', 'python', 'supervisor', 'postgres', 'images'],
   'runtime': ['sim', 'world', 'protocol', 'native'],
   'kept-builds': ['runtime'],
   'scenario': [...PURE_BASE, 'patterns', 'engine', 'compose', 'host', 'world', 'views', 'protocol', 'errors',
@@ -71,7 +71,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'process'],
   'conductor': ['sim', 'world', 'protocol', 'runtime', 'scenario', 'lab', 'errors'],
   'host-agent': ['sim', 'host', 'guests', 'world', 'protocol', 'docker-socket', 'runtime'],
-  'overlay-service': ['sim', 'host', 'world', 'protocol', 'runtime'],
+  'overlay-service': ['sim', 'host', 'guests', 'world', 'protocol', 'runtime'],
 };
 
 /** The folders of `lab`. Each imports only earlier ones, and the files directly in `src`, which import none of them. */

@@ -4,7 +4,7 @@ import { createServer, get } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { authorityCertificate, issue } from '../certificate/authority.js';
+import { authorityCertificate, issue } from '@netreel/scenario';
 import { caCommand, issueCommand } from './ca.js';
 import type { CommandContext } from './context.js';
 

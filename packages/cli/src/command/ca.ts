@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { dirname, join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
-import { authorityCertificate, issue } from '../certificate/authority.js';
+import { authorityCertificate, issue } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 
 /** RFC 1035, with the underscores that people use, and one star in front. */

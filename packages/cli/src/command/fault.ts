@@ -57,8 +57,8 @@ function unflawed(found: FaultShape | FaultError): FaultShape {
 }
 
 /** What faults of a live lab may name. */
-export function liveKnown({ hosts, nodes }: Pick<LabState, 'hosts' | 'nodes'>): KnownNodes {
-  return { ...knownOf(Object.keys(hosts)), nodes, place: 'this lab' };
+export function liveKnown({ hosts, nodes, outside = [] }: Pick<LabState, 'hosts' | 'nodes' | 'outside'>): KnownNodes {
+  return { ...knownOf(Object.keys(hosts)), nodes, outside, place: 'this lab' };
 }
 
 /**

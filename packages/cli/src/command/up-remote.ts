@@ -6,7 +6,7 @@ import { shellWord } from '@netreel/lab';
 import { placeLab } from '@netreel/queue';
 import { checkName } from '@netreel/runtime';
 import type { Scenario } from '@netreel/world';
-import { privateCredentials } from '../certificate/private.js';
+import { privateCredentials } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 import { tellOfLeavingSecrets } from './leaving.js';
 import { interruption, submitOptions } from './submit.js';

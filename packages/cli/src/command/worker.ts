@@ -7,7 +7,7 @@ import { mustTakeRuns, EXIT, UserError } from '@netreel/errors';
 import { QueueWorker, type WorkerSettings } from '@netreel/queue';
 import { type LogLevel, createLog } from '@netreel/runtime';
 import { RunStore } from '@netreel/run-store';
-import { privateCredentials } from '../certificate/private.js';
+import { privateCredentials } from '@netreel/scenario';
 import type { CommandContext } from './context.js';
 
 /** Durations are in milliseconds, sizes in bytes. */

@@ -36,7 +36,8 @@ export async function exportScenario(journal: Journal, run: string, upTo: SimTim
   for await (const batch of recordsInOrder(journal, run, lab, { upTo })) {
     for (const { node, record } of batch) {
       end = Math.max(end, record.at);
-      logs[node]!.take(record);
+      // The key outside starts its containers again.
+      if (lab.nodes[node]!.isOutside !== true) logs[node]!.take(record);
       if (record.kind !== 'input') continue;
       // Every node is sent every fault.
       if (node === 0 && /^(Fault|Seed)/.test(record.body.type)) orders.push(record);

@@ -20,6 +20,8 @@ const FAULTS = [
   { 'power-loss': 'a', kill: 'x', container: 'y', 'after-file-calls': 3, unsynced: 'lost', restore: true },
   { reset: 'x', every: '1s', slice: 1, join: '50ms', container: ['x', 'y'], port: 80 },
   { cut: 100, container: 'x', direction: 'in', times: 1 },
+  { outside: 'slow', by: '1s', chance: '10%' },
+  { outside: 503, about: 'a.test', times: 2 },
   { slow: 'x', disk: 'slow', by: '2s' },
   { disk: 'full', container: 'x' },
   { 'slow-start': 'x', by: '3s' },

@@ -71,6 +71,8 @@ function effectOf({ effect, chancePpm, from, inside }: FaultRule): Written {
     case 'slow': case 'slow-start': return { [effect.kind]: effect.container, by: writeDuration(effect.delayNs) };
     case 'disk': return { disk: effect.mode, container: effect.container,
       by: effect.mode === 'slow' ? writeDuration(effect.delayNs) : undefined };
+    case 'outside':
+      return { outside: effect.failure, about: effect.service, by: duration(effect.delayNs), from: undefined };
     case 'link-down': return { 'link-down': effect.link };
     case 'neighbour-limit': return { neighbours: effect.rows };
     case 'ports-taken': return { exhaust: 'ports' };

@@ -11,6 +11,7 @@ import { namesOf } from './node.js';
 import type { FileSpace } from './space.js';
 import { containerSpace, containerTree, hostSpace, lowerOf } from './spaces.js';
 import { type ArchiveEntry, entriesOf, writeArchive } from './tar.js';
+import { trustAuthority } from './trust.js';
 import { changes, merged, type Change } from './union.js';
 import type { PowerLossChoices } from './unsynced.js';
 
@@ -36,6 +37,10 @@ export class Files {
   of(container: string): FileSpace | undefined {
     const row = this.core.tables.containers.get(container);
     return row === undefined ? undefined : containerSpace(this.core, row, false, true);
+  }
+
+  trust(row: ContainerRow, authority: string, env: readonly string[]): readonly string[] {
+    return trustAuthority(this.core, row, authority, env);
   }
 
   /** Lets faults and observers act on the file calls of containers' programs. */

@@ -32,6 +32,11 @@ export function containerSpace(core: EngineCore, row: ContainerRow, bare = false
   return new FileSpace(new ContainerSource(core, row, points, isForPrograms), true);
 }
 
+/** A container's own layer over its image, writable also where its programs may only read. */
+export function ownSpace(core: EngineCore, row: ContainerRow): FileSpace {
+  return new FileSpace(new ContainerSource(core, row, NO_POINTS, false, false, false), true);
+}
+
 const NO_POINTS: readonly MountPoint[] = [];
 
 /** A class, as every running container keeps one. */

@@ -28,7 +28,7 @@ export class ProcessDriver implements ProcessOrigin {
 
   constructor(private readonly processes: ProcessTable, private readonly engine: Engine,
     private readonly tables: EngineTables, private readonly news = AT_ONCE, private readonly assertions?: Assertions,
-    private readonly processor?: ProcessorName) {}
+    private readonly processor?: ProcessorName, private readonly authority?: string) {}
 
   containerStarted({ id }: Of<'ContainerStarted'>): void {
     this.start(id, '');
@@ -125,7 +125,8 @@ export class ProcessDriver implements ProcessOrigin {
     const row = this.tables.containers.get(container);
     assert(settings !== undefined && row !== undefined, `no container ${container} to run in`);
     const files = this.engine.files.of(container)!;
-    const { argv, env, workingDir, hostname, tty, openStdin, identity } = settings;
+    const { argv, workingDir, hostname, tty, openStdin, identity } = settings;
+    const env = this.authority ? this.engine.files.trust(row, this.authority, settings.env) : settings.env;
     return { argv, env: this.assertions?.environment(row.name, env) ?? env, netns: row.netns, hostname, files,
       init: exec === '' && !hasInit(row.spec.host), stdin: openStdin ? 'open' : 'closed', tty,
       pidns: container, credentials: { uid: identity.uid, gid: identity.gid,
@@ -153,7 +154,7 @@ export class ProcessDriver implements ProcessOrigin {
   private start(container: string, exec: string): void {
     const row = this.tables.containers.get(container);
     assert(row !== undefined && row.netns !== '', `container ${container} has no sandbox to run in`);
-    const io = exec === '' && startsAlike(row) ? this.io(container)
+    const io = exec === '' && startsAlike(row) && this.authority === undefined ? this.io(container)
       : new ContainerIo(this, container, exec);
     const key = keyOf({ container, exec });
     const delayNs = exec === '' ? this.engine.port.startTimeNs?.(container) : 0;

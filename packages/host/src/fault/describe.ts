@@ -43,6 +43,8 @@ function effectText(effect: FaultEffect, chancePpm: number): string {
     case 'slow': return `container ${effect.container} slow by ${writeDuration(effect.delayNs)}`;
     case 'disk': return `disk ${effect.container === '' ? '' : `of ${effect.container} `}${DISKS[effect.mode]}${
       effect.mode === 'slow' ? writeDuration(effect.delayNs) : ''}`;
+    case 'outside': return `${effect.service || 'each outside service'} ${outsideText(effect)}${
+      share === 'all' ? '' : ` in ${share} of the calls`}`;
     case 'link-down': return `link ${effect.link} down`;
     case 'neighbour-limit': return `at most ${effect.rows} neighbours`;
     case 'ports-taken': return 'no free port';
@@ -51,6 +53,12 @@ function effectText(effect: FaultEffect, chancePpm: number): string {
 }
 
 const portsText = (ports: readonly number[] = []): string => (ports.length === 0 ? '' : ` at port ${ports.join(', ')}`);
+
+function outsideText({ failure, delayNs }: EffectOf<'outside'>): string {
+  if (typeof failure === 'number') return `answers ${failure}`;
+  return { 'hang': 'hangs', 'refuse': 'refuses', 'slow': `is slow by ${writeDuration(delayNs)}`,
+    'lose-answer': 'acts and loses its answer' }[failure];
+}
 
 function streamText({ action, amount, direction }: EffectOf<'stream'>): string {
   if (action === 'join') return `read after ${writeDuration(amount)}`;

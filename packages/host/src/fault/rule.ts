@@ -2,6 +2,7 @@
 // leaves its node, and at the veths inside of a host for those that name a container or a network there. Every node
 // knows every rule, so that whoever can rely on an undisturbed lab knows when it may.
 
+import type { GatewayFailure } from '@netreel/process';
 import type { SimTime, UnsyncedFate } from '@netreel/sim';
 
 /** Which messages a rule is about. What is absent does not matter; what is there must hold, all of it. */
@@ -113,6 +114,8 @@ export type MachineEffect =
   /** The file calls of a container, or of all if the name is empty, fail; or each sync takes `delayNs`. */
   | { readonly kind: 'disk'; readonly container: string; readonly mode: 'full' | 'error' | 'slow';
     readonly delayNs: number }
+  /** On the router: calls to an outside service fail, or to all if the name is empty. */
+  | { readonly kind: 'outside'; readonly service: string; readonly failure: GatewayFailure; readonly delayNs: number }
   /** A link of the host has no carrier: `eth0`, `docker0`, or a container's by the container's name. */
   | { readonly kind: 'link-down'; readonly link: string }
   /** No more than so many rows of neighbours (gc_thresh3). */

@@ -272,6 +272,7 @@ export class LiveService {
       engines: Object.fromEntries(planned.nodes.flatMap(({ name, kind }, node) =>
         (kind === 'host' ? [[name, hostProfile(planned, node).release]] : []))),
       nodes: planned.nodes.map(({ name }) => name),
+      ...(planned.outside && { outside: planned.outside.services.map(({ name }) => name) }),
       ...(this.played === undefined ? {} : { steps: this.played }),
       ...(redisUrl === undefined ? {} : { redisUrl }),
       ...(this.inspector === undefined ? {} : { debugger: this.inspector.url }) };

@@ -6,6 +6,7 @@ import { type Failure, type Finding as Shrunk, type Job, type Report, TrialRun, 
   WrittenScenario, faultSpanOf, longestWait, poolOf, waitOf } from '@netreel/explore';
 import { shellWord } from '@netreel/lab';
 import { ScenarioData, type ScenarioSource, scenarioOf } from '@netreel/scenario';
+import { isClusterHost } from '@netreel/sim';
 import { type Scenario, type Trial, type WrittenStep, withoutKeys } from '@netreel/world';
 import type { StageMaker } from '../driver.js';
 import { openLab } from '../lab.js';
@@ -47,10 +48,13 @@ export class ExploredFunction {
     const test = runningTest();
     const planned = planLab(options.lab ?? {}, options.lab?.name ?? (test.name || 'lab'));
     const explored = new ExploredFunction(experiment, options, test, planned, callerFile);
-    const { name, seed, nodes } = planned.lab;
+    const { name, seed, nodes, outside } = planned.lab;
+    // Trials run the planned lab. Their steps need only the names and the host of its outside services.
+    const services = outside && Object.entries(options.lab!.outside!)
+      .map(([service, { container }]) => [service, { answers: { '*': {} }, ...(container && { container }) }] as const);
     const { behaviour } = options.lab ?? {};
-    const keys = { name, seed, hosts: nodes.filter(({ kind }) => kind === 'host').map((host) => host.name),
-      ...(behaviour && { behaviour }) };
+    const keys = { name, seed, hosts: nodes.filter(isClusterHost).map((host) => host.name),
+      ...(behaviour && { behaviour }), ...(services && { outside: Object.fromEntries(services) }) };
     const { steps } = await explored.call(scenarioOf(new ScenarioData(keys)), undefined, true);
     const value = { ...keys, steps, always: [], ...(options.explore && { explore: options.explore }) };
     explored.source = new ScenarioData(value);

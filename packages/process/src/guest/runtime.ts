@@ -2,6 +2,7 @@
 // real machine, so it lies outside the pure core and is passed in.
 
 import type { FileTree, Program } from '../contract.js';
+import type { GatewayPort } from './gateway.js';
 
 /** Runs one kind of guest. What a guest does must follow from the answers to its system calls alone. */
 export interface GuestRuntime {
@@ -23,6 +24,7 @@ export interface GuestRuntime {
 export type Executable =
   /** A program that Netreel's images name, such as `node`, under whatever path. */
   | { readonly kind: 'named'; readonly name: string }
+  | { readonly kind: 'gateway'; readonly port: GatewayPort }
   /** An executable file that is neither a script nor a simulated program. */
   | { readonly kind: 'binary'; readonly path: string; readonly files: FileTree };
 

@@ -12,7 +12,7 @@ export interface DnsServerOptions extends ListenerPort {
   /** Bound to the same port, for questions over TCP. */
   readonly listener?: TcpListener;
   /** Addresses by name in lower case; every other name does not exist. */
-  readonly zone: ReadonlyMap<string, Ipv4>;
+  readonly zone: { get(name: string): Ipv4 | undefined };
 }
 
 export class DnsServer {

@@ -46,6 +46,11 @@ export const OVERLAY_LINES: Readonly<Record<string, Telling>> = {
   FaultAdded: ({ rule }) => `fault begins, ${ruleText(rule)}`,
   FaultRemoved: ({ id }) => `fault ${String(id)} lifted`,
   FaultTargetFound: ({ rule, target }) => `fault ${String(rule)} applies to ${String(target)}`,
+  OutsideCalled: ({ call, service, method, path, fault }) => `outside call ${Number(call)}: ${
+    String(method) || 'connection to'} ${String(service)}${String(path)}${fault ? `, struck by ${String(fault)}` : ''}`,
+  OutsideCallEnded: ({ call, ending, status }) =>
+    `outside call ${Number(call)} is ${String(ending)}${status ? `, ${Number(status)}` : ''}`,
+  OutsideNameMissed: ({ name }) => `no outside service is called ${String(name)}`,
   CaveatReported: ({ subject, detail }) =>
     `not covered: ${subject === '' ? '' : `${String(subject)}: `}${String(detail)}`,
   SeedChanged: ({ seed }) => `random numbers now follow seed ${Number(seed)}`,

@@ -18,6 +18,8 @@ export interface ClockBounds {
 /** Present in the budget of a scenario that judges an application, and not only Docker's tables. */
 export interface Application {
   readonly targets: readonly Target[];
+  /** The outside services that faults may hit, on the router. */
+  readonly outside?: readonly Target[];
   /** The hosts that have targets and nothing else. Only these lose power, pause or restart their engine. */
   readonly ownHosts: readonly string[];
   /** Every fault has ended by then, and the operations are undone. */

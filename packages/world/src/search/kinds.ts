@@ -50,6 +50,8 @@ export interface ProgramPattern extends Pick<FaultPattern, 'name' | 'weight'> {
   readonly description: string;
   /** Only `explore.kinds` switches it on: a correct program may well give up. */
   readonly isOptional?: true;
+  /** Its target is an outside service. */
+  readonly hitsOutside?: true;
   /** What the application must have for it, as words for the user and as a test. */
   readonly needs?: readonly [words: string, has: (application: Application) => boolean];
   drawFor(choices: ProgramChoices): WrittenFault;
@@ -74,6 +76,7 @@ export function newsKinds(stream: RandomStream): string[] {
 /** The patterns that are possible in a lab of so many hosts, with this application. */
 export function kindsFor(kinds: readonly Pattern[], hostCount: number, application?: Application): readonly Pattern[] {
   return kinds.filter((kind) => {
+    if ('hitsOutside' in kind) return (application?.outside?.length ?? 0) > 0;
     if ('drawFor' in kind) return application?.targets.length ? kind.needs?.[1](application) ?? true : false;
     if (HOST_WIDE.includes(kind.name) && application?.ownHosts.length === 0) return false;
     return hostCount > 1 || kind.needsTwoHosts !== true;
@@ -97,7 +100,9 @@ WrittenFault {
     const hosts = !HOST_WIDE.includes(pattern.name) ? victims : own.length > 0 ? own : ownHosts;
     return undoing(pattern.draw(choicesOf(stream, scope, hosts)), application);
   }
-  const target = pick(stream, targets);
+  const { outside = [] } = application;
+  const hasNoFit = pattern.hitsOutside === true && !targets.some((each) => outside.includes(each));
+  const target = pick(stream, hasNoFit ? outside : targets);
   const peers = [...new Set(application.targets.map(({ name }) => name))].filter((name) => name !== target.name);
   const hosts = ownHosts.includes(target.host) || ownHosts.length === 0 ? [target.host] : ownHosts;
   return undoing(pattern.drawFor({ ...choicesOf(stream, scope, hosts), target, peers, ownHosts, clocks }), application);

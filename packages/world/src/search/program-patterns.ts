@@ -6,6 +6,9 @@ import type { ProgramPattern } from './kinds.js';
 const targets = (count: number): NonNullable<ProgramPattern['needs']> =>
   [`${count} targets`, (application) => new Set(application.targets.map(({ name }) => name)).size >= count];
 
+const OUTSIDE = { hitsOutside: true, weight: 2,
+  needs: ['an outside service', ({ outside = [] }) => outside.length > 0] } satisfies Partial<ProgramPattern>;
+
 /** A pattern whose place changes gives a seed other schedules, so a new one goes last. */
 export const PROGRAM_PATTERNS: readonly ProgramPattern[] = [
   { name: 'kill', weight: 4, description: 'A container is killed', drawFor: ({ target }) => ({ kill: target.name }) },
@@ -56,6 +59,16 @@ export const PROGRAM_PATTERNS: readonly ProgramPattern[] = [
       ({ clocks, ownHosts }) => clocks.driftPpm > 0 && ownHosts.length > 0],
     drawFor: ({ victim, clocks, pick }) =>
       ({ clock: `${(1_000_000 + pick([-1, 1]) * clocks.driftPpm) / 10_000}%`, from: [victim] }) },
+  { ...OUTSIDE, name: 'outside-hang', description: 'An outside service never answers some calls',
+    drawFor: ({ target }) => ({ outside: 'hang', about: target.name }) },
+  { ...OUTSIDE, name: 'outside-refuse', description: 'An outside service refuses connections',
+    drawFor: ({ target }) => ({ outside: 'refuse', about: target.name }) },
+  { ...OUTSIDE, name: 'outside-slow', description: 'An outside service answers 500 ms to 10 s late',
+    drawFor: ({ target, pick }) => ({ outside: 'slow', about: target.name, by: pick(['500ms', '2s', '10s']) }) },
+  { ...OUTSIDE, name: 'outside-error', description: 'An outside service answers 503 or 429',
+    drawFor: ({ target, pick }) => ({ outside: pick([503, 429]), about: target.name }) },
+  { ...OUTSIDE, name: 'outside-lose-answer', description: 'An outside service acts, and its answer is lost',
+    drawFor: ({ target }) => ({ outside: 'lose-answer', about: target.name }) },
 ];
 
 /** The patterns for hosts that an application with programs gets too, with their weights there. */

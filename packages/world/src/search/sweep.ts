@@ -6,7 +6,7 @@ import type { Target } from './application.js';
 import { GRAIN_NS, inGrains } from './choice.js';
 import { clippedLength } from './draw.js';
 import { pinned } from './happening.js';
-import { type WrittenFault, drawFault } from './kinds.js';
+import { type Pattern, type WrittenFault, drawFault } from './kinds.js';
 import type { Action, Budget, Plan } from './plan.js';
 
 /** The fault begins in this first part of `between`. */
@@ -16,9 +16,10 @@ const EARLY_SHARE = 1 / 3;
 export function sweepPlan(budget: Budget, place: number, seed: number): Plan | undefined {
   const { application, count: [least, most], between: [from, to], hosts } = budget;
   if (application === undefined || least > 1 || most < 1) return undefined;
+  const targetsOf = (kind: Pattern): readonly Target[] => ('hitsOutside' in kind ? application.outside ?? []
+    : application.targets.filter(({ host }) => 'drawFor' in kind || hosts.includes(host)));
   const pair = [...budget.kinds].sort((a, b) => (b.weight ?? 1) - (a.weight ?? 1))
-    .flatMap((kind) => application.targets.filter(({ host }) => 'drawFor' in kind || hosts.includes(host))
-      .map((target) => ({ kind, target })))[place];
+    .flatMap((kind) => targetsOf(kind).map((target) => ({ kind, target })))[place];
   if (pair === undefined) return undefined;
   const { kind, target } = pair;
   const stream = new RandomStream(seed, 'explore/sweep');

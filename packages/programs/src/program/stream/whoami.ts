@@ -1,11 +1,12 @@
 // A web server that answers any request with the address that it came from.
 
 import type { Program } from '@netreel/process';
-import { formatAddress } from '@netreel/wire';
+import { formatAddress, parseAddress } from '@netreel/wire';
 import { type Answer, serve } from '../service/serve.js';
 
-/** On port 80, until it is told to stop. */
-export const whoami: Program = (sys) => serve(sys, {
+/** On port 80 of the address in its argument, or of all, until it is told to stop. */
+export const whoami: Program = (sys, [, address]) => serve(sys, {
+  ...(address !== undefined && { address: parseAddress(address)! }),
   port: 80,
   answer: (text, socket) => answers(text, `${formatAddress(socket.remoteAddress)}\n`),
   refused: (reason) => `whoami: bind: ${reason}`,
