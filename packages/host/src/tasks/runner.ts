@@ -13,6 +13,8 @@ export interface RunnerPort {
   readonly hostname: string;
   /** Whether what a container's checks find right after its start is missed: a bug of Docker's. */
   readonly listensLate: boolean;
+  /** Whether the lab has start times, and so the engine's own delays too. */
+  readonly takesTime: boolean;
   now(): SimTime;
   /** The task as it was assigned last; undefined once it is forgotten. */
   assigned(task: string): AssignedTask | undefined;
@@ -27,6 +29,8 @@ const SECOND = 1_000_000_000;
 const PREPARE_NS = 20_000_000;
 /** From a container's start until who listens late hears of it. */
 const DEAF_NS = 10_000_000;
+/** Docker gives gossip this long to take a task out of all load balancers, before it sends the stop signal. */
+const GOSSIP_DELAY_NS = 2 * SECOND;
 
 /**
  * `busy`: an operation is under way. Between two there is none: a task is up for hours, and a node has thousands.
@@ -37,6 +41,7 @@ type Phase = 'busy' | 'up' | 'down';
 export class TaskRunner implements EndWatcher {
   private phase: Phase = 'busy';
   private container = '';
+  private hasNetworks = false;
   private wake: (() => void) | undefined = undefined;
   private exited: number | undefined = undefined;
   private graceSeconds: number | undefined = undefined;
@@ -46,6 +51,7 @@ export class TaskRunner implements EndWatcher {
 
   start(first: AssignedTask): void {
     this.graceSeconds = graceSecondsOf(first);
+    this.hasNetworks = first.task.attachments.length > 0;
     startOperation(this.rise(first), (isUp) => {
       if (isUp) this.watch();
       else this.rest();
@@ -142,6 +148,7 @@ export class TaskRunner implements EndWatcher {
     const isSick = !this.isUnwanted();
     // Nobody is sent to it any more while it comes to its end.
     engine.bindService(this.container, 'disabled');
+    if (this.port.takesTime && this.hasNetworks) yield* this.port.pause(GOSSIP_DELAY_NS);
     yield* engine.stopContainer(this.container, this.graceSeconds);
     engine.forgetWatcher(this.container, this);
     const exitCode = this.exited ?? 0;

@@ -19,7 +19,8 @@ export class NodeTasks {
   constructor(private readonly machine: MachinePort, engine: Engine,
     private readonly tables: MemberTables, private readonly client: StoreClientAgent) {
     this.port = {
-      engine, hostname: machine.name, listensLate: !isFixed(machine.lab, 'early-health-unheard'),
+      engine, hostname: machine.name, takesTime: machine.lab.startTimes !== undefined,
+      listensLate: !isFixed(machine.lab, 'early-health-unheard'),
       now: () => machine.now(),
       assigned: (task) => tables.assigned.get(task),
       report: (task, status) => this.report(task, status),
