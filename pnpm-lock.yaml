@@ -366,6 +366,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
+      '@netreel/swarm':
+        specifier: workspace:*
+        version: link:../swarm
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
@@ -807,6 +810,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
+      '@netreel/swarm':
+        specifier: workspace:*
+        version: link:../swarm
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
@@ -1013,6 +1019,9 @@ importers:
       '@netreel/compose':
         specifier: workspace:*
         version: link:../compose
+      '@netreel/docker-cli':
+        specifier: workspace:*
+        version: link:../docker-cli
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine
@@ -1031,6 +1040,9 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
+      '@netreel/swarm':
+        specifier: workspace:*
+        version: link:../swarm
       '@netreel/views':
         specifier: workspace:*
         version: link:../views

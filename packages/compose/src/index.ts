@@ -2,7 +2,7 @@
 
 export { commandWords } from './syntax/command-words.js';
 export { ComposeError } from './error.js';
-export type { ProjectFiles } from './file-reader.js';
+export { FileReader, type ProjectFiles } from './file-reader.js';
 export { goDuration } from './syntax/go-duration.js';
 export { VALUES_MAX } from './parse/documents.js';
 export { type LoadedProject, loadProject } from './load.js';

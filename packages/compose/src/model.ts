@@ -28,6 +28,8 @@ export interface Port {
   readonly published?: string;
   readonly protocol: string;
   readonly app_protocol?: string;
+  /** `ingress` or `host`, in a swarm. */
+  readonly mode?: string;
 }
 
 /** One entry of a service's `volumes`. */
@@ -140,7 +142,9 @@ export interface Service {
   readonly restart?: string;
   readonly stop_grace_period?: string;
   readonly scale?: number;
-  readonly deploy?: { readonly replicas?: number;
+  readonly deploy?: { readonly replicas?: number; readonly mode?: string; readonly endpoint_mode?: string;
+    readonly labels?: Named<string>;
+    readonly placement?: { readonly constraints?: readonly string[]; readonly max_replicas_per_node?: number };
     readonly resources?: { readonly limits?: Limits; readonly reservations?: Limits };
     readonly restart_policy?: { readonly condition?: string; readonly max_attempts?: number } };
   readonly pre_start?: readonly PreStartHook[];

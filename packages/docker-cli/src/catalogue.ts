@@ -23,7 +23,8 @@ export function findCommand(commands: readonly Command[],
 
 /** What `docker network` prints: the commands of a noun. */
 export function nounPage(commands: readonly Command[], noun: string): string {
-  const verbs = commands.flatMap((command) => command.paths.filter((path) => path.startsWith(`${noun} `))
+  const shown = commands.filter(({ isHidden }) => !isHidden);
+  const verbs = shown.flatMap((command) => command.paths.filter((path) => path.startsWith(`${noun} `))
     .map((path) => [path.slice(noun.length + 1), command.about] as const)).sort(([a], [b]) => (a < b ? -1 : 1));
   return `Usage:  docker ${noun} COMMAND\n\n${NOUNS.get(noun)}\n\nCommands:\n${verbList(verbs)}\n`
     + `Run 'docker ${noun} COMMAND --help' for more information on a command.\n`;

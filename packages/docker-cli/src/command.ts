@@ -27,6 +27,8 @@ export interface Command {
   readonly paths: readonly string[];
   /** Further spellings and the path that each stands for. */
   readonly synonyms?: ReadonlyMap<string, string>;
+  /** The page of its noun does not list it. */
+  readonly isHidden?: true;
   /** What follows the name in the usage line. */
   readonly usage: string;
   readonly about: string;

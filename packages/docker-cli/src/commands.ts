@@ -15,6 +15,7 @@ import { serviceLogs } from './service/logs.js';
 import { serviceRemove, serviceScale } from './service/remove.js';
 import { servicePs } from './service/tasks.js';
 import { serviceRollback, serviceUpdate } from './service/update.js';
+import { stackAwait } from './stack/await.js';
 import { stackConfig, stackDeploy } from './stack/deploy.js';
 import { stackList, stackPs, stackServices } from './stack/list.js';
 import { stackRemove } from './stack/remove.js';
@@ -29,5 +30,5 @@ export const COMMANDS: readonly Command[] = [
   serviceList, serviceLogs, servicePs, serviceRemove, serviceRollback, serviceScale, serviceUpdate, stackConfig,
   stackDeploy, stackList, stackPs, stackRemove, stackServices, swarmAuthority, swarmInit, swarmJoin, swarmJoinToken,
   swarmLeave, swarmUnlock, swarmUnlockKey, swarmUpdate, ...secretCommands('secret'), ...secretCommands('config'),
-  ...SYSTEM_COMMANDS, compose,
+  ...SYSTEM_COMMANDS, compose, stackAwait,
 ];

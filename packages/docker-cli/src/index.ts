@@ -11,3 +11,4 @@ export { rawValue } from './template/value.js';
 export type { GoValue } from './template/value.js';
 export { MemoryFiles } from './memory-files.js';
 export type { ClientFiles } from './step.js';
+export { readStack } from './stack/read.js';

@@ -52,11 +52,12 @@ type Content = ReturnType<WrittenScenario['with']>;
  * copy can show a fix. Of `files` it carries those that it names, such as custom checks.
  */
 export function movedTo(copy: string, source: string, content: Content, files: WrittenScenario['files']): Content {
-  const { shared: _shared, share, compose, ...rest } = content;
+  const { shared: _shared, share, compose, stack, ...rest } = content;
   const text = JSON.stringify(rest);
   const named = Object.entries(files).filter(([path]) => text.includes(JSON.stringify(path).slice(0, -1)));
   return { ...rest, ...(share === undefined ? {} : { share: shareElsewhere(share, source, copy) }),
     ...(compose === undefined ? {} : { compose: composeElsewhere(compose, source, copy) }),
+    ...(stack === undefined ? {} : { stack: composeElsewhere(stack, source, copy) }),
     ...(named.length === 0 ? {} : { included: Object.fromEntries(named) }) };
 }
 

@@ -22,3 +22,4 @@ export type { Connection, Flow } from './observe/flows.js';
 export { type LogLine, gravestLine } from './observe/logs.js';
 export type { PacketLoss } from './observe/packet-tally.js';
 export type { Observation, ObservedWorkload } from './observe/watch.js';
+export type { SwarmService, SwarmState } from './observe/swarm.js';

@@ -14,7 +14,7 @@ export { overlayPeers } from './peers.js';
 export { overlayTasks } from './overlay-tasks.js';
 export { isOfFault, ruleOf } from './fault/tables.js';
 export { describeFault } from './fault/describe.js';
-export { describeTarget, serviceNamesOf, targetsOf } from './fault/targets.js';
+export { describeTarget, STACK_SERVICE_LABEL, serviceNamesOf, targetsOf } from './fault/targets.js';
 export { MESSAGE_KINDS } from './fault/traffic.js';
 export type { Activity, ActivityObserver } from './fault/activity.js';
 export { STRUCK_SUFFIX, isAboutTraffic } from './fault/rule.js';

@@ -1,4 +1,4 @@
-// The option `compose` of a lab.
+// The options `compose`, `swarm` and `stack` of a lab.
 
 import { type Duration, nanosecondsOf } from './duration.js';
 
@@ -20,13 +20,29 @@ export interface ComposeOptions {
   readonly wait?: Duration | false;
 }
 
+/** A swarm of all hosts. */
+export interface SwarmOptions {
+  /** How many of the first hosts are managers, or their names. One by default. */
+  readonly managers?: number | readonly string[];
+  /** The labels of each host's node. */
+  readonly labels?: { readonly [host: string]: { readonly [name: string]: string } };
+}
+
+/** A stack with its settings. Like `docker stack deploy`, it reads no `.env` and no override file by itself. */
+export interface StackOptions extends Omit<ComposeOptions, 'profiles' | 'placement'> {
+  /** The contents of external secrets. A placeholder by default. */
+  readonly secrets?: { readonly [name: string]: string };
+  /** The contents of external configs. A placeholder by default. */
+  readonly configs?: { readonly [name: string]: string };
+}
+
 /**
  * The option as a scenario writes it.
  * @internal
  */
-export function composeKey(given: string | readonly string[] | ComposeOptions): unknown {
+export function composeKey(given: string | readonly string[] | ComposeOptions, key = 'compose'): unknown {
   if (typeof given !== 'object' || given === null || Array.isArray(given)) return given;
   const { envFile, wait, ...rest } = given as ComposeOptions;
   return { ...rest, 'env-file': envFile,
-    wait: wait === undefined || wait === false ? wait : `${nanosecondsOf('compose.wait', wait)}ns` };
+    wait: wait === undefined || wait === false ? wait : `${nanosecondsOf(`${key}.wait`, wait)}ns` };
 }

@@ -9,7 +9,7 @@ export type { CommandWords, Image, Images } from './image.js';
 export { startLab } from './lab.js';
 export type { CheckName, HeldFault, Host, Lab, OwnCheck, Patience } from './lab.js';
 export type { LabOptions } from './options.js';
-export type { ComposeOptions } from './compose.js';
+export type { ComposeOptions, StackOptions, SwarmOptions } from './compose.js';
 export type { Address, Errno, Files, Operation, Program, RunOptions, Signal, Suspension, Sys, TcpSocket,
   UdpSocket } from './program.js';
 export { openRun } from './past.js';

@@ -2,6 +2,7 @@
 
 import { type AnyRecord, NEVER, type SimTime } from '@netreel/sim';
 import { EXIT, UserError } from '@netreel/errors';
+import { lineWith, serviceNamesOf } from '@netreel/host';
 import { LAB_CHECKS, anomalyLines } from '@netreel/views';
 import { Driver, type StageMaker } from './driver.js';
 import { type Duration, millisecondsOf, nanosecondsOf } from './duration.js';
@@ -142,11 +143,16 @@ export class Lab implements AsyncDisposable {
       `no host ${JSON.stringify(name)} in this lab; there are ${this.hosts.map((host) => host.name).join(', ')}`);
   }
 
-  /** The host of a service of the Compose project; `number` chooses among replicas. Throws when there is none. */
+  /** The host of a service of the project or stack; `number` chooses among replicas. Throws when there is none. */
   hostOf(service: string, number = 1): Host {
     const services = this.planned.deployment?.services ?? [];
     const container = services.find(({ name }) => name === service)?.containers[number - 1];
     if (container !== undefined) return this.host(container.host);
+    const slot = `${service}.${number}`;
+    const [newest] = this.driver.tables().hosts().flatMap(({ name, tables }) => [...tables.engine.containers.values()]
+      .filter(({ status, spec }) => status === 'running' && serviceNamesOf(spec.labels).includes(slot))
+      .map(({ startedAt = 0 }) => ({ name, startedAt }))).sort((a, b) => b.startedAt - a.startedAt);
+    if (newest !== undefined) return this.host(newest.name);
     throw new UserError(EXIT.missing, `no container ${number} of a service ${JSON.stringify(service)} in this lab; ` +
       `the services are ${services.map(({ name }) => name).join(', ') || 'none'}`);
   }
@@ -354,7 +360,12 @@ Promise<Lab> {
   const lab = new Lab(planned, driver, recording, test);
   try {
     // Each command waits for the one before it, which is a valid order of those that a scenario runs side by side.
-    for (const step of planned.steps) if (step.kind === 'command') await lab.host(step.host).run(step.command);
+    const saved = new Map<string, string>();
+    for (const step of planned.steps) {
+      if (step.kind !== 'command') continue;
+      const output = await lab.host(step.host).run(lineWith(step.command, (name) => saved.get(name)));
+      if (step.save !== undefined) saved.set(step.save, output.trim());
+    }
   } catch (error) {
     await lab[Symbol.asyncDispose]();
     throw error;

@@ -8,7 +8,7 @@ import { ScenarioData, composeFiles, defaultEngine, harReaders, hostNames, readS
 import type { LabSpec } from '@netreel/sim';
 import type { Deployment, Step } from '@netreel/world';
 import { nearestPlaces } from './recording.js';
-import { type ComposeOptions, composeKey } from './compose.js';
+import { type ComposeOptions, type StackOptions, type SwarmOptions, composeKey } from './compose.js';
 import { type Duration, nanosecondsOf } from './duration.js';
 import type { Images } from './image.js';
 import { type OwnImages, readImages, splitImages } from './images.js';
@@ -51,6 +51,10 @@ export interface LabOptions {
   readonly compose?: string | readonly string[] | ComposeOptions;
   /** Services outside the lab, by host name. Containers reach them over HTTP and HTTPS. */
   readonly outside?: { readonly [name: string]: OutsideOptions };
+  /** Forms a swarm of all hosts. */
+  readonly swarm?: true | SwarmOptions;
+  /** A stack on that swarm, which has converged when {@link startLab} returns. It is named like `compose`. */
+  readonly stack?: string | readonly string[] | StackOptions;
   /** The network between the hosts. */
   readonly underlay?: {
     /** One-way delay between any two nodes: 200 us by default. */
@@ -81,14 +85,14 @@ export interface PlannedLab {
 }
 
 const KEYS: ReadonlySet<string> = new Set(['hosts', 'seed', 'name', 'files', 'images', 'share', 'underlay', 'behaviour',
-  'engine', 'within', 'compose', 'imageLookup', 'processor', 'outside']);
+  'engine', 'within', 'compose', 'swarm', 'stack', 'imageLookup', 'processor', 'outside']);
 
 /**
  * The lab that options describe; a mistake is told under its key.
  * @internal
  */
 export function planLab(options: LabOptions, name: string, environment: NodeJS.ProcessEnv = process.env): PlannedLab {
-  const { within = '10m', underlay, images: given, imageLookup, engine, compose, ...rest } = options;
+  const { within = '10m', underlay, images: given, imageLookup, engine, compose, stack, ...rest } = options;
   const wrong = Object.keys(options).find((key) => !KEYS.has(key));
   if (wrong !== undefined) {
     throw new UserError(EXIT.wrong, `${wrong}: a lab has no such option; there are ${[...KEYS].join(', ')}`);
@@ -101,6 +105,7 @@ export function planLab(options: LabOptions, name: string, environment: NodeJS.P
     ...(chosen === undefined ? {} : { images: chosen }),
     ...(imageLookup === undefined ? {} : { 'image-lookup': imageLookup }),
     ...(compose === undefined ? {} : { compose: composeKey(compose) }),
+    ...(stack === undefined ? {} : { stack: composeKey(stack, 'stack') }),
     ...(underlay === undefined ? {} : { underlay: withUnits(underlay) }) };
   const hars = Object.fromEntries([...harReaders(value, 'test')].map(([file, read]) => [file, read()]));
   const source = new ScenarioData(value, { ...hars, ...composeFiles(value, resolve('test'), environment) });

@@ -27,6 +27,8 @@ export interface InitOptions {
   readonly trial?: boolean;
   /** The services are spread over so many. Default: 1. */
   readonly hosts?: number;
+  /** Whether the files are a swarm's stack. By default their names and keys tell. */
+  readonly swarm?: boolean;
   readonly ci?: 'github';
 }
 
@@ -84,12 +86,12 @@ export class DrillFailed extends Error {
 
 /** Writes `netreel.yaml` into the working folder, for a Compose project. It overwrites nothing. */
 export async function init(options: InitOptions = {}): Promise<InitOutcome> {
-  const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, ci, ...rest } = options;
+  const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, swarm, ci, ...rest } = options;
   refuseUnknown(rest);
-  const { written, inspection, workflowNotes } = await inNearestHome((context) =>
-    initProject(context, { files, images, trial, profiles, envFiles, hosts, ci }));
-  if (inspection === undefined) return { written, services: [], advice: workflowNotes };
-  return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...workflowNotes] };
+  const { written, inspection, notes } = await inNearestHome((context) =>
+    initProject(context, { files, images, trial, profiles, envFiles, hosts, swarm, ci }));
+  if (inspection === undefined) return { written, services: [], advice: notes };
+  return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...notes] };
 }
 
 /**

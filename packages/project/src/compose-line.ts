@@ -8,7 +8,8 @@ import type { ProjectSummary } from '@netreel/scenario';
 export function composeLine(project: ProjectSummary, folder: string, words: readonly string[]): string {
   const { files, profiles = [], 'env-file': envFiles = [], environment = {} } = project.selection;
   // In its own folder Compose finds the files itself, also an override file that only this checkout has.
-  const isFound = typeof files === 'string' && relative('.', resolve(folder, files)) === '';
+  const isFound = !project.selection.isStack && typeof files === 'string'
+    && relative('.', resolve(folder, files)) === '';
   const options = [
     ...(isFound ? [] : project.composeFiles).flatMap((file) => ['-f', relative('.', file)]),
     ...(project.isRenamed ? ['-p', project.name] : []),

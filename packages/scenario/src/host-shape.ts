@@ -27,7 +27,7 @@ export type HostShape = z.output<typeof hostShape>;
 
 const isInterfaceName = (name: string): boolean => /^(?!(eth0|lo|docker0)$)[a-z][\w.-]{0,14}$/i.test(name);
 
-const isHostName = (name: string): boolean => /^(?!(router|overlay)$)[a-z][a-z0-9-]{0,30}$/.test(name);
+export const isHostName = (name: string): boolean => /^(?!(router|overlay)$)[a-z][a-z0-9-]{0,30}$/.test(name);
 
 /** `host1: ~`, or nothing after the colon. */
 const nothing = z.null().or(z.enum(['~', 'null', 'Null', 'NULL'])).transform((): HostShape => ({}));

@@ -48,8 +48,9 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
 }
 
 /** Whether a user's program may run. The containers of other labs keep exactly the environment that Docker gives. */
-function mayAssert(source: ScenarioSource, { share, shared, compose, images }: ScenarioShape): boolean {
-  return (share ?? shared ?? compose ?? images) !== undefined || JSON.stringify(source.value).includes('ANTITHESIS_');
+function mayAssert(source: ScenarioSource, { share, shared, compose, stack, images }: ScenarioShape): boolean {
+  return (share ?? shared ?? compose ?? stack ?? images) !== undefined
+    || JSON.stringify(source.value).includes('ANTITHESIS_');
 }
 
 class Topology {

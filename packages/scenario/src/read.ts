@@ -9,7 +9,7 @@ import { defaultEngine } from './engine-shape.js';
 import { ownCheck, ownModel } from './own-check.js';
 import { type Path, checked } from './checked.js';
 import { composeFolders, snapshotText } from './compose/carry.js';
-import { deploy } from './compose/deploy.js';
+import { projectKeyOf } from './compose/shape.js';
 import { SNAPSHOT_FILE } from './compose/snapshot.js';
 import { type Include, VARS_OVERRIDE } from './expand.js';
 import type { KnownNodes } from './fault-rules.js';
@@ -25,6 +25,7 @@ import { IMAGES_ADDED, INCLUDED, type ScenarioSource, ScenarioText, type Variabl
 import { readAlways, readAvailability, readChecks, readHappening } from './read-check.js';
 import { imageEntries } from './read-images.js';
 import { StepReader } from './read-step.js';
+import { setUpOf, withImpliedKeys } from './set-up.js';
 import { type ScenarioShape, scenarioShape } from './shape.js';
 import type { ShareFolders } from './share.js';
 import { choices, didYouMean } from './similar.js';
@@ -80,9 +81,9 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
 
 /** The date of a lab that begins later than `began.earliest`; undefined for any other. */
 function advancedDate(source: ScenarioText, share: ShareFolders, lab: LabSpec, text: string): number | undefined {
-  const { began, compose } = source.value as Readonly<Record<string, unknown>>;
+  const { began } = source.value as Readonly<Record<string, unknown>>;
   const mayAdvance = typeof began === 'object';
-  const { deployed = [] } = (mayAdvance && compose !== undefined ? projectImages(source) : lab.images) ?? {};
+  const { deployed = [] } = (mayAdvance && projectKeyOf(source.value) ? projectImages(source) : lab.images) ?? {};
   const chosen = share.chooseDate?.(
     { lab, mayAdvance, projectImages: deployed, text: [text, ...source.included.values()].join('\n') });
   return mayAdvance && chosen !== lab.epochSeconds ? chosen : undefined;
@@ -98,8 +99,8 @@ export function readShared(source: ScenarioSource, share: ShareFolders, file: st
   try {
     return share(wanted.map((folder) => ({ ...folder, ignored })), file, text);
   } catch (error) {
-    if (error instanceof UserError) throw source.error([named.length > 0 ? 'share' : 'compose'], error.message);
-    throw error;
+    if (!(error instanceof UserError)) throw error;
+    throw source.error([named.length > 0 ? 'share' : projectKeyOf(shape)!], error.message);
   }
 }
 
@@ -147,7 +148,7 @@ export function knownOf(hosts: readonly string[], outside: OutsideShape = {}): K
 /** The scenario that stands in `source`; `seed`, where given, stands in for its own. */
 export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const mistakes = new Mistakes();
-  const shape = shapeOf(source, mistakes);
+  const shape = withImpliedKeys(source, shapeOf(source, mistakes));
   // In the order of the file: the first one gets the first address.
   const hosts = Object.keys(shape.hosts);
   const linkEnds = [...hosts, ...Object.keys(shape.underlay.networks)];
@@ -156,9 +157,9 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
       checkHost(source, ['underlay', 'links', place, 'between', end], name, linkEnds)));
   }
   const images = mistakes.attempt(() => labImagesOf(source, shape));
-  const deployed = mistakes.attempt(() => deploy(source, shape, images));
+  const deployed = mistakes.attempt(() => setUpOf(source, shape, images));
   // The steps may name the project's services.
-  if (shape.compose !== undefined && deployed === undefined) mistakes.raise();
+  if (deployed === undefined) mistakes.raise();
   const reader = new StepReader(source, knownOf(hosts, shape.outside), deployed?.deployment);
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
     given.flatMap((step, index) => mistakes.attempt(() => reader[how]([key, index], step)) ?? []);
@@ -170,7 +171,8 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   mistakes.raise();
   return withOutside(source, shape.outside, {
     name: shape.name, ...(shape.files === undefined ? {} : { files: shape.files }),
-    ...(deployed && { compose: deployed.deployment, files: deployed.files }),
+    ...(deployed?.deployment && { compose: deployed.deployment, files: deployed.files! }),
+    ...(shape.swarm && { formsSwarm: true }),
     lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images && { images }, ...deployed?.lab },
     thinkTimeNs: shape['think-time'],
     stepLimitNs: shape['step-limit'],

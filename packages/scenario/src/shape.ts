@@ -4,7 +4,7 @@ import { rooms } from '@netreel/protocol';
 import { quirkNames } from '@netreel/sim';
 import { HISTORY_CHECKS, LAB_CHECKS } from '@netreel/views';
 import { z } from 'zod';
-import { composeShape } from './compose/shape.js';
+import { composeShape, stackShape } from './compose/shape.js';
 import { daemonShape } from './daemon-shape.js';
 import { readDate } from './date.js';
 import { drillShape } from './drill-shape.js';
@@ -17,6 +17,7 @@ import { duration, flag, names, oneOf, port, size, text, textMatch, whole, word 
 import { imagesShape } from './image-shape.js';
 import { outsideShape } from './outside/shape.js';
 import { ignoreShape, ownerShape, shareShape, sharedShape } from './share.js';
+import { swarmShape } from './swarm/shape.js';
 import { availabilityShape } from './workload-shape.js';
 
 const expectation = z.strictObject({
@@ -117,6 +118,9 @@ export const scenarioShape = z.strictObject({
   compose: composeShape.optional()
     .describe('A Compose project to deploy before the steps: a file, a folder, a list of files, or settings'),
   outside: outsideShape.optional().describe('Services outside the lab, such as a payment API, by host name'),
+  swarm: swarmShape.optional().describe('Forms a swarm of all hosts before the steps: true, or settings'),
+  stack: stackShape.optional()
+    .describe('A stack to deploy on that swarm before the steps: a file, a folder, a list of files, or settings'),
   share: shareShape.optional().describe('Folders of this machine that every host has: ./shop appears as /shop'),
   'share-ignore': ignoreShape.optional().describe('Files to leave out of every shared folder, as in .dockerignore'),
   'share-owner': ownerShape.optional()
@@ -136,7 +140,7 @@ export const scenarioShape = z.strictObject({
   })).optional()
     .describe('Date and time at 0s, in UTC unless a zone is given, or { earliest: DATE } (default: 2024-01-01)'),
   coordinator: flag.default(true).describe('Whether overlay networks span hosts without a swarm. With false, hosts '
-    + 'share them only after docker swarm join, as real engines do'),
+    + 'share them only after docker swarm join, as real engines do (default: true, but false with swarm or stack)'),
   behaviour: behaviour.optional()
     .describe('Known Docker bugs to simulate: faithful (all), fixed (none) or by name (default: the engine\'s own)'),
   gossip: z.strictObject({
@@ -147,7 +151,8 @@ export const scenarioShape = z.strictObject({
       + 'random (default: only real images lose them)'),
   }).optional().describe('Settings of the hosts\' disks'),
   'start-times': z.record(z.string(), duration).optional().describe('By service or container: how long its program '
-    + 'computes at each start. With this key, every start takes time, and restarts come in a drawn order'),
+    + 'computes at each start. With this key, every start takes time, restarts come in a drawn order, and a swarm\'s '
+    + 'task gets its stop signal 2s after it has left the load balancers'),
   'flow-cache': flag.optional()
     .describe('With false, every packet takes the kernel\'s slow path. The history is the same'),
   'think-time': duration.default(100_000_000).describe('Pause between steps (default: 100ms)'),

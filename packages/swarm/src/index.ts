@@ -20,3 +20,9 @@ export type { AssignedTask, JsonTable, NetworkKey, ReportedStatus, ServicePort, 
 export { emptyStoreTables, heldBy, reviveStoreTables } from './store/tables.js';
 export type { StoreTables } from './store/tables.js';
 export { type DataPath, dataPathOf } from './member/tables.js';
+export { type Constraint, nodeLabelOf, parseConstraint } from './control/constraint.js';
+export { LOG_DRIVERS } from './control/node-filters.js';
+export { type Placement, type RestartRule, type UpdateRule, listAt, placementOf, portsOf, replicasOf,
+  restartRuleOf, tableAt, taskTemplate, textAt, updateRuleOf } from './store/service/spec.js';
+export { isWanted } from './store/service/task.js';
+export type { ServiceRow } from './store/swarm-objects.js';

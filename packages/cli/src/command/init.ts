@@ -14,6 +14,7 @@ export interface InitOptions {
   readonly images: 'real' | 'simulated';
   readonly trial: boolean;
   readonly hosts?: number;
+  readonly swarm?: boolean;
   readonly ci?: 'github';
 }
 
@@ -26,12 +27,15 @@ export async function initCommand(context: CommandContext, files: readonly strin
   context.out(`${paragraphsOf(result).filter((each) => each !== '').join('\n\n')}\n`);
 }
 
-function paragraphsOf({ written, inspection, workflowNotes }: InitResult): string[] {
+function paragraphsOf({ written, inspection, notes }: InitResult): string[] {
   const wrote = `Wrote ${new Intl.ListFormat('en-GB').format(written)}.`;
-  if (inspection === undefined) return [marked(workflowNotes), `${wrote} ${SCENARIO_FILE} is as it was.`];
+  const next = `${wrote} Next: ${netreelLine('drill')}`;
+  if (inspection === undefined) {
+    return [marked(notes), written.includes(SCENARIO_FILE) ? next : `${wrote} ${SCENARIO_FILE} is as it was.`];
+  }
   const table = columns([['SERVICE', 'HOST', 'RUNS AS', '', 'REQUESTS'], ...serviceReports(inspection).map(rowOf)]);
-  return [`\n${table.trimEnd()}`, marked([...adviceOf(inspection), ...workflowNotes]),
-    isReady(inspection) ? `${wrote} Next: ${netreelLine('drill')}` : wrote];
+  return [`\n${table.trimEnd()}`, marked([...adviceOf(inspection), ...notes]),
+    isReady(inspection) ? next : wrote];
 }
 
 const rowOf = ({ name, hosts, kind, detail, urls }: ServiceReport): string[] =>

@@ -9,13 +9,16 @@ const repeated = (value: string, before: readonly string[] = []): readonly strin
 
 /** Declares the command. */
 export function addInit(program: Command, context: CommandContext): void {
-  program.command('init').argument('[file...]', 'compose files, or their folder (default: this folder)')
-    .description('write netreel.yaml for a Compose project, and say what is real in it')
+  program.command('init')
+    .argument('[file...]', 'compose or stack files, their folder, or a scenario of clone (default: this folder)')
+    .description('write netreel.yaml for a Compose project or a stack, and say what is real in it')
     .option('--profile <name>', 'enable a profile of the project; repeatable', repeated)
     .option('--env-file <file>', 'take variables from this file instead of .env; repeatable', repeated)
     .addOption(new Option('--images <choice>', 'what the scenario asks for: real images, or imitations')
       .choices(['real', 'simulated']).default('real'))
-    .option('--hosts <number>', 'spread the services over so many hosts (default: 1)', seed)
+    .option('--hosts <number>', 'spread the services over so many hosts (default: 1, or what a stack needs)', seed)
+    .option('--swarm', 'deploy the files as a stack on a swarm (default: if their names or keys say so)')
+    .option('--no-swarm', 'run the files as a Compose project')
     .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github']))
     .action(async (files: string[], options: InitOptions) =>

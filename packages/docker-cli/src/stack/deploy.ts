@@ -1,7 +1,7 @@
 // docker stack deploy and docker stack config: a compose file as a swarm's networks, secrets, configs and services.
 
 import { base64Of } from '@netreel/docker-api';
-import type { Json } from '@netreel/sim';
+import { type Json, reportCaveat } from '@netreel/sim';
 import { type Command, exactly, type Invocation, none } from '../command.js';
 import { type Composition, loadComposition } from './file/load.js';
 import { outerName } from './file/sections.js';
@@ -91,7 +91,12 @@ function* deploy(invocation: Invocation): Conversation<number> {
   const { body: info } = yield* command('GET', '/info');
   if (dig(info, 'Swarm', 'ControlAvailable') !== true) refuse(NO_MANAGER);
   const names = Object.keys(composition.services);
-  for (const name of names) checkImage(name, textOf(dig(composition.services[name], 'image')));
+  for (const [name, service] of Object.entries(composition.services)) {
+    checkImage(name, textOf(dig(service, 'image')));
+    for (const detail of listOf(dig(service, 'x-netreel-caveats')).map(textOf)) {
+      reportCaveat({ kind: 'approximation', subject: `service ${name}`, detail });
+    }
+  }
   if (flags.bool('prune')) yield* prune(invocation, stack, names);
   yield* makeNetworks(invocation, stack, composition);
   const files = new Map<string, string>();
@@ -125,7 +130,7 @@ function* sideBySide(conversations: readonly Conversation<number>[]): Conversati
   }
 }
 
-function checkImage(service: string, image: string): void {
+export function checkImage(service: string, image: string): void {
   const name = image === '' ? new Refusal('no image specified') : attempt(() => readImageName(image));
   if (name instanceof Refusal) refuse(`invalid image reference for service ${service}: ${name.text}`);
 }
@@ -139,13 +144,21 @@ const INSTEAD: ReadonlyMap<string, string> = new Map([
     'it from each service that shares it using the service-level `volumes` option.'],
 ]);
 
-function forbidden(names: readonly string[]): string {
+export function forbidden(names: readonly string[]): string {
   return `Compose file contains unsupported options:\n\n${names.map((name) =>
     `${name}: ${INSTEAD.get(name) ?? 'Set resource limits using deploy.resources'}`).join('\n\n')}\n`;
 }
 
-function warningsOf({ services }: Composition): readonly string[] {
-  const used = new Set(Object.values(services).flatMap((service) => Object.keys(recordOf(service))));
+const keysOf = ({ services }: Composition): ReadonlySet<string> =>
+  new Set(Object.values(services).flatMap((service) => Object.keys(recordOf(service))));
+
+/** The client calls `restart` unsupported, and still uses it where `restart_policy` is absent. */
+export const ignoredKeysOf = (composition: Composition): string[] =>
+  [...UNSUPPORTED, 'container_name', 'depends_on', 'tmpfs']
+    .filter((key) => key !== 'restart' && keysOf(composition).has(key));
+
+function warningsOf(composition: Composition): readonly string[] {
+  const used = keysOf(composition);
   const unsupported = UNSUPPORTED.filter((key) => used.has(key));
   const deprecated = [...DEPRECATED].filter(([key]) => used.has(key)).map(([key, why]) => `${key}: ${why}`);
   return [

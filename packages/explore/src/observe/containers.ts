@@ -31,9 +31,11 @@ export interface ContainerState {
   readonly commands: readonly (readonly string[])[];
   readonly stopSignal: string;
   readonly graceNs: number;
+  /** Without the anonymous volumes of a task, which its successor does not get. */
   readonly mounts: readonly { readonly type: string; readonly target: string }[];
   /** `fixedAddress` is empty where the engine chooses one. */
   readonly networks: readonly { readonly name: string; readonly fixedAddress: string }[];
+  readonly ports: ContainerRow['endpoints'][number]['published'];
   readonly netns: string;
   /** The IPv4 addresses that its names lead to, as numbers in rising order. */
   readonly addresses: readonly number[];
@@ -67,7 +69,7 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
   const services = serviceNamesOf(spec.labels);
   const owner = 'com.docker.swarm.task.name' in spec.labels ? 'swarm' : services.length > 0 ? 'compose' : 'none';
   const intervalNs = spec.healthcheck?.intervalNs || HEALTH_INTERVAL_NS;
-  const named = row.endpoints.filter(({ names }) => names.length > 0);
+  const named = row.endpoints.filter(({ names }) => names.length > 0 || owner === 'swarm');
   const last = row.health?.log.at(-1);
   const rows = processes.list(row.id).filter(({ pid, parentPid }) => pid === 1 || parentPid === 1);
   const image = tables.engine.images.get(spec.imageId);
@@ -78,7 +80,9 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
     restartLimit: spec.host.restartPolicy.maximumRetryCount, startError: row.error, netns: row.netns,
     fatalLine: fatalLineOf(row, faultAt), commands: rows.slice(0, COMMANDS_MAX).map(({ command }) => command),
     stopSignal: spec.stopSignal || 'SIGTERM', graceNs: spec.stopTimeout < 0 ? GRACE_NS : spec.stopTimeout * SECOND,
-    mounts: spec.mounts.map(({ type, target }) => ({ type, target })),
+    mounts: spec.mounts.filter(({ type, anonymous }) => owner !== 'swarm' || type !== 'volume' || !anonymous)
+      .map(({ type, target }) => ({ type, target })),
+    ports: row.endpoints.flatMap(({ published }) => published),
     networks: [...row.attachments].map(([network, { ipv4Address }]) => ({ name: network, fixedAddress: ipv4Address })),
     addresses: named.map(({ address }) => address).sort((a, b) => a - b),
     reachesEngine: JSON.stringify(spec.mounts).includes('docker.sock'),

@@ -6,6 +6,7 @@ import type { LabFold } from '@netreel/views';
 import { ARP, ARP_OPERATION, ETHERNET, ETHERTYPE, IPV4, PROTOCOL, TCP, TCP_FLAG, ipv4HeaderBytes, mappedIpv4,
   tcpHeaderBytes } from '@netreel/wire';
 import { serviceOf } from './containers.js';
+import { serviceAt } from './swarm.js';
 
 export interface Connection {
   readonly client: string;
@@ -13,6 +14,16 @@ export interface Connection {
   readonly server: string;
   /** The server's; 0 while the client only asks who has the address. */
   readonly port: number;
+  /** It goes to the virtual address of a swarm's service. */
+  readonly isVirtual?: true;
+}
+
+/** A container got a connection at a port on which it did not listen. */
+export interface Refusal {
+  readonly service: string;
+  readonly port: number;
+  readonly at: SimTime;
+  readonly startedAt: SimTime;
 }
 
 /** All connections from one service to one address and port. */
@@ -26,7 +37,7 @@ export interface Flow extends Connection {
 }
 
 interface Contact extends Pick<Flow, 'address' | 'port'> {
-  readonly kind: 'attempts' | 'exchanges';
+  readonly kind: 'attempts' | 'exchanges' | 'arrivals';
 }
 
 /** Moments that are closer than this are kept as one. */
@@ -36,10 +47,13 @@ const MAC_BYTES = 6;
 const IPV6 = { NEXT_HEADER: 6, LENGTH: 40 } as const;
 
 export class FlowTally {
+  readonly refusals: Refusal[] = [];
   /** By the client's namespace, and the server's MAC, address and port. */
   private readonly flows = new Map<string, Flow | undefined>();
   /** By node, namespace and local port. */
   private readonly isListening = new Map<string, boolean>();
+  /** The keys of that kind at which a connection has arrived in time. */
+  private readonly accepting = new Set<string>();
 
   constructor(private readonly fold: () => LabFold) {}
 
@@ -49,13 +63,14 @@ export class FlowTally {
     const contact = contactOf(bytes, isSent, (port) => this.listens(node, netns, port));
     if (contact === undefined) return;
     const { kind, address, port } = contact;
+    if (kind === 'arrivals') return this.arrive(node, netns, port, at);
     const peerMac = bytes.readUIntBE(isSent ? ETHERNET.TARGET : ETHERNET.SOURCE, MAC_BYTES);
     const key = `${node} ${netns} ${peerMac} ${address} ${port}`;
     if (!this.flows.has(key) && this.flows.size < FLOWS_MAX) {
       const fold = this.fold();
       const client = tenantOf(fold, node, netns);
-      const server = port === 0 ? '' : ownerOf(fold, (endpoint) => endpoint.mac === peerMac);
-      this.flows.set(key, client === '' ? undefined : { client, server, address, port, attempts: [], exchanges: [] });
+      const peer = port === 0 ? { server: '' } : serverOf(fold, address, (endpoint) => endpoint.mac === peerMac);
+      this.flows.set(key, client === '' ? undefined : { client, ...peer, address, port, attempts: [], exchanges: [] });
     }
     const times = this.flows.get(key)?.[kind];
     if (times !== undefined && at - (times.at(-1) ?? -Infinity) >= GRAIN_NS) times.push(at);
@@ -63,6 +78,17 @@ export class FlowTally {
 
   all(): Flow[] {
     return [...this.flows.values()].filter((flow) => flow !== undefined);
+  }
+
+  private arrive(node: number, netns: string, port: number, at: SimTime): void {
+    const key = `${node} ${netns} ${port}`;
+    if (this.accepting.has(key) || this.refusals.length >= FLOWS_MAX) return;
+    const fold = this.fold();
+    const row = containerIn(fold, node, netns);
+    // The routing mesh delivers to the published port, and the container's namespace then rewrites it.
+    const target = row && targetPortOf(row, port);
+    if (row === undefined || hasListener(fold, node, netns, target!)) this.accepting.add(key);
+    else this.refusals.push({ service: serviceOf(row), port: target!, at, startedAt: row.startedAt ?? at });
   }
 
   private listens(node: number, netns: string, port: number): boolean {
@@ -88,7 +114,7 @@ function contactOf(bytes: Buffer, isSent: boolean, listens: (port: number) => bo
   const localPort = bytes.readUInt16BE(segment + (isSent ? TCP.SOURCE_PORT : TCP.TARGET_PORT));
   const address = isIpv4 ? bytes.readUInt32BE(packet + (isSent ? IPV4.TARGET : IPV4.SOURCE)) : 0;
   const isOpening = (bytes[segment + TCP.FLAGS]! & (TCP_FLAG.syn | TCP_FLAG.ack)) === TCP_FLAG.syn;
-  if (isOpening) return isSent ? { kind: 'attempts', address, port } : undefined;
+  if (isOpening) return isSent ? { kind: 'attempts', address, port } : { kind: 'arrivals', address, port: localPort };
   const hasData = bytes.length > segment + tcpHeaderBytes(bytes, segment);
   return hasData && !listens(localPort) ? { kind: 'exchanges', address, port } : undefined;
 }
@@ -101,11 +127,17 @@ export function openConnections(fold: LabFold): Connection[] {
       const client = state === 'ESTABLISHED' ? tenantOf(fold, node, netns) : '';
       if (client === '' || hasListener(fold, node, netns, port)) continue;
       const peer = typeof remoteAddress === 'string' ? mappedIpv4(remoteAddress) ?? remoteAddress : remoteAddress;
-      const server = ownerOf(fold, ({ address, address6 }) => peer === address || peer === address6);
-      found.set(`${client} ${server} ${remotePort}`, { client, server, port: remotePort });
+      const end = serverOf(fold, peer, ({ address, address6 }) => peer === address || peer === address6);
+      found.set(`${client} ${end.server} ${remotePort}`, { client, ...end, port: remotePort });
     }
   }
   return [...found.values()];
+}
+
+function targetPortOf({ attachments }: ContainerRow, port: number): number {
+  const rule = [...attachments.values()].flatMap(({ task }) => task?.ports ?? [])
+    .find((each) => each.startsWith(`tcp/${port}:`));
+  return Number(rule?.split(':')[1] ?? port);
 }
 
 const tablesOf = (fold: LabFold, node: number) => fold.host(fold.lab.nodes[node]!.name);
@@ -115,16 +147,21 @@ function hasListener(fold: LabFold, node: number, netns: string, port: number): 
     .some((socket) => socket.state === 'LISTEN' && socket.port === port && socket.netns === netns);
 }
 
+const containerIn = (fold: LabFold, node: number, netns: string): ContainerRow | undefined =>
+  [...tablesOf(fold, node)?.engine.containers.values() ?? []].find((each) => each.netns === netns && !each.sharesNetns);
+
 /** The service that owns a namespace; empty for none. */
 function tenantOf(fold: LabFold, node: number, netns: string): string {
-  const rows = [...tablesOf(fold, node)?.engine.containers.values() ?? []];
-  const row = rows.find((each) => each.netns === netns && !each.sharesNetns);
+  const row = containerIn(fold, node, netns);
   return row === undefined ? '' : serviceOf(row);
 }
 
-/** The service that has such an endpoint; empty for none. */
-function ownerOf(fold: LabFold, matches: (endpoint: ContainerRow['endpoints'][number]) => boolean): string {
+/** The service that has this virtual address, or else such an endpoint. */
+function serverOf(fold: LabFold, address: unknown, matches: (endpoint: ContainerRow['endpoints'][number]) => boolean):
+  Pick<Connection, 'server' | 'isVirtual'> {
+  const server = serviceAt(fold, address);
+  if (server !== '') return { server, isVirtual: true };
   const rows = fold.hosts().flatMap(({ tables }) => [...tables.engine.containers.values()]);
   const row = rows.find(({ endpoints }) => endpoints.some(matches));
-  return row === undefined ? '' : serviceOf(row);
+  return { server: row === undefined ? '' : serviceOf(row) };
 }

@@ -6,10 +6,11 @@ import { MILLISECOND, type SimTime } from '@netreel/sim';
 import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
 import type { StepResult, World } from '@netreel/world';
 import { type ContainerState, containersOf } from './containers.js';
-import { type Connection, type Flow, openConnections } from './flows.js';
+import { type Connection, type Flow, type Refusal, openConnections } from './flows.js';
 import { type LogLine, newLogLines } from './logs.js';
 import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
 import { type Stop, watchStops } from './stops.js';
+import { type SwarmState, hasPower, swarmOf } from './swarm.js';
 import { type FolderWrites, WriteTally } from './writes.js';
 
 /** When the fault of a run holds. A run without a fault is watched over the same time. */
@@ -48,6 +49,8 @@ export interface Observation {
   readonly faultedPackets: number;
   readonly flows: readonly Flow[];
   readonly connections: readonly Connection[];
+  readonly refusals: readonly Refusal[];
+  readonly swarm: SwarmState | undefined;
   readonly writes: readonly FolderWrites[];
   readonly stops: readonly Stop[];
   /** The commands that began with the fault, and have ended. */
@@ -124,13 +127,14 @@ export class DrillWatch {
       containers: this.hosts().flatMap(({ name, live }) => containersOf(name, live, from)),
       activity: tally.activity(), losses: tally.losses(), faultedPackets: tally.faultedPackets,
       flows: tally.flows.all(), connections: openConnections(fold), writes: this.writes.all(),
+      refusals: tally.flows.refusals, swarm: swarmOf(fold),
       logs: newLogLines(fold, wait.startedAt, faultAt),
       stops: this.stops.filter(({ signalledAt }) => signalledAt >= from),
       commands: commands.map(({ exit, stderr }) => ({ exit, stderr })) };
   }
 
   private hosts(): { node: number; name: string; live: HostNode }[] {
-    return this.fold().hosts()
+    return this.fold().hosts().filter(hasPower)
       .map(({ node, name }) => ({ node, name, live: this.lab.maker.nodes.get(node) as HostNode }));
   }
 

@@ -35,13 +35,18 @@ export function isNamed({ id, name, spec: { labels } }: ContainerRow, reference:
     || serviceNamesOf(labels).includes(reference);
 }
 
-/** The names by which a fault reaches a container with these labels, beside its own. */
+/** On the tasks that the scenario key `stack` deploys: their service's name in the stack file. */
+export const STACK_SERVICE_LABEL = 'netreel.stack.service';
+
+/** The names by which a fault reaches a container with these labels, beside its own. Service and slot come first. */
 export function serviceNamesOf(labels: { readonly [key: string]: unknown }): readonly string[] {
   const task = labels['com.docker.swarm.task.name'];
-  const [service, number] = ['service', 'container-number'].map((key) => labels[`com.docker.compose.${key}`]);
-  const names = typeof task === 'string' ? [labels['com.docker.swarm.service.name'], task.replace(/\.[^.]*$/, '')]
-    : [service, number === undefined ? undefined : `${String(service)}.${String(number)}`];
-  return names.filter((name) => typeof name === 'string');
+  const isTask = typeof task === 'string';
+  const services = isTask ? [labels[STACK_SERVICE_LABEL], labels['com.docker.swarm.service.name']]
+    : [labels['com.docker.compose.service']];
+  const slot = isTask ? task.split('.').at(-2) : labels['com.docker.compose.container-number'];
+  return services.filter((name) => typeof name === 'string')
+    .flatMap((name) => (typeof slot === 'string' ? [name, `${name}.${slot}`] : [name]));
 }
 
 /** The running containers that `reference` stands for. */

@@ -1,11 +1,11 @@
 // Runs a scenario's steps in a live lab as fast as possible, before its clock starts to follow the wall clock.
 
 import { EXIT, UserError } from '@netreel/errors';
+import { swarmSteps } from '@netreel/scenario';
 import { NEVER } from '@netreel/sim';
 import { STEP_CALLS_FROM, type Scenario, ScenarioOperator } from '@netreel/world';
 import type { PlayedSteps } from '../state-files.js';
 import type { FaultRegistry } from './fault-registry.js';
-import { swarmSteps } from './form-swarm.js';
 import type { LiveLab } from './lab.js';
 
 /** Background commands and later `meanwhile` steps go on afterwards. `formsSwarm`: the hosts join one first. */
@@ -13,7 +13,8 @@ export async function playSteps(lab: LiveLab, scenario: Scenario, faults: FaultR
   Promise<PlayedSteps | undefined> {
   const hasSteps = scenario.steps.length + (scenario.meanwhile?.length ?? 0) > 0;
   if (!hasSteps && !formsSwarm) return undefined;
-  const joining = formsSwarm ? swarmSteps(scenario.lab) : [];
+  const manager = scenario.lab.nodes.find(({ kind }) => kind === 'host')!.name;
+  const joining = formsSwarm && !scenario.formsSwarm ? swarmSteps(scenario.lab, [manager]) : [];
   const failures: string[] = [];
   let refusal: string | undefined;
   const script = new ScenarioOperator({ ...scenario, steps: [...joining, ...scenario.steps] }, STEP_CALLS_FROM);

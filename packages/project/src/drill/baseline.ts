@@ -7,6 +7,7 @@ import { z } from 'zod';
 import type { ProjectContext } from '../context.js';
 import type { SavedCell } from './compare.js';
 import type { DrillOptions } from './drill.js';
+import { serviceOfRow } from './rows.js';
 
 const savedTable = z.object({
   lastingNs: z.int(), withinNs: z.int(), delayNs: z.int(),
@@ -39,8 +40,10 @@ export function readBaseline({ notice }: ProjectContext, file: string, settings:
     notice(`${file} was made with ${option}, so cells may differ for that reason alone`);
   }
   const isHost = (row: string): boolean => parsed.data.services?.includes(row) === false;
-  return parsed.data.cells.filter(({ service, fault }) => (isHost(service) || chosen?.includes(service) !== false)
-    && settings.excluded?.includes(service) !== true && settings.faults?.some((each) => each === fault) !== false);
+  const isAmong = (names: readonly string[] | undefined, row: string): boolean | undefined =>
+    names?.some((name) => name === row || (settings.full !== undefined && name === serviceOfRow(row)));
+  return parsed.data.cells.filter(({ service, fault }) => (isHost(service) || isAmong(chosen, service) !== false)
+    && isAmong(settings.excluded, service) !== true && settings.faults?.some((each) => each === fault) !== false);
 }
 
 /** The whole file as JSON, else its last line, as in a saved log. */

@@ -2,14 +2,15 @@
 
 import type { Observation, Verdict } from '@netreel/explore';
 import { MILLISECOND, type SimTime } from '@netreel/sim';
+import { movesOf, swarmNotes, swarmProblems } from '../cluster/outcome.js';
 import { STEADY_NS, failureLines } from './control.js';
 import { type Silence, silencesOf } from './conversations.js';
 import { doubtsOf } from './doubts.js';
-import { DRILL_FAULTS } from './faults.js';
 import { lostDataOf } from './lost-data.js';
 import { notesOf } from './notes.js';
 import { recoveryOf } from './recovery.js';
 import { countRequests, nextRequestAt, totalOf } from './requests.js';
+import { serviceOfRow } from './rows.js';
 import { type Timing, requestsEndOf } from './script.js';
 import { isRunning } from './services.js';
 import { type Subject, type Variant, servicesOf } from './subject.js';
@@ -19,7 +20,7 @@ import type { Cell, CellState } from './table.js';
 export function emptyCell(subject: Subject, variant: Variant, state: CellState, problems: readonly string[]): Cell {
   const { action, lastingNs } = variant;
   return { service: subject.target.name, fault: subject.fault, state, faultAt: faultMoment(subject, variant),
-    lastingNs, problems, action,
+    lastingNs, problems, action, ...((subject.target.kind === 'replica' || variant.release) && { isRedundant: true }),
     requests: [], troubled: [], isStillFailing: false, failedChecks: [], doubts: [], notes: [], logs: [], losses: [] };
 }
 
@@ -43,14 +44,12 @@ export function cellOf(subject: Subject, variant: Variant, timing: Timing, verdi
     if (own === undefined || usual === undefined) return [];
     return [countRequests(name, own, usual, empty.faultAt, variant.isIdle ? variant.lastingNs : 0)];
   });
-  // A service that is slow to stop may serve until then.
-  const stoppedAt = variant.graceNs === undefined ? [] : servicesOf(subject.target)
-    .flatMap((name) => seen.stops.find(({ service }) => service === name)?.endedAt ?? []);
-  const overAt = Math.max(empty.faultAt + empty.lastingNs, ...stoppedAt);
-  const deadline = Math.min(overAt + plan.withinNs, requestsEndOf(seen, timing) - STEADY_NS);
-  const { recoveryNs, ...end } = recoveryOf(control, seen, overAt, deadline);
+  const overAt = Math.max(empty.faultAt + empty.lastingNs, ...stopMoments(subject, variant, seen));
+  const limitAt = Math.max(overAt, empty.faultAt + (variant.reactionNs?.longest ?? 0)) + plan.withinNs;
+  const deadline = Math.min(limitAt, requestsEndOf(seen, timing) - STEADY_NS);
+  const { recoveryNs, ...end } = recoveryOf(control, seen, overAt, deadline, variant.goneHost);
   const silences = plan.full !== undefined && end.problems.length === 0 ? primarySilences(subject, seen, timing) : [];
-  const problems = [...end.problems, ...commandProblems(variant, seen),
+  const problems = [...end.problems, ...commandProblems(variant, seen), ...swarmProblems(subject, variant, seen),
     ...silences.map(({ client, server }) => `${client} runs, but never talks to ${server} again`)];
   const failedChecks = verdict.failures.map(({ check, detail, kind, container }) =>
     ({ check, detail, ...(kind && { kind }), ...(container && { container }) }));
@@ -58,11 +57,33 @@ export function cellOf(subject: Subject, variant: Variant, timing: Timing, verdi
     ...(silences.length > 0 && { silent: [...new Set(silences.map(({ client }) => client))] }),
     failedChecks, logs: seen.logs, losses: seen.losses };
   const unrated = withLostData(judged, subject, seen);
-  const cell = { ...unrated, state: stateOf(unrated) };
+  const cell = withMoves(unrated, subject, seen);
   const doubts = doubtsOf(subject, verdict, cell);
   const needsNoDns = doubts.length === 1 && doubts[0]!.kind === 'no-lookups';
-  return { ...cell, doubts: doubts.map(({ text }) => text), ...(needsNoDns && { needsNoDns }),
-    notes: [...notesOf(subject, seen, cell), ...cell.notes] };
+  return { ...cell, doubts: [...doubts.map(({ text }) => text), ...cell.doubts], ...(needsNoDns && { needsNoDns }),
+    notes: [...new Set([...notesOf(subject, seen, cell), ...swarmNotes(subject, variant, seen), ...cell.notes])] };
+}
+
+/** A service that is slow to stop may serve until then. */
+function stopMoments({ target }: Subject, { graceNs, release }: Variant, { stops }: Observation): SimTime[] {
+  if (graceNs === undefined && release === undefined) return [];
+  return servicesOf(target).flatMap((name) =>
+    stops.filter(({ service }) => service === name).at(release === undefined ? 0 : -1)?.endedAt ?? []);
+}
+
+/** Rates a cell. Where the user's nodes may share a volume, the lab cannot tell how a task fares that has moved. */
+function withMoves(cell: Cell, subject: Subject, seen: Observation): Cell {
+  const moves = movesOf(subject, seen);
+  const lost = moves.filter(({ isLocal }) => isLocal);
+  const failedChecks = [...cell.failedChecks, ...lost.map(({ service, from, folder }) =>
+    ({ check: 'data is kept', detail: `${service} has left ${folder} on ${from}` }))];
+  const state = stateOf({ ...cell, failedChecks });
+  if (lost.length > 0) return { ...cell, failedChecks, state, lostFolder: lost[0]!.folder };
+  const doubts = moves.map(({ service, folder }) =>
+    `${service} moved to a node with an empty ${folder}; it loses its data unless your nodes share that storage`);
+  const mayLackData = moves.length > 0 && (cell.isStillFailing || state === 'check-failed')
+    && !cell.troubled.some(({ staysDown }) => staysDown);
+  return { ...cell, doubts, state: mayLackData ? 'skipped' : state };
 }
 
 function stateOf({ problems, failedChecks, requests }: Cell): CellState {
@@ -81,7 +102,7 @@ export function primarySilences({ control, target }: Subject, seen: Observation,
 }
 
 function commandProblems({ steps }: Variant, { commands }: Observation): string[] {
-  const expected = steps.filter(({ step }) => step['fault'] === undefined).length;
+  const expected = steps.filter(({ afterNs, step }) => afterNs === 0 && step['fault'] === undefined).length;
   if (expected === 0) return [];
   if (commands.length < expected) return ['the command that causes the fault has not ended'];
   return commands.filter(({ exit }) => exit !== 0)
@@ -106,8 +127,12 @@ export function cannotRecover({ troubled }: Cell, { graceNs }: Variant, { contai
 /** Marks the unaffected cells of a service as unnoticed, unless a fault on that service alone reached a caller. */
 export function withDependence(cells: readonly Cell[], hosts: readonly string[]): Cell[] {
   const isFelt = ({ requests }: Cell): boolean => requests.some(({ errors, hangs, slow }) => errors + hangs + slow > 0);
-  const felt = new Set(cells.filter((cell) => isFelt(cell) && DRILL_FAULTS[cell.fault].hits !== 'hosts')
+  const felt = new Set(cells.filter((cell) => isFelt(cell) && cell.fault !== 'power-loss')
     .map(({ service }) => service).concat(hosts));
+  const isUnneeded = ({ service, isRedundant }: Cell): boolean => {
+    const whole = isRedundant ? serviceOfRow(service) : service;
+    return !felt.has(whole) && cells.some((each) => each.service === whole && !each.isRedundant);
+  };
   return cells.map((cell) =>
-    (cell.state === 'unaffected' && !isFelt(cell) && !felt.has(cell.service) ? { ...cell, state: 'unnoticed' } : cell));
+    (cell.state === 'unaffected' && !isFelt(cell) && isUnneeded(cell) ? { ...cell, state: 'unnoticed' } : cell));
 }

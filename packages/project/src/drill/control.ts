@@ -48,8 +48,10 @@ export function controlOf(timing: Timing, verdict: Verdict, isNeeded: IsNeeded):
     if (containers.length === 0) continue;
     const count = Math.max(1, containers.filter((each) => isRunning(each) || each.owner !== 'swarm').length);
     const trouble = serviceTrouble(service, containers, count, { runningSince: seen.faultAt, checkedSince: 0 });
+    // A swarm starts a task that has completed again and again, unless its restart policy says otherwise.
+    const isPeriodic = all.some((each) => each.owner === 'swarm' && hasFinished(each));
     if (trouble === undefined) wanted.set(service, count);
-    else (isNeeded(containers) ? problems : ignored).push(trouble);
+    else (isNeeded(containers) && !isPeriodic ? problems : ignored).push(trouble);
   }
   return { problems, timing, verdict, seen, wanted, ignored };
 }

@@ -3,7 +3,6 @@
 import type { Verdict } from '@netreel/explore';
 import { standInsOf } from '@netreel/views';
 import type { Subject } from './subject.js';
-import { DRILL_FAULTS } from './faults.js';
 import { totalOf } from './requests.js';
 import type { Cell } from './table.js';
 
@@ -24,8 +23,12 @@ export function doubtsOf(subject: Subject, verdict: Verdict, { requests }: Cell)
   return miss === undefined ? doubts : [...doubts, miss];
 }
 
-function missOf({ target: { name, containers }, fault, control, plan }: Subject, { observation }: Verdict):
+function missOf({ target: { name, kind, containers }, fault, control, plan }: Subject, { observation }: Verdict):
   Doubt | undefined {
+  if (kind === 'node' || kind === 'cluster') {
+    if (!['vxlan', 'mtu'].includes(fault) || observation?.faultedPackets !== 0) return undefined;
+    return { kind: 'no-drops', text: 'the fault hit nothing: it dropped no packet' };
+  }
   // Up to the fault both runs are the same, so the run without it shows what the fault had to act on. Resets add
   // lookups of their own.
   const resets = plan.full !== undefined && fault === 'dns';
@@ -34,7 +37,7 @@ function missOf({ target: { name, containers }, fault, control, plan }: Subject,
   if (containers.some(({ hasOwnNetwork }) => hasOwnNetwork) && !activity.some(({ hasPackets }) => hasPackets)) {
     return { kind: 'no-traffic', text: `no request depends on ${name}: it has no traffic at all` };
   }
-  if (DRILL_FAULTS[fault].hits === 'lookups' && !activity.some(({ hasLookups }) => hasLookups)) {
+  if (fault === 'dns' && !activity.some(({ hasLookups }) => hasLookups)) {
     const text = `the fault hit nothing: ${name} asks Docker's DNS server for no name in that time`;
     return { kind: 'no-lookups', text };
   }

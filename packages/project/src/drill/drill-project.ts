@@ -55,11 +55,11 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     const judged = withFiles(result, written, folder);
     const remedied = await tryRemedies(context, prepared, findingsOf(judged, options.project), folder,
       (mended) => execute(mended, { ...runner, found: () => undefined }));
-    const { services, faults, rows, images, notes, caveats } = result;
+    const { services, faults, rows, nodes, images, notes, caveats } = result;
     const hosts = rows.map((row) => row.name).filter((row) => !services.includes(row));
     const table: DrillTable = { name, seed: written.seed, lastingNs, delayNs, withinNs, services, faults, rows, images,
       cells: withDependence(judged.map(cellOfVariants), hosts), ...remedied, caveats,
-      notes: [...imageWarnings, ...notes] };
+      nodes, notes: [...imageWarnings, ...notes] };
     return { lab, folder, files: written.files, scenarios: judged.map((variants) => worstOf(variants).run?.content),
       report: reportOf(table, saved && compareTables(saved, table), strict) };
   });

@@ -4,16 +4,18 @@ import { EXIT, UserError } from '@netreel/errors';
 import type { WorkerPool } from '@netreel/explore';
 import { DRILL_FAULT_NAMES } from '@netreel/scenario';
 import { mergeCaveats } from '@netreel/views';
+import { clusterNodesOf } from '../cluster/targets.js';
 import { type Cause, keyOf } from '../findings/finding.js';
 import { serviceImagesOf } from '../images/fidelity.js';
 import { emptyCell } from './cell.js';
 import type { Control } from './control.js';
-import { BASIC_FAULTS, DRILL_FAULTS, HOST_FAULTS } from './faults.js';
+import { BASIC_FAULTS } from './faults.js';
+import { faultOf, rowsOf } from './rows.js';
 import { DrillRuns, Interrupted, type RunOptions } from './runs.js';
 import type { DrillScript } from './script.js';
-import { type DrillFaultName, type DrillPlan, type Subject, type Target, servicesOf } from './subject.js';
+import { type DrillFaultName, type DrillPlan, type Subject, isOfService, servicesOf } from './subject.js';
 import type { Cell, DrillTable } from './table.js';
-import { hostTargetsOf, obstacleTo, targetsOf } from './targets.js';
+import { obstacleTo, targetsOf } from './targets.js';
 import { type JudgedVariant, judgeVariants } from './variants.js';
 
 export interface DrillOptions extends RunOptions, DrillPlan {
@@ -32,7 +34,8 @@ export interface DrillHost {
   found?(cause: Cause): void;
 }
 
-export interface DrillResult extends Pick<DrillTable, 'services' | 'faults' | 'rows' | 'images' | 'notes' | 'caveats'> {
+export interface DrillResult extends
+  Pick<DrillTable, 'services' | 'faults' | 'rows' | 'nodes' | 'images' | 'notes' | 'caveats'> {
   /** The variants of each cell that is done. */
   readonly judged: readonly (readonly JudgedVariant[])[];
 }
@@ -46,7 +49,11 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
   const { targets, notes } = targetsOf(control, options, script.clients);
   const wanted = options.faults ?? (options.full === undefined ? BASIC_FAULTS : options.full.faults);
   const faults = DRILL_FAULT_NAMES.filter((fault) => wanted?.includes(fault) !== false);
-  const rows = rowsOf(control, targets, faults, options).filter((row) => row.faults.length > 0);
+  const rows = rowsOf(control, targets, faults, options);
+  if (rows.length === 0) {
+    const hint = options.full === undefined ? ', which has no key drill' : '';
+    throw new UserError(EXIT.wrong, `${faults.join(', ')} has nothing to act on in this scenario${hint}`);
+  }
   const subjects = rows.flatMap(({ target, ...row }) => row.faults
     .filter((fault) => options.only?.some((each) => each.service === target.name && each.fault === fault) !== false)
     .map((fault): Subject => ({ target, fault, plan: options, control })));
@@ -54,29 +61,23 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
   const caveats = mergeCaveats([control.verdict, ...judged.flat().map(({ run }) => run?.verdict)]
     .flatMap((verdict) => verdict?.caveats ?? []));
   const drilled = control.seen.containers.filter(({ name }) => !script.clients.includes(name));
-  return { services: targets.map(({ name }) => name), faults, images: serviceImagesOf(drilled, caveats), caveats,
+  const services = new Set([...rows.map(({ target }) => target).filter(isOfService), ...targets]);
+  return { services: [...services].map(({ name }) => name), images: serviceImagesOf(drilled, caveats), caveats,
+    faults: faults.filter((fault) => rows.some((row) => row.faults.includes(fault))),
+    nodes: clusterNodesOf(control, options),
     notes: [...notes, ...startTimeNotes(control, options)],
-    rows: rows.map((row) => ({ name: row.target.name, faults: row.faults })), judged };
+    rows: rows.map((row) => ({ name: row.target.name, kind: row.target.kind, faults: row.faults })), judged };
 }
 
 function startTimeNotes({ seen, wanted }: Control, { startTimesNs }: DrillPlan): string[] {
   const timed = [...startTimesNs.keys()];
   const untimed = seen.containers.filter(({ owner, service, names }) =>
-    owner === 'compose' && wanted.has(service) && timed.length > 0 && !names.some((name) => timed.includes(name)));
+    owner !== 'none' && wanted.has(service) && timed.length > 0 && !names.some((name) => timed.includes(name)));
   return [
     ...timed.filter((name) => !seen.containers.some(({ names }) => names.includes(name)))
       .map((name) => `start-times has no effect for ${name}: nothing has this name`),
     ...servicesOf({ containers: untimed }).map((name) => `start-times lacks ${name}, which therefore starts at once`),
   ];
-}
-
-function rowsOf(control: Control, services: readonly Target[], faults: readonly DrillFaultName[], { full }: DrillPlan):
-  { target: Target; faults: readonly DrillFaultName[] }[] {
-  if (full === undefined) return services.map((target) => ({ target, faults }));
-  const ofServices = faults.filter((fault) => fault !== 'power-loss');
-  const ofHosts = faults.filter((fault) => HOST_FAULTS.includes(fault));
-  return [...services.map((target) => ({ target, faults: ofServices })),
-    ...hostTargetsOf(control, services).map((target) => ({ target, faults: ofHosts }))];
 }
 
 async function judgeAll(runs: DrillRuns, subjects: readonly Subject[], script: DrillScript, host: DrillHost):
@@ -102,7 +103,7 @@ async function judgeAll(runs: DrillRuns, subjects: readonly Subject[], script: D
 }
 
 function skipped(subject: Subject, script: DrillScript): JudgedVariant[] | undefined {
-  const row = DRILL_FAULTS[subject.fault];
+  const row = faultOf(subject);
   const obstacle = obstacleTo(subject, script.isSteady);
   const reason = obstacle ?? row.needless?.(subject);
   if (reason === undefined) return undefined;

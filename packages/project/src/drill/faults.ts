@@ -1,29 +1,17 @@
-// The faults of a drill, which are the columns of its table.
+// The faults of services and hosts, which are the columns of a drill's table.
 
 import type { ContainerState, Observation } from '@netreel/explore';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
+import { replacementNs, swarmServiceOf } from '../cluster/tasks.js';
+import { moreUpdates, rollingUpdate } from '../cluster/update.js';
 import { connectionsOf, hasClients } from './conversations.js';
 import { redeployVariant } from './redeploy.js';
-import { type DrillFaultName, type Subject, type Variant, type Written, hostsOf, longestGraceNs, servicesOf }
-  from './subject.js';
-
-interface DrillFault {
-  /** What it acts on. A fault on packets or lookups hits nothing while there are none. */
-  readonly hits: 'processes' | 'packets' | 'lookups' | 'hosts';
-  plain(subject: Subject): Variant;
-  /** The other variants that can end differently. `seen` is the run of the plain one. */
-  more?(subject: Subject, plain: Variant, seen: Observation): Variant[];
-  /** Why it has nothing to act on in this service. */
-  needless?(subject: Subject): string | undefined;
-}
+import { type DrillFault, type DrillFaultName, type DrillFaults, INSTANT_NS, type Subject, type Variant, faultStep,
+  hostsOf, lasting, longestGraceNs, servicesOf } from './subject.js';
 
 /** The columns of a scenario without the key `drill`. */
 export const BASIC_FAULTS: readonly DrillFaultName[] = ['kill', 'freeze', 'partition', 'delay', 'dns', 'power-loss'];
 
-export const HOST_FAULTS: readonly DrillFaultName[] = ['restarts', 'power-loss', 'idle'];
-
-/** A kill is over at once, but a fault needs a duration to end. */
-const INSTANT_NS = MILLISECOND;
 /** No multiple of the usual periods of health checks and retries. */
 const OTHER_PHASE_NS = 1100 * MILLISECOND;
 /** Containers that start within this time after a fault do so in the variant's order and speed. */
@@ -38,15 +26,16 @@ const RESTARTS = { count: 8, apartNs: 5 * SECOND } as const;
 /** Requests in flight end before an idle restart, and timeouts such as a pause after a failed login end after it. */
 const IDLE_RESTART = { beforeNs: 2 * SECOND, afterNs: 30 * SECOND } as const;
 
-export const DRILL_FAULTS: Readonly<Record<DrillFaultName, DrillFault>> = {
+export const SERVICE_FAULTS = {
   'kill': {
     hits: 'processes',
     plain: ({ target: { name } }) =>
       ({ name: '', action: `${name} crashes`, lastingNs: 0, steps: [faultStep({ kill: name, id: 'drill' })] }),
-    more: (subject, plain, seen) => [
+    // The delay with which a swarm replaces a task is longer than that of a slow start.
+    more: (subject, plain, seen) => (swarmServiceOf(subject) ? [] : [
       ...awaitedOf(subject).map((service) => slowStart(subject, plain, service, SLOWER_NS.alone)),
       ...otherOrders(subject, plain, seen),
-    ],
+    ]),
   },
   'freeze': {
     hits: 'processes',
@@ -69,8 +58,9 @@ export const DRILL_FAULTS: Readonly<Record<DrillFaultName, DrillFault>> = {
   'dns': { hits: 'lookups', plain: failingLookups, needless: withoutLookups },
   'redeploy': {
     hits: 'processes',
-    plain: (subject) => redeployVariant(subject, false),
-    more: (subject) => {
+    plain: (subject) => (swarmServiceOf(subject) ? rollingUpdate(subject) : redeployVariant(subject, false)),
+    more: (subject, plain) => {
+      if (swarmServiceOf(subject)) return moreUpdates(subject, plain);
       const canMove = subject.target.containers
         .some(({ hasOwnNetwork, networks }) => hasOwnNetwork && networks.some((each) => each.fixedAddress === ''));
       return canMove && awaitedOf(subject).length > 0 ? [redeployVariant(subject, true)] : [];
@@ -78,8 +68,8 @@ export const DRILL_FAULTS: Readonly<Record<DrillFaultName, DrillFault>> = {
   },
   'restarts': {
     hits: 'processes',
-    plain: (subject) => (subject.target.isHost ? engineRestart(subject) : restartsInARow(subject)),
-    needless: (subject) => (subject.target.isHost || hasRestartLimit(subject) ? undefined : withoutClients(subject)),
+    plain: restartsInARow,
+    needless: (subject) => (hasRestartLimit(subject) ? undefined : withoutClients(subject)),
   },
   'disk': {
     hits: 'processes',
@@ -103,21 +93,26 @@ export const DRILL_FAULTS: Readonly<Record<DrillFaultName, DrillFault>> = {
         ...slow.map((service) => slowStart(subject, plain, service, SLOWER_NS.atBoot))];
     },
   },
-  'idle': {
-    hits: 'processes',
-    plain: (subject) => (subject.target.isHost ? longIdle(subject) : idleRestart(subject)),
-    needless: (subject) => (subject.target.isHost ? undefined : withoutClients(subject)),
-  },
+  'idle': { hits: 'processes', plain: idleRestart, needless: withoutClients },
+} satisfies DrillFaults;
+
+const ONLY_FOR_ALL: DrillFault = {
+  hits: 'processes',
+  plain: () => ({ name: '', action: '', lastingNs: 0, steps: [] }),
+  needless: () => 'the row of the whole service has this fault',
 };
 
-function faultStep(fault: Written, forNs = INSTANT_NS, afterNs = 0): Variant['steps'][number] {
-  return { afterNs, step: { fault: { ...fault, for: writeDuration(forNs) } } };
-}
+export const REPLICA_FAULTS: DrillFaults = {
+  kill: SERVICE_FAULTS.kill, freeze: SERVICE_FAULTS.freeze, partition: SERVICE_FAULTS.partition,
+  delay: SERVICE_FAULTS.delay, dns: ONLY_FOR_ALL, redeploy: ONLY_FOR_ALL, restarts: ONLY_FOR_ALL, disk: ONLY_FOR_ALL,
+  idle: ONLY_FOR_ALL,
+};
 
-function lasting({ plan: { lastingNs } }: Subject, words: string, fault: Written): Variant {
-  return { name: '', action: `${words} for ${writeDuration(lastingNs)}`, lastingNs,
-    steps: [faultStep({ ...fault, id: 'drill' }, lastingNs)] };
-}
+export const HOST_FAULTS = {
+  'restarts': { hits: 'hosts', plain: engineRestart },
+  'power-loss': SERVICE_FAULTS['power-loss'],
+  'idle': { hits: 'processes', plain: longIdle },
+} satisfies DrillFaults;
 
 /** The target's services that others connect to or depend on. */
 function awaitedOf({ target, control, plan }: Subject): string[] {
@@ -127,8 +122,8 @@ function awaitedOf({ target, control, plan }: Subject): string[] {
 
 function withoutClients(subject: Subject): string | undefined {
   const { name, containers } = subject.target;
-  // Connections through a virtual address or a shared namespace do not show their server.
-  const isVisible = containers.every(({ owner, hasOwnNetwork }) => owner !== 'swarm' && hasOwnNetwork);
+  // Connections to a shared namespace do not show their server.
+  const isVisible = containers.every(({ hasOwnNetwork }) => hasOwnNetwork);
   return isVisible && awaitedOf(subject).length === 0 ? `no other service connects to ${name}` : undefined;
 }
 
@@ -178,7 +173,8 @@ function withoutLookups(subject: Subject): string | undefined {
   return `${name} looks up no name and connects to nothing`;
 }
 
-const hasRestartLimit = ({ target }: Subject): boolean => target.containers.some((each) => each.restartLimit > 0);
+const hasRestartLimit = (subject: Subject): boolean => (swarmServiceOf(subject)?.restart.attemptsMax ?? 0) > 0
+  || subject.target.containers.some((each) => each.restartLimit > 0);
 
 /** In whole seconds. */
 const longestStartNs = ({ plan }: Subject): number =>
@@ -186,9 +182,10 @@ const longestStartNs = ({ plan }: Subject): number =>
 
 function restartsInARow(subject: Subject): Variant {
   const { name } = subject.target;
-  const apartNs = RESTARTS.apartNs + longestStartNs(subject);
+  const service = swarmServiceOf(subject);
+  const apartNs = RESTARTS.apartNs + longestStartNs(subject) + (service ? replacementNs(subject, service) : 0);
   // Docker's growing pause between restarts would let the later kills hit nothing.
-  const fault = hasRestartLimit(subject) ? { kill: name } : { kill: name, restore: true };
+  const fault = service || hasRestartLimit(subject) ? { kill: name } : { kill: name, restore: true };
   return { name: '', action: `${name} crashes ${RESTARTS.count} times, ${writeDuration(apartNs)} apart`,
     lastingNs: (RESTARTS.count - 1) * apartNs,
     steps: Array.from({ length: RESTARTS.count }, (_, index) => faultStep(fault, INSTANT_NS, index * apartNs)) };
@@ -203,10 +200,12 @@ function engineRestart({ target }: Subject): Variant {
 
 function idleRestart(subject: Subject): Variant {
   const { name } = subject.target;
-  const graceNs = longestGraceNs(subject.target);
+  const service = swarmServiceOf(subject);
+  // A swarm starts no stopped task again; it replaces it.
+  const graceNs = service ? replacementNs(subject, service) : longestGraceNs(subject.target);
   return { name: '', action: `${name} is restarted while no requests come`, isIdle: true,
     lastingNs: IDLE_RESTART.beforeNs + graceNs + 2 * longestStartNs(subject) + IDLE_RESTART.afterNs,
-    steps: [faultStep({ restart: name, id: 'drill' }, INSTANT_NS, IDLE_RESTART.beforeNs)] };
+    steps: [faultStep({ [service ? 'kill' : 'restart']: name, id: 'drill' }, INSTANT_NS, IDLE_RESTART.beforeNs)] };
 }
 
 function longIdle({ plan }: Subject): Variant {

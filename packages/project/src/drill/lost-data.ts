@@ -7,7 +7,10 @@ const SCRATCH = /\/(tmp|temp|run|dev|logs?|\.?cache|__pycache__)(\/|$)/;
 /** A service that syncs this often under the requests stores what they bring. */
 const STEADY_SYNCS = 3;
 
-const isBelow = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder.replace(/\/$/, '')}/`);
+export const isScratch = (folder: string): boolean => SCRATCH.test(folder);
+
+export const isBelow = (path: string, folder: string): boolean =>
+  `${path}/`.startsWith(`${folder.replace(/\/$/, '')}/`);
 
 /**
  * A program syncs what it wants to keep. Caches also save at their stop, so that alone is a certain loss only if the
@@ -15,11 +18,12 @@ const isBelow = (path: string, folder: string): boolean => `${path}/`.startsWith
  */
 export function lostDataOf({ fault, target, control }: Subject, seen: Observation):
   { readonly folder: string; readonly isCertain: boolean } | undefined {
+  if (fault !== 'redeploy') return undefined;
   const [container] = target.containers as [ContainerState];
   const writesOf = ({ writes }: Observation) => writes.filter((each) => each.container === container.name);
   const syncedInLayer = (run: Observation) => writesOf(run).filter(({ folder, syncs }) =>
-    syncs > 0 && !SCRATCH.test(folder) && !container.mounts.some((mount) => isBelow(folder, mount.target)));
-  const synced = fault === 'redeploy' ? syncedInLayer(seen).sort((a, b) => b.syncs - a.syncs) : [];
+    syncs > 0 && !isScratch(folder) && !container.mounts.some((mount) => isBelow(folder, mount.target)));
+  const synced = syncedInLayer(seen).sort((a, b) => b.syncs - a.syncs);
   if (synced.length === 0) return undefined;
   const volumes = container.mounts.filter(({ type }) => type === 'volume');
   const usesVolume = writesOf(seen).some(({ folder }) => volumes.some((mount) => isBelow(folder, mount.target)));

@@ -2,7 +2,6 @@
 
 import type { ContainerState, Observation } from '@netreel/explore';
 import { contactsOf, isPair, pairsOf } from './conversations.js';
-import { DRILL_FAULTS } from './faults.js';
 import { byService, isRunning } from './services.js';
 import { type Subject, hostsOf } from './subject.js';
 import { type Cell, hasFailed } from './table.js';
@@ -11,7 +10,7 @@ export function notesOf({ target, fault, control, plan }: Subject, seen: Observa
   const own = new Set(target.containers.map(({ service }) => service));
   const others = (containers: readonly ContainerState[]): string[] => [...byService(containers).keys()]
     .filter((service) => control.wanted.has(service) && !own.has(service));
-  const hosts = DRILL_FAULTS[fault].hits === 'hosts' ? hostsOf(target) : [];
+  const hosts = fault === 'power-loss' ? hostsOf(target) : [];
   const alsoHit = others(control.seen.containers.filter((each) => isRunning(each) && hosts.includes(each.host)));
   const restarted = others(seen.containers.filter(({ startedAt }) => startedAt > seen.faultAt))
     .filter((service) => !alsoHit.includes(service));

@@ -2,6 +2,7 @@
 
 import type { ContainerState, Observation } from '@netreel/explore';
 import { MILLISECOND, type SimTime } from '@netreel/sim';
+import { serviceIn } from '../cluster/tasks.js';
 import type { Control } from './control.js';
 import { endOf, lastFailure } from './requests.js';
 import { byService, isRunning, serviceTrouble, staysDown } from './services.js';
@@ -10,17 +11,25 @@ import type { Cell } from './table.js';
 /** Requests a few times a second cannot tell the moment of a recovery more exactly. */
 const RECOVERY_GRAIN_NS = 100 * MILLISECOND;
 
-/** `overAt`: the end of the fault. From `deadline` on, all has to be well. */
-export function recoveryOf(control: Control, seen: Observation, overAt: SimTime, deadline: SimTime):
-  Pick<Cell, 'problems' | 'troubled' | 'isStillFailing'> & { readonly recoveryNs: number } {
+/** `overAt`: the end of the fault. From `deadline` on, all has to be well. `goneHost` runs no task any more. */
+export function recoveryOf(control: Control, seen: Observation, overAt: SimTime, deadline: SimTime,
+  goneHost?: string): Pick<Cell, 'problems' | 'troubled' | 'isStillFailing'> & { readonly recoveryNs: number } {
   const usual = control.seen.containers;
   const hadExited = ({ host, name }: ContainerState): boolean =>
     usual.some((each) => each.host === host && each.name === name && !isRunning(each));
   const services = byService(seen.containers.filter((each) => !hadExited(each)));
-  const troubles = [...control.wanted].flatMap(([service, count]) => {
+  const troubles = [...control.wanted].flatMap(([service, usualCount]) => {
+    const swarm = serviceIn(seen, service);
+    const lacksNode = goneHost !== undefined && swarm !== undefined
+      && (swarm.replicas === undefined || swarm.pendingReason !== '');
+    const count = lacksNode ? 1 : usualCount;
     const containers = services.get(service) ?? [];
     const trouble = serviceTrouble(service, containers, count, { runningSince: deadline, checkedSince: overAt });
     if (trouble === undefined) return [];
+    if (lacksNode && !containers.some(isRunning) && (swarm.pendingReason !== '' || swarm.wantedTasks === 0)) {
+      return [{ service, trouble: `${service} has no node to run on`, isDown: true }];
+    }
+    if (swarm?.replicas !== undefined && swarm.wantedTasks < count) return [{ service, trouble, isDown: true }];
     const isOfSwarm = usual.some((each) => each.service === service && each.owner === 'swarm');
     return [{ service, trouble, isDown: !isOfSwarm && (containers.length < count || containers.some(staysDown)) }];
   });

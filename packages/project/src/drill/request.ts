@@ -6,7 +6,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario } from '@netreel/explore';
 import { netreelLine } from '@netreel/lab';
 import { DRILL_FAULT_NAMES, ScenarioText, type Variables, composeFileIn, didYouMean, drillShape, exploreShape,
-  readScenarioFile, scenarioOf, summariseProject } from '@netreel/scenario';
+  projectKeyOf, readScenarioFile, scenarioOf, summariseProject } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
@@ -43,12 +43,12 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
   const { text } = readScenarioFile(file, seed, sharing(context), { override: engine, vars }, request.images);
   const source = new ScenarioText(file, text, { seed });
   const scenario = scenarioOf(source, seed);
-  const { compose, explore, drill } = source.value as Readonly<Record<string, unknown>>;
+  const { explore, drill } = source.value as Readonly<Record<string, unknown>>;
   const { targets, hosts } = exploreShape.parse(explore ?? {});
   const options: DrillOptions = { ...request, hosts,
     faults: request.faults?.map(faultNamed), services: request.services ?? targets,
     full: drill === undefined ? undefined : drillShape.parse(drill ?? {}),
-    project: compose === undefined ? undefined : summariseProject(compose, dirname(file), process.env),
+    project: projectKeyOf(source.value) && summariseProject(source.value, dirname(file), process.env),
     startTimesNs: new Map(Object.entries(scenario.lab.startTimes ?? {})) };
   return { file, scenario, options, script: new DrillScript(new WrittenScenario(source, scenario.lab)) };
 }

@@ -3,6 +3,7 @@
 import { EXIT, UserError } from '@netreel/errors';
 import type { Job, Verdict, WorkerPool } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
+import { type Conditions, withConditions } from './conditions.js';
 import { type Control, STEADY_NS, controlOf, failureLines, fittedTo, warmupFor } from './control.js';
 import { SHOWN_WARMUP_NS } from './requests.js';
 import type { DrillScript, Injection, Timing } from './script.js';
@@ -38,7 +39,7 @@ export class DrillRuns {
   /** Known after the first run. */
   private sharedSetup: Job['sharedSetup'];
 
-  constructor(private readonly script: DrillScript, private readonly options: RunOptions,
+  constructor(readonly script: DrillScript, private readonly options: RunOptions,
     private readonly pool: WorkerPool, private readonly signal: AbortSignal | undefined) {
     this.limitMs = options.runTimeMs ?? RUN_TIME.firstMs;
     this.interrupted = new Promise((resolve) => { signal?.addEventListener('abort', () => resolve(undefined)); });
@@ -70,8 +71,8 @@ export class DrillRuns {
     }
   }
 
-  run(timing: Timing, injections: readonly Injection[] = []): Promise<Run> {
-    const content = this.script.content(timing, injections);
+  run(timing: Timing, injections: readonly Injection[] = [], conditions?: Conditions): Promise<Run> {
+    const content = withConditions(this.script.content(timing, injections), conditions);
     const key = JSON.stringify(content);
     if (!this.runs.has(key)) this.runs.set(key, this.execute(content, timing, injections[0]?.at));
     return this.runs.get(key)!;

@@ -3,9 +3,10 @@
 import type { Failure, LogLine, PacketLoss } from '@netreel/explore';
 import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
 import type { CaveatGroup } from '@netreel/views';
+import type { ClusterNode } from '../cluster/targets.js';
 import type { Finding } from '../findings/finding.js';
 import type { ServiceImage } from '../images/fidelity.js';
-import type { DrillFaultName, DrillSettings } from './subject.js';
+import type { DrillFaultName, DrillSettings, TargetKind } from './subject.js';
 import type { RequestCounts } from './requests.js';
 
 export type CellState =
@@ -53,8 +54,10 @@ export interface Cell {
   readonly isNeedless?: true;
   /** Services that run, and no longer talk to another as they did. */
   readonly silent?: readonly string[];
-  /** The folder whose files a redeploy has removed. */
+  /** The folder whose files a redeploy has removed, or a task has left behind. */
   readonly lostFolder?: string;
+  /** Other tasks or replicas are meant to serve meanwhile, so that no caller notices. */
+  readonly isRedundant?: true;
   /** Present if there were several. */
   readonly variants?: readonly VariantResult[];
   /** What else happened, such as the restart of another service. */
@@ -77,7 +80,10 @@ export interface DrillTable extends DrillSettings {
   readonly services: readonly string[];
   readonly faults: readonly DrillFaultName[];
   /** The rows of the services, and then those of the hosts, each with its columns. */
-  readonly rows: readonly { readonly name: string; readonly faults: readonly DrillFaultName[] }[];
+  readonly rows: readonly { readonly name: string; readonly kind: TargetKind;
+    readonly faults: readonly DrillFaultName[] }[];
+  /** The swarm before any fault; empty without one. */
+  readonly nodes: readonly ClusterNode[];
   /** What ran for each service, also for those without a row. */
   readonly images: readonly ServiceImage[];
   /** By row, then by fault. An interrupted drill lacks some. */

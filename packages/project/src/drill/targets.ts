@@ -3,9 +3,12 @@
 import { EXIT, UserError } from '@netreel/errors';
 import type { ContainerState } from '@netreel/explore';
 import { didYouMean } from '@netreel/scenario';
+import { writeDuration } from '@netreel/sim';
+import { managersOf, swarmServiceOf } from '../cluster/tasks.js';
+import { UPDATE_MAX_NS, rollingUpdate } from '../cluster/update.js';
 import { byService, isRunning } from './services.js';
 import { type Control, hasFinished } from './control.js';
-import { DRILL_FAULTS } from './faults.js';
+import { faultOf } from './rows.js';
 import { type Subject, type Target, hostsOf } from './subject.js';
 
 /** What the command line and the scenario's `explore` key allow. */
@@ -38,11 +41,11 @@ export function targetsOf(control: Control, choice: TargetChoice, clients: reado
   const labelled = (label: string): string[] =>
     [...byService(running.filter(({ labels }) => labels.includes(label))).keys()];
   const chosen = [...new Set(services.flatMap((name) => (name.includes('=') ? labelled(name) : [name])))]
-    .map((name) => ({ name, containers: running.filter(({ names }) => names.includes(name)) }))
+    .map((name): Target => ({ name, kind: 'service', containers: running.filter(({ names }) => names.includes(name)) }))
     .filter(({ containers }) => !isAmong(excluded, containers));
   const targets: Target[] = [];
   const notes = control.ignored.map((trouble) => `left out, since even without a fault ${trouble}`);
-  for (const [service, containers] of byService(all.filter(({ owner }) => owner === 'compose'))) {
+  for (const [service, containers] of byService(all.filter(({ owner }) => owner !== 'none'))) {
     if (containers.every(hasFinished) && isNeeded(choice, containers)) {
       notes.push(`${service} has exited with status 0 before the fault, and is left out`);
     }
@@ -57,12 +60,6 @@ export function targetsOf(control: Control, choice: TargetChoice, clients: reado
   throw new UserError(EXIT.wrong, ['there is no running service or named container to drill', ...notes].join('; '));
 }
 
-/** A row for each host of these services. */
-export function hostTargetsOf({ seen, wanted }: Control, services: readonly Target[]): Target[] {
-  return [...new Set(services.flatMap(hostsOf))].sort().map((name) => ({ name, isHost: true,
-    containers: seen.containers.filter((each) => each.host === name && isRunning(each) && wanted.has(each.service)) }));
-}
-
 function mustBeAmong(names: readonly string[], containers: readonly ContainerState[]): void {
   const unknown = names.find((name) => !isAmong([name], containers));
   if (unknown === undefined) return;
@@ -72,19 +69,29 @@ function mustBeAmong(names: readonly string[], containers: readonly ContainerSta
 }
 
 /** Why this fault cannot be applied to the target; undefined if it can. */
-export function obstacleTo({ fault, target, plan, control: { seen } }: Subject, canPause: boolean): string | undefined {
+export function obstacleTo(subject: Subject, canPause: boolean): string | undefined {
+  const { fault, target, control: { seen } } = subject;
   if (fault === 'idle' && !canPause) return 'a workload with operations cannot pause';
-  if (fault === 'redeploy' && plan.project?.services.some(({ name }) => name === target.name) !== true) {
-    return 'only a whole service of the key compose can be redeployed';
-  }
-  const hits = target.isHost && fault === 'restarts' ? 'hosts' : DRILL_FAULTS[fault].hits;
+  if (fault === 'redeploy' && target.kind === 'service') return obstacleToRedeploy(subject);
+  const { hits } = faultOf(subject);
   if (hits === 'processes') return undefined;
   if (hits !== 'hosts') {
     return target.containers.every(({ hasOwnNetwork }) => hasOwnNetwork) ? undefined
       : `${target.name} uses the network of its host or of another container`;
   }
-  const hosts = hostsOf(target);
+  const hosts = target.kind === 'cluster' ? managersOf(seen) : hostsOf(target);
   const sender = seen.workloads.find(({ host }) => hosts.includes(host));
   return sender && `the requests of ${sender.name} are sent on ${sender.host}, and would end with it; ` +
     'send them from the router or from another host';
+}
+
+function obstacleToRedeploy(subject: Subject): string | undefined {
+  const { target: { name }, plan } = subject;
+  const service = swarmServiceOf(subject);
+  if (service?.name === name || service?.fullName === name) {
+    return rollingUpdate(subject).reactionNs!.usual <= UPDATE_MAX_NS ? undefined
+      : `its update takes longer than ${writeDuration(UPDATE_MAX_NS)}`;
+  }
+  return plan.project?.services.some((each) => each.name === name) ? undefined
+    : 'only a whole service of the key compose, or of a swarm, can be redeployed';
 }

@@ -4,6 +4,8 @@ import { netreelLine, runWords } from '@netreel/lab';
 import { describeImage } from '../images/fidelity.js';
 import { type DrillReport, failsStrictly, missingCells } from './report.js';
 import { totalOf } from './requests.js';
+import { serviceOfRow } from './rows.js';
+import { type TargetKind, isOfService } from './subject.js';
 import { type Cell, type DrillTable, hasFailed, isUntested, roughly } from './table.js';
 
 /** A longer name of another service does not fit into a cell. */
@@ -49,12 +51,12 @@ function troubleWords({ service, troubled, isStillFailing, silent }: Cell): stri
   const down = troubled.filter(({ staysDown }) => staysDown).map((each) => each.service);
   if (down.some((name) => isOwn(service, name))) return 'stays down';
   if (down.length > 0) return down.length === 1 && down[0]!.length <= NAME_MAX ? `${down[0]!} down` : 'others down';
-  if (isStillFailing || troubled.length === 0) return 'still fails';
+  if (isStillFailing) return 'still fails';
+  if (troubled.length === 0) return 'stuck';
   return troubled.some((each) => isOwn(service, each.service)) ? 'unhealthy' : 'other unhealthy';
 }
 
-/** A row may be one slot or container of a service, such as `web.1`. */
-const isOwn = (row: string, service: string): boolean => row.replace(/\.\d+$/, '') === service;
+const isOwn = (row: string, service: string): boolean => serviceOfRow(row) === service;
 
 /** `1 error`, `2 errors`. */
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
@@ -120,9 +122,10 @@ export function imitationWords({ images }: DrillTable): string | undefined {
   return `Not the real images: ${unreal.map((each) => `${each.service} ran as ${describeImage(each)}`).join('; ')}`;
 }
 
-/** The rows that have the same columns: those of the services, and those of the hosts. */
-export function sectionsOf({ rows }: DrillTable): { names: string[]; faults: DrillTable['faults'] }[] {
-  const kinds = new Map(rows.map(({ faults }) => [faults.join(), faults]));
-  return [...kinds].map(([key, faults]) =>
-    ({ faults, names: rows.filter((row) => row.faults.join() === key).map(({ name }) => name) }));
+/** The rows of one kind, which have the same columns. Replicas stand among the services. */
+export function sectionsOf({ rows }: DrillTable):
+  { kind: TargetKind; names: string[]; faults: DrillTable['faults'] }[] {
+  const kindOf = (row: DrillTable['rows'][number]): TargetKind => (isOfService(row) ? 'service' : row.kind);
+  return [...new Map(rows.map((row) => [kindOf(row), row.faults]))].map(([kind, faults]) =>
+    ({ kind, faults, names: rows.filter((row) => kindOf(row) === kind).map(({ name }) => name) }));
 }

@@ -3,10 +3,10 @@
 
 import type { Observation } from '@netreel/explore';
 import type { ProjectSummary } from '@netreel/scenario';
-import type { Timing } from '../drill/script.js';
-import type { Subject } from '../drill/subject.js';
 import { type Cell, hasFailed } from '../drill/table.js';
 import type { JudgedVariant } from '../drill/variants.js';
+import { dockerBug, forgottenConnections, movedFromVolume, nowhereToGo, replicasOnOneNode, taskNotReplaced,
+  tooFewManagers } from './cluster-rules.js';
 import { deadConsumer, slowReconnect, staleAddress, staleConnections, startRace } from './connection-rules.js';
 import { addressTaken, crashLoop, leftoverFile, lostNamespace, noRestartPolicy, restartLimit }
   from './container-rules.js';
@@ -14,17 +14,27 @@ import { errorLines } from './evidence.js';
 import { type Cause, type Finding, type Rule, type RunFacts, type Severity, keyOf } from './finding.js';
 import { locationOf } from './location.js';
 import { cutRequests, dataOutsideVolume, ignoredStop, slowStop } from './redeploy-rules.js';
+import { noRollback, stoppedTasksAsked, stuckUpdate, trafficBeforeReady, updateGap } from './update-rules.js';
 
 interface RuleRow {
   readonly match: Rule;
   readonly severity: Severity;
   /** What it recognises also follows from other causes, so it counts only if no earlier rule explains the failure. */
   readonly isLastResort?: true;
+  /** A warning that also explains a cell which fails. */
+  readonly mayFail?: true;
 }
 
 /** The worst first. */
 export const RULES: Readonly<Record<string, RuleRow>> = {
   'data-outside-volume': { match: dataOutsideVolume, severity: 'failure' },
+  'moved-from-volume': { match: movedFromVolume, severity: 'failure' },
+  'too-few-managers': { match: tooFewManagers, severity: 'failure' },
+  'nowhere-to-go': { match: nowhereToGo, severity: 'failure' },
+  'task-not-replaced': { match: taskNotReplaced, severity: 'failure' },
+  'stuck-update': { match: stuckUpdate, severity: 'failure' },
+  'docker-bug': { match: dockerBug, severity: 'failure' },
+  'forgotten-connections': { match: forgottenConnections, severity: 'warning', mayFail: true },
   'address-taken': { match: addressTaken, severity: 'failure' },
   'no-restart-policy': { match: noRestartPolicy, severity: 'failure' },
   'restart-limit': { match: restartLimit, severity: 'failure' },
@@ -34,6 +44,11 @@ export const RULES: Readonly<Record<string, RuleRow>> = {
   'crash-loop': { match: crashLoop, severity: 'failure', isLastResort: true },
   'start-race': { match: startRace, severity: 'failure', isLastResort: true },
   'dead-consumer': { match: deadConsumer, severity: 'failure', isLastResort: true },
+  'replicas-on-one-node': { match: replicasOnOneNode, severity: 'warning' },
+  'update-gap': { match: updateGap, severity: 'warning' },
+  'traffic-before-ready': { match: trafficBeforeReady, severity: 'warning' },
+  'stopped-tasks-asked': { match: stoppedTasksAsked, severity: 'warning' },
+  'no-rollback': { match: noRollback, severity: 'warning' },
   'ignored-stop': { match: ignoredStop, severity: 'warning' },
   'slow-stop': { match: slowStop, severity: 'warning' },
   'cut-requests': { match: cutRequests, severity: 'warning' },
@@ -44,17 +59,24 @@ export const RULES: Readonly<Record<string, RuleRow>> = {
 const UNEXPLAINED = 'unexplained';
 const EVIDENCE_MAX = 5;
 
+/** `seen` is undefined for a run that gave no verdict. */
+export type CellFacts = Omit<RunFacts, 'seen'> & { readonly seen: Observation | undefined };
+
+/** Whether a cause may be the symptom of another. */
+export const isVague = ({ rule }: Cause): boolean => rule === UNEXPLAINED || RULES[rule]!.isLastResort === true;
+
 /** A cell that has failed has at least one cause. */
-export function causesOf(subject: Subject, cell: Cell, timing: Timing, seen: Observation | undefined): Cause[] {
+export function causesOf({ seen, ...facts }: CellFacts): Cause[] {
+  const { cell } = facts;
   const causes: Cause[] = [];
-  // Lost data explains a failed check, but not a system that stays down.
+  // A redeploy's lost data explains a failed check, but not a system that stays down.
   const isExplained = (): boolean => causes.some(({ severity, rule }) =>
     severity === 'failure' && (rule !== 'data-outside-volume' || cell.state === 'check-failed'));
   if (seen !== undefined) {
-    const facts: RunFacts = { ...subject, cell, timing, seen };
-    for (const [rule, { match, severity, isLastResort }] of Object.entries(RULES)) {
+    for (const [rule, { match, isLastResort, mayFail, ...row }] of Object.entries(RULES)) {
+      const severity = mayFail && hasFailed(cell) ? 'failure' : row.severity;
       if ((severity === 'failure' && !hasFailed(cell)) || (isLastResort && isExplained())) continue;
-      causes.push(...match(facts).map((each) => ({ ...each, rule, severity })));
+      causes.push(...match({ ...facts, seen }).map((each) => ({ ...each, rule, severity })));
     }
   }
   return hasFailed(cell) && !isExplained() ? [unexplained(cell), ...causes] : causes;

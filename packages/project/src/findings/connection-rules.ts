@@ -2,6 +2,7 @@
 
 import { SECOND } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
+import { replacementNs, serviceIn } from '../cluster/tasks.js';
 import { primarySilences } from '../drill/cell.js';
 import { STEADY_NS } from '../drill/control.js';
 import { type Pair, connectionsOf, contactsOf, hasClients, isPair, longestGapNs, pairsOf }
@@ -9,8 +10,9 @@ import { type Pair, connectionsOf, contactsOf, hasClients, isPair, longestGapNs,
 import { totalOf } from '../drill/requests.js';
 import { requestsEndOf } from '../drill/script.js';
 import { isRunning } from '../drill/services.js';
-import { servicesOf } from '../drill/subject.js';
+import { isOfService, servicesOf } from '../drill/subject.js';
 import { roughly } from '../drill/table.js';
+import { forgottenConnections } from './cluster-rules.js';
 import { containersOf, errorLinesOf } from './evidence.js';
 import type { Rule, RunFacts } from './finding.js';
 
@@ -64,7 +66,7 @@ export const startRace: Rule = (facts) => {
 
 export const deadConsumer: Rule = (facts) => {
   const { seen, timing, cell, target, control } = facts;
-  const own = target.isHost ? [] : servicesOf(target);
+  const own = isOfService(target) ? servicesOf(target) : [];
   // While requests fail, a server may be silent towards its own servers only because nobody asks it.
   const isCause = ({ client, server }: Pair): boolean =>
     cell.silent !== undefined || own.includes(server) || !hasClients(control.seen, client);
@@ -86,7 +88,7 @@ export const deadConsumer: Rule = (facts) => {
 
 export const staleConnections: Rule = (facts) => {
   const { cell, timing, control, target, seen } = facts;
-  if (!timing.isIdle || cell.state !== 'recovered') return [];
+  if (!timing.isIdle || cell.state !== 'recovered' || forgottenConnections(facts).length > 0) return [];
   const { errors, hangs } = totalOf(cell.requests);
   const resumedAt = cell.faultAt + cell.lastingNs - SECOND;
   const renewed = pairsOf(control.seen.connections).filter((pair) => servicesOf(target).includes(pair.server)
@@ -108,7 +110,8 @@ export const slowReconnect: Rule = (facts) => {
   const backAt = cell.faultAt + cell.recoveryNs!;
   return pairsOf(control.seen.flows).filter(({ server }) => server === target.name).flatMap((pair) => {
     const { client, server } = pair;
-    const readyAt = cell.faultAt + 2 * (plan.startTimesNs.get(server) ?? 0);
+    const task = serviceIn(seen, server);
+    const readyAt = cell.faultAt + 2 * (plan.startTimesNs.get(server) ?? 0) + (task ? replacementNs(facts, task) : 0);
     const [waitedNs, usualNs] = [seen, control.seen].map((run) => longestGapNs(contactsOf(run, pair), readyAt, backAt));
     const hasRestarted = containersOf(seen, client).some(({ startedAt }) => startedAt > cell.faultAt);
     return waitedNs! - usualNs! < SLOW_RECONNECT_NS || hasRestarted ? [] : [{

@@ -77,7 +77,7 @@ export const leftoverFile: Rule = (facts) => crashedAtStart(facts)
   });
 
 export const crashLoop: Rule = (facts) => {
-  const looping = crashedAtStart(facts).filter(({ status }) => status === 'restarting');
+  const looping = crashedAtStart(facts).filter(({ status, owner }) => status === 'restarting' || owner === 'swarm');
   // Services that exit for want of the one that was hit loop with it.
   const hit = looping.filter(({ service }) => service === facts.target.name);
   return (hit.length > 0 ? hit : looping).map((container) =>

@@ -1,8 +1,9 @@
 // A finding is a cause, with its evidence from the history and its remedy.
 
 import type { Observation } from '@netreel/explore';
+import type { QuirkName } from '@netreel/sim';
 import type { Timing } from '../drill/script.js';
-import type { Subject, Written } from '../drill/subject.js';
+import type { Subject, Variant, Written } from '../drill/subject.js';
 import type { Cell } from '../drill/table.js';
 
 /** One run, as a rule sees it. */
@@ -10,6 +11,9 @@ export interface RunFacts extends Subject {
   readonly cell: Cell;
   readonly seen: Observation;
   readonly timing: Timing;
+  readonly variant: Variant;
+  /** The known bug of Docker without which the cell passes. */
+  readonly bug?: QuirkName | undefined;
 }
 
 /** What a rule has recognised. */

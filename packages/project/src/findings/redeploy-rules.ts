@@ -3,8 +3,10 @@
 import { posix } from 'node:path';
 import type { ContainerState, Observation } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
+import { GOSSIP_DELAY_NS } from '../cluster/tasks.js';
 import { hasClients } from '../drill/conversations.js';
-import { requestsOf } from '../drill/requests.js';
+import { lostDataOf } from '../drill/lost-data.js';
+import { SHOWN_WARMUP_NS, requestsOf } from '../drill/requests.js';
 import { roughly } from '../drill/table.js';
 import { settingsOf } from './evidence.js';
 import type { Match, Rule, RunFacts } from './finding.js';
@@ -16,8 +18,10 @@ const SHELLS = ['sh', 'ash', 'bash', 'dash', 'zsh'];
 const LAST_COMMAND = /(?<=^|;|&&|\n)(\s*)(?!done\b|fi\b|esac\b|wait\b)([\w./-]+(?: [^;&|\n]*)?\s*)$/;
 const LONGER_GRACE_FACTOR = 6;
 
-export const dataOutsideVolume: Rule = ({ cell: { service, lostFolder: folder }, target }) => {
-  if (folder === undefined) return [];
+export const dataOutsideVolume: Rule = (facts) => {
+  const { cell: { service }, target, seen } = facts;
+  const { folder = '', isCertain } = lostDataOf(facts, seen) ?? {};
+  if (!isCertain) return [];
   const volumes = target.containers[0]!.mounts.filter(({ type }) => type === 'volume').map((each) => each.target);
   const source = `${service}-saved`;
   const override = { service: { volumes: [{ type: 'volume', source, target: folder }] }, volumes: { [source]: {} } };
@@ -31,14 +35,25 @@ export const dataOutsideVolume: Rule = ({ cell: { service, lostFolder: folder },
   }];
 };
 
-function stopsOf({ fault, seen, target }: RunFacts): Stop[] {
-  return fault === 'redeploy' ? seen.stops.filter(({ service }) => service === target.name).slice(0, 1) : [];
+function stopsOf({ fault, seen, target, variant }: RunFacts): Stop[] {
+  if (fault !== 'redeploy' || variant.release === 'broken') return [];
+  return seen.stops.filter(({ service }) => service === target.name).slice(0, 1);
 }
 
 /** The requests that were sent before `at`, and failed. */
-function lostBefore({ seen, cell }: RunFacts, at: number): number {
-  return seen.workloads.flatMap(({ load }) => (load === undefined ? [] : requestsOf(load, cell.faultAt - SECOND)))
+function lostBefore({ seen }: RunFacts, at: number): number {
+  const from = seen.faultAt - SHOWN_WARMUP_NS;
+  return seen.workloads.flatMap(({ load }) => (load === undefined ? [] : requestsOf(load, from)))
     .filter(({ dueAt, failure }) => failure !== undefined && dueAt < at).length;
+}
+
+/** A task gets requests until it leaves the load balancers. From its successor's first refusal on, others fail too. */
+function lostByTask(facts: RunFacts, { signalledAt }: Stop): number {
+  const { seen, variant, target } = facts;
+  const leftAt = Math.min(signalledAt - GOSSIP_DELAY_NS, seen.refusals[0]?.at ?? Infinity) - SECOND / 10;
+  // Behind another service, a slow request may arrive only when it is complete, and then takes no longer than usual.
+  const isIndirect = variant.conditions?.slowNs !== undefined && hasClients(facts.control.seen, target.name);
+  return isIndirect ? 0 : lostBefore(facts, leftAt);
 }
 
 const isBehindShell = ({ commands: [first, child] }: ContainerState): boolean =>
@@ -53,7 +68,7 @@ export const ignoredStop: Rule = (facts) => stopsOf(facts).flatMap((stop): Match
   const isServing = hasClients(facts.control.seen, service) || (settingsOf(facts, service)?.ports ?? []).length > 0
     || lostBefore(facts, Infinity) > 0;
   if (!stop.wasKilled || stop.reaction !== undefined) return [];
-  const lost = lostBefore(facts, stop.endedAt);
+  const lost = facts.variant.release ? lostByTask(facts, stop) : lostBefore(facts, stop.endedAt);
   const harm = lost === 0 ? [] : [`requests in flight were lost: ${lost}`];
   const title = `${service} does not end on its stop signal, ${container.stopSignal}`;
   if (isBehindShell(container) && container.commands[1]![0] !== 'sleep') {
@@ -88,8 +103,9 @@ export const slowStop: Rule = (facts) => stopsOf(facts)
       override: { service: { stop_grace_period: grace } } };
   });
 
-export const cutRequests: Rule = (facts) => stopsOf(facts).flatMap(({ service, wasKilled, signalledAt, ...stop }) => {
-  const lost = lostBefore(facts, facts.cell.faultAt);
+export const cutRequests: Rule = (facts) => stopsOf(facts).flatMap((stop) => {
+  const { service, wasKilled, signalledAt } = stop;
+  const lost = facts.variant.release ? lostByTask(facts, stop) : lostBefore(facts, facts.cell.faultAt);
   // Behind other services, a request in flight may reach this one only after an orderly end.
   const mayBeOrderly = stop.exitCode === 0 && hasClients(facts.control.seen, service);
   return wasKilled || lost === 0 || mayBeOrderly ? [] : [{

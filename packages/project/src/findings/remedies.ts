@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { UserError, writeUserFile } from '@netreel/errors';
 import { movedTo, writeScenario } from '@netreel/explore';
+import { type ProjectSummary, projectKeyOf } from '@netreel/scenario';
 import { stringify } from 'yaml';
 import type { ProjectContext } from '../context.js';
 import type { DrillResult } from '../drill/drill.js';
@@ -25,7 +26,7 @@ export async function tryRemedies(context: ProjectContext, drill: PreparedDrill,
     override !== undefined && project?.services.some(({ name }) => name === service));
   if (full?.remedies !== true || tried.length === 0) return { findings };
   const [overrideFile, scenarioFile] = [join(folder, OVERRIDE_FILE), join(folder, SCENARIO_FILE)];
-  writeUserFile(overrideFile, overrideText(tried));
+  writeUserFile(overrideFile, overrideText(tried, project!));
   writeUserFile(scenarioFile, remediedScenario(drill, scenarioFile, folder));
   let trialOf: (finding: Finding) => RemedyTrial;
   try {
@@ -45,28 +46,38 @@ export async function tryRemedies(context: ProjectContext, drill: PreparedDrill,
     for (const file of [overrideFile, scenarioFile]) rmSync(file);
     return { findings: judged };
   }
-  writeUserFile(overrideFile, overrideText(helpful));
+  writeUserFile(overrideFile, overrideText(helpful, project!));
   return { findings: judged, overrideFile: relative('.', overrideFile) };
 }
 
-function overrideText(findings: readonly Finding[]): string {
+function overrideText(findings: readonly Finding[], { stackVersion }: ProjectSummary): string {
   const services = new Map<string, Written>();
   for (const { service, override } of findings) {
-    services.set(service, { ...services.get(service), ...override!.service });
+    services.set(service, merged(services.get(service) ?? {}, override!.service));
   }
   const volumes = findings.flatMap(({ override }) => Object.entries(override!.volumes ?? {}));
-  const content = { services: Object.fromEntries(services),
+  // Docker merges only stack files of one version.
+  const content = { version: stackVersion, services: Object.fromEntries(services),
     ...(volumes.length > 0 && { volumes: Object.fromEntries(volumes) }) };
   // The values are interpolated already.
   const text = stringify(content, { lineWidth: 0, version: '1.1' }).replaceAll('$', () => '$$');
   return `# Remedies that netreel drill has tried. Copy them into your Compose file.\n${text}`;
 }
 
+function merged(base: Written, more: Written): Written {
+  const isMapping = (value: unknown): value is Written => typeof value === 'object' && !Array.isArray(value);
+  return { ...base, ...Object.fromEntries(Object.entries(more).map(([key, value]) => {
+    const known = base[key];
+    return [key, isMapping(known) && isMapping(value) ? merged(known, value) : value];
+  })) };
+}
+
 function remediedScenario({ script: { written }, options, file }: PreparedDrill, copy: string, folder: string): string {
   const content = movedTo(copy, file, written.with(written.trial, written.seed), written.files);
   const { name, composeFiles } = options.project!;
   const files = [...composeFiles.map((path) => relative(folder, path)), OVERRIDE_FILE];
-  return writeScenario({ ...content, compose: { ...content['compose'] as Written, project: name, files } },
+  const key = projectKeyOf(content)!;
+  return writeScenario({ ...content, [key]: { ...content[key] as Written, project: name, files } },
     [`${file} with the remedies of ${OVERRIDE_FILE}.`]);
 }
 

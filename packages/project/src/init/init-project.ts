@@ -1,23 +1,27 @@
-// From a Compose project in the working folder to a scenario that `run`, `drill` and `explore` take.
+// From a Compose project or a stack in the working folder to a scenario that `run`, `drill` and `explore` take.
 
 import { lstatSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { withPinnedImages } from '@netreel/images';
-import { netreelLine, realImagesObstacle } from '@netreel/lab';
-import { type ProjectSummary, composeFileIn, summariseProject } from '@netreel/scenario';
+import { realImagesObstacle } from '@netreel/lab';
+import type { ProjectSummary } from '@netreel/scenario';
 import type { LabImages } from '@netreel/sim';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import { imitationOptions, missingOf } from '../images/require.js';
 import { type ResolvedService, resolveServices } from '../images/resolve.js';
+import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
+import { fromScenario, isScenarioFile } from './from-scenario.js';
 import { Clients, type Requests, endpointsOf, guessedAnswers, requestsOf } from './requests.js';
 import { type LabKeys, scenarioText } from './scenario-text.js';
+import { selectProject } from './selection.js';
+import { stackEndpointsOf } from './stack-endpoints.js';
 import { StartMeter } from './start-times.js';
 import { type Trial, tryProject } from './trial.js';
 import { githubWorkflow, workflowPath } from './workflow.js';
 
 export interface InitRequest {
-  /** Compose files as with `-f`, or one folder. */
+  /** Compose or stack files as with `-f`, one folder, or a scenario of `clone`. */
   readonly files: readonly string[];
   readonly profiles?: readonly string[] | undefined;
   readonly envFiles?: readonly string[] | undefined;
@@ -25,12 +29,16 @@ export interface InitRequest {
   readonly trial: boolean;
   /** The project is spread over so many; by default it has one. */
   readonly hosts?: number | undefined;
+  /** Whether the files are a stack. By default their names and keys tell. */
+  readonly swarm?: boolean | undefined;
   readonly ci?: 'github' | undefined;
 }
 
 /** What `init` has found out about a project. */
 export interface Inspection {
   readonly project: ProjectSummary;
+  /** Undefined for a Compose project. */
+  readonly cluster: ClusterPlan | undefined;
   readonly services: readonly ResolvedService[];
   /** Why real images, which the scenario asks for, cannot run on this machine. */
   readonly obstacle: string | undefined;
@@ -40,15 +48,14 @@ export interface Inspection {
 
 export interface InitResult {
   readonly written: readonly string[];
-  /** Undefined if the scenario was there already. */
+  /** Undefined if the scenario was there already, or was made of another. */
   readonly inspection: Inspection | undefined;
-  /** What the user has to do or know before the workflow runs. */
-  readonly workflowNotes: readonly string[];
+  /** What the user has to do or know beside that. */
+  readonly notes: readonly string[];
 }
 
 /** The engine that new scenarios name. */
 const ENGINE = '28';
-const HOSTS_MAX = 50;
 const REAL_IMAGES: LabImages = { any: false, described: {}, real: true, lookup: 'engine-first' };
 
 export async function initProject(context: ProjectContext, request: InitRequest): Promise<InitResult> {
@@ -59,11 +66,25 @@ export async function initProject(context: ProjectContext, request: InitRequest)
   if (keepsScenario && (request.files.length > 0 || (request.profiles ?? request.envFiles) !== undefined)) {
     context.notice(`the workflow takes the project of ${SCENARIO_FILE}; files and profiles named here have no effect`);
   }
-  const inspection = keepsScenario ? undefined : await withPinnedImages(() => writeScenario(context, request));
-  if (request.ci === undefined) return { written, inspection, workflowNotes: [] };
+  const isScenario = !keepsScenario && request.files.length === 1 && isScenarioFile(request.files[0]!);
+  const ownNotes = isScenario ? await writeFromScenario(context, request) : [];
+  const inspection = keepsScenario || isScenario ? undefined
+    : await withPinnedImages(() => writeScenario(context, request));
+  if (request.ci === undefined) return { written, inspection, notes: ownNotes };
   const { files, notes } = await githubWorkflow();
   for (const [path, content] of files) create(path, content);
-  return { written: [...written, ...files.keys()], inspection, workflowNotes: notes };
+  return { written: [...written, ...files.keys()], inspection, notes: [...ownNotes, ...notes] };
+}
+
+async function writeFromScenario(context: ProjectContext, { files, ci: _ci, ...options }: InitRequest):
+  Promise<string[]> {
+  const { images, trial, ...others } = options;
+  if (images !== 'real' || !trial || Object.values(others).some((value) => value !== undefined)) {
+    context.notice(`${files[0]!} has its own hosts and images; the options for a project have no effect`);
+  }
+  const { text, notes } = await withPinnedImages(() => fromScenario(context, files[0]!));
+  create(SCENARIO_FILE, text);
+  return notes;
 }
 
 async function writeScenario(context: ProjectContext, request: InitRequest): Promise<Inspection> {
@@ -71,24 +92,24 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   if (!Number.isInteger(hosts) || hosts < 1 || hosts > HOSTS_MAX) {
     throw new UserError(EXIT.wrong, `expected 1 to ${HOSTS_MAX} hosts, not ${hosts}`);
   }
-  const compose = composeKey(request);
-  const project = summariseProject(compose, '.', process.env, hosts);
+  const { project, settings } = selectProject(context, request);
+  const cluster = project.selection.isStack ? planCluster(project.services, request.hosts) : undefined;
   if (project.services.length === 0) throw new UserError(EXIT.wrong, 'no service would start; choose a --profile');
   context.progress?.(`Read ${project.name} from ${project.files.join(' and ')}`);
   const wantsReal = request.images === 'real';
   const obstacle = wantsReal ? realImagesObstacle() : undefined;
   const images = wantsReal && obstacle === undefined ? REAL_IMAGES : undefined;
   const services = await resolveServices(context, project.services, images);
-  // Networks and built images are named after the project, so its name must not follow that of another checkout.
   const keys: LabKeys = { 'name': project.name, 'engine': ENGINE, 'images': wantsReal ? 'real' : 'any',
     'began': { earliest: new Date().toISOString().split('T')[0]! }, 'share-owner': projectOwner(),
-    'image-lookup': 'engine-first', 'compose': { ...compose, project: project.name } };
-  const endpoints = endpointsOf(project);
+    'image-lookup': 'engine-first', settings, cluster };
+  const endpoints = cluster ? stackEndpointsOf(project, cluster.hosts) : endpointsOf(project);
   let trial: Trial | undefined;
   if (request.trial) {
     context.progress?.('Starting it, to see what answers and how long each start takes (--no-trial skips this)');
     const imitated = imitationOptions(project, images === undefined ? services : missingOf(services));
-    const meter = new StartMeter(services.filter(({ status }) => ['found', 'buildable'].includes(status.kind)));
+    const real = services.filter(({ status }) => ['found', 'buildable'].includes(status.kind));
+    const meter = new StartMeter(real, cluster && { name: project.name, manager: cluster.hosts[0]! });
     trial = await tryProject(context, keys, imitated, new Clients(project, endpoints), endpoints, meter);
   }
   const requests = requestsOf(new Map(endpoints.map((endpoint) => {
@@ -98,7 +119,7 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   })));
   const clients = new Clients(project, requests.map(({ endpoint }) => endpoint));
   create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, trial?.startTimesNs));
-  return { project, services: services.map((service) => afterTrial(service, trial)), obstacle, trial, requests };
+  return { project, cluster, services: services.map((each) => afterTrial(each, trial)), obstacle, trial, requests };
 }
 
 /** Outside Linux, Docker's virtual machine hides the owner, so that of a usual Linux checkout is taken. */
@@ -112,17 +133,6 @@ function afterTrial(service: ResolvedService, trial: Trial | undefined): Resolve
   if (service.status.kind !== 'buildable' || trial?.failure?.kind !== 'no-image') return service;
   const reason = trial.failure.service === service.name ? 'the lab cannot build it' : 'your engine has not built it';
   return { ...service, status: { kind: 'missing', reason } };
-}
-
-function composeKey({ files, profiles, envFiles }: InitRequest): object {
-  const isNamed = files.length > 0 || envFiles !== undefined || exists('.env') || 'COMPOSE_FILE' in process.env;
-  if (!isNamed && composeFileIn('.') === undefined) {
-    throw new UserError(EXIT.missing, 'this folder has no compose.yaml or docker-compose.yml; name the file, as in: '
-      + netreelLine('init', 'deploy/compose.yaml'));
-  }
-  // With the folder, Compose's own rules apply, such as COMPOSE_FILE in .env.
-  return { files: files.length > 1 ? files : files[0] ?? '.', ...(profiles && { profiles }),
-    ...(envFiles && { 'env-file': envFiles }) };
 }
 
 /** A symbolic link counts, also one that leads nowhere. */

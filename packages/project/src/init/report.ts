@@ -2,6 +2,7 @@
 
 import { describeCaveat } from '@netreel/views';
 import { SCENARIO_FILE } from '../context.js';
+import { counted } from '../drill/words.js';
 import { type Fidelity, simulatedFidelity } from '../images/fidelity.js';
 import { imitationOffer, missingAdvice, missingOf } from '../images/require.js';
 import type { ResolvedService } from '../images/resolve.js';
@@ -25,7 +26,7 @@ export function serviceReports(inspection: Inspection): ServiceReport[] {
   return inspection.services.map((service) => {
     const { name, hosts } = service;
     const own = inspection.requests.filter(({ endpoint }) => endpoint.service === name);
-    return { name, hosts: [...new Set(hosts)], ...fidelityOf(service, inspection),
+    return { name, hosts: inspection.cluster ? ['swarm'] : [...new Set(hosts)], ...fidelityOf(service, inspection),
       urls: own.map(({ endpoint, path }) => urlOf(endpoint, path)) };
   });
 }
@@ -49,7 +50,15 @@ export const isReady = ({ services, obstacle, trial, requests }: Inspection): bo
 /** Each entry is one matter. Its later lines belong to the first. */
 export function adviceOf(inspection: Inspection): string[] {
   const images = imageAdvice(inspection).join('\n');
-  return [...(images === '' ? [] : [images]), ...inspection.project.warnings, ...trialAdvice(inspection)];
+  return [...(images === '' ? [] : [images]), ...clusterAdvice(inspection), ...inspection.project.warnings,
+    ...trialAdvice(inspection)];
+}
+
+function clusterAdvice({ cluster }: Inspection): string[] {
+  if (cluster === undefined) return [];
+  const { hosts, swarm: { managers } } = cluster;
+  return [`The swarm has ${counted(managers, 'manager')} and ${counted(hosts.length - managers, 'worker')}. `
+    + `If yours differs, change hosts and swarm in ${SCENARIO_FILE}`];
 }
 
 function imageAdvice(inspection: Inspection): string[] {

@@ -3,6 +3,7 @@
 import type { ProjectSummary } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { stringify } from 'yaml';
+import type { ClusterPlan } from './cluster-plan.js';
 import { type Clients, type Requests, answerCommand, publishKey, targetKeys } from './requests.js';
 
 /** The keys that the scenario shares with the trial before it. */
@@ -13,12 +14,15 @@ export interface LabKeys {
   readonly 'image-lookup': 'engine-first';
   readonly 'began': { readonly earliest: string };
   readonly 'share-owner': string;
-  /** Without placement. */
-  readonly 'compose': object;
+  /** Of the key `compose` or `stack`, without placement. */
+  readonly 'settings': object;
+  readonly 'cluster': ClusterPlan | undefined;
 }
 
-const LASTING = '30s';
-const ASSUMED_START = '100ms';
+export const LASTING = '30s';
+export const ASSUMED_START = '100ms';
+/** A swarm's virtual addresses forget a connection after 15 minutes. */
+export const CLUSTER_IDLE = '16m';
 
 /** A value on one line. */
 const flow = (value: unknown): string =>
@@ -41,15 +45,15 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
     `began: { earliest: ${keys.began.earliest} }   # the lab's date; newer images and certificates move it`,
     `share-owner: "${keys['share-owner']}"   # who owns the project's files on the hosts`,
-    `hosts: ${clients.hostCount}`,
-    'compose:',
-    ...Object.entries(keys.compose).map(([key, value]) => `  ${key}: ${flow(value)}`),
+    ...keys.cluster ? [...clusterLines(keys.cluster), 'stack:'] : [`hosts: ${clients.hostCount}`, 'compose:'],
+    ...Object.entries(keys.settings).map(([key, value]) => `  ${key}: ${flow(value)}`),
     ...publish === undefined ? [] : [`  publish: ${flow(publish)}   # only in the lab, so that requests reach them`],
-    ...project.hostCount === 1 ? []
+    ...project.hostCount === 1 || keys.cluster ? []
       : ['  placement:   # services that share a volume need the same host', ...placement],
     'start-times:   # how long each service computes until it is ready',
     ...project.services.filter(({ isJob }) => !isJob).map(({ name }) => startLine(name, startTimesNs.get(name))),
-    'drill: { idle: 11m }   # all faults; idle is the longest time without requests to survive',
+    `drill: { idle: ${keys.cluster ? CLUSTER_IDLE : '11m'} }   `
+      + '# all faults; idle is the longest time without requests to survive',
     ...asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : [],
     '',
     'steps:',
@@ -62,9 +66,15 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     `  - wait: ${LASTING}`,
     ...asked ? ['  - use: answers'] : [],
     '  # Your own test goes here. It must exit with 0 after every fault.',
-    `  # - ${testExample(project, requests)}`,
+    `  # - ${keys.cluster ? 'router: curl -fsS http://NODE:PORT/your/page' : testExample(project, requests)}`,
   ].join('\n')}\n`;
 }
+
+const clusterLines = ({ hosts, swarm }: ClusterPlan): string[] => [
+  `hosts: ${flow(hosts)}`,
+  'swarm:   # the smallest that suits the stack; make it like yours',
+  ...Object.entries(swarm).map(([key, value]) => `  ${key}: ${flow(value)}`),
+];
 
 const startLine = (service: string, ns: number | undefined): string =>
   `  ${flow(service)}: ${ns === undefined ? `${ASSUMED_START}   # not measured` : writeDuration(ns)}`;

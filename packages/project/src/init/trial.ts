@@ -49,9 +49,10 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
   const folder = mkdtempSync(join(context.paths.home, 'init-'));
   try {
     const file = join(folder, 'trial.yaml');
-    writeFileSync(file, JSON.stringify({ ...keys, name: `${keys.name}-init`, hosts: clients.hostCount,
-      'start-times': {},
-      compose: composeElsewhere({ ...keys.compose, ...publishKey(endpoints) }, SCENARIO_FILE, file), steps }));
+    const { settings, cluster, ...shared } = keys;
+    const project = composeElsewhere({ ...settings, ...publishKey(endpoints) }, SCENARIO_FILE, file);
+    writeFileSync(file, JSON.stringify({ ...shared, 'name': `${keys.name}-init`, 'start-times': {}, steps,
+      ...(cluster ? { ...cluster, stack: project } : { hosts: clients.hostCount, compose: project }) }));
     const { scenario, text } = readScenarioFile(file, undefined, sharing(context), {},
       imageOptions.length > 0 ? imageOptions : undefined);
     const results: StepResult[] = [];
@@ -60,7 +61,8 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
     const { run, caveats = [] } = outcome;
     const deployment = scenario.compose!;
     const failure = failureOf(deployment, outcome, results);
-    const standIns = deployment.services.filter(({ containers }) => standInsOf(caveats, containers).length > 0);
+    const standIns = deployment.services.filter(({ name, containers }) =>
+      standInsOf(caveats, [...containers, ...tasksIn(caveats, `${deployment.project}_${name}`)]).length > 0);
     return { run, caveats, failure, standIns: standIns.map(({ name }) => name),
       startTimesNs: failure === undefined ? meter.times(results) : new Map(),
       answers: answersOf(failure === undefined ? probes : [], results) };
@@ -68,6 +70,9 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
     rmSync(folder, { recursive: true, force: true });
   }
 }
+
+const tasksIn = (caveats: readonly CaveatGroup[], service: string) =>
+  caveats.flatMap(({ containers = [] }) => containers).filter(({ name }) => name.startsWith(`${service}.`));
 
 /** Ends when the endpoint is ready, or has had its time. */
 function waitCommand(endpoint: Endpoint): string {

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { shellWord } from '@netreel/lab';
-import { type ProjectSummary, ScenarioText, readScenarioFile, summariseProject } from '@netreel/scenario';
+import { type ProjectSummary, ScenarioText, projectKeyOf, readScenarioFile, summariseProject } from '@netreel/scenario';
 import type { LabImages } from '@netreel/sim';
 import { stringify } from 'yaml';
 import { composeLine } from '../compose-line.js';
@@ -26,8 +26,8 @@ export const workflowPath = (): string => relative('.', join(repositoryTop(), '.
 
 export async function githubWorkflow(): Promise<Workflow> {
   const { scenario, text } = readScenarioFile(SCENARIO_FILE);
-  const { compose } = new ScenarioText(SCENARIO_FILE, text, {}).value as { readonly compose?: unknown };
-  const project = compose === undefined ? undefined : summariseProject(compose, '.', process.env);
+  const { value } = new ScenarioText(SCENARIO_FILE, text, {});
+  const project = projectKeyOf(value) && summariseProject(value, '.', process.env);
   const imageOptions = project === undefined ? [] : optionsForRealImages(scenario.lab.images);
   const installation = findInstallation();
   const files = new Map<string, string | Uint8Array>();

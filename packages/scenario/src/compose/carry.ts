@@ -3,26 +3,25 @@
 import { dirname } from 'node:path';
 import { imageOf } from '@netreel/compose';
 import { fullReference, isRealName } from '@netreel/engine';
-import { checked } from '../checked.js';
 import { labImagesOf } from '../lab-images.js';
 import { ScenarioData, type ScenarioSource } from '../position.js';
 import type { ScenarioShape } from '../shape.js';
 import type { WantedFolder } from '../share.js';
 import { snapshotOf } from './deploy.js';
-import { composeShape } from './shape.js';
-import { SNAPSHOT_FILE, takeSnapshot } from './snapshot.js';
+import { projectKeyOf } from './shape.js';
+import { SNAPSHOT_FILE, readProject, selectionOf } from './snapshot.js';
 
 /** The files of a scenario that a program has put together, for `ScenarioData`. `file`: beside which paths count. */
 export function composeFiles(value: object, file: string, environment: NodeJS.ProcessEnv): Record<string, string> {
   const source = new ScenarioData(value);
-  return 'compose' in value ? { [SNAPSHOT_FILE]: snapshotText(source, file, environment) } : {};
+  return projectKeyOf(value) ? { [SNAPSHOT_FILE]: snapshotText(source, file, environment) } : {};
 }
 
 /** The text of the snapshot for the scenario in `file`. */
 export function snapshotText(source: ScenarioSource, file: string, environment: NodeJS.ProcessEnv): string {
-  const { compose, steps, meanwhile } = source.value as Record<string, unknown>;
-  return JSON.stringify(takeSnapshot(checked(source, ['compose'], composeShape, compose), dirname(file), environment,
-    textsIn([steps, meanwhile])));
+  const { steps, meanwhile } = source.value as Record<string, unknown>;
+  const { snapshot } = readProject(selectionOf(source), dirname(file), environment, textsIn([steps, meanwhile]));
+  return JSON.stringify(snapshot);
 }
 
 const textsIn = (value: unknown): string[] => (typeof value === 'string' ? [value]
@@ -30,7 +29,7 @@ const textsIn = (value: unknown): string[] => (typeof value === 'string' ? [valu
 
 /** The files and folders that the project binds or builds from. */
 export function composeFolders(source: ScenarioSource, shape: ScenarioShape): readonly WantedFolder[] {
-  if (shape.compose === undefined) return [];
+  if (projectKeyOf(shape) === undefined) return [];
   const images = labImagesOf(source, shape);
   const { project, used } = snapshotOf(source);
   return used.map(({ source: path, place, builds }) => {

@@ -7,7 +7,7 @@ import type { CommandStep, DeployedService, Deployment, Step } from '@netreel/wo
 import type { ScenarioSource } from '../position.js';
 import type { ScenarioShape } from '../shape.js';
 import { hostsOf, type Placement, place } from './placement.js';
-import type { ComposeShape } from './shape.js';
+import { type ComposeShape, projectKeyOf } from './shape.js';
 import { SNAPSHOT_FILE, type Snapshot } from './snapshot.js';
 import { spreadProject } from './spread.js';
 
@@ -24,29 +24,28 @@ export interface Deployed {
 /** A command for each of some hosts, which run at the same time. */
 type Round = ReadonlyMap<string, string>;
 
+const keyOf = ({ value }: ScenarioSource): string => projectKeyOf(value)!;
+
 /** The snapshot that a scenario carries, or reads now. */
 export function snapshotOf(source: ScenarioSource): Snapshot {
   const text = atKey(source, () => source.textOf(SNAPSHOT_FILE));
   if (text !== undefined) return JSON.parse(text) as Snapshot;
-  throw source.error(['compose'], 'the project cannot be read here, as this scenario is not in a file');
+  throw source.error([keyOf(source)], 'the project cannot be read here, as this scenario is not in a file');
 }
 
 function atKey<T>(source: ScenarioSource, read: () => T): T {
   try {
     return read();
   } catch (error) {
-    throw error instanceof UserError ? source.error(['compose'], error.message) : error;
+    throw error instanceof UserError ? source.error([keyOf(source)], error.message) : error;
   }
 }
 
 /** Undefined for a scenario without the key. */
 export function deploy(source: ScenarioSource, shape: ScenarioShape, images: LabImages | undefined):
   Deployed | undefined {
-  const { compose, coordinator, files = {} } = shape;
+  const { compose, coordinator } = shape;
   if (compose === undefined) return undefined;
-  if (Object.keys(files).some((path) => path.replace(/^\.?\//, '') === HOST_FILE)) {
-    throw source.error(['files'], `the hosts get the project of compose as ${HOST_FILE}; give this file another name`);
-  }
   const snapshot = withPublished(source, snapshotOf(source), compose.publish);
   const hosts = Object.keys(shape.hosts);
   const placement = atKey(source, () => place(snapshot, hosts, compose.placement));
@@ -59,19 +58,38 @@ export function deploy(source: ScenarioSource, shape: ScenarioShape, images: Lab
   if (names.length === 0) throw source.error(['compose'], 'the project has no service to start; choose profiles');
   const line = source.lineOf(['compose']);
   const steps = roundsOf(project, names, placement, compose.wait).flatMap((round) => stepsOf(round, line));
-  steps[0] = { ...steps[0]!, title: titleOf(snapshot) };
-  const { privateVariables = {} } = snapshot;
-  return { steps, files: { ...files, [HOST_FILE]: `${JSON.stringify(writtenProject(project), null, 1)}\n` },
-    lab: Object.keys(privateVariables).length === 0 ? {} : { privateVariables },
-    deployment: { project: project.name, stepCount: steps.length,
-      order: startOrder(project, names).flatMap((action) => (action.kind === 'start' ? action.services : [])),
-      services: names.map((name) => describe(project, name, placement.get(name)!)) } };
+  const order = startOrder(project, names).flatMap((action) => (action.kind === 'start' ? action.services : []));
+  return deployedOf(source, shape, snapshot, { steps, order, file: HOST_FILE,
+    text: `${JSON.stringify(writtenProject(project), null, 1)}\n`,
+    services: names.map((name) => describe(project, name, placement.get(name)!)) });
 }
 
-function withPublished(source: ScenarioSource, snapshot: Snapshot, publish: ComposeShape['publish'] = {}): Snapshot {
+interface DeployPlan extends Pick<Deployment, 'order' | 'services'> {
+  readonly steps: readonly Step[];
+  /** The file that the steps read on the hosts, and its content. */
+  readonly file: string;
+  readonly text: string;
+}
+
+export function deployedOf(source: ScenarioSource, shape: ScenarioShape, snapshot: Snapshot, plan: DeployPlan):
+  Deployed {
+  const { steps, file, text, order, services } = plan;
+  if (Object.keys(shape.files ?? {}).some((path) => path.replace(/^\.?\//, '') === file)) {
+    throw source.error(['files'],
+      `the hosts get the project of ${keyOf(source)} as ${file}; give this file another name`);
+  }
+  const { project, privateVariables = {} } = snapshot;
+  return { steps: [{ ...steps[0]!, title: titleOf(snapshot) }, ...steps.slice(1)],
+    files: { ...shape.files, [file]: text },
+    lab: Object.keys(privateVariables).length === 0 ? {} : { privateVariables },
+    deployment: { project: project.name, stepCount: steps.length, order, services } };
+}
+
+export function withPublished(source: ScenarioSource, snapshot: Snapshot, publish: ComposeShape['publish'] = {}):
+  Snapshot {
   const services = { ...snapshot.project.services };
   for (const [name, pairs] of Object.entries(publish)) {
-    if (!Object.hasOwn(services, name)) throw source.error(['compose', 'publish'], `there is no service ${name}`);
+    if (!Object.hasOwn(services, name)) throw source.error([keyOf(source), 'publish'], `there is no service ${name}`);
     const added = pairs.map((pair) => pair.split(':') as [string, string])
       .map(([published, target]) => ({ published, target: Number(target), protocol: 'tcp' }));
     services[name] = { ...services[name], ports: [...services[name]!.ports ?? [], ...added] };
@@ -96,7 +114,7 @@ function roundsOf(project: ComposeProject, names: readonly string[], placement: 
     round(waitNs === false ? [] : hosts, () => `await${timeout} && sync`)];
 }
 
-function stepsOf(round: Round, line: number): Step[] {
+export function stepsOf(round: Round, line: number): Step[] {
   const commands = [...round].map(([host, command]): CommandStep =>
     ({ line, title: '', kind: 'command', host, command, background: false }));
   if (commands.length < 2) return commands;
@@ -109,7 +127,7 @@ function titleOf({ project, files, variables, warnings }: Snapshot): string {
   return [`Deploy ${project.name} from ${files.join(' and ')}${taken}`, ...warnings].join('; ');
 }
 
-function describe(project: ComposeProject, name: string, hosts: readonly string[]): DeployedService {
+export function describe(project: ComposeProject, name: string, hosts: readonly string[]): DeployedService {
   const { image = '', ports = [], networks = {}, depends_on: dependencies = {} } = project.services[name]!;
   return { name, image, isJob: isJob(project, name), dependsOn: Object.keys(dependencies),
     containers: hosts.map((host, index) => ({ name: containerNameOf(project, name, index + 1), host })),

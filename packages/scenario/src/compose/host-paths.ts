@@ -36,6 +36,8 @@ export class HostPaths {
   /** The project with the paths that the hosts have. */
   readonly project: ComposeProject;
   readonly used: UsedPath[] = [];
+  /** The sources of binds that are neither shared nor part of every host. */
+  readonly unsharedBinds = new Set<string>();
   /** The folder of this machine that becomes /srv/PROJECT. */
   private root: string;
 
@@ -57,10 +59,16 @@ export class HostPaths {
     const volumes = (service.volumes ?? []).map((mount) => {
       const { type, source = '' } = mount;
       if (type !== 'bind') return mount;
-      if (this.isOwn(source)) return { ...mount, source: this.moved(source) };
+      if (this.isOwn(source)) {
+        if (this.kindOf(source) === undefined) this.unsharedBinds.add(this.placeOf(source));
+        return { ...mount, source: this.moved(source) };
+      }
       const [, difference] = REPLACED_PATHS.find(([pattern]) => pattern.test(source)) ?? [];
       if (difference !== undefined) caveats.push(`${source} of a lab's host ${difference}`);
-      else if (!SYSTEM_PATH.test(source)) caveats.push(`${source} is outside the project, so the hosts lack its files`);
+      else if (!SYSTEM_PATH.test(source)) {
+        caveats.push(`${source} is outside the project, so the hosts lack its files`);
+        this.unsharedBinds.add(source);
+      }
       return mount;
     });
     return { ...service, volumes, 'x-netreel-caveats': caveats };

@@ -1,4 +1,4 @@
-// The scenario key `compose`.
+// The scenario keys `compose` and `stack`.
 
 import { dirname, relative, resolve } from 'node:path';
 import { type Json, MINUTE } from '@netreel/sim';
@@ -30,10 +30,29 @@ const settings = z.strictObject({
 /** A file, a list of files, or settings. */
 export const composeShape = files.transform((given) => settings.parse({ files: given })).or(settings);
 
+const contents = (kind: string) => z.record(z.string(), text).optional()
+  .describe(`The contents of external ${kind}, by name (default: a placeholder)`);
+
+const stackSettings = settings.pick({ environment: true, publish: true, wait: true }).extend({
+  files: files.default('.').describe('A stack file, its folder, or a list of files as with -c (default: .)'),
+  project: word.optional().describe('Name of the stack (default: its folder\'s)'),
+  'env-file': words.optional().describe('Files with variables for interpolation. Like Docker, a stack ignores .env'),
+  secrets: contents('secrets'),
+  configs: contents('configs'),
+});
+
+export const stackShape = files.transform((given) => stackSettings.parse({ files: given })).or(stackSettings);
+
+export type StackShape = z.output<typeof stackShape>;
+
+/** The key with which a scenario deploys its project. */
+export const projectKeyOf = (scenario: unknown): 'compose' | 'stack' | undefined =>
+  (['stack', 'compose'] as const).find((key) => (scenario as Record<string, unknown>)[key] !== undefined);
+
 /** The key after it was read. */
 export type ComposeShape = z.output<typeof composeShape>;
 
-/** Rewrites the key `compose` of the scenario `file` for a copy of it in another folder. */
+/** Rewrites the key `compose` or `stack` of the scenario `file` for a copy of it in another folder. */
 export function composeElsewhere(compose: unknown, file: string, copy: string): Json {
   const moved = (given: unknown): unknown => (Array.isArray(given) ? given.map(moved)
     : relative(resolve(dirname(copy)), resolve(dirname(file), String(given))) || '.');

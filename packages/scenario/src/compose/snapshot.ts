@@ -7,8 +7,11 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { COMPOSE_FILES, type ComposeProject, imageOf, type LoadedProject, loadProject, type ProjectFiles, ComposeError,
   withOverride } from '@netreel/compose';
 import { EXIT, UserError, pathError } from '@netreel/errors';
+import { checked } from '../checked.js';
+import type { ScenarioSource } from '../position.js';
+import { STACK_FILES, loadStack, stackFilesOf } from '../swarm/load-stack.js';
 import { HostPaths, type UsedPath } from './host-paths.js';
-import type { ComposeShape } from './shape.js';
+import { type ComposeShape, composeShape, stackShape } from './shape.js';
 
 /** The name under which a scenario carries the snapshot among its included files. */
 export const SNAPSHOT_FILE = '<compose project>';
@@ -21,6 +24,7 @@ export interface Snapshot {
   /** The files of variables that were read (`.env`, `env_file`), from the project's folder. */
   readonly envFiles?: readonly string[];
   readonly used: readonly UsedPath[];
+  readonly stack?: { readonly version: string; readonly unsharedBinds: readonly string[] };
   /** The images of all services and their hooks. A worker gets those that the text of a scenario mentions. */
   readonly images: readonly string[];
   /** Services that only `docker compose run` starts. */
@@ -52,17 +56,28 @@ const DISK: ProjectFiles = { kindOf, read: (path) => {
 export const composeFileIn = (folder: string): string | undefined =>
   COMPOSE_FILES.map((name) => join(folder, name)).find((path) => kindOf(path) === 'file');
 
-/** `folder`: the scenario's. `lines`: its commands, in which `docker compose run` may name a service of a profile. */
-export function takeSnapshot(shape: ComposeShape, folder: string, environment: NodeJS.ProcessEnv,
-  lines: readonly string[] = []): Snapshot {
-  return readProject(shape, folder, environment, lines).snapshot;
+export const stackFileIn = (folder: string): string | undefined =>
+  STACK_FILES.map((name) => join(folder, name)).find((path) => kindOf(path) === 'file');
+
+/** The key `compose` or `stack` of a scenario. */
+export type Selection = ComposeShape & { readonly isStack: boolean };
+
+export function selectionOf(source: ScenarioSource): Selection {
+  const { compose, stack } = source.value as Record<string, unknown>;
+  return stack === undefined ? { ...checked(source, ['compose'], composeShape, compose), isStack: false }
+    : { ...checked(source, ['stack'], stackShape, stack), isStack: true };
 }
 
-/** The snapshot, and the folder on this machine from which its `files` count. */
-export function readProject(shape: ComposeShape, folder: string, environment: NodeJS.ProcessEnv,
+/**
+ * The snapshot, and the folder on this machine from which its `files` count. `folder`: the scenario's. `lines`: its
+ * commands, in which `docker compose run` may name a service of a profile.
+ */
+export function readProject(shape: Selection, folder: string, environment: NodeJS.ProcessEnv,
   lines: readonly string[] = []): { readonly snapshot: Snapshot; readonly projectFolder: string } {
   const variables = new Set<string>();
-  const choice = filesOf(shape.files, folder);
+  const choice = shape.isStack ? { folder, files: stackFilesOf(shape.files, folder, DISK) }
+    : filesOf(shape.files, folder);
+  const envFiles = shape['env-file']?.map((path) => resolve(folder, path));
   // PWD is the project's folder, wherever the scenario lies and whoever runs it.
   const workingFolder = choice.files === undefined ? choice.folder : dirname(resolve(folder, choice.files[0]!));
   const lookUp = (name: string): string | undefined => {
@@ -73,9 +88,9 @@ export function readProject(shape: ComposeShape, folder: string, environment: No
   };
   try {
     const load = (wanted: readonly string[]): LoadedProject => loadProject({ ...choice, wanted,
-      name: shape.project, profiles: shape.profiles, envFiles: shape['env-file']?.map((path) => resolve(folder, path)),
-      environment: lookUp }, DISK);
-    const active = load([]);
+      name: shape.project, profiles: shape.profiles, envFiles, environment: lookUp }, DISK);
+    const stack = shape.isStack ? loadStack(choice.files!, envFiles ?? [], shape.project, lookUp, DISK) : undefined;
+    const active = stack ?? load([]);
     const runs = lines.filter((line) => line.includes('docker compose') && /\srun\s/.test(line));
     const named = new Set(runs.flatMap((line) => line.split(/[\s;]+/)));
     const wanted = active.inactive.filter((name) => named.has(name));
@@ -84,6 +99,7 @@ export function readProject(shape: ComposeShape, folder: string, environment: No
     const images = Object.entries(loaded.project.services).flatMap(([name, { pre_start: hooks = [] }]) =>
       [...new Set([imageOf(loaded.project, name), ...hooks.flatMap(({ image }) => image || [])])]);
     const snapshot = { project: paths.project, used: paths.used, images,
+      ...(stack && { stack: { version: stack.version, unsharedBinds: [...paths.unsharedBinds] } }),
       files: loaded.files.map((file) => relative(loaded.folder, file)),
       envFiles: [...loaded.envFiles].map((file) => relative(loaded.folder, file)),
       onDemand: active.inactive.filter((name) => !loaded.inactive.includes(name)), variables: [...variables].sort(),

@@ -3,14 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { type BuildOutline, outlineBuild } from '@netreel/engine';
-import { type ComposeService, containerNameOf, imageOf, isJob, startOrder } from '@netreel/compose';
+import { type ComposeService, containerNameOf, imageOf, isJob, replicasOf, startOrder } from '@netreel/compose';
 import { UserError } from '@netreel/errors';
-import { checked } from '../checked.js';
 import { hostNames } from '../expand.js';
 import { ScenarioData } from '../position.js';
+import { isStackJob } from '../swarm/load-stack.js';
 import { place } from './placement.js';
-import { type ComposeShape, composeShape } from './shape.js';
-import { type Snapshot, readProject } from './snapshot.js';
+import { type Selection, type Snapshot, readProject, selectionOf } from './snapshot.js';
 
 /** One service with at least one container. */
 export interface ServiceSummary {
@@ -20,12 +19,13 @@ export interface ServiceSummary {
   /** Compose starts a service of a lower rank earlier. */
   readonly startRank: number;
   readonly containers: readonly string[];
-  /** The host of each container. */
+  /** The host of each container. A stack has neither before it is deployed. */
   readonly hosts: readonly string[];
   /** The engine's names of its networks. */
   readonly networks: readonly string[];
   /** None of its networks can publish a port. */
   readonly isInternal: boolean;
+  readonly hasOverlay: boolean;
   readonly isJob: boolean;
   /** The paths on this machine of what it binds. */
   readonly binds: readonly string[];
@@ -39,8 +39,10 @@ export interface ProjectSummary {
   readonly services: readonly ServiceSummary[];
   readonly hostCount: number;
   readonly warnings: readonly string[];
-  /** The key `compose` that selects it. */
-  readonly selection: ComposeShape;
+  /** The version of its files, if it is a stack. */
+  readonly stackVersion: string | undefined;
+  /** The key that selects it. */
+  readonly selection: Selection;
   /** Whether Compose would give it another name here, and so build its images under other names. */
   readonly isRenamed: boolean;
   /** The variables that it takes from this process. */
@@ -50,32 +52,38 @@ export interface ProjectSummary {
   readonly inputs: readonly string[];
 }
 
-/** `key`: the value of the key `compose` in a scenario that lies in `folder`. */
-export function summariseProject(key: unknown, folder: string, environment: NodeJS.ProcessEnv, hostCount = 1):
+/** `scenario` lies in `folder`, and has the key `compose` or `stack`. */
+export function summariseProject(scenario: unknown, folder: string, environment: NodeJS.ProcessEnv, hostCount = 1):
   ProjectSummary {
-  const selection = checked(new ScenarioData(key), ['compose'], composeShape, key);
+  const selection = selectionOf(new ScenarioData(scenario));
   const { snapshot, projectFolder } = readProject(selection, folder, environment);
   const absolute = (path: string): string => resolve(projectFolder, path);
   const { project, files, warnings } = snapshot;
   const order = startOrder(project, Object.keys(project.services));
-  const services = [...place(snapshot, hostNames(hostCount))].filter(([, hosts]) => hosts.length > 0)
+  const placement = selection.isStack ? Object.keys(project.services).map((name) => [name, []] as const)
+    : [...place(snapshot, hostNames(hostCount))];
+  const services = placement.filter(([name]) => replicasOf(project.services[name]!) > 0)
     .map(([name, hosts]): ServiceSummary => {
       const settings = project.services[name]!;
       const networks = Object.keys(settings.networks ?? {}).map((key) => project.networks[key]!);
-      return { name, settings, hosts, image: imageOf(project, name), isJob: isJob(project, name),
+      return { name, settings, hosts, image: imageOf(project, name),
+        isJob: selection.isStack ? isStackJob(settings) : isJob(project, name),
         startRank: order.findIndex((action) => action.kind === 'start' && action.services.includes(name)),
         containers: hosts.map((_, index) => containerNameOf(project, name, index + 1)),
         networks: networks.map((each) => each.name),
+        hasOverlay: networks.some(({ driver }) => driver === 'overlay'),
         isInternal: networks.every(({ internal, driver = 'bridge' }) => internal === true || driver !== 'bridge'),
         build: buildOf(snapshot, settings), binds: bindsOf(snapshot, settings) };
     });
   return { name: project.name, files: files.map((file) => basename(file)), services, hostCount, warnings, selection,
-    isRenamed: selection.project !== undefined && ownNameOf(selection, folder, environment) !== project.name,
+    stackVersion: snapshot.stack?.version,
+    isRenamed: !selection.isStack && selection.project !== undefined
+      && ownNameOf(selection, folder, environment) !== project.name,
     variables: Object.keys(snapshot.privateVariables ?? {}), composeFiles: files.map(absolute),
     inputs: [...snapshot.envFiles ?? [], ...snapshot.used.map(({ source }) => source)].map(absolute) };
 }
 
-function ownNameOf(selection: ComposeShape, folder: string, environment: NodeJS.ProcessEnv): string | undefined {
+function ownNameOf(selection: Selection, folder: string, environment: NodeJS.ProcessEnv): string | undefined {
   try {
     return readProject({ ...selection, project: undefined }, folder, environment).snapshot.project.name;
   } catch (error) {

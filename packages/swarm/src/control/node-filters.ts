@@ -37,8 +37,8 @@ export function requirementsOf(task: TaskRow, tables: StoreTables): Requirements
 /** What every node of a lab offers. */
 const NANO_CPUS = 1_000_000_000;
 const MEMORY_BYTES = 4_294_967_296;
-const LOG_DRIVERS = new Set(['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local', 'logentries',
-  'splunk', 'syslog', 'none', '']);
+export const LOG_DRIVERS = new Set(['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local',
+  'logentries', 'splunk', 'syslog', 'none', '']);
 const VOLUME_DRIVERS = new Set(['local', '']);
 const ARCHITECTURES = new Set(['amd64', 'x86_64', '']);
 const SYSTEMS = new Set(['linux', '']);

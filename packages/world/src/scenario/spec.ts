@@ -170,6 +170,8 @@ export interface Scenario {
   readonly lab: LabSpec;
   /** The Compose project that the first steps deploy. */
   readonly compose?: Deployment;
+  /** Its first steps form a swarm of all hosts. */
+  readonly formsSwarm?: true;
   /** Between the end of a step and the start of the next one. */
   readonly thinkTimeNs: number;
   /** A step that has not ended by then has failed. */

@@ -57,14 +57,14 @@ const badge = (tone: Tone): string => `<span class="badge ${tone}" aria-hidden="
 
 const idOf = ({ cells }: DrillReport, cell: Cell): string => `cell-${cells.indexOf(cell) + 1}`;
 
-function sectionTable(report: DrillReport, { names, faults }: ReturnType<typeof sectionsOf>[number]): string {
+function sectionTable(report: DrillReport, { kind, names, faults }: ReturnType<typeof sectionsOf>[number]): string {
   const width = Math.max(...report.rows.map((row) => row.faults.length));
   const rows = names.map((service) => `<tr><th scope="row">${text(service)}</th>${faults.map((fault) => {
     const cell = report.cells.find((each) => each.service === service && each.fault === fault);
     const content = cell === undefined ? '<span class="tile">not run</span>' : tile(report, cell);
     return `<td data-fault="${fault}">${content}</td>`;
   }).join('')}</tr>`);
-  const heads = [report.services.includes(names[0]!) ? 'service' : 'host', ...faults];
+  const heads = [kind, ...faults];
   return `<table class="matrix${width > ROOMY_COLUMNS_MAX ? ' dense' : ''}"><thead><tr>${
     heads.map((head) => `<th scope="col">${head}</th>`).join('')}${'<td></td>'.repeat(width - faults.length)}
 </tr></thead><tbody>${rows.join('\n')}</tbody></table>`;

@@ -1,0 +1,66 @@
+// The rolling update of a swarm's service, by its own update_config.
+
+import { MINUTE, SECOND, writeDuration } from '@netreel/sim';
+import { hasClients } from '../drill/conversations.js';
+import { type Subject, type Variant, faultStep, longestGraceNs } from '../drill/subject.js';
+import { GOSSIP_DELAY_NS, managersOf, readinessNs, swarmServiceOf } from './tasks.js';
+
+/** A drill does not wait for a longer update. */
+export const UPDATE_MAX_NS = 30 * MINUTE;
+/** Twice the time for which a task gets no new connection before its stop signal. */
+const LONG_REQUEST_NS = 2 * GOSSIP_DELAY_NS;
+const SLOWER_NS = SECOND;
+const FAILING_CHECK = '--health-cmd false --health-interval 2s --health-retries 2 --health-start-period 1ms';
+/** An operator rolls a broken release back after this time. */
+const OPERATOR_NS = 30 * SECOND;
+
+export function rollingUpdate(subject: Subject): Variant {
+  const { target, control } = subject;
+  const ports = control.seen.swarm!.services.flatMap((each) => each.ports).filter(({ mode }) => mode === 'ingress');
+  return { name: '', action: `${target.name} gets a rolling update`, lastingNs: 0, release: 'good',
+    reactionNs: { usual: durationNs(subject, 0),
+      longest: Math.min(durationNs(subject, longestGraceNs(target)), UPDATE_MAX_NS) },
+    conditions: { unbalancedPorts: ports.map(({ published }) => published) },
+    steps: [serviceStep(subject, 'update --force')] };
+}
+
+export function moreUpdates(subject: Subject, plain: Variant): Variant[] {
+  const { target: { name, containers: [first] }, control } = subject;
+  const { action, conditions, steps, reactionNs } = plain;
+  if (swarmServiceOf(subject)!.ports.length === 0 && !hasClients(control.seen, name)) return [];
+  const by = writeDuration(SLOWER_NS);
+  const slowStart: Variant = { ...plain, name: 'slow-start', action: `${action}, and needs ${by} more to start`,
+    steps: [faultStep({ 'slow-start': name, by }, reactionNs!.longest), ...steps] };
+  return [
+    ...(first!.health === undefined ? [slowStart] : []),
+    { ...plain, name: 'long', action: `${action}, under requests that take ${writeDuration(LONG_REQUEST_NS)}`,
+      conditions: { ...conditions, slowNs: LONG_REQUEST_NS } },
+    { ...plain, name: 'kept-alive', action: `${action}, under requests on kept-alive connections`,
+      conditions: { ...conditions, keepsAlive: true } },
+    brokenRelease(subject, plain),
+  ];
+}
+
+function brokenRelease(subject: Subject, plain: Variant): Variant {
+  const { usual, longest } = plain.reactionNs!;
+  const isAutomatic = swarmServiceOf(subject)!.update.failureAction === 'rollback';
+  const end = isAutomatic ? '' : `, and is rolled back by hand after ${writeDuration(OPERATOR_NS)}`;
+  return { ...plain, name: 'broken', release: 'broken',
+    action: `${subject.target.name} gets an update whose tasks never become healthy${end}`,
+    reactionNs: { usual: OPERATOR_NS + usual, longest: OPERATOR_NS + 2 * longest },
+    steps: [serviceStep(subject, `update ${FAILING_CHECK}`),
+      ...(isAutomatic ? [] : [serviceStep(subject, 'rollback', OPERATOR_NS)])] };
+}
+
+function serviceStep(subject: Subject, words: string, afterNs = 0): Variant['steps'][number] {
+  const [manager] = managersOf(subject.control.seen);
+  return { afterNs, step: { [manager!]: `docker service ${words} --detach ${swarmServiceOf(subject)!.fullName}` } };
+}
+
+/** `stopNs`: how long each task takes to stop. */
+function durationNs(subject: Subject, stopNs: number): number {
+  const service = swarmServiceOf(subject)!;
+  const { parallelism, delayNs } = service.update;
+  const batches = parallelism === 0 ? 1 : Math.ceil(subject.target.containers.length / parallelism);
+  return batches * (GOSSIP_DELAY_NS + stopNs + readinessNs(subject, service) + SLOWER_NS) + (batches - 1) * delayNs;
+}

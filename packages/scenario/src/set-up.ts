@@ -1,0 +1,28 @@
+// The steps before a scenario's own: they form its swarm, and deploy its project or stack.
+
+import type { LabImages } from '@netreel/sim';
+import { type Deployed, deploy } from './compose/deploy.js';
+import { labOf } from './lab.js';
+import type { ScenarioSource } from './position.js';
+import type { ScenarioShape } from './shape.js';
+import { deployStack } from './swarm/deploy-stack.js';
+import { managersOf, swarmSteps } from './swarm/form.js';
+import { swarmShape } from './swarm/shape.js';
+
+/** A stack implies a swarm and the engine's delays, and a swarm implies that there is no coordinator. */
+export function withImpliedKeys(source: ScenarioSource, shape: ScenarioShape): ScenarioShape {
+  if ((shape.swarm ?? shape.stack) === undefined) return shape;
+  return { ...(shape.stack && { 'swarm': swarmShape.parse({}), 'start-times': {} }), ...shape,
+    coordinator: 'coordinator' in (source.value as object) && shape.coordinator };
+}
+
+export function setUpOf(source: ScenarioSource, shape: ScenarioShape, images: LabImages | undefined):
+  Partial<Deployed> {
+  const { swarm, stack, hosts } = shape;
+  if (swarm === undefined) return deploy(source, shape, images) ?? {};
+  const managers = managersOf(source, swarm, Object.keys(hosts));
+  const forming = swarmSteps(labOf(source, shape), managers, swarm.labels, source.lineOf(['swarm']));
+  const deployed = stack === undefined ? deploy(source, shape, images) : deployStack(source, shape, managers[0]!);
+  const steps = [...forming, ...deployed?.steps ?? []];
+  return { ...deployed, steps, ...(deployed && { deployment: { ...deployed.deployment, stepCount: steps.length } }) };
+}

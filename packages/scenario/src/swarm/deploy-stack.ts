@@ -1,0 +1,59 @@
+// Turns the key `stack` into steps of the built-in `docker stack`.
+
+import type { ComposeProject } from '@netreel/compose';
+import { writeDuration } from '@netreel/sim';
+import { type Deployed, deployedOf, describe, snapshotOf, stepsOf, withPublished } from '../compose/deploy.js';
+import type { StackShape } from '../compose/shape.js';
+import type { ScenarioSource } from '../position.js';
+import type { ScenarioShape } from '../shape.js';
+import { didYouMean } from '../similar.js';
+import { commandStep, commandWord } from './form.js';
+import { FILE_KINDS, labStackText } from './lab-stack.js';
+
+const HOST_FILE = 'stack.yaml';
+/** Long enough for programs that refuse a short password or key. */
+const PLACEHOLDER = 'netreel-Placeholder-0123456789ab';
+const BUILT_IN_NETWORKS = ['host', 'bridge', 'none', 'ingress'];
+
+export function deployStack(source: ScenarioSource, shape: ScenarioShape, manager: string): Deployed {
+  const stack = shape.stack!;
+  if (shape.compose !== undefined) throw source.error(['stack'], 'a scenario has either compose or stack');
+  const snapshot = withPublished(source, snapshotOf(source), stack.publish);
+  const { project } = snapshot;
+  const names = Object.keys(project.services);
+  if (names.length === 0) throw source.error(['stack'], 'the stack has no service');
+  const line = source.lineOf(['stack']);
+  const everywhere = (command: string) =>
+    stepsOf(new Map(Object.keys(shape.hosts).map((host) => [host, command])), line);
+  // A swarm rejects a task whose bind has no source on its node.
+  const folders = snapshot.stack!.unsharedBinds.map(commandWord).map((path) => `[ -e ${path} ] || mkdir -p ${path}`);
+  const commands = [...externalNetworks(project), ...externalFiles(source, project, stack),
+    `docker stack deploy --detach --resolve-image never -c ${HOST_FILE} ${project.name}`,
+    ...(stack.wait === false ? [] : [`docker stack await --timeout ${writeDuration(stack.wait)} ${project.name}`])];
+  const steps = [...(folders.length === 0 ? [] : everywhere(folders.join('; '))),
+    ...commands.map((command) => commandStep(line, manager, command)),
+    ...(stack.wait === false ? [] : everywhere('sync'))];
+  return deployedOf(source, shape, snapshot, { steps, file: HOST_FILE, text: labStackText(project, stack, shape.swarm!),
+    order: names, services: names.map((name) => describe(project, name, [])) });
+}
+
+const externalNames = (section: ComposeProject['volumes']): string[] =>
+  [...new Set(Object.values(section).filter(({ external }) => external).map(({ name }) => name))];
+
+const externalNetworks = ({ networks }: ComposeProject): string[] => externalNames(networks)
+  .filter((name) => !BUILT_IN_NETWORKS.includes(name))
+  .map((name) => `docker network create -d overlay --attachable ${commandWord(name)}`);
+
+function externalFiles(source: ScenarioSource, project: ComposeProject, stack: StackShape): string[] {
+  return FILE_KINDS.flatMap((section) => {
+    const [kind, names] = [section.slice(0, -1), externalNames(project[section])];
+    const given = new Map(Object.entries(stack[section] ?? {}));
+    const unknown = [...given.keys()].find((name) => !names.includes(name));
+    if (unknown !== undefined) {
+      throw source.error(['stack', section, unknown],
+        `the stack has no such external ${kind}${didYouMean(unknown, names)}`);
+    }
+    return names.map((name) =>
+      `printf %s ${commandWord(given.get(name) ?? PLACEHOLDER)} | docker ${kind} create ${commandWord(name)} -`);
+  });
+}
