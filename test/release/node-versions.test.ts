@@ -5,7 +5,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Outcome } from '@netreel/lab';
-import { ROOT, temporaryFolder } from '../support/command.js';
+import { JEST, ROOT, temporaryFolder } from '../support/command.js';
 
 const FOLDER = join(ROOT, '.netreel', 'nodes');
 const nodeOf = (version: string): string => join(FOLDER, version, 'bin', 'node');
@@ -42,7 +42,7 @@ async function historyOn(node: string, mode: string, home: string): Promise<stri
   it.each(versions)('%s passes the tests of users\' programs', async (version) => {
     for (const files of [OF_PROGRAMS, OF_HTTP2]) {
       const { stderr } = await promisify(execFile)(nodeOf(version),
-        [join(ROOT, 'node_modules/jest/bin/jest.js'), '--runInBand', ...files], { cwd: ROOT });
+        [...JEST, '--runInBand', ...files], { cwd: ROOT });
       expect(stderr).toContain(`Test Suites: ${files.length} passed`);
     }
   });

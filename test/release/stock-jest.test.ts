@@ -1,15 +1,14 @@
 // The unit tests without the shared modules of `kept-modules.cjs`: none may depend on what another file left behind.
 
 import { execFile } from 'node:child_process';
-import { join } from 'node:path';
-import { ROOT } from '../support/command.js';
+import { JEST, ROOT } from '../support/command.js';
 
 const TESTS_IN_PACKAGES = '^(packages|services)/(?!runtime/test/)';
 
 it('the unit tests pass under stock jest', async () => {
   const { status, report } = await new Promise<{ status: unknown; report: string }>((resolve) => {
-    execFile(process.execPath, [join(ROOT, 'node_modules/jest/bin/jest.js'), '--maxWorkers=2',
-      '--workerIdleMemoryLimit=2GB', '--reporters=summary', TESTS_IN_PACKAGES],
+    execFile(process.execPath, [...JEST, TESTS_IN_PACKAGES, '--maxWorkers=2',
+      '--workerIdleMemoryLimit=2GB', '--reporters=summary'],
     { cwd: ROOT, env: { ...process.env, NETREEL_STOCK_JEST: '1' }, maxBuffer: 2 ** 26 },
     (error, _stdout, stderr) => resolve({ status: error?.code ?? 0, report: stderr }));
   });

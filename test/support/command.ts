@@ -9,6 +9,8 @@ import { join } from 'node:path';
 export const ROOT = join(__dirname, '..', '..');
 export const TOUR = join(ROOT, 'tour.yaml');
 export const SCENARIOS = join(ROOT, 'test/full/scenarios');
+/** Node's arguments for a further jest, with the heap that `npm test` gives this one. */
+export const JEST = ['--max-semi-space-size=64', join(ROOT, 'node_modules/jest/bin/jest.js')];
 
 /** The scenario files of tests. */
 export function scenarioNames(): string[] {

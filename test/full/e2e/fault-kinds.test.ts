@@ -37,6 +37,8 @@ const SAMPLES: Readonly<Record<EffectName, string>> = {
   slice: '{ slice: 7, container: web, for: 2s }',
   join: '{ join: 50ms, container: web, for: 2s }',
   slow: '{ slow: web, for: 2s }',
+  'slow-start': '{ slow-start: web, by: 1s, restart: web, for: 3s }',
+  'start-order': '{ start-order: [web, box], power-loss: hosts, for: 2s }',
   disk: '{ disk: full, for: 2s }',
   'link-down': '{ link-down: web, from: host1, for: 2s }',
   neighbours: '{ neighbours: 2, for: 2s }',

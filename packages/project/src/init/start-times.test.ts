@@ -10,7 +10,7 @@ const RESTART = { step: { kind: 'command', command: 'docker start shop-api-1' },
 function measured(...samples: (readonly [number, number, boolean?])[]) {
   const meter = new StartMeter([API]);
   for (const [second, cpuMs, isOfExec = false] of samples) {
-    meter.computed('shop-api-1', { at: second * SECOND, container: '', cpuMs, isOfExec });
+    meter.computed('shop-api-1', { at: second * SECOND, container: '', program: 'api', cpuMs, isOfExec });
   }
   expect(meter.steps()).toContainEqual({ host1: RESTART.step.command });
   return meter.times([RESTART as StepResult]).get('api')! / MILLISECOND;
