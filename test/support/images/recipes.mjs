@@ -128,6 +128,8 @@ export const RECIPES = {
     from: 'busybox', compiled: { '/usr/local/bin/counter': 'counter.go' }, folders: ['/data'],
     config: { Cmd: ['counter'], Volumes: names('/data'), ExposedPorts: names('80/tcp') },
   },
+  'go-caller': { from: 'busybox', compiled: { '/usr/local/bin/caller': 'caller.go' }, config: { Cmd: ['caller'] } },
+  'python-requests': { from: 'python', debian: ['python3-requests'], config: { Cmd: ['python3'] } },
   java: {
     from: 'base', debian: ['openjdk-17-jre-headless'], links: { '/usr/bin/java': `${JVM}/bin/java` },
     without: ['ca-certificates-java', 'libcups2', 'libfontconfig1', 'libfreetype6', 'libharfbuzz0b', 'libasound2',
