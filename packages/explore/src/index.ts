@@ -23,3 +23,4 @@ export { type LogLine, gravestLine } from './observe/logs.js';
 export type { PacketLoss } from './observe/packet-tally.js';
 export type { Observation, ObservedWorkload } from './observe/watch.js';
 export type { SwarmService, SwarmState } from './observe/swarm.js';
+export type { OutsideCall } from './observe/outside.js';

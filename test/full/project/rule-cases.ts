@@ -1,5 +1,7 @@
 // For each rule of the drill, a project that it has to name, and the change that mends it.
 
+import { DUPLICATE_WRITE, NO_TIMEOUT, RETRY_STORM } from './outside-cases.js';
+
 export interface RuleCase {
   /** The row and the column that show it. */
   readonly cell: readonly [service: string, fault: string];
@@ -47,6 +49,8 @@ export const RULE_CASES: Record<string, RuleCase> = {
       writer: { ...shell('while true; do redis-cli -h db incr n; sleep 1; done'), image: 'redis:7' } },
     finding: ['db', 'it syncs files in /srv/db'],
   },
+  'duplicate-write': DUPLICATE_WRITE,
+  'no-timeout': NO_TIMEOUT,
   'address-taken': {
     cell: ['web', 'power-loss'],
     services: { web: { ...web, depends_on: ['db'] },
@@ -136,4 +140,5 @@ export const RULE_CASES: Record<string, RuleCase> = {
     finding: ['web', 'made no attempt for 15s'],
     mended: { services: { web: polling(1) } },
   },
+  'retry-storm': RETRY_STORM,
 };

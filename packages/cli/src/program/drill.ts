@@ -27,7 +27,8 @@ export function addDrill(program: Command, context: CommandContext): void {
     .addOption(names('--service', 'only these services or containers (default: explore.targets, else all)'))
     .addOption(names('--exclude', 'leave these services out'))
     .addOption(names('--fault', 'only these of kill, freeze, partition, delay, dns, redeploy, restarts, disk, '
-      + 'power-loss, idle; of a swarm: lost, drain, leader, quorum, vxlan, gossip, mtu'))
+      + 'power-loss, idle; of a swarm: lost, drain, leader, quorum, vxlan, gossip, mtu; '
+      + 'of outside services: hang, refuse, slow, 503, 429, lose-answer'))
     .addOption(duration('--lasting', 'how long a fault holds', '10s'))
     .addOption(duration('--within', 'time in which the system must recover after a fault', '60s'))
     .addOption(duration('--delay', 'what the fault delay adds in each direction', '100ms'))

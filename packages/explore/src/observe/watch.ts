@@ -2,12 +2,13 @@
 
 import type { HostNode, NodeMaker } from '@netreel/host';
 import { watchPackets } from '@netreel/lab';
-import { MILLISECOND, type SimTime } from '@netreel/sim';
+import { MILLISECOND, type SimTime, isClusterHost } from '@netreel/sim';
 import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
 import type { StepResult, World } from '@netreel/world';
 import { type ContainerState, containersOf } from './containers.js';
 import { type Connection, type Flow, type Refusal, openConnections } from './flows.js';
 import { type LogLine, newLogLines } from './logs.js';
+import { type OutsideObservation, OutsideWatch } from './outside.js';
 import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
 import { type Stop, watchStops } from './stops.js';
 import { type SwarmState, hasPower, swarmOf } from './swarm.js';
@@ -53,6 +54,7 @@ export interface Observation {
   readonly swarm: SwarmState | undefined;
   readonly writes: readonly FolderWrites[];
   readonly stops: readonly Stop[];
+  readonly outside: OutsideObservation;
   /** The commands that began with the fault, and have ended. */
   readonly commands: readonly Pick<StepResult, 'exit' | 'stderr'>[];
 }
@@ -71,7 +73,7 @@ const GRAIN_NS = 100 * MILLISECOND;
 export class DrillWatch {
   private resultsSeen = 0;
   private begun: { readonly wait: StepResult; readonly faultAt: SimTime; readonly tally: PacketTally;
-    readonly unwatch: readonly (() => void)[] } | undefined;
+    readonly outside: OutsideWatch; readonly unwatch: readonly (() => void)[] } | undefined;
   private readonly writes = new WriteTally();
   private readonly stops: Stop[] = [];
   private seen: Omit<Observation, 'workloads'> | undefined;
@@ -85,6 +87,7 @@ export class DrillWatch {
       const result = results[this.resultsSeen++]!;
       if (result.index === this.order.waitIndex) this.begin(result);
     }
+    this.begun?.outside.before(next);
     if (this.begun !== undefined && next >= this.begun.wait.endedAt) this.look();
   }
 
@@ -109,7 +112,7 @@ export class DrillWatch {
     maker.onActivity = ({ at, container, file }) => {
       if (file !== undefined && at >= from) this.writes.see(container, file.call, file.path);
     };
-    this.begun = { wait, faultAt, tally, unwatch: [
+    this.begun = { wait, faultAt, tally, outside: new OutsideWatch(maker, world), unwatch: [
       watchPackets(maker, world, tally, from),
       () => { maker.onActivity = undefined; },
       ...this.hosts().map(({ node, live }) => watchStops(live, () => world.machines[node]!.now(), this.stops)),
@@ -118,7 +121,7 @@ export class DrillWatch {
 
   private look(): void {
     if (this.seen !== undefined) return;
-    const { wait, faultAt, tally, unwatch } = this.begun!;
+    const { wait, faultAt, tally, outside, unwatch } = this.begun!;
     const fold = this.fold();
     for (const each of unwatch) each();
     const { from = faultAt } = this.order;
@@ -127,14 +130,14 @@ export class DrillWatch {
       containers: this.hosts().flatMap(({ name, live }) => containersOf(name, live, from)),
       activity: tally.activity(), losses: tally.losses(), faultedPackets: tally.faultedPackets,
       flows: tally.flows.all(), connections: openConnections(fold), writes: this.writes.all(),
-      refusals: tally.flows.refusals, swarm: swarmOf(fold),
+      refusals: tally.flows.refusals, swarm: swarmOf(fold), outside: outside.end(wait.endedAt),
       logs: newLogLines(fold, wait.startedAt, faultAt),
       stops: this.stops.filter(({ signalledAt }) => signalledAt >= from),
       commands: commands.map(({ exit, stderr }) => ({ exit, stderr })) };
   }
 
   private hosts(): { node: number; name: string; live: HostNode }[] {
-    return this.fold().hosts().filter(hasPower)
+    return this.fold().hosts().filter(hasPower).filter(({ node }) => isClusterHost(this.lab.world.lab.nodes[node]!))
       .map(({ node, name }) => ({ node, name, live: this.lab.maker.nodes.get(node) as HostNode }));
   }
 

@@ -21,3 +21,8 @@ it('heeds the key and the idempotent requests that a service names', () => {
   expect(factsOf(service, post('/', '{"order_id": 7}'))).toMatchObject({ isWrite: true, idempotencyKey: '7' });
   expect(factsOf(service, post('/token')).isWrite).toBe(false);
 });
+
+it('takes a mutation for a write, and neither a query nor a request for a token', () => {
+  const bodies = ['{"query":"mutation { pay }"}', '{"query":"\\n query A { b }"}', 'grant_type=client_credentials'];
+  expect(bodies.map((body) => factsOf({ idempotent: [] }, post('/', body)).isWrite)).toEqual([true, false, false]);
+});

@@ -21,6 +21,7 @@ const WRITING_METHODS = ['POST', 'PATCH'];
 const USUAL_KEYS =
   /idempoten|^(paypal|repeatability)requestid$|^client(request)?token$|^messagededuplicationid$/;
 const JSON_MEMBER = /"([\w.$-]{1,64})"\s*:\s*(?:"([^"]{1,255})"|(\d+))/g;
+const ASKING_BODY = /(^|[&"])grant_type[="]|"query"\s*:\s*"(\s|\\n){0,99}(query\b|\{)/;
 const SEARCHED_BYTES_MAX = 1_048_576;
 const RECORDED_LENGTH_MAX = 255;
 const DIGEST_DIGITS = 16;
@@ -36,11 +37,15 @@ export function requestOf({ method = '', url: target = '', headers }:
 export function factsOf(service: Pick<OutsideService, 'idempotent' | 'idempotencyKey'>, request: Request):
   Omit<GatewayCall, 'service' | 'address' | 'port'> {
   const { method, target, path, body } = request;
-  const isWrite = WRITING_METHODS.includes(method) && !service.idempotent.some((each) => matches(each, request));
+  const isWrite = WRITING_METHODS.includes(method) && !onlyAsks(request)
+    && !service.idempotent.some((each) => matches(each, request));
   return { method, isWrite, path: path.slice(0, RECORDED_LENGTH_MAX),
     digest: digestOf(`${method} ${target} ${digestOf(body)}`).slice(0, DIGEST_DIGITS),
     idempotencyKey: isWrite ? keyOf(request, service.idempotencyKey) : '' };
 }
+
+/** OAuth's token requests and GraphQL's queries are sent by POST. */
+const onlyAsks = ({ body }: Request): boolean => ASKING_BODY.test(body.toString('latin1', 0, SEARCHED_BYTES_MAX));
 
 const plainName = (name: string): string => name.toLowerCase().replace(/[-_]/g, '');
 

@@ -2,7 +2,7 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import { swarmSteps } from '@netreel/scenario';
-import { NEVER } from '@netreel/sim';
+import { NEVER, isClusterHost } from '@netreel/sim';
 import { STEP_CALLS_FROM, type Scenario, ScenarioOperator } from '@netreel/world';
 import type { PlayedSteps } from '../state-files.js';
 import type { FaultRegistry } from './fault-registry.js';
@@ -13,7 +13,7 @@ export async function playSteps(lab: LiveLab, scenario: Scenario, faults: FaultR
   Promise<PlayedSteps | undefined> {
   const hasSteps = scenario.steps.length + (scenario.meanwhile?.length ?? 0) > 0;
   if (!hasSteps && !formsSwarm) return undefined;
-  const manager = scenario.lab.nodes.find(({ kind }) => kind === 'host')!.name;
+  const manager = scenario.lab.nodes.find(isClusterHost)!.name;
   const joining = formsSwarm && !scenario.formsSwarm ? swarmSteps(scenario.lab, [manager]) : [];
   const failures: string[] = [];
   let refusal: string | undefined;

@@ -3,6 +3,7 @@
 import type { Observation, Verdict } from '@netreel/explore';
 import { MILLISECOND, type SimTime } from '@netreel/sim';
 import { movesOf, swarmNotes, swarmProblems } from '../cluster/outcome.js';
+import { withCalls } from '../outside/outcome.js';
 import { STEADY_NS, failureLines } from './control.js';
 import { type Silence, silencesOf } from './conversations.js';
 import { doubtsOf } from './doubts.js';
@@ -56,7 +57,7 @@ export function cellOf(subject: Subject, variant: Variant, timing: Timing, verdi
   const judged: Cell = { ...empty, ...end, ...(problems.length === 0 && { recoveryNs }), requests, problems,
     ...(silences.length > 0 && { silent: [...new Set(silences.map(({ client }) => client))] }),
     failedChecks, logs: seen.logs, losses: seen.losses };
-  const unrated = withLostData(judged, subject, seen);
+  const unrated = withCalls(withLostData(judged, subject, seen), subject, seen);
   const cell = withMoves(unrated, subject, seen);
   const doubts = doubtsOf(subject, verdict, cell);
   const needsNoDns = doubts.length === 1 && doubts[0]!.kind === 'no-lookups';

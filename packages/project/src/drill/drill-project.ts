@@ -56,9 +56,10 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     const remedied = await tryRemedies(context, prepared, findingsOf(judged, options.project), folder,
       (mended) => execute(mended, { ...runner, found: () => undefined }));
     const { services, faults, rows, nodes, images, notes, caveats } = result;
-    const hosts = rows.map((row) => row.name).filter((row) => !services.includes(row));
+    // An outside service is drilled only if it is called.
+    const needed = rows.filter((row) => row.kind === 'outside' || !services.includes(row.name)).map((row) => row.name);
     const table: DrillTable = { name, seed: written.seed, lastingNs, delayNs, withinNs, services, faults, rows, images,
-      cells: withDependence(judged.map(cellOfVariants), hosts), ...remedied, caveats,
+      cells: withDependence(judged.map(cellOfVariants), needed), ...remedied, caveats,
       nodes, notes: [...imageWarnings, ...notes] };
     return { lab, folder, files: written.files, scenarios: judged.map((variants) => worstOf(variants).run?.content),
       report: reportOf(table, saved && compareTables(saved, table), strict) };

@@ -7,6 +7,7 @@ import { mergeCaveats } from '@netreel/views';
 import { clusterNodesOf } from '../cluster/targets.js';
 import { type Cause, keyOf } from '../findings/finding.js';
 import { serviceImagesOf } from '../images/fidelity.js';
+import { OUTSIDE_FAULTS } from '../outside/faults.js';
 import { emptyCell } from './cell.js';
 import type { Control } from './control.js';
 import { BASIC_FAULTS } from './faults.js';
@@ -47,7 +48,8 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
     throw error instanceof Interrupted ? new UserError(EXIT.interrupted, 'interrupted before the first cell') : error;
   });
   const { targets, notes } = targetsOf(control, options, script.clients);
-  const wanted = options.faults ?? (options.full === undefined ? BASIC_FAULTS : options.full.faults);
+  const basic = DRILL_FAULT_NAMES.filter((fault) => BASIC_FAULTS.includes(fault) || fault in OUTSIDE_FAULTS);
+  const wanted = options.faults ?? (options.full === undefined ? basic : options.full.faults);
   const faults = DRILL_FAULT_NAMES.filter((fault) => wanted?.includes(fault) !== false);
   const rows = rowsOf(control, targets, faults, options);
   if (rows.length === 0) {

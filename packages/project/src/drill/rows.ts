@@ -2,6 +2,7 @@
 
 import { CLUSTER_FAULTS, NODE_FAULTS } from '../cluster/faults.js';
 import { clusterTargetsOf } from '../cluster/targets.js';
+import { OUTSIDE_FAULTS } from '../outside/faults.js';
 import type { Control } from './control.js';
 import { HOST_FAULTS, REPLICA_FAULTS, SERVICE_FAULTS } from './faults.js';
 import { isRunning } from './services.js';
@@ -20,6 +21,7 @@ const FAULTS_BY_KIND: Readonly<Record<TargetKind, DrillFaults>> = {
   host: HOST_FAULTS,
   node: NODE_FAULTS,
   cluster: CLUSTER_FAULTS,
+  outside: OUTSIDE_FAULTS,
 };
 
 export const faultOf = ({ target, fault }: Subject): DrillFault => FAULTS_BY_KIND[target.kind][fault]!;

@@ -12,7 +12,7 @@ export type DrillFaultName = (typeof DRILL_FAULT_NAMES)[number];
 export type Written = { readonly [key: string]: Json };
 
 /** A node is a host in a swarm, and the cluster is that swarm as a whole. */
-export type TargetKind = 'service' | 'replica' | 'host' | 'node' | 'cluster';
+export type TargetKind = 'service' | 'replica' | 'host' | 'node' | 'cluster' | 'outside';
 
 /** A row of the table: a name that faults can use, and the containers that run under it. */
 export interface Target {
@@ -57,6 +57,8 @@ export interface Variant {
   readonly offsetNs?: number;
   /** The longest time that its stop may take. Recovery counts from the end of that stop. */
   readonly graceNs?: number;
+  /** The run goes on for at least this long after the last request. */
+  readonly tailNs?: number;
   /** No request is sent while it lasts. */
   readonly isIdle?: true;
   /** The time that a swarm needs to act on it: in a short run, and at the most. */

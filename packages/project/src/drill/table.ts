@@ -58,6 +58,8 @@ export interface Cell {
   readonly lostFolder?: string;
   /** Other tasks or replicas are meant to serve meanwhile, so that no caller notices. */
   readonly isRedundant?: true;
+  /** An outside service has carried out a write twice. */
+  readonly repeatsWrites?: true;
   /** Present if there were several. */
   readonly variants?: readonly VariantResult[];
   /** What else happened, such as the restart of another service. */

@@ -6,6 +6,7 @@ import { didYouMean } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { managersOf, swarmServiceOf } from '../cluster/tasks.js';
 import { UPDATE_MAX_NS, rollingUpdate } from '../cluster/update.js';
+import { outsideTargetsOf, withoutCalls } from '../outside/faults.js';
 import { byService, isRunning } from './services.js';
 import { type Control, hasFinished } from './control.js';
 import { faultOf } from './rows.js';
@@ -35,7 +36,9 @@ export function targetsOf(control: Control, choice: TargetChoice, clients: reado
   { readonly targets: readonly Target[]; readonly notes: readonly string[] } {
   const { containers: all } = control.seen;
   const running = all.filter((each) => isRunning(each) && control.wanted.has(each.service));
-  const { services = [...control.wanted.keys()], excluded = [] } = choice;
+  const isInside = (name: string): boolean => !control.seen.outside.services.includes(name);
+  const services = choice.services?.filter(isInside) ?? [...control.wanted.keys()];
+  const excluded = choice.excluded?.filter(isInside) ?? [];
   mustBeAmong(services, running);
   mustBeAmong(excluded, all);
   const labelled = (label: string): string[] =>
@@ -56,6 +59,7 @@ export function targetsOf(control: Control, choice: TargetChoice, clients: reado
     else if (barred !== undefined) notes.push(`${target.name} is spared, since explore.hosts leaves out ${barred}`);
     else targets.push(target);
   }
+  targets.push(...outsideTargetsOf(control, choice));
   if (targets.length > 0) return { targets, notes };
   throw new UserError(EXIT.wrong, ['there is no running service or named container to drill', ...notes].join('; '));
 }
@@ -71,6 +75,7 @@ function mustBeAmong(names: readonly string[], containers: readonly ContainerSta
 /** Why this fault cannot be applied to the target; undefined if it can. */
 export function obstacleTo(subject: Subject, canPause: boolean): string | undefined {
   const { fault, target, control: { seen } } = subject;
+  if (target.kind === 'outside') return withoutCalls(subject);
   if (fault === 'idle' && !canPause) return 'a workload with operations cannot pause';
   if (fault === 'redeploy' && target.kind === 'service') return obstacleToRedeploy(subject);
   const { hits } = faultOf(subject);

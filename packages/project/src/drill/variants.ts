@@ -88,7 +88,8 @@ async function runVariant(runs: DrillRuns, subject: Subject, variant: Variant): 
   const at = faultMoment(subject, variant);
   const injections = variant.steps.map(({ afterNs, step }) => ({ at: at + afterNs, step }));
   const lastingNs = isIdle ? variant.lastingNs : Math.max(plan.lastingNs, variant.lastingNs, graceNs, reactionNs.usual);
-  const shortTiming: Timing = { ...control.timing, lastingNs, ...(isIdle && { isIdle }) };
+  const tailNs = Math.max(control.timing.tailNs, variant.tailNs ?? 0);
+  const shortTiming: Timing = { ...control.timing, lastingNs, tailNs, ...(isIdle && { isIdle }) };
   const short = judged(subject, variant, shortTiming, await runs.run(shortTiming, injections, conditions));
   if (isFinal(short)) return short;
   const afterNs = plan.withinNs + STEADY_NS;

@@ -38,7 +38,9 @@ export function toneOf(cell: Cell): Tone {
 export function headlineOf(cell: Cell): string {
   switch (cell.state) {
     case 'not-recovered': return troubleWords(cell);
-    case 'check-failed': return cell.lostFolder === undefined ? 'check failed' : 'data lost';
+    case 'check-failed':
+      if (cell.repeatsWrites) return 'writes twice';
+      return cell.lostFolder === undefined ? 'check failed' : 'data lost';
     case 'unfinished': return 'no verdict';
     case 'skipped': return cell.isNeedless ? '' : 'skipped';
     case 'recovered': return cell.recoveryNs === 0 ? 'back at once' : `back in ${roughly(cell.recoveryNs!)}`;

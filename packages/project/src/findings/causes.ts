@@ -13,6 +13,7 @@ import { addressTaken, crashLoop, leftoverFile, lostNamespace, noRestartPolicy, 
 import { errorLines } from './evidence.js';
 import { type Cause, type Finding, type Rule, type RunFacts, type Severity, keyOf } from './finding.js';
 import { locationOf } from './location.js';
+import { duplicateWrite, noTimeout, retryStorm } from './outside-rules.js';
 import { cutRequests, dataOutsideVolume, ignoredStop, slowStop } from './redeploy-rules.js';
 import { noRollback, stoppedTasksAsked, stuckUpdate, trafficBeforeReady, updateGap } from './update-rules.js';
 
@@ -35,6 +36,8 @@ export const RULES: Readonly<Record<string, RuleRow>> = {
   'stuck-update': { match: stuckUpdate, severity: 'failure' },
   'docker-bug': { match: dockerBug, severity: 'failure' },
   'forgotten-connections': { match: forgottenConnections, severity: 'warning', mayFail: true },
+  'duplicate-write': { match: duplicateWrite, severity: 'failure' },
+  'no-timeout': { match: noTimeout, severity: 'warning', mayFail: true },
   'address-taken': { match: addressTaken, severity: 'failure' },
   'no-restart-policy': { match: noRestartPolicy, severity: 'failure' },
   'restart-limit': { match: restartLimit, severity: 'failure' },
@@ -54,6 +57,7 @@ export const RULES: Readonly<Record<string, RuleRow>> = {
   'cut-requests': { match: cutRequests, severity: 'warning' },
   'stale-connections': { match: staleConnections, severity: 'warning' },
   'slow-reconnect': { match: slowReconnect, severity: 'warning' },
+  'retry-storm': { match: retryStorm, severity: 'warning' },
 };
 
 const UNEXPLAINED = 'unexplained';

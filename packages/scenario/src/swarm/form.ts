@@ -1,6 +1,6 @@
 // The steps that form a swarm of all hosts.
 
-import type { LabSpec } from '@netreel/sim';
+import { type LabSpec, isClusterHost } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
 import type { CommandStep } from '@netreel/world';
 import type { ScenarioSource } from '../position.js';
@@ -39,7 +39,7 @@ export function swarmSteps({ nodes }: LabSpec, managers: readonly string[], labe
   const onLeader = (command: string): CommandStep => commandStep(line, leader.name, command);
   const joins = ['manager', 'worker'].flatMap((role) => {
     const joining = nodes.filter((node) =>
-      node.kind === 'host' && node !== leader && managers.includes(node.name) === (role === 'manager'));
+      isClusterHost(node) && node !== leader && managers.includes(node.name) === (role === 'manager'));
     return joining.length === 0 ? [] : [{ ...onLeader(`docker swarm join-token -q ${role}`), save: TOKEN },
       ...joining.map(({ name }) => commandStep(line, name, `docker swarm join --token \${${TOKEN}} ${address}:2377`))];
   });
