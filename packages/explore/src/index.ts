@@ -18,7 +18,7 @@ export { type WorkerPool, localPool, poolOf, threadPool } from './pool/worker-po
 export { type Failure, type Verdict, withoutNumbers } from './verdict.js';
 export { WrittenScenario, waitOf, writeScenario } from './written.js';
 export type { ContainerState } from './observe/containers.js';
-export type { Connection, Flow } from './observe/flows.js';
+export { type Connection, type Flow, FlowTally } from './observe/flows.js';
 export { type LogLine, gravestLine } from './observe/logs.js';
 export type { PacketLoss } from './observe/packet-tally.js';
 export type { Observation, ObservedWorkload } from './observe/watch.js';

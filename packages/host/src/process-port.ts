@@ -24,6 +24,7 @@ export function processPort(machine: Machine, kernel: Kernel, services?: Service
     schedule: (at, handler, argument) => machine.schedule(at, handler, argument),
     cancel: (ticket) => machine.cancel(ticket),
     random: (purpose) => machine.random(purpose),
+    privateVariable: (name) => machine.lab.privateVariables?.[name],
     sockets: (netns) => kernel.sockets(netns),
     packetSocket: (netns, link) => kernel.packetSocket(netns, link),
     netView: (netns, privileged) => new NamespaceView(kernel, netns, privileged, realPrograms, others, faults),

@@ -62,7 +62,9 @@ export class RouterNode implements Behaviour {
     this.faults = new Faults(machine, this.tables.faults);
     this.nics = new Nics(machine, this.kernel, pool);
     this.uplink = new Uplink(machine, pool, this.faults, (frame) => this.nics.receive(frame, machine.index));
-    this.processes = new Processes(processPort(machine, this.kernel), catalogueOf(catalogue));
+    // The router runs no guests of users, but its workloads speak TLS.
+    const libraries = runtimes.flatMap(({ tls }) => (tls === undefined ? [] : [{ tls, programFor: () => undefined }]));
+    this.processes = new Processes(processPort(machine, this.kernel), catalogueOf(catalogue, libraries));
     this.outside = new OutsideConnections(this.kernel, tellOutside);
     this.services = new OutsideServices(machine, this.faults);
     this.lines = new TypedLines(machine, this.processes, machine.name, this.files());

@@ -22,7 +22,7 @@ export type { EngineTables, Tables } from './tables.js';
 export { UserError } from './user-error.js';
 export { HistoryFailed, assertConservedSum, assertLinearizable, assertNoLostWrites } from './history.js';
 export type { HistoryOperation, Model } from './history.js';
-export type { OperationCall, WorkloadOperation, WorkloadOptions } from './workload.js';
+export type { OperationCall, WorkloadOperation, WorkloadOptions, WorkloadRequest } from './workload.js';
 export { DrillFailed, drill, init } from './project.js';
 export type { DrillOptions, DrillOutcome, InitOptions, InitOutcome } from './project.js';
 export type { OutsideOptions } from './outside.js';

@@ -29,6 +29,8 @@ export interface InitOptions {
   readonly hosts?: number;
   /** Whether the files are a swarm's stack. By default their names and keys tell. */
   readonly swarm?: boolean;
+  /** A HAR file whose requests the scenario repeats. */
+  readonly har?: string;
   readonly ci?: 'github';
 }
 
@@ -86,10 +88,10 @@ export class DrillFailed extends Error {
 
 /** Writes `netreel.yaml` into the working folder, for a Compose project. It overwrites nothing. */
 export async function init(options: InitOptions = {}): Promise<InitOutcome> {
-  const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, swarm, ci, ...rest } = options;
+  const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, swarm, har, ci, ...rest } = options;
   refuseUnknown(rest);
   const { written, inspection, notes } = await inNearestHome((context) =>
-    initProject(context, { files, images, trial, profiles, envFiles, hosts, swarm, ci }));
+    initProject(context, { files, images, trial, profiles, envFiles, hosts, swarm, har, ci }));
   if (inspection === undefined) return { written, services: [], advice: notes };
   return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...notes] };
 }

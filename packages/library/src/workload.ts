@@ -35,6 +35,9 @@ export interface OperationCall {
  */
 export type WorkloadOperation = ((call: OperationCall) => unknown) | string | { readonly [key: string]: unknown };
 
+/** A line such as `POST https://web/login`, or a mapping with `http`, `form`, `body`, `ok` and `save`. */
+export type WorkloadRequest = string | { readonly http: string; readonly [key: string]: unknown };
+
 /** The keys of a scenario's `workload`. */
 export interface WorkloadOptions {
   /** For messages: `workload` by default. */
@@ -73,6 +76,16 @@ export interface WorkloadOptions {
   readonly failed?: string | number | readonly (string | number)[];
   /** Header fields of all HTTP requests. */
   readonly headers?: { readonly [name: string]: string };
+  /** Hosts that get the HTTP connections in turn, in place of the URL's. */
+  readonly via?: string | readonly string[] | { readonly [host: string]: string | readonly string[] };
+  readonly keepAlive?: boolean;
+  /** Requests that are sent once, before all others. */
+  readonly setup?: WorkloadRequest | readonly WorkloadRequest[];
+  /** Requests that begin each client's session. */
+  readonly login?: WorkloadRequest | readonly WorkloadRequest[];
+  /** True by default with `login` or `setup`. */
+  readonly cookies?: boolean;
+  readonly redirects?: boolean;
   readonly encoding?: 'plain' | 'base64';
 }
 
@@ -97,9 +110,9 @@ type Functions = Map<string, (call: OperationCall) => unknown>;
 /** @internal */
 export async function runWorkload(lab: WorkloadLab, options: WorkloadOptions): Promise<WorkloadVerdict> {
   const functions: Functions = new Map();
-  const { model, name = 'workload', from, ...rest } = options;
-  const { plan, check, command } = readCheckedWorkload({ name, from: from ?? 'test', ...asWritten(rest, functions) },
-    model !== undefined);
+  const { model, name = 'workload', from, keepAlive, ...rest } = options;
+  const written = { name, from: from ?? 'test', ...asWritten({ 'keep-alive': keepAlive, ...rest }, functions) };
+  const { plan, check, command } = readCheckedWorkload(written, model !== undefined);
   if (functions.size > 0 && (functions.size < plan.operations.length || from !== undefined)) {
     throw new UserError(EXIT.wrong, 'workload: functions run in the test, so all operations must be functions, and ' +
       'from has no place');

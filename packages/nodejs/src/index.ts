@@ -1,7 +1,7 @@
 // What runs `node` in simulated containers. A lab whose containers run none pays nothing for it: the runtime is loaded
 // by the first program that needs it.
 
-import type { CutOffs, Executable, GuestRuntime, Program, Sys } from '@netreel/process';
+import type { CutOffs, Executable, GuestRuntime, Program, Sys, TlsLibrary } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import type { Debugging } from './debugging.js';
 
@@ -12,10 +12,16 @@ export { LIBRARY_FILE, SIMULATOR } from './internals/place.js';
 // eslint-disable-next-line @typescript-eslint/no-require-imports -- by the program that needs it, and at once
 const load = (): typeof import('./runtime.js') => require('./runtime.js') as typeof import('./runtime.js');
 
+type TlsModule = typeof import('./secure/tls-client.js');
+// eslint-disable-next-line @typescript-eslint/no-require-imports -- by the first connection, and at once
+const loadTls = (): TlsModule => require('./secure/tls-client.js') as TlsModule;
+
 /** The runtime of one lab. */
 export class NodejsRuntime implements GuestRuntime {
   /** `cutOffs`: of the recorded run that the lab re-executes. */
   constructor(private readonly cutOffs: CutOffs, private readonly debugging?: Debugging) {}
+
+  readonly tls: TlsLibrary = { client: (serverName, word) => loadTls().tlsClient(serverName, word) };
 
   private readonly node: Program = (sys, argv) =>
     load().run(sys, argv, {}, { cutOffs: this.cutOffs, isBuiltIn: false }, this.debugging?.programOf(sys));

@@ -12,6 +12,7 @@ import type { ProcessFiles } from './file-tree.js';
 import type { NetView } from './net-view.js';
 import type { ProcessControl } from './guest/control.js';
 import type { Ending } from './guest/runtime.js';
+import type { TlsLibrary } from './guest/tls.js';
 import type { FinishedChild, StopRule } from './present-moment.js';
 import type { SeenProcess } from './proc-pid.js';
 import type { ResourceLimits } from './resource-limits.js';
@@ -55,6 +56,9 @@ export interface Sys {
   readonly draws: RandomStream;
   /** Its draws for a native library, whose versions differ in how much they draw. */
   readonly libraryDraws: RandomStream;
+  readonly tls: TlsLibrary | undefined;
+  /** A private variable of the lab, which must not stand in a command line. */
+  privateVariable(name: string): string | undefined;
   readonly net: NetView;
   /** The host's services, for root on the host; undefined in a container. */
   readonly services: ServiceControl | undefined;

@@ -45,6 +45,7 @@ export type { ImageQuestion, RecordedImage } from './guest/cut-offs.js';
 export type { Ending, Executable, GuestRuntime } from './guest/runtime.js';
 export type { AdmittedCall, CallEnding, GatewayCall, GatewayFailure, GatewayPort } from './guest/gateway.js';
 export { guestFor, guestOr } from './guest/runtime.js';
+export type { TlsClient, TlsLibrary } from './guest/tls.js';
 export { executablePath, spawnOptions } from './guest/spawn.js';
 export { addresses6Of, ipInet6, scopeOf } from './interface/addresses6.js';
 export { queueDiscipline } from './interface/state.js';

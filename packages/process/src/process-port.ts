@@ -13,6 +13,7 @@ export interface ProcessPort {
   schedule<A>(at: SimTime, handler: Handler<A>, argument: A): Ticket;
   cancel(ticket: Ticket): void;
   random(purpose: string): RandomStream;
+  privateVariable?(name: string): string | undefined;
   sockets(netns: string): SocketFactory;
   /** A `link` of 0 stands for every link of the namespace. */
   packetSocket(netns: string, link: number): PacketSocket;

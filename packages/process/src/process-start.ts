@@ -78,6 +78,7 @@ export interface ProcessWorld {
   readonly port: ProcessPort;
   /** The random stream of /dev/random and /dev/urandom. */
   readonly deviceDraws: () => RandomStream;
+  readonly tls: Sys['tls'];
   readonly endListeners: EndListeners;
   programOf(name: string, place: SearchPlace): Program | undefined;
 }

@@ -79,6 +79,7 @@ export class Processes implements ProcessTable {
     own: ReadonlyMap<string, Program> = NO_PROGRAMS) {
     const ownCatalogue: Catalogue = { programs: own, packages: catalogue.packages };
     this.world = { port, deviceDraws: () => port.random('devices'), endListeners: new EndListeners(),
+      tls: catalogue.runtimes?.find(({ tls }) => tls !== undefined)?.tls,
       programOf: (name, place) => (place.files.holdsPrograms === true ? undefined : programNamed(ownCatalogue, name))
         ?? programAt(catalogue, name, place) };
   }

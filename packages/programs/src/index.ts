@@ -22,7 +22,11 @@ export { whoami } from './program/stream/whoami.js';
 export { PERCENTILES, describeFailures, describeLoad, loadWithin, summarise, worstSecond,
   writeShare } from './program/load/record.js';
 export type { LoadRecord, Percentile } from './program/load/record.js';
-export { type AnswerPattern, type ClientsPlan, type OperationPlan, type Transport,
+export { formEncoded } from './program/load/http/fill.js';
+export { type AnswerPattern, PLACEHOLDER, type RequestPlan, type RequestTemplate, type SessionPlan, type ValuePlace,
+  type ValueSource, type VisitPlan } from './program/load/http/plan.js';
+export { pageFields } from './program/load/http/saved-value.js';
+export { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, type Transport,
   usesPlaceholder } from './program/load/clients/plan.js';
 export type { Reply } from './program/load/clients/answer.js';
 export { runClients } from './program/load/clients/clients.js';

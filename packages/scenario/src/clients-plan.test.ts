@@ -27,7 +27,7 @@ it.each([
   [`${READ}, write: put $value, to: [a, b]`, 'no operation uses $target'],
   [`${READ}, cas: put $old $value`, 'cas needs ok or declined'],
   [`${READ}, cas: { run: put $old $value, ok: 1 }`, 'write exit 1 for an exit status, or /^1$/ for that output'],
-  [`${READ}, write: 'PUT https://db/ $value'`, 'only http:// is built in'],
+  [`${READ}, write: 'PUT ftp://db/ $value'`, 'only http:// and https:// are built in'],
   [`${READ}, write: http://db/$value`, 'expected a method and a URL'],
   [`${READ}, write: { run: put $value, body: x }`, 'body and headers belong to http'],
   [`${READ}, write: { run: put $value, faild: x }`, 'did you mean failed?'],

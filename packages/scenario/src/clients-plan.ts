@@ -6,11 +6,14 @@ import { type DataType, WORKLOAD_CHECKS } from '@netreel/checkers';
 import { type ClientsPlan, type OperationPlan, usesPlaceholder } from '@netreel/views';
 import type { WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
-import { type WrittenOperation, headers, operationShape, patterns, transportOf } from './operation-shape.js';
+import { type WrittenOperation, operationShape, transportOf } from './operation-shape.js';
+import { patterns } from './request-shape.js';
+import { type Mistake, SessionReader, type WrittenSession } from './session-plan.js';
 import { duration, oneOf, text, whole, word } from './values.js';
 
 const CLIENTS_MAX = 100;
 const KEYS_MAX = 1000;
+const SESSION_KEYS = ['setup', 'login', 'cookies', 'secrets'] as const;
 
 const operation = (description: string) => operationShape.optional().describe(description);
 const keyName = text.refine((name) => /^[\w.:/-]+$/.test(name), 'a key consists of letters, digits and . : / - _');
@@ -33,17 +36,13 @@ export const clientsKeys = {
     .describe('How many keys or accounts there are, numbered from 1, or their names (default: 1)'),
   clients: whole(1, CLIENTS_MAX).optional().describe('How many clients work at the same time (default: 5)'),
   failed: patterns.optional().describe('For all operations: answers which mean that it certainly had no effect'),
-  headers: headers.optional().describe('Header fields of all HTTP requests'),
   encoding: oneOf(['plain', 'base64']).optional().describe('How keys and values are sent and read (default: plain)'),
   recover: duration.optional().describe('How long the first and the final reads are retried (default: 30s)'),
 };
 
-type Written = z.output<z.ZodObject<typeof clientsKeys>> & { readonly name: string; readonly for: number;
-  readonly timeout: number; readonly to?: readonly string[] | undefined;
+type Written = z.output<z.ZodObject<typeof clientsKeys>> & WrittenSession & { readonly name: string;
+  readonly for: number; readonly timeout: number; readonly to?: readonly string[] | undefined;
   readonly via?: readonly string[] | undefined; readonly 'keep-alive'?: boolean | undefined };
-
-/** Makes the error for a mistake under a key of the workload. */
-export type Mistake = (path: readonly string[], problem: string) => Error;
 
 /** What each built-in operation works on, and the placeholders without which it cannot do its job. */
 const CHANGES = {
@@ -74,8 +73,15 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
   }
   const plan = { name, data, targets, keys, clients, roundNs: Math.max(1, intervalNs) * clients, forNs: written.for,
     timeoutNs: written.timeout, recoverNs: written.recover ?? 30 * SECOND, isBase64: written.encoding === 'base64' };
+  const hasSessions = SESSION_KEYS.some((key) => written[key] !== undefined)
+    || operationsOf(written).some(({ given: { before, form } }) => (before ?? form) !== undefined);
+  const sessions = hasSessions ? new SessionReader(written, 'operations', mistake) : undefined;
   const operations = operationsOf(written).map(({ path, type, given: each }) => {
-    const found = operationPlanOf(type, each, written, data);
+    let found = operationPlanOf(type, each, written, data);
+    if (sessions !== undefined && typeof found !== 'string' && found.transport.kind === 'http') {
+      const before = sessions.sequence([...path, 'before'], each.before ?? [], found.transport);
+      found = { ...found, transport: { ...found.transport, before } };
+    }
     const problem = typeof found === 'string' ? found : problemOf(found, plan);
     if (problem !== undefined) throw mistake(path, problem);
     return found as OperationPlan;
@@ -87,11 +93,13 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
     throw mistake(['to'], 'no operation uses $target');
   }
   const { via, 'keep-alive': keepsAlive } = written;
-  const unused = (['via', 'keep-alive'] as const).find((key) => written[key] !== undefined);
+  const unused = (['via', 'keep-alive', 'redirects', ...SESSION_KEYS] as const)
+    .find((key) => written[key] !== undefined);
   if (unused !== undefined && !operations.some(({ transport }) => transport.kind === 'http')) {
     throw mistake([unused], `${unused} belongs to HTTP requests, and no operation is one`);
   }
-  return { ...plan, operations, ...(via && { via }), ...(keepsAlive && { keepsAlive }) };
+  return { ...plan, operations, ...(via && { via }), ...(keepsAlive && { keepsAlive }),
+    ...(sessions && { session: sessions.plan }) };
 }
 
 /** The check of a workload. `modelSource` is the text of its model's file. */
@@ -132,7 +140,7 @@ function dataTypeOf(written: Written, mistake: Mistake): DataType {
 
 function operationPlanOf(type: string, given: WrittenOperation, written: Written,
   data: DataType): OperationPlan | string {
-  const transport = transportOf(type, given, written.headers ?? {}, written.encoding === 'base64');
+  const transport = transportOf(type, given, written);
   if (typeof transport === 'string') return transport;
   const isRead = type === 'read';
   if (!isRead && data !== 'custom' && (given.value ?? given.absent) !== undefined) {

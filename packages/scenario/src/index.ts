@@ -26,10 +26,12 @@ export { composeFiles } from './compose/carry.js';
 export { composeElsewhere, projectKeyOf } from './compose/shape.js';
 export { composeFileIn, stackFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
-export { readCheckedWorkload } from './workload-shape.js';
+export { hasOperations, readCheckedWorkload } from './workload-shape.js';
 export { DRILL_FAULT_NAMES, type DrillShape, drillShape } from './drill-shape.js';
 export { type HarBody, type HarEntry, type HarHeader, type HarRequest, type HarResponse,
   headerOf } from './har/entry.js';
+export { REQUESTS_IN_SEQUENCE_MAX } from './request-shape.js';
+export { SECRETS_FILE, readSecrets } from './secrets.js';
 export { readHar, readHarFile } from './har/read.js';
 export { authorityCertificate, issue } from './certificate/authority.js';
 export { privateCredentials } from './certificate/private.js';

@@ -13,7 +13,7 @@ import { UnknownName } from './mistakes.js';
 import type { ScenarioSource } from './position.js';
 import { checkList, lines, reachShape, stepOptions } from './shape.js';
 import { choices, didYouMean } from './similar.js';
-import { workloadShape, workloadStep } from './workload-shape.js';
+import { secretsOf, workloadShape, workloadStep } from './workload-shape.js';
 import { strangeSpaceIn } from './yaml-problem.js';
 
 const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(stepOptions.shape));
@@ -44,6 +44,8 @@ const COMMENT_BEGINS =
   '; for YAML a comment begins at " #": put the whole command in single quotes, or on a line of its own after |';
 
 export class StepReader {
+  /** The secrets of the workloads so far. */
+  readonly secrets: Record<string, string> = {};
   /** Names of the faults so far. */
   private readonly faults = new Set<string>();
   /** Hosts of the containers that were made by name so far. */
@@ -222,6 +224,7 @@ export class StepReader {
       throw this.source.error([...path, 'name'], `an earlier workload is already named ${workload.name}`);
     }
     this.workloads.add(workload.name);
+    Object.assign(this.secrets, secretsOf(this.source, path, workload));
     const [host, container] = this.placed([...path, 'from'], workload.from);
     return { ...head, ...workloadStep(this.source, path, workload, host, container) };
   }

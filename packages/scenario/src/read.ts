@@ -26,6 +26,7 @@ import { readAlways, readAvailability, readChecks, readHappening } from './read-
 import { imageEntries } from './read-images.js';
 import { StepReader } from './read-step.js';
 import { setUpOf, withImpliedKeys } from './set-up.js';
+import { SECRET_PREFIX, findSecret } from './secrets.js';
 import { type ScenarioShape, scenarioShape } from './shape.js';
 import type { ShareFolders } from './share.js';
 import { choices, didYouMean } from './similar.js';
@@ -56,6 +57,10 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
   let hars: ReturnType<typeof harReaders> = new Map();
   const include: Include = (name, from) => {
     if (name === SNAPSHOT_FILE) return { name, text: snapshot ??= snapshotText(source, file, environment) };
+    if (name.startsWith(SECRET_PREFIX)) {
+      const secret = findSecret(name.slice(SECRET_PREFIX.length), file, environment);
+      return secret === undefined ? undefined : { name, text: secret };
+    }
     return hars.has(name) ? { name, text: source.included.get(name) ?? hars.get(name)!() } : beside(name, from);
   };
   const source: ScenarioText = new ScenarioText(file, text,
@@ -169,11 +174,13 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const checks = mistakes.attempt(() => checksOf(source, shape, steps, reader.workloads));
   mistakes.attempt(() => checkTotals(source, steps));
   mistakes.raise();
+  const privateVariables = { ...deployed?.lab?.privateVariables, ...reader.secrets };
   return withOutside(source, shape.outside, {
     name: shape.name, ...(shape.files === undefined ? {} : { files: shape.files }),
     ...(deployed?.deployment && { compose: deployed.deployment, files: deployed.files! }),
     ...(shape.swarm && { formsSwarm: true }),
-    lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images && { images }, ...deployed?.lab },
+    lab: { ...labOf(source, { ...shape, seed: seed ?? shape.seed }), ...images && { images }, ...deployed?.lab,
+      ...(Object.keys(privateVariables).length > 0 && { privateVariables }) },
     thinkTimeNs: shape['think-time'],
     stepLimitNs: shape['step-limit'],
     steps, ...(meanwhile === undefined ? {} : { meanwhile }), ...checks!,

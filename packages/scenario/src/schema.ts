@@ -5,6 +5,7 @@ import { OPERATION_KEYS } from './clients-plan.js';
 import { upgradeShape } from './engine-shape.js';
 import { faultShape } from './fault-shape.js';
 import { operationShape } from './operation-shape.js';
+import { requestsShape } from './request-shape.js';
 import { checkList, alwaysShape, happeningShape, lines, reachShape, scenarioShape, stepOptions } from './shape.js';
 import { workloadShape } from './workload-shape.js';
 
@@ -45,6 +46,7 @@ function orVariable(schema: JsonSchema): JsonSchema {
     anyOf: [type, VARIABLE, DRAWN] };
 }
 
+const REQUEST_KEYS = ['requests', 'setup', 'login'];
 const STEPS = { type: 'array', items: { $ref: '#/definitions/step' } };
 const VALUES = { type: 'object', description: 'Variables, used as ${NAME}' };
 
@@ -52,9 +54,11 @@ const VALUES = { type: 'object', description: 'Variables, used as ${NAME}' };
 function workloadSchema(): JsonSchema {
   const operation = { $ref: '#/definitions/operation' };
   const { properties, ...schema } = written(workloadShape) as { properties: Record<string, JsonSchema> };
-  const shared = Object.entries(properties).map(([key, { description }]): [string, JsonSchema] => [key,
-    key === 'operations' ? { type: 'object', additionalProperties: operation, description }
-      : OPERATION_KEYS.includes(key) ? { ...operation, description } : properties[key]!]);
+  const shared = Object.entries(properties).map(([key, { description }]): [string, JsonSchema] => {
+    if (key === 'operations') return [key, { type: 'object', additionalProperties: operation, description }];
+    if (REQUEST_KEYS.includes(key)) return [key, { $ref: '#/definitions/requests', description }];
+    return [key, OPERATION_KEYS.includes(key) ? { ...operation, description } : properties[key]!];
+  });
   return { ...schema, properties: Object.fromEntries(shared),
     description: 'Requests at a steady rate, or clients whose history is checked; it runs in the background' };
 }
@@ -112,6 +116,7 @@ export function scenarioSchema(): JsonSchema {
     },
     required: ['hosts'],
     additionalProperties: false,
-    definitions: { step: stepSchema(), fault: written(faultShape), operation: written(operationShape) },
+    definitions: { step: stepSchema(), fault: written(faultShape), operation: written(operationShape),
+      requests: written(requestsShape) },
   };
 }

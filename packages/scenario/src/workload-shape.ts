@@ -1,18 +1,21 @@
 // Workloads and how well they have to be answered, as a scenario writes them.
 
 import { HOUR, MINUTE, SECOND, writeDuration } from '@netreel/sim';
-import { type ClientsPlan, PERCENTILES, type Percentile } from '@netreel/views';
+import { type ClientsPlan, PERCENTILES, type Percentile, type VisitPlan } from '@netreel/views';
 import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { type Path, checked } from './checked.js';
-import { type Mistake, clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
+import { clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
 import { ScenarioData, type ScenarioSource } from './position.js';
 import { isCheckFile } from './own-check.js';
+import { requestsShape } from './request-shape.js';
+import { SECRETS_FILE, SECRET_PREFIX } from './secrets.js';
+import { type Mistake, SessionReader, sessionKeys, viaShape } from './session-plan.js';
 import { readRate } from './spelling.js';
 import { duration, flag, names, share, text, word } from './values.js';
 
 const EXPECTED_TARGET = 'expected a target, such as http://web/ or tcp://redis:6379';
-const ADDRESS = /^(http:\/\/|tcp:\/\/[^/]+:\d+)/;
+const ADDRESS = /^(https?:\/\/|tcp:\/\/[^/]+:\d+)/;
 
 const latency = duration.optional().describe('Highest allowed latency at this percentile');
 
@@ -21,7 +24,7 @@ export const workloadShape = z.strictObject({
     .describe('Name that availability and results refer to'),
   from: word.describe('The container or host that sends the requests'),
   to: names.refine((all) => all.every((each) => !/[\s'"]/.test(each)), EXPECTED_TARGET).optional()
-    .describe('http://web/ or tcp://redis:6379; with operations, the values of $target'),
+    .describe('An http://, https:// or tcp:// URL; with operations, the values of $target'),
   rate: z.string().transform((given, context) => {
     const rate = readRate(given);
     if (rate !== undefined) return rate;
@@ -39,9 +42,10 @@ export const workloadShape = z.strictObject({
     for: duration.describe('Its length, which the workload\'s own for does not count'),
   }).optional().describe('A time without requests'),
   slow: duration.optional().describe('The last byte of each request is sent so much later, which no timeout counts'),
-  via: names.refine((all) => all.every((each) => /^\w[\w.-]*$/.test(each)), 'expected hosts, such as [host1, host2]')
-    .optional().describe('Hosts that get the connections in turn, at the port of the URL'),
+  via: viaShape.optional().describe('Hosts that get the connections in turn, or such hosts for each host of a URL'),
   'keep-alive': flag.optional().describe('Use HTTP connections again (default: false)'),
+  requests: requestsShape.optional().describe('Requests that are sent in their order each time (default: GET of to)'),
+  ...sessionKeys,
   ...clientsKeys,
 });
 
@@ -68,11 +72,26 @@ export function workloadStep(source: ScenarioSource, path: Path, workload: Workl
   const lastsNs = workload.for + (workload.pause?.for ?? 0) + (workload.slow ?? 0);
   const intervalNs = intervalOf(workload, mistake);
   const file = model.replace(/#\w+$/, '');
-  const { command, check } = Object.keys(clientsKeys).some((key) => workload[key as keyof Workload] !== undefined)
+  const { command, check } = hasOperations(workload)
     ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake)
     : { command: steadyLoad(workload, mistake), check: undefined };
   return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
     background: true, expect: {}, workload: { name, lastsNs, container, ...(check === undefined ? {} : { check }) } };
+}
+
+/** Such a workload also reads and checks at its end. Any other only sends requests. */
+export const hasOperations = (workload: object): boolean => firstKeyOf(workload, clientsKeys) !== undefined;
+
+const firstKeyOf = (workload: object, keys: object): string | undefined =>
+  Object.entries(workload).find(([key, value]) => Object.hasOwn(keys, key) && value !== undefined)?.[0];
+
+/** The values of a workload's secrets. */
+export function secretsOf(source: ScenarioSource, path: Path, { secrets = [] }: Workload): Record<string, string> {
+  return Object.fromEntries(secrets.map((name) => {
+    const value = source.textOf(SECRET_PREFIX + name);
+    if (value !== undefined) return [name, value];
+    throw source.error([...path, 'secrets'], `${name} is neither set in the environment nor in ${SECRETS_FILE}`);
+  }));
 }
 
 /** A workload with operations, read. */
@@ -93,7 +112,7 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
-  for (const key of ['send', 'pause', 'slow'] as const) {
+  for (const key of ['send', 'pause', 'slow', 'requests'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -118,7 +137,9 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
   const [to] = targets as [string];
   if (targets.length > 1) throw mistake(['to'], 'several targets need operations, such as read and write');
   if (!ADDRESS.test(to)) throw mistake(['to'], EXPECTED_TARGET);
+  const httpKey = firstKeyOf(workload, { ...sessionKeys, requests: requestsShape });
   if (to.startsWith('tcp:')) {
+    if (httpKey !== undefined) throw mistake([httpKey], `${httpKey} belongs to HTTP`);
     if (keepsAlive) throw mistake(['keep-alive'], 'keep-alive belongs to HTTP');
     if (slow && send === undefined) throw mistake(['slow'], 'over tcp, slow needs a line to send');
   }
@@ -130,7 +151,14 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
     keepsAlive && '--keep-alive',
     slow && `--slow ${writeDuration(slow)}`,
     /[&;()<>|$`*?\\#~]/.test(to) ? inQuotes(to) : to,
+    httpKey && `--visit ${inQuotes(JSON.stringify(visitPlanOf(workload, to, mistake)))}`,
   ].filter(Boolean).join(' ');
+}
+
+function visitPlanOf(workload: Workload, to: string, mistake: Mistake): VisitPlan {
+  const { name, redirects = false, requests = [{ http: to, redirects }] } = workload;
+  const sessions = new SessionReader(workload, 'steady', mistake);
+  return { name, ...sessions.plan, requests: sessions.sequence(['requests'], requests) };
 }
 
 /** A text as one word of a shell. */

@@ -8,8 +8,9 @@ export { PERCENTILES, TIMED_OUT_REASON, complaintAboutLoad, readLoad, answeredSh
 export type { AvailabilityComplaint, AvailabilityDemand, Percentile } from './availability.js';
 export { AssertionCheck } from './checks/assertions.js';
 export { anomalyLines, readClientHistory } from './workload.js';
-export { type AnswerPattern, type ClientsPlan, type OperationPlan, type Transport, usesPlaceholder }
-  from '@netreel/programs';
+export { type AnswerPattern, type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, PLACEHOLDER,
+  type RequestPlan, type RequestTemplate, type SessionPlan, type Transport, type ValuePlace, type ValueSource,
+  type VisitPlan, formEncoded, pageFields, usesPlaceholder } from '@netreel/programs';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
 export { CaveatCollector, describeCaveat, mergeCaveats, standInsOf } from './caveats.js';
 export type { CaveatGroup } from './caveats.js';

@@ -77,6 +77,11 @@ export const RECIPES = {
     config: { Cmd: ['php-fpm8.2', '--nodaemonize', '--fpm-config', '/etc/php-fpm.conf'], StopSignal: 'SIGQUIT',
       WorkingDir: '/var/www/html', ExposedPorts: names('9000/tcp') },
   },
+  caddy: {
+    from: 'base', debian: ['caddy', 'curl'],
+    config: { Env: [`PATH=${PATH}`, 'XDG_DATA_HOME=/data', 'XDG_CONFIG_HOME=/config'],
+      Cmd: ['caddy', 'run', '--config', '/etc/caddy/Caddyfile'], ExposedPorts: names('80/tcp', '443/tcp') },
+  },
   wordpress: {
     from: 'base', debian: ['wordpress', 'wordpress-theme-twentytwentythree', 'libapache2-mod-php8.2', 'php8.2-mysql'],
     without: ['apache2', 'php-common', 'php-gd', 'php8.2-cli', 'libmagic1', 'default-mysql-client', 'procps'],

@@ -15,6 +15,7 @@ export interface InitOptions {
   readonly trial: boolean;
   readonly hosts?: number;
   readonly swarm?: boolean;
+  readonly har?: string;
   readonly ci?: 'github';
 }
 

@@ -19,6 +19,7 @@ export function addInit(program: Command, context: CommandContext): void {
     .option('--hosts <number>', 'spread the services over so many hosts (default: 1, or what a stack needs)', seed)
     .option('--swarm', 'deploy the files as a stack on a swarm (default: if their names or keys say so)')
     .option('--no-swarm', 'run the files as a Compose project')
+    .option('--har <file>', 'repeat the requests that a browser\'s network tab has saved')
     .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github']))
     .action(async (files: string[], options: InitOptions) =>

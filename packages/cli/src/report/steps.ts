@@ -49,8 +49,8 @@ export function headline(result: StepResult): string {
   const { step } = result;
   switch (step.kind) {
     case 'command':
-      // The command of a workload with operations holds its whole plan.
-      if (step.workload?.check !== undefined) {
+      // The command of a workload with operations or several requests holds its whole plan.
+      if (step.workload !== undefined && (step.workload.check !== undefined || step.command.includes(' --visit '))) {
         return `workload ${step.workload.name}, from ${step.workload.container || step.host}`;
       }
       return `${step.host} $ ${step.command}${step.background ? ' &' : ''}`;

@@ -22,13 +22,20 @@ export interface Simulated {
   readonly hasAssertions?: boolean;
 }
 
+/** Looks into a run in one process. */
+export interface LabObserver {
+  readonly computed?: CpuListener;
+  /** Called before the first window. */
+  readonly began?: (maker: NodeMaker, world: World) => void;
+}
+
 /** Windows between two appends to the journal. */
 const WINDOWS_A_BATCH = 256;
 
 /** Simulates a lab under an operator, to its end. `watch` sees each commit before it is written down; `cutOffs`: of the
  * run whose past this one repeats. */
 export async function simulate(lab: LabSpec, operator: Operator, run: string,
-  journal: Journal | undefined, watch?: CommitSink, cutOffs = new CutOffs(), computed?: CpuListener):
+  journal: Journal | undefined, watch?: CommitSink, cutOffs = new CutOffs(), { computed, began }: LabObserver = {}):
   Promise<Omit<Simulated, 'results'>> {
   const recorder = await Recorder.open(lab, run, journal);
   const observer = cpuObserver(() => liveLab(lab, maker.nodes), computed);
@@ -39,6 +46,7 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
     recorder.sink(commit, node);
   };
   const world = new World(lab, { become: (machine) => maker.become(machine), sink });
+  began?.(maker, world);
   let ending: Ending | undefined;
   let before = Promise.resolve();
   let stored = Promise.resolve();
@@ -65,10 +73,10 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
 
 /** Runs a scenario; `onResult` is called with each step as it ends. */
 export async function runEmbedded(scenario: Scenario, run: string, journal: Journal | undefined,
-  onResult: (result: StepResult) => void, computed?: CpuListener): Promise<Simulated> {
+  onResult: (result: StepResult) => void, observer?: LabObserver): Promise<Simulated> {
   const operator = new ScenarioOperator(scenario);
   operator.onResult = onResult;
-  const lived = await simulate(scenario.lab, operator, run, journal, undefined, undefined, computed);
+  const lived = await simulate(scenario.lab, operator, run, journal, undefined, undefined, observer);
   operator.abandon(lived.until);
   return { ...lived, results: operator.results };
 }

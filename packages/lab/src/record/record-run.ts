@@ -2,11 +2,10 @@
 
 import { fileJournal, type Journal, type RunManifest, threadedJournal } from '@netreel/runtime';
 import type { Scenario, StepResult } from '@netreel/world';
-import type { CpuListener } from '../busy-program.js';
 import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { withCauses } from './causes.js';
-import { type Simulated, runEmbedded } from './embedded.js';
+import { type LabObserver, type Simulated, runEmbedded } from './embedded.js';
 import { caveatsIn, historyIn } from './histories.js';
 import { evaluate } from './evaluate.js';
 import { createRun, keepBuild, namedAsIn } from './manifest.js';
@@ -23,13 +22,11 @@ export interface RecordingContext {
 }
 
 /** Hears of each step as it ends, and of what the run waits for. */
-export interface RunObserver {
+export interface RunObserver extends LabObserver {
   result(result: StepResult): void;
   notice(text: string): void;
   /** Called at the end of a run in one process. */
   simulated?(windows: number): void;
-  /** Only in a run in one process. */
-  readonly computed?: CpuListener;
 }
 
 /** In this process, into the file journal. */
@@ -42,8 +39,7 @@ export async function runAndRecord(context: RecordingContext, scenario: Scenario
     keepBuild(context.paths);
     trustChecks(context.paths, scenario);
     const index = new BackgroundIndex({ paths: context.paths, run: manifest.run });
-    const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result),
-      observer.computed);
+    const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result), observer);
     observer.simulated?.(lived.windows);
     const checks = await withCauses(context.paths, journal, manifest.run,
       await evaluate(scenario, lived.results, lived.ending, lived.until, journal, manifest.run, lived.hasAssertions));

@@ -3,12 +3,15 @@
 
 import type { FileTree, Program } from '../contract.js';
 import type { GatewayPort } from './gateway.js';
+import type { TlsLibrary } from './tls.js';
 
 /** Runs one kind of guest. What a guest does must follow from the answers to its system calls alone. */
 export interface GuestRuntime {
   /** The program that runs `executable`; undefined if it is not this runtime's, or the runtime is not installed. The
    * loader also asks about programs that are never started, so this must be cheap. */
   programFor(executable: Executable): Program | undefined;
+  /** Its TLS, for simulated programs. */
+  readonly tls?: TlsLibrary;
   /** Whether guests run their own machine code. Only a lab that has asked for real images gets such a runtime. */
   readonly needsRealImages?: boolean;
   /** False while the runtime has threads or processes of the machine, which a copy made by fork(2) would lack. */

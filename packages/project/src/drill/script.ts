@@ -3,7 +3,7 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import { type Observation, type WrittenScenario, waitOf } from '@netreel/explore';
-import { ScenarioData, scenarioOf } from '@netreel/scenario';
+import { ScenarioData, hasOperations, scenarioOf } from '@netreel/scenario';
 import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { WrittenStep } from '@netreel/world';
 import type { Written } from './subject.js';
@@ -34,8 +34,6 @@ export interface Injection {
 
 const WAIT_TITLE = 'The fault, and the time to recover';
 const FINAL_CHECKS = ['eventually', 'never', 'availability'];
-/** The keys of a workload that only sends requests. One with operations also reads and checks at its end. */
-const STEADY_KEYS = ['name', 'from', 'to', 'rate', 'for', 'timeout', 'send', 'via', 'keep-alive', 'slow'];
 
 export class DrillScript {
   /** The containers and hosts that send the requests. */
@@ -70,8 +68,7 @@ export class DrillScript {
     const content = written.with(written.trial, written.seed);
     const setUp = { ...content, steps: this.before, meanwhile: [], availability: [] };
     this.waitIndex = scenarioOf(new ScenarioData(setUp, written.files)).steps.length;
-    this.isSteady = this.before.flatMap((step) => Object.keys(workloadOf(step) ?? {}))
-      .every((key) => STEADY_KEYS.includes(key));
+    this.isSteady = !this.before.some((step) => hasOperations(workloadOf(step) ?? {}));
     const isUsed = this.after.length > 0 || meanwhile.length > 0 || FINAL_CHECKS.some((key) => key in content)
       || !this.isSteady;
     this.leastWaitNs = isUsed ? longestNs : 0;

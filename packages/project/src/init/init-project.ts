@@ -5,13 +5,16 @@ import { dirname } from 'node:path';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { withPinnedImages } from '@netreel/images';
 import { realImagesObstacle } from '@netreel/lab';
-import type { ProjectSummary } from '@netreel/scenario';
+import { type ProjectSummary, SECRETS_FILE, readHarFile, readSecrets } from '@netreel/scenario';
 import type { LabImages } from '@netreel/sim';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import { imitationOptions, missingOf } from '../images/require.js';
 import { type ResolvedService, resolveServices } from '../images/resolve.js';
 import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
 import { fromScenario, isScenarioFile } from './from-scenario.js';
+import { type Recording, recordingOf } from './har/recording.js';
+import { storeSecrets } from './har/secrets.js';
+import { withHostNames } from './host-names.js';
 import { Clients, type Requests, endpointsOf, guessedAnswers, requestsOf } from './requests.js';
 import { type LabKeys, scenarioText } from './scenario-text.js';
 import { selectProject } from './selection.js';
@@ -31,6 +34,8 @@ export interface InitRequest {
   readonly hosts?: number | undefined;
   /** Whether the files are a stack. By default their names and keys tell. */
   readonly swarm?: boolean | undefined;
+  /** A HAR file with requests to repeat. */
+  readonly har?: string | undefined;
   readonly ci?: 'github' | undefined;
 }
 
@@ -44,6 +49,7 @@ export interface Inspection {
   readonly obstacle: string | undefined;
   readonly trial: Trial | undefined;
   readonly requests: readonly Requests[];
+  readonly recording: Recording | undefined;
 }
 
 export interface InitResult {
@@ -63,7 +69,7 @@ export async function initProject(context: ProjectContext, request: InitRequest)
   const written = keepsScenario ? [] : [SCENARIO_FILE];
   const taken = [...written, ...(request.ci === undefined ? [] : [workflowPath()])].find(exists);
   if (taken !== undefined) throw new UserError(EXIT.wrong, `${taken} exists, and init overwrites nothing`);
-  if (keepsScenario && (request.files.length > 0 || (request.profiles ?? request.envFiles) !== undefined)) {
+  if (keepsScenario && (request.files.length > 0 || (request.profiles ?? request.envFiles ?? request.har) !== undefined)) {
     context.notice(`the workflow takes the project of ${SCENARIO_FILE}; files and profiles named here have no effect`);
   }
   const isScenario = !keepsScenario && request.files.length === 1 && isScenarioFile(request.files[0]!);
@@ -88,7 +94,7 @@ async function writeFromScenario(context: ProjectContext, { files, ci: _ci, ...o
 }
 
 async function writeScenario(context: ProjectContext, request: InitRequest): Promise<Inspection> {
-  const { hosts = 1 } = request;
+  const { hosts = 1, har } = request;
   if (!Number.isInteger(hosts) || hosts < 1 || hosts > HOSTS_MAX) {
     throw new UserError(EXIT.wrong, `expected 1 to ${HOSTS_MAX} hosts, not ${hosts}`);
   }
@@ -96,6 +102,10 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const cluster = project.selection.isStack ? planCluster(project.services, request.hosts) : undefined;
   if (project.services.length === 0) throw new UserError(EXIT.wrong, 'no service would start; choose a --profile');
   context.progress?.(`Read ${project.name} from ${project.files.join(' and ')}`);
+  const endpoints = withHostNames(project.services,
+    cluster ? stackEndpointsOf(project, cluster.hosts) : endpointsOf(project));
+  const recording = har === undefined ? undefined
+    : recordingOf(har, readHarFile(har), endpoints, readSecrets(SECRETS_FILE));
   const wantsReal = request.images === 'real';
   const obstacle = wantsReal ? realImagesObstacle() : undefined;
   const images = wantsReal && obstacle === undefined ? REAL_IMAGES : undefined;
@@ -103,23 +113,24 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const keys: LabKeys = { 'name': project.name, 'engine': ENGINE, 'images': wantsReal ? 'real' : 'any',
     'began': { earliest: new Date().toISOString().split('T')[0]! }, 'share-owner': projectOwner(),
     'image-lookup': 'engine-first', settings, cluster };
-  const endpoints = cluster ? stackEndpointsOf(project, cluster.hosts) : endpointsOf(project);
   let trial: Trial | undefined;
   if (request.trial) {
     context.progress?.('Starting it, to see what answers and how long each start takes (--no-trial skips this)');
     const imitated = imitationOptions(project, images === undefined ? services : missingOf(services));
     const real = services.filter(({ status }) => ['found', 'buildable'].includes(status.kind));
     const meter = new StartMeter(real, cluster && { name: project.name, manager: cluster.hosts[0]! });
-    trial = await tryProject(context, keys, imitated, new Clients(project, endpoints), endpoints, meter);
+    trial = await tryProject(context, keys, imitated, new Clients(project, endpoints), endpoints, meter, recording);
   }
-  const requests = requestsOf(new Map(endpoints.map((endpoint) => {
+  const requests = requestsOf(new Map([...endpoints, ...trial?.answers.keys() ?? []].map((endpoint) => {
     // A stand-in answers every path, which says nothing about the real program.
     const isGuessed = wantsReal && trial?.standIns.includes(endpoint.service) === true;
     return [endpoint, (isGuessed ? undefined : trial?.answers.get(endpoint)) ?? guessedAnswers(endpoint)];
   })));
-  const clients = new Clients(project, requests.map(({ endpoint }) => endpoint));
-  create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, trial?.startTimesNs));
-  return { project, cluster, services: services.map((each) => afterTrial(each, trial)), obstacle, trial, requests };
+  const clients = new Clients(project, [...requests.map(({ endpoint }) => endpoint), ...recording?.endpoints ?? []]);
+  storeSecrets(recording?.secrets ?? new Map());
+  create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, recording, trial?.startTimesNs));
+  return { project, cluster, services: services.map((each) => afterTrial(each, trial)), obstacle, trial, requests,
+    recording };
 }
 
 /** Outside Linux, Docker's virtual machine hides the owner, so that of a usual Linux checkout is taken. */

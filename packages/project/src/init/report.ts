@@ -7,7 +7,8 @@ import { type Fidelity, simulatedFidelity } from '../images/fidelity.js';
 import { imitationOffer, missingAdvice, missingOf } from '../images/require.js';
 import type { ResolvedService } from '../images/resolve.js';
 import type { Inspection } from './init-project.js';
-import { urlOf } from './requests.js';
+import { requestAdvice } from './request-advice.js';
+import { servedBy, urlOf } from './requests.js';
 
 export interface ServiceReport {
   readonly name: string;
@@ -25,7 +26,7 @@ const SOURCES = { engine: 'your engine', store: 'the image store', registry: 'it
 export function serviceReports(inspection: Inspection): ServiceReport[] {
   return inspection.services.map((service) => {
     const { name, hosts } = service;
-    const own = inspection.requests.filter(({ endpoint }) => endpoint.service === name);
+    const own = inspection.requests.filter(({ endpoint }) => servedBy(endpoint) === name);
     return { name, hosts: inspection.cluster ? ['swarm'] : [...new Set(hosts)], ...fidelityOf(service, inspection),
       urls: own.map(({ endpoint, path }) => urlOf(endpoint, path)) };
   });
@@ -45,13 +46,14 @@ function fidelityOf({ name, image, build, status }: ResolvedService, { trial }: 
 
 /** Whether a plain `netreel drill` can follow. */
 export const isReady = ({ services, obstacle, trial, requests }: Inspection): boolean => obstacle === undefined
-  && missingOf(services).length === 0 && trial?.failure === undefined && requests.length > 0;
+  && missingOf(services).length === 0 && trial?.failure === undefined && requests.length > 0
+  && trial?.recorded?.failure === undefined;
 
 /** Each entry is one matter. Its later lines belong to the first. */
 export function adviceOf(inspection: Inspection): string[] {
   const images = imageAdvice(inspection).join('\n');
   return [...(images === '' ? [] : [images]), ...clusterAdvice(inspection), ...inspection.project.warnings,
-    ...trialAdvice(inspection)];
+    ...trialAdvice(inspection), ...requestAdvice(inspection)];
 }
 
 function clusterAdvice({ cluster }: Inspection): string[] {
@@ -90,7 +92,7 @@ function trialAdvice({ trial, requests, services, obstacle }: Inspection): strin
       `The requests are therefore guesses. ${again}`].join('\n')];
   }
   const asked = new Set(requests.map(({ endpoint }) => endpoint.service));
-  const closed = [...trial.answers.keys()].filter(({ service }) => !asked.has(service));
+  const closed = [...trial.answers.keys()].filter(({ service, site }) => !site && !asked.has(service));
   const plain = requests.filter(({ endpoint, path }) => path === undefined && endpoint.isHttp === true);
   // The table has the stand-ins.
   const caveats = trial.caveats.filter(({ kind }) => kind !== 'stand-in');

@@ -2,6 +2,7 @@
 
 import { catalogueImage } from '@netreel/engine';
 import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
+import type { readLoad } from '@netreel/views';
 
 /** The container that sends requests to ports which the router cannot reach. */
 const CLIENT = 'netreel-client';
@@ -20,6 +21,12 @@ export interface Endpoint {
   readonly innerPort?: number;
   /** Whether its port or its health check suggests HTTP. Undefined if nothing tells. */
   readonly isHttp: boolean | undefined;
+  /** Its port suggests HTTPS, which only a trial confirms. */
+  readonly isTls?: true;
+  /** The port on the user's machine. */
+  readonly publishedPort?: number;
+  /** If `service` is a proxy: the service that it passes requests for `host` to, and below which path. */
+  readonly site?: { readonly service: string; readonly path: string };
   /** The path that its health check asks for. */
   readonly healthPath: string | undefined;
 }
@@ -29,6 +36,11 @@ export interface Answers {
   readonly accepts: boolean;
   /** Paths with a status below 400. */
   readonly paths: readonly string[];
+  /** The trial's request for each of them. */
+  readonly loads?: ReadonlyMap<string | undefined, ReturnType<typeof readLoad>>;
+  /** Why the front page failed. */
+  readonly failure?: string | undefined;
+  readonly redirectsToHttps?: boolean;
 }
 
 /** One workload. */
@@ -42,6 +54,7 @@ export interface Requests {
 
 const OTHER_PROTOCOLS = new Set([21, 22, 25, 53, 389, 443, 465, 587, 636, 1025, 1433, 1521, 1883, 2181, 3306, 4222,
   5432, 5671, 5672, 6379, 8443, 8883, 9042, 9092, 9443, 11211, 26379, 27017, 50051]);
+const USUAL_HTTPS = new Set([443, 4443, 8443, 9443]);
 const DEBUGGERS = new Set([2345, 5005, 5678, 9003, 9229, 9230, 35729]);
 const USUAL_HTTP = /^(?:80|[345]00\d|4200|5173|80\d\d|8888)$/;
 const HEALTH_URL = /(?:^|[\s"']|http:\/\/)(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?(\/[\w./-]*)?(?=$|[\s"'?;|])/;
@@ -74,7 +87,7 @@ function publishedInLab(endpoints: readonly Endpoint[], services: readonly Servi
 export function publishKey(endpoints: readonly Endpoint[]): { publish?: Record<string, string[]> } {
   const added = [...new Set(endpoints)].filter(({ innerPort }) => innerPort !== undefined);
   const portsOf = (name: string): string[] =>
-    added.filter(({ service }) => service === name).map(({ port, innerPort }) => `${port}:${innerPort}`);
+    [...new Set(added.filter(({ service }) => service === name).map(({ port, innerPort }) => `${port}:${innerPort}`))];
   if (added.length === 0) return {};
   return { publish: Object.fromEntries(added.map(({ service }) => [service, portsOf(service)])) };
 }
@@ -85,7 +98,10 @@ function publishedOf(service: ServiceSummary): readonly Endpoint[] {
     .filter(({ protocol, target }) => protocol === 'tcp' && !DEBUGGERS.has(target));
   return [...new Map(ports.map((port) => [port.target, port])).values()].flatMap((port): Endpoint[] => {
     const { host_ip: address = '0.0.0.0', published = '', target, app_protocol: protocol } = port;
-    const inner = { ...endpointOf(service, target), ...(protocol && { isHttp: protocol === 'http' }) };
+    const { isTls: isUsualTls, ...usual } = endpointOf(service, target);
+    const isTls = protocol ? protocol === 'https' : isUsualTls ?? (published === '443' && usual.isHttp !== true);
+    const inner = { ...usual, publishedPort: Number(published), ...(protocol && { isHttp: protocol === 'http' }),
+      ...(isTls && { isTls }) };
     if (address === '0.0.0.0' && /^[1-9]\d*$/.test(published)) {
       return [{ ...inner, host: service.hosts[0]!, port: Number(published), network: undefined }];
     }
@@ -107,7 +123,8 @@ function endpointOf(service: ServiceSummary, port: number): Endpoint {
   const healthPath = health?.port === port ? health.path : undefined;
   const isHttp = healthPath !== undefined || USUAL_HTTP.test(String(port)) ? true
     : OTHER_PROTOCOLS.has(port) ? false : undefined;
-  return { service: service.name, host: service.name, port, network: service.networks[0], healthPath, isHttp };
+  return { service: service.name, host: service.name, port, network: service.networks[0], healthPath, isHttp,
+    ...(USUAL_HTTPS.has(port) && healthPath === undefined && { isTls: true }) };
 }
 
 function healthOf({ settings }: ServiceSummary): { readonly port: number; readonly path: string } | undefined {
@@ -117,16 +134,28 @@ function healthOf({ settings }: ServiceSummary): { readonly port: number; readon
 }
 
 /** The paths that a trial asks for, the most telling first. */
-export const pathsToTry = ({ isHttp, healthPath }: Endpoint): readonly string[] =>
-  (isHttp === false ? [] : [...new Set(['/', healthPath ?? '/', ...USUAL_PATHS])]);
+export function pathsToTry(endpoint: Endpoint): readonly string[] {
+  const { isHttp, isTls, healthPath } = endpoint;
+  if (isHttp === false && !isTls) return [];
+  const front = frontPathOf(endpoint);
+  return [...new Set([front, healthPath ?? front, ...USUAL_PATHS.map((path) => front.replace(/\/$/, '') + path)])];
+}
+
+export const frontPathOf = ({ site }: Endpoint): string => site?.path ?? '/';
+
+export const servedBy = ({ site, service }: Endpoint): string => site?.service ?? service;
 
 /** What an endpoint probably answers, where no trial has asked it. */
-export const guessedAnswers = ({ isHttp, healthPath }: Endpoint): Answers =>
-  ({ accepts: true, paths: isHttp === true ? [healthPath ?? '/'] : [] });
+export const guessedAnswers = (endpoint: Endpoint): Answers =>
+  ({ accepts: true, paths: endpoint.isHttp === true ? [endpoint.healthPath ?? frontPathOf(endpoint)] : [] });
 
 /** For each service: its front page and its health check over HTTP, or else connections to its first open port. */
 export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Requests[] {
-  const open = [...answers].filter(([, { accepts }]) => accepts);
+  const sites = [...answers].filter(([{ site }, { paths }]) => site !== undefined && paths.length > 0);
+  // Without a name, a proxy answers by itself.
+  const others = [...answers].filter(([{ site, service }, { accepts }]) => accepts && site === undefined
+    && !sites.some(([proxy]) => proxy.service === service));
+  const open = [...sites, ...others];
   const names = new Set<string>();
   const named = (wish: string): string => {
     let name = wish.replace(/[^\w-]/g, '-').replace(/^(?=[^a-z])/i, 'to-');
@@ -134,9 +163,11 @@ export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Re
     names.add(name);
     return name;
   };
-  return [...new Set(open.map(([{ service }]) => service))].flatMap((service): Requests[] => {
-    const own = open.filter(([endpoint]) => endpoint.service === service);
-    const [endpoint, { paths }] = own.find(([, each]) => each.paths.length > 0) ?? own[0]!;
+  const groupOf = ({ site, service, host }: Endpoint): string => (site === undefined ? service : host + site.path);
+  return [...new Set(open.map(([endpoint]) => groupOf(endpoint)))].flatMap((group): Requests[] => {
+    const own = open.filter(([endpoint]) => groupOf(endpoint) === group);
+    const [endpoint, { paths }] = own.sort((a, b) => worthOf(...b) - worthOf(...a))[0]!;
+    const service = servedBy(endpoint);
     const [path] = paths;
     const health = paths.slice(1).filter((each) => each === endpoint.healthPath);
     return [{ name: named(service), endpoint, path, rate: path === undefined ? '1/s' : '5/s' },
@@ -144,9 +175,15 @@ export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Re
   });
 }
 
+function worthOf({ isTls, site }: Endpoint, { paths, redirectsToHttps }: Answers): number {
+  if (paths.length === 0) return 0;
+  if (redirectsToHttps) return 1;
+  return isTls && site ? 3 : 2;
+}
+
 /** The URL of a path at an endpoint. */
-export const urlOf = ({ host, port }: Endpoint, path: string | undefined): string =>
-  (path === undefined ? `tcp://${host}:${port}` : `http://${host}:${port}${path}`);
+export const urlOf = ({ host, port, isTls }: Endpoint, path: string | undefined): string =>
+  (path === undefined ? `tcp://${host}:${port}` : `${isTls ? 'https' : 'http'}://${host}:${port}${path}`);
 
 export const clientOf = ({ network }: Endpoint): string => (network === undefined ? 'router' : CLIENT);
 
@@ -158,6 +195,7 @@ export const targetKeys = (endpoint: Endpoint, path: string | undefined): object
 export function answerCommand(endpoint: Endpoint, path: string | undefined): string {
   const { host, port, via } = endpoint;
   if (via !== undefined) return `load --once --timeout 5s --via ${via.join(',')} ${urlOf(endpoint, path)}`;
+  if (endpoint.isTls && path !== undefined) return `load --once --timeout 5s ${urlOf(endpoint, path)}`;
   return path === undefined ? `nc -z -w 5 ${host} ${port}` : `curl -fsS -m 5 -o /dev/null ${urlOf(endpoint, path)}`;
 }
 

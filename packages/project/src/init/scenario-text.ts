@@ -2,8 +2,9 @@
 
 import type { ProjectSummary } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
-import { stringify } from 'yaml';
+import { Document, stringify, visit } from 'yaml';
 import type { ClusterPlan } from './cluster-plan.js';
+import type { Recording } from './har/recording.js';
 import { type Clients, type Requests, answerCommand, publishKey, targetKeys } from './requests.js';
 
 /** The keys that the scenario shares with the trial before it. */
@@ -23,6 +24,7 @@ export const LASTING = '30s';
 export const ASSUMED_START = '100ms';
 /** A swarm's virtual addresses forget a connection after 15 minutes. */
 export const CLUSTER_IDLE = '16m';
+const FLOW_LENGTH_MAX = 90;
 
 /** A value on one line. */
 const flow = (value: unknown): string =>
@@ -30,10 +32,10 @@ const flow = (value: unknown): string =>
 const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
 
 export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Clients, requests: readonly Requests[],
-  startTimesNs: ReadonlyMap<string, number> = new Map()): string {
+  recording: Recording | undefined, startTimesNs: ReadonlyMap<string, number> = new Map()): string {
   const placement = project.services.map(({ name, hosts }) =>
     `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`);
-  const { publish } = publishKey(requests.map(({ endpoint }) => endpoint));
+  const { publish } = publishKey([...requests.map(({ endpoint }) => endpoint), ...recording?.endpoints ?? []]);
   const asked = requests.length > 0;
   return `${[
     '# netreel run netreel.yaml        runs the project without faults',
@@ -62,12 +64,24 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
       : ['  # No port was found to send requests to, and netreel drill needs some, such as:',
         '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }'],
     ...requests.map(({ name, endpoint, path, rate }) => `  - workload: ${flow({ name,
-      ...targetKeys(endpoint, path), rate, for: LASTING })}`),
+      ...targetKeys(endpoint, path), rate: recording ? '1/s' : rate, for: LASTING })}`),
+    ...recording ? recordedLines(recording) : [],
     `  - wait: ${LASTING}`,
     ...asked ? ['  - use: answers'] : [],
     '  # Your own test goes here. It must exit with 0 after every fault.',
     `  # - ${keys.cluster ? 'router: curl -fsS http://NODE:PORT/your/page' : testExample(project, requests)}`,
   ].join('\n')}\n`;
+}
+
+function recordedLines({ workload: { name, ...keys } }: Recording): string[] {
+  const document = new Document([{ workload: { name, for: LASTING, ...keys } }], { version: '1.1' });
+  visit(document, { Collection(_, node) {
+    const json = JSON.stringify(node.toJSON());
+    node.flow = json.length < FLOW_LENGTH_MAX && !json.includes('"http":');
+  } });
+  const text = document.toString({ lineWidth: 0, blockQuote: false, doubleQuotedAsJSON: true, directives: false });
+  return ['# What the browser did. Each visit sends all requests, in their order.', ...text.trimEnd().split('\n')]
+    .map((line) => `  ${line}`);
 }
 
 const clusterLines = ({ hosts, swarm }: ClusterPlan): string[] => [

@@ -2,13 +2,17 @@
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Flow } from '@netreel/explore';
 import { type FailureKind, type Outcome, runAndRecord } from '@netreel/lab';
 import { composeElsewhere, readScenarioFile } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import { type CaveatGroup, readLoad, standInsOf } from '@netreel/views';
 import type { Deployment, StepResult } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
-import { type Answers, type Clients, type Endpoint, pathsToTry, publishKey, targetKeys, urlOf } from './requests.js';
+import { RECORDED_WORKLOAD, type Recording, VISIT_SECONDS } from './har/recording.js';
+import { type Load, Probes, firstFailure, resultOf, waitCommand } from './probes.js';
+import { FlowWatch } from './reach.js';
+import { type Answers, type Clients, type Endpoint, publishKey } from './requests.js';
 import type { LabKeys } from './scenario-text.js';
 import type { StartMeter } from './start-times.js';
 
@@ -19,6 +23,9 @@ export interface Trial {
     | undefined;
   /** Empty after a failure. */
   readonly answers: ReadonlyMap<Endpoint, Answers>;
+  /** What came of the requests of a HAR file. */
+  readonly recorded: { readonly load: Load | undefined; readonly failure: string | undefined } | undefined;
+  readonly flows: readonly Flow[];
   /** The services for which a stand-in ran. */
   readonly standIns: readonly string[];
   readonly caveats: readonly CaveatGroup[];
@@ -26,25 +33,14 @@ export interface Trial {
   readonly startTimesNs: ReadonlyMap<string, number>;
 }
 
-/** One request, as a workload of this name. Without a path it only connects. */
-interface Probe {
-  readonly name: string;
-  readonly endpoint: Endpoint;
-  readonly path: string | undefined;
-}
-
-/** A server without a health check gets this many seconds to listen, and as many again to stop answering 5xx. */
-const PATIENCE_SECONDS = 60;
-const PROBE_TIMEOUT = '5s';
-
 /** `imageOptions`: values of `--images`. The run is recorded. */
 export async function tryProject(context: ProjectContext, keys: LabKeys, imageOptions: readonly string[],
-  clients: Clients, endpoints: readonly Endpoint[], meter: StartMeter): Promise<Trial> {
-  const probes = endpoints.flatMap((endpoint) => [undefined, ...pathsToTry(endpoint)]
-    .map((path) => ({ endpoint, path }))).map((probe, index): Probe => ({ ...probe, name: `probe-${index + 1}` }));
-  const waits = endpoints.map((endpoint) => clients.step(endpoint, waitCommand(endpoint)));
-  const steps = [...clients.setUp(), ...(waits.length === 0 ? [] : [{ together: waits }]), ...probes.map(stepOf),
-    { wait: PROBE_TIMEOUT }, ...meter.steps()];
+  clients: Clients, endpoints: readonly Endpoint[], meter: StartMeter, recording?: Recording): Promise<Trial> {
+  const probes = new Probes(endpoints);
+  const watch = new FlowWatch();
+  const waits = endpoints.map((endpoint) => clients.step(endpoint, waitCommand(endpoint, endpoints)));
+  const steps = [...clients.setUp(), ...(waits.length === 0 ? [] : [{ together: waits }]),
+    ...(recording ? recordedSteps(recording) : []), ...probes.steps(), ...meter.steps()];
   mkdirSync(context.paths.home, { recursive: true });
   const folder = mkdtempSync(join(context.paths.home, 'init-'));
   try {
@@ -53,11 +49,13 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
     const project = composeElsewhere({ ...settings, ...publishKey(endpoints) }, SCENARIO_FILE, file);
     writeFileSync(file, JSON.stringify({ ...shared, 'name': `${keys.name}-init`, 'start-times': {}, steps,
       ...(cluster ? { ...cluster, stack: project } : { hosts: clients.hostCount, compose: project }) }));
-    const { scenario, text } = readScenarioFile(file, undefined, sharing(context), {},
+    const environment = { ...process.env, ...Object.fromEntries(recording?.secrets ?? []) };
+    const { scenario, text } = readScenarioFile(file, undefined, sharing(context), { environment },
       imageOptions.length > 0 ? imageOptions : undefined);
     const results: StepResult[] = [];
     const outcome = await runAndRecord(context, scenario, text,
-      { notice: context.notice, computed: meter.computed, result: (result) => { results.push(result); } });
+      { notice: context.notice, computed: meter.computed, began: watch.began,
+        result: (result) => { results.push(result); } });
     const { run, caveats = [] } = outcome;
     const deployment = scenario.compose!;
     const failure = failureOf(deployment, outcome, results);
@@ -65,7 +63,8 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
       standInsOf(caveats, [...containers, ...tasksIn(caveats, `${deployment.project}_${name}`)]).length > 0);
     return { run, caveats, failure, standIns: standIns.map(({ name }) => name),
       startTimesNs: failure === undefined ? meter.times(results) : new Map(),
-      answers: answersOf(failure === undefined ? probes : [], results) };
+      answers: failure === undefined ? probes.answers(results) : new Map(),
+      recorded: recordedOf(results), flows: watch.flows() };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -74,31 +73,15 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
 const tasksIn = (caveats: readonly CaveatGroup[], service: string) =>
   caveats.flatMap(({ containers = [] }) => containers).filter(({ name }) => name.startsWith(`${service}.`));
 
-/** Ends when the endpoint is ready, or has had its time. */
-function waitCommand(endpoint: Endpoint): string {
-  const { port, isHttp } = endpoint;
-  const host = endpoint.via?.[0] ?? endpoint.host;
-  const retried = (times: number, test: string): string => `for try in $(seq ${times}); do ${test}; sleep 1; done`;
-  const connects = `nc -z -w 1 ${host} ${port}`;
-  const status = `$(curl -s -m 5 -o /dev/null -w %{http_code} ${urlOf({ ...endpoint, host }, '/')})`;
-  const answers = retried(isHttp === true ? PATIENCE_SECONDS : 2, `case ${status} in [1-4]*) break;; esac`);
-  const lines = [retried(PATIENCE_SECONDS, `${connects} && break`),
-    ...(isHttp === false ? [] : [`${connects} && ${answers}`]), 'exit 0'];
-  return `sh -c '${lines.join('; ')}'`;
-}
+/** The second visit shows whether the requests can be repeated. */
+const recordedSteps = ({ workload }: Recording): object[] =>
+  [{ workload: { ...workload, rate: '30/m', for: '4s' } }, { wait: `${VISIT_SECONDS}s` }];
 
-const stepOf = ({ name, endpoint, path }: Probe): object =>
-  ({ workload: { name, ...targetKeys(endpoint, path), rate: '1/s', for: '1s', timeout: PROBE_TIMEOUT } });
-
-function answersOf(probes: readonly Probe[], results: readonly StepResult[]): ReadonlyMap<Endpoint, Answers> {
-  const answered = probes.filter(({ name }) => {
-    const result = results.find(({ step }) => step.kind === 'command' && step.workload?.name === name);
-    return readLoad(result?.stdout ?? '')?.requests.some((latency) => latency >= 0);
-  });
-  return new Map(probes.map(({ endpoint }) => {
-    const own = answered.filter((probe) => probe.endpoint === endpoint);
-    return [endpoint, { accepts: own.length > 0, paths: own.flatMap(({ path }) => path ?? []) }];
-  }));
+function recordedOf(results: readonly StepResult[]): Trial['recorded'] {
+  const result = resultOf(results, RECORDED_WORKLOAD);
+  if (result === undefined) return undefined;
+  const load = readLoad(result.stdout);
+  return { load, failure: load === undefined ? result.stderr.trim() : firstFailure(load) };
 }
 
 function failureOf({ stepCount, services }: Deployment, { checks }: Outcome, results: readonly StepResult[]):

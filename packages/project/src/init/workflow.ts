@@ -31,8 +31,10 @@ export async function githubWorkflow(): Promise<Workflow> {
   const imageOptions = project === undefined ? [] : optionsForRealImages(scenario.lab.images);
   const installation = findInstallation();
   const files = new Map<string, string | Uint8Array>();
-  files.set(workflowPath(), workflowText(project, installation, imageOptions));
+  const secrets = Object.keys(scenario.lab.privateVariables ?? {}).filter((name) => !project?.variables.includes(name));
+  files.set(workflowPath(), workflowText(project, installation, imageOptions, secrets));
   const notes = project === undefined ? [] : missingOnRunner(project);
+  if (secrets.length > 0) notes.push(`Add ${secrets.join(', ')} to the repository's secrets for Actions`);
   if (imageOptions.length > 0) notes.push(`${SCENARIO_FILE} chooses imitations; the workflow drills the real images`);
   if (installation.copy !== undefined) {
     const path = relative('.', installation.copy);
@@ -63,7 +65,7 @@ function missingOnRunner({ composeFiles, inputs, variables }: ProjectSummary): s
 }
 
 function workflowText(project: ProjectSummary | undefined, installation: Installation,
-  imageOptions: readonly string[]): string {
+  imageOptions: readonly string[], secrets: readonly string[]): string {
   const fromTop = (path: string): string => literal(relative(repositoryTop(), path));
   const hashed = (project?.composeFiles ?? [SCENARIO_FILE]).map((file) => `'${fromTop(file).replaceAll("'", "''")}'`);
   const cache = { path: IMAGE_STORE, key: `netreel-images-\${{ hashFiles(${hashed.join(', ')}) }}` };
@@ -74,7 +76,8 @@ function workflowText(project: ProjectSummary | undefined, installation: Install
     { id: 'images', uses: 'actions/cache/restore@v4', with: cache },
     ...(project === undefined ? [] : imageLines(project)).map(run),
     ...installation.lines.map(run),
-    run([installation.command, 'drill', REPORT_OPTIONS, ...imageOptions].join(' ')),
+    { ...run([installation.command, 'drill', REPORT_OPTIONS, ...imageOptions].join(' ')),
+      ...(secrets.length > 0 && { env: Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${name} }}`])) }) },
     { if: '${{ !cancelled() && steps.images.outputs.cache-hit != \'true\' }}', uses: 'actions/cache/save@v4',
       with: cache },
     { if: 'always()', uses: 'actions/upload-artifact@v5',

@@ -26,7 +26,7 @@ export class Deadline {
   }
 }
 
-function* sendUntil(sys: Sys, socket: StreamSocket, bytes: Uint8Array, until: SimTime):
+export function* sendUntil(sys: Sys, socket: StreamSocket, bytes: Uint8Array, until: SimTime):
   Operation<Errno | 'timeout' | undefined> {
   for (let sent = 0; sent < bytes.length;) {
     const count = socket.send(bytes.subarray(sent));

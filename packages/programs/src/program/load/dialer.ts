@@ -27,7 +27,7 @@ export class Dialer {
 
   /** A connection, or why there is none. Earlier attempts stay open, and the first to succeed wins. */
   *connect(sys: Sys, address: HttpAddress, until: SimTime): Operation<TcpSocket | string> {
-    const hosts = this.via.length === 0 ? [address.host] : this.nextOrder(sys.now());
+    const hosts = this.nextOrder(this.hostsFor(address), sys.now());
     // All hosts have been tried after half of the time.
     const delayNs = Math.min(ATTEMPT_DELAY_MAX_NS, Math.floor((until - sys.now()) / (2 * hosts.length)));
     const open = new Set<Attempt>();
@@ -59,20 +59,28 @@ export class Dialer {
     }
   }
 
-  private nextOrder(now: SimTime): readonly string[] {
-    const avoided = this.via.filter((host) => now < (this.avoidedUntil.get(host) ?? 0));
+  private hostsFor({ host, port }: HttpAddress): readonly string[] {
+    const routes = this.via.map((route) => route.split('=').reverse());
+    const named = (name: string | undefined): string[] =>
+      routes.filter(([, each]) => each?.toLowerCase() === name?.toLowerCase()).map(([target]) => target!);
+    return [`${host}:${port}`, host, undefined].map(named).find((hosts) => hosts.length > 0) ?? [host];
+  }
+
+  private nextOrder(all: readonly string[], now: SimTime): readonly string[] {
+    const avoided = all.filter((host) => now < (this.avoidedUntil.get(host) ?? 0));
     const turn = this.turn++;
     const rotated = (hosts: readonly string[]): string[] => hosts.map((_, at) => hosts[(at + turn) % hosts.length]!);
-    return [...rotated(this.via.filter((host) => !avoided.includes(host))), ...rotated(avoided)];
+    return [...rotated(all.filter((host) => !avoided.includes(host))), ...rotated(avoided)];
   }
 }
 
-function* beginConnecting(sys: Sys, host: string, port: number, until: SimTime): Operation<TcpSocket | string> {
+function* beginConnecting(sys: Sys, target: string, usualPort: number, until: SimTime): Operation<TcpSocket | string> {
+  const [, host = target, port = usualPort] = /^([^:]+):(\d+)$/.exec(target) ?? [];
   const found = yield* resolve(sys, host);
   if (!found.ok) return NAME_FAILURES[found.failure];
   if (sys.now() >= until) return LATE;
   const socket = sys.tcpSocket();
-  const refusal = socket.connect(found.addresses[0]!, port);
+  const refusal = socket.connect(found.addresses[0]!, Number(port));
   if (refusal === undefined) return socket;
   discard(sys, socket);
   return inWords(refusal);

@@ -5,11 +5,10 @@ import { MICROSECOND, type Operation } from '@netreel/sim';
 import { runClientProcesses } from './clients/in-process.js';
 import { readClientsPlan } from './clients/plan.js';
 import { Deadline } from './deadline.js';
-import { HttpTransport } from './http/transport.js';
 import { LOAD_USAGE, type LoadPlan, readPlan } from './plan.js';
 import { type LoadRecord, describeLoad, summarise } from './record.js';
 import { LATE } from './reasons.js';
-import { request } from './request.js';
+import { Requester } from './request.js';
 
 export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
   if (argv.length === 2 && argv[1] === '--help') {
@@ -23,7 +22,13 @@ export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
     return 2;
   }
   if (plan.isOnce) return yield* once(sys, plan);
-  const record = yield* new Load(sys, plan).run();
+  const requester = new Requester(sys, plan);
+  const failure = yield* requester.setUp();
+  if (failure !== undefined) {
+    sys.stderr(`load: ${failure}\n`);
+    return 1;
+  }
+  const record = yield* new Load(sys, plan, requester).run();
   sys.stdout(plan.json ? `${JSON.stringify({ ...summarise(record), ...record })}\n` : describeLoad(record));
   return 0;
 }
@@ -43,8 +48,9 @@ function* once(sys: Sys, plan: LoadPlan): Operation<number> {
   const { via = [], target, timeoutNs, slowNs } = plan;
   const failures: string[] = [];
   for (const hosts of via.length === 0 ? [[]] : via.map((host) => [host])) {
-    const transport = new HttpTransport(sys, { ...plan, via: hosts });
-    const failure = yield* request(sys, transport, plan, new Deadline(sys.now() + timeoutNs, slowNs));
+    const requester = new Requester(sys, { ...plan, via: hosts });
+    const failure = (yield* requester.setUp())
+      ?? (yield* requester.send(sys, 1, new Deadline(sys.now() + timeoutNs, slowNs)));
     if (failure === undefined) return 0;
     failures.push(`load: ${[target.text, ...hosts].join(' via ')}: ${failure}\n`);
   }
@@ -53,7 +59,6 @@ function* once(sys: Sys, plan: LoadPlan): Operation<number> {
 }
 
 class Load {
-  private readonly transport: HttpTransport;
   private readonly reasons: string[] = [];
   private readonly requests: number[] = [];
   private underWay = 0;
@@ -61,9 +66,7 @@ class Load {
   /** Ready when nothing is under way. */
   private readonly rest = { onReadable: undefined as (() => void) | undefined, readable: () => this.underWay === 0 };
 
-  constructor(private readonly sys: Sys, private readonly plan: LoadPlan) {
-    this.transport = new HttpTransport(sys, plan);
-  }
+  constructor(private readonly sys: Sys, private readonly plan: LoadPlan, private readonly requester: Requester) {}
 
   *run(): Operation<LoadRecord> {
     const { sys, plan: { target, count, intervalNs, timeoutNs, slowNs, pause } } = this;
@@ -82,8 +85,10 @@ class Load {
     }
     const endsAt = sys.now() + slowNs + timeoutNs;
     while (!this.rest.readable() && sys.now() < endsAt) yield* sys.waitReadable([this.rest], endsAt);
+    const { redirect } = this.requester;
     return { target: target.text, beganAt, intervalNs, timeoutNs, reasons: this.reasons, requests: this.requests,
-      ...(slowNs > 0 && { slowNs }), ...(pause && { sentAt: this.requests.map((_, place) => dueAtOf(place)) }) };
+      ...(slowNs > 0 && { slowNs }), ...(redirect && { redirect }),
+      ...(pause && { sentAt: this.requests.map((_, place) => dueAtOf(place)) }) };
   }
 
   /** Latency counts from when a request was due: one that was sent late has kept somebody waiting, too. */
@@ -98,7 +103,7 @@ class Load {
 
   private *one(sys: Sys, place: number, dueAt: number): Operation<number> {
     const deadline = new Deadline(dueAt + this.plan.timeoutNs, this.plan.slowNs);
-    const failure = yield* request(sys, this.transport, this.plan, deadline);
+    const failure = yield* this.requester.send(sys, place + 1, deadline);
     if (sys.now() <= deadline.at) {
       this.requests[place] = failure === undefined ? Math.floor((sys.now() - dueAt - deadline.heldNs) / MICROSECOND)
         : this.failed(failure);

@@ -3,6 +3,7 @@
 import { HOUR, MINUTE, SECOND, parseDuration } from '@netreel/sim';
 import { parseOptions } from '../../usage.js';
 import { type HttpAddress, parseAddress } from '../http/address.js';
+import { type VisitPlan, readVisitPlan } from './http/plan.js';
 import type { ConnectionPlan } from './http/transport.js';
 
 export interface LoadPlan extends ConnectionPlan {
@@ -14,12 +15,14 @@ export interface LoadPlan extends ConnectionPlan {
   readonly pause: { readonly afterNs: number; readonly forNs: number } | undefined;
   /** What a request over plain TCP says; without, a connection is answer enough. */
   readonly line: string | undefined;
+  /** Undefined for a plain GET. */
+  readonly visit: VisitPlan | undefined;
   readonly slowNs: number;
   readonly isOnce: boolean;
   readonly json: boolean;
 }
 
-export const LOAD_USAGE = `Usage: load [OPTIONS] http://HOST[:PORT][/PATH] | tcp://HOST:PORT
+export const LOAD_USAGE = `Usage: load [OPTIONS] http[s]://HOST[:PORT][/PATH] | tcp://HOST:PORT
 
 Sends requests at a steady rate, and tells how they went.
 
@@ -39,16 +42,16 @@ Sends requests at a steady rate, and tells how they went.
 const REQUESTS_MAX = 50_000;
 const UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR };
 const LONG_OPTIONS = { 'rate': 'r', 'for': 'f', 'timeout': 't', 'send': 's', 'pause': 'p', 'via': 'v',
-  'keep-alive': 'k', 'slow': 'w', 'once': '1', 'json': 'j' };
+  'keep-alive': 'k', 'slow': 'w', 'once': '1', 'visit': 'V', 'json': 'j' };
 
 /** A string says what is wrong. */
 export function readPlan(argv: readonly string[]): LoadPlan | string {
-  const parsed = parseOptions(argv, 'jk1', 'rftspvw', true, LONG_OPTIONS);
+  const parsed = parseOptions(argv, 'jk1', 'rftspvwV', true, LONG_OPTIONS);
   if (typeof parsed === 'string') return parsed;
   const { values, flags, rest } = parsed;
   if (rest.length !== 1) return 'one address is wanted';
   const target = parseAddress(rest[0]!);
-  if (target === undefined || !['http', 'tcp'].includes(target.scheme) || target.port === 0) {
+  if (target === undefined || !['http', 'https', 'tcp'].includes(target.scheme) || target.port === 0) {
     return `'${rest[0]!}' is no address of http, nor one of tcp with its port`;
   }
   const rate = /^([1-9]\d{0,5})\/([smh])$/.exec(values.get('r') ?? '10/s');
@@ -63,7 +66,9 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   const [afterNs, pauseNs] = values.get('p')?.split('+').map((each) => parseDuration(each)) ?? [];
   const pause = afterNs === undefined || pauseNs === undefined ? undefined : { afterNs, forNs: pauseNs };
   if (values.has('p') && pause === undefined) return 'a pause is written as 10s+5m';
+  const visit = values.has('V') ? readVisitPlan(values.get('V')!) : undefined;
+  if (values.has('V') && visit === undefined) return '--visit takes the plan that a workload of a scenario makes';
   return { target: { ...target, text: rest[0]! }, intervalNs, count, timeoutNs, line: values.get('s'),
     pause, via: values.get('v')?.split(',') ?? [], keepsAlive: flags.has('k'), slowNs, isOnce: flags.has('1'),
-    json: flags.has('j') };
+    visit, json: flags.has('j') };
 }

@@ -12,6 +12,8 @@ export interface LoadRecord {
   readonly timeoutNs: number;
   /** How long the client held each request back, which neither its timeout nor its latency counts. */
   readonly slowNs?: number;
+  /** Where the target redirects to, if that was not followed. */
+  readonly redirect?: string;
   /** Why requests failed. */
   readonly reasons: readonly string[];
   /** One for each request: microseconds until its answer was complete; below 0 which reason, -1 the first. */

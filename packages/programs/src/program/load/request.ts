@@ -5,19 +5,48 @@ import type { Operation } from '@netreel/sim';
 import { receiveSome } from '../stream/stream.js';
 import type { Deadline } from './deadline.js';
 import { type Dialer, discard } from './dialer.js';
-import type { HttpTransport } from './http/transport.js';
+import { fetchAnswer } from './http/fetch.js';
+import { Sessions } from './http/sessions.js';
+import { HttpTransport } from './http/transport.js';
 import type { LoadPlan } from './plan.js';
 import { inWords } from './reasons.js';
 
-/** Why it failed; undefined when it was answered. */
-export function* request(sys: Sys, transport: HttpTransport, plan: LoadPlan, deadline: Deadline):
-  Operation<string | undefined> {
-  if (plan.target.scheme === 'tcp') return yield* overTcp(sys, transport.dialer, plan, deadline);
-  const reply = yield* transport.send(sys,
-    { method: 'GET', address: plan.target, headers: {}, body: undefined, isIdempotent: true, textLengthMax: 0 },
-    deadline);
-  if ('reason' in reply) return reply.reason;
-  return reply.head.status < 400 ? undefined : `HTTP ${reply.head.status}`;
+export class Requester {
+  /** Where the last plain request was redirected to. */
+  redirect: string | undefined;
+  private readonly transport: HttpTransport;
+  private readonly sessions: Sessions;
+
+  constructor(owner: Sys, private readonly plan: LoadPlan) {
+    this.transport = new HttpTransport(owner, plan);
+    this.sessions = new Sessions(owner, this.transport, plan.visit, plan.target);
+  }
+
+  /** Why no request can be sent. */
+  setUp(): Operation<string | undefined> {
+    return this.sessions.setUp(this.valuesOf(0));
+  }
+
+  /** Why the request of this number failed; undefined when it was answered. */
+  *send(sys: Sys, number: number, deadline: Deadline): Operation<string | undefined> {
+    const { transport, plan } = this;
+    const { target, visit } = plan;
+    if (target.scheme === 'tcp') return yield* overTcp(sys, transport.dialer, plan, deadline);
+    if (visit !== undefined) {
+      return yield* this.sessions.use(sys, visit.name, this.valuesOf(number), deadline,
+        (session) => session.sendAll(sys, visit.requests, deadline));
+    }
+    const reply = yield* fetchAnswer(sys,
+      { method: 'GET', address: target, headers: {}, body: undefined, isIdempotent: true, textLengthMax: 0 },
+      { transport, deadline, cookies: undefined, follows: () => false });
+    if ('reason' in reply) return reply.reason;
+    this.redirect = reply.redirect?.text;
+    return reply.head.status < 400 ? undefined : `HTTP ${reply.head.status}`;
+  }
+
+  private valuesOf(number: number): Record<string, string> {
+    return { id: `${this.plan.visit?.name ?? ''}-${number}` };
+  }
 }
 
 function* overTcp(sys: Sys, dialer: Dialer, { target, line }: LoadPlan, deadline: Deadline):

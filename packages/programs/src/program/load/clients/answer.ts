@@ -4,7 +4,8 @@ import { textOf } from '@netreel/process';
 import type { Json } from '@netreel/sim';
 import { fromBase64 } from '../../bytes/base64.js';
 import { type ClientOperation, DECLINED } from '@netreel/checkers';
-import type { AnswerPattern, ClientsPlan, OperationPlan } from './plan.js';
+import type { AnswerPattern, ValuePlace } from '../http/plan.js';
+import type { ClientsPlan, OperationPlan } from './plan.js';
 
 /** What a transport returns. */
 export type Reply = Answer | NoAnswer;
@@ -45,12 +46,12 @@ export function completionOf(reply: Reply, operation: OperationPlan, plan: Clien
   const isAbsent = operation.absent.some(matches);
   if (!isAbsent && !isSuccess(reply, operation)) return { outcome: 'unknown', reason: reasonOf(reply, operation) };
   if (operation.type !== 'read' && plan.data !== 'custom') return { outcome: 'ok' };
-  const found = isAbsent ? null : extracted(reply.text.trim(), operation);
+  const found = isAbsent ? null : extracted(reply.text.trim(), operation.value);
   if (found === undefined) return { outcome: 'unknown', reason: shortened(`The answer is not JSON: ${reply.text}`) };
   return { outcome: 'ok', result: shaped(found, plan) };
 }
 
-function isMatch(pattern: AnswerPattern, { status, text, errorText }: Answer): boolean {
+export function isMatch(pattern: AnswerPattern, { status, text, errorText }: Answer): boolean {
   if ('status' in pattern) return status === pattern.status;
   if ('text' in pattern) return text.includes(pattern.text) || errorText.includes(pattern.text);
   const expression = new RegExp(pattern.expression, pattern.flags);
@@ -88,7 +89,7 @@ export function shortened(text: string): string {
 }
 
 /** Null if the answer has nothing at that place; undefined if a path is given and the answer is not JSON. */
-function extracted(text: string, { value }: OperationPlan): Json | undefined {
+export function extracted(text: string, value: ValuePlace | undefined): Json | undefined {
   if (value === undefined) return parsed(text) ?? (text === 'null' ? null : text);
   if ('path' in value) {
     const whole = parsed(text);

@@ -2,28 +2,44 @@
 
 import type { Sys } from '@netreel/process';
 import type { Operation, SimTime } from '@netreel/sim';
-import { followed, parseAddress } from '../../http/address.js';
 import { Deadline } from '../deadline.js';
-import type { HttpRequest, HttpTransport } from '../http/transport.js';
+import { filledRequest } from '../http/fill.js';
+import type { RequestTemplate } from '../http/plan.js';
+import type { Sessions } from '../http/sessions.js';
 import { ANSWER_LENGTH_MAX, type Reply, TOO_LONG } from './answer.js';
+import { type ClientsPlan, type HttpOperation, fillPlaceholders } from './plan.js';
+import { type Call, isEncoded, placeholdersOf } from './runtime.js';
 
-export type HttpCall = Omit<HttpRequest, 'address' | 'textLengthMax'> & { readonly url: string };
+/** 419 is Laravel's status for a session that has expired. */
+const LOGGED_OUT = [401, 403, 419];
 
-const REDIRECTS_MAX = 5;
+export function* byHttp(sys: Sys, sessions: Sessions, plan: ClientsPlan, operation: HttpOperation, call: Call,
+  until: SimTime): Operation<Reply> {
+  const deadline = new Deadline(until);
+  const values = placeholdersOf(call, plan);
+  const user = `${call.client} ${call.target ?? ''}`;
+  const reply = yield* sessions.use(sys, user, values, deadline, function* (session): Operation<Reply> {
+    const failure = yield* session.sendAll(sys, operation.before ?? [], deadline);
+    // One of those requests may have been a part of the change.
+    if (failure !== undefined) return { reason: failure, wasSent: true };
+    const request = plan.session ? filledRequest(operation, session.values) : plainlyFilled(operation, values, plan);
+    // A write that arrived twice would be blamed on the server.
+    const answer = yield* session.send(sys, request, deadline,
+      { isIdempotent: call.type === 'read', textLengthMax: ANSWER_LENGTH_MAX });
+    if ('reason' in answer) return answer;
+    const { head: { status }, text } = answer;
+    if (LOGGED_OUT.includes(status)) session.isLoggedIn = false;
+    return text.length > ANSWER_LENGTH_MAX ? TOO_LONG : { status, text, errorText: '' };
+  });
+  return typeof reply === 'string' ? { reason: reply, wasSent: false } : reply;
+}
 
-/** Follows 307 and 308, and for GET all redirections: after another method, 301 to 303 may mean that it was done. */
-export function* byHttp(sys: Sys, transport: HttpTransport, call: HttpCall, until: SimTime): Operation<Reply> {
-  let address = parseAddress(call.url);
-  for (let redirects = 0; ; redirects++) {
-    if (address?.scheme !== 'http') return { reason: 'Not an http:// address', wasSent: redirects > 0 };
-    const request: HttpRequest = { ...call, address, textLengthMax: ANSWER_LENGTH_MAX };
-    const reply = yield* transport.send(sys, request, new Deadline(until));
-    if ('reason' in reply) return reply;
-    const { head: { status, field }, text } = reply;
-    if (text.length > ANSWER_LENGTH_MAX) return TOO_LONG;
-    const location = field('location');
-    const isFollowed = (call.method === 'GET' ? [301, 302, 303, 307, 308] : [307, 308]).includes(status);
-    if (!isFollowed || location === undefined || redirects === REDIRECTS_MAX) return { status, text, errorText: '' };
-    address = followed(address, location);
-  }
+/** Without sessions, `$$` has no meaning, and only base64 is encoded. */
+function plainlyFilled(template: RequestTemplate, values: Readonly<Record<string, string>>, plan: ClientsPlan):
+  RequestTemplate {
+  const filled = (text: string): string => fillPlaceholders(text, (name) => values[name]!);
+  const inUrl = (name: string): string => (isEncoded(name, plan) ? encodeURIComponent(values[name]!) : values[name]!);
+  return { ...template, url: fillPlaceholders(template.url, inUrl),
+    headers: Object.fromEntries(Object.entries(template.headers).map(([name, text]) => [name, filled(text)])),
+    ...(template.body !== undefined && { body: filled(template.body) }) };
 }

@@ -1,19 +1,16 @@
 // load --clients: the clients of a workload as processes in a container or on a host.
 
-import { type Sys, bytesOf } from '@netreel/process';
-import type { Operation, SimTime } from '@netreel/sim';
-import { toBase64 } from '../../bytes/base64.js';
+import type { Sys } from '@netreel/process';
+import type { Operation } from '@netreel/sim';
+import { Sessions } from '../http/sessions.js';
 import { HttpTransport } from '../http/transport.js';
-import type { Reply } from './answer.js';
 import { byCommand } from './by-command.js';
 import { FunctionHost } from './by-function.js';
 import { byHttp } from './by-http.js';
 import { historyOf, runClients } from './clients.js';
 import type { ClientHistory } from '@netreel/checkers';
-import { type ClientsPlan, type Transport, fillPlaceholders } from './plan.js';
-import type { Call, ClientRuntime } from './runtime.js';
-
-const ENCODED: ReadonlySet<string> = new Set(['key', 'value', 'old']);
+import { type ClientsPlan, fillPlaceholders } from './plan.js';
+import { type ClientRuntime, placeholdersOf } from './runtime.js';
 
 /** Runs the workload in `sys` and its children, and returns its history. */
 export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<ClientHistory> {
@@ -21,21 +18,28 @@ export function* runClientProcesses(sys: Sys, plan: ClientsPlan): Operation<Clie
   const functions = new FunctionHost(names);
   const problem = names.length === 0 ? undefined : yield* functions.start(sys, sys.now() + plan.recoverNs);
   if (problem !== undefined) return historyOf(plan, [], `the functions cannot be loaded: ${problem}`);
-  return yield* runClients(runtimeOf(sys, plan, functions, new HttpTransport(sys, plan)), plan, sys.draws.word());
+  const sessions = new Sessions(sys, new HttpTransport(sys, plan), plan.session);
+  const failure = yield* sessions.setUp({ target: plan.targets[0] ?? '', client: '0', id: `${plan.name}-0` });
+  if (failure !== undefined) return historyOf(plan, [], failure);
+  return yield* runClients(runtimeOf(sys, plan, functions, sessions), plan, sys.draws.word());
 }
 
-function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, http: HttpTransport): ClientRuntime {
+function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, sessions: Sessions): ClientRuntime {
   return {
     now: () => sys.now(),
     trueNow: () => sys.trueNow(),
     sleep: (ns) => sys.sleep(ns),
     faultEnds: () => sys.net.faultEnds?.() ?? [],
     caveat: (kind, detail) => sys.caveat(kind, detail),
-    send: ({ transport }, call, until) => (transport.kind === 'function' ? functions.call(sys, transport, call, until)
-      : sendFilled(sys, http, transport, call, plan.isBase64, until)),
+    send({ transport }, call, until) {
+      if (transport.kind === 'function') return functions.call(sys, transport, call, until);
+      if (transport.kind === 'http') return byHttp(sys, sessions, plan, transport, call, until);
+      const values = placeholdersOf(call, plan);
+      return byCommand(sys, fillPlaceholders(transport.line, (name) => values[name]!), until);
+    },
     * together(tasks) {
       const children = tasks.map((task) => sys.fork(function* (own) {
-        yield* task(runtimeOf(own, plan, functions, http));
+        yield* task(runtimeOf(own, plan, functions, sessions));
         return 0;
       }, ['load', 'client'], { input: '' }));
       for (const child of children) {
@@ -45,20 +49,4 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, http: H
       return undefined;
     },
   };
-}
-
-function sendFilled(sys: Sys, http: HttpTransport, transport: Exclude<Transport, { kind: 'function' }>, call: Call,
-  isBase64: boolean, until: SimTime): Operation<Reply> {
-  const isEncoded = (name: string): boolean => isBase64 && ENCODED.has(name);
-  const valueOf = (name: string): string => {
-    const text = String((call[name as keyof Call] ?? '') as string | number);
-    return isEncoded(name) ? toBase64(bytesOf(text)) : text;
-  };
-  const filled = (text: string): string => fillPlaceholders(text, valueOf);
-  if (transport.kind === 'command') return byCommand(sys, filled(transport.line), until);
-  const url = fillPlaceholders(transport.url,
-    (name) => (isEncoded(name) ? encodeURIComponent(valueOf(name)) : valueOf(name)));
-  const headers = Object.fromEntries(Object.entries(transport.headers).map(([name, text]) => [name, filled(text)]));
-  const body = transport.body === undefined ? undefined : filled(transport.body);
-  return byHttp(sys, http, { method: transport.method, url, body, headers, isIdempotent: call.type === 'read' }, until);
 }

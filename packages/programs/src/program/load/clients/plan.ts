@@ -1,16 +1,17 @@
 // What the clients of a workload do. A scenario's reader writes this plan, and `load --clients` gets it as JSON.
 
 import type { DataType } from '@netreel/checkers';
+import type { AnswerPattern, RequestPlan, RequestTemplate, SessionPlan, ValuePlace } from '../http/plan.js';
 import type { ConnectionPlan } from '../http/transport.js';
 
-/** Recognises an answer by its HTTP or exit status, by a text that occurs in it, or by a regular expression. */
-export type AnswerPattern = { readonly status: number } | { readonly text: string }
-  | { readonly expression: string; readonly flags: string };
+export interface HttpOperation extends RequestTemplate {
+  readonly kind: 'http';
+  readonly before?: readonly RequestPlan[];
+}
 
 /** How an operation reaches the system. Texts may hold placeholders such as `$key`. */
 export type Transport =
-  | { readonly kind: 'http'; readonly method: string; readonly url: string; readonly body?: string;
-    readonly headers: Readonly<Record<string, string>> }
+  | HttpOperation
   | { readonly kind: 'command'; readonly line: string }
   | { readonly kind: 'function'; readonly file: string; readonly name: string };
 
@@ -21,7 +22,7 @@ export interface OperationPlan {
   /** How often it is drawn, relative to the others. */
   readonly weight: number;
   /** Where the result is in the answer: a path into JSON, or a regular expression. Absent for the whole answer. */
-  readonly value?: { readonly path: readonly string[] } | { readonly expression: string; readonly flags: string };
+  readonly value?: ValuePlace;
   /** What a success must look like. Without a status here, it has HTTP 2xx or exit status 0. */
   readonly ok: readonly AnswerPattern[];
   /** The operation certainly had no effect. */
@@ -49,6 +50,7 @@ export interface ClientsPlan extends ConnectionPlan {
   readonly recoverNs: number;
   /** Keys and values are sent and received in base64. */
   readonly isBase64: boolean;
+  readonly session?: SessionPlan;
 }
 
 /** Undefined for a text that is no plan. */
@@ -62,7 +64,9 @@ export function readClientsPlan(json: string): ClientsPlan | undefined {
   }
 }
 
-const NAMES = 'target|key|value|old|from|to|amount|client|id';
+export const OPERATION_PLACEHOLDERS: readonly string[] =
+  ['target', 'key', 'value', 'old', 'from', 'to', 'amount', 'client', 'id'];
+const NAMES = OPERATION_PLACEHOLDERS.join('|');
 
 /** `text` with each placeholder, written as `$key` or `${key}`, replaced by `valueOf` its name. */
 export function fillPlaceholders(text: string, valueOf: (name: string) => string): string {

@@ -1,14 +1,26 @@
 // What clients need of the place where they run: a process in the lab, or the process of a test.
 
+import { bytesOf } from '@netreel/process';
 import type { CaveatKind, Operation, SimTime } from '@netreel/sim';
+import { toBase64 } from '../../bytes/base64.js';
 import type { Reply } from './answer.js';
 import type { Invocation } from '@netreel/checkers';
-import type { OperationPlan } from './plan.js';
+import { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan } from './plan.js';
 
 /** What a transport gets: the invocation, its client, and a text that no other operation has. */
 export interface Call extends Invocation {
   readonly client: number;
   readonly id: string;
+}
+
+export const isEncoded = (name: string, { isBase64 }: ClientsPlan): boolean =>
+  isBase64 && ['key', 'value', 'old'].includes(name);
+
+export function placeholdersOf(call: Call, plan: ClientsPlan): Record<string, string> {
+  return Object.fromEntries(OPERATION_PLACEHOLDERS.map((name) => {
+    const text = String((call[name as keyof Call] ?? '') as string | number);
+    return [name, isEncoded(name, plan) ? toBase64(bytesOf(text)) : text];
+  }));
 }
 
 export interface ClientRuntime {

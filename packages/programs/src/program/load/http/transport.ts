@@ -11,9 +11,10 @@ import type { Deadline } from '../deadline.js';
 import { Dialer, discard } from '../dialer.js';
 import { inWords } from '../reasons.js';
 import { ConnectionPool } from './pool.js';
+import { startTls } from './tls-socket.js';
 
 export interface ConnectionPlan {
-  /** The hosts that get the connections, in place of a URL's own. */
+  /** `[NAME[:PORT]=]HOST[:PORT]`: where connections go, in place of a URL's own host. */
   readonly via?: readonly string[];
   readonly keepsAlive?: boolean;
 }
@@ -46,7 +47,7 @@ export class HttpTransport {
   private readonly pool: ConnectionPool | undefined;
 
   /** `owner` outlives all requests. */
-  constructor(owner: Sys, { via, keepsAlive }: ConnectionPlan) {
+  constructor(private readonly owner: Sys, { via, keepsAlive }: ConnectionPlan) {
     this.dialer = new Dialer(via);
     this.pool = keepsAlive === true ? new ConnectionPool(owner) : undefined;
   }
@@ -58,9 +59,15 @@ export class HttpTransport {
       const wasStale = 'failure' in result && result.isBeforeAnswer && CLOSED.includes(result.failure);
       if (!wasStale || !request.isIdempotent) return replyOf(result);
     }
-    const socket = yield* this.dialer.connect(sys, request.address, deadline.at);
+    const socket = yield* this.connect(sys, request.address, deadline);
     if (typeof socket === 'string') return { reason: socket, wasSent: kept !== undefined };
     return replyOf(yield* this.exchange(sys, socket, request, deadline));
+  }
+
+  private *connect(sys: Sys, address: HttpAddress, { at: until }: Deadline): Operation<StreamSocket | string> {
+    const socket = yield* this.dialer.connect(sys, address, until);
+    if (typeof socket === 'string' || address.scheme !== 'https') return socket;
+    return yield* startTls(sys, this.owner, socket, address.host, until);
   }
 
   private *exchange(sys: Sys, socket: StreamSocket, request: HttpRequest, deadline: Deadline):
@@ -77,7 +84,7 @@ export class HttpTransport {
   }
 }
 
-export const originOf = ({ scheme, named }: HttpAddress): string => `${scheme}://${named}`;
+const originOf = ({ scheme, named }: HttpAddress): string => `${scheme}://${named}`;
 
 const replyOf = (result: HttpAnswer | Broken): HttpAnswer | NoAnswer =>
   ('failure' in result ? { reason: inWords(result.failure), wasSent: true } : result);

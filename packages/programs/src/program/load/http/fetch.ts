@@ -1,0 +1,59 @@
+// A request with its cookies and redirects.
+
+import { type Sys, calendarAt } from '@netreel/process';
+import type { Operation } from '@netreel/sim';
+import { type HttpAddress, followed } from '../../http/address.js';
+import type { NoAnswer } from '../clients/answer.js';
+import type { Deadline } from '../deadline.js';
+import type { CookieJar } from './cookies.js';
+import type { HttpAnswer, HttpRequest, HttpTransport } from './transport.js';
+
+export interface Fetch {
+  readonly transport: HttpTransport;
+  readonly cookies: CookieJar | undefined;
+  readonly deadline: Deadline;
+  follows(status: number, to: HttpAddress): boolean;
+}
+
+export interface Fetched extends HttpAnswer {
+  /** Where a redirect leads that was not followed. */
+  readonly redirect: HttpAddress | undefined;
+}
+
+const REDIRECTS_MAX = 20;
+const REDIRECTS = [301, 302, 303, 307, 308];
+export const KEEP_METHOD: readonly number[] = [307, 308];
+
+export function* fetchAnswer(sys: Sys, first: HttpRequest, options: Fetch): Operation<Fetched | NoAnswer> {
+  const { transport, cookies, deadline } = options;
+  for (let request = first, redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
+    const { address } = request;
+    if (!/^https?$/.test(address.scheme)) return { reason: 'Not an HTTP address', wasSent: redirects > 0 };
+    const field = cookies?.fieldFor(address, calendarAt(sys.wallTime()));
+    const reply = yield* transport.send(sys, field ? withCookies(request, field) : request, deadline);
+    if ('reason' in reply) return { ...reply, wasSent: reply.wasSent || request.method !== first.method };
+    const { status, lines } = reply.head;
+    for (const line of lines.filter((each) => /^set-cookie:/i.test(each))) {
+      cookies?.store(line.slice(line.indexOf(':') + 1), address, calendarAt(sys.wallTime()));
+    }
+    const location = REDIRECTS.includes(status) ? reply.head.field('location') : undefined;
+    const redirect = location === undefined ? undefined : followed(address, location);
+    if (redirect === undefined || !options.follows(status, redirect)) return { ...reply, redirect };
+    request = redirected(request, status, redirect);
+  }
+  return { reason: 'Too many redirects', wasSent: true };
+}
+
+function withCookies(request: HttpRequest, field: string): HttpRequest {
+  const [name = 'Cookie', own] = Object.entries(request.headers).find(([each]) => /^cookie$/i.test(each)) ?? [];
+  return { ...request, headers: { ...request.headers, [name]: own === undefined ? field : `${own}; ${field}` } };
+}
+
+/** The Fetch Standard's HTTP-redirect fetch. */
+function redirected(request: HttpRequest, status: number, address: HttpAddress): HttpRequest {
+  const { method } = request;
+  const becomesGet = status === 303 ? !['GET', 'HEAD'].includes(method) : method === 'POST';
+  if (KEEP_METHOD.includes(status) || !becomesGet) return { ...request, address };
+  const headers = Object.fromEntries(Object.entries(request.headers).filter(([name]) => !/^content-/i.test(name)));
+  return { ...request, address, method: 'GET', body: undefined, headers, isIdempotent: true };
+}

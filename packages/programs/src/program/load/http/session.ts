@@ -1,0 +1,82 @@
+// One user of an application: its cookies, the values that it has saved, and the requests that it sends.
+
+import type { Sys } from '@netreel/process';
+import type { Operation } from '@netreel/sim';
+import { type HttpAddress, followed, parseAddress } from '../../http/address.js';
+import { type NoAnswer, isMatch, shortened } from '../clients/answer.js';
+import type { Deadline } from '../deadline.js';
+import type { CookieJar } from './cookies.js';
+import { type Fetched, KEEP_METHOD, fetchAnswer } from './fetch.js';
+import { filledRequest, filledText } from './fill.js';
+import type { AnswerPattern, RequestPlan, RequestTemplate } from './plan.js';
+import { savedValue } from './saved-value.js';
+import type { HttpRequest, HttpTransport } from './transport.js';
+
+/** RFC 9110 section 9.2.2. */
+const IDEMPOTENT = ['GET', 'HEAD', 'OPTIONS', 'PUT', 'DELETE'];
+const PAGE_LENGTH_MAX = 16 * 1_048_576;
+const LOGIN_PAGE = /^[^?]*\b(?:log|sign)[-_]?in(?:\.\w+|\/)?(?:\?|$)/i;
+
+export class Session {
+  /** False before the login, and after an answer which suggests that the server has forgotten it. */
+  isLoggedIn = false;
+
+  /** Relative URLs are resolved against `base`. */
+  constructor(private readonly transport: HttpTransport, private readonly base: HttpAddress | undefined,
+    readonly cookies: CookieJar | undefined, readonly values: Map<string, string>) {}
+
+  /** Sends requests in their order, up to the first that fails. Returns why it did. */
+  *sendAll(sys: Sys, requests: readonly RequestPlan[], deadline: Deadline): Operation<string | undefined> {
+    for (const request of requests) {
+      const { method, url, ok, save } = request;
+      const readsText = Object.keys(save).length > 0 || ok.some((pattern) => !('status' in pattern));
+      const reply = yield* this.send(sys, filledRequest(request, this.values), deadline,
+        { isIdempotent: IDEMPOTENT.includes(method), textLengthMax: readsText ? PAGE_LENGTH_MAX : 0 });
+      if ('reason' in reply) return reply.reason;
+      const problem = mismatchOf(ok.map((pattern) => this.filled(pattern)), reply) ?? this.save(request, reply);
+      if (problem === undefined) continue;
+      if (reply.head.status < 500) this.isLoggedIn = false;
+      return shortened(`${problem} for ${method} ${url.replace(/^\w+:\/\/[^/]*/, '') || '/'}`);
+    }
+    return undefined;
+  }
+
+  /** Sends a request whose placeholders are filled. */
+  *send(sys: Sys, { method, url, headers, body, redirects }: RequestTemplate, deadline: Deadline,
+    handling: Pick<HttpRequest, 'isIdempotent' | 'textLengthMax'>): Operation<Fetched | NoAnswer> {
+    const { transport, base, cookies } = this;
+    const address = base === undefined ? parseAddress(url) : followed(base, url);
+    if (address === undefined) return { reason: 'Not an HTTP address', wasSent: false };
+    const user = address.user ?? (address.named === base?.named ? base.user : undefined);
+    // A login page has the status 200, and would pass for the page that was asked for.
+    const isLogout = (to: HttpAddress): boolean => this.isLoggedIn && LOGIN_PAGE.test(to.path);
+    const follows = (status: number, to: HttpAddress): boolean =>
+      !isLogout(to) && (redirects ?? (method === 'GET' || KEEP_METHOD.includes(status)));
+    const reply = yield* fetchAnswer(sys, { method, address: { ...address, user }, headers, body, ...handling },
+      { transport, cookies, deadline, follows });
+    if ('reason' in reply || reply.redirect === undefined || !isLogout(reply.redirect)) return reply;
+    this.isLoggedIn = false;
+    return { reason: 'Redirected to the login page', wasSent: true };
+  }
+
+  private filled(pattern: AnswerPattern): AnswerPattern {
+    return 'text' in pattern ? { text: filledText(pattern.text, this.values) } : pattern;
+  }
+
+  private save({ save }: RequestPlan, { head, text }: Fetched): string | undefined {
+    for (const [name, source] of Object.entries(save)) {
+      const value = savedValue(source, { text, header: head.field, cookie: (key) => this.cookies?.get(key) });
+      if (value === undefined) return `No $${name} in the answer`;
+      this.values.set(name, value);
+    }
+    return undefined;
+  }
+}
+
+function mismatchOf(ok: readonly AnswerPattern[], { head: { status }, text }: Fetched): string | undefined {
+  const matches = (pattern: AnswerPattern): boolean => isMatch(pattern, { status, text, errorText: '' });
+  const statuses = ok.filter((pattern) => 'status' in pattern);
+  const texts = ok.filter((pattern) => !('status' in pattern));
+  if (statuses.length === 0 ? status >= 400 : !statuses.some(matches)) return `HTTP ${status}`;
+  return texts.length === 0 || texts.some(matches) ? undefined : 'Not the expected text';
+}

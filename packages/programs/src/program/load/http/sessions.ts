@@ -1,0 +1,84 @@
+// The sessions of a workload. Each serves one visit or operation at a time, so its saved values are its own.
+
+import type { Sys } from '@netreel/process';
+import { type Operation, SECOND } from '@netreel/sim';
+import type { HttpAddress } from '../../http/address.js';
+import { Deadline } from '../deadline.js';
+import { CookieJar } from './cookies.js';
+import type { SessionPlan } from './plan.js';
+import { Session } from './session.js';
+import type { HttpTransport } from './transport.js';
+
+/** How long a request of the set-up may take, with its repetitions. */
+const SETUP_NS = 30 * SECOND;
+const RETRY_NS = 2 * SECOND;
+const PLAIN: SessionPlan = { setup: [], login: [], hasCookies: false, secrets: [] };
+
+type Values = Readonly<Record<string, string>>;
+
+export class Sessions {
+  /** All others begin with its values, and without a login also with its cookies. */
+  private readonly first: Session;
+  private readonly idle = new Map<string, Session[]>();
+
+  constructor(private readonly owner: Sys, private readonly transport: HttpTransport, private readonly plan = PLAIN,
+    private readonly base?: HttpAddress) {
+    this.first = new Session(transport, base, plan.hasCookies ? new CookieJar() : undefined, new Map());
+  }
+
+  /** Returns why the workload cannot begin. */
+  *setUp(values: Values): Operation<string | undefined> {
+    const { owner: sys, first, plan } = this;
+    for (const name of plan.secrets) {
+      const value = sys.privateVariable(name);
+      if (value === undefined) return `the lab was started without the secret ${name}`;
+      first.values.set(name, value);
+    }
+    this.assign(first, values);
+    for (const request of plan.setup) {
+      for (const deadline = new Deadline(sys.now() + SETUP_NS); ; yield* sys.sleep(RETRY_NS)) {
+        const failure = yield* first.sendAll(sys, [request], deadline);
+        if (failure === undefined) break;
+        if (sys.now() + 2 * RETRY_NS >= deadline.at) return `setup failed: ${failure}`;
+      }
+    }
+    return undefined;
+  }
+
+  /** Runs `work` in a session of `user`. A string says why the login failed. */
+  *use<T>(sys: Sys, user: string, values: Values, deadline: Deadline, work: (session: Session) => Operation<T>):
+  Operation<T | string> {
+    const { login } = this.plan;
+    const idle = this.idle.get(user) ?? [];
+    this.idle.set(user, idle);
+    const session = idle.pop() ?? this.newSession();
+    this.assign(session, values);
+    if (login.length > 0 && !session.isLoggedIn) {
+      const failure = yield* session.sendAll(sys, login, deadline);
+      if (failure !== undefined) return failure;
+      session.isLoggedIn = true;
+    }
+    const result = yield* work(session);
+    // The idle sessions are probably forgotten too, and each would fail long after the fault.
+    if (login.length > 0 && !session.isLoggedIn) idle.length = 0;
+    else idle.push(session);
+    return result;
+  }
+
+  private newSession(): Session {
+    const { cookies, values } = this.first;
+    const own = this.plan.login.length > 0 ? cookies && new CookieJar() : cookies?.copy();
+    return new Session(this.transport, this.base, own, new Map(values));
+  }
+
+  private assign(session: Session, values: Values): void {
+    if (this.plan === PLAIN) return;
+    for (const [name, value] of Object.entries({ ...values, uuid: this.newUuid() })) session.values.set(name, value);
+  }
+
+  /** Version 4 of RFC 9562. */
+  private newUuid(): string {
+    const { draws } = this.owner;
+    return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => draws.below(16).toString(16));
+  }
+}

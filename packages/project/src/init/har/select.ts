@@ -1,0 +1,49 @@
+// Which entries of a HAR file are worth sending again.
+
+import { type HarEntry, type HarResponse, headerOf } from '@netreel/scenario';
+
+export interface Exchange extends HarEntry {
+  readonly response: HarResponse;
+}
+
+const BODY_LENGTH_MAX = 65_536;
+const STATIC_KINDS = /^(?:script|style(?:sheet)?|image|font|media|audio|video|(?:text)?track|manifest|\w*worker)$/;
+const STATIC_TYPES = /^(?:image|font|audio|video)\/|css|(?:java|ecma)script|wasm|font/;
+const STATIC_PATHS = /\.(?:css|m?js|map|png|jpe?g|gif|svg|ico|webp|avif|woff2?|[ot]tf|eot|mp[34]|webm|webmanifest)$/i;
+const BACKGROUND_KINDS = /^(?:ping|preflight|prefetch|websocket|eventsource|csp.*|report)$/;
+const BACKGROUND_PATHS = /\/(?:socket\.io|sockjs[\w-]*|__webpack_hmr|\.well-known\/appspecific)\b/;
+
+export const isWrite = ({ request }: HarEntry): boolean => !['GET', 'HEAD', 'OPTIONS'].includes(request.method);
+
+/** Only Chrome writes the resource type, and browsers send Sec-Fetch-Dest only to secure origins. */
+const kindOf = ({ resourceType, request }: HarEntry): string =>
+  resourceType ?? headerOf(request, 'sec-fetch-dest') ?? '';
+
+export const isPage = (entry: Exchange): boolean => entry.response.mediaType.includes('html')
+  && redirectOf(entry) === undefined && ['document', ''].includes(kindOf(entry));
+
+export function redirectOf({ request, response }: Exchange): URL | undefined {
+  const location = response.status >= 300 ? headerOf(response, 'location') : undefined;
+  return location && URL.canParse(location, request.url.href) ? new URL(location, request.url) : undefined;
+}
+
+/** Words that follow a number; undefined for a request to keep. */
+export function omissionOf(entry: HarEntry): string | undefined {
+  const { request, response } = entry;
+  const { url, method, body } = request;
+  const isStatic = STATIC_KINDS.test(kindOf(entry)) || STATIC_TYPES.test(response?.mediaType ?? '')
+    || STATIC_PATHS.test(url.pathname);
+  if (isStatic && !isWrite(entry)) return 'for static files';
+  if (response === undefined || response.status >= 400) return 'that failed in the browser';
+  const isStream = response.status < 200 || response.mediaType === 'text/event-stream';
+  if (isStream || method === 'OPTIONS' || BACKGROUND_KINDS.test(kindOf(entry)) || BACKGROUND_PATHS.test(url.pathname)) {
+    return 'for streams, beacons and preflights';
+  }
+  const redirect = redirectOf({ ...entry, response });
+  const isUpgrade = url.protocol === 'http:' && redirect?.protocol === 'https:' && redirect.pathname === url.pathname;
+  if (isUpgrade) return 'redirected to HTTPS';
+  const isLost = !body?.text && (Boolean(body?.bytes.length) || Number(headerOf(request, 'content-length')) > 0);
+  const text = body?.text ?? '';
+  const isUpload = isLost || text.length > BODY_LENGTH_MAX || /; filename="[^"]|\0/.test(text);
+  return isUpload ? 'with a file, or a body that is missing, binary or over 64 kB' : undefined;
+}

@@ -1,0 +1,91 @@
+// Turns recorded requests into a sequence that can be repeated: a value that came from an answer is saved from it.
+
+import { headerOf } from '@netreel/scenario';
+import { OPERATION_PLACEHOLDERS } from '@netreel/views';
+import { type Secrets, freeName } from './secrets.js';
+import { type Exchange, isWrite, redirectOf } from './select.js';
+import { type Source, Sources } from './sources.js';
+import { type Piece, literal, slotsOf, templateOf } from './template.js';
+import { type Slot, isFormToken, isPassword, wordsOf } from './values.js';
+
+/** The long form of a workload's request. */
+export interface WrittenRequest {
+  readonly http: string;
+  save?: Record<string, string>;
+  readonly [key: string]: unknown;
+}
+
+const UNIQUE_HEADER = /idempotency|(?:request|correlation)-id/;
+const NOT_MODIFIED = 304;
+
+export class Sequence {
+  /** A read with a token that cannot be had again is missing here. */
+  readonly written = new Map<Exchange, WrittenRequest>();
+  /** The names of the tokens that writes send as they were recorded. */
+  readonly staleTokens = new Set<string>();
+  private readonly sources = new Sources();
+  private readonly names = new Set([...OPERATION_PLACEHOLDERS, 'uuid']);
+  /** Chrome's default export has no Cookie and Authorization fields. */
+  private readonly isSanitized: boolean;
+
+  /** `prefixOf` a URL stands before its path. */
+  constructor(exchanges: readonly Exchange[], private readonly secrets: Secrets,
+    private readonly prefixOf: (url: URL) => string) {
+    this.isSanitized = !exchanges.some(hasCredentials);
+    for (const [index, exchange] of exchanges.entries()) {
+      const redirect = this.redirectTo(exchange);
+      const stale = slotsOf(exchange.request).filter((slot) => redirect === undefined && isFormToken(slot)
+        && slot.name !== 'token' && this.sources.find(slot, exchange) === undefined);
+      if (stale.length > 0 && !isWrite(exchange)) continue;
+      for (const { name } of stale) this.staleTokens.add(wordsOf(name));
+      this.written.set(exchange, this.write(exchange, redirect));
+      this.sources.add(exchange, exchanges.slice(index + 1));
+    }
+  }
+
+  private write(exchange: Exchange, redirect: Source | undefined): WrittenRequest {
+    const { request } = exchange;
+    const url = redirect === undefined ? request.url : new URL(request.url.origin);
+    const { path, headers, content } = templateOf({ ...request, url }, (slot) => this.replace(slot, exchange));
+    const token = this.isSanitized ? this.sources.accessToken() : undefined;
+    if (token !== undefined) headers['authorization'] = `Bearer $${this.saved(token)}`;
+    const target = redirect === undefined ? literal(this.prefixOf(url)) + path : `$${this.saved(redirect)}`;
+    return { http: `${request.method} ${target}`, ...(Object.keys(headers).length > 0 && { headers }), ...content,
+      ok: expectedStatus(exchange) };
+  }
+
+  /** The redirect that led to a URL with an id or a query. */
+  private redirectTo({ request: { url } }: Exchange): Source | undefined {
+    const exchange = [...this.written.keys()].at(-1);
+    if (exchange === undefined || redirectOf(exchange)?.href.split('#')[0] !== url.href) return undefined;
+    const location = headerOf(exchange.response, 'location')!;
+    const isResolvable = URL.canParse(location) || (location.startsWith('/') && this.prefixOf(url) === '');
+    const mayChange = isWrite(exchange) || /[\d?]/.test(url.pathname + url.search);
+    return isResolvable && mayChange ? { exchange, name: 'location', place: 'header location' } : undefined;
+  }
+
+  private replace(slot: Slot, exchange: Exchange): readonly Piece[] {
+    if (slot.part === 'header' && UNIQUE_HEADER.test(slot.name)) return [{ placeholder: 'uuid' }];
+    const source = isPassword(slot) ? undefined : this.sources.find(slot, exchange);
+    return source === undefined ? this.secrets.hide(slot) : [{ placeholder: this.saved(source) }];
+  }
+
+  private saved({ exchange, name, place }: Source): string {
+    const save = this.written.get(exchange)!.save ??= {};
+    const words = wordsOf(name).replace(/^x /, '').replaceAll(' ', '_') || 'value';
+    const stem = OPERATION_PLACEHOLDERS.includes(words) || words === 'random' ? `saved_${words}` : words;
+    const key = Object.keys(save).find((each) => save[each] === place) ?? freeName(stem, (each) => this.names.has(each));
+    this.names.add(key);
+    save[key] = place;
+    return key;
+  }
+}
+
+export const hasCredentials = ({ request }: Exchange): boolean =>
+  request.headers.some(({ name }) => name === 'cookie' || name === 'authorization');
+
+/** No request is conditional or partial, and only the first PUT creates. */
+function expectedStatus({ request, response: { status } }: Exchange): number | number[] {
+  if (status === NOT_MODIFIED || status === 206) return 200;
+  return request.method === 'PUT' && status < 300 ? [...new Set([status, 200, 201, 204])] : status;
+}

@@ -1,0 +1,136 @@
+// Writes a recorded request as a workload takes it, with placeholders for the values that a caller chooses.
+
+import { unescape as decoded } from 'node:querystring';
+import { type HarRequest, headerOf } from '@netreel/scenario';
+import { formEncoded } from '@netreel/views';
+import type { Slot } from './values.js';
+
+/** A text, or the name of a placeholder. */
+export type Piece = string | { readonly placeholder: string };
+export type Replace = (slot: Slot) => readonly Piece[];
+
+export interface Template {
+  /** With the query. */
+  readonly path: string;
+  readonly headers: Record<string, string>;
+  readonly content: { readonly body?: string; readonly form?: Record<string, string> };
+}
+
+/** The client sets these itself, or they only concern a browser's cache and connection. */
+const DROPPED_HEADERS = new RegExp('^(?:host|connection|keep-alive|te|upgrade.*|content-length|transfer-encoding|'
+  + 'expect|cookie|accept-.*|user-agent|sec-.*|if-(?!match).*|range|cache-control|pragma|priority|dnt|alt-used|'
+  + 'proxy-.*|trace(?:parent|state)|baggage|sentry-trace|.*[^\\w-].*)$');
+const PLAIN_HEADERS = ['accept', 'content-type', 'origin'];
+const JSON_TOKEN = /("(?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*")(\s*:)?|-?\d[\d.eE+-]*/g;
+const MULTIPART_FIELD = /(; name="([^"]*)"\r?\n(?:[^\r\n]+\r?\n)*\r?\n)([^]*?)(?=\r?\n--)/g;
+
+export const literal = (text: string): string => text.replaceAll('$', '$$$$');
+
+export function templateOf(request: HarRequest, replace: Replace): Template {
+  const { pathname, search } = request.url;
+  const content = contentOf(request, replace);
+  const headers = headersOf(request, replace);
+  if (content.body === undefined) delete headers['content-type'];
+  else if (request.body!.mimeType) headers['content-type'] ??= literal(request.body!.mimeType.replace(/\s+/g, ' '));
+  const query = search === '' ? '' : `?${pairsText(search.slice(1), 'query', replace)}`;
+  return { path: pathText(pathname, '/', replace) + query, headers, content };
+}
+
+/** `raw`: the value as it was sent, which is kept if nothing in it is replaced. */
+function written(pieces: readonly Piece[], raw: string, encode = (text: string): string => text): string {
+  if (pieces.every((piece) => typeof piece === 'string')) return literal(raw);
+  const named = (name: string): string => (pieces.length === 1 ? `$${name}` : `\${${name}}`);
+  return pieces.map((piece) => (typeof piece === 'string' ? literal(encode(piece)) : named(piece.placeholder))).join('');
+}
+
+function pathText(path: string, slash: string, replace: Replace): string {
+  return path.split(slash).map((raw, index, all) =>
+    written(replace({ part: 'path', name: all[index - 1] ?? '', value: decoded(raw) }), raw, formEncoded)).join(slash);
+}
+
+function pairsText(text: string, part: 'query' | 'form', replace: Replace): string {
+  const plain = (raw: string): string => decoded(raw.replaceAll('+', ' '));
+  return text.split('&').map((pair) => {
+    const head = pair.slice(0, pair.indexOf('=') + 1);
+    const raw = pair.slice(head.length);
+    const whole = written(replace({ part, name: plain(head.slice(0, -1)), value: plain(raw) }), raw, formEncoded);
+    // Some routers take their path from the query.
+    const slash = whole === literal(raw) ? /^(?:\/|%2F)/i.exec(raw)?.[0] : undefined;
+    return literal(head) + (slash === undefined ? whole : pathText(raw, slash, replace));
+  }).join('&');
+}
+
+function headersOf({ headers, method, url }: HarRequest, replace: Replace): Record<string, string> {
+  return Object.fromEntries(headers.flatMap(({ name, value }): [string, string][] => {
+    if (DROPPED_HEADERS.test(name) || (name === 'accept' && value === '*/*')) return [];
+    // Django checks the origin of a write's Referer. The rest of it may hold tokens.
+    if (name === 'referer') return method === 'GET' ? [] : [[name, literal(`${url.origin}/`)]];
+    if (PLAIN_HEADERS.includes(name)) return [[name, literal(value.replace(/^(text\/html),.*/, '$1,*/*;q=0.8'))]];
+    const scheme = name === 'authorization' ? /^(?:Bearer|Token|JWT|Basic) /i.exec(value)?.[0] ?? '' : '';
+    const rest = value.slice(scheme.length);
+    const slot: Slot = { part: 'header', name: /^(?:basic |)$/i.test(scheme) ? name : 'bearer', value: rest };
+    return [[name, scheme + written(replace(slot), rest)]];
+  }));
+}
+
+function contentOf(request: HarRequest, replace: Replace): Template['content'] {
+  const { text = '', mimeType = '' } = request.body ?? {};
+  const type = headerOf(request, 'content-type') ?? mimeType;
+  const field = (name: string, value: string): string => written(replace({ part: 'form', name, value }), value);
+  if (text === '') return {};
+  if (isJson(text)) return { body: jsonText(text, replace) };
+  if (/multipart/i.test(type)) {
+    return { body: replaced(text, MULTIPART_FIELD, ([, head, name, value]) => literal(head!) + field(name!, value!)) };
+  }
+  if (!/urlencoded/i.test(type)) return { body: field('', text) };
+  const pairs = [...new URLSearchParams(text)];
+  // A scenario draws the value of a mapping with the key `random`.
+  const names = new Set(pairs.map(([name]) => name).filter((name) => /^(?!random$|__proto__$)[\w.[\]-]+$/.test(name)));
+  if (names.size < pairs.length || pairs.join().includes('\ufffd')) return { body: pairsText(text, 'form', replace) };
+  return { form: Object.fromEntries(pairs.map(([name, value]) => [name, field(name, value)])) };
+}
+
+function isJson(text: string): boolean {
+  try {
+    return typeof JSON.parse(text) === 'object';
+  } catch {
+    return false;
+  }
+}
+
+/** The text is not parsed and written again, which would round large numbers. */
+function jsonText(text: string, replace: Replace): string {
+  let name = '';
+  return replaced(text, JSON_TOKEN, ([token, quoted, colon]) => {
+    if (quoted === undefined) return written(replace({ part: 'json', name, value: token }), token);
+    const value = JSON.parse(quoted) as string;
+    if (colon === undefined) {
+      const encode = (piece: string): string => JSON.stringify(piece).slice(1, -1);
+      return `"${written(replace({ part: 'json', name, value }), quoted.slice(1, -1), encode)}"`;
+    }
+    // As in { "password": { "value": … } }.
+    if (value !== 'value') name = value;
+    return literal(token);
+  });
+}
+
+/** What lies between the matches stays literal. */
+function replaced(text: string, pattern: RegExp, write: (match: RegExpExecArray) => string): string {
+  let result = '';
+  let end = 0;
+  for (const match of text.matchAll(pattern)) {
+    result += literal(text.slice(end, match.index)) + write(match);
+    end = match.index + match[0].length;
+  }
+  return result + literal(text.slice(end));
+}
+
+/** All values of a request. */
+export function slotsOf(request: HarRequest): Slot[] {
+  const slots: Slot[] = [];
+  templateOf(request, (slot) => {
+    slots.push(slot);
+    return [slot.value];
+  });
+  return slots;
+}
