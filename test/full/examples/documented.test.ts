@@ -38,12 +38,19 @@ it('they compile, and a wrong block beside them does not', () => {
     .toEqual([expect.stringMatching(/^block-1\.ts\(2,[^]*'los' does not exist in type 'Fault'/)]);
 });
 
+const DRILLED = `hosts: 1
+steps:
+  - host1: docker run -d --name db --restart always -p 6379:6379 redis
+  - workload: { name: pings, from: router, to: 'tcp://host1:6379', send: PING, rate: 2/s, for: 10s }
+`;
+
 describe('in a project', () => {
   const { folder, type } = terminal();
 
   beforeAll(() => {
     for (const name of ['node_modules', 'shop']) mkdirSync(join(folder, 'project', name), { recursive: true });
     symlinkSync(join(root, 'tour.yaml'), join(folder, 'project/tour.yaml'));
+    writeFileSync(join(folder, 'project/netreel.yaml'), DRILLED);
     writeFileSync(join(folder, 'project/shop/server.js'),
       'require("http").createServer((_, response) => response.end("open")).listen(process.env.PORT);');
   });
