@@ -40,6 +40,7 @@ const SAMPLES: Readonly<Record<EffectName, string>> = {
   'slow-start': '{ slow-start: web, by: 1s, restart: web, for: 3s }',
   'start-order': '{ start-order: [web, box], power-loss: hosts, for: 2s }',
   disk: '{ disk: full, for: 2s }',
+  outside: '{ outside: 503, for: 2s }',
   'link-down': '{ link-down: web, from: host1, for: 2s }',
   neighbours: '{ neighbours: 2, for: 2s }',
   exhaust: '{ exhaust: ports, for: 2s }',
@@ -50,6 +51,7 @@ const scenarioOf = (kinds: readonly EffectName[]): string => `name: faults
 seed: 11
 hosts: 2
 step-limit: 30s
+outside: { pay.test: { answers: { 'GET /': { body: paid } } } }
 steps:
   - host1: docker network create -d overlay --attachable ov
   - host1: docker run -d --name web --restart always --network ov -p 80:80 nginx
@@ -60,6 +62,8 @@ ${kinds.map((kind) => `  - fault: ${SAMPLES[kind]}
   - host2: wget -T 1 -qO- http://192.168.65.11
     background: true
   - host1: docker exec web nslookup box
+    background: true
+  - host2: docker exec box wget -T 1 -qO- http://pay.test/
     background: true
   - wait: 5s
 `).join('')}`;

@@ -2,6 +2,7 @@
 // between them, without waiting for processes to start.
 
 import { readScenarioFile } from '@netreel/scenario';
+import { guestRuntimes } from '@netreel/guests';
 import { NodeMaker } from '@netreel/host';
 import { type Codec, controlCodec, historyCodec, historyHash } from '@netreel/protocol';
 import { type Bus, Conductor, type Journal, NodeSilent, type RunManifest, runNodes } from '@netreel/runtime';
@@ -53,7 +54,7 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
   const live = async (nodes: readonly string[]): Promise<number> => {
     const node = nodes[0]!;
     for (let life = 0; ; life++) {
-      const maker = new NodeMaker();
+      const maker = new NodeMaker({ runtimes: guestRuntimes() });
       try {
         const { repairs } = await runNodes({ run, lab, nodes, bus: busOf(node),
           codec: historyCodec as Codec,
@@ -64,6 +65,8 @@ export async function runInProcess(file: string, run: string, surroundings: Surr
         if (!revives(error)) throw error;
         crashes++;
         if (surroundings.crashesConductor === true) conductor.abandon();
+      } finally {
+        maker.close();
       }
     }
   };
