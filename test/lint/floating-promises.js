@@ -18,7 +18,8 @@ const program = ts.createProgram(files, {
 });
 const config = [typescript.configs.base, {
   files: ['**/*.ts', '**/*.tsx'],
-  languageOptions: { parserOptions: { programs: [program] } },
+  // The program has the types of all globals. Without `lib`, the parser would define them again for each file.
+  languageOptions: { parserOptions: { programs: [program], lib: [] } },
   rules: { '@typescript-eslint/no-floating-promises': 'error' },
 }];
 

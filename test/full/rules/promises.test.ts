@@ -12,7 +12,8 @@ it('every promise is awaited, handled or marked by void', () => {
     .flatMap((top) => readdirSync(join(ROOT, top)).filter((name) => !PURE_ROOMS.includes(name))
       .map((name) => join(ROOT, top, name, 'src')))
     .filter((folder) => existsSync(folder));
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['test/lint/floating-promises.js', ...folders],
+  const { status, stdout, stderr } = spawnSync(process.execPath,
+    ['--max-semi-space-size=64', 'test/lint/floating-promises.js', ...folders],
     { encoding: 'utf8', cwd: ROOT });
   expect({ status, output: stdout + stderr }).toEqual({ status: 0, output: '' });
 });
