@@ -2,6 +2,8 @@
 
 import { sha256 } from '@noble/hashes/sha256';
 
+export { sha1 } from '@noble/hashes/legacy';
+
 /** `sha256:` and 64 digits. */
 export function digestOf(bytes: Uint8Array): string {
   return `sha256:${hexDigest(bytes)}`;

@@ -2,6 +2,8 @@
 
 import type { EngineCore } from '../core.js';
 import type { ContainerRow } from '../tables.js';
+import { fromBase64 } from './bytes.js';
+import { withCertificate } from './java-keystore.js';
 import { type FolderNode, namesOf } from './node.js';
 import type { FileSpace } from './space.js';
 import { containerSpace, lowerOf, ownSpace } from './spaces.js';
@@ -9,9 +11,10 @@ import { containerSpace, lowerOf, ownSpace } from './spaces.js';
 /** Those of Debian and Alpine, of Red Hat, of SUSE, and of LibreSSL. */
 const SYSTEM_BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt',
   '/etc/ssl/ca-bundle.pem', '/etc/ssl/cert.pem'];
+const JAVA_STORE = 'cacerts';
 /** Libraries such as certifi, Stripe's and WordPress bring a bundle of their own. */
 const BUNDLE_NAMES: ReadonlySet<string> =
-  new Set(['cacert.pem', 'cacerts.pem', 'cacerts.txt', 'ca-certificates.crt', 'ca-bundle.crt']);
+  new Set(['cacert.pem', 'cacerts.pem', 'cacerts.txt', 'ca-certificates.crt', 'ca-bundle.crt', JAVA_STORE]);
 /** `update-ca-certificates` makes the system's bundle anew, and adds the files of this folder. */
 const AUTHORITY_FILE = '/usr/local/share/ca-certificates/netreel.crt';
 const COPIES_FOLDER = '/etc/ssl/netreel';
@@ -31,7 +34,8 @@ export function trustAuthority(core: EngineCore, row: ContainerRow, authority: s
   put(own, AUTHORITY_FILE, authority);
   if (own.stat(system) === undefined) put(own, system, authority);
   for (const path of new Set([...SYSTEM_BUNDLES, ...bundlesOf(lowerOf(core.tables, row))])) {
-    if (own.read(path)?.includes(authority) === false) own.append(path, `\n${authority}`);
+    if (path.endsWith(JAVA_STORE)) addToJavaStore(own, path, authority);
+    else if (own.read(path)?.includes(authority) === false) own.append(path, `\n${authority}`);
   }
   // A mounted file belongs to the user, so a variable names a longer copy of it.
   const trusting = (path: string): string => {
@@ -50,6 +54,12 @@ export function trustAuthority(core: EngineCore, row: ContainerRow, authority: s
   return [...env.filter((entry) => !names.includes(entry.split('=', 1)[0]!)),
     ...BUNDLE_VARIABLES.map((name) => `${name}=${trusting(given(name) ?? bundle)}`),
     ...EXTRA_VARIABLES.map((name) => `${name}=${trusting(given(name) ?? extra)}`)];
+}
+
+function addToJavaStore(space: FileSpace, path: string, pem: string): void {
+  const store = space.bytes(path);
+  const longer = store && withCertificate(store, fromBase64(pem.replace(/-----.*|\s/g, '')));
+  if (longer !== undefined) space.write(path, longer);
 }
 
 function put(space: FileSpace, path: string, text: string): void {
