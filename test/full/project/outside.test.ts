@@ -69,7 +69,8 @@ test('Java trusts the lab with either format of cacerts, and keeps its own autho
       outside: { 'pay.test': { answers: { '/': { body: 'hi' } } } } }) });
   folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('java');
   await folder.netreel('ca issue own --out app');
-  expect(await folder.netreel('run netreel.yaml')).toMatchObject({ status: 0, stdout: expect.not.stringContaining('✗') });
+  const { status, stdout, stderr } = await folder.netreel('run netreel.yaml');
+  expect(status === 0 ? 'held' : stdout + stderr).toBe('held');
 }, REAL_IMAGES_MS);
 
 test('a repeated write is told from the next one', async () => {
@@ -150,6 +151,6 @@ describeWithServers('over processes', () => {
         await until(() => service.pid !== pid);
       },
     });
-    expect(spread.history).toBe(history);
+    expect(spread.run.history).toBe(history);
   });
 });

@@ -24,6 +24,7 @@ export interface Simulated {
 
 /** Looks into a run in one process. */
 export interface LabObserver {
+  readonly committed?: CommitSink;
   readonly computed?: CpuListener;
   /** Called before the first window. */
   readonly began?: (maker: NodeMaker, world: World) => void;
@@ -76,7 +77,7 @@ export async function runEmbedded(scenario: Scenario, run: string, journal: Jour
   onResult: (result: StepResult) => void, observer?: LabObserver): Promise<Simulated> {
   const operator = new ScenarioOperator(scenario);
   operator.onResult = onResult;
-  const lived = await simulate(scenario.lab, operator, run, journal, undefined, undefined, observer);
+  const lived = await simulate(scenario.lab, operator, run, journal, observer?.committed, undefined, observer);
   operator.abandon(lived.until);
   return { ...lived, results: operator.results };
 }

@@ -15,6 +15,7 @@ import { fromScenario, isScenarioFile } from './from-scenario.js';
 import { type Recording, recordingOf } from './har/recording.js';
 import { storeSecrets } from './har/secrets.js';
 import { withHostNames } from './host-names.js';
+import { NO_STUBS, type Stubs, tryWithStubs } from './outside-stubs.js';
 import { Clients, type Requests, endpointsOf, guessedAnswers, requestsOf } from './requests.js';
 import { type LabKeys, scenarioText } from './scenario-text.js';
 import { selectProject } from './selection.js';
@@ -48,6 +49,7 @@ export interface Inspection {
   /** Why real images, which the scenario asks for, cannot run on this machine. */
   readonly obstacle: string | undefined;
   readonly trial: Trial | undefined;
+  readonly stubs: Stubs;
   readonly requests: readonly Requests[];
   readonly recording: Recording | undefined;
 }
@@ -114,12 +116,14 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
     'began': { earliest: new Date().toISOString().split('T')[0]! }, 'share-owner': projectOwner(),
     'image-lookup': 'engine-first', settings, cluster };
   let trial: Trial | undefined;
+  let stubs = NO_STUBS;
   if (request.trial) {
     context.progress?.('Starting it, to see what answers and how long each start takes (--no-trial skips this)');
     const imitated = imitationOptions(project, images === undefined ? services : missingOf(services));
     const real = services.filter(({ status }) => ['found', 'buildable'].includes(status.kind));
-    const meter = new StartMeter(real, cluster && { name: project.name, manager: cluster.hosts[0]! });
-    trial = await tryProject(context, keys, imitated, new Clients(project, endpoints), endpoints, meter, recording);
+    const meter = () => new StartMeter(real, cluster && { name: project.name, manager: cluster.hosts[0]! });
+    ({ trial, stubs } = await tryWithStubs(context, project, endpoints, (outside) => tryProject(context,
+      { ...keys, outside }, imitated, new Clients(project, endpoints), endpoints, meter(), recording)));
   }
   const requests = requestsOf(new Map([...endpoints, ...trial?.answers.keys() ?? []].map((endpoint) => {
     // A stand-in answers every path, which says nothing about the real program.
@@ -128,9 +132,9 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   })));
   const clients = new Clients(project, [...requests.map(({ endpoint }) => endpoint), ...recording?.endpoints ?? []]);
   storeSecrets(recording?.secrets ?? new Map());
-  create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, recording, trial?.startTimesNs));
+  create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, recording, trial?.startTimesNs, stubs));
   return { project, cluster, services: services.map((each) => afterTrial(each, trial)), obstacle, trial, requests,
-    recording };
+    recording, stubs };
 }
 
 /** Outside Linux, Docker's virtual machine hides the owner, so that of a usual Linux checkout is taken. */

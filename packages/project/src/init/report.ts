@@ -7,6 +7,7 @@ import { type Fidelity, simulatedFidelity } from '../images/fidelity.js';
 import { imitationOffer, missingAdvice, missingOf } from '../images/require.js';
 import type { ResolvedService } from '../images/resolve.js';
 import type { Inspection } from './init-project.js';
+import { stubAdvice } from './outside-stubs.js';
 import { requestAdvice } from './request-advice.js';
 import { servedBy, urlOf } from './requests.js';
 
@@ -53,7 +54,7 @@ export const isReady = ({ services, obstacle, trial, requests }: Inspection): bo
 export function adviceOf(inspection: Inspection): string[] {
   const images = imageAdvice(inspection).join('\n');
   return [...(images === '' ? [] : [images]), ...clusterAdvice(inspection), ...inspection.project.warnings,
-    ...trialAdvice(inspection), ...requestAdvice(inspection)];
+    ...trialAdvice(inspection), ...requestAdvice(inspection), ...stubAdvice(inspection.stubs)];
 }
 
 function clusterAdvice({ cluster }: Inspection): string[] {

@@ -5,6 +5,7 @@ import { writeDuration } from '@netreel/sim';
 import { Document, stringify, visit } from 'yaml';
 import type { ClusterPlan } from './cluster-plan.js';
 import type { Recording } from './har/recording.js';
+import { NO_STUBS, stubLines } from './outside-stubs.js';
 import { type Clients, type Requests, answerCommand, publishKey, targetKeys } from './requests.js';
 
 /** The keys that the scenario shares with the trial before it. */
@@ -18,6 +19,8 @@ export interface LabKeys {
   /** Of the key `compose` or `stack`, without placement. */
   readonly 'settings': object;
   readonly 'cluster': ClusterPlan | undefined;
+  /** Only of a trial. */
+  readonly 'outside'?: object;
 }
 
 export const LASTING = '30s';
@@ -32,7 +35,7 @@ const flow = (value: unknown): string =>
 const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
 
 export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Clients, requests: readonly Requests[],
-  recording: Recording | undefined, startTimesNs: ReadonlyMap<string, number> = new Map()): string {
+  recording: Recording | undefined, startTimesNs: ReadonlyMap<string, number> = new Map(), stubs = NO_STUBS): string {
   const placement = project.services.map(({ name, hosts }) =>
     `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`);
   const { publish } = publishKey([...requests.map(({ endpoint }) => endpoint), ...recording?.endpoints ?? []]);
@@ -52,6 +55,7 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     ...publish === undefined ? [] : [`  publish: ${flow(publish)}   # only in the lab, so that requests reach them`],
     ...project.hostCount === 1 || keys.cluster ? []
       : ['  placement:   # services that share a volume need the same host', ...placement],
+    ...stubLines(stubs),
     'start-times:   # how long each service computes until it is ready',
     ...project.services.filter(({ isJob }) => !isJob).map(({ name }) => startLine(name, startTimesNs.get(name))),
     `drill: { idle: ${keys.cluster ? CLUSTER_IDLE : '11m'} }   `

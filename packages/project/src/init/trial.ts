@@ -10,6 +10,7 @@ import { type CaveatGroup, readLoad, standInsOf } from '@netreel/views';
 import type { Deployment, StepResult } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import { RECORDED_WORKLOAD, type Recording, VISIT_SECONDS } from './har/recording.js';
+import { missedNamesIn } from './outside-stubs.js';
 import { type Load, Probes, firstFailure, resultOf, waitCommand } from './probes.js';
 import { FlowWatch } from './reach.js';
 import { type Answers, type Clients, type Endpoint, publishKey } from './requests.js';
@@ -29,6 +30,8 @@ export interface Trial {
   /** The services for which a stand-in ran. */
   readonly standIns: readonly string[];
   readonly caveats: readonly CaveatGroup[];
+  /** The names that were looked up, and that nothing in the lab has. */
+  readonly missedNames: readonly string[];
   /** Of the services with real images. Empty after a failure. */
   readonly startTimesNs: ReadonlyMap<string, number>;
 }
@@ -53,15 +56,17 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
     const { scenario, text } = readScenarioFile(file, undefined, sharing(context), { environment },
       imageOptions.length > 0 ? imageOptions : undefined);
     const results: StepResult[] = [];
+    const missedNames: string[] = [];
     const outcome = await runAndRecord(context, scenario, text,
       { notice: context.notice, computed: meter.computed, began: watch.began,
+        committed: (commit) => { missedNames.push(...missedNamesIn(commit)); },
         result: (result) => { results.push(result); } });
     const { run, caveats = [] } = outcome;
     const deployment = scenario.compose!;
     const failure = failureOf(deployment, outcome, results);
     const standIns = deployment.services.filter(({ name, containers }) =>
       standInsOf(caveats, [...containers, ...tasksIn(caveats, `${deployment.project}_${name}`)]).length > 0);
-    return { run, caveats, failure, standIns: standIns.map(({ name }) => name),
+    return { run, caveats, failure, missedNames, standIns: standIns.map(({ name }) => name),
       startTimesNs: failure === undefined ? meter.times(results) : new Map(),
       answers: failure === undefined ? probes.answers(results) : new Map(),
       recorded: recordedOf(results), flows: watch.flows() };

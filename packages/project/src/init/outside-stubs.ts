@@ -1,0 +1,79 @@
+// The outside names that a trial has looked up, and the placeholders that `init` writes for them.
+
+import type { ProjectSummary } from '@netreel/scenario';
+import type { Commit } from '@netreel/sim';
+import { type ProjectContext, SCENARIO_FILE } from '../context.js';
+import type { Endpoint } from './requests.js';
+import type { Trial } from './trial.js';
+
+export interface Stubs {
+  readonly names: readonly string[];
+  /** The project does worse with placeholders for these than without the names. */
+  readonly harmful: readonly string[];
+}
+
+export const NO_STUBS: Stubs = { names: [], harmful: [] };
+
+const PLACEHOLDER = { placeholder: true, answers: { '* /*': { status: 200, body: {} } } };
+/** One answer may lead to the next name, as a token does. */
+const RETRIALS_MAX = 3;
+const NAMES_MAX = 50;
+/** Names of the machine, its network and its cloud. An answer would make programs take them for real. */
+const LOCAL_NAME = /\.(internal|local|localhost|localdomain|lab|invalid|[^a-z.][^.]*)$/;
+
+export const missedNamesIn = ({ records }: Commit): string[] =>
+  records.flatMap(({ body }) => (body.type === 'OutsideNameMissed' && 'name' in body ? [String(body.name)] : []));
+
+/** Repeats the trial with placeholders, until it meets no new name. `run` gets the key `outside`. */
+export async function tryWithStubs(context: ProjectContext, project: ProjectSummary, endpoints: readonly Endpoint[],
+  run: (outside: object) => Promise<Trial>): Promise<{ readonly trial: Trial; readonly stubs: Stubs }> {
+  let trial = await run({});
+  let names: string[] = [];
+  // The names that a failed build has asked for are those of package registries.
+  for (let round = 0; round < RETRIALS_MAX && trial.failure?.kind !== 'no-image'; round++) {
+    const added = trial.missedNames.filter((name) => isOutside(project, endpoints, name))
+      .slice(0, NAMES_MAX - names.length);
+    if (added.length === 0) break;
+    context.progress?.(`Starting it again, with answers from ${added.join(', ')}`);
+    const all = [...names, ...added].sort();
+    const next = await run(Object.fromEntries(all.map((name) => [name, PLACEHOLDER])));
+    if (successOf(next) < successOf(trial)) return { trial, stubs: { names, harmful: added } };
+    [trial, names] = [next, all];
+  }
+  return { trial, stubs: { names, harmful: [] } };
+}
+
+function successOf({ failure, answers, recorded }: Trial): number {
+  if (failure !== undefined) return -1;
+  return [...answers.values()].flatMap(({ paths }) => paths).length + Number(recorded?.failure === undefined);
+}
+
+/** Docker passes on the name of a container that is not running yet, too. */
+function isOutside({ services }: ProjectSummary, endpoints: readonly Endpoint[], name: string): boolean {
+  const own = services.flatMap(({ name: service, settings: { hostname, container_name: container, networks = {} } }) =>
+    [service, `tasks.${service}`, hostname, container, ...Object.entries(networks)
+      .flatMap(([network, joined]) => [`${service}.${network}`, ...joined?.aliases ?? []])]);
+  return !LOCAL_NAME.test(name)
+    && ![...own, ...endpoints.map(({ host }) => host)].some((each) => String(each).toLowerCase() === name);
+}
+
+export function stubLines({ names, harmful }: Stubs): string[] {
+  const linesOf = (name: string): string[] => [
+    `  ${name}:`,
+    '    placeholder: true   # fill in its real answers, then remove this line',
+    '    answers:',
+    '      "* /*": { status: 200, body: {} }',
+  ];
+  if (names.length + harmful.length === 0) return [];
+  return ['outside:   # services that the project calls; nothing leaves the lab', ...names.flatMap(linesOf),
+    ...harmful.flatMap(linesOf).map((line) => `#${line}`)];
+}
+
+export function stubAdvice({ names, harmful }: Stubs): string[] {
+  const remedy = `write the real answers under outside in ${SCENARIO_FILE}`;
+  return [
+    ...(names.length === 0 ? [] : [`Outside services: ${names.join(', ')}\nEach answers 200 with {}; ${remedy}.`]),
+    ...(harmful.length === 0 ? [] : [`Outside services that are commented out: ${harmful.join(', ')}\n`
+      + `The project fails if they answer {}; ${remedy}.`]),
+  ];
+}
