@@ -25,6 +25,9 @@ export abstract class ProcessSockets {
   packetSocket(link: number): PacketSocket { return this.own(this.world.port.packetSocket(this.net.netns, link)); }
   unixSocket(path: string): UnixEnd { return connectedTo(path, this, this.world.port.unix, this.net.netns); }
 
+  get tls(): ProcessWorld['tls'] { return this.world.tls; }
+  privateVariable(name: string): string | undefined { return this.world.port.privateVariable?.(name); }
+
   unixListener(path: string): UnixListener | Errno {
     return UnixListener.at(path, this, this.world.port.unix, this.net.netns);
   }

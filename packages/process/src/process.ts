@@ -158,8 +158,6 @@ export class Process extends ProcessSockets implements ProcessControl, Child, Wa
   trueNow(): SimTime { return this.world.port.trueNow?.() ?? this.now(); }
 
   get draws(): RandomStream { return this.world.port.random(`process/${this.pid}/${this.start.netns}`); }
-  get tls(): Sys['tls'] { return this.world.tls; }
-  privateVariable(name: string): string | undefined { return this.world.port.privateVariable?.(name); }
   get libraryDraws(): RandomStream { return this.world.port.random(`library/${this.pid}/${this.start.netns}`); }
   get stdin(): TextSource { return this.start.stdin; }
   get sinks(): Sys['sinks'] { return this.start; }

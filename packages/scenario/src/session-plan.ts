@@ -22,7 +22,7 @@ export const sessionKeys = {
   redirects: flag.optional().describe('Whether redirects are followed'),
   setup: requestsShape.optional().describe('Requests that are sent once, before all others, such as a sign-up'),
   login: requestsShape.optional().describe('Requests that begin each session'),
-  cookies: flag.optional().describe('Whether sessions keep cookies (default: true, unless it sends only to a URL)'),
+  cookies: flag.optional().describe('Whether sessions keep cookies (default: true with requests, login or setup)'),
   secrets: valueName.transform((name) => [name]).or(z.array(valueName)).optional()
     .describe('Placeholders whose values come from the environment or from .netreel/secrets.yaml'),
 };

@@ -78,7 +78,7 @@ export const RECIPES = {
       WorkingDir: '/var/www/html', ExposedPorts: names('9000/tcp') },
   },
   caddy: {
-    from: 'base', debian: ['caddy', 'curl'],
+    from: 'base', debian: ['caddy'],
     config: { Env: [`PATH=${PATH}`, 'XDG_DATA_HOME=/data', 'XDG_CONFIG_HOME=/config'],
       Cmd: ['caddy', 'run', '--config', '/etc/caddy/Caddyfile'], ExposedPorts: names('80/tcp', '443/tcp') },
   },

@@ -71,7 +71,8 @@ export async function initProject(context: ProjectContext, request: InitRequest)
   const written = keepsScenario ? [] : [SCENARIO_FILE];
   const taken = [...written, ...(request.ci === undefined ? [] : [workflowPath()])].find(exists);
   if (taken !== undefined) throw new UserError(EXIT.wrong, `${taken} exists, and init overwrites nothing`);
-  if (keepsScenario && (request.files.length > 0 || (request.profiles ?? request.envFiles ?? request.har) !== undefined)) {
+  const hasChoices = request.files.length > 0 || (request.profiles ?? request.envFiles ?? request.har) !== undefined;
+  if (keepsScenario && hasChoices) {
     context.notice(`the workflow takes the project of ${SCENARIO_FILE}; files and profiles named here have no effect`);
   }
   const isScenario = !keepsScenario && request.files.length === 1 && isScenarioFile(request.files[0]!);

@@ -83,9 +83,8 @@ export class Probes {
         redirectsToHttps: secure !== undefined });
       const followed = own.find(({ followsRedirects, failure }) => followsRedirects && failure === undefined);
       if (secure === undefined || followed === undefined) continue;
-      const { innerPort: _published, ...rest } = endpoint;
-      redirected.set(
-        { ...rest, host: secure.hostname, port: portOf(secure), via: endpoint.via ?? [endpoint.host], isTls: true },
+      const place = { host: secure.hostname, port: portOf(secure), via: endpoint.via ?? [endpoint.host] };
+      redirected.set({ ...endpoint, ...place, innerPort: undefined, isTls: true },
         { accepts: true, paths: [secure.pathname], loads: new Map([[secure.pathname, followed.load]]) });
     }
     return new Map([...answers, ...redirected]);

@@ -18,7 +18,7 @@ export interface Endpoint {
   /** The network on which the client reaches it; undefined if the router does. */
   readonly network: string | undefined;
   /** The container's port, if only the lab publishes it. */
-  readonly innerPort?: number;
+  readonly innerPort?: number | undefined;
   /** Whether its port or its health check suggests HTTP. Undefined if nothing tells. */
   readonly isHttp: boolean | undefined;
   /** Its port suggests HTTPS, which only a trial confirms. */

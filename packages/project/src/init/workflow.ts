@@ -77,7 +77,8 @@ function workflowText(project: ProjectSummary | undefined, installation: Install
     ...(project === undefined ? [] : imageLines(project)).map(run),
     ...installation.lines.map(run),
     { ...run([installation.command, 'drill', REPORT_OPTIONS, ...imageOptions].join(' ')),
-      ...(secrets.length > 0 && { env: Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${name} }}`])) }) },
+      ...(secrets.length > 0
+        && { env: Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${name} }}`])) }) },
     { if: '${{ !cancelled() && steps.images.outputs.cache-hit != \'true\' }}', uses: 'actions/cache/save@v4',
       with: cache },
     { if: 'always()', uses: 'actions/upload-artifact@v5',

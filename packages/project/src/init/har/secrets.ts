@@ -10,7 +10,7 @@ import { pairsOf } from './sources.js';
 import { type Piece, slotsOf } from './template.js';
 import { type Slot, isOpaque, isPassword, isToken, wordsOf } from './values.js';
 
-/** A shorter secret would also be found where it means something else. */
+/** A shorter secret is sought only as a whole value, as a part may mean something else. */
 const SOUGHT_LENGTH_MIN = 8;
 /** A name and its value within a text, as in GraphQL, XML, JSON or a URL. */
 const INNER_PAIR = /\b([\w-]{1,40})(?=\\?["']?\s?[:=]\s?\\?(?:"([^"]+)"|'([^']+)')|>([^<]+)<|=([^\s&;"']+))/g;
@@ -29,20 +29,22 @@ export class Secrets {
   constructor(exchanges: readonly Exchange[], private readonly stored: ReadonlyMap<string, string>) {
     const cookies = exchanges.flatMap(({ request }) => pairsOf(headerOf(request, 'cookie') ?? ''))
       .filter(({ value }) => isOpaque(value)).map(({ value }): Slot => ({ part: 'header', name: 'cookie', value }));
-    const all = [...cookies, ...exchanges.flatMap(({ request }) => slotsOf(request)).filter(isSecret)]
-      .filter(({ value }) => value.length >= SOUGHT_LENGTH_MIN);
+    const all = [...cookies, ...exchanges.flatMap(({ request }) => slotsOf(request)).filter(isSecret)];
     this.sought = [...new Map(all.map((slot) => [slot.value, slot])).values()];
   }
 
   /** The value, with a placeholder for each secret in it. */
   hide(slot: Slot): Piece[] {
     if (isSecret(slot)) return [this.placeholderOf(slot)];
-    const inner = [...innerSlots(slot).filter(isSecret), ...this.sought]
-      .filter(({ value }) => slot.value.includes(value)).sort((a, b) => b.value.length - a.value.length);
+    const isWithin = ({ value }: Slot): boolean =>
+      (value.length >= SOUGHT_LENGTH_MIN ? slot.value.includes(value) : slot.part !== 'path' && slot.value === value);
+    const inner = [...innerSlots(slot).filter(isSecret), ...this.sought.filter(isWithin)]
+      .sort((a, b) => b.value.length - a.value.length);
     let pieces: Piece[] = [slot.value];
     for (const secret of inner) {
-      pieces = pieces.flatMap((piece) => (typeof piece !== 'string' ? piece
-        : piece.split(secret.value).flatMap((text, index) => (index === 0 ? text : [this.placeholderOf(secret), text]))));
+      const split = (whole: string): Piece[] =>
+        whole.split(secret.value).flatMap((text, index) => (index === 0 ? text : [this.placeholderOf(secret), text]));
+      pieces = pieces.flatMap((piece) => (typeof piece === 'string' ? split(piece) : piece));
     }
     return pieces.filter((piece) => piece !== '');
   }

@@ -16,6 +16,7 @@ export interface WrittenRequest {
 }
 
 const UNIQUE_HEADER = /idempotency|(?:request|correlation)-id/;
+const PARTIAL_CONTENT = 206;
 const NOT_MODIFIED = 304;
 
 export class Sequence {
@@ -74,7 +75,8 @@ export class Sequence {
     const save = this.written.get(exchange)!.save ??= {};
     const words = wordsOf(name).replace(/^x /, '').replaceAll(' ', '_') || 'value';
     const stem = OPERATION_PLACEHOLDERS.includes(words) || words === 'random' ? `saved_${words}` : words;
-    const key = Object.keys(save).find((each) => save[each] === place) ?? freeName(stem, (each) => this.names.has(each));
+    const key = Object.keys(save).find((each) => save[each] === place)
+      ?? freeName(stem, (each) => this.names.has(each));
     this.names.add(key);
     save[key] = place;
     return key;
@@ -86,6 +88,6 @@ export const hasCredentials = ({ request }: Exchange): boolean =>
 
 /** No request is conditional or partial, and only the first PUT creates. */
 function expectedStatus({ request, response: { status } }: Exchange): number | number[] {
-  if (status === NOT_MODIFIED || status === 206) return 200;
+  if (status === NOT_MODIFIED || status === PARTIAL_CONTENT) return 200;
   return request.method === 'PUT' && status < 300 ? [...new Set([status, 200, 201, 204])] : status;
 }

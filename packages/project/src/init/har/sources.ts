@@ -119,6 +119,7 @@ function* offersOf(exchange: Exchange): Generator<Found> {
     if (isWord(name)) yield { name, value, place: `field ${name}` };
   }
   for (const { name, value } of headers) {
+    if (headerOf(exchange.request, name) === value) continue;
     const [cookie] = name === 'set-cookie' ? pairsOf(value) : [];
     yield cookie ? { ...cookie, place: `cookie ${cookie.name}` } : { name, value, place: `header ${name}` };
     if (value.startsWith('Bearer ')) yield { name: 'token', value: value.slice(7), place: `header ${name} / (.+)/` };
@@ -158,4 +159,5 @@ function parsed(text: string): unknown {
 
 /** The parts of a Cookie or Set-Cookie field. */
 export const pairsOf = (field: string): { name: string; value: string }[] =>
-  [...field.matchAll(/(?:^|;)\s*([\w.-]+)=([^;]*)/g)].map(([, name, value]) => ({ name: name!, value: decoded(value!) }));
+  [...field.matchAll(/(?:^|;)\s*([\w.-]+)=([^;]*)/g)]
+    .map(([, name, value]) => ({ name: name!, value: decoded(value!) }));

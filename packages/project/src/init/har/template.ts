@@ -3,7 +3,7 @@
 import { unescape as decoded } from 'node:querystring';
 import { type HarRequest, headerOf } from '@netreel/scenario';
 import { formEncoded } from '@netreel/views';
-import type { Slot } from './values.js';
+import { type Slot, isPassword } from './values.js';
 
 /** A text, or the name of a placeholder. */
 export type Piece = string | { readonly placeholder: string };
@@ -21,7 +21,7 @@ const DROPPED_HEADERS = new RegExp('^(?:host|connection|keep-alive|te|upgrade.*|
   + 'expect|cookie|accept-.*|user-agent|sec-.*|if-(?!match).*|range|cache-control|pragma|priority|dnt|alt-used|'
   + 'proxy-.*|trace(?:parent|state)|baggage|sentry-trace|.*[^\\w-].*)$');
 const PLAIN_HEADERS = ['accept', 'content-type', 'origin'];
-const JSON_TOKEN = /("(?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*")(\s*:)?|-?\d[\d.eE+-]*/g;
+const JSON_TOKEN = /("(?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*")(\s*:)?|-?\d[\d.eE+-]*|[{}]/g;
 const MULTIPART_FIELD = /(; name="([^"]*)"\r?\n(?:[^\r\n]+\r?\n)*\r?\n)([^]*?)(?=\r?\n--)/g;
 
 export const literal = (text: string): string => text.replaceAll('$', '$$$$');
@@ -40,7 +40,8 @@ export function templateOf(request: HarRequest, replace: Replace): Template {
 function written(pieces: readonly Piece[], raw: string, encode = (text: string): string => text): string {
   if (pieces.every((piece) => typeof piece === 'string')) return literal(raw);
   const named = (name: string): string => (pieces.length === 1 ? `$${name}` : `\${${name}}`);
-  return pieces.map((piece) => (typeof piece === 'string' ? literal(encode(piece)) : named(piece.placeholder))).join('');
+  return pieces.map((piece) => (typeof piece === 'string' ? literal(encode(piece)) : named(piece.placeholder)))
+    .join('');
 }
 
 function pathText(path: string, slash: string, replace: Replace): string {
@@ -100,16 +101,25 @@ function isJson(text: string): boolean {
 
 /** The text is not parsed and written again, which would round large numbers. */
 function jsonText(text: string, replace: Replace): string {
-  let name = '';
+  const keys = [''];
+  let label = '';
+  // As in { "password": { "first": … } } and { "name": "password", "value": … }.
+  const slotOf = (value: string): Slot => {
+    const names = [keys.at(-1)!, keys.at(-2) ?? '', keys.at(-1) === 'value' ? label : ''];
+    const slots = names.map((name): Slot => ({ part: 'json', name, value }));
+    return slots.find(isPassword) ?? slots[0]!;
+  };
+  const encode = (piece: string): string => JSON.stringify(piece).slice(1, -1);
   return replaced(text, JSON_TOKEN, ([token, quoted, colon]) => {
-    if (quoted === undefined) return written(replace({ part: 'json', name, value: token }), token);
-    const value = JSON.parse(quoted) as string;
-    if (colon === undefined) {
-      const encode = (piece: string): string => JSON.stringify(piece).slice(1, -1);
-      return `"${written(replace({ part: 'json', name, value }), quoted.slice(1, -1), encode)}"`;
+    if (token === '{') keys.push('');
+    else if (token === '}') keys.pop();
+    else if (quoted === undefined) return written(replace(slotOf(token)), token);
+    else if (colon !== undefined) keys[keys.length - 1] = JSON.parse(quoted) as string;
+    else {
+      const slot = slotOf(JSON.parse(quoted) as string);
+      label = /^\w{1,20}$/.test(slot.value) ? slot.value : '';
+      return `"${written(replace(slot), quoted.slice(1, -1), encode)}"`;
     }
-    // As in { "password": { "value": … } }.
-    if (value !== 'value') name = value;
     return literal(token);
   });
 }

@@ -33,6 +33,7 @@ export const isOpaque = (value: string): boolean => /^[\w+/=.:|~-]{8,}$/.test(va
 export function isToken(slot: Slot): boolean {
   const { part, name, value } = slot;
   if (isNamed(slot, FORM_TOKEN, CREDENTIAL, CREDENTIAL_WORD)) return true;
+  if (part === 'header' && name.endsWith('key') && value !== '') return true;
   if (!isOpaque(value)) return false;
   if (part === 'header' || /\b(?:key|code)$/.test(wordsOf(name))) return true;
   return !UUID.test(value) && /[a-z\d]{20}/i.test(value);

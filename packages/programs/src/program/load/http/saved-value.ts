@@ -12,6 +12,7 @@ export interface AnswerParts {
 
 const ELEMENT = /<(?:input|meta)\s[^<>]*>/gi;
 const ATTRIBUTE = /[\s"']([\w-]+)\s*=\s*(?:"([^"]*)(?=")|'([^']*)(?=')|([^\s>]+))/g;
+const ENTITY = /&(?:(amp|lt|gt|quot|apos)|#(\d{1,6}|x[\dA-Fa-f]{1,5}));/g;
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
 /** Undefined if the answer has nothing there. */
@@ -45,5 +46,5 @@ export function pageFields(html: string): ReadonlyMap<string, string> {
   return fields;
 }
 
-const withoutEntities = (text: string): string => text.replace(/&(?:(amp|lt|gt|quot|apos)|#(\d{1,6}|x[\dA-Fa-f]{1,5}));/g,
+const withoutEntities = (text: string): string => text.replace(ENTITY,
   (_, name?: string, code?: string) => ENTITIES[name ?? ''] ?? String.fromCodePoint(Number(`0${code!}`)));
