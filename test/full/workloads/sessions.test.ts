@@ -57,6 +57,9 @@ test('init takes a HAR file, whose user logs in again after a restart, and no re
   expect([again.status, netreel('verify last').status]).toEqual([0, 0]);
   const written = ['netreel.yaml', 'drill.html', 'run.html', cell.file].map(read);
   expect([stdout, drill.stdout, again.stdout, ...written].findIndex((text) => text.includes('hunter'))).toBe(-1);
+  netreel('export last --reel whole.reel');
+  netreel('export last --reel bare.reel --without-secrets');
+  expect(['whole.reel', 'bare.reel'].map((file) => read(file).includes('hunter'))).toEqual([true, false]);
 }, SLOW_MS);
 
 test.each([
