@@ -85,10 +85,8 @@ export class FlowTally {
     if (this.accepting.has(key) || this.refusals.length >= FLOWS_MAX) return;
     const fold = this.fold();
     const row = containerIn(fold, node, netns);
-    // The routing mesh delivers to the published port, and the container's namespace then rewrites it.
-    const target = row && targetPortOf(row, port);
-    if (row === undefined || hasListener(fold, node, netns, target!)) this.accepting.add(key);
-    else this.refusals.push({ service: serviceOf(row), port: target!, at, startedAt: row.startedAt ?? at });
+    if (row === undefined || hasListener(fold, node, netns, port)) this.accepting.add(key);
+    else this.refusals.push({ service: serviceOf(row), port: targetPortOf(row, port), at, startedAt: row.startedAt! });
   }
 
   private listens(node: number, netns: string, port: number): boolean {
@@ -134,8 +132,9 @@ export function openConnections(fold: LabFold): Connection[] {
   return [...found.values()];
 }
 
-function targetPortOf({ attachments }: ContainerRow, port: number): number {
-  const rule = [...attachments.values()].flatMap(({ task }) => task?.ports ?? [])
+/** The routing mesh delivers to the published port, and the container's namespace then rewrites it. */
+function targetPortOf(row: ContainerRow | undefined, port: number): number {
+  const rule = [...row?.attachments.values() ?? []].flatMap(({ task }) => task?.ports ?? [])
     .find((each) => each.startsWith(`tcp/${port}:`));
   return Number(rule?.split(':')[1] ?? port);
 }
@@ -143,8 +142,9 @@ function targetPortOf({ attachments }: ContainerRow, port: number): number {
 const tablesOf = (fold: LabFold, node: number) => fold.host(fold.lab.nodes[node]!.name);
 
 function hasListener(fold: LabFold, node: number, netns: string, port: number): boolean {
+  const target = targetPortOf(containerIn(fold, node, netns), port);
   return [...tablesOf(fold, node)?.kernel.sockets.values() ?? []]
-    .some((socket) => socket.state === 'LISTEN' && socket.port === port && socket.netns === netns);
+    .some((socket) => socket.state === 'LISTEN' && socket.port === target && socket.netns === netns);
 }
 
 const containerIn = (fold: LabFold, node: number, netns: string): ContainerRow | undefined =>

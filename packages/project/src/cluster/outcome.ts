@@ -5,6 +5,7 @@ import { isBelow, isScratch } from '../drill/lost-data.js';
 import { isRunning } from '../drill/services.js';
 import type { Subject, Variant } from '../drill/subject.js';
 import { serviceIn } from './tasks.js';
+import { fidelityOf } from './update.js';
 
 export interface Move {
   readonly service: string;
@@ -52,7 +53,9 @@ export function movesOf({ control, plan }: Subject, seen: Observation): Move[] {
   });
 }
 
-export function swarmNotes({ control }: Subject, { goneHost }: Variant, seen: Observation): string[] {
+export function swarmNotes(subject: Subject, { goneHost, release }: Variant, seen: Observation): string[] {
+  const { control } = subject;
+  if (release && fidelityOf(subject) === 'imitation') return ['long requests need the real image, and were not tried'];
   return (seen.swarm?.services ?? []).flatMap(({ name, pendingReason }) => {
     const [before, now] = [control.seen, seen].map((run) => new Set(hostsOfTasks(run, name)).size);
     if (pendingReason !== '' && now! > 0) return [`${name} runs with fewer tasks: ${pendingReason}`];

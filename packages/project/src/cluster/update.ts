@@ -3,6 +3,7 @@
 import { MINUTE, SECOND, writeDuration } from '@netreel/sim';
 import { hasClients } from '../drill/conversations.js';
 import { type Subject, type Variant, faultStep, longestGraceNs } from '../drill/subject.js';
+import { type Fidelity, serviceImagesOf } from '../images/fidelity.js';
 import { GOSSIP_DELAY_NS, managersOf, readinessNs, swarmServiceOf } from './tasks.js';
 
 /** A drill does not wait for a longer update. */
@@ -31,15 +32,25 @@ export function moreUpdates(subject: Subject, plain: Variant): Variant[] {
   const by = writeDuration(SLOWER_NS);
   const slowStart: Variant = { ...plain, name: 'slow-start', action: `${action}, and needs ${by} more to start`,
     steps: [faultStep({ 'slow-start': name, by }, reactionNs!.longest), ...steps] };
+  const long: Variant = { ...plain, name: 'long', conditions: { ...conditions, slowNs: LONG_REQUEST_NS },
+    action: `${action}, under requests that take ${writeDuration(LONG_REQUEST_NS)}` };
+  const keptAlive: Variant = { ...plain, name: 'kept-alive', conditions: { ...conditions, keepsAlive: true },
+    action: `${action}, under requests on kept-alive connections` };
+  // The image that a stand-in replaces may bring a health check.
+  const fidelity = fidelityOf(subject);
   return [
-    ...(first!.health === undefined ? [slowStart] : []),
-    { ...plain, name: 'long', action: `${action}, under requests that take ${writeDuration(LONG_REQUEST_NS)}`,
-      conditions: { ...conditions, slowNs: LONG_REQUEST_NS } },
-    { ...plain, name: 'kept-alive', action: `${action}, under requests on kept-alive connections`,
-      conditions: { ...conditions, keepsAlive: true } },
+    ...(first!.health === undefined && fidelity !== 'stand-in' ? [slowStart] : []),
+    ...(stopsAsItsProgram(subject) ? [long] : []),
+    ...(fidelity === 'stand-in' ? [] : [keptAlive]),
     brokenRelease(subject, plain),
   ];
 }
+
+export const fidelityOf = ({ target, control }: Subject): Fidelity =>
+  serviceImagesOf(target.containers, control.verdict.caveats ?? [])[0]!.kind;
+
+/** Imitations exit at once on their stop signal, also where the real server would finish its requests. */
+export const stopsAsItsProgram = (subject: Subject): boolean => ['real', 'runtime'].includes(fidelityOf(subject));
 
 function brokenRelease(subject: Subject, plain: Variant): Variant {
   const { usual, longest } = plain.reactionNs!;

@@ -5,6 +5,7 @@ import { dataOf, hostsOfTasks, movesOf } from '../cluster/outcome.js';
 import { managersOf, serviceIn } from '../cluster/tasks.js';
 import { pairsOf } from '../drill/conversations.js';
 import { totalOf } from '../drill/requests.js';
+import { counted } from '../drill/words.js';
 import { errorLinesOf } from './evidence.js';
 import type { Match, Rule, RunFacts } from './finding.js';
 
@@ -74,7 +75,7 @@ export const replicasOnOneNode: Rule = ({ target, fault, cell, control }) => {
     return hosts.length < 2 || hosts.some((host) => host !== target.name) ? [] : [{
       service: name, key: 'deploy',
       title: `all replicas of ${name} run on one node`,
-      evidence: [`its ${hosts.length} tasks ended together with ${target.name}, and ${errors + hangs} requests failed`,
+      evidence: [`its ${hosts.length} tasks ended with ${target.name}, and ${counted(errors + hangs, 'request')} failed`,
         ...(constraints.length === 0 ? [] : [`its constraints: ${constraints.join(', ')}`])],
       remedy: `let several nodes meet its constraints, and spread it with \`docker service update --force\``,
     }];
@@ -93,7 +94,7 @@ export function forgottenConnections(facts: RunFacts): Match[] {
   return idle.map(({ client, server }) => ({
     service: server, key: 'deploy',
     title: `the virtual address of ${server} forgets connections after 15 idle minutes`,
-    evidence: [`${client} used its connection after the pause, and ${errors + hangs} requests failed`,
+    evidence: [`${client} used its connection after the pause, and ${counted(errors + hangs, 'request')} failed`,
       ...errorLinesOf(facts, client)],
     remedy: `give ${server} \`endpoint_mode: dnsrr\`, or let ${client} send TCP keep-alives more often than that`,
     ...(serviceIn(seen, server)!.ports.every(({ mode }) => mode === 'host')

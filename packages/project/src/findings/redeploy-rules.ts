@@ -3,13 +3,13 @@
 import { posix } from 'node:path';
 import type { ContainerState, Observation } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
-import { GOSSIP_DELAY_NS } from '../cluster/tasks.js';
 import { hasClients } from '../drill/conversations.js';
 import { lostDataOf } from '../drill/lost-data.js';
-import { SHOWN_WARMUP_NS, requestsOf } from '../drill/requests.js';
+import { requestsOf } from '../drill/requests.js';
 import { roughly } from '../drill/table.js';
 import { settingsOf } from './evidence.js';
 import type { Match, Rule, RunFacts } from './finding.js';
+import { lostByTask } from './update-rules.js';
 
 type Stop = Observation['stops'][number];
 
@@ -37,23 +37,13 @@ export const dataOutsideVolume: Rule = (facts) => {
 
 function stopsOf({ fault, seen, target, variant }: RunFacts): Stop[] {
   if (fault !== 'redeploy' || variant.release === 'broken') return [];
-  return seen.stops.filter(({ service }) => service === target.name).slice(0, 1);
+  return seen.stops.filter(({ service }) => service === target.name).slice(0, variant.release ? undefined : 1);
 }
 
 /** The requests that were sent before `at`, and failed. */
-function lostBefore({ seen }: RunFacts, at: number): number {
-  const from = seen.faultAt - SHOWN_WARMUP_NS;
-  return seen.workloads.flatMap(({ load }) => (load === undefined ? [] : requestsOf(load, from)))
+function lostBefore({ seen, cell }: RunFacts, at: number): number {
+  return seen.workloads.flatMap(({ load }) => (load === undefined ? [] : requestsOf(load, cell.faultAt - SECOND)))
     .filter(({ dueAt, failure }) => failure !== undefined && dueAt < at).length;
-}
-
-/** A task gets requests until it leaves the load balancers. From its successor's first refusal on, others fail too. */
-function lostByTask(facts: RunFacts, { signalledAt }: Stop): number {
-  const { seen, variant, target } = facts;
-  const leftAt = Math.min(signalledAt - GOSSIP_DELAY_NS, seen.refusals[0]?.at ?? Infinity) - SECOND / 10;
-  // Behind another service, a slow request may arrive only when it is complete, and then takes no longer than usual.
-  const isIndirect = variant.conditions?.slowNs !== undefined && hasClients(facts.control.seen, target.name);
-  return isIndirect ? 0 : lostBefore(facts, leftAt);
 }
 
 const isBehindShell = ({ commands: [first, child] }: ContainerState): boolean =>

@@ -1,12 +1,18 @@
 // Rules for what a swarm's rolling update loses.
 
-import type { SwarmService } from '@netreel/explore';
+import type { Observation, SwarmService } from '@netreel/explore';
+import { MILLISECOND } from '@netreel/sim';
 import { formatIpv4 } from '@netreel/wire';
 import { dataOf } from '../cluster/outcome.js';
-import { serviceIn, swarmServiceOf } from '../cluster/tasks.js';
-import { totalOf } from '../drill/requests.js';
+import { GOSSIP_DELAY_NS, serviceIn, swarmServiceOf } from '../cluster/tasks.js';
+import { fidelityOf, stopsAsItsProgram } from '../cluster/update.js';
+import { hasClients } from '../drill/conversations.js';
+import { requestsOf, totalOf } from '../drill/requests.js';
 import { roughly } from '../drill/table.js';
 import type { Match, Rule, RunFacts } from './finding.js';
+
+/** Events that are closer than this belong to one request. */
+const MARGIN_NS = 100 * MILLISECOND;
 
 /** A rule for the updates to such a release in which requests failed. */
 function onLoss(release: 'good' | 'broken', match: (facts: RunFacts, service: SwarmService, loss: string) => Match[]):
@@ -18,12 +24,13 @@ function onLoss(release: 'good' | 'broken', match: (facts: RunFacts, service: Sw
   };
 }
 
-/** Two tasks must not have one volume open, and cannot have one port of a host. */
-function canStartFirst({ control, target }: RunFacts, service: SwarmService): boolean {
+/** Two tasks must not have one volume open, and cannot have one port of a host. A stand-in hides its files. */
+function canStartFirst(facts: RunFacts, service: SwarmService): boolean {
+  const { control, target } = facts;
   const isWriting = control.seen.writes.some(({ container, syncs }) =>
     syncs > 0 && target.containers.some(({ name }) => name === container));
-  return !isWriting && dataOf(service, control.seen).length === 0 && service.placement.perNodeMax === 0
-    && service.ports.every(({ mode }) => mode === 'ingress');
+  return fidelityOf(facts) !== 'stand-in' && !isWriting && dataOf(service, control.seen).length === 0
+    && service.placement.perNodeMax === 0 && service.ports.every(({ mode }) => mode === 'ingress');
 }
 
 const stopsAllFirst = ({ target }: RunFacts, { update: { order, parallelism } }: SwarmService): boolean =>
@@ -54,7 +61,7 @@ export const trafficBeforeReady = onLoss('good', (facts, service, loss) => {
   const { seen, cell, target } = facts;
   const early = seen.refusals.filter((each) => each.service === service.name && each.startedAt > cell.faultAt);
   // While no other task runs, these requests would fail anyway.
-  if (early.length === 0 || stopsAllFirst(facts, service)) return [];
+  if (early.length === 0 || stopsAllFirst(facts, service) || fidelityOf(facts) === 'stand-in') return [];
   const { port, at, startedAt } = early.at(-1)!;
   return [{ service: service.name, key: 'healthcheck', title: `${service.name} gets traffic before it is ready`,
     evidence: [`a new task refused a connection to port ${port}, ${roughly(at - startedAt)} after its start`, loss],
@@ -89,3 +96,19 @@ export const noRollback = onLoss('broken', (facts, service, loss) => {
     evidence: [`its old tasks were stopped, and its failure_action is ${failureAction}`, loss],
     remedy: 'give its update_config `failure_action: rollback`', ...updateConfig({ failure_action: 'rollback' }) }];
 });
+
+/** The failed requests that were in flight when a task of an update ended, and have no other cause. */
+export function lostByTask(facts: RunFacts, stop: Observation['stops'][number]): number {
+  const { seen, variant, target, control } = facts;
+  const slowNs = variant.conditions?.slowNs ?? 0;
+  const hasGap = stopsAllFirst(facts, swarmServiceOf(facts)!);
+  // A proxy may pass a slow request on only when it is complete, and then finds no task.
+  const isIndirect = hasGap && slowNs > 0 && hasClients(control.seen, target.name);
+  if (isIndirect || !stopsAsItsProgram(facts) || stoppedTasksAsked(facts).length > 0) return 0;
+  const until = hasGap ? stop.signalledAt - GOSSIP_DELAY_NS - MARGIN_NS : stop.endedAt;
+  const wasRefused = (dueAt: number): boolean =>
+    seen.refusals.some(({ at }) => [dueAt, dueAt + slowNs].some((each) => Math.abs(at - each) < MARGIN_NS));
+  return seen.workloads
+    .flatMap(({ load }) => (load ? requestsOf(load, stop.signalledAt - slowNs - load.timeoutNs) : []))
+    .filter(({ dueAt, failure }) => failure !== undefined && dueAt < until && !wasRefused(dueAt)).length;
+}

@@ -12,6 +12,7 @@ import { htmlPage } from '../page.js';
 import { STYLE } from '../style.js';
 import { visible } from '../visible.js';
 import { requestChart, smallStrip, stripKey } from './chart.js';
+import { clusterPicture } from './cluster.js';
 import { DRILL_STYLE } from './style.js';
 
 const ROOMY_COLUMNS_MAX = 6;
@@ -41,6 +42,7 @@ ${imitations === undefined ? '' : `<p class="imitations">${text(imitations)}.</p
 ${matrix(report, first)}
 <p class="legend">${tones.join('')}</p>
 <p class="legend"><span>Requests over time:</span>${stripKey(cells.flatMap(({ requests }) => requests))}</p>
+${clusterPicture(report)}
 ${report.findings.map((finding) => findingCard(report, finding)).join('\n')}
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
 ${list('Compared with the baseline', 'changes', changes.map(({ service, fault, kind, detail }) =>

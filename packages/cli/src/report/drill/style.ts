@@ -30,6 +30,14 @@ a.tile:hover { border-color: var(--tone); }
 .finding h2 { margin: 0 0 8px; font-size: 16px; } .finding a { color: var(--accent); }
 .finding dl { display: grid; grid-template-columns: max-content 1fr; gap: 3px 16px; margin: 0; font-size: 14px; }
 .finding dt { color: var(--muted); } .finding dd { margin: 0; }
+.cluster ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(200px, 1fr)); gap: 12px; margin: 0;
+  padding: 18px 0 6px; border-top: 3px solid var(--line); overflow-wrap: anywhere; }
+.cluster li { position: relative; } .cluster li p { margin: 8px 0 4px; } .cluster small b { color: var(--bad); }
+.cluster li::before { content: ''; position: absolute; bottom: 100%; left: 50%; height: 19px;
+  border-left: 3px solid var(--line); z-index: -1; }
+.role { color: var(--muted); font-size: 13px; }
+.task { display: inline-block; margin-bottom: 3px; padding: 0 8px; border: 1px solid var(--tone); border-radius: 10px;
+  background: color-mix(in srgb, var(--tone) 12%, var(--panel)); font-size: 13px; font-weight: 500; }
 i.idle { background: var(--line); }
 .tile.unknown .strip { filter: grayscale(1); }
 mark { padding: 0 5px; border-radius: 4px; background: var(--text); color: var(--panel); }
