@@ -5,12 +5,8 @@ name: plain cluster
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: faithful
 gossip: { largest-sync: 10kB }   # Docker's limit is 20 MB, which only a cluster 2,000 times as large reaches
+swarm: { managers: 3 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q manager
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
-  - host3: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable --subnet 10.9.0.0/24 front
   - host1: docker network create -d overlay --attachable --subnet 10.9.1.0/24 back
   - host1: docker service create -d --no-resolve-image --name web --network front --replicas 2 nginx

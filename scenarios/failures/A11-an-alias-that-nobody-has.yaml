@@ -7,8 +7,8 @@
 name: A11 the alias that nobody has
 hosts: { host1: {} }
 behaviour: { faithful: [old-service-names-stay] }
+swarm: { managers: 1 }
 steps:
-  - host1: docker swarm init
   - host1: docker network create -d overlay --attachable --subnet 10.9.0.0/24 ov
   - host1: docker service create -q --no-resolve-image --name api --replicas 2 --network name=ov,alias=www nginx
   - host1: docker run -dit --name client --network ov busybox

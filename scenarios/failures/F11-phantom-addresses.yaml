@@ -7,11 +7,8 @@
 name: F11 phantom addresses
 hosts: { host1: {}, host2: {} }
 behaviour: { faithful: [old-service-names-stay] }
+swarm: { managers: 1 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q worker
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable --subnet 10.9.0.0/24 ov
   - host1: docker service create -d --no-resolve-image --name web --network ov --replicas 3 nginx
   - host2: docker run -dit --name client --network ov busybox

@@ -7,11 +7,8 @@
 name: F12 the connection that dies at fifteen minutes
 hosts: { host1: {}, host2: {} }
 step-limit: 1000s
+swarm: { managers: 1 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q worker
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable ov
   - host1: docker service create -d --no-resolve-image --name db --network ov --constraint node.hostname==host2
       busybox nc -ll -p 5432 -e cat

@@ -6,12 +6,8 @@
 name: F13 requests to a stopping task
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: { faithful: [stopping-tasks-let-in] }
+swarm: { managers: 1 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q worker
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
-  - host3: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable ov
   - host1: docker run -dit --name near --network ov busybox
   - host1: >-

@@ -6,12 +6,8 @@
 name: F15 two owners of an address
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: { faithful: [service-addresses-untold] }
+swarm: { managers: 3 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q manager
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
-  - host3: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable --subnet 10.9.0.0/24 ov
   - host1: docker service create -d --no-resolve-image --name web --network ov --constraint node.hostname==host2 nginx
   - host2: docker run -dit --name client --network ov busybox

@@ -7,12 +7,8 @@
 name: F16 one network, two tunnels
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: { faithful: [tunnel-ids-anew] }
+swarm: { managers: 3 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q manager
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
-  - host3: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable ov
   - host1: docker run -dit --name one --network ov busybox
   - host2: docker run -dit --name two --network ov busybox

@@ -4,11 +4,8 @@
 # Cause: the subnet is exhausted. Besides each task, each service and each host takes one of its addresses.
 name: F17 no addresses left
 hosts: { host1: {}, host2: {} }
+swarm: { managers: 1 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q worker
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable --subnet 10.9.0.0/28 ov
     title: A small network, with 13 addresses besides the gateway's
   - host1: docker run -dit --name one --network ov busybox

@@ -8,12 +8,8 @@
 name: F18 two gossip islands
 hosts: { host1: {}, host2: {}, host3: {} }
 behaviour: { faithful: [islands] }
+swarm: { managers: 1 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q worker
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
-  - host3: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable ov
   - host1: docker run -dit --name web1 --restart always --network ov busybox
   - host2: docker run -dit --name web2 --network ov busybox

@@ -6,18 +6,8 @@
 # reschedules its tasks; the worker stops its own only when it reconnects. Changes need a majority of the managers.
 name: F19 every task twice
 hosts: { manager1: {}, manager2: {}, manager3: {}, worker1: {}, worker2: {} }
+swarm: { managers: 3 }
 steps:
-  - manager1: docker swarm init
-  - manager1: docker swarm join-token -q manager
-    save: manager
-  - manager1: docker swarm join-token -q worker
-    save: worker
-  - each: { host: [manager2, manager3] }
-    do:
-      - ${host}: docker swarm join --token ${manager} 192.168.65.11:2377
-  - each: { host: [worker1, worker2] }
-    do:
-      - ${host}: docker swarm join --token ${worker} 192.168.65.11:2377
   - manager1: docker service create -d --no-resolve-image --name web --replicas 2 --constraint node.role==worker nginx
   - wait: 5s
   - each: { host: [worker1, worker2] }

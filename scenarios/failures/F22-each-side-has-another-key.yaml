@@ -6,11 +6,8 @@
 # with a key that its peers no longer have. In this lab a fault drops those messages.
 name: F22 each side has another key
 hosts: { host1: {}, host2: {} }
+swarm: { managers: 1 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q worker
-    save: worker
-  - host2: docker swarm join --token ${worker} 192.168.65.11:2377
   - host1: docker network create -d overlay --attachable --opt encrypted sealed
   - host1: docker network create -d overlay --attachable plain
   - host1: docker run -dit --name here --network sealed busybox

@@ -6,12 +6,8 @@
 # tcp` shows each lost packet.
 name: rolling update under loss
 hosts: { host1: {}, host2: {}, host3: {} }
+swarm: { managers: 1 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q worker
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
-  - host3: docker swarm join --token ${token} 192.168.65.11:2377
   - each: { host: hosts }
     do:
       - ${host}: docker pull -q nginx:1.24

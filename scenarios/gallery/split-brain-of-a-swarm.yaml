@@ -2,12 +2,8 @@
 # steps show what a client sees on each side.
 name: split brain of a swarm
 hosts: { host1: {}, host2: {}, host3: {} }
+swarm: { managers: 3 }
 steps:
-  - host1: docker swarm init
-  - host1: docker swarm join-token -q manager
-    save: token
-  - host2: docker swarm join --token ${token} 192.168.65.11:2377
-  - host3: docker swarm join --token ${token} 192.168.65.11:2377
   - host1: docker service create -d --no-resolve-image --name web --replicas 3 nginx
   - wait: 5s
   - fault: { partition: [[host1], [host2, host3]], id: split }

@@ -46,3 +46,4 @@ export { dockerWords, flawOfLine, lineWith, lineWithWritten, matchesFiles } from
 export type { ValueOf } from './lines/line-reader.js';
 export { gatewayOf } from './fabric.js';
 export type { OutsideCallEvent } from './outside/services.js';
+export { SANDBOXES } from './netns-directory.js';

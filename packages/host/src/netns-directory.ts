@@ -6,7 +6,7 @@ import type { NetnsDirectory } from '@netreel/process';
 import { HOST_NETNS } from './drivers/bridge.js';
 
 /** The namespaces of overlays and load balancers have the same names in the kernel. */
-const SANDBOXES = /^(1-|lb_|ingress_sbox$)/;
+export const SANDBOXES = /^(1-|lb_|ingress_sbox$)/;
 
 /** Follows the tables as they change. */
 export function netnsDirectory({ kernel, engine }: { readonly kernel: KernelTables; readonly engine: EngineTables }):

@@ -6,6 +6,7 @@ import { MILLISECOND, SECOND } from '@netreel/sim';
 import { explanationLines, tableLines } from '../../../packages/cli/src/report/drill/terminal.js';
 import { RULES } from '../../../packages/project/src/findings/causes.js';
 import { ROOT, temporaryFolder } from '../../support/command.js';
+import { CLUSTER_CASES } from './cluster-cases.js';
 import { ProjectFolder } from './folder.js';
 import { RULE_CASES, type RuleCase } from './rule-cases.js';
 
@@ -33,7 +34,7 @@ async function drill({ path, env }: ProjectFolder, request: Partial<DrillRequest
 }
 
 test('every rule has a case', () => {
-  expect(Object.keys(RULE_CASES)).toEqual(Object.keys(RULES));
+  expect(Object.keys({ ...RULE_CASES, ...CLUSTER_CASES }).sort()).toEqual(Object.keys(RULES).sort());
 });
 
 test.each(Object.entries(RULE_CASES))('%s is found, and not in the mended twin', async (rule, given) => {

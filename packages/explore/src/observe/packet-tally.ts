@@ -1,5 +1,6 @@
 // Counts what the packets of a drill's run show: which containers had traffic, and what was lost where.
 
+import { SANDBOXES } from '@netreel/host';
 import { type PacketObserver, TracingObserver } from '@netreel/lab';
 import type { FrameBytes, SimTime } from '@netreel/sim';
 import { type LabFold, Names, compileFilter } from '@netreel/views';
@@ -49,6 +50,7 @@ export class PacketTally implements PacketObserver {
 
   frame(node: number, direction: 'in' | 'out', link: Parameters<PacketObserver['frame']>[2], frame: FrameBytes,
     { at }: Moment): void {
+    if (SANDBOXES.test(link.netns)) return;
     const isLoopback = link.name === 'lo';
     if (!isLoopback && link.netns !== 'host') this.flows.see(node, link.netns, direction === 'out', frame, at);
     if (at >= this.activeUntil) return;

@@ -1,0 +1,19 @@
+services:
+  web:
+    image: node:22
+    command: node /server.js
+    configs: [{ source: server, target: /server.js }]
+    ports: ["8080:80"]
+    deploy:
+      replicas: 2
+      update_config: { order: start-first }
+  redis:
+    image: redis:7
+    command: redis-server --appendonly yes
+    volumes: [visits:/data]
+    deploy:
+      update_config: { failure_action: rollback }
+configs:
+  server: { file: ./server.js }
+volumes:
+  visits:
