@@ -22,7 +22,7 @@ export type { StoreTables } from './store/tables.js';
 export { type DataPath, dataPathOf } from './member/tables.js';
 export { type Constraint, nodeLabelOf, parseConstraint } from './control/constraint.js';
 export { LOG_DRIVERS } from './control/node-filters.js';
-export { type Placement, type RestartRule, type UpdateRule, listAt, placementOf, portsOf, replicasOf,
+export { type Placement, type RestartRule, type UpdateRule, listAt, placementOf, replicasOf,
   restartRuleOf, tableAt, taskTemplate, textAt, updateRuleOf } from './store/service/spec.js';
 export { isWanted } from './store/service/task.js';
 export type { ServiceRow } from './store/swarm-objects.js';

@@ -116,3 +116,10 @@ it('replays an incident as docs/clone.md says', async () => {
   expect(await type(look!, { '14:03': 'end', '14:00': before })).toMatch(/nginx .* broken\n/);
   expect(await type(fork!, { '14:00': before })).toMatch(/nginx .* web\n/);
 });
+
+it('drills a clone in its own shape', async () => {
+  await cluster.type('netreel docker host1 service create -q --name site --replicas 2 -p 80 nginx');
+  expect(await type(`netreel clone ${sockets.join(' ')} -o drilled.yaml; netreel init drilled.yaml
+    netreel drill --service site --fault kill,leader --record none || [ $? = 1 ]`))
+    .toMatch(/site\.1 +✓ no errors[^]*the swarm depends on its only manager/);
+});

@@ -79,4 +79,4 @@ test('the example has its findings, and a cell has one history over NATS and Red
   const embedded = jsonOf(await folder.netreel(`run ${file} --mode embedded --json`));
   expect(jsonOf(await folder.netreel(`run ${file} --mode processes --json`)))
     .toMatchObject({ verdict: 'held', history: embedded.history });
-}, 900_000);
+});

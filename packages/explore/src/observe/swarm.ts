@@ -2,7 +2,7 @@
 
 import { STACK_SERVICE_LABEL, isFrom } from '@netreel/host';
 import { type Placement, type RestartRule, type ServicePort, type ServiceRow, type StoreTables, type UpdateRule,
-  isWanted, listAt, placementOf, portsOf, replicasOf, restartRuleOf, tableAt, taskTemplate, textAt, updateRuleOf }
+  isWanted, listAt, placementOf, replicasOf, restartRuleOf, tableAt, taskTemplate, textAt, updateRuleOf }
   from '@netreel/swarm';
 import type { LabFold } from '@netreel/views';
 import { VXLAN_PORT } from '@netreel/wire';
@@ -78,7 +78,7 @@ function serviceOf({ tasks }: StoreTables, row: ServiceRow): SwarmService {
   const { id, spec, updateStatus } = row;
   const template = taskTemplate(spec);
   const wanted = [...tasks.values()].filter((task) => task.service === id && isWanted(task));
-  return { name: nameOf(row), fullName: row.name, replicas: replicasOf(spec), ports: portsOf(spec),
+  return { name: nameOf(row), fullName: row.name, replicas: replicasOf(spec), ports: row.endpoint?.ports ?? [],
     placement: placementOf(template), restart: restartRuleOf(template), update: updateRuleOf(spec, 'UpdateConfig'),
     updateState: textAt(updateStatus ?? {}, 'State'), storage: storageOf(row), wantedTasks: wanted.length,
     pendingReason: wanted.find(({ status }) => status.state === 'pending')?.status.error ?? '' };
