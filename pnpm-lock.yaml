@@ -571,9 +571,6 @@ importers:
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
-      '@netreel/wire':
-        specifier: workspace:*
-        version: link:../wire
       '@netreel/world':
         specifier: workspace:*
         version: link:../world

@@ -6,7 +6,7 @@ import { labOf } from './lab.js';
 import type { ScenarioSource } from './position.js';
 import type { ScenarioShape } from './shape.js';
 import { deployStack } from './swarm/deploy-stack.js';
-import { managersOf, swarmSteps } from './swarm/form.js';
+import { votersOf, swarmSteps } from './swarm/form.js';
 import { swarmShape } from './swarm/shape.js';
 
 /** A stack implies a swarm and the engine's delays, and a swarm implies that there is no coordinator. */
@@ -20,7 +20,7 @@ export function setUpOf(source: ScenarioSource, shape: ScenarioShape, images: La
   Partial<Deployed> {
   const { swarm, stack, hosts } = shape;
   if (swarm === undefined) return deploy(source, shape, images) ?? {};
-  const managers = managersOf(source, swarm, Object.keys(hosts));
+  const managers = votersOf(source, swarm, Object.keys(hosts));
   const forming = swarmSteps(labOf(source, shape), managers, swarm.labels, source.lineOf(['swarm']));
   const deployed = stack === undefined ? deploy(source, shape, images) : deployStack(source, shape, managers[0]!);
   const steps = [...forming, ...deployed?.steps ?? []];

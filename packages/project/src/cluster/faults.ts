@@ -5,7 +5,7 @@ import { connectionsOf } from '../drill/conversations.js';
 import { HOST_FAULTS } from '../drill/faults.js';
 import { type DrillFault, type DrillFaults, type Subject, type Variant, type Written, hostsOf, lasting, longestGraceNs }
   from '../drill/subject.js';
-import { GOSSIP_DELAY_NS, NODE_DOWN_NS, longestReplacementNs, managersOf } from './tasks.js';
+import { GOSSIP_DELAY_NS, NODE_DOWN_NS, longestReplacementNs, votersOf } from './tasks.js';
 
 const PORTS = { managers: 2377, gossip: 7946 } as const;
 /** By then the managers have moved the tasks of an absent node, and gossip has declared it dead. */
@@ -14,7 +14,7 @@ const LONG_NS = 45 * SECOND;
 const SMALLER_MTU = 1400;
 
 const nodesOf = ({ control }: Subject): string[] => control.seen.swarm!.nodes.map(({ host }) => host);
-const leaderOf = ({ control: { seen } }: Subject): string => seen.swarm!.leader ?? managersOf(seen)[0]!;
+const leaderOf = ({ control: { seen } }: Subject): string => seen.swarm!.leader ?? votersOf(seen)[0]!;
 const longNs = ({ plan }: Subject): number => Math.max(LONG_NS, plan.lastingNs);
 
 const withOneNode = (subject: Subject): string | undefined =>
@@ -42,17 +42,17 @@ export const CLUSTER_FAULTS: DrillFaults = {
   quorum: {
     hits: 'hosts',
     plain: (subject) => {
-      const managers = managersOf(subject.control.seen);
+      const managers = votersOf(subject.control.seen);
       return lasting(subject, 'the managers cannot reach each other',
         { partition: managers.map((host) => [host]), port: PORTS.managers }, longNs(subject));
     },
     more: (subject) => {
-      const managers = managersOf(subject.control.seen);
+      const managers = votersOf(subject.control.seen);
       const off = managers.slice(0, Math.ceil(managers.length / 2));
       return [{ ...lasting(subject, `the power of the managers ${off.join(', ')} is off`, { 'power-loss': off },
         longNs(subject)), name: 'off' }];
     },
-    needless: ({ control }) => (managersOf(control.seen).length === 1 ? 'the swarm has one manager' : undefined),
+    needless: ({ control }) => (votersOf(control.seen).length === 1 ? 'the swarm has one manager' : undefined),
   },
   vxlan: betweenTwo((subject, pair) => blocked(subject, pair, subject.control.seen.swarm!.dataPathPort)),
   gossip: betweenTwo((subject, pair) => blocked(subject, pair, PORTS.gossip, longNs(subject))),

@@ -32,5 +32,6 @@ export function longestReplacementNs(subject: Subject): number {
   return Math.max(0, ...services.map((service) => replacementNs(subject, service)));
 }
 
-export const managersOf = ({ swarm }: Observation): string[] =>
+/** The hosts of the managers. */
+export const votersOf = ({ swarm }: Observation): string[] =>
   (swarm?.nodes ?? []).filter(({ role }) => role === 'manager').map(({ host }) => host);

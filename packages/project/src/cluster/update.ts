@@ -4,7 +4,7 @@ import { MINUTE, SECOND, writeDuration } from '@netreel/sim';
 import { hasClients } from '../drill/conversations.js';
 import { type Subject, type Variant, faultStep, longestGraceNs } from '../drill/subject.js';
 import { type Fidelity, serviceImagesOf } from '../images/fidelity.js';
-import { GOSSIP_DELAY_NS, managersOf, readinessNs, swarmServiceOf } from './tasks.js';
+import { GOSSIP_DELAY_NS, votersOf, readinessNs, swarmServiceOf } from './tasks.js';
 
 /** A drill does not wait for a longer update. */
 export const UPDATE_MAX_NS = 30 * MINUTE;
@@ -64,7 +64,7 @@ function brokenRelease(subject: Subject, plain: Variant): Variant {
 }
 
 function serviceStep(subject: Subject, words: string, afterNs = 0): Variant['steps'][number] {
-  const [manager] = managersOf(subject.control.seen);
+  const [manager] = votersOf(subject.control.seen);
   return { afterNs, step: { [manager!]: `docker service ${words} --detach ${swarmServiceOf(subject)!.fullName}` } };
 }
 

@@ -4,7 +4,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import type { ContainerState } from '@netreel/explore';
 import { didYouMean } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
-import { managersOf, swarmServiceOf } from '../cluster/tasks.js';
+import { votersOf, swarmServiceOf } from '../cluster/tasks.js';
 import { UPDATE_MAX_NS, rollingUpdate } from '../cluster/update.js';
 import { outsideTargetsOf, withoutCalls } from '../outside/faults.js';
 import { byService, isRunning } from './services.js';
@@ -84,7 +84,7 @@ export function obstacleTo(subject: Subject, canPause: boolean): string | undefi
     return target.containers.every(({ hasOwnNetwork }) => hasOwnNetwork) ? undefined
       : `${target.name} uses the network of its host or of another container`;
   }
-  const hosts = target.kind === 'cluster' ? managersOf(seen) : hostsOf(target);
+  const hosts = target.kind === 'cluster' ? votersOf(seen) : hostsOf(target);
   const sender = seen.workloads.find(({ host }) => hosts.includes(host));
   return sender && `the requests of ${sender.name} are sent on ${sender.host}, and would end with it; ` +
     'send them from the router or from another host';

@@ -6,7 +6,7 @@ import type { ProjectSummary } from '@netreel/scenario';
 import { type Cell, hasFailed } from '../drill/table.js';
 import type { JudgedVariant } from '../drill/variants.js';
 import { dockerBug, forgottenConnections, movedFromVolume, nowhereToGo, replicasOnOneNode, taskNotReplaced,
-  tooFewManagers } from './cluster-rules.js';
+  lostQuorum } from './cluster-rules.js';
 import { deadConsumer, slowReconnect, staleAddress, staleConnections, startRace } from './connection-rules.js';
 import { addressTaken, crashLoop, leftoverFile, lostNamespace, noRestartPolicy, restartLimit }
   from './container-rules.js';
@@ -30,7 +30,7 @@ interface RuleRow {
 export const RULES: Readonly<Record<string, RuleRow>> = {
   'data-outside-volume': { match: dataOutsideVolume, severity: 'failure' },
   'moved-from-volume': { match: movedFromVolume, severity: 'failure' },
-  'too-few-managers': { match: tooFewManagers, severity: 'failure' },
+  'too-few-managers': { match: lostQuorum, severity: 'failure' },
   'nowhere-to-go': { match: nowhereToGo, severity: 'failure' },
   'task-not-replaced': { match: taskNotReplaced, severity: 'failure' },
   'stuck-update': { match: stuckUpdate, severity: 'failure' },

@@ -2,7 +2,7 @@
 
 import { MINUTE, type Quirk, quirks } from '@netreel/sim';
 import { dataOf, hostsOfTasks, movesOf } from '../cluster/outcome.js';
-import { managersOf, serviceIn } from '../cluster/tasks.js';
+import { votersOf, serviceIn } from '../cluster/tasks.js';
 import { pairsOf } from '../drill/conversations.js';
 import { totalOf } from '../drill/requests.js';
 import { counted } from '../drill/words.js';
@@ -21,8 +21,8 @@ export const movedFromVolume: Rule = (facts) => movesOf(facts, facts.seen).filte
     override: { service: { deploy: { placement: { constraints: [`node.hostname == ${from}`] } } } },
   }));
 
-export const tooFewManagers: Rule = ({ seen, control, variant: { goneHost } }) => {
-  const managers = managersOf(control.seen);
+export const lostQuorum: Rule = ({ seen, control, variant: { goneHost } }) => {
+  const managers = votersOf(control.seen);
   if (goneHost === undefined || seen.swarm?.leader !== undefined || managers.length > 2) return [];
   return [{
     service: 'swarm',

@@ -16,8 +16,8 @@ export const commandWord = (text: string): string =>
 export const commandStep = (line: number, host: string, command: string): CommandStep =>
   ({ line, title: '', kind: 'command', host, command, background: false });
 
-/** The first one is the first leader. Throws if the key names a host that the scenario lacks. */
-export function managersOf(source: ScenarioSource, { managers, labels }: SwarmShape, hosts: readonly string[]):
+/** The managers, of which the first leads. Throws if the key names a host that the scenario lacks. */
+export function votersOf(source: ScenarioSource, { managers, labels }: SwarmShape, hosts: readonly string[]):
   readonly string[] {
   if (typeof managers === 'number' && managers > hosts.length) {
     throw source.error(['swarm', 'managers'], `${managers} managers need as many hosts, and there are ${hosts.length}`);
