@@ -17,7 +17,8 @@ beforeAll(async () => {
   lab = await startLab({ hosts: ['one', 'two'], swarm: true, outside: {
     'pay.test': { answers: { 'POST /charges': { status: 201, body: { id: null } }, 'GET /*': { body: 'hi' } } },
     'maps.test': { har, http: 8080, latency: 5 },
-    '*.files.test': { container: { image: 'nginx', port: 80, tcp: { 25: 80 }, environment: { A: 'it\'s $HOME `id`' } } },
+    '*.files.test': { container: { image: 'nginx', port: 80, tcp: { 25: 80 },
+      environment: { A: 'it\'s $HOME `id`' } } },
   } });
 });
 afterAll(async () => {
@@ -28,7 +29,7 @@ afterAll(async () => {
 const run = async (line: string, host = 'one'): Promise<string> => String(await lab.host(host).run(line)).trim();
 const fetched = (url: string, options = '', init = '{}'): Promise<string> =>
   run(`docker run --rm ${options} node:22 node -e "fetch('${url}', ${init})`
-    + '.then(async (r) => console.log(r.status, await r.text()), (e) => console.log(e.cause.code))"');
+    + '.then(async (r) => console.info(r.status, await r.text()), (e) => console.info(e.cause.code))"');
 
 test('answers go by method and path, over HTTPS', async () => {
   expect(await fetched('https://pay.test/charges', '', '{ method: \'POST\' }')).toBe('201 {"id":null}');
@@ -42,6 +43,7 @@ test('a HAR file gives the answer to the same query, or else the first', async (
 
 test('a container answers behind TLS and on plain ports, and its host is not of the cluster', async () => {
   expect(await fetched('https://a.files.test/')).toContain('Welcome to nginx');
+  expect(await run('curl -s -H "Trailer: x" a.files.test')).toContain('Welcome to nginx');
   expect(await run('curl -s b.files.test:25')).toContain('Welcome to nginx');
   expect(await run('docker exec any.files.test env', 'internet')).toContain('A=it\'s $HOME `id`');
   expect(lab.hosts.map(({ name }) => name)).toEqual(['one', 'two']);

@@ -56,8 +56,8 @@ def app(_, start):
 test('Java trusts the lab with either format of cacerts, and keeps its own authorities', async () => {
   const passwordless = '-J-Dkeystore.pkcs12.certProtectionAlgorithm=NONE -J-Dkeystore.pkcs12.macAlgorithm=NONE';
   const steps = [['JKS', ''], ['PKCS12', passwordless]].flatMap(([type, options]) => [
-    { host1: `docker run --name made -v /app:/app test/java sh -c 'mkdir -p /etc/ssl/certs/java; $JAVA_HOME/bin/keytool \
--importcert -noprompt -file /app/own.crt -keystore /etc/ssl/certs/java/cacerts -storepass changeit \
+    { host1: `docker run --name made -v /app:/app test/java sh -c 'mkdir -p /etc/ssl/certs/java; \
+$JAVA_HOME/bin/keytool -importcert -noprompt -file /app/own.crt -keystore /etc/ssl/certs/java/cacerts -storepass changeit \
 -storetype ${type} ${options}' && docker commit made own && docker rm made` },
     { host1: 'docker run -v /app:/app own java /app/Get.java', expect: { stdout: 'hi' } },
     { host1: 'docker run own sh -c \'$JAVA_HOME/bin/keytool -list -cacerts -storepass changeit\'',
@@ -94,7 +94,7 @@ test('a worker that waits for ever fails its cell, though no request does', asyn
 });
 
 test('beside a stack, a container and its host get no rows, and a service without calls is skipped', async () => {
-  const { restart: _restart, ...task } = caller(4);
+  const task = { ...caller(4), restart: undefined };
   const scenario = OUTSIDE_SCENARIO.replace('compose: .', 'stack: compose.yaml').replace(/outside: .*/,
     'outside: { pay.test: { container: { image: nginx, port: 80 }, answers: { /charges: {} } }, '
     + 'idle.test: { answers: { /: {} } } }');

@@ -5,7 +5,7 @@ import type { GuestRuntime } from '@netreel/process';
 import { type GuestModules, serveGateway } from './server.js';
 
 /** `node -e` has Node's modules as globals. */
-const MAIN = 'serve({ http, https, net, timers, buffer })';
+const MAIN = 'serve({ http, https, net, timers, buffer, process })';
 
 export function gatewayRuntime(nodejs: NodejsRuntime): GuestRuntime {
   return {

@@ -15,16 +15,20 @@ export interface GuestModules {
   readonly net: typeof import('node:net');
   readonly timers: typeof import('node:timers');
   readonly buffer: typeof import('node:buffer');
+  readonly process: NodeJS.Process;
 }
 
 const BODY_MIB_MAX = 64;
 /** Only callers and faults end a connection. */
 const NO_TIMEOUTS = { requestTimeout: 0, headersTimeout: 0, keepAliveTimeout: 0 };
 /** These fields are about one connection (RFC 9110, section 7.6.1). */
-const HOP_BY_HOP = /^(connection|keep-alive|transfer-encoding|upgrade|http2-settings)$/i;
+const HOP_BY_HOP = /^(connection|keep-alive|transfer-encoding|trailer|upgrade|http2-settings)$/i;
 const NO_REQUEST = { method: '', path: '', digest: '', isWrite: false, idempotencyKey: '' };
 
 export function serveGateway(node: GuestModules, port: GatewayPort): void {
+  // One request must not end all services.
+  node.process.on('uncaughtException', ({ message }) =>
+    port.caveat('outside services', 'limit', `a call got no answer: ${message}`));
   for (const service of port.services) {
     for (const listener of service.listeners) new Listener(node, port, service, listener).listen();
   }

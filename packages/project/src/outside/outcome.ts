@@ -16,6 +16,8 @@ export function withCalls(cell: Cell, subject: Subject, seen: Observation): Cell
     ...(repeated.length > 0 && { repeatsWrites: true }) };
   const silent = cell.problems.length > 0 ? [] : stuckClientsOf(subject, seen);
   if (silent.length === 0) return judged;
-  const { recoveryNs: _recoveryNs, ...stuck } = judged;
-  return { ...stuck, silent, problems: silent.map((client) => `${client} runs, but never calls ${name} again`) };
+  const problems = silent.map((client) => `${client} runs, but never calls ${name} again`);
+  const stuck = { ...judged, silent, problems };
+  delete stuck.recoveryNs;
+  return stuck;
 }

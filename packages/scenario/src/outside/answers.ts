@@ -10,7 +10,7 @@ const METHODS = ['*', 'GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'
 /** The scenario's reader keeps these as texts, whether or not they had quotes. */
 const AMBIGUOUS_VALUE = /^(null|~|-?\d+\.\d*0)$/;
 /** The gateway frames a body itself. */
-export const FRAMING_FIELD = /^(content-length|transfer-encoding)$/i;
+export const FRAMING_FIELD = /^(content-length|transfer-encoding|trailer)$/i;
 
 /** RFC 9110, section 5. */
 export const isValidField = (name: string, value: string): boolean =>

@@ -14,7 +14,7 @@ import { outsideShape } from './shape.js';
 
 const CARRIED_MEGABYTES_MAX = 8;
 /** A HAR file has decoded bodies, and the other fields were true only of that exchange. */
-const DROPPED_FIELD = /^(content-encoding|connection|keep-alive|trailer|date|alt-svc|set-cookie)$/;
+const DROPPED_FIELD = /^(content-encoding|connection|keep-alive|date|alt-svc|set-cookie)$/;
 const NOT_MODIFIED = 304;
 
 export function recordedAnswers(source: ScenarioSource, service: string, file: string): readonly RecordedAnswer[] {
