@@ -84,7 +84,7 @@ export class OutsideWatch {
     if (this.waiting.delete(followed) && event.ending === 'abandoned') this.abandoned.push(followed);
   }
 
-  private begin({ type: _type, call, address, port, ...facts }: Called, at: SimTime): void {
+  private begin({ call, address, port, ...facts }: Called, at: SimTime): void {
     const { nodes, outside } = this.world.lab;
     const node = nodes.findIndex((each) => each.address === address);
     const host = this.maker.nodes.get(node);
