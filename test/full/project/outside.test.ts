@@ -57,8 +57,8 @@ test('Java trusts the lab with either format of cacerts, and keeps its own autho
   const passwordless = '-J-Dkeystore.pkcs12.certProtectionAlgorithm=NONE -J-Dkeystore.pkcs12.macAlgorithm=NONE';
   const steps = [['JKS', ''], ['PKCS12', passwordless]].flatMap(([type, options]) => [
     { host1: `docker run --name made -v /app:/app test/java sh -c 'mkdir -p /etc/ssl/certs/java; \
-$JAVA_HOME/bin/keytool -importcert -noprompt -file /app/own.crt -keystore /etc/ssl/certs/java/cacerts -storepass changeit \
--storetype ${type} ${options}' && docker commit made own && docker rm made` },
+$JAVA_HOME/bin/keytool -importcert -noprompt -file /app/own.crt -keystore /etc/ssl/certs/java/cacerts \
+-storepass changeit -storetype ${type} ${options}' && docker commit made own && docker rm made` },
     { host1: 'docker run -v /app:/app own java /app/Get.java', expect: { stdout: 'hi' } },
     { host1: 'docker run own sh -c \'$JAVA_HOME/bin/keytool -list -cacerts -storepass changeit\'',
       expect: { stdout: '2 entries' } }]);
