@@ -37,9 +37,9 @@ export const stackAwait: Command = {
     for (let waitedNs = 0, stableNs = 0; stableNs <= STABLE_NS; waitedNs += SECOND) {
       const shortfalls = yield* shortfallsOf(words[0]!);
       if (shortfalls.length > 0 && waitedNs >= limitNs) {
-        const lines = [`the stack has not converged within ${writeDuration(limitNs)}`];
+        const lines: string[] = [];
         for (const { service, text } of shortfalls) lines.push(text, ...yield* endOfLog(service, context));
-        refuse(lines.join('\n'));
+        refuse(`after ${writeDuration(limitNs)}, ${lines.join('\n')}`);
       }
       stableNs = shortfalls.length === 0 ? stableNs + SECOND : 0;
       yield { kind: 'pause', ns: SECOND };

@@ -26,6 +26,12 @@ function workloadWith(workload: Written, { unbalancedPorts = [], slowNs, keepsAl
   const { protocol, port } = new URL(to);
   const isUnbalanced = unbalancedPorts.includes(Number(port) || (protocol === 'https:' ? 443 : 80));
   const manner = { ...(slowNs && { slow: writeDuration(slowNs) }), ...(keepsAlive && { 'keep-alive': true }) };
-  return { ...workload, ...(isUnbalanced && Array.isArray(via) && { via: via.slice(0, 1) }),
+  return { ...workload, ...(isUnbalanced && Array.isArray(via) && { via: firstRoutes(via as string[]) }),
     ...(protocol !== 'tcp:' && manner) };
+}
+
+/** The first host for each name, of routes such as `host1` and `api.example.com=host1`. */
+function firstRoutes(via: readonly string[]): string[] {
+  const names = via.map((route) => route.slice(0, route.indexOf('=') + 1));
+  return via.filter((_, index) => names.indexOf(names[index]!) === index);
 }

@@ -60,8 +60,7 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
     .filter((fault) => options.only?.some((each) => each.service === target.name && each.fault === fault) !== false)
     .map((fault): Subject => ({ target, fault, plan: options, control })));
   const judged = await judgeAll(runs, subjects, script, host);
-  const caveats = mergeCaveats([control.verdict, ...judged.flat().map(({ run }) => run?.verdict)]
-    .flatMap((verdict) => verdict?.caveats ?? []));
+  const caveats = caveatsOf(control, judged.flat());
   const drilled = control.seen.containers.filter(({ name }) => !script.clients.includes(name));
   const services = new Set([...rows.map(({ target }) => target).filter(isOfService), ...targets]);
   return { services: [...services].map(({ name }) => name), images: serviceImagesOf(drilled, caveats), caveats,
@@ -69,6 +68,14 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
     nodes: clusterNodesOf(control, options),
     notes: [...notes, ...startTimeNotes(control, options)],
     rows: rows.map((row) => ({ name: row.target.name, kind: row.target.kind, faults: row.faults })), judged };
+}
+
+/** Each new task of a swarm would repeat the caveats of its predecessor under another name. */
+function caveatsOf({ verdict: { caveats: usual = [] }, seen }: Control, variants: readonly JudgedVariant[]):
+  DrillTable['caveats'] {
+  const more = variants.flatMap(({ run }) => run?.verdict.caveats ?? [])
+    .filter(({ detail }) => seen.swarm === undefined || !usual.some((each) => each.detail === detail));
+  return mergeCaveats([...usual, ...more]);
 }
 
 function startTimeNotes({ seen, wanted }: Control, { startTimesNs }: DrillPlan): string[] {

@@ -95,6 +95,9 @@ async function runVariant(runs: DrillRuns, subject: Subject, variant: Variant): 
   const afterNs = plan.withinNs + STEADY_NS;
   const timing = { ...shortTiming, lastingNs: Math.max(lastingNs, reactionNs.longest), afterNs };
   const run = await runs.run(timing, injections, conditions);
+  // A swarm's cells differ in length, so each would need its own run without a fault.
+  const long = control.seen.swarm && judged(subject, variant, timing, run);
+  if (long !== undefined && !hasFailed(long.cell)) return long;
   // Idling is itself a fault, so the run that it is compared with has steady requests.
   const usualTiming = isIdle ? { ...control.timing, afterNs } : timing;
   const usual = await runs.run(usualTiming, [], conditions);

@@ -85,10 +85,9 @@ export async function initProject(context: ProjectContext, request: InitRequest)
   return { written: [...written, ...files.keys()], inspection, notes: [...ownNotes, ...notes] };
 }
 
-async function writeFromScenario(context: ProjectContext, { files, ci: _ci, ...options }: InitRequest):
-  Promise<string[]> {
-  const { images, trial, ...others } = options;
-  if (images !== 'real' || !trial || Object.values(others).some((value) => value !== undefined)) {
+async function writeFromScenario(context: ProjectContext, request: InitRequest): Promise<string[]> {
+  const { files, images, trial, profiles, envFiles, hosts, swarm, har } = request;
+  if (images !== 'real' || !trial || (profiles ?? envFiles ?? hosts ?? swarm ?? har) !== undefined) {
     context.notice(`${files[0]!} has its own hosts and images; the options for a project have no effect`);
   }
   const { text, notes } = await withPinnedImages(() => fromScenario(context, files[0]!));

@@ -164,13 +164,16 @@ export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Re
     return name;
   };
   const groupOf = ({ site, service, host }: Endpoint): string => (site === undefined ? service : host + site.path);
-  return [...new Set(open.map(([endpoint]) => groupOf(endpoint)))].flatMap((group): Requests[] => {
+  const groups = [...new Set(open.map(([endpoint]) => groupOf(endpoint)))];
+  // Requests through the routing mesh are most of the cost of a swarm's drill.
+  const rate = groups.length > 1 && open.some(([{ via = [] }]) => via.length > 1) ? '2/s' : '5/s';
+  return groups.flatMap((group): Requests[] => {
     const own = open.filter(([endpoint]) => groupOf(endpoint) === group);
     const [endpoint, { paths }] = own.sort((a, b) => worthOf(...b) - worthOf(...a))[0]!;
     const service = servedBy(endpoint);
     const [path] = paths;
     const health = paths.slice(1).filter((each) => each === endpoint.healthPath);
-    return [{ name: named(service), endpoint, path, rate: path === undefined ? '1/s' : '5/s' },
+    return [{ name: named(service), endpoint, path, rate: path === undefined ? '1/s' : rate },
       ...health.map((each) => ({ name: named(`${service}-health`), endpoint, path: each, rate: '1/s' }))];
   });
 }
