@@ -8,6 +8,7 @@ import type { Frame } from '@netreel/wire';
 export function kernelPort(machine: Machine, transmit: (frame: Frame, waitNs: number) => void,
   changed?: (event: KernelEvent) => void): KernelPort {
   return {
+    hasRisingPorts: machine.lab.startTimes !== undefined,
     now: () => machine.now(),
     schedule: (at, handler, argument) => machine.schedule(at, handler, argument),
     defer: (delayNs, handler, argument) => machine.defer(delayNs, handler, argument),

@@ -152,7 +152,7 @@ export const scenarioShape = z.strictObject({
   }).optional().describe('Settings of the hosts\' disks'),
   'start-times': z.record(z.string(), duration).optional().describe('By service or container: how long its program '
     + 'computes at each start. With this key, every start takes time, restarts come in a drawn order, and a swarm\'s '
-    + 'task gets its stop signal 2s after it has left the load balancers'),
+    + 'task gets its stop signal 2s after it has left the load balancers. Clients also take rising ports'),
   'flow-cache': flag.optional()
     .describe('With false, every packet takes the kernel\'s slow path. The history is the same'),
   'think-time': duration.default(100_000_000).describe('Pause between steps (default: 100ms)'),

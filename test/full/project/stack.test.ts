@@ -80,3 +80,18 @@ test('the example has its findings, and a cell has one history over NATS and Red
   expect(jsonOf(await folder.netreel(`run ${file} --mode processes --json`)))
     .toMatchObject({ verdict: 'held', history: embedded.history });
 });
+
+test('a rolling update of a healthy service loses none of many connections', async () => {
+  const folder = new ProjectFolder(top, {
+    'stack.yml':
+      'services: { web: { image: nginx, ports: ["80:80"], deploy: { update_config: { order: start-first } } } }',
+    'lab.yaml': `hosts: 1
+stack: .
+steps:
+  - workload: { name: web, from: router, to: "http://host1/", rate: 60/s, for: 20s }
+  - wait: 8s
+  - host1: docker service update --force shop_web
+availability: { of: web }
+` });
+  expect(jsonOf(await folder.netreel('run lab.yaml --mode embedded --json')).verdict).toBe('held');
+});

@@ -51,12 +51,12 @@ export class Ports<Holder extends PortHolder> {
     return this.findEphemeral((port) => this.isFree(address, port, v6only));
   }
 
-  /** An ephemeral port that `fits`; undefined when there is none. */
-  findEphemeral(fits: (port: number) => boolean): number | undefined {
+  /** An ephemeral port that `fits`, the next one `after` a port if that is given; undefined when there is none. */
+  findEphemeral(fits: (port: number) => boolean, after?: number): number | undefined {
     const tunables = tunablesOf(this.core, this.netns);
     const [first, last] = tunables['net.ipv4.ip_local_port_range'];
     const count = last - first + 1;
-    const offset = this.random.below(count);
+    const offset = after === undefined ? this.random.below(count) : Math.max(0, after + 1 - first);
     for (let step = 0; step < count; step++) {
       const port = first + ((offset + step) % count);
       if (!isReservedPort(tunables, port) && fits(port)) return port;

@@ -56,6 +56,8 @@ export class Tcp implements TcpSide, NetworkErrorReceiver {
   private readonly connections = new Connections<Connection | TimeWait>();
   private readonly waits = new TimeWaits(this, (waiting) => this.endWait(waiting));
   private readonly segment = new Segment();
+  /** A random port soon repeats, and IPVS drops a SYN that meets the old entry of a removed server. */
+  private lastChosenPort: number | undefined = undefined;
   /** The one listener that gets what is sent to another port, as for UDP. */
   redirected: Listener | undefined = undefined;
   readonly news = new News();
@@ -148,8 +150,9 @@ export class Tcp implements TcpSide, NetworkErrorReceiver {
     const source = takesEvery(socket) ? path.source : socket.localAddress;
     let { localPort } = socket;
     if (localPort === 0) {
-      const free = this.ports.findEphemeral((each) => this.claim(source, each, target, port));
+      const free = this.ports.findEphemeral((each) => this.claim(source, each, target, port), this.lastChosenPort);
       if (free === undefined) return 'EADDRNOTAVAIL';
+      if (this.core.port.hasRisingPorts) this.lastChosenPort = free;
       localPort = free;
       socket.sharesPort = true;
       this.ports.add(localPort, socket);
