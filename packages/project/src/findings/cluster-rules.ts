@@ -94,7 +94,7 @@ export function forgottenConnections(facts: RunFacts): Match[] {
   return idle.map(({ client, server }) => ({
     service: server, key: 'deploy',
     title: `the virtual address of ${server} forgets connections after 15 idle minutes`,
-    evidence: [`${client} used its connection after the pause, and ${counted(errors + hangs, 'request')} failed`,
+    evidence: [`${client} used its connection after the pause; ${counted(errors + hangs, 'request')} failed`,
       ...errorLinesOf(facts, client)],
     remedy: `give ${server} \`endpoint_mode: dnsrr\`, or let ${client} send TCP keep-alives more often than that`,
     ...(serviceIn(seen, server)!.ports.every(({ mode }) => mode === 'host')
