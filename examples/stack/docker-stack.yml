@@ -1,8 +1,8 @@
 services:
   web:
     image: node:22
-    command: node /server.js
-    configs: [{ source: server, target: /server.js }]
+    command: node /server.mjs
+    configs: [{ source: server, target: /server.mjs }]
     ports: ["8080:80"]
     deploy:
       replicas: 2
@@ -14,6 +14,6 @@ services:
     deploy:
       update_config: { failure_action: rollback }
 configs:
-  server: { file: ./server.js }
+  server: { file: ./server.mjs }
 volumes:
   visits:

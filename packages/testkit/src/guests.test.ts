@@ -15,7 +15,7 @@ function labWithGuests() {
   const runtime: GuestRuntime = {
     programFor: (executable) => {
       const isOurs = executable.kind === 'named' ? executable.name === 'python'
-        : executable.files.read(executable.path) === 'GUEST\n';
+        : executable.kind === 'binary' && executable.files.read(executable.path) === 'GUEST\n';
       return isOurs ? guest : undefined;
     },
     close: () => heard.push('closed'),

@@ -63,7 +63,7 @@ test.each([
 });
 
 test('the example has its findings, and a cell has one history over NATS and Redis', async () => {
-  const folder = new ProjectFolder(top, Object.fromEntries(['docker-stack.yml', 'server.js']
+  const folder = new ProjectFolder(top, Object.fromEntries(['docker-stack.yml', 'server.mjs']
     .map((name) => [name, textOf(`examples/stack/${name}`)])));
   await folder.netreel('init --images simulated');
   const { cells, findings } = jsonOf(await folder.netreel('drill --fault kill,redeploy,lost --record none --json '

@@ -72,9 +72,10 @@ function* shortfallsOf(stack: string): Conversation<Shortfall[]> {
 const stateOf = (task: Json): string => textOf(dig(task, 'Status', 'State'));
 const slotOf = (task: Json): Json | undefined => dig(task, 'Slot') ?? dig(task, 'NodeID');
 
-function* endOfLog(service: string, { write: _write, ...context }: CliContext): Conversation<string[]> {
+function* endOfLog(service: string, context: CliContext): Conversation<string[]> {
   const words = ['service', 'logs', '--raw', `--tail=${LOG_LINES}`, service];
-  const { chunks } = yield* runAmong([serviceLogs], words, context);
-  const lines = chunks.map(({ text }) => text).join('').split('\n').filter((line) => line.trim() !== '');
+  let log = '';
+  yield* runAmong([serviceLogs], words, { ...context, write: ({ text }) => { log += text; } });
+  const lines = log.split('\n').filter((line) => line.trim() !== '');
   return [...new Set(lines)].slice(-LOG_LINES).map((line) => `  ${line}`);
 }

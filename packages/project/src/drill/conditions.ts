@@ -1,6 +1,6 @@
 // What a variant changes in the scenario beside its fault. It is compared with a run that has the same changes.
 
-import { type QuirkName, writeDuration } from '@netreel/sim';
+import { type Json, type QuirkName, writeDuration } from '@netreel/sim';
 import type { Written } from './subject.js';
 
 export interface Conditions {
@@ -26,12 +26,13 @@ function workloadWith(workload: Written, { unbalancedPorts = [], slowNs, keepsAl
   const { protocol, port } = new URL(to);
   const isUnbalanced = unbalancedPorts.includes(Number(port) || (protocol === 'https:' ? 443 : 80));
   const manner = { ...(slowNs && { slow: writeDuration(slowNs) }), ...(keepsAlive && { 'keep-alive': true }) };
-  return { ...workload, ...(isUnbalanced && Array.isArray(via) && { via: firstRoutes(via as string[]) }),
+  return { ...workload, ...(isUnbalanced && via !== undefined && { via: firstHosts(via) }),
     ...(protocol !== 'tcp:' && manner) };
 }
 
-/** The first host for each name, of routes such as `host1` and `api.example.com=host1`. */
-function firstRoutes(via: readonly string[]): string[] {
-  const names = via.map((route) => route.slice(0, route.indexOf('=') + 1));
-  return via.filter((_, index) => names.indexOf(names[index]!) === index);
+/** `via` has hosts, or hosts by name. */
+function firstHosts(via: Json): Json {
+  if (Array.isArray(via)) return via.slice(0, 1);
+  if (typeof via !== 'object' || via === null) return via;
+  return Object.fromEntries(Object.entries(via).map(([name, hosts]) => [name, firstHosts(hosts!)]));
 }

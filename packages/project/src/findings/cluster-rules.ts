@@ -12,11 +12,15 @@ import type { Match, Rule, RunFacts } from './finding.js';
 /** IPVS forgets an established connection after this time without a packet. */
 const VIRTUAL_IDLE_NS = 15 * MINUTE;
 
+const constraintLines = (constraints: readonly string[], words = 'its constraints'): string[] =>
+  (constraints.length === 0 ? [] : [`${words}: ${constraints.join(', ')}`]);
+
 export const movedFromVolume: Rule = (facts) => movesOf(facts, facts.seen).filter(({ isLocal }) => isLocal)
   .map(({ service, from, to, folder }) => ({
     service, key: 'deploy',
     title: `${service} moves to another node, and comes up without its data`,
-    evidence: [`its volume at ${folder} is local to ${from}; the new task runs on ${to}, with an empty one`],
+    evidence: [`its volume at ${folder} is local to ${from}; the new task runs on ${to}, with an empty one`,
+      ...constraintLines(serviceIn(facts.seen, service)!.placement.constraints, 'both nodes meet its constraints')],
     remedy: 'use storage that all nodes share, or pin it to the node with its data by a placement constraint',
     override: { service: { deploy: { placement: { constraints: [`node.hostname == ${from}`] } } } },
   }));
@@ -43,7 +47,7 @@ export const nowhereToGo: Rule = ({ cell, seen, control, variant: { goneHost } }
       service: name, key: 'deploy',
       title: `${name} has nowhere to go without ${goneHost}`,
       evidence: [pendingReason === '' ? 'no other node may run it' : `its task stays pending: ${pendingReason}`,
-        ...(constraints.length === 0 ? [] : [`its constraints: ${constraints.join(', ')}`])],
+        ...constraintLines(constraints)],
       remedy: dataOf(service, control.seen).length === 0 ? 'let a second node meet its constraints'
         : 'its data is on that node too: replicate the service, or keep backups and accept this with --baseline',
     }];
@@ -76,7 +80,7 @@ export const replicasOnOneNode: Rule = ({ target, fault, cell, control }) => {
       service: name, key: 'deploy',
       title: `all replicas of ${name} run on one node`,
       evidence: [`its ${hosts.length} tasks ended with ${target.name}, and ${counted(errors + hangs, 'request')} failed`,
-        ...(constraints.length === 0 ? [] : [`its constraints: ${constraints.join(', ')}`])],
+        ...constraintLines(constraints)],
       remedy: `let several nodes meet its constraints, and spread it with \`docker service update --force\``,
     }];
   });

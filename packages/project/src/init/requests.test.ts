@@ -4,9 +4,10 @@ import { endpointsOf, guessedAnswers, requestsOf, Clients, urlOf } from './reque
 function projectOf(services: Readonly<Record<string, ServiceSummary['settings']>>): ProjectSummary {
   const summaries = Object.entries(services).map(([name, settings]) => ({ name, settings, image: settings.image ?? 'x',
     hosts: ['host2'], networks: ['net'], isJob: false, build: undefined, binds: [], startRank: 0, containers: [],
-    isInternal: false }));
+    isInternal: false, hasOverlay: false }));
   return { name: 'shop', files: [], hostCount: 2, warnings: [], services: summaries, isRenamed: false,
-    selection: { files: '.', wait: false }, variables: [], composeFiles: [], inputs: [] };
+    selection: { files: '.', wait: false, isStack: false }, stackVersion: undefined,
+    variables: [], composeFiles: [], inputs: [] };
 }
 
 const port = (target: number, more = {}) => ({ target, published: `1${target}`, protocol: 'tcp', ...more });

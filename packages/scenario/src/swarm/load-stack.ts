@@ -12,6 +12,8 @@ export const STACK_FILES = ['docker-stack', 'stack', 'docker-swarm', 'swarm', 'd
 
 /** The name of a service, which begins with that of its stack, has at most 63 characters. */
 const NAME_MAX = 24;
+/** The loader has read the first, and a swarm ignores the others. */
+const DROPPED_KEYS = ['env_file', 'depends_on', 'network_mode', 'container_name'];
 const VARIABLE_WITHOUT_DEFAULT = /(?<!\$)\$(?:\{(\w+)\}|(\w+))/g;
 const RELATIVE_PATH = /(?<=^|[\s"'[])\.\.\/[^\s:,"'\]}]*/g;
 
@@ -68,7 +70,8 @@ function projectOf({ services, networks, volumes, secrets, configs }: ComposePro
 
 /** `build` only tells that the user builds the image. */
 function serviceOf(written: ComposeService): ComposeService {
-  const { depends_on: _order, env_file: _read, network_mode: _mode, container_name: _name, ...service } = written;
+  const service: ComposeService =
+    Object.fromEntries(Object.entries(written).filter(([key]) => !DROPPED_KEYS.includes(key)));
   return { networks: { default: null }, ...service, ...(service.build && { build: { context: '.' } }),
     ports: (service.ports ?? []).map((port) =>
       ({ ...port, protocol: port.protocol || 'tcp', published: String(port.published ?? '') })) };

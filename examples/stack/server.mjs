@@ -1,7 +1,7 @@
 // Counts visits in Redis.
 
-const http = require('node:http');
-const net = require('node:net');
+import http from 'node:http';
+import net from 'node:net';
 
 const server = http.createServer((request, response) => {
   if (request.url === '/health') return void response.end('ok\n');
