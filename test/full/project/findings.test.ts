@@ -152,7 +152,8 @@ test('a client that fails over is no dead consumer', async () => {
 test('a scenario without the key keeps its columns and results, and is told of the rest', async () => {
   const folder = projectOf(RULE_CASES['dead-consumer']!, '');
   const { rows, cells, verdict, lines } = await drill(folder, { services: ['db'] });
-  expect(rows).toEqual([{ name: 'db', faults: ['kill', 'freeze', 'partition', 'delay', 'dns', 'power-loss'] }]);
+  expect(rows).toEqual([{ name: 'db', kind: 'service',
+    faults: ['kill', 'freeze', 'partition', 'delay', 'dns', 'power-loss'] }]);
   expect([verdict, cells.filter(({ variants }) => variants)]).toEqual(['held', []]);
   expect(lines).toEqual([expect.stringContaining('netreel init again')]);
 });

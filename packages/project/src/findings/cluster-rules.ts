@@ -79,7 +79,7 @@ export const replicasOnOneNode: Rule = ({ target, fault, cell, control }) => {
     return hosts.length < 2 || hosts.some((host) => host !== target.name) ? [] : [{
       service: name, key: 'deploy',
       title: `all replicas of ${name} run on one node`,
-      evidence: [`its ${hosts.length} tasks ended with ${target.name}, and ${counted(errors + hangs, 'request')} failed`,
+      evidence: [`its ${hosts.length} tasks ended with ${target.name}; ${counted(errors + hangs, 'request')} failed`,
         ...constraintLines(constraints)],
       remedy: `let several nodes meet its constraints, and spread it with \`docker service update --force\``,
     }];
