@@ -25,8 +25,10 @@ const PROXY = { image: 'node:22', ports, deploy: on('node.role == manager'), com
     .on('error', () => out.writeHead(502).end())).listen(80);`] };
 
 const POOLED = { image: 'node:22', ports, deploy: on('node.hostname == host1'), command: ['node', '-e', `
-  let link;
+  let link, cache;
   http.createServer((_, out) => {
+    cache ??= net.connect(6379, 'cache').on('error', () => { cache = undefined; }).resume();
+    cache.write('PING\\r\\n');
     link ??= net.connect(6379, 'db').on('error', () => { link = undefined; });
     link.once('data', () => out.end()).write('PING\\r\\n');
   }).listen(80);`] };
@@ -80,7 +82,9 @@ export const CLUSTER_CASES: Record<string, ClusterCase> = {
   },
   'forgotten-connections': {
     cell: ['web', 'idle'],
-    services: { web: POOLED, db: { image: 'redis:7', command: 'redis-server --tcp-keepalive 0', deploy: WORKERS } },
+    // The cache sends keep-alives, and is not to blame.
+    services: { web: POOLED, cache: { image: 'redis:7' },
+      db: { image: 'redis:7', command: 'redis-server --tcp-keepalive 0', deploy: WORKERS } },
     finding: ['db', 'web used its connection after the pause'],
   },
   'replicas-on-one-node': {

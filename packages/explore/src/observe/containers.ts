@@ -69,7 +69,8 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
   const services = serviceNamesOf(spec.labels);
   const owner = 'com.docker.swarm.task.name' in spec.labels ? 'swarm' : services.length > 0 ? 'compose' : 'none';
   const intervalNs = spec.healthcheck?.intervalNs || HEALTH_INTERVAL_NS;
-  const named = row.endpoints.filter(({ names }) => names.length > 0 || owner === 'swarm');
+  const named = row.endpoints.filter(({ names, network }) =>
+    names.length > 0 || (owner === 'swarm' && tables.engine.networks.get(network)?.driver === 'overlay'));
   const last = row.health?.log.at(-1);
   const rows = processes.list(row.id).filter(({ pid, parentPid }) => pid === 1 || parentPid === 1);
   const image = tables.engine.images.get(spec.imageId);

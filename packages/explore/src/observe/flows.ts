@@ -34,10 +34,12 @@ export interface Flow extends Connection {
   readonly attempts: SimTime[];
   /** When data passed, in either direction. */
   readonly exchanges: SimTime[];
+  /** When the client got a bare ACK, such as a keep-alive probe or its answer. */
+  readonly acks: SimTime[];
 }
 
 interface Contact extends Pick<Flow, 'address' | 'port'> {
-  readonly kind: 'attempts' | 'exchanges' | 'arrivals';
+  readonly kind: 'attempts' | 'exchanges' | 'acks' | 'arrivals';
 }
 
 /** Moments that are closer than this are kept as one. */
@@ -70,14 +72,16 @@ export class FlowTally {
       const fold = this.fold();
       const client = tenantOf(fold, node, netns);
       const peer = port === 0 ? { server: '' } : serverOf(fold, address, (endpoint) => endpoint.mac === peerMac);
-      this.flows.set(key, client === '' ? undefined : { client, ...peer, address, port, attempts: [], exchanges: [] });
+      this.flows.set(key, client === '' ? undefined
+        : { client, ...peer, address, port, attempts: [], exchanges: [], acks: [] });
     }
     const times = this.flows.get(key)?.[kind];
     if (times !== undefined && at - (times.at(-1) ?? -Infinity) >= GRAIN_NS) times.push(at);
   }
 
   all(): Flow[] {
-    return [...this.flows.values()].filter((flow) => flow !== undefined);
+    return [...this.flows.values()].filter((flow) => flow !== undefined)
+      .filter(({ attempts, exchanges }) => attempts.length + exchanges.length > 0);
   }
 
   private arrive(node: number, netns: string, port: number, at: SimTime): void {
@@ -102,7 +106,9 @@ function contactOf(bytes: Buffer, isSent: boolean, listens: (port: number) => bo
   const type = bytes.readUInt16BE(ETHERNET.TYPE);
   if (type === ETHERTYPE.arp) {
     const isAsking = isSent && bytes.readUInt16BE(packet + ARP.OPERATION) === ARP_OPERATION.request;
-    return isAsking ? { kind: 'attempts', address: bytes.readUInt32BE(packet + ARP.TARGET_IP), port: 0 } : undefined;
+    const asked = bytes.readUInt32BE(packet + ARP.TARGET_IP);
+    const isGratuitous = asked === bytes.readUInt32BE(packet + ARP.SENDER_IP);
+    return isAsking && !isGratuitous ? { kind: 'attempts', address: asked, port: 0 } : undefined;
   }
   const isIpv4 = type === ETHERTYPE.ipv4;
   const protocol = bytes[packet + (isIpv4 ? IPV4.PROTOCOL : IPV6.NEXT_HEADER)];
@@ -114,7 +120,9 @@ function contactOf(bytes: Buffer, isSent: boolean, listens: (port: number) => bo
   const isOpening = (bytes[segment + TCP.FLAGS]! & (TCP_FLAG.syn | TCP_FLAG.ack)) === TCP_FLAG.syn;
   if (isOpening) return isSent ? { kind: 'attempts', address, port } : { kind: 'arrivals', address, port: localPort };
   const hasData = bytes.length > segment + tcpHeaderBytes(bytes, segment);
-  return hasData && !listens(localPort) ? { kind: 'exchanges', address, port } : undefined;
+  const isAck = !isSent && bytes[segment + TCP.FLAGS] === TCP_FLAG.ack;
+  if (!(hasData || isAck) || listens(localPort)) return undefined;
+  return { kind: hasData ? 'exchanges' : 'acks', address, port };
 }
 
 /** The connections that containers have open as clients, with or without traffic. */

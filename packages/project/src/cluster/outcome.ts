@@ -5,7 +5,7 @@ import { isBelow, isScratch } from '../drill/lost-data.js';
 import { isRunning } from '../drill/services.js';
 import type { Subject, Variant } from '../drill/subject.js';
 import { serviceIn } from './tasks.js';
-import { fidelityOf } from './update.js';
+import { fidelityOf, isServer } from './update.js';
 
 export interface Move {
   readonly service: string;
@@ -55,7 +55,9 @@ export function movesOf({ control, plan }: Subject, seen: Observation): Move[] {
 
 export function swarmNotes(subject: Subject, { goneHost, release }: Variant, seen: Observation): string[] {
   const { control } = subject;
-  if (release && fidelityOf(subject) === 'imitation') return ['long requests need the real image, and were not tried'];
+  if (release && isServer(subject) && fidelityOf(subject) === 'imitation') {
+    return ['long requests need the real image, and were not tried'];
+  }
   return (seen.swarm?.services ?? []).flatMap(({ name, pendingReason }) => {
     const [before, now] = [control.seen, seen].map((run) => new Set(hostsOfTasks(run, name)).size);
     if (pendingReason !== '' && now! > 0) return [`${name} runs with fewer tasks: ${pendingReason}`];

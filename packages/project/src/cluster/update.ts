@@ -26,9 +26,9 @@ export function rollingUpdate(subject: Subject): Variant {
 }
 
 export function moreUpdates(subject: Subject, plain: Variant): Variant[] {
-  const { target: { name, containers: [first] }, control } = subject;
+  const { name, containers: [first] } = subject.target;
   const { action, conditions, steps, reactionNs } = plain;
-  if (swarmServiceOf(subject)!.ports.length === 0 && !hasClients(control.seen, name)) return [];
+  if (!isServer(subject)) return [];
   const by = writeDuration(SLOWER_NS);
   const slowStart: Variant = { ...plain, name: 'slow-start', action: `${action}, and needs ${by} more to start`,
     steps: [faultStep({ 'slow-start': name, by }, reactionNs!.longest), ...steps] };
@@ -45,6 +45,9 @@ export function moreUpdates(subject: Subject, plain: Variant): Variant[] {
     brokenRelease(subject, plain),
   ];
 }
+
+export const isServer = (subject: Subject): boolean =>
+  swarmServiceOf(subject)!.ports.length > 0 || hasClients(subject.control.seen, subject.target.name);
 
 export const fidelityOf = ({ target, control }: Subject): Fidelity =>
   serviceImagesOf(target.containers, control.verdict.caveats ?? [])[0]!.kind;

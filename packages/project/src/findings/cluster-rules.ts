@@ -94,7 +94,8 @@ export function forgottenConnections(facts: RunFacts): Match[] {
   const [from, until] = [cell.faultAt + MINUTE / 2, cell.faultAt + VIRTUAL_IDLE_NS];
   const idle = pairsOf(control.seen.connections.filter(({ isVirtual }) => isVirtual)).filter(({ client, server }) =>
     seen.flows.some((flow) => flow.client === client && flow.server === server
-      && flow.exchanges.some((at) => at > until) && !flow.exchanges.some((at) => at > from && at < until)));
+      && flow.exchanges.some((at) => at > until)
+      && ![...flow.exchanges, ...flow.acks].some((at) => at > from && at < until)));
   return idle.map(({ client, server }) => ({
     service: server, key: 'deploy',
     title: `the virtual address of ${server} forgets connections after 15 idle minutes`,

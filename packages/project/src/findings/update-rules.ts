@@ -71,12 +71,14 @@ export const trafficBeforeReady = onLoss('good', (facts, service, loss) => {
 });
 
 export const stoppedTasksAsked = onLoss('good', (facts, service, loss) => {
-  const { seen, target } = facts;
+  const { seen, target, control } = facts;
   const server = service.name;
+  const direct = control.seen.flows.filter((flow) => flow.server === server && !flow.isVirtual)
+    .map(({ client }) => client).filter((client) => client !== server);
   return stopsAllFirst(facts, service) ? [] : seen.stops.flatMap(({ container, signalledAt }) => {
     const addresses = target.containers.find(({ name }) => name === container)?.addresses ?? [];
     const late = seen.flows.filter(({ client, address, attempts }) =>
-      client !== server && addresses.includes(address) && attempts.some((at) => at > signalledAt));
+      direct.includes(client) && addresses.includes(address) && attempts.some((at) => at > signalledAt));
     return late.map(({ client, address, attempts }) => ({
       service: client, peer: server,
       title: `${client} sends requests to tasks of ${server} that have stopped`,
