@@ -60,6 +60,7 @@ export interface ProcessSettings {
 }
 
 export class Engine {
+  isShuttingDown = false;
   readonly images: Images;
   readonly volumes: Volumes;
   readonly files: Files;
@@ -88,12 +89,18 @@ export class Engine {
 
   /** A killed engine is there again: ends what it finds running, then starts what is to run. */
   restart(stopped: readonly ContainerRow[]): Operation<void> {
+    this.isShuttingDown = false;
     return restartEngine(this.core, stopped);
   }
 
   /** It is told to end: its containers do first. Those that {@link restart} is to start. */
-  shutDown(): Operation<readonly ContainerRow[]> {
-    return shutDownEngine(this.core);
+  *shutDown(): Operation<readonly ContainerRow[]> {
+    this.isShuttingDown = true;
+    try {
+      return yield* shutDownEngine(this.core);
+    } finally {
+      this.isShuttingDown = false;
+    }
   }
 
   /** Starts what ran, as its restart policy says. */

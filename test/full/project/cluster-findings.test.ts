@@ -62,3 +62,10 @@ test('an update loses long requests unless the server finishes them', async () =
   expect(cell).toMatchObject({ state: 'unaffected', doubts: [],
     variants: ['', 'long', 'kept-alive', 'broken'].map((name) => ({ name, state: 'unaffected' })) });
 });
+
+test('on-failure replaces a task that a restart of Docker has stopped', async () => {
+  const web = { image: 'nginx', ports: ['8080:80'],
+    deploy: { mode: 'global', restart_policy: { condition: 'on-failure' } } };
+  expect(await drill({ cell: ['web', 'restarts'], services: { web } }))
+    .toMatchObject({ verdict: 'held', findings: [] });
+});

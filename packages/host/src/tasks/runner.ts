@@ -183,6 +183,11 @@ export class TaskRunner implements EndWatcher {
   }
 
   private ended(exitCode: number): false {
+    // Docker stops its agent before the containers, and later reports their tasks as failed.
+    if (exitCode === 0 && this.port.engine.isShuttingDown) {
+      const name = this.port.engine.tables.containers.get(this.container)?.name ?? this.container;
+      return this.say('failed', 'started', `No such container: ${name}`);
+    }
     return exitCode === 0 ? this.say('complete', 'finished', '', exitCode)
       : this.say('failed', 'started', `task: non-zero exit (${exitCode})`, exitCode);
   }
