@@ -11,7 +11,7 @@ export type { CallObserver, CpuSample, TracedCall } from './settings.js';
 
 let loaded: typeof import('./run.js') | undefined;
 
-/** The runtime of one lab. It takes the executables for x86-64. */
+/** The runtime of one lab. It takes the executables for this machine's architecture. */
 export function supervisorRuntime(settings: SupervisorSettings): GuestRuntime {
   return {
     needsRealImages: true,

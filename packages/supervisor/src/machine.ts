@@ -28,7 +28,7 @@ const tracing = new OptionalFeature(() => {
   const tracee = emptyTracee();
   tracee.end();
   const features = /^flags\s*: (.*)/m.exec(readFileSync('/proc/cpuinfo', 'latin1'))?.[1]!.split(' ') ?? [];
-  return { trapsCpuid: tracee.machine.trapsCpuid, hasV3: V3_FEATURES.every((name) => features.includes(name)) };
+  return { trapsCpuid: tracee.machine.traps.cpuid, hasV3: V3_FEATURES.every((name) => features.includes(name)) };
 });
 
 /** Undefined if guests can run. The first call starts a traced process to find out. */

@@ -59,5 +59,5 @@ function supportOf(name: CallName): string {
 function levelInTables(name: CallName): Level {
   if (REFUSED.includes(name)) return 'refused';
   if (ABSENT.includes(name)) return 'absent';
-  return HANDLERS[CALL[name]] === undefined ? 'missing' : 'simulated';
+  return HANDLERS[CALL[name]!] === undefined ? 'missing' : 'simulated';
 }

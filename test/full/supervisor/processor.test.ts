@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { machineFacts, machineFor } from '@netreel/lab';
 import { processorOf } from '@netreel/process';
 import { labOf } from '@netreel/testkit';
-import { cpuid } from '../../../packages/supervisor/src/real/cpuid.js';
+import { cpuid } from '../../../packages/supervisor/src/arch/x86-64/cpuid.js';
 import { GuestLab, compiled } from './guest.js';
 
 it.each([['x86-64-v2', 0], ['x86-64-v3', 1]] as const)('shows %s, or refuses the lab', (processor, isV3) => {

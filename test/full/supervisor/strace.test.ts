@@ -2,7 +2,8 @@
 
 import { type StraceOptions, straceCommand } from '../../../packages/cli/src/command/strace.js';
 import { TestHome } from '../../../packages/cli/src/testing.js';
-import { elfHeader, machineCode, programHeader } from '../../../packages/supervisor/src/real/elf-writing.js';
+import { machineCode } from '../../../packages/supervisor/src/arch/x86-64/machine-code.js';
+import { elfHeader, programHeader } from '../../../packages/supervisor/src/real/elf-writing.js';
 
 const BASE = 0x40_0000;
 const CODE = machineCode(

@@ -1,4 +1,4 @@
-// The C types that many system calls share, as x86-64 lays them out.
+// The C types that many system calls share, as 64-bit Linux lays them out.
 
 import { NEVER, SECOND, type SimTime } from '@netreel/sim';
 import { CallError, type Thread } from '../contract.js';

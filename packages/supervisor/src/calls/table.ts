@@ -1,6 +1,7 @@
 // The handlers of all system calls, by number.
 
 import { CALL, type CallName } from '../abi/call-numbers.js';
+import { ARCH } from '../arch/index.js';
 import { EVENT_CALLS } from '../events/table.js';
 import { EXEC_CALLS } from '../exec/exec.js';
 import { FILE_CALLS } from '../files/table.js';
@@ -21,7 +22,7 @@ import { TIMER_CALLS } from '../time/timers.js';
 
 const TABLES: readonly ThreadCalls[] = [FILE_CALLS, SOCKET_CALLS, EVENT_CALLS, MEMORY_CALLS, EXEC_CALLS, CLONE_CALLS,
   FAMILY_CALLS, IDENTITY_CALLS, SIGNAL_CALLS, FUTEX_CALLS, TIME_CALLS, TIMER_CALLS, SYSTEM_CALLS, PRCTL_CALLS,
-  SHARED_MEMORY_CALLS, SEMAPHORE_CALLS];
+  SHARED_MEMORY_CALLS, SEMAPHORE_CALLS, ARCH.calls];
 
 /** Undefined for a call that is not simulated. */
 export const HANDLERS: readonly (ThreadHandler | undefined)[] = byNumber(TABLES);
@@ -30,6 +31,7 @@ function byNumber(tables: readonly ThreadCalls[]): (ThreadHandler | undefined)[]
   const handlers = new Array<ThreadHandler | undefined>(Math.max(...Object.values(CALL)) + 1).fill(undefined);
   for (const [name, handler] of tables.flatMap((table) => Object.entries(table))) {
     const number = CALL[name as CallName];
+    if (number === undefined) continue;
     if (handlers[number] !== undefined) throw new Error(`two tables have the call ${name}`);
     handlers[number] = handler;
   }

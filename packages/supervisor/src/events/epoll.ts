@@ -3,6 +3,7 @@
 import { type Description, type Errno, OPEN, POLL } from '@netreel/process';
 import type { SimTime } from '@netreel/sim';
 import { deadlineAt } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
 import type { Blocking, CallTable, Result, Thread } from '../contract.js';
 import { AnonymousDescription, addAnonymous, anonymousOf } from './anonymous.js';
 import { deadlineAfter, eventsOf, maskDuringCall, polledBy, whenReady } from './poll.js';
@@ -14,8 +15,8 @@ const ONESHOT = 1 << 30;
 const EDGE = 1 << 31;
 const ALWAYS = POLL.ERR | POLL.HUP;
 const WITH_EXCLUSIVE = POLL.IN | POLL.OUT | ALWAYS | EXCLUSIVE | WAKEUP | EDGE;
-/** `struct epoll_event` is packed: the events, then 8 bytes of the program's. */
-const EVENT_BYTES = 12;
+/** `struct epoll_event` has the events, and ends with 8 bytes of the program's. */
+const EVENT_BYTES = ABI.epollEventBytes;
 const EVENTS_MAX = Math.floor(0x7fff_ffff / EVENT_BYTES);
 /** EP_MAX_NESTS. */
 const NESTING_MAX = 4;

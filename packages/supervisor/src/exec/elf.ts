@@ -2,6 +2,7 @@
 
 import { type OpenFile, textOf } from '@netreel/process';
 import { longAt } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
 import { PAGE_BYTES } from '../real/layout.js';
 
 /** A PT_LOAD. */
@@ -31,7 +32,6 @@ export interface Elf {
 export const ELF_BYTES = { header: 64, programHeader: 56 } as const;
 
 const MAGIC = Buffer.from('\x7fELF\x02\x01', 'latin1');
-const EM_X86_64 = 62;
 const ET = { EXEC: 2, DYN: 3 } as const;
 const PT = { LOAD: 1, INTERP: 3, GNU_STACK: 0x6474_e551 } as const;
 const PF_X = 1;
@@ -39,13 +39,13 @@ const PF_X = 1;
 const HEADERS_MAX = 1170;
 const PATH_MAX = 4096;
 
-/** Whether a file that begins with these bytes is a program for x86-64. */
+/** Whether a file that begins with these bytes is a program for this machine's architecture. */
 export function isProgram(head: Uint8Array): boolean {
   return head.length >= ELF_BYTES.header && MAGIC.equals(head.subarray(0, MAGIC.length))
-    && (head[16] === ET.EXEC || head[16] === ET.DYN) && head[18] === EM_X86_64;
+    && (head[16] === ET.EXEC || head[16] === ET.DYN) && head[18] === ABI.elfMachine;
 }
 
-/** Undefined unless the file is a well-formed program for x86-64. */
+/** Undefined unless the file is a well-formed program for this machine's architecture. */
 export function readElf(file: OpenFile): Elf | undefined {
   const header = bytesAt(file, 0, ELF_BYTES.header);
   if (!isProgram(header) || header.readUInt16LE(54) !== ELF_BYTES.programHeader) return undefined;

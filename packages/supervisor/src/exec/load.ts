@@ -1,17 +1,18 @@
 // Builds the address space of a new program: its segments, those of its interpreter, and its stack.
 
-import { DEFAULT_PROCESSOR, type Errno, type OpenFile, RESOURCES, featureWord, limitOf,
-  processorOf } from '@netreel/process';
+import { type Errno, type OpenFile, RESOURCES, limitOf } from '@netreel/process';
+import { PROT } from '../abi/memory.js';
 import { longs } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
+import { ARCH } from '../arch/index.js';
 import { type Backing, CallError } from '../contract.js';
 import { backingOf } from '../files/backing.js';
-import { AddressSpace, type Mapping, PROT } from '../memory/address-space.js';
+import { AddressSpace, type Mapping } from '../memory/address-space.js';
 import { ANONYMOUS, type Source } from '../memory/ranges.js';
 import type { GuestThread } from '../process/guest-thread.js';
 import type { Ids } from '../process/identity.js';
 import { LOWEST_ADDRESS, MAPPINGS_TOP, PAGE_BYTES, PROGRAM_BASE, STACK_TOP, VDSO, pageDown,
   pageUp } from '../real/layout.js';
-import { FRAME_BYTES } from '../signals/frame.js';
 import { ELF_BYTES, type Elf } from './elf.js';
 
 /** An ELF file that is open. */
@@ -46,7 +47,6 @@ const STACK: Source = { label: '[stack]' };
 const STACK_LIMIT = RESOURCES.find(({ name }) => name === 'stack')!;
 /** The stack is mapped whole, and the arguments must fit whatever its limit is. */
 const STACK_BYTES = { least: 4 << 20, most: 1 << 30 } as const;
-const BASIC_FEATURES = featureWord(processorOf(DEFAULT_PROCESSOR), 'leaf1Edx');
 const NUL = Buffer.alloc(1);
 
 /** Throws a {@link CallError} if the program cannot be loaded. */
@@ -121,8 +121,8 @@ function programFacts({ program: { elf }, identity: { uid, gid, isElevated } }: 
   const holder = elf.segments.find(({ offset, fileBytes }) =>
     offset <= headersOffset && headersOffset < offset + fileBytes);
   const headers = holder === undefined ? 0 : base + holder.address + headersOffset - holder.offset;
-  return [AT.SYSINFO_EHDR, VDSO, AT.MINSIGSTKSZ, FRAME_BYTES, AT.HWCAP, BASIC_FEATURES, AT.PAGESZ, PAGE_BYTES,
-    AT.CLKTCK, 100, AT.PHDR, headers, AT.PHENT, ELF_BYTES.programHeader, AT.PHNUM, elf.headerCount,
+  return [AT.SYSINFO_EHDR, VDSO, AT.MINSIGSTKSZ, ARCH.frameBytes, AT.HWCAP, ARCH.hardwareCapabilities(),
+    AT.PAGESZ, PAGE_BYTES, AT.CLKTCK, 100, AT.PHDR, headers, AT.PHENT, ELF_BYTES.programHeader, AT.PHNUM, elf.headerCount,
     AT.BASE, interpreterBase, AT.FLAGS, 0, AT.ENTRY, base + elf.entry, AT.UID, uid.real, AT.EUID, uid.effective,
     AT.GID, gid.real, AT.EGID, gid.effective, AT.HWCAP2, 0,
     AT.SECURE, Number(isElevated)];
@@ -131,7 +131,7 @@ function programFacts({ program: { elf }, identity: { uid, gid, isElevated } }: 
 /** Lays the stack out as Linux does: counts and pointers below, and the strings above in their order. */
 function fillStack({ container }: GuestThread, { memory }: AddressSpace, { argv, env, path }: Launch,
   facts: readonly number[]): Pick<Loaded, 'stackPointer' | 'auxiliaryVector'> {
-  const strings = [container.randomBytes(16), Buffer.from('x86_64'), ...argv, ...env, path];
+  const strings = [container.randomBytes(16), Buffer.from(ABI.machine), ...argv, ...env, path];
   const text = Buffer.concat([...strings.flatMap((each) => [each, NUL]), longs(0)]);
   let next = STACK_TOP - text.length;
   const addresses = strings.map(({ length }) => (next += length + 1) - length - 1);

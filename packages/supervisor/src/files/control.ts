@@ -3,6 +3,7 @@
 import { type Description, OPEN, OpenFile, POLL, PipeEnd } from '@netreel/process';
 import { SIGNAL, SIGNAL_MAX } from '../abi/signals.js';
 import { ints } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
 import type { Blocking, CallTable, Container, Result, Thread } from '../contract.js';
 import { GuestFile, O, SEAL, descriptionAt, usable } from './guest-file.js';
 import { recordLock } from './locks.js';
@@ -92,11 +93,13 @@ export function statusFlags(description: Description): number {
   const access = description instanceof OpenFile ? description.flags | O.LARGEFILE
     : description instanceof PipeEnd && description.reads !== description.writes
       ? (description.reads ? OPEN.RDONLY : OPEN.WRONLY) : OPEN.RDWR;
-  return access | (settings.get(description)?.flags ?? 0) | (description.nonblocking ? OPEN.NONBLOCK : 0);
+  const set = (settings.get(description)?.flags ?? 0) | (description.nonblocking ? OPEN.NONBLOCK : 0);
+  return ABI.convertOpenFlags(access | set);
 }
 
 /** F_SETFL. */
-export function setStatusFlags({ container }: Thread, description: Description, flags: number): void {
+export function setStatusFlags({ container }: Thread, description: Description, given: number): void {
+  const flags = ABI.convertOpenFlags(given);
   description.nonblocking = (flags & OPEN.NONBLOCK) !== 0;
   if (description instanceof OpenFile) description.flags = (description.flags & ~OPEN.APPEND) | (flags & OPEN.APPEND);
   if ((flags & SETTABLE) === 0 && !settings.has(description)) return;

@@ -2,6 +2,7 @@
 
 import { ASSERTION_FILE, type Description, type Errno, type FileStatus, type Inode, type Owner, bytesOf, errnoOf,
   errnoText, textOf, virtualStatus } from '@netreel/process';
+import { ARCH } from '../arch/index.js';
 import type { Thread } from '../contract.js';
 import { deviceNodeAt } from './devices.js';
 import { processNodeAt } from './process-files.js';
@@ -43,8 +44,14 @@ export function generalNodeAt({ sys: { files } }: Thread, path: string): KernelN
   const target = files.readLink(path);
   if (target !== undefined) return { kind: 'link', target };
   if (files.stat(path) === undefined) return undefined;
+  if (path === '/proc/cpuinfo') return textNode(() => cpuinfo(files.read(path) ?? ''));
   const node = textNode(() => files.read(path) ?? '');
   return path.startsWith('/proc/sys/') ? { ...node, write: (text) => errnoOf(files.write(path, text)) } : node;
+}
+
+/** The process layer describes x86-64 on every machine. */
+function cpuinfo(simulated: string): string {
+  return ARCH.cpuinfo?.(simulated.match(/^processor/gm)?.length ?? 0) ?? simulated;
 }
 
 /** A file that can only be read. */

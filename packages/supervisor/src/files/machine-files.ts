@@ -1,6 +1,7 @@
 // The files of /proc and /sys that C libraries, runtimes and databases read, and no simulated program does.
 
 import { PROCESSORS } from '@netreel/process';
+import { ABI } from '../arch/abi.js';
 
 const CPU = '/sys/devices/system/cpu';
 const HUGE_PAGES = '/sys/kernel/mm/transparent_hugepage';
@@ -15,8 +16,8 @@ const TEXTS: readonly (readonly [path: string, text: string])[] = [
     ['topology/thread_siblings', 1 << index], ['topology/core_siblings_list', ALL],
     ['topology/core_siblings', (1 << PROCESSORS) - 1], ['cache/index0/coherency_line_size', 64]] as const)
     .map(([name, value]) => [`${CPU}/cpu${index}/${name}`, String(value)] as const)).flat(),
-  ['/sys/devices/system/clocksource/clocksource0/current_clocksource', 'tsc'],
-  ['/sys/devices/system/clocksource/clocksource0/available_clocksource', 'tsc'],
+  ['/sys/devices/system/clocksource/clocksource0/current_clocksource', ABI.clockSource],
+  ['/sys/devices/system/clocksource/clocksource0/available_clocksource', ABI.clockSource],
   [`${HUGE_PAGES}/enabled`, 'always [madvise] never'],
   [`${HUGE_PAGES}/defrag`, 'always defer defer+madvise [madvise] never'],
   [`${HUGE_PAGES}/hpage_pmd_size`, '2097152'],

@@ -3,6 +3,7 @@
 import { ACCESS, Description, type Errno, type FileStatus, type Inode, OPEN, PipeChannel, PipeEnd,
   errnoOf } from '@netreel/process';
 import { longAt } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
 import type { Blocking, CallTable, Result, Thread } from '../contract.js';
 import { dropCapabilities } from './capabilities.js';
 import { create } from './create.js';
@@ -52,7 +53,8 @@ export const OPEN_CALLS: CallTable = {
   },
 };
 
-function open(thread: Thread, folder: number, pathAddress: number, asked: number, mode: number): Result | Blocking {
+function open(thread: Thread, folder: number, pathAddress: number, given: number, mode: number): Result | Blocking {
+  const asked = ABI.convertOpenFlags(given);
   const flags = (asked & O.PATH) === 0 ? asked : asked & PLACE_FLAGS;
   const has = (flag: number): boolean => (flags & flag) !== 0;
   const isExclusive = has(OPEN.CREAT) && has(OPEN.EXCL);

@@ -4,6 +4,7 @@ import { ACCESS, BLOCK_BYTES, type Errno, type FileStatus, bytesOf, errnoOf, mod
   toTimespec } from '@netreel/process';
 import type { SimTime } from '@netreel/sim';
 import { longs, putLong } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
 import type { CallTable, Result, Thread } from '../contract.js';
 import { isOnNoExecMount } from './mounts.js';
 import { ownerOf, permits, realIdentity } from './permissions.js';
@@ -71,14 +72,14 @@ function putTime(bytes: Buffer, at: number, time: SimTime): void {
 function stat(found: Existing): Buffer {
   const { status } = found;
   const { uid, gid } = ownerOf(status);
-  const bytes = Buffer.allocUnsafe(144).fill(0);
+  const bytes = Buffer.allocUnsafe(ABI.stat.bytes).fill(0);
   putLong(bytes, 0, status.device);
   putLong(bytes, 8, status.inode);
-  putLong(bytes, 16, linksOf(status));
-  bytes.writeUInt32LE(modeBits(status), 24);
-  bytes.writeInt32LE(uid | 0, 28);
-  bytes.writeInt32LE(gid | 0, 32);
-  putLong(bytes, 40, numberOf(found));
+  bytes.writeUInt32LE(linksOf(status), ABI.stat.links);
+  bytes.writeUInt32LE(modeBits(status), ABI.stat.mode);
+  bytes.writeInt32LE(uid | 0, ABI.stat.uid);
+  bytes.writeInt32LE(gid | 0, ABI.stat.gid);
+  putLong(bytes, ABI.stat.number, numberOf(found));
   putLong(bytes, 48, status.sizeBytes);
   putLong(bytes, 56, BLOCK_BYTES);
   putLong(bytes, 64, sectorsOf(status));

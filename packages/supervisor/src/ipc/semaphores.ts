@@ -2,6 +2,7 @@
 
 import { NEVER, type SimTime } from '@netreel/sim';
 import { deadlineAt, longs } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
 import { type Blocking, CallError, type Result } from '../contract.js';
 import type { GuestContainer } from '../process/container.js';
 import type { GuestProcess } from '../process/guest-process.js';
@@ -147,7 +148,7 @@ function control(thread: GuestThread): Result {
   set.check(thread, command === COMMAND.SETVAL || command === COMMAND.SETALL ? USE.WRITE : USE.READ);
   switch (command) {
     case IPC.STAT: return void memory.write(address,
-      Buffer.concat([set.permissions(), longs(set.operatedAt, 0, set.changedAt, 0, set.size, 0, 0)]));
+      Buffer.concat([set.permissions(), longs(...ABI.semaphoreStatus(set.operatedAt, set.changedAt, set.size))]));
     case COMMAND.GETALL: return void memory.write(address, new Uint8Array(set.values.buffer));
     case COMMAND.SETALL: {
       const bytes = memory.read(address, 2 * set.size);

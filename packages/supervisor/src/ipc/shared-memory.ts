@@ -1,8 +1,8 @@
 // System V shared memory: shmget(2), shmop(2) and shmctl(2). A segment is a memfd.
 
+import { MAP, PROT } from '../abi/memory.js';
 import { ints, longs } from '../abi/structs.js';
 import type { Backing, Result } from '../contract.js';
-import { MAP, PROT } from '../memory/address-space.js';
 import { placeFor } from '../memory/calls.js';
 import type { GuestContainer } from '../process/container.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';

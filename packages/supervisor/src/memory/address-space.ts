@@ -4,21 +4,16 @@ import { readFileSync } from 'node:fs';
 import type { Errno } from '@netreel/process';
 import { type ProcessorName, assert } from '@netreel/sim';
 import { CALL } from '../abi/call-numbers.js';
+import { MAP, PROT } from '../abi/memory.js';
 import { LISTED_CALLS_MAX } from '../real/call-list.js';
+import { patchMappedFile } from '../real/file-patches.js';
 import { PAGE_BYTES, VDSO } from '../real/layout.js';
 import { freezeMemoryFiles } from '../real/memory-file.js';
-import { patchRandomInstructions } from '../real/random-instructions.js';
 import { emptyTracee } from '../real/template.js';
 import { Tracee } from '../real/tracee.js';
 import { TraceeMemory } from './guest-memory.js';
 import { type Range, Ranges } from './ranges.js';
 import { type SavedMemory, restorePages, saveMemory } from './saved-memory.js';
-
-/** Bits of mmap(2)'s `prot`. */
-export const PROT = { READ: 1, WRITE: 2, EXEC: 4 } as const;
-/** Its flags. */
-export const MAP = { SHARED: 1, PRIVATE: 2, TYPE: 0xf, FIXED: 0x10, ANONYMOUS: 0x20, LOW: 0x40, NORESERVE: 0x4000,
-  HUGETLB: 0x4_0000, FIXED_NOREPLACE: 0x10_0000 } as const;
 
 /** A range to map. */
 export interface Mapping extends Range {
@@ -26,6 +21,7 @@ export interface Mapping extends Range {
 }
 
 const CALLS_PER_MAPPING = 3;
+const AT_FDCWD = -100;
 const O_RDWR = 2;
 const MADV_WIPEONFORK = 18;
 const NAME_COLUMN = 73;
@@ -171,7 +167,7 @@ export class AddressSpace {
     const { backing, shared } = range.source;
     this.ranges.add(range);
     if (backing === undefined || shared !== undefined || (protection & PROT.EXEC) === 0) return;
-    if (this.processor === 'native') patchRandomInstructions(this.tracee.pid, backing.realPath, range);
+    if (this.processor === 'native') patchMappedFile(this.tracee.pid, backing.realPath, range);
   }
 
   private measured(file: string, kilobytes: RegExp): number {
@@ -189,7 +185,7 @@ export class AddressSpace {
     }
     const writes = shared !== undefined && ((protection & PROT.WRITE) !== 0 || backing.allowStores !== undefined);
     // A guest has no real descriptors, so the file gets number 0.
-    calls.add(CALL.open, calls.place(Buffer.from(`${backing.realPath}\0`)), writes ? O_RDWR : 0);
+    calls.add(CALL.openat, AT_FDCWD, calls.place(Buffer.from(`${backing.realPath}\0`)), writes ? O_RDWR : 0);
     const place = calls.add(CALL.mmap, start, end - start, protection, flags, 0, offset);
     calls.add(CALL.close, 0);
     return place;

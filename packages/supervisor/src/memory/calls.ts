@@ -2,12 +2,13 @@
 
 import type { Errno } from '@netreel/process';
 import { CALL } from '../abi/call-numbers.js';
+import { MAP, PROT } from '../abi/memory.js';
 import type { Result } from '../contract.js';
 import { backingOf } from '../files/backing.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
 import { LOWEST_ADDRESS, MAPPINGS_TOP, PAGE_BYTES, STACK_TOP, pageDown, pageUp } from '../real/layout.js';
 import { PacketDescription } from '../sockets/raw/packet-socket.js';
-import { type AddressSpace, MAP, PROT, realError } from './address-space.js';
+import { type AddressSpace, realError } from './address-space.js';
 import { ANONYMOUS, type Source } from './ranges.js';
 import { SharedPages } from './shared-pages.js';
 

@@ -2,6 +2,8 @@
 
 import { SIGNAL, SIGNAL_MAX } from '../abi/signals.js';
 import { longAt } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
+import { ARCH } from '../arch/index.js';
 import type { Blocking, Result } from '../contract.js';
 import { REGISTER, Registers } from '../real/registers.js';
 import { GuestProcess } from './guest-process.js';
@@ -31,8 +33,8 @@ export const CLONE_CALLS: ThreadCalls = {
   fork: (thread) => clone(thread, { flags: 0, exitSignal: SIGNAL.CHLD }),
   vfork: (thread) => clone(thread, { flags: CLONE.VM | CLONE.VFORK, exitSignal: SIGNAL.CHLD }),
   clone: (thread) => clone(thread, { flags: thread.int(0), exitSignal: thread.int(0) & CLONE.SIGNAL,
-    stackPointer: thread.long(1), parentTidAt: thread.long(2), childTidAt: thread.long(3),
-    threadPointer: thread.long(4) }),
+    stackPointer: thread.long(1), parentTidAt: thread.long(2), childTidAt: thread.long(ABI.cloneArguments.childTid),
+    threadPointer: thread.long(ABI.cloneArguments.threadPointer) }),
   clone3(thread) {
     if (thread.long(1) < CLONE_ARGS_BYTES) return 'EINVAL';
     const given = thread.memory.read(thread.long(0), CLONE_ARGS_BYTES);
@@ -93,11 +95,12 @@ function forkProcess(parent: GuestProcess, { flags, exitSignal, resetsHandlers }
 
 function childRegisters({ registers: original, process }: GuestThread, request: Request): Registers {
   const { tracee } = process.space;
+  const vectors = tracee.vectorsOf(original);
   const registers = new Registers(original);
-  tracee.vectorsOf(registers).set(tracee.vectorsOf(original));
-  registers.set(REGISTER.RAX, 0);
-  if (request.stackPointer) registers.set(REGISTER.RSP, request.stackPointer);
-  if ((request.flags & CLONE.SETTLS) !== 0) registers.set(REGISTER.FS_BASE, request.threadPointer!);
+  tracee.vectorsOf(registers).set(vectors);
+  registers.set(REGISTER.RESULT, 0);
+  if (request.stackPointer) registers.set(REGISTER.SP, request.stackPointer);
+  if ((request.flags & CLONE.SETTLS) !== 0) ARCH.setThreadPointer(registers, request.threadPointer!);
   return registers;
 }
 

@@ -4,14 +4,15 @@
 import { type ProcessControl, ProgramFailure, SIGNAL_NAMES, type Signal, signalNumber } from '@netreel/process';
 import { MICROSECOND, NEVER, type Operation } from '@netreel/sim';
 import { SIGNAL } from '../abi/signals.js';
+import { ARCH } from '../arch/index.js';
 import type * as contract from '../contract.js';
 import type { Loaded } from '../exec/load.js';
 import type { AddressSpace } from '../memory/address-space.js';
 import { REGISTER, Registers } from '../real/registers.js';
 import { type RealMachine, TraceeLost } from '../real/tracee.js';
-import { NO_STACK } from '../signals/frame.js';
 import { SI, signalInfo } from '../signals/info.js';
 import { ProcessSignals } from '../signals/process-signals.js';
+import { NO_STACK } from '../signals/stack.js';
 import { releaseFutexes } from '../sync/futex.js';
 import { Timers } from '../time/timers.js';
 import type { GuestContainer } from './container.js';
@@ -29,7 +30,6 @@ const SLICE_STOPS = 64;
 /** How far the container's clock may run ahead of the lab's. */
 const AHEAD_NS = 250 * MICROSECOND;
 const NAME_BYTES = 15;
-const INTERRUPTS_ENABLED = 0x202;
 
 /** What is known of a new program beside its memory. */
 export interface ProgramFacts {
@@ -213,12 +213,10 @@ export class GuestProcess implements contract.GuestProcess {
     this.signals.resetHandlers();
     this.timers.deleteCreated();
     this.family.leftParentsMemory();
-    const stub = space.tracee.machine.registers;
     const registers = thread.registers = new Registers();
-    for (const segment of [REGISTER.CS, REGISTER.SS]) registers.set(segment, stub.get(segment));
-    registers.set(REGISTER.FLAGS, INTERRUPTS_ENABLED);
-    registers.set(REGISTER.RIP, entry);
-    registers.set(REGISTER.RSP, stackPointer);
+    ARCH.initialiseRegisters(registers, space.tracee.machine.registers);
+    registers.set(REGISTER.PC, entry);
+    registers.set(REGISTER.SP, stackPointer);
     thread.tid = this.pid;
     thread.name = facts.name.slice(0, NAME_BYTES);
     thread.signals.stack = NO_STACK;

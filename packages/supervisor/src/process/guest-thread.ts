@@ -4,10 +4,11 @@ import { type Sys, errnoNumber } from '@netreel/process';
 import { MICROSECOND, MILLISECOND, NEVER, type SimTime } from '@netreel/sim';
 import { type CallName, callName } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
+import { ABI } from '../arch/abi.js';
+import { ARCH } from '../arch/index.js';
 import { type ArgumentIndex, type Blocking, CallError, type Result, type Thread, type WaitEnd,
   type WaitOptions } from '../contract.js';
 import type { TraceeMemory } from '../memory/guest-memory.js';
-import { playInstruction } from '../real/instructions.js';
 import { ARGUMENTS, REGISTER, type Registers } from '../real/registers.js';
 import { AT_CALL, AT_TICK } from '../real/tracee.js';
 import { PTRACE } from '../real/tracer.js';
@@ -28,9 +29,6 @@ export type ThreadCalls = Readonly<Partial<Record<CallName, ThreadHandler>>>;
 
 /** A thread that spins sleeps in between, each time twice as long. */
 const SPIN_SLEEP_NS = { first: 10 * MICROSECOND, most: 100 * MILLISECOND } as const;
-const SYSCALL_BYTES = 2;
-/** No handler has a number with this bit. */
-const FOREIGN_CALL = 0x4000_0000;
 const FAULTS = setOf(SIGNAL.ILL, SIGNAL.TRAP, SIGNAL.BUS, SIGNAL.FPE, SIGNAL.SEGV);
 const NEVER_READY = (): boolean => false;
 
@@ -121,8 +119,8 @@ export class GuestThread implements Thread {
   /** Makes the present call again after the handlers of pending signals. */
   repeatCall(): Result {
     this.keepRegisters();
-    this.registers.set(REGISTER.RAX, this.callNumber);
-    this.registers.set(REGISTER.RIP, this.registers.get(REGISTER.RIP) - SYSCALL_BYTES);
+    this.registers.set(REGISTER.NUMBER, this.callNumber);
+    this.registers.set(REGISTER.PC, this.registers.get(REGISTER.PC) - ABI.callBytes);
     return 'ERESTART';
   }
 
@@ -167,7 +165,6 @@ export class GuestThread implements Thread {
     const { tracee } = process.space;
     const page = tracee.machine.shared.words;
     this.readings.offer(page, process, process.log.recordedCharge?.readings);
-    registers.set(REGISTER.CALL, -1);
     const first = tracee.resume(registers);
     const stop = first === AT_CALL ? first : this.passInterruptions(first);
     if (stop === 'ended') return;
@@ -175,8 +172,7 @@ export class GuestThread implements Thread {
     if (stop === 'spins') return this.sleepInSpin();
     this.spinSleepNs = SPIN_SLEEP_NS.first;
     if (stop !== AT_CALL) return this.fault(Buffer.from(tracee.signalInfo().subarray(0, INFO_BYTES)));
-    if (isLegacyCall(registers)) registers.words[2 * REGISTER.CALL]! |= FOREIGN_CALL;
-    this.callNumber = registers.words[2 * REGISTER.CALL]!;
+    this.callNumber = ARCH.callNumber(registers);
     if (this.isObserved) this.observed = callText(this, this.callNumber);
     this.answer();
   }
@@ -197,7 +193,7 @@ export class GuestThread implements Thread {
   }
 
   private fault(info: Buffer): void {
-    const isPlayed = playInstruction(this, info);
+    const isPlayed = ARCH.emulateInstruction(this, info);
     this.callNumber = isPlayed ? STOP.instruction : STOP.fault;
     this.process.log.call(this, this.callNumber, info[0]!);
     if (!isPlayed) this.signals.force(info);
@@ -208,7 +204,7 @@ export class GuestThread implements Thread {
     this.spinSleepNs = Math.min(2 * this.spinSleepNs, SPIN_SLEEP_NS.most);
     this.callNumber = STOP.spin;
     this.keepRegisters();
-    if (this.isObserved) this.report(`--- spins at 0x${this.registers.get(REGISTER.RIP).toString(16)} ---`);
+    if (this.isObserved) this.report(`--- spins at 0x${this.registers.get(REGISTER.PC).toString(16)} ---`);
     this.waiting = this.sleep(until);
   }
 
@@ -245,7 +241,7 @@ export class GuestThread implements Thread {
       this.repeatCall();
     }
     const value = typeof result === 'number' ? result : -errnoNumber(result === 'ERESTART' ? 'EINTR' : result);
-    if (!this.returnsNothing) this.registers.set(REGISTER.RAX, value);
+    if (!this.returnsNothing) this.registers.set(REGISTER.RESULT, value);
     this.process.log.call(this, this.callNumber, value);
     if (this.observed !== undefined) this.report(`${this.observed} = ${resultText(result, this.returnsNothing)}`);
     this.observed = undefined;
@@ -265,12 +261,7 @@ export class GuestThread implements Thread {
   }
 }
 
-/** `int 0x80` has the numbers of i386. Only `syscall` copies RIP to RCX, and the vsyscall page has a negative RIP. */
-function isLegacyCall(registers: Registers): boolean {
-  return registers.get(REGISTER.RCX) !== registers.get(REGISTER.RIP) && registers.get(REGISTER.RIP) > 0;
-}
-
 function unknownCall(thread: GuestThread): Result {
-  thread.unsupported(`the system call ${callName(thread.registers.words[2 * REGISTER.CALL]!)}`);
+  thread.unsupported(`the system call ${callName(ARCH.callNumber(thread.registers))}`);
   return 'ENOSYS';
 }

@@ -78,7 +78,7 @@ export class MeasuredLimits {
   }
 
   private placeOf({ registers, tid }: GuestThread): string {
-    const address = registers.get(REGISTER.RIP);
+    const address = registers.get(REGISTER.PC);
     const range = this.process.space.ranges.at(address);
     const file = range?.source.backing?.name;
     const offset = file === undefined ? address : range!.offset + address - range!.start;

@@ -2,15 +2,17 @@
 // through the vsyscall page. A traced call is never carried out, and fails with ENOSYS if the tracer is gone.
 
 import { CALL } from '../abi/call-numbers.js';
-import { STUB_AT } from './stub.js';
+import { ABI } from '../arch/abi.js';
+import { ARCH } from '../arch/index.js';
 
 /** What the stub may call for the supervisor. */
-const STUB_CALLS = [CALL.mmap, CALL.munmap, CALL.mremap, CALL.madvise, CALL.open, CALL.close, CALL.clone,
-  CALL.setitimer, CALL.mprotect, CALL.arch_prctl];
+const STUB_CALLS = [CALL.mmap, CALL.munmap, CALL.mremap, CALL.madvise, CALL.openat, CALL.close, CALL.clone,
+  CALL.setitimer, CALL.mprotect, CALL.arch_prctl].filter((number) => number !== undefined);
 
 /** Offsets in `struct seccomp_data`. */
 const DATA = { number: 0, architecture: 4, pointerLow: 8, pointerHigh: 12 } as const;
-const AUDIT_ARCH_X86_64 = 0xc000_003e;
+/** The flags say 64 bits and little-endian. */
+const AUDIT_ARCH = 0xc000_0000 + ABI.elfMachine;
 const WORD = 0x1_0000_0000;
 const BPF = { LOAD: 0x20, JUMP_IF_EQUAL: 0x15, RETURN: 0x06 } as const;
 /** They end the program in this order. */
@@ -27,9 +29,9 @@ const test = (value: number, ifTrue: Target, ifFalse: Target): Instruction =>
 /** The filter as an array of `struct sock_filter`. */
 export function filterProgram(): Buffer {
   return assembled([
-    load(DATA.architecture), test(AUDIT_ARCH_X86_64, 0, 'enosys'),
-    load(DATA.pointerHigh), test(Math.floor(STUB_AT.afterListedCall / WORD), 0, 'trace'),
-    load(DATA.pointerLow), test(STUB_AT.afterListedCall % WORD, 0, 'trace'),
+    load(DATA.architecture), test(AUDIT_ARCH, 0, 'enosys'),
+    load(DATA.pointerHigh), test(Math.floor(ARCH.stub.afterListedCall / WORD), 0, 'trace'),
+    load(DATA.pointerLow), test(ARCH.stub.afterListedCall % WORD, 0, 'trace'),
     load(DATA.number), ...STUB_CALLS.map((number) => test(number, 'allow', 0)),
   ]);
 }

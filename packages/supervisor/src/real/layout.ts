@@ -12,16 +12,15 @@ export const MAPPINGS_TOP = 0x7f00_0000_0000;
 /** The end of the first thread's stack, and of all that a guest may map. */
 export const STACK_TOP = 0x7fe0_0000_0000;
 
-/** The stub's code. The real kernel puts a new stack within 16 GiB of the end, so never here. */
+/** The stub's page. The real kernel puts a new stack within 16 GiB of the end, so never here. */
 export const STUB = 0x7ff0_0000_0000;
+export const STUB_CODE = STUB + 0x100;
 /** The vDSO that reads virtual time. */
 export const VDSO = STUB + PAGE_BYTES;
 /** Memory that the supervisor shares with all guests. It begins with the page that the vDSO reads. */
 export const SHARED = VDSO + PAGE_BYTES;
 /** Offsets in the shared memory: the list of real calls to make, and the data to which they point. */
 export const SHARED_AT = { calls: PAGE_BYTES, data: 2 * PAGE_BYTES, end: 32 * PAGE_BYTES } as const;
-/** The end of the addresses that Linux gives a process. */
-export const ADDRESSES_END = 0x7fff_ffff_f000;
 
 /** Rounds up to whole pages. */
 export function pageUp(sizeBytes: number): number {

@@ -3,30 +3,20 @@
 // The moment at which a tick interrupts a thread does not repeat, so looking must leave no trace. The thread is stepped
 // one instruction at a time. If its registers and its memory come round to the same state, it cannot leave the loop by
 // itself, and it does not matter how often it went round. It is then left at the smallest state of the cycle, which is
-// the same in every run. Memory may differ only in counters that the loop never reads: see `spin-counters.ts`.
+// the same in every run. Memory may differ only in counters that the loop never reads.
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { ARCH } from '../arch/index.js';
 import { PAGE_BYTES, STUB } from './layout.js';
 import { type Stretch, existingPages } from './pages.js';
 import type { Registers } from './registers.js';
-import { type Round, settleCounters } from './spin-counters.js';
-import { type Departure, SteppedThread } from './stepping.js';
+import { type Departure, type Round, SteppedThread } from './stepping.js';
 import type { Tracee } from './tracee.js';
 import { TRANSFER_BYTES } from './tracer.js';
 
 /** What a look at a thread has found. */
 export type Finding = 'spins' | Departure;
-
-/** The first bytes of instructions that store nothing, or only registers and constants. A cycle of these stores the
- * same in every round, so memory need not be compared, which takes a second for a gigabyte. */
-const IDEMPOTENT = new RegExp(`^(?:66|f2|f3)?(?:4.)?(?:${[
-  '90|0f1[ef]|0fae(?:e8|f0|f8)', //                                  nop, pause, endbr64, fences
-  '7.|0f8.|e[89b]|c[39]|5.|ff[12569ade][0-7]', //             jumps, calls, ret, leave, push, pop
-  '8[6-9abd]|63|b.|c[67]|0fb[67ef]|0f4.', //                         moves, xchg, lea
-  '3[89]|8[45]|a[89]|8[013][37b][89a-f]|f[67][048][0-7]', //         cmp and test
-  '[0-3][2-5a-d]|(?:[0-3][0189]|8[013]|c[01]|f[67]|0f9.)[c-f]', //   arithmetic into a register
-].join('|')})`);
 
 /** Looks for a cycle of at most so many instructions. */
 export function findSpin(tracee: Tracee, registers: Registers, mostSteps: number): Finding {
@@ -36,7 +26,7 @@ export function findSpin(tracee: Tracee, registers: Registers, mostSteps: number
   for (;;) {
     const departure = thread.step();
     if (departure !== undefined) return departure;
-    isIdempotent &&= IDEMPOTENT.test(thread.instruction);
+    isIdempotent &&= ARCH.stepping.isIdempotent(thread.instruction);
     const state = thread.state();
     if (state === states[0]) break;
     if (states.push(state) > mostSteps) return 'computes';
@@ -50,6 +40,7 @@ export function findSpin(tracee: Tracee, registers: Registers, mostSteps: number
     }
     return undefined;
   };
+  // Such a cycle stores the same in every round. Comparing memory would take a second for a gigabyte.
   if (isIdempotent) return follow(placeOfSmallest(states) + states.length) ?? 'spins';
   return follow(placeOfSmallest(states)) ?? compareMemory(thread, (afterStep) => follow(states.length, afterStep));
 }
@@ -68,7 +59,7 @@ function compareMemory(thread: SteppedThread, round: Round): Finding {
   if (departure !== undefined) return departure;
   if (clockPage() !== clockBefore) return 'computes';
   const changed = digestsOf(thread).filter(({ digest }, index) => digest !== before[index]?.digest);
-  return changed.length === 0 ? 'spins' : settleCounters(thread, round, changed) ?? 'spins';
+  return changed.length === 0 ? 'spins' : ARCH.stepping.settleCounters(thread, round, changed) ?? 'spins';
 }
 
 /** Of all writable pages that exist. */

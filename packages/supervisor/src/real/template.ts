@@ -7,13 +7,16 @@ import type { ProcessorName } from '@netreel/sim';
 import { CALL, type CallName } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { longs } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
+import type { Traps } from '../arch/contract.js';
+import { ARCH } from '../arch/index.js';
 import { Affinity } from './affinity.js';
 import { CallList } from './call-list.js';
 import { filterProgram } from './filter.js';
-import { ADDRESSES_END, SHARED, SHARED_AT, STUB } from './layout.js';
+import { SHARED, SHARED_AT, STUB } from './layout.js';
 import { MemoryFile } from './memory-file.js';
 import { ARGUMENTS, REGISTER, Registers } from './registers.js';
-import { STUB_AT, stubFile } from './stub.js';
+import { SHARED_PATH, stubFile } from './stub.js';
 import { ITIMER_VIRTUAL, type RealMachine, Tracee } from './tracee.js';
 import { PTRACE, Tracer, isStop } from './tracer.js';
 
@@ -25,9 +28,9 @@ const NAME = 'netreel-guest';
 const READ_WRITE = 3;
 const MAP = { SHARED: 1, FIXED: 0x10 } as const;
 const MADV_DONTNEED = 4;
+const AT_FDCWD = -100;
 const O_RDWR = 2;
-const PR = { SET_NAME: 15, SET_TSC: 26, TSC_SIGSEGV: 2, SET_NO_NEW_PRIVS: 38 } as const;
-const ARCH_SET_CPUID = 0x1012;
+const PR = { SET_NAME: 15, SET_NO_NEW_PRIVS: 38 } as const;
 const RLIMIT_CORE = 4;
 const SECCOMP_SET_MODE_FILTER = 1;
 /** Without it, kernels before 5.16 slow the guest down against speculation. */
@@ -42,7 +45,7 @@ let present: Template | undefined;
 export function emptyTracee(processor?: ProcessorName): Tracee {
   present ??= new Template(tracer ??= new Tracer());
   const tracee = present.tracee.fork();
-  if (processor === 'native' && present.trapsCpuid) tracee.call(CALL.arch_prctl, ARCH_SET_CPUID, 1);
+  if (processor === 'native' && present.traps.cpuid) ARCH.showProcessor?.(tracee);
   return tracee;
 }
 
@@ -58,7 +61,7 @@ class Template implements RealMachine {
   readonly affinity: Affinity;
   readonly registers = new Registers();
   readonly initialVectors: PinnedMemory;
-  readonly trapsCpuid: boolean;
+  readonly traps: Traps;
   private readonly pid: number;
   private copies = 0;
 
@@ -68,10 +71,11 @@ class Template implements RealMachine {
     let pid = 0;
     try {
       pid = this.pid = spawnStub(tracer, sharedFile.realPath);
+      this.tracee = new Tracee(this, pid);
       this.attach();
-      this.initialVectors = tracer.firstVectors(pid);
+      this.initialVectors = this.tracee.thread.firstVectors();
       this.empty();
-      this.trapsCpuid = this.call('arch_prctl', ARCH_SET_CPUID, 0) === 0;
+      this.traps = ARCH.hideMachine((name, ...values) => this.call(name, ...values));
       const address = tracer.call(CALL.mmap, 0, SHARED_AT.end, READ_WRITE, MAP.SHARED, sharedFile.descriptor);
       this.shared = tracer.native.view(address, SHARED_AT.end);
       this.calls = new CallList(this.shared);
@@ -84,7 +88,6 @@ class Template implements RealMachine {
     } finally {
       sharedFile.close();
     }
-    this.tracee = new Tracee(this, pid);
   }
 
   copied(): void {
@@ -108,7 +111,7 @@ class Template implements RealMachine {
     if (!isStop(status) || tracer.ptrace(PTRACE.SETOPTIONS, pid, 0, OPTIONS) !== 0) {
       throw new Error('ptrace is not allowed');
     }
-    if (tracer.ptrace(PTRACE.GETREGS, pid, 0, this.registers.address) !== 0) {
+    if (!this.tracee.thread.read(this.registers, false)) {
       throw new Error('ptrace cannot read registers, as under an emulator such as Rosetta');
     }
     tracer.scratch.words.fill(0);
@@ -123,8 +126,8 @@ class Template implements RealMachine {
     // A group of its own is out of reach of Ctrl-C.
     this.must('setpgid', 0, 0);
     this.must('munmap', 0, STUB);
-    this.must('munmap', SHARED, ADDRESSES_END - SHARED);
-    const file = this.must('open', STUB_AT.sharedPath, O_RDWR);
+    this.must('munmap', SHARED, ABI.addressesEnd - SHARED);
+    const file = this.must('openat', AT_FDCWD, SHARED_PATH, O_RDWR);
     this.must('mmap', SHARED, SHARED_AT.end, READ_WRITE, MAP.SHARED | MAP.FIXED, file, 0);
     this.must('close', file);
   }
@@ -151,7 +154,6 @@ class Template implements RealMachine {
     const filter = filterProgram();
     this.must('prctl', PR.SET_NAME, calls.place(Buffer.from(`${NAME}\0`)));
     this.must('setrlimit', RLIMIT_CORE, calls.place(longs(0, 0)));
-    this.must('prctl', PR.SET_TSC, PR.TSC_SIGSEGV);
     this.must('prctl', PR.SET_NO_NEW_PRIVS, 1);
     this.must('seccomp', SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW,
       calls.place(longs(filter.length / 8, calls.place(filter))));
@@ -167,16 +169,16 @@ class Template implements RealMachine {
     const { tracer, pid } = this;
     const registers = new Registers(this.registers);
     ARGUMENTS.forEach((register, index) => registers.set(register, values[index] ?? 0));
-    registers.set(REGISTER.RAX, CALL[name]);
-    registers.set(REGISTER.RIP, STUB_AT.oneCall);
-    tracer.ptrace(PTRACE.SETREGS, pid, 0, registers.address);
+    registers.set(REGISTER.NUMBER, CALL[name]!);
+    registers.set(REGISTER.PC, ARCH.stub.oneCall);
+    this.tracee.thread.write(registers);
     for (let status = 0; status >> 8 !== SIGNAL.TRAP;) {
       tracer.ptrace(PTRACE.CONT, pid, 0, 0);
       status = tracer.wait(pid);
       if (!isStop(status)) throw new Error(`a traced process was killed in ${name}`);
     }
-    tracer.ptrace(PTRACE.GETREGS, pid, 0, registers.address);
-    return registers.get(REGISTER.RAX);
+    this.tracee.thread.read(registers, false);
+    return registers.get(REGISTER.RESULT);
   }
 }
 

@@ -5,10 +5,11 @@ import type { PinnedMemory } from '@netreel/native';
 import { CALL } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { longs } from '../abi/structs.js';
+import type { RealThread, Traps } from '../arch/contract.js';
+import { ARCH } from '../arch/index.js';
 import type { Affinity } from './affinity.js';
 import type { CallList } from './call-list.js';
 import { REGISTER, Registers } from './registers.js';
-import { STUB_AT } from './stub.js';
 import { PTRACE, type Tracer, isStop } from './tracer.js';
 
 /** What all real processes of one supervisor share. */
@@ -20,8 +21,7 @@ export interface RealMachine {
   /** The stub's registers, and its vector registers as exec left them. */
   readonly registers: Registers;
   readonly initialVectors: PinnedMemory;
-  /** Whether the processor lets CPUID fault. */
-  readonly trapsCpuid: boolean;
+  readonly traps: Traps;
   copied(): void;
   ended(tracee: Tracee): void;
 }
@@ -34,9 +34,6 @@ export const AT_TICK = SIGNAL.VTALRM << 8 | 0x7f;
 /** The CPU time between two ticks. Linux rounds it up to its own tick. */
 export const TICK_MS = 4;
 
-/** Where the registers of AVX and later extensions begin in an XSAVE area. */
-export const EXTENDED_VECTORS_AT = 576;
-
 /** CLONE_PARENT, so that the supervisor can reap the copy, and CLONE_PTRACE. */
 const COPY_FLAGS = 0x8000 | 0x2000 | SIGNAL.CHLD;
 export const ITIMER_VIRTUAL = 1;
@@ -47,13 +44,16 @@ export class TraceeLost extends Error {}
 
 /** Its methods throw {@link TraceeLost} once the real process is gone. */
 export class Tracee {
+  readonly thread: RealThread;
   /** The thread whose vector registers the real thread has. */
   private holder: Registers | undefined = undefined;
   private core: number | undefined = undefined;
   private isReaped = false;
   private hasTicks = false;
 
-  constructor(readonly machine: RealMachine, readonly pid: number) {}
+  constructor(readonly machine: RealMachine, readonly pid: number) {
+    this.thread = ARCH.realThread(machine.tracer, pid, () => this.runToTrap());
+  }
 
   /** Prepares a row of stops. The process comes to the supervisor's core, and both stay until `Affinity.unpin`. */
   beginTurn(): void {
@@ -65,14 +65,14 @@ export class Tracee {
   resume(registers: Registers): number {
     if (!this.hasTicks) this.startTicks();
     if (this.holder !== registers) this.switchTo(registers);
-    this.machine.tracer.ptrace(PTRACE.SETREGS, this.pid, 0, registers.address);
+    this.thread.write(registers);
     return this.proceed(PTRACE.SYSEMU, registers);
   }
 
   /** Goes on from a stop at which nothing was changed. A signal that caused the stop is dropped. */
   proceed(request: number, registers: Registers): number {
     const status = this.nextStop(request);
-    this.machine.tracer.ptrace(PTRACE.GETREGS, this.pid, 0, registers.address);
+    this.thread.read(registers, status === AT_CALL);
     return status === AT_VSYSCALL ? AT_CALL : status;
   }
 
@@ -90,14 +90,15 @@ export class Tracee {
     return Buffer.from(tracer.data.bytes.subarray(0, Math.max(0, readBytes)));
   }
 
-  /** The present vector registers of a thread. After a change to them, call {@link loadVectors}. */
+  /** The present vector registers of a thread. After a change to them, call {@link loadVectors}. At a system call,
+   * only the registers of that call may be read or replaced before this. */
   vectorsOf(registers: Registers): Buffer {
     const { tracer, initialVectors } = this.machine;
     if (registers.vectors === undefined) {
       registers.vectors = tracer.native.pin(initialVectors.bytes.length);
       registers.vectors.bytes.set(initialVectors.bytes);
     }
-    if (this.holder === registers) tracer.moveVectors(PTRACE.GETREGSET, this.pid, registers.vectors);
+    if (this.holder === registers) this.thread.readVectors(registers.vectors);
     return registers.vectors.bytes;
   }
 
@@ -105,7 +106,7 @@ export class Tracee {
   loadVectors(registers: Registers): boolean {
     if (this.holder !== registers) this.saveVectors();
     this.holder = registers;
-    return this.machine.tracer.moveVectors(PTRACE.SETREGSET, this.pid, registers.vectors!);
+    return this.thread.writeVectors(registers.vectors!);
   }
 
   /** Brings the vector registers of the thread that ran last up to date. */
@@ -115,11 +116,11 @@ export class Tracee {
 
   /** Makes the calls of the machine's list. */
   makeCalls(): void {
-    const { tracer, calls, registers } = this.machine;
-    registers.set(REGISTER.RBX, calls.finish());
-    registers.set(REGISTER.RIP, STUB_AT.callList);
-    tracer.ptrace(PTRACE.SETREGS, this.pid, 0, registers.address);
-    while (this.nextStop(PTRACE.CONT) >> 8 !== SIGNAL.TRAP);
+    const { calls, registers } = this.machine;
+    registers.set(ARCH.stub.listRegister, calls.finish());
+    registers.set(REGISTER.PC, ARCH.stub.callList);
+    this.thread.write(registers);
+    this.runToTrap();
   }
 
   /** Makes one real call. Returns a negative errno if it fails. */
@@ -145,19 +146,15 @@ export class Tracee {
     this.machine.ended(this);
   }
 
-  /** Linux loads the x87 and SSE registers alone much faster than all, and the others are seldom in use at a call. */
   private switchTo(registers: Registers): void {
-    const { holder, machine: { tracer } } = this;
-    const wanted = this.vectorsOf(registers);
-    const present = holder === undefined ? undefined : this.vectorsOf(holder);
-    const { length } = wanted;
+    const { holder } = this;
+    this.vectorsOf(registers);
+    this.thread.writeVectors(registers.vectors!, holder === undefined ? undefined : this.vectorsOf(holder));
     this.holder = registers;
-    if (length > EXTENDED_VECTORS_AT
-      && present?.compare(wanted, EXTENDED_VECTORS_AT, length, EXTENDED_VECTORS_AT, length) === 0) {
-      tracer.ptrace(PTRACE.SETFPREGS, this.pid, 0, registers.vectors!.address);
-    } else {
-      tracer.moveVectors(PTRACE.SETREGSET, this.pid, registers.vectors!);
-    }
+  }
+
+  private runToTrap(): void {
+    while (this.nextStop(PTRACE.CONT) >> 8 !== SIGNAL.TRAP);
   }
 
   private startTicks(): void {

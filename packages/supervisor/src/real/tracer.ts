@@ -1,6 +1,6 @@
 // The supervisor's own system calls: ptrace(2), and reading and writing other processes' memory.
 
-import { type PinnedMemory, type TraceCalls, traceCalls } from '@netreel/native';
+import { type TraceCalls, traceCalls } from '@netreel/native';
 import { CALL } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { longIn, setLong } from './registers.js';
@@ -18,9 +18,6 @@ const SIG_IGN = 1;
 const SA_NOCLDSTOP = 1;
 const SET_BYTES = 8;
 const WAIT_FOR_ALL = 0x4000_0000;
-const NT_X86_XSTATE = 0x202;
-const NT_PRFPREG = 2;
-const VECTORS_BYTES_MAX = 0x4000;
 
 /** Whether a wait status says that the process has stopped, and not ended. */
 export function isStop(status: number): boolean {
@@ -36,7 +33,6 @@ export class Tracer {
   readonly scratch = this.native.pin(128);
   private readonly spans = this.native.pin(128);
   private readonly syscall = this.native.syscall;
-  private vectorSet = NT_X86_XSTATE;
 
   call(number: number, a = 0, b = 0, c = 0, d = 0, e = 0, f = 0): number {
     return this.syscall(number, a, b, c, d, e, f);
@@ -74,23 +70,11 @@ export class Tracer {
     return this.syscall(call, pid, spans, 1, spans + 16, 1, 0);
   }
 
-  /** The vector registers of a process, in the size that this processor needs. */
-  firstVectors(pid: number): PinnedMemory {
-    const room = this.native.pin(VECTORS_BYTES_MAX);
-    if (!this.moveVectors(PTRACE.GETREGSET, pid, room)) {
-      this.vectorSet = NT_PRFPREG;
-      this.moveVectors(PTRACE.GETREGSET, pid, room);
-    }
-    const vectors = this.native.pin(this.spans.words[2]!);
-    room.bytes.copy(vectors.bytes);
-    return vectors;
-  }
-
-  /** PTRACE_GETREGSET or PTRACE_SETREGSET. Returns whether it worked. */
-  moveVectors(request: number, pid: number, vectors: PinnedMemory): boolean {
-    const { words, address } = this.spans;
-    setLong(words, 0, vectors.address);
-    setLong(words, 1, vectors.bytes.length);
-    return this.ptrace(request, pid, this.vectorSet, address) === 0;
+  /** PTRACE_GETREGSET or PTRACE_SETREGSET. Returns how many bytes were moved, or -1. */
+  moveRegisterSet(request: number, pid: number, set: number, address: number, sizeBytes: number): number {
+    const { words, address: span } = this.spans;
+    setLong(words, 0, address);
+    setLong(words, 1, sizeBytes);
+    return this.ptrace(request, pid, set, span) === 0 ? words[2]! : -1;
   }
 }

@@ -3,16 +3,17 @@
 import { SIGNAL_NAMES, type Signal } from '@netreel/process';
 import { SIGNAL, SIGNAL_MAX } from '../abi/signals.js';
 import { deadlineAt, longAt, longs, putLong } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
+import { ARCH } from '../arch/index.js';
 import { type Blocking, CallError, type Result } from '../contract.js';
 import type { GuestProcess } from '../process/guest-process.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
 import { CAPABILITY } from '../process/identity.js';
 import { REGISTER } from '../real/registers.js';
-import { NO_STACK, SS, popFrame, stackFlags } from './frame.js';
 import { INFO_BYTES, SI, maskIn, signalInfo, writeSet } from './info.js';
+import { NO_STACK, SS, stackFlags } from './stack.js';
 
 const SET_BYTES = 8;
-const MINSIGSTKSZ = 2048;
 const SS_AUTODISARM = 1 << 31;
 const NEVER_READY = (): boolean => false;
 
@@ -25,7 +26,7 @@ export const SIGNAL_CALLS: ThreadCalls = {
   rt_sigreturn(thread) {
     thread.keepRegisters();
     try {
-      popFrame(thread);
+      ARCH.popFrame(thread);
     } catch (error) {
       if (!(error instanceof CallError)) throw error;
       thread.process.end(SIGNAL.SEGV);
@@ -90,13 +91,13 @@ function setMask(thread: GuestThread): Result {
 function setStack(thread: GuestThread): Result {
   const { memory, signals } = thread;
   const old = signals.stack;
-  const oldFlags = stackFlags(old, thread.registers.get(REGISTER.RSP));
+  const oldFlags = stackFlags(old, thread.registers.get(REGISTER.SP));
   if (thread.long(0) !== 0) {
     const given = memory.read(thread.long(0), 24);
     const flags = given.readInt32LE(8) & ~SS_AUTODISARM;
     if (oldFlags === SS.ONSTACK) return 'EPERM';
     if (flags > SS.DISABLE) return 'EINVAL';
-    if (flags !== SS.DISABLE && longAt(given, 16) < MINSIGSTKSZ) return 'ENOMEM';
+    if (flags !== SS.DISABLE && longAt(given, 16) < ABI.signalStackBytesMin) return 'ENOMEM';
     signals.stack = flags === SS.DISABLE ? NO_STACK : { address: longAt(given, 0), sizeBytes: longAt(given, 16) };
   }
   if (thread.long(1) !== 0) memory.write(thread.long(1), longs(old.address, oldFlags, old.sizeBytes));

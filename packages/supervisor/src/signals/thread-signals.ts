@@ -1,10 +1,11 @@
 // The signals of one thread: its mask, and delivery. The real kernel knows nothing of either.
 
 import { SIGNAL } from '../abi/signals.js';
+import { ARCH } from '../arch/index.js';
 import type { GuestThread } from '../process/guest-thread.js';
-import { type AlternateStack, NO_STACK, pushFrame } from './frame.js';
 import { PendingSignals, setOf } from './info.js';
 import { type Action, DEFAULT, SA } from './process-signals.js';
+import { type AlternateStack, NO_STACK } from './stack.js';
 
 /** Only the thread's own turn may settle or deliver them. */
 export class ThreadSignals {
@@ -83,7 +84,7 @@ export class ThreadSignals {
     const { thread } = this;
     const signal = info[0]!;
     thread.observe(info);
-    if (!pushFrame(thread, info, action, this.saved ?? this.blocked)) return thread.process.end(SIGNAL.SEGV);
+    if (!ARCH.pushFrame(thread, info, action, this.saved ?? this.blocked)) return thread.process.end(SIGNAL.SEGV);
     this.saved = undefined;
     this.mask |= action.mask | ((action.flags & SA.NODEFER) === 0 ? setOf(signal) : 0n);
     if ((action.flags & SA.RESETHAND) !== 0) thread.process.signals.setAction(signal, DEFAULT);

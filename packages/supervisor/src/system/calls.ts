@@ -4,6 +4,7 @@ import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS, RESOURCES, limitOf,
 import { MILLISECOND, SECOND } from '@netreel/sim';
 import type { CallName } from '../abi/call-numbers.js';
 import { longAt, longs, timespec } from '../abi/structs.js';
+import { ABI } from '../arch/abi.js';
 import { CallError, type Result } from '../contract.js';
 import type { GuestProcess } from '../process/guest-process.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
@@ -36,7 +37,7 @@ export const SYSTEM_CALLS: ThreadCalls = {
   ...Object.fromEntries(REFUSED.map((name) => [name, (): Result => 'EPERM'])),
   ...Object.fromEntries(ABSENT.map((name) => [name, (): Result => 'ENOSYS'])),
   uname(thread) {
-    const fields = ['Linux', thread.sys.hostname, KERNEL_RELEASE, KERNEL_VERSION, 'x86_64', '(none)'];
+    const fields = ['Linux', thread.sys.hostname, KERNEL_RELEASE, KERNEL_VERSION, ABI.machine, '(none)'];
     thread.memory.write(thread.long(0),
       Buffer.concat(fields.map((field) =>
         Buffer.concat([Buffer.from(field).subarray(0, NAME_BYTES - 1)], NAME_BYTES))));

@@ -1,19 +1,16 @@
-// prctl(2) and arch_prctl(2).
+// prctl(2).
 
 import { TIMER_SLACK_NS, bytesOf, textOf } from '@netreel/process';
 import { SIGNAL_MAX } from '../abi/signals.js';
 import type { Result } from '../contract.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
 import { CAPABILITY } from '../process/identity.js';
-import { ADDRESSES_END } from '../real/layout.js';
-import { REGISTER } from '../real/registers.js';
 
 type Option = (thread: GuestThread) => Result;
 
 const NAME_BYTES = 16;
 const SECBIT_KEEP_CAPS = 0x10;
 const AMBIENT = { IS_SET: 1, RAISE: 2, LOWER: 3, CLEAR_ALL: 4 } as const;
-const ARCH = { SET_GS: 0x1001, SET_FS: 0x1002, GET_FS: 0x1003, GET_GS: 0x1004 } as const;
 const PR = { SET_PDEATHSIG: 1, GET_PDEATHSIG: 2, GET_DUMPABLE: 3, SET_DUMPABLE: 4, GET_KEEPCAPS: 7, SET_KEEPCAPS: 8,
   SET_NAME: 15, GET_NAME: 16, GET_SECCOMP: 21, SET_SECCOMP: 22, CAPBSET_READ: 23, CAPBSET_DROP: 24, GET_SECUREBITS: 27,
   SET_SECUREBITS: 28, SET_TIMERSLACK: 29, GET_TIMERSLACK: 30, SET_CHILD_SUBREAPER: 36, GET_CHILD_SUBREAPER: 37,
@@ -67,16 +64,6 @@ const OPTIONS: ReadonlyMap<number, Option> = new Map<number, Option>([
 export const PRCTL_CALLS: ThreadCalls = {
   prctl: (thread) => (OPTIONS.get(thread.int(0)) ?? (() => 'EINVAL'))(thread),
   seccomp: installFilter,
-  arch_prctl(thread) {
-    const code = thread.int(0);
-    const address = thread.long(1);
-    const register = code === ARCH.SET_FS || code === ARCH.GET_FS ? REGISTER.FS_BASE : REGISTER.GS_BASE;
-    if (code === ARCH.GET_FS || code === ARCH.GET_GS) thread.memory.writeLong(address, thread.registers.get(register));
-    else if (code !== ARCH.SET_FS && code !== ARCH.SET_GS) return 'EINVAL';
-    else if (address < 0 || address >= ADDRESSES_END) return 'EPERM';
-    else thread.registers.set(register, address);
-    return 0;
-  },
 };
 
 function answer(thread: GuestThread, value: number): Result {

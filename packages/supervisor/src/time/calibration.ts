@@ -12,8 +12,8 @@ import { takenReadings } from './readings.js';
 
 /** A loop has run away when it takes this long, after it has twice grown by such a factor with few stops in between. */
 const RUNAWAY = { cpuMs: 1000, growthMin: 1.4, growthMax: 20, stopsBetweenMax: 16 } as const;
-const CLOCK_STOPS: ReadonlySet<number> = new Set([CALL.clock_gettime, CALL.gettimeofday, CALL.time, CALL.times,
-  CALL.getrusage, STOP.instruction]);
+const CLOCK_STOPS: ReadonlySet<number | undefined> = new Set([CALL.clock_gettime, CALL.gettimeofday, CALL.time,
+  CALL.times, CALL.getrusage, STOP.instruction]);
 
 /** Computing that begins with a clock reading, and has no other reading and no stop. */
 interface Span {

@@ -3,10 +3,9 @@
 import { TIMER_SLACK_NS } from '@netreel/process';
 import { MICROSECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import { deadlineAt, longs, timespec, timespecAt } from '../abi/structs.js';
+import { ARCH } from '../arch/index.js';
 import { type Blocking, CallError, type Result } from '../contract.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
-import { timesStopped } from '../real/clock-patches.js';
-import { REGISTER } from '../real/registers.js';
 import { CLOCK, TICK_NS, isSystemClock } from './clock.js';
 
 const TIMER_ABSTIME = 1;
@@ -45,7 +44,7 @@ export const TIME_CALLS: ThreadCalls = {
     const [seconds, ns] = thread.container.clock.read(CLOCK.MONOTONIC);
     const ticks = longs(Math.floor(own / TICK_NS), 0, Math.floor(childrenUsedNs / TICK_NS), 0);
     if (thread.long(0) !== 0) thread.memory.write(thread.long(0), ticks);
-    timesStopped(thread.process.space, thread.registers.get(REGISTER.RIP));
+    ARCH.timesCalled?.(thread);
     return Math.floor((seconds * SECOND + ns) / TICK_NS);
   },
   getrusage(thread) {

@@ -1,4 +1,4 @@
-import { machineCode } from './elf-writing.js';
+import { machineCode } from './machine-code.js';
 import { findRandomInstructions } from './random-instructions.js';
 
 it.each([

@@ -2,10 +2,10 @@
 
 import { CPU, processorOf } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
-import { SIGNAL } from '../abi/signals.js';
-import type { GuestThread } from '../process/guest-thread.js';
-import { SI } from '../signals/info.js';
-import { BOOT_SECONDS } from '../time/clock.js';
+import { SIGNAL } from '../../abi/signals.js';
+import type { GuestThread } from '../../process/guest-thread.js';
+import { SI } from '../../signals/info.js';
+import { BOOT_SECONDS } from '../../time/clock.js';
 import { counterStopped, movedInstruction } from './clock-patches.js';
 import { cpuid } from './cpuid.js';
 import { PATCHED_OPCODE } from './random-instructions.js';
@@ -21,7 +21,7 @@ const NUMBERED = (['RAX', 'RCX', 'RDX', 'RBX', 'RSP', 'RBP', 'RSI', 'RDI', 'R8',
 const FLAGS = { CARRY: 1, ARITHMETIC: 0x8d5 } as const;
 
 /** Plays the instruction at which a thread has faulted, if it is one of these. */
-export function playInstruction(thread: GuestThread, info: Buffer): boolean {
+export function emulateInstruction(thread: GuestThread, info: Buffer): boolean {
   const isRefused = info[0] === SIGNAL.SEGV && info.readInt32LE(8) === SI.KERNEL;
   if (!isRefused && info[0] !== SIGNAL.ILL) return false;
   const { registers, process: { space } } = thread;

@@ -4,12 +4,9 @@
 // sum. Its value tells how long the real processor spun, though, which differs from run to run. So all counters are
 // advanced as if the thread had gone on, up to a round that is the same in every run.
 
-import type { Stretch } from './pages.js';
-import type { Departure, SteppedThread } from './stepping.js';
-import { PTRACE } from './tracer.js';
-
-/** Steps the thread once around its cycle. Undefined if it has stayed in it. */
-export type Round = (afterStep?: () => void) => Departure | undefined;
+import type { Stretch } from '../../real/pages.js';
+import type { Departure, Round, SteppedThread } from '../../real/stepping.js';
+import { PTRACE } from '../../real/tracer.js';
 
 interface Counter {
   readonly address: number;

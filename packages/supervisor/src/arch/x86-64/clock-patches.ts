@@ -4,14 +4,15 @@
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { CPU } from '@netreel/process';
 import { SECOND } from '@netreel/sim';
-import { CALL } from '../abi/call-numbers.js';
-import { ints, longs } from '../abi/structs.js';
-import { type AddressSpace, PROT } from '../memory/address-space.js';
-import type { Source } from '../memory/ranges.js';
-import { BOOT_SECONDS, TICK_NS } from '../time/clock.js';
-import { CHECK_READINGS, TAKE_READING } from './clock-page.js';
-import { JUMP, jumpOver, machineCode } from './elf-writing.js';
-import { PAGE_BYTES, SHARED, STACK_TOP, pageDown } from './layout.js';
+import { PROT } from '../../abi/memory.js';
+import { ints, longs } from '../../abi/structs.js';
+import type { AddressSpace } from '../../memory/address-space.js';
+import type { Source } from '../../memory/ranges.js';
+import { PAGE_BYTES, SHARED, STACK_TOP, pageDown } from '../../real/layout.js';
+import { BOOT_SECONDS, TICK_NS } from '../../time/clock.js';
+import { CALL } from './call-numbers.js';
+import { JUMP, jumpOver, machineCode } from './machine-code.js';
+import { CHECK_READINGS, TAKE_READING } from './vdso.js';
 
 const STOPS_BEFORE_PATCH = 64;
 const TRAMPOLINE: Source = { label: '[trampoline]' };

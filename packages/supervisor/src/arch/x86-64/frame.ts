@@ -1,24 +1,14 @@
 // The frame in which a signal's handler runs: `struct rt_sigframe`, with the vector registers above it. Its size is the
 // same on all processors.
 
-import { SIGNAL } from '../abi/signals.js';
-import { longAt, putLong } from '../abi/structs.js';
-import { CallError } from '../contract.js';
-import type { GuestThread } from '../process/guest-thread.js';
-import { REGISTER } from '../real/registers.js';
-import { INFO_BYTES, maskIn } from './info.js';
-import { type Action, SA } from './process-signals.js';
-
-/** `stack_t` of sigaltstack(2). */
-export interface AlternateStack {
-  readonly address: number;
-  readonly sizeBytes: number;
-}
-
-/** That of a thread which has set none. */
-export const NO_STACK: AlternateStack = { address: 0, sizeBytes: 0 };
-/** Its flags. */
-export const SS = { ONSTACK: 1, DISABLE: 2 } as const;
+import { SIGNAL } from '../../abi/signals.js';
+import { longAt, putLong } from '../../abi/structs.js';
+import { CallError } from '../../contract.js';
+import type { GuestThread } from '../../process/guest-thread.js';
+import { INFO_BYTES, maskIn } from '../../signals/info.js';
+import type { Action } from '../../signals/process-signals.js';
+import { roomForFrame, savedStack, writeFrame } from '../../signals/stack.js';
+import { REGISTER } from './registers.js';
 
 /** Offsets in the frame. */
 const AT = { context: 8, stack: 24, registers: 48, segments: 192, error: 200, trap: 208, oldMask: 216,
@@ -40,23 +30,15 @@ const PAGE_FAULT = { trap: 14, error: 4 } as const;
 /** The most stack that a frame takes. */
 export const FRAME_BYTES = AT.vectors + VECTORS.end + ALIGNMENT;
 
-/** The flags that sigaltstack(2) reports at a stack pointer. */
-export function stackFlags({ address, sizeBytes }: AlternateStack, pointer: number): number {
-  return sizeBytes === 0 ? SS.DISABLE : pointer > address && pointer <= address + sizeBytes ? SS.ONSTACK : 0;
-}
-
 /** Makes the thread go on in a handler. Returns false if its stack has no room. */
 export function pushFrame(thread: GuestThread, info: Buffer, action: Action, mask: bigint): boolean {
-  const { registers, signals: { stack }, process: { space: { tracee } } } = thread;
-  const pointer = registers.get(REGISTER.RSP);
-  const flags = stackFlags(stack, pointer);
-  const switches = (action.flags & SA.ONSTACK) !== 0 && flags === 0;
-  const top = switches ? stack.address + stack.sizeBytes : pointer - RED_ZONE_BYTES;
+  const { registers, process: { space: { tracee } } } = thread;
+  const { bottom, top } = roomForFrame(thread, action, RED_ZONE_BYTES);
   const start = Math.floor((top - VECTORS.end) / ALIGNMENT) * ALIGNMENT - AT.vectors;
-  if ((switches || flags === SS.ONSTACK) && start <= stack.address) return false;
+  if (start <= bottom) return false;
   const frame = Buffer.alloc(AT.vectors + VECTORS.end);
   putLong(frame, 0, action.restorer);
-  [stack.address, flags, stack.sizeBytes].forEach((value, index) => putLong(frame, AT.stack + 8 * index, value));
+  savedStack(thread).copy(frame, AT.stack);
   SAVED.forEach((register, index) =>
     registers.bytes.copy(frame, AT.registers + 8 * index, 8 * register, 8 * register + 8));
   frame.writeBigUInt64LE(USER_SEGMENTS, AT.segments);
@@ -71,12 +53,7 @@ export function pushFrame(thread: GuestThread, info: Buffer, action: Action, mas
   info.copy(frame, AT.info, 0, INFO_BYTES);
   const vectors = tracee.vectorsOf(registers);
   saveVectors(vectors, frame.subarray(AT.vectors));
-  try {
-    thread.memory.write(start, frame);
-  } catch (error) {
-    if (error instanceof CallError) return false;
-    throw error;
-  }
+  if (!writeFrame(thread, start, frame)) return false;
   vectors.set(tracee.machine.initialVectors.bytes);
   tracee.loadVectors(registers);
   registers.set(REGISTER.RDI, info[0]!);
