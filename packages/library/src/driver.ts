@@ -158,7 +158,9 @@ export class Driver {
 
   private async liveOn(): Promise<void> {
     for (let batches = 1; this.operator.isAwaited && this.sockets === undefined; batches++) {
-      for (let window = 0; window < WINDOWS_A_BATCH && !this.operator.done(); window++) this.stage.step();
+      for (let window = 0; window < WINDOWS_A_BATCH && !this.operator.done() && !this.recorder.isFull; window++) {
+        this.stage.step();
+      }
       await this.recorder.flush();
       // Whoever was told asks for the next thing before time goes on.
       if (this.operator.tell() || batches % BATCHES_A_TURN === 0) await turn();

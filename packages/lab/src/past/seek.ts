@@ -8,7 +8,7 @@ import { commitsFrom, decodeStored } from './stored-order.js';
 import { type MarkedRun, Walk } from './walk.js';
 
 /** So many records are folded in well under a tenth of a second. */
-const RECORDS_BETWEEN_MARKS = 100_000;
+export const RECORDS_BETWEEN_MARKS = 100_000;
 /** A mark stores tables for each node, so large labs get fewer marks. */
 const RECORDS_A_NODE = 250;
 

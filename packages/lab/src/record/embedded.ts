@@ -52,7 +52,7 @@ export async function simulate(lab: LabSpec, operator: Operator, run: string,
   let before = Promise.resolve();
   let stored = Promise.resolve();
   while (ending === undefined) {
-    for (let window = 0; window < WINDOWS_A_BATCH && ending === undefined; window++) {
+    for (let window = 0; window < WINDOWS_A_BATCH && ending === undefined && !recorder.isFull; window++) {
       ending = operator.done() ? 'done' : world.step(operator);
     }
     // One batch is stored and another one under way while the next is simulated.

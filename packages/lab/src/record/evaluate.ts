@@ -3,10 +3,11 @@
 
 import { judgeReach, probesPorts } from '@netreel/reach';
 import { type Journal, recordedWindows } from '@netreel/runtime';
-import type { Commit, LabSpec, SimTime } from '@netreel/sim';
+import type { Commit, SimTime } from '@netreel/sim';
 import { AssertionCheck, type CheckAtMoment, HISTORY_CHECKS, Judge, type Judgement, LAB_CHECKS, type LabCheck, LabFold,
   type Occurrence, type Questions, inOrder } from '@netreel/views';
 import type { AlwaysCheck, Ending, Happening, NamedCheck, Scenario, StepResult } from '@netreel/world';
+import { patchesLargeFile } from '../past/written-files.js';
 import { reachAt } from '../reexecute/reach.js';
 import { readReplayPlan } from '../reexecute/recorded-inputs.js';
 import { NO_PACKET_WITHOUT_REASON, evaluatePackets } from '../reexecute/unaccounted-packets.js';
@@ -14,7 +15,7 @@ import { evaluateAvailability } from './evaluate-availability.js';
 import { evaluateWorkloads } from './evaluate-workloads.js';
 import { startFailureOf } from './start-failure.js';
 import { type CheckOutcome, type FailureKind, nameOf } from '../outcome.js';
-import { ownCheck } from '@netreel/scenario';
+import { ownCheck, ownChecksOf } from '@netreel/scenario';
 
 export interface Evaluation {
   readonly checks: CheckOutcome[];
@@ -30,7 +31,7 @@ export async function evaluate(scenario: Scenario, results: readonly StepResult[
   journal: Journal, run: string, mayHaveAssertions = true): Promise<Evaluation> {
   const checks = await withStartFailure(evaluateSteps(scenario, results, ending), scenario, journal, run);
   const questions = questionsOf(scenario, results, endsAt, mayHaveAssertions);
-  const judgements = (await evaluateRecorded(scenario.lab, journal, run, questions, endsAt))
+  const judgements = (await evaluateRecorded(scenario, journal, run, questions, endsAt))
     .filter(({ held, isGoal }) => held || isGoal !== true);
   const plan = results.some(({ step }) => probesPorts(step)) ? await readReplayPlan(journal, run) : undefined;
   const probed = plan === undefined ? [] : judgeReach(results, (at, filter) => reachAt(plan, at, filter));
@@ -61,9 +62,12 @@ async function withStartFailure(checks: CheckOutcome[], { compose, lab }: Scenar
   return checks.map((check) => (check === failed ? { ...check, ...startFailureOf(compose, fold) } : check));
 }
 
-async function evaluateRecorded(lab: LabSpec, journal: Journal, run: string, questions: Questions,
+async function evaluateRecorded(scenario: Scenario, journal: Journal, run: string, questions: Questions,
   endsAt: SimTime): Promise<readonly Judgement[]> {
   if (Object.values(questions).every((each: readonly unknown[]) => each.length === 0)) return [];
+  const { lab } = scenario;
+  // Only a user's own check could read a large file, of which the fold would hold a second copy.
+  const keepsLargeFiles = ownChecksOf(scenario).length > 0;
   const fold = new LabFold(lab);
   const asked = new Judge(lab, fold, questions);
   for await (const window of recordedWindows(journal, run, lab)) {
@@ -71,7 +75,7 @@ async function evaluateRecorded(lab: LabSpec, journal: Journal, run: string, que
     for (const { node, commit } of window) histories[node]!.push(commit);
     for (const placed of inOrder(histories)) {
       asked.before(placed.record.at);
-      fold.apply(placed);
+      if (keepsLargeFiles || !patchesLargeFile(placed.record.body)) fold.apply(placed);
       asked.see(placed);
     }
     asked.windowEnded(window[0]!.commit.until);

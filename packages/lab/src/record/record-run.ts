@@ -1,7 +1,7 @@
 // A scenario from its first step to its verdict, recorded: in this process, or over one process for each node.
 
 import { fileJournal, type Journal, type RunManifest, threadedJournal } from '@netreel/runtime';
-import type { Scenario, StepResult } from '@netreel/world';
+import type { CommitSink, Scenario, StepResult } from '@netreel/world';
 import { BackgroundIndex } from '../past/index/background.js';
 import type { Paths } from '../paths.js';
 import { withCauses } from './causes.js';
@@ -38,8 +38,14 @@ export async function runAndRecord(context: RecordingContext, scenario: Scenario
     const manifest = await createRun(journal, scenario, text, 'embedded', new Date(), undefined, context.suffix);
     keepBuild(context.paths);
     trustChecks(context.paths, scenario);
-    const index = new BackgroundIndex({ paths: context.paths, run: manifest.run });
-    const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result), observer);
+    let records = 0;
+    const index = new BackgroundIndex({ paths: context.paths, run: manifest.run }, () => records);
+    const committed: CommitSink = (commit, node) => {
+      records += commit.records.length;
+      observer.committed?.(commit, node);
+    };
+    const lived = await runEmbedded(scenario, manifest.run, journal, (result) => observer.result(result),
+      { ...observer, committed });
     observer.simulated?.(lived.windows);
     const checks = await withCauses(context.paths, journal, manifest.run,
       await evaluate(scenario, lived.results, lived.ending, lived.until, journal, manifest.run, lived.hasAssertions));

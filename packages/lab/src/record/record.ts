@@ -18,6 +18,9 @@ interface NodeHistory {
 
 const isAssertion = ({ body }: Commit['records'][number]): boolean => body.type === 'AssertionReported';
 
+/** A run that writes large files is flushed early, so that its commits do not pile up in memory. */
+const PENDING_BYTES_MAX = 2 * 1024 * 1024;
+
 export class Recorder {
   /** Of the commits since the last flush. */
   pendingBytes = 0;
@@ -32,6 +35,10 @@ export class Recorder {
     return new Recorder(await Promise.all(lab.nodes.map(async ({ name }) => ({ name,
       writer: await journal?.writer(run, name), chain: genesisHash(name), pack: historyCodec.commitPack() }))),
     payloadBudget(lab), new CaveatCollector(lab));
+  }
+
+  get isFull(): boolean {
+    return this.pendingBytes >= PENDING_BYTES_MAX;
   }
 
   /** A commit of a node, by its index. */

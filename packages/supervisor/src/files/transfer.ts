@@ -1,7 +1,7 @@
 // read(2), write(2), their vectored and positional forms, and lseek(2).
 
 import { type Description, type Errno, OpenFile, POLL, PipeEnd, SocketDescription } from '@netreel/process';
-import { NEVER, type SimTime } from '@netreel/sim';
+import { MICROSECOND, NEVER, type SimTime } from '@netreel/sim';
 import { SIGNAL } from '../abi/signals.js';
 import { type Blocking, CallError, type CallTable, type Result, type Span, type Thread } from '../contract.js';
 import { usable } from './guest-file.js';
@@ -11,6 +11,9 @@ const CALL_BYTES_MAX = 0x7fff_f000;
 /** What is copied from a guest at once. It is more than the largest datagram. */
 const PIECE_BYTES = 0x10_0000;
 const STREAM_PIECE_BYTES = 0x4_0000;
+/** A larger write to a file takes virtual time by its size. That bounds a window's commit, which is held in memory. */
+const LARGE_WRITE_BYTES = 0x4000;
+const BYTES_A_MICROSECOND = 0x2000;
 const RWF = { DSYNC: 2, SYNC: 4, NOWAIT: 8, APPEND: 16, ALL: 31 } as const;
 const [SEEK_DATA, SEEK_HOLE] = [3, 4];
 const ORIGINS = ['start', 'current', 'end'] as const;
@@ -173,5 +176,9 @@ export function writeFile(thread: Thread, file: OpenFile, spans: readonly Span[]
     if (typeof count === 'string') return done > 0 ? done : count;
     done += count;
   } while (done < sizeBytes);
+  if (done > LARGE_WRITE_BYTES && file.kind === 'file') {
+    thread.container.clock.advance(Math.floor(done / BYTES_A_MICROSECOND) * MICROSECOND);
+    thread.endTurn();
+  }
   return done;
 }

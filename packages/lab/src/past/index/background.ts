@@ -4,6 +4,7 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Paths } from '../../paths.js';
+import { RECORDS_BETWEEN_MARKS } from '../seek.js';
 
 export interface IndexOrder {
   readonly paths: Paths;
@@ -21,7 +22,8 @@ export class BackgroundIndex {
   private exited: Promise<unknown> | undefined;
   private isOver = false;
 
-  constructor(private readonly order: IndexOrder) {
+  /** `records` counts those of the run so far. An index of less than one segment would not be stored. */
+  constructor(private readonly order: IndexOrder, private readonly records = (): number => Infinity) {
     if (process.env['NETREEL_INDEX'] !== 'off') this.poll();
   }
 
@@ -44,7 +46,7 @@ export class BackgroundIndex {
   private async startIfLong(): Promise<void> {
     const { size } = await stat(join(this.order.paths.runs, `${this.order.run}.reel`));
     if (this.isOver) return;
-    if (size < FILE_BYTES_MIN) return this.poll();
+    if (size < FILE_BYTES_MIN || this.records() < RECORDS_BETWEEN_MARKS) return this.poll();
     const thread = this.thread = new Worker(join(__dirname, 'index-thread.js'), { workerData: this.order });
     this.exited = new Promise((resolve) => { thread.on('error', resolve).on('exit', resolve); });
     thread.unref();

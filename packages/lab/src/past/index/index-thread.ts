@@ -4,20 +4,27 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
 import { fileJournal } from '@netreel/runtime';
 import { openRun } from '../open.js';
+import { WrittenFiles } from '../written-files.js';
 import type { IndexOrder } from './background.js';
 import { RunIndex } from './run-index.js';
 
 const POLL_MS = 250;
+/** This thread's tables repeat the lab's files. Beyond this size it gives up, and the console indexes the rest. */
+const FILE_BYTES_MAX = 64 * 1024 * 1024;
 
 async function follow({ paths, run }: IndexOrder): Promise<void> {
   let isFinished = false;
   parentPort!.once('message', () => { isFinished = true; });
   const index = await RunIndex.open((await openRun(paths, fileJournal(paths.runs), run)).seeker);
-  while (!isFinished) {
-    await index.advance();
+  const files = new WrittenFiles();
+  index.onRecord = (placed) => files.see(placed);
+  const hasRoom = (): boolean => files.totalBytes < FILE_BYTES_MAX;
+  while (!isFinished && hasRoom()) {
+    await index.advance(hasRoom);
     await sleep(POLL_MS);
   }
-  await index.finish();
+  if (hasRoom()) await index.finish();
+  else parentPort!.unref();
 }
 
 void follow(workerData as IndexOrder);
