@@ -20,6 +20,7 @@ export function findingLines({ failure, drawn, run, trial, causes, shrinkRuns, u
     ...causes.flatMap((name) => [`  known bug ${name}, ${quirks[name].source}:`, `    ${quirks[name].faithful}`]),
     ...(unfinished === 'attribution' ? ['  as found: there was no time to shrink it or to try it without known bugs']
       : causes.length === 0 ? ['  no known bug explains it: it also fails with all of them fixed'] : []),
+    ...(trial.interleaving === undefined ? [] : [`  the run has interleaving: ${trial.interleaving}`]),
     ...(unfinished === 'shrinking' ? ['  the time was up before it was fully shrunk'] : []),
     ...(recoveredAt === undefined ? [] : [`  temporary: the check holds again at ${formatTime(recoveredAt)}`]),
     steps.length > 0 ? `  found in run ${run}${shrunk}:`

@@ -26,8 +26,8 @@ export interface Job {
   readonly inventory?: true;
   /** The trial is a run of a drill, and the verdict has an observation. */
   readonly drill?: WatchOrder;
-  /** Other jobs begin with the same number of written steps, and no later step starts before `until`. */
-  readonly sharedSetup?: { readonly steps: number; readonly until: SimTime } | undefined;
+  /** The number of written steps before the first workload. Other jobs share these, and differ in later ones. */
+  readonly setupSteps?: number;
   /** The verdict says when the servers are up in this span, and what runs at its end. */
   readonly survey?: readonly [SimTime, SimTime];
   /** The verdict has a sample of the moments in this span, from the first `meanwhile` step on. */

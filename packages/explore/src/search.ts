@@ -2,10 +2,11 @@
 // generations and in the order of seeds, so the same seeds find the same on any number of workers.
 
 import type { ScenarioSource } from '@netreel/scenario';
-import { RandomStream, writeDuration } from '@netreel/sim';
+import { RandomStream, type SimTime, writeDuration } from '@netreel/sim';
 import { type CaveatGroup, mergeCaveats } from '@netreel/views';
 import { type Budget, type Plan, drawPlan, sweepPlan } from '@netreel/world';
 import { Deadline } from './deadline.js';
+import { FINE_GENERATION_PART, fineSeries, isFineGeneration } from './fine-runs.js';
 import { Aims } from './guidance/aims.js';
 import { Corpus } from './guidance/corpus.js';
 import { withInventory } from './inventory.js';
@@ -70,6 +71,9 @@ export class Search {
   private trials = 0;
   private firstSeed = 0;
   private baseline: Verdict | undefined;
+  /** The end of the set-up, if some runs are to have `interleaving: fine`. */
+  private coarseSetupEnd: SimTime | undefined;
+  private fine: Series | undefined;
 
   constructor(private readonly written: WrittenScenario, private readonly host: SearchHost,
     private readonly options: SearchOptions = {}) {
@@ -104,6 +108,9 @@ export class Search {
     const startedMs = performance.now();
     this.baseline = await this.runner.verdictOf({ ...this.written.trial, bugs: this.triage.bugs }, { inventory: true });
     this.caveats = this.baseline?.caveats ?? [];
+    if (this.baseline?.hidesInterleavings && !this.written.statesInterleaving) {
+      this.coarseSetupEnd = this.baseline.span?.from;
+    }
     this.runner.limitMs = this.options.runTimeMs
       ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
     return this.baseline;
@@ -134,9 +141,11 @@ export class Search {
       await triage.examine([{ verdict: baseline,
         schedules: [{ seed: 0, plan: [], steps: [], drawn: 0, alone, together: undefined }] }], 0);
     }
-    for (let from = seeds.from; from < end && !this.isOver();) {
-      const size = Math.min(Math.max(Math.floor(this.trials / GENERATION.part), GENERATION.least), GENERATION.most);
-      const outcomes = await this.runGeneration(series, budget, from, Math.min(from + size * length.count, end));
+    for (let from = seeds.from, generation = 0; from < end && !this.isOver(); generation++) {
+      const fine = isFineGeneration(generation) ? await this.fineSeries(budget) : undefined;
+      const whole = Math.min(Math.max(Math.floor(this.trials / GENERATION.part), GENERATION.least), GENERATION.most);
+      const size = fine === undefined ? whole : Math.ceil(whole / FINE_GENERATION_PART);
+      const outcomes = await this.runGeneration(fine ?? series, from, Math.min(from + size * length.count, end));
       for (const outcome of outcomes) this.learn(outcome, budget);
       this.corpus.mark(this.runs);
       await triage.examine(outcomes, this.runs);
@@ -144,6 +153,12 @@ export class Search {
       from = (outcomes.at(-1)?.schedules.at(-1)?.seed ?? end) + 1;
     }
     await triage.end();
+  }
+
+  private async fineSeries(budget: Budget): Promise<Series | undefined> {
+    if (this.coarseSetupEnd === undefined) return undefined;
+    const trial = { ...this.written.trial, bugs: this.triage.bugs };
+    return this.fine ??= await fineSeries(this.runner, trial, this.coarseSetupEnd, budget);
   }
 
   private learn({ schedules, verdict }: Outcome, budget: Budget): void {
@@ -160,16 +175,17 @@ export class Search {
   }
 
   /** Docker's events guide the search of a cluster. Programs get the sweep, and aimed schedules in half the labs. */
-  private planner(budget: Budget): Planner {
+  private planner({ budget, interleaving }: Series): Planner {
     if (this.options.unguided === true) return (seed) => drawPlan(budget, seed);
     if (!this.isAimed(budget)) return this.corpus.planner(budget);
-    const aimed = this.aims.planner(budget);
+    // The known moments are those of coarse runs.
+    const aimed = interleaving === undefined ? this.aims.planner(budget) : undefined;
     const { count } = this.length;
     return (seed, isFirst) => {
       const place = (seed - this.firstSeed + 1) / SWEEP_ONE_IN - 1;
       const isAimed = isFirst && (count > 1 || new RandomStream(seed, 'explore/parent').chance(1, 2));
       return (Number.isInteger(place) ? sweepPlan(budget, place, seed) : undefined)
-        ?? (isAimed ? aimed(seed) : undefined) ?? drawPlan(budget, seed);
+        ?? (isAimed ? aimed?.(seed) : undefined) ?? drawPlan(budget, seed);
     };
   }
 
@@ -178,16 +194,17 @@ export class Search {
   }
 
   /** Returns the outcomes in the order of their seeds. With `stopAtFirst` the first new failure is the last. */
-  private async runGeneration(series: Series, budget: Budget, from: number, until: number): Promise<Outcome[]> {
+  private async runGeneration(series: Series, from: number, until: number): Promise<Outcome[]> {
     const outcomes: Outcome[] = [];
-    const planOf = this.planner(budget);
-    const moments = this.isAimed(budget) ? { moments: budget.between } : {};
+    const { budget, interleaving } = series;
+    const planOf = this.planner(series);
+    const moments = this.isAimed(budget) && interleaving === undefined ? { moments: budget.between } : {};
     let next = from;
     let failedAt = Infinity;
     const work = async (): Promise<void> => {
       while (next < Math.min(until, failedAt) && !this.isOver()) {
         let seed = next;
-        const last = next = Math.min(next + this.length.count, until);
+        const last = next = Math.min(next + (series.isPossible ? this.length.count : 1), until);
         const isWanted = (): boolean => seed < failedAt && !this.isOver();
         // A trial that ends early leaves its other schedules to a new one.
         while (seed < last) {

@@ -39,7 +39,8 @@ export class Series {
   private readonly waitsAt: SimTime;
 
   /** `undisturbed` is the scenario's verdict without faults. */
-  constructor(private readonly written: WrittenScenario, private readonly budget: Budget, undisturbed?: Verdict) {
+  constructor(private readonly written: WrittenScenario, readonly budget: Budget, undisturbed?: Verdict,
+    readonly interleaving?: Trial['interleaving']) {
     const { steps, meanwhile } = written.trial;
     const [from, to] = undisturbed?.quiet ?? [0, 0];
     const isLast = to > from && to - from === waitOf(steps.at(-1) ?? {});
@@ -102,7 +103,8 @@ export class Series {
     const { trial } = this.written;
     const steps = this.lengthNs === undefined ? trial.steps : [...trial.steps.slice(0, -1), { ...trial.steps.at(-1),
       wait: writeDuration(inSeconds(until - this.waitsAt)) }];
-    return { ...trial, bugs, steps, meanwhile: inOrderOfTime([...trial.meanwhile, ...meanwhile]) };
+    return { ...trial, bugs, steps, meanwhile: inOrderOfTime([...trial.meanwhile, ...meanwhile]),
+      ...(this.interleaving && { interleaving: this.interleaving }) };
   }
 }
 

@@ -55,6 +55,7 @@ export class TrialRun {
   private readonly scenario: Scenario & { steps: readonly Step[] };
   private readonly operator: ScenarioOperator;
   private readonly driver: Operator;
+  private readonly guests: Guests;
   readonly maker: NodeMaker;
   readonly world: World;
   private readonly judge: Judge;
@@ -70,8 +71,9 @@ export class TrialRun {
     this.operator = new ScenarioOperator(scenario, beside === undefined ? 0 : STEP_CALLS_FROM);
     this.driver = beside !== undefined ? sideBySide(beside, this.operator)
       : branch === undefined ? this.operator : branched(scenario, this.operator, branch);
-    const maker = this.maker = new NodeMaker(guests
-      ?? labGuests(new CutOffs(cutOffs, cutOffs && branch?.at), undefined, cpuObserver(() => this.fold)));
+    this.guests = guests
+      ?? labGuests(new CutOffs(cutOffs, cutOffs && branch?.at), undefined, cpuObserver(() => this.fold));
+    const maker = this.maker = new NodeMaker(this.guests);
     // `never` and `sometimes` can match any record. The other checks need few, so the rest are not created.
     const asksForRecords = sink !== undefined || (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.caveats = new CaveatCollector(scenario.lab);
@@ -100,9 +102,10 @@ export class TrialRun {
     };
   }
 
-  /** Executes every window that ends no later than `at`. */
-  runUntil(at: SimTime): void {
-    while (this.nextAt() + this.lookaheadNs <= at) {
+  /** Executes every window that ends no later than `at`. It stops sooner before the step with this index, or `when`. */
+  runUntil(at: SimTime, { step, when }: { step?: number | undefined; when?: () => boolean } = {}): void {
+    const limit = (): SimTime => (step === undefined ? at : Math.min(at, this.operator.earliestStartOf(step)));
+    while (this.nextAt() + this.lookaheadNs <= limit() && when?.() !== true) {
       if (this.step() !== undefined) return;
     }
   }
@@ -131,19 +134,22 @@ export class TrialRun {
     return ending;
   }
 
-  finish(options: TrialOptions): Verdict {
+  /** The limit of wall time counts from `startedMs`. */
+  finish(options: TrialOptions, startedMs = performance.now()): Verdict {
     const { world, maker, judge, operator: { results }, scenario } = this;
     const probes = this.begin(options);
     const watch = options.drill && new DrillWatch(options.drill, { world, maker, judge, results });
-    const verdict = this.judgeToEnd(options, watch);
+    const verdict = this.judgeToEnd(options, startedMs, watch);
     const observation = watch?.observation();
     const caveats = this.caveats.groups();
+    const hidesInterleavings = options.inventory && this.guests.runtimes?.some((each) => each.hidesInterleavings?.());
     return { ...verdict, ...probes.end(), ...(observation && { observation }), ...(caveats.length > 0 && { caveats }),
+      ...(hidesInterleavings && { hidesInterleavings }),
       ...(options.inventory && { span: faultSpanOf(results.filter(({ index }) => index < scenario.steps.length)) }) };
   }
 
-  private judgeToEnd({ until, phases: given, limitMs = Infinity }: TrialOptions, watch?: DrillWatch): Verdict {
-    const startedMs = performance.now();
+  private judgeToEnd({ until, phases: given, limitMs = Infinity }: TrialOptions, startedMs: number,
+    watch?: DrillWatch): Verdict {
     const { scenario, operator, world, judge } = this;
     const phases = given === undefined ? undefined : new Phases(given, judge, this.fold);
     let ending: Ending | undefined;

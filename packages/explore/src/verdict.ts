@@ -53,6 +53,8 @@ export interface Verdict {
   readonly inventory?: Inventory;
   readonly span?: FaultSpan;
   readonly ranPrograms?: boolean;
+  /** With an inventory: a program ran whose threads interleave in more ways with `interleaving: fine`. */
+  readonly hidesInterleavings?: true;
   readonly survey?: SurveyResult;
   readonly moments?: readonly Moment[];
   /** Set for a run of a drill that reached the end of its wait. */

@@ -46,6 +46,10 @@ export class WrittenScenario {
       || this.trial.steps.some((step) => 'workload' in step);
   }
 
+  get statesInterleaving(): boolean {
+    return this.file['interleaving'] !== undefined;
+  }
+
   /** Adds `no-crashes`, and all built-in checks if the scenario has none and ends with a wait. Returns the latter. */
   ensureChecks(): boolean {
     const isDefaulted = this.ensureLabChecks();
@@ -95,7 +99,8 @@ export class WrittenScenario {
     const settings = typeof hosts === 'object' ? hosts as File : {};
     return {
       name: name!, seed, hosts: Object.fromEntries(trial.hosts.map((host) => [host, settings[host] ?? {}])),
-      ...(bugs === undefined ? {} : { behaviour: bugs }), ...rest, steps: trial.steps,
+      ...(bugs === undefined ? {} : { behaviour: bugs }), ...rest,
+      ...(trial.interleaving && { interleaving: trial.interleaving }), steps: trial.steps,
       ...(trial.meanwhile.length === 0 ? {} : { meanwhile: asWritten(trial.meanwhile) }),
       ...(always === undefined ? {} : { always }),
       ...(explore === undefined ? {} : { explore: budgetOf(explore as File, trial.hosts) }),

@@ -113,7 +113,7 @@ export class Dockerd {
     this.socket = new DockerSocket(api, () => this.answers);
     this.processDriver = new ProcessDriver(processes, this.engine, tables.engine,
       { whenAlive: (action) => life.whenAlive(action), afterFarewell: farewells(machine, kernel.tables) },
-      lab.assertions === true ? new Assertions(machine) : undefined, lab.processor,
+      lab.assertions === true ? new Assertions(machine) : undefined, lab,
       lab.outside?.services.length ? lab.outside.authority : undefined);
     const firewall = this.firewall = new Firewall(kernel, HOST_NETNS, this.profile, this.engine.port.settings);
     this.publisher = new Publisher(kernel, processes, tables.engine, name, this.engine.files.host, ground.ports,

@@ -44,6 +44,8 @@ export interface LabOptions {
   readonly imageLookup?: 'engine-first' | 'store-first';
   /** The processor that real programs see. The default is `x86-64-v3` where the machine can show it. */
   readonly processor?: 'x86-64-v2' | 'x86-64-v3' | 'native';
+  /** With `fine`, real Go programs get two cores. The default is `coarse`; `explore` tries both. */
+  readonly interleaving?: 'coarse' | 'fine';
   /**
    * A Compose project, which is running and healthy when {@link startLab} returns: a file, a folder, a list of files,
    * or settings. Paths count from the working folder.
@@ -85,7 +87,7 @@ export interface PlannedLab {
 }
 
 const KEYS: ReadonlySet<string> = new Set(['hosts', 'seed', 'name', 'files', 'images', 'share', 'underlay', 'behaviour',
-  'engine', 'within', 'compose', 'swarm', 'stack', 'imageLookup', 'processor', 'outside']);
+  'engine', 'within', 'compose', 'swarm', 'stack', 'imageLookup', 'processor', 'interleaving', 'outside']);
 
 /**
  * The lab that options describe; a mistake is told under its key.

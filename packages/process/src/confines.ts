@@ -1,6 +1,6 @@
 // A container's configuration, as its files in /proc and /sys show it.
 
-import type { ProcessorName } from '@netreel/sim';
+import type { Interleaving, ProcessorName } from '@netreel/sim';
 import type { ResourceLimits } from './resource-limits.js';
 
 export interface Confines {
@@ -16,6 +16,7 @@ export interface Confines {
   /** The allowed CPUs, such as `0-1`; empty for all. */
   readonly cpuSet: string;
   readonly processor?: ProcessorName | undefined;
+  readonly interleaving?: Interleaving | undefined;
   readonly processes: number;
   readonly sharedMemoryBytes: number;
   readonly limits: ResourceLimits;

@@ -36,6 +36,7 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     ...(shape.api === undefined ? {} : { apiVersion: shape.api }),
     ...(shape.behaviour === undefined ? {} : { fixed: shape.behaviour }),
     ...(shape.processor === undefined ? {} : { processor: shape.processor }),
+    ...(shape.interleaving === undefined ? {} : { interleaving: shape.interleaving }),
     ...(shape.gossip === undefined ? {} : { largestSyncBytes: shape.gossip['largest-sync'] }),
     ...(shape.disk === undefined ? {} : { unsynced: shape.disk.unsynced }),
     ...(shape['start-times'] === undefined ? {} : { startTimes: shape['start-times'] }),

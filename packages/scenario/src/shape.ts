@@ -115,6 +115,8 @@ export const scenarioShape = z.strictObject({
     .describe('where real images are looked for first: in your Docker engine, or in the image store (default)'),
   processor: z.enum(['x86-64-v2', 'x86-64-v3', 'native']).optional()
     .describe('Processor that real programs see (default: x86-64-v3 where the machine can show it, else native)'),
+  interleaving: z.enum(['coarse', 'fine']).optional()
+    .describe('With fine, real Go programs get two cores and cost twice as much (default: coarse; explore tries both)'),
   compose: composeShape.optional()
     .describe('A Compose project to deploy before the steps: a file, a folder, a list of files, or settings'),
   outside: outsideShape.optional().describe('Services outside the lab, such as a payment API, by host name'),

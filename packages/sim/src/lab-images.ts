@@ -48,6 +48,9 @@ export interface LabImages {
 /** The processor that real programs see. `native` is the machine's own. */
 export type ProcessorName = 'x86-64-v2' | 'x86-64-v3' | 'native';
 
+/** `coarse` saves real programs system calls, at the price of some orders of their threads. */
+export type Interleaving = 'coarse' | 'fine';
+
 /** Where a real image is looked for first. */
 export type ImageLookup = 'engine-first' | 'store-first';
 

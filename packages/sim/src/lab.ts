@@ -4,7 +4,7 @@
 import { assert } from './assert.js';
 import { MAX_NODES } from './agenda.js';
 import type { EngineVersion } from './engines/releases.js';
-import type { LabImages, ProcessorName } from './lab-images.js';
+import type { Interleaving, LabImages, ProcessorName } from './lab-images.js';
 import type { LabOutside } from './lab-outside.js';
 
 export type NodeKind = 'host' | 'overlay' | 'router';
@@ -126,6 +126,8 @@ export interface LabSpec {
   /** Containers get the variables that name a file for assertions, and what programs write to it is recorded. */
   readonly assertions?: boolean;
   readonly processor?: ProcessorName;
+  /** Absent for `coarse`. */
+  readonly interleaving?: Interleaving;
   /** Ports of the loopback of the user's machine that programs of the lab reach, at host.docker.internal. */
   readonly userPorts?: readonly number[];
   /** Programs of the user's machine, by their files, that containers of netreel/real run; absent where real ones would

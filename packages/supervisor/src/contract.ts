@@ -52,6 +52,8 @@ export interface Thread {
    * each {@link wake}. `ready` goes before `timeout`, and that before `signal`.
    */
   wait(isReady: () => boolean, options?: WaitOptions, heedsSignals?: boolean): Blocking<WaitEnd>;
+  /** Lets others run after the present call. */
+  endTurn(): void;
   /** False while it waits. */
   canRun(now: SimTime): boolean;
   /** Has a waiting thread ask its `isReady` again. It runs no guest, so any listener may call it. */
@@ -109,6 +111,9 @@ export interface IdSet {
 
 /** A guest's process. */
 export interface GuestProcess {
+  /** The cores that it may use, as sched_getaffinity(2) reports them. */
+  readonly cores: readonly number[];
+  readonly goRuntime: { pollTimeoutMs(thread: Thread): number } | undefined;
   readonly pid: number;
   readonly sys: Sys;
   readonly groupId: number;
@@ -142,6 +147,7 @@ export interface Container {
 export interface Clock {
   /** The monotonic time that guests see. Calls take time, so it may be a little ahead of `Sys.now`. */
   readonly now: SimTime;
+  advance(ns: number): void;
   /** The moment at which the clock of this id, such as CLOCK_REALTIME, shows a time. NEVER if that is too far off. */
   momentOf(clockId: number, seconds: number, nanoseconds: number): SimTime;
   /** Calls `action` from the agenda at a moment, unless the returned function is called first. */

@@ -12,7 +12,9 @@ export type { CallObserver, CpuSample, TracedCall } from './settings.js';
 let loaded: typeof import('./run.js') | undefined;
 
 /** The runtime of one lab. It takes the executables for this machine's architecture. */
-export function supervisorRuntime(settings: SupervisorSettings): GuestRuntime {
+export function supervisorRuntime(given: SupervisorSettings): GuestRuntime {
+  let isCoarse = false;
+  const settings = { ...given, onCoarseProgram: () => { isCoarse = true; } };
   return {
     needsRealImages: true,
     programFor(executable) {
@@ -21,6 +23,7 @@ export function supervisorRuntime(settings: SupervisorSettings): GuestRuntime {
       if (!isProgram(files.bytes(path, 0, ELF_BYTES.header) ?? new Uint8Array())) return undefined;
       return (sys, argv) => supervisor().run(sys.control, path, argv, settings);
     },
+    hidesInterleavings: () => isCoarse,
     canFork: () => loaded?.hasTracees() !== true,
     prepareFork: () => loaded?.suspendGuests(),
   };

@@ -37,6 +37,8 @@ export interface SupervisorSettings {
   /** From the recorded run that the lab re-executes, if any. */
   readonly cutOffs: CutOffs;
   readonly observer?: CallObserver | undefined;
+  /** Called when a program starts whose threads would interleave in more ways with `interleaving: fine`. */
+  readonly onCoarseProgram?: () => void;
   /** The CPU time after which a thread that makes no call is ended. */
   readonly computedMs?: number;
 }

@@ -134,6 +134,7 @@ export const RECIPES = {
     config: { Cmd: ['counter'], Volumes: names('/data'), ExposedPorts: names('80/tcp') },
   },
   'go-caller': { from: 'busybox', compiled: { '/usr/local/bin/caller': 'caller.go' }, config: { Cmd: ['caller'] } },
+  'go-scheduler': { from: 'busybox', compiled: { '/usr/local/bin/scheduler': 'scheduler.go' } },
   'python-requests': { from: 'python', debian: ['python3-requests'], config: { Cmd: ['python3'] } },
   java: {
     from: 'base', debian: ['openjdk-17-jre-headless'], links: { '/usr/bin/java': `${JVM}/bin/java` },

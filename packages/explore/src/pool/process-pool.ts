@@ -49,7 +49,8 @@ function processPool(size: number): WorkerPool {
     size, waiting: size * WAITING,
     run: (job, isWanted = () => true) => new Promise((resolve, reject) => {
       queue.push({ job, setup: setupKeyOf(job), at: firstFaultAt(job) ?? 0, isWanted, resolve, reject });
-      next();
+      // Jobs come in bursts. A worker that took the first, and not the earliest, would have to set up again.
+      queueMicrotask(next);
     }),
     close: async () => { await Promise.all(workers.map((worker) => worker.end())); },
   };

@@ -1,26 +1,21 @@
 // Runs the set-up that trials share only once, up to their first fault, and continues each trial in a forked copy of
-// this process. The verdict equals that of a trial run from the start. Which way is faster depends on the scenario and
-// the machine, so both are timed.
+// this process. The verdict equals that of a trial run from the start.
 
-import { canFork } from '@netreel/guests';
+import { setFlagsFromString } from 'node:v8';
+import { canFork, prepareFork } from '@netreel/guests';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
-import type { SimTime } from '@netreel/sim';
+import { BrokenAssertion, NEVER, type SimTime, hasRealImages } from '@netreel/sim';
 import type { ForkCalls } from '@netreel/native';
 import { type Scenario, type WrittenStep, momentOf } from '@netreel/world';
 import { type Job, type Report, runJob } from '../job.js';
-import { TrialRun } from '../trial.js';
+import { TrialRun, runTrial } from '../trial.js';
 import { ProcessCopy } from './process-copy.js';
+import { RunTimings, cpuMs } from './run-timings.js';
 
-/** The number of trials that are timed each way. */
-const TIMED = 2;
-/** After a trial with this much CPU time for each schedule, copies are tried at once. */
-const SLOW_MS = 2000;
-
-/** CPU time for each schedule of a run, in this process and in a copy. */
-interface Timings {
-  readonly aloneMs: number[];
-  readonly copiedMs: number[];
+interface Request {
+  readonly job: Job;
+  readonly skipsOptimiser: boolean;
 }
 
 interface Answer {
@@ -34,19 +29,20 @@ interface Answer {
 interface Snapshot {
   readonly trial: TrialRun;
   readonly at: SimTime;
+  readonly hasRealProcesses: boolean;
   ahead: { readonly copy: ProcessCopy; at: SimTime } | undefined;
 }
 
 /** The time at which the job's own steps begin; undefined if the job cannot start from a snapshot. */
-export function firstFaultAt({ scenario, branch, sharedSetup }: Job): SimTime | undefined {
+export function firstFaultAt({ scenario, branch, setupSteps }: Job): SimTime | undefined {
   const { meanwhile = [] } = scenario as { meanwhile?: readonly WrittenStep[] };
-  const at = Math.min(sharedSetup?.until ?? Infinity, ...meanwhile.map(momentOf));
-  return branch !== undefined || at === Infinity ? undefined : at;
+  if (branch !== undefined || (meanwhile.length === 0 && setupSteps === undefined)) return undefined;
+  return Math.min(NEVER, ...meanwhile.map(momentOf));
 }
 
-/** Jobs with the same key are identical up to that time. */
-export function setupKeyOf({ scenario, sharedSetup }: Job): string {
-  const steps = (scenario as { steps?: readonly WrittenStep[] }).steps?.slice(0, sharedSetup?.steps);
+/** Jobs with the same key are identical up to that time, or to the end of their `setupSteps`. */
+export function setupKeyOf({ scenario, setupSteps }: Job): string {
+  const steps = (scenario as { steps?: readonly WrittenStep[] }).steps?.slice(0, setupSteps);
   return JSON.stringify({ ...scenario as object, steps, meanwhile: undefined, explore: undefined });
 }
 
@@ -55,47 +51,51 @@ export class SetupSnapshot {
   private snapshot: Snapshot | undefined;
   /** The number of jobs with the current key so far. */
   private runs = 0;
+  /** The CPU time of the last snapshot's set-up. */
+  private setupMs = 0;
   /** Timed apart: the start is most of a run with one schedule, and little of a run with many. */
-  private readonly single: Timings = { aloneMs: [], copiedMs: [] };
-  private readonly series: Timings = { aloneMs: [], copiedMs: [] };
+  private readonly single = new RunTimings();
+  private readonly series = new RunTimings();
 
   constructor(private readonly system: ForkCalls | undefined) {}
 
   run(job: Job): Report {
     const at = firstFaultAt(job);
-    // The first trial runs without a copy and shows whether programs start threads, which a copy would lack.
+    // A copy would lack the threads that programs have started.
     if (at === undefined || this.system === undefined || !canFork()) return runJob(job);
     const key = setupKeyOf(job);
     if (key !== this.key) this.switchTo(key);
     this.runs++;
-    const timings = (job.phases?.length ?? 1) > 1 ? this.series : this.single;
-    const { aloneMs, copiedMs } = timings;
-    // One more trial is timed here, because the first one also compiles the code.
-    if (aloneMs.length <= TIMED && !aloneMs.some((ms) => ms > SLOW_MS)) return alone(job, timings);
-    if (copiedMs.length >= TIMED && least(copiedMs) > least(aloneMs)) return runJob(job);
-    return (this.runs > 1 ? this.copied(this.system, job, at, timings) : undefined) ?? runJob(job);
+    try {
+      return this.runFastest(this.system, job, at);
+    } catch (error) {
+      if (error instanceof UserError) return { refused: error.message };
+      // Only a trial that runs from its start turns this into a verdict.
+      if (error instanceof BrokenAssertion) return runJob(job);
+      throw error;
+    }
   }
 
-  /** Returns undefined if the copy died, or its report cannot be trusted. */
-  private copied(system: ForkCalls, job: Job, at: SimTime, timings: Timings): Report | undefined {
-    const read = readOf(job);
-    if ('refused' in read) return read;
+  private runFastest(system: ForkCalls, job: Job, at: SimTime): Report {
+    const scenario = readOf(job);
+    const timings = (job.phases?.length ?? 1) > 1 ? this.series : this.single;
+    const copies = hasRealImages(scenario.lab.images) ? timings.prefersCopyOfRealPrograms(this.setupMs)
+      : this.runs > 1 && timings.prefersCopy();
+    if (!copies) return alone(scenario, job, timings);
     if (this.snapshot !== undefined && at < this.snapshot.at) this.dropSnapshot();
-    const snapshot = this.snapshot ??= snapshotOf(read, at);
-    if (snapshot.ahead !== undefined && at < snapshot.ahead.at) this.rewind(snapshot);
-    snapshot.ahead ??= { at,
-      copy: ProcessCopy.of(system, (request) => advanceAndFork(system, snapshot.trial, request)) };
-    snapshot.ahead.at = at;
-    const answer = snapshot.ahead.copy.ask(JSON.stringify(job));
-    if (answer === undefined || answer === '') {
-      // The advancing copy is replaced even if only its child died, since the next child could inherit the cause.
-      this.rewind(snapshot);
-      return undefined;
+    if (this.snapshot === undefined) {
+      const since = cpuMs();
+      const snapshot = snapshotOf(scenario, job, at);
+      if (!('trial' in snapshot)) return snapshot;
+      this.snapshot = snapshot;
+      this.setupMs = cpuMs() - since;
     }
-    const { report, cpuTimeMs } = JSON.parse(answer) as Answer;
-    timings.copiedMs.push(cpuTimeMs / schedulesOf(report));
-    // In a copy, real processes no longer share the pages that they inherited, so a memory limit may strike too early.
-    return 'refused' in report || report.caveats?.some(({ kind }) => kind === 'limit') !== true ? report : undefined;
+    const request = { job, skipsOptimiser: this.snapshot.hasRealProcesses && timings.hasShortCopies };
+    const answer = job.setupSteps === undefined ? askAhead(system, this.snapshot, request, at)
+      : finishInCopy(system, this.snapshot.trial, scenario, request);
+    if (answer === undefined) return alone(scenario, job, timings);
+    timings.copiedMs.push(answer.cpuTimeMs / schedulesOf(answer.report));
+    return isTrusted(answer.report) ? answer.report : alone(scenario, job, timings);
   }
 
   private switchTo(key: string): void {
@@ -106,64 +106,87 @@ export class SetupSnapshot {
 
   private dropSnapshot(): void {
     if (this.snapshot === undefined) return;
-    this.rewind(this.snapshot);
+    rewind(this.snapshot);
     this.snapshot.trial.close();
     this.snapshot = undefined;
   }
-
-  private rewind(snapshot: Snapshot): void {
-    snapshot.ahead?.copy.end();
-    snapshot.ahead = undefined;
-  }
 }
 
-function alone(job: Job, { aloneMs }: Timings): Report {
+function alone(scenario: Scenario, job: Job, { aloneMs }: RunTimings): Report {
   const since = cpuMs();
-  const report = runJob(job);
+  const report = runTrial(scenario, job);
   aloneMs.push((cpuMs() - since) / schedulesOf(report));
   return report;
 }
 
-const schedulesOf = (report: Report): number => ('refused' in report ? undefined : report.series?.schedules) ?? 1;
-
-/** Runs in the advancing copy: executes up to the job's first fault, and forks again for the rest. */
-function advanceAndFork(system: ForkCalls, trial: TrialRun, request: string): string {
-  const since = cpuMs();
-  const job = JSON.parse(request) as Job;
-  const { steps, meanwhile = [] } = readOf(job) as Scenario;
-  trial.runUntil(firstFaultAt(job)!);
-  const copy = ProcessCopy.of(system, () => {
-    trial.replaceSteps(steps);
-    trial.addSteps(meanwhile);
-    const report = trial.finish(job);
-    return JSON.stringify({ report, cpuTimeMs: cpuMs() } satisfies Answer);
-  });
-  const answer = copy.ask('');
-  copy.end();
-  if (answer === undefined) return '';
-  const { report, cpuTimeMs } = JSON.parse(answer) as Answer;
-  return JSON.stringify({ report, cpuTimeMs: cpuTimeMs + cpuMs() - since } satisfies Answer);
-}
-
-function snapshotOf(scenario: Scenario, at: SimTime): Snapshot {
+/** Runs a job's set-up. If that exceeds the job's time or cannot be copied, the job ends here, with a report. */
+function snapshotOf(scenario: Scenario, job: Job, at: SimTime): Snapshot | Report {
   const trial = new TrialRun({ ...scenario, meanwhile: [] });
-  trial.runUntil(at);
-  return { trial, at, ahead: undefined };
-}
-
-function readOf({ scenario, files }: Job): Scenario | { readonly refused: string } {
+  const firstWorkload = scenario.steps.findIndex((step) => step.kind === 'command' && step.workload !== undefined);
+  const startedMs = performance.now();
+  const isLate = (): boolean => performance.now() - startedMs > (job.limitMs ?? Infinity);
+  let snapshot: Snapshot | undefined;
   try {
-    return scenarioOf(new ScenarioData(scenario, files));
-  } catch (error) {
-    if (error instanceof UserError) return { refused: error.message };
-    throw error;
+    trial.runUntil(at, { step: job.setupSteps === undefined ? undefined : firstWorkload, when: isLate });
+    const hasRealProcesses = !canFork();
+    prepareFork();
+    if (isLate() || !canFork()) {
+      trial.addSteps(scenario.meanwhile ?? []);
+      return trial.finish(job, startedMs);
+    }
+    return snapshot = { trial, at: Math.min(at, trial.world.until), hasRealProcesses, ahead: undefined };
+  } finally {
+    if (snapshot === undefined) trial.close();
   }
 }
 
-const least = (values: readonly number[]): number => Math.min(...values);
-
-/** The CPU time of this process. */
-function cpuMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
+/** Undefined if a copy died. */
+function askAhead(system: ForkCalls, snapshot: Snapshot, request: Request, at: SimTime): Answer | undefined {
+  if (snapshot.ahead !== undefined && at < snapshot.ahead.at) rewind(snapshot);
+  snapshot.ahead ??= { at,
+    copy: ProcessCopy.of(system, (text) => advanceAndFork(system, snapshot.trial, JSON.parse(text) as Request)) };
+  snapshot.ahead.at = at;
+  const answer = answerOf(snapshot.ahead.copy.ask(JSON.stringify(request)));
+  // The advancing copy is replaced even if only its child died, since the next child could inherit the cause.
+  if (answer === undefined) rewind(snapshot);
+  return answer;
 }
+
+function rewind(snapshot: Snapshot): void {
+  snapshot.ahead?.copy.end();
+  snapshot.ahead = undefined;
+}
+
+/** Runs in the advancing copy: executes up to the job's first fault, and forks again for the rest. */
+function advanceAndFork(system: ForkCalls, trial: TrialRun, request: Request): string {
+  const since = cpuMs();
+  trial.runUntil(firstFaultAt(request.job)!);
+  const answer = finishInCopy(system, trial, readOf(request.job), request);
+  return answer === undefined ? '' : JSON.stringify({ ...answer, cpuTimeMs: cpuMs() - since } satisfies Answer);
+}
+
+/** Undefined if the copy died. */
+function finishInCopy(system: ForkCalls, trial: TrialRun, { steps, meanwhile = [] }: Scenario,
+  { job, skipsOptimiser }: Request): Answer | undefined {
+  const copy = ProcessCopy.of(system, () => {
+    if (skipsOptimiser) setFlagsFromString('--no-turbofan');
+    trial.replaceSteps(steps);
+    trial.addSteps(meanwhile);
+    const report = trial.finish(job);
+    // The CPU time of real processes counts only once they have ended.
+    if (!canFork()) trial.close();
+    // A thread that a program has started in a copy may not have worked.
+    return canFork() ? JSON.stringify({ report, cpuTimeMs: cpuMs() } satisfies Answer) : '';
+  });
+  const answer = answerOf(copy.ask(''));
+  copy.end();
+  return answer;
+}
+
+/** In a copy, real processes no longer share the pages that they inherited, so a memory limit may strike too early. */
+const isTrusted = (report: Report): boolean =>
+  'refused' in report || report.caveats?.some(({ kind }) => kind === 'limit') !== true;
+
+const answerOf = (text = ''): Answer | undefined => (text === '' ? undefined : JSON.parse(text) as Answer);
+const readOf = ({ scenario, files }: Job): Scenario => scenarioOf(new ScenarioData(scenario, files));
+const schedulesOf = (report: Report): number => ('refused' in report ? undefined : report.series?.schedules) ?? 1;

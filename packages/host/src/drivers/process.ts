@@ -4,7 +4,7 @@ import { type ContainerRow, type Engine, type EngineEvent, type EngineTables, ty
   isContainerMode } from '@netreel/engine';
 import type { ProcessIo, ProcessOrigin, ProcessSpec, ProcessTable, ProgramMark, Signal,
   StandInContext } from '@netreel/process';
-import { TextMap, assert, type ProcessorName } from '@netreel/sim';
+import { TextMap, assert, type LabSpec } from '@netreel/sim';
 import type { Assertions } from './assertions.js';
 import { confinesOf } from './confines.js';
 
@@ -28,7 +28,7 @@ export class ProcessDriver implements ProcessOrigin {
 
   constructor(private readonly processes: ProcessTable, private readonly engine: Engine,
     private readonly tables: EngineTables, private readonly news = AT_ONCE, private readonly assertions?: Assertions,
-    private readonly processor?: ProcessorName, private readonly authority?: string) {}
+    private readonly lab: Pick<LabSpec, 'processor' | 'interleaving'> = {}, private readonly authority?: string) {}
 
   containerStarted({ id }: Of<'ContainerStarted'>): void {
     this.start(id, '');
@@ -131,7 +131,7 @@ export class ProcessDriver implements ProcessOrigin {
       init: exec === '' && !hasInit(row.spec.host), stdin: openStdin ? 'open' : 'closed', tty,
       pidns: container, credentials: { uid: identity.uid, gid: identity.gid,
         groups: identity.groups, rawSockets: identity.uid === 0 && mayUseRawSockets(row.spec.host) },
-      confines: () => ({ ...confinesOf(row), processor: this.processor,
+      confines: () => ({ ...confinesOf(row), processor: this.lab.processor, interleaving: this.lab.interleaving,
         standIn: () => this.standInContext(row, exec) }),
       privileged: mayChangeNetwork(row.spec.host) || this.tables.execs.get(exec)?.spec.privileged === true,
       ...(workingDir === '' ? {} : { workdir: workingDir }), ...limitsOf(row.spec.host) };

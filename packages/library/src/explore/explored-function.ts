@@ -28,6 +28,7 @@ interface Call {
 /** What `NETREEL_SCHEDULE` holds, as JSON. */
 interface Repeated {
   readonly bugs?: readonly string[];
+  readonly interleaving?: 'fine';
   readonly longerNs: number;
   readonly meanwhile: readonly WrittenStep[];
 }
@@ -52,9 +53,10 @@ export class ExploredFunction {
     // Trials run the planned lab. Their steps need only the names and the host of its outside services.
     const services = outside && Object.entries(options.lab!.outside!)
       .map(([service, { container }]) => [service, { answers: { '*': {} }, ...(container && { container }) }] as const);
-    const { behaviour } = options.lab ?? {};
+    const { behaviour, interleaving } = options.lab ?? {};
     const keys = { name, seed, hosts: nodes.filter(isClusterHost).map((host) => host.name),
-      ...(behaviour && { behaviour }), ...(services && { outside: Object.fromEntries(services) }) };
+      ...(behaviour && { behaviour }), ...(interleaving && { interleaving }),
+      ...(services && { outside: Object.fromEntries(services) }) };
     const { steps } = await explored.call(scenarioOf(new ScenarioData(keys)), undefined, true);
     const value = { ...keys, steps, always: [], ...(options.explore && { explore: options.explore }) };
     explored.source = new ScenarioData(value);
@@ -69,14 +71,16 @@ export class ExploredFunction {
     const { trial } = finding;
     const { run } = await this.recorded(trial);
     const repeated: Repeated = { ...(trial.bugs.length === this.written.trial.bugs.length ? {} : { bugs: trial.bugs }),
+      ...(trial.interleaving && { interleaving: trial.interleaving }),
       longerNs: this.longerWaitOf(trial.steps).ns, meanwhile: trial.meanwhile.map((step) => withoutKeys(step, 'aim')) };
     return findingOf(finding, `NETREEL_SCHEDULE=${shellWord(JSON.stringify(repeated))} ${this.test.command}`, run);
   }
 
   /** Runs the one schedule that a finding has named. */
   async repeat(text: string): Promise<Finding[]> {
-    const { bugs = this.written.trial.bugs, longerNs, meanwhile } = readRepeated(text);
-    const trial = this.written.withLongerWait({ ...this.written.trial, bugs, meanwhile }, longerNs);
+    const { bugs = this.written.trial.bugs, interleaving, longerNs, meanwhile } = readRepeated(text);
+    const trial = this.written.withLongerWait(
+      { ...this.written.trial, bugs, meanwhile, ...(interleaving && { interleaving }) }, longerNs);
     const { verdict, run } = await this.recorded(trial);
     return verdict.failures.map((failure) => findingOf({ failure, trial, run: 1, seed: this.written.seed, causes: [],
       drawn: 0, after: 1, shrinkRuns: 0 }, `NETREEL_SCHEDULE=${shellWord(text)} ${this.test.command}`, run));
@@ -100,9 +104,10 @@ export class ExploredFunction {
 
   /** Without a job, what the function throws is passed on. */
   private async call(scenario: Scenario, job: Job | undefined, isKept: boolean): Promise<Call> {
-    // Of the lab, a trial changes only which known bugs are fixed.
-    const { fixed } = scenario.lab;
-    const planned = { ...this.planned, lab: { ...this.planned.lab, ...(fixed === undefined ? {} : { fixed }) } };
+    // Of the lab, a trial changes only which known bugs are fixed, and the interleaving.
+    const { fixed, interleaving } = scenario.lab;
+    const planned = { ...this.planned, lab: { ...this.planned.lab, ...(fixed === undefined ? {} : { fixed }),
+      ...(interleaving && { interleaving }) } };
     const operator = new TracedOperator(planned,
       this.longerWaitOf((job?.scenario as Partial<Trial> | undefined)?.steps ?? []));
     let verdict!: Verdict;

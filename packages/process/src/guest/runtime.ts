@@ -14,6 +14,8 @@ export interface GuestRuntime {
   readonly tls?: TlsLibrary;
   /** Whether guests run their own machine code. Only a lab that has asked for real images gets such a runtime. */
   readonly needsRealImages?: boolean;
+  /** Whether it has run a program whose threads would interleave in more ways with `interleaving: fine`. */
+  hidesInterleavings?(): boolean;
   /** False while the runtime has threads or processes of the machine, which a copy made by fork(2) would lack. */
   canFork?(): boolean;
   /** Saves and ends the machine's processes that it has. Its guests go on later, here and in copies, and notice

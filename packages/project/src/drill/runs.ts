@@ -1,7 +1,7 @@
 // Executes the runs of a drill, each only once, and finds the healthy one that all others are compared with.
 
 import { EXIT, UserError } from '@netreel/errors';
-import type { Job, Verdict, WorkerPool } from '@netreel/explore';
+import type { Verdict, WorkerPool } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
 import { type Conditions, withConditions } from './conditions.js';
 import { type Control, STEADY_NS, controlOf, failureLines, fittedTo, warmupFor } from './control.js';
@@ -36,8 +36,6 @@ export class DrillRuns {
   private readonly runs = new Map<string, Promise<Run>>();
   private readonly interrupted: Promise<undefined>;
   private limitMs: number;
-  /** Known after the first run. */
-  private sharedSetup: Job['sharedSetup'];
 
   constructor(readonly script: DrillScript, private readonly options: RunOptions,
     private readonly pool: WorkerPool, private readonly signal: AbortSignal | undefined) {
@@ -57,8 +55,6 @@ export class DrillRuns {
       const control = this.controlOf(timing, verdict);
       if (control === undefined) throw this.unhealthy(failureLines(verdict));
       const { seen, problems } = control;
-      const [first] = seen.workloads;
-      this.sharedSetup = first && { steps: this.script.setupSteps, until: first.startedAt };
       const fitted = fittedTo(timing, seen);
       const warmupNs = Math.max(warmupFor(seen) ?? Infinity, SHOWN_WARMUP_NS + SECOND);
       const next = { ...fitted, warmupNs: Math.min(warmupNs, withinNs + SHOWN_WARMUP_NS) };
@@ -81,7 +77,7 @@ export class DrillRuns {
   private async execute(content: Written, { warmupNs, lastingNs }: Timing, from: number | undefined): Promise<Run> {
     const { pool, signal, script } = this;
     const limitMs = this.options.runTimeMs ?? this.limitMs * Math.max(1, lastingNs / USUAL_FAULT_NS);
-    const job = { scenario: content, files: script.written.files, limitMs, sharedSetup: this.sharedSetup,
+    const job = { scenario: content, files: script.written.files, limitMs, setupSteps: script.setupSteps,
       drill: { waitIndex: script.waitIndex, warmupNs, lastingNs, from } };
     const report = await Promise.race([this.interrupted, pool.run(job, () => signal?.aborted !== true)]);
     if (report === undefined) throw new Interrupted();

@@ -2,7 +2,7 @@
 
 import { type Description, type Errno, OPEN, POLL } from '@netreel/process';
 import type { SimTime } from '@netreel/sim';
-import { deadlineAt } from '../abi/structs.js';
+import { deadlineAt, longAt } from '../abi/structs.js';
 import { ABI } from '../arch/abi.js';
 import type { Blocking, CallTable, Result, Thread } from '../contract.js';
 import { AnonymousDescription, addAnonymous, anonymousOf } from './anonymous.js';
@@ -17,6 +17,7 @@ const ALWAYS = POLL.ERR | POLL.HUP;
 const WITH_EXCLUSIVE = POLL.IN | POLL.OUT | ALWAYS | EXCLUSIVE | WAKEUP | EDGE;
 /** `struct epoll_event` has the events, and ends with 8 bytes of the program's. */
 const EVENT_BYTES = ABI.epollEventBytes;
+const DATA_BYTES = 8;
 const EVENTS_MAX = Math.floor(0x7fff_ffff / EVENT_BYTES);
 /** EP_MAX_NESTS. */
 const NESTING_MAX = 4;
@@ -28,9 +29,18 @@ export const EPOLL_CALLS: CallTable = {
     ((thread.int(0) & ~OPEN.CLOEXEC) === 0 ? addAnonymous(thread, new Epoll(), thread.int(0)) : 'EINVAL'),
   epoll_ctl: control,
   epoll_wait: (thread) => wait(thread, deadlineAfter(thread, thread.int(3))),
-  epoll_pwait: (thread) => maskedWait(thread, deadlineAfter(thread, thread.int(3))),
+  epoll_pwait(thread) {
+    const timeoutMs = thread.process.goRuntime?.pollTimeoutMs(thread) ?? thread.int(3);
+    return maskedWait(thread, deadlineAfter(thread, timeoutMs));
+  },
   epoll_pwait2: (thread) => maskedWait(thread, deadlineAt(thread, thread.long(3))),
 };
+
+/** The data of the first entry that was added to the instance on which a thread waits. */
+export function firstEpollData(thread: Thread): number {
+  const epoll = thread.sys.descriptors.get(thread.int(0));
+  return (epoll instanceof Epoll ? epoll.firstData : undefined) ?? 0;
+}
 
 function control(thread: Thread): Result {
   const [operation, descriptor] = [thread.int(1), thread.int(2)];
@@ -65,7 +75,10 @@ function wait(thread: Thread, until: SimTime): Result | Blocking {
   const most = thread.int(2);
   if (most <= 0 || most > EVENTS_MAX) return 'EINVAL';
   const epoll = anonymousOf(thread, Epoll);
+  // Half of the calls of an event loop only look, and find nothing.
+  if (epoll.isEmpty && until <= thread.container.clock.now) return 0;
   return whenReady(thread, [epoll], until, () => epoll.poll() === POLL.IN, () => {
+    if (epoll.isEmpty) return 0;
     const events = epoll.take(most);
     if (events.length > 0) thread.memory.write(thread.long(1), events);
     return events.length / EVENT_BYTES;
@@ -86,10 +99,13 @@ interface Interest {
 /** Every waiter is woken, which EPOLLEXCLUSIVE allows. */
 class Epoll extends AnonymousDescription {
   readonly linkText = 'anon_inode:[eventpoll]';
+  firstData: number | undefined = undefined;
   /** One number can stand for several descriptions, if a duplicate kept an earlier one open. */
   private readonly interests = new Map<number, readonly Interest[]>();
   /** Those that had an event when they were last looked at, oldest first. */
   private readonly ready = new Set<Interest>();
+
+  get isEmpty(): boolean { return this.ready.size === 0; }
 
   find(descriptor: number, description: Description): Interest | undefined {
     return this.interests.get(descriptor)?.find((each) => each.description === description);
@@ -97,6 +113,7 @@ class Epoll extends AnonymousDescription {
 
   add(descriptor: number, description: Description, given: Buffer): Errno | undefined {
     if (description instanceof Epoll && description.reaches(this, NESTING_MAX)) return 'ELOOP';
+    this.firstData ??= longAt(given, EVENT_BYTES - DATA_BYTES);
     const interest: Interest = { descriptor, description, given, events: 0,
       unsubscribe: description.subscribe(() => this.check(interest)) };
     const open = (this.interests.get(descriptor) ?? []).filter((each) => each.description.poll() !== POLL.NVAL);

@@ -3,8 +3,10 @@
 import { type Errno, type OpenFile, bytesOf, textOf } from '@netreel/process';
 import { CallError } from '../contract.js';
 import { openExecutable } from '../files/backing.js';
+import { GoRuntime } from '../process/go-runtime.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
 import { bytesAt, readElf } from './elf.js';
+import { isGoProgram } from './go-program.js';
 import { type ElfFile, load } from './load.js';
 
 /** What a process asks to run. */
@@ -58,7 +60,7 @@ export function execute(thread: GuestThread, request: ExecRequest): Errno | unde
 
 function start(thread: GuestThread, request: ExecRequest,
   open: (folder: number, path: string, flags: number) => OpenFile): void {
-  const { process } = thread;
+  const { process, container } = thread;
   const { folder, env } = request;
   const isPlain = folder === AT_FDCWD || request.path.startsWith('/');
   const called = isPlain ? request.path : `/dev/fd/${folder}${request.path === '' ? '' : '/'}${request.path}`;
@@ -79,8 +81,11 @@ function start(thread: GuestThread, request: ExecRequest,
   const interpreter = named === undefined ? undefined : elfFile(open(AT_FDCWD, named, 0), 'ELIBBAD');
   const identity = process.identity.afterExec(file.status());
   const loaded = load(thread, { program, interpreter, path: bufferOf(called), argv, env, identity });
+  const isCoarse = container.confines?.interleaving !== 'fine' && isGoProgram(file);
+  if (isCoarse) container.settings.onCoarseProgram?.();
   process.become(thread, loaded, { executable: file.path ?? path, name: called.slice(called.lastIndexOf('/') + 1),
-    argv: argv.map(textOf), env: env.map(textOf), identity });
+    argv: argv.map(textOf), env: env.map(textOf), identity,
+    goRuntime: isCoarse ? new GoRuntime(loaded.segments) : undefined });
 }
 
 /** The bytes of a text, as C has them. */

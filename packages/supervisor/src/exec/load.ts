@@ -13,6 +13,7 @@ import type { GuestThread } from '../process/guest-thread.js';
 import type { Ids } from '../process/identity.js';
 import { LOWEST_ADDRESS, MAPPINGS_TOP, PAGE_BYTES, PROGRAM_BASE, STACK_TOP, VDSO, pageDown,
   pageUp } from '../real/layout.js';
+import type { Stretch } from '../real/pages.js';
 import { ELF_BYTES, type Elf } from './elf.js';
 
 /** An ELF file that is open. */
@@ -35,6 +36,8 @@ export interface Launch {
 /** A program that is ready for its first instruction. */
 export interface Loaded {
   readonly space: AddressSpace;
+  /** The addresses of the program's own segments. */
+  readonly segments: Stretch;
   readonly entry: number;
   readonly stackPointer: number;
   readonly auxiliaryVector: Buffer;
@@ -65,7 +68,8 @@ export function load(thread: GuestThread, launch: Launch): Loaded {
     for (const part of parts) clearTails(space, part.elf, part.base);
     space.heapStart = space.heapEnd = base + endOf(program.elf);
     const entry = parts.at(-1)!.base + parts.at(-1)!.elf.entry;
-    return { space, entry, ...fillStack(thread, space, launch, programFacts(launch, base, interpreterBase)) };
+    return { space, entry, segments: { start: mappings[0]!.start, end: space.heapStart },
+      ...fillStack(thread, space, launch, programFacts(launch, base, interpreterBase)) };
   } catch (error) {
     space.release(false);
     throw error;

@@ -104,9 +104,11 @@ function status(common: string, { tid, name, process }: Thread): string {
   const masks = Object.entries(capabilitySets)
     .map(([key, set]) => [key, set.toString(16).padStart(16, '0')] as const);
   const ids = ({ real, effective, saved, files }: IdSet): string => [real, effective, saved, files].join('\t');
+  const [core = 0, ...otherCores] = process.cores;
   const own: Readonly<Record<string, string | number>> = { Name: name, Pid: tid, Uid: ids(uid), Gid: ids(gid),
     Umask: process.sys.umask.toString(8).padStart(4, '0'), Threads: process.threads.length,
     ...Object.fromEntries(masks),
+    ...otherCores.length === 0 && { Cpus_allowed: (1 << core).toString(16), Cpus_allowed_list: core },
     FDSize: `64\nGroups:\t${groups.map((group) => `${group} `).join('')}` };
   return common.replace(/^(\w+):\t.*$/gm, (line, key: string) => (key in own ? `${key}:\t${own[key]!}` : line));
 }

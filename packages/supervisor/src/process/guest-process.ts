@@ -1,7 +1,8 @@
 // One process of a guest. It is a program of the process layer, which lets its threads run in an order that the seed
 // chooses, and waits when they all do.
 
-import { type ProcessControl, ProgramFailure, SIGNAL_NAMES, type Signal, signalNumber } from '@netreel/process';
+import { PROCESSORS, type ProcessControl, ProgramFailure, SIGNAL_NAMES, type Signal, processorsIn, signalNumber }
+  from '@netreel/process';
 import { MICROSECOND, NEVER, type Operation } from '@netreel/sim';
 import { SIGNAL } from '../abi/signals.js';
 import { ARCH } from '../arch/index.js';
@@ -17,6 +18,7 @@ import { releaseFutexes } from '../sync/futex.js';
 import { Timers } from '../time/timers.js';
 import type { GuestContainer } from './container.js';
 import { Family } from './family.js';
+import type { GoRuntime } from './go-runtime.js';
 import { GuestLog } from './guest-log.js';
 import type { GuestThread } from './guest-thread.js';
 import { CAPABILITY, type Ids } from './identity.js';
@@ -38,6 +40,7 @@ export interface ProgramFacts {
   readonly argv: readonly string[];
   readonly env: readonly string[];
   readonly identity: Ids;
+  readonly goRuntime: GoRuntime | undefined;
 }
 
 /** It lasts from fork(2), or its start from outside, through all its real programs. */
@@ -61,6 +64,8 @@ export class GuestProcess implements contract.GuestProcess {
   status: number | undefined = undefined;
   /** Called when it ends. */
   readonly atEnd = new Set<() => void>();
+  /** Set for a Go program, unless the lab has `interleaving: fine`. */
+  goRuntime: GoRuntime | undefined = undefined;
   onReadable: (() => void) | undefined = undefined;
   private isAwake = false;
   private isInTurn = false;
@@ -92,6 +97,11 @@ export class GuestProcess implements contract.GuestProcess {
     this.ids = ids;
     this.sys.setCredentials({ uid: ids.uid.files, gid: ids.gid.files, groups: ids.groups,
       rawSockets: ids.can(CAPABILITY.NET_RAW) });
+  }
+
+  get cores(): readonly number[] {
+    const allowed = processorsIn(this.container.confines?.cpuSet ?? '', PROCESSORS);
+    return this.goRuntime === undefined ? allowed : allowed.slice(0, 1);
   }
 
   signal(signal: number): void { this.signals.send(signalInfo(signal, SI.KERNEL)); }
@@ -156,7 +166,7 @@ export class GuestProcess implements contract.GuestProcess {
         if (container.clock.now - sys.now() > AHEAD_NS || (isPreempted && container.processes.size > 1)) return 'sleep';
       }
     } finally {
-      machine?.affinity.unpin();
+      machine?.affinity.unpinSoon();
     }
   }
 
@@ -166,7 +176,9 @@ export class GuestProcess implements contract.GuestProcess {
     this.space.tracee.beginTurn();
     this.isInTurn = true;
     try {
-      return thread.run(1 + draws.below(SLICE_STOPS));
+      const canGoOn = thread.run(1 + draws.below(SLICE_STOPS));
+      this.goRuntime?.turnEnded(thread, !canGoOn, this.busyStops);
+      return canGoOn;
     } catch (error) {
       if (!(error instanceof TraceeLost)) throw error;
       this.limits.cutOff({ limit: 'memory', place: error.message });
@@ -205,6 +217,7 @@ export class GuestProcess implements contract.GuestProcess {
     (this.space as AddressSpace | undefined)?.release(false);
     this.space = space;
     this.executable = facts.executable;
+    this.goRuntime = facts.goRuntime;
     this.auxiliaryVector = auxiliaryVector;
     this.identity = facts.identity;
     this.sys.argv = facts.argv;

@@ -1,5 +1,5 @@
-// Keeps supervisor and guest on one core while they take turns, so that a stop need not wake another core. In between,
-// the supervisor may move, and the threads and processes that it starts inherit no restriction.
+// Keeps supervisor and guest on one core while they take turns, so that a stop need not wake another core. The
+// supervisor is let go at intervals, and before asynchronous code runs, whose children would inherit the restriction.
 
 import type { PinnedMemory } from '@netreel/native';
 import { CALL } from '../abi/call-numbers.js';
@@ -7,6 +7,8 @@ import type { Tracer } from './tracer.js';
 
 /** Room for 8,192 cores. */
 const MASK_BYTES = 1024;
+/** After this much wall time Linux may choose another core. The core has no effect on a history. */
+const PINNED_MS = 5;
 
 /** It knows the cores that the supervisor was allowed when it was made. */
 export class Affinity {
@@ -15,6 +17,8 @@ export class Affinity {
   private readonly sizeBytes: number;
   /** The core on which this thread is kept. */
   private core: number | undefined = undefined;
+  private pinnedAtMs = 0;
+  private isUnpinQueued = false;
 
   constructor(private readonly tracer: Tracer) {
     this.allowed = tracer.native.pin(MASK_BYTES);
@@ -29,6 +33,17 @@ export class Affinity {
     return present;
   }
 
+  /** Most rows of turns have two or three stops, and pinning for each would add a quarter to their calls. */
+  unpinSoon(): void {
+    if (performance.now() - this.pinnedAtMs > PINNED_MS) return this.unpin();
+    if (this.isUnpinQueued) return;
+    this.isUnpinQueued = true;
+    void Promise.resolve().then(() => {
+      this.isUnpinQueued = false;
+      this.unpin();
+    });
+  }
+
   unpin(): void {
     if (this.core === undefined) return;
     this.one.bytes[this.core >> 3] = 0;
@@ -38,6 +53,7 @@ export class Affinity {
 
   private pinSelf(): number {
     const { tracer, one } = this;
+    this.pinnedAtMs = performance.now();
     tracer.muteStops();
     tracer.call(CALL.getcpu, tracer.scratch.address);
     const present = tracer.scratch.words[0]!;

@@ -97,6 +97,7 @@ class Template implements RealMachine {
   ended(tracee: Tracee): void {
     if (tracee === this.tracee || --this.copies > 0) return;
     present = undefined;
+    this.affinity.unpin();
     this.tracee.end();
     this.tracer.call(CALL.munmap, this.shared.address, SHARED_AT.end);
   }

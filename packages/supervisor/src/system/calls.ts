@@ -1,6 +1,6 @@
 // What the machine seems to be: its name, memory, processors and scheduler, its random numbers, and resource limits.
 
-import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, PROCESSORS, RESOURCES, limitOf, processorsIn } from '@netreel/process';
+import { KERNEL_RELEASE, KERNEL_VERSION, MEMORY, RESOURCES, limitOf } from '@netreel/process';
 import { MILLISECOND, SECOND } from '@netreel/sim';
 import type { CallName } from '../abi/call-numbers.js';
 import { longAt, longs, timespec } from '../abi/structs.js';
@@ -122,8 +122,8 @@ function prioritised(thread: GuestThread): GuestThread {
   return namedThread(thread, thread.int(0) === 0 ? thread.int(1) : 0);
 }
 
-function processorMask({ container }: GuestThread): number {
-  return processorsIn(container.confines?.cpuSet ?? '', PROCESSORS).reduce((mask, index) => mask | 1 << index, 0);
+function processorMask({ process }: GuestThread): number {
+  return process.cores.reduce((mask, index) => mask | 1 << index, 0);
 }
 
 function limit({ memory, process }: GuestThread, { sys }: GuestProcess, number: number, givenAt: number, oldAt: number):

@@ -56,7 +56,12 @@ export const TIME_CALLS: ThreadCalls = {
         : (who === RUSAGE.SELF ? process : thread).usedNs));
     return 0;
   },
-  nanosleep: (thread) => sleep(thread, requiredDeadline(thread, thread.long(0)), thread.long(1)),
+  *nanosleep(thread) {
+    const until = requiredDeadline(thread, thread.long(0));
+    const { goRuntime } = thread.process;
+    if (goRuntime !== undefined) yield* goRuntime.holdMonitor(thread, until);
+    return yield* sleep(thread, until, thread.long(1));
+  },
   clock_nanosleep(thread) {
     const id = thread.int(0);
     if (!isSystemClock(id)) return id === CLOCK.PROCESS || id < 0 ? 'ENOTSUP' : 'EINVAL';

@@ -144,6 +144,13 @@ export class ScenarioOperator implements Operator {
     this.running.clear();
   }
 
+  /** A time before which this step does not start. NEVER while a step that outlasts its window has to start first. */
+  earliestStartOf(index: number): SimTime {
+    const outlastsWindow = (step: Step): boolean =>
+      (step.kind === 'command' && !step.background) || (step.kind === 'wait' && step.ns >= this.distanceNs);
+    return this.scenario.steps.slice(this.next, index).some(outlastsWindow) ? NEVER : this.nextStepAt();
+  }
+
   /** Whether the next step orders nothing of anybody. */
   private nextIsQuiet(): boolean {
     const kind = this.scenario.steps[this.next]?.kind;

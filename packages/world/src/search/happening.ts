@@ -17,6 +17,8 @@ export interface Trial {
   readonly steps: readonly WrittenStep[];
   /** Each with its `at`, in order of time. */
   readonly meanwhile: readonly WrittenStep[];
+  /** Absent for the scenario's own. */
+  readonly interleaving?: 'fine';
 }
 
 /** A step that tells which seed chance follows from there on, and does nothing to the lab. */

@@ -1,0 +1,66 @@
+import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { netreel, temporaryFolder } from '../../support/command.js';
+import { testImageStore } from '../../support/images/store.js';
+
+const SCHEDULER = 'docker run test/go-scheduler scheduler';
+const folder = temporaryFolder();
+const environment = { NETREEL_IMAGE_STORE: '' };
+
+beforeAll(async () => { environment.NETREEL_IMAGE_STORE = await testImageStore('go-scheduler'); }, 600_000);
+
+const typed = (...words: string[]) => netreel(words, { home: join(folder, 'home'), environment });
+
+function scenario(name: string, keys: object): string {
+  const file = join(folder, `${name}.yaml`);
+  writeFileSync(file, JSON.stringify({ name, hosts: 1, images: 'real', ...keys }));
+  return file;
+}
+
+it.each([['coarse', 1, '0'], ['fine', 2, '0-1']])('with %s a Go program has %i cores, and others have two',
+  async (interleaving, cores, list) => {
+    const steps = [
+      { host1: `${SCHEDULER} cores | grep -e ^cores -e Cpus_allowed_list`,
+        expect: { stdout: `/^cores ${cores}\\sCpus_allowed_list:\\s${list}\\s*$/` } },
+      { host1: 'docker run test/go-scheduler nproc', expect: { stdout: '2' } }];
+    expect(await typed('run', scenario('cores', { interleaving, steps }))).toMatchObject({ status: 0 });
+  });
+
+it('a timer fires within 100 ms while another goroutine holds the only processor, and the run repeats', async () => {
+  const steps = ['read', 'futex', 'epoll', 'spin', 'clock']
+    .map((holder) => ({ host1: `${SCHEDULER} ${holder}`, expect: { stdout: '/^\\d\\d?\\s*$/' } }));
+  const run = await typed('run', scenario('holders', { steps }));
+  expect(run.stdout).not.toContain('✗');
+  expect(run.status).toBe(0);
+  expect(await typed('verify', 'last')).toMatchObject({ status: 0 });
+});
+
+it('the monitor of an idle Go program hardly runs', async () => {
+  const sleeps = async (interleaving: string) => {
+    const steps = [{ host1: 'docker run --name idle test/go-scheduler scheduler idle' }];
+    await typed('run', scenario('idle', { interleaving, steps }));
+    return (await typed('strace', 'last', 'idle')).stdout.match(/ nanosleep\(/g)?.length ?? 0;
+  };
+  expect(await sleeps('coarse')).toBeLessThan(await sleeps('fine') / 5);
+});
+
+describe('a search', () => {
+  const keys = { explore: { kinds: ['delay'], quiet: '1s' }, hosts: 2, steps: [
+    { host1: 'docker run -d --name box test/go-scheduler sleep 1000' },
+    { wait: '10s' },
+    { host1: 'docker exec box scheduler cores', expect: { stdout: '/cores 1/' } }] };
+  const searched = (file: string) =>
+    typed('explore', file, '--runs', '21', '--parallel', '1', '--no-record', '--out', join(folder, 'found'));
+
+  it('finds what needs two cores, and writes a scenario that fails', async () => {
+    const { status, stdout } = await searched(scenario('varied', keys));
+    expect({ status, stdout }).toEqual({ status: 1, stdout: expect.stringContaining('has interleaving: fine') });
+    const file = join(folder, 'found', readdirSync(join(folder, 'found')).find((name) => name.endsWith('.yaml'))!);
+    expect(readFileSync(file, 'utf8')).toContain('\ninterleaving: fine\n');
+    expect(await typed('run', file)).toMatchObject({ status: 1 });
+  });
+
+  it('keeps the interleaving that the scenario states', async () => {
+    expect(await searched(scenario('stated', { ...keys, interleaving: 'coarse' }))).toMatchObject({ status: 0 });
+  });
+});
