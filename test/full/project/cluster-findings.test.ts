@@ -69,3 +69,18 @@ test('on-failure replaces a task that a restart of Docker has stopped', async ()
   expect(await drill({ cell: ['web', 'restarts'], services: { web } }))
     .toMatchObject({ verdict: 'held', findings: [] });
 });
+
+test('a broken update that continues ends with its rollback by hand', async () => {
+  const web = { image: 'nginx', ports: ['8080:80'], healthcheck: { test: 'curl -fs localhost', interval: '1s' },
+    deploy: { replicas: 2, update_config: { failure_action: 'continue', order: 'start-first' } } };
+  const { cells: [cell] } = await drill({ cell: ['web', 'redeploy'], services: { web } });
+  expect(cell!.variants!.find(({ name }) => name === 'broken')!.state).toMatch(/^(unaffected|recovered)$/);
+});
+
+test('a task that has completed once does not excuse its failing successors', async () => {
+  const withJob = (script: string) => drill({ cell: ['job', 'kill'], services: {
+    web: { image: 'nginx', ports: ['8080:80'] },
+    job: { image: 'busybox', command: ['sh', '-c', script], volumes: ['data:/data'],
+      deploy: { placement: { constraints: ['node.hostname == host1'] } } } } });
+  await expect(withJob('sleep 2; mkdir /data/once')).rejects.toThrow(/not healthy even without a fault:\n {2}job /);
+});

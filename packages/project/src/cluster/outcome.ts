@@ -44,8 +44,10 @@ export function movesOf({ control, plan }: Subject, seen: Observation): Move[] {
   const services = plan.full === undefined ? [] : control.seen.swarm?.services ?? [];
   return services.flatMap((service) => {
     const [from, ...others] = new Set(hostsOfTasks(control.seen, service.name));
-    const successor = seen.containers.find((each) =>
-      each.service === service.name && each.host !== from && isRunning(each));
+    const elsewhere = seen.containers.filter((each) => each.service === service.name && each.host !== from);
+    // A task that has served on another node lacked its data there, even if its successor is back.
+    const successor = elsewhere.find(isRunning)
+      ?? elsewhere.find(({ startedAt, health }) => startedAt >= seen.faultAt && (!health || health.last?.hasPassed));
     const data = dataOf(service, control.seen);
     const kept = data.find(({ isLocal }) => isLocal) ?? data[0];
     if (from === undefined || others.length > 0 || successor === undefined || kept === undefined) return [];

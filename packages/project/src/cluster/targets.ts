@@ -15,7 +15,7 @@ export interface ClusterNode {
   readonly row: string;
 }
 
-const runningOf = ({ seen, wanted }: Control): Target['containers'] =>
+export const runningOf = ({ seen, wanted }: Control): Target['containers'] =>
   seen.containers.filter((each) => isRunning(each) && wanted.has(each.service));
 
 export function clusterNodesOf(control: Control, { hosts }: TargetChoice): ClusterNode[] {

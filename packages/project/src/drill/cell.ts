@@ -50,7 +50,8 @@ export function cellOf(subject: Subject, variant: Variant, timing: Timing, verdi
   const deadline = Math.min(limitAt, requestsEndOf(seen, timing) - STEADY_NS);
   const { recoveryNs, ...end } = recoveryOf(control, seen, overAt, deadline, variant.goneHost);
   const silences = plan.full !== undefined && end.problems.length === 0 ? primarySilences(subject, seen, timing) : [];
-  const problems = [...end.problems, ...commandProblems(variant, seen), ...swarmProblems(subject, variant, seen),
+  const dockerProblems = [...commandProblems(variant, seen), ...swarmProblems(subject, variant, seen)];
+  const problems = [...end.problems, ...dockerProblems,
     ...silences.map(({ client, server }) => `${client} runs, but never talks to ${server} again`)];
   const failedChecks = verdict.failures.map(({ check, detail, kind, container }) =>
     ({ check, detail, ...(kind && { kind }), ...(container && { container }) }));
@@ -58,7 +59,7 @@ export function cellOf(subject: Subject, variant: Variant, timing: Timing, verdi
     ...(silences.length > 0 && { silent: [...new Set(silences.map(({ client }) => client))] }),
     failedChecks, logs: seen.logs, losses: seen.losses };
   const unrated = withCalls(withLostData(judged, subject, seen), subject, seen);
-  const cell = withMoves(unrated, subject, seen);
+  const cell = withMoves(unrated, subject, seen, dockerProblems.length > 0 && variant.release === undefined);
   const doubts = doubtsOf(subject, verdict, cell);
   const needsNoDns = doubts.length === 1 && doubts[0]!.kind === 'no-lookups';
   return { ...cell, doubts: [...doubts.map(({ text }) => text), ...cell.doubts], ...(needsNoDns && { needsNoDns }),
@@ -73,7 +74,7 @@ function stopMoments({ target }: Subject, { graceNs, release }: Variant, { stops
 }
 
 /** Rates a cell. Where the user's nodes may share a volume, the lab cannot tell how a task fares that has moved. */
-function withMoves(cell: Cell, subject: Subject, seen: Observation): Cell {
+function withMoves(cell: Cell, subject: Subject, seen: Observation, hasOtherCause: boolean): Cell {
   const moves = movesOf(subject, seen);
   const lost = moves.filter(({ isLocal }) => isLocal);
   const failedChecks = [...cell.failedChecks, ...lost.map(({ service, from, folder }) =>
@@ -83,7 +84,7 @@ function withMoves(cell: Cell, subject: Subject, seen: Observation): Cell {
   const doubts = moves.map(({ service, folder }) =>
     `${service} moved to a node with an empty ${folder}; it loses its data unless your nodes share that storage`);
   const mayLackData = moves.length > 0 && (cell.isStillFailing || state === 'check-failed')
-    && !cell.troubled.some(({ staysDown }) => staysDown);
+    && !hasOtherCause && !cell.troubled.some(({ staysDown }) => staysDown);
   return { ...cell, doubts, state: mayLackData ? 'skipped' : state };
 }
 

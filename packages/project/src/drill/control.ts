@@ -48,12 +48,16 @@ export function controlOf(timing: Timing, verdict: Verdict, isNeeded: IsNeeded):
     if (containers.length === 0) continue;
     const count = Math.max(1, containers.filter((each) => isRunning(each) || each.owner !== 'swarm').length);
     const trouble = serviceTrouble(service, containers, count, { runningSince: seen.faultAt, checkedSince: 0 });
-    // A swarm starts a task that has completed again and again, unless its restart policy says otherwise.
-    const isPeriodic = all.some((each) => each.owner === 'swarm' && hasFinished(each));
     if (trouble === undefined) wanted.set(service, count);
-    else (isNeeded(containers) && !isPeriodic ? problems : ignored).push(trouble);
+    else (isNeeded(containers) && !isPeriodic(all) ? problems : ignored).push(trouble);
   }
   return { problems, timing, verdict, seen, wanted, ignored };
+}
+
+/** A swarm starts a task that has completed again and again. A service with a failed task is no such job. */
+function isPeriodic(containers: readonly ContainerState[]): boolean {
+  return containers.some((each) => each.owner === 'swarm' && hasFinished(each))
+    && containers.every(({ exitCode, health }) => exitCode === 0 && health?.last?.hasPassed !== false);
 }
 
 /** A job that has done its work, such as a migration. */

@@ -1,11 +1,10 @@
 // The rows of a drill's table, and the faults of each kind of row.
 
 import { CLUSTER_FAULTS, NODE_FAULTS } from '../cluster/faults.js';
-import { clusterTargetsOf } from '../cluster/targets.js';
+import { clusterTargetsOf, runningOf } from '../cluster/targets.js';
 import { OUTSIDE_FAULTS } from '../outside/faults.js';
 import type { Control } from './control.js';
 import { HOST_FAULTS, REPLICA_FAULTS, SERVICE_FAULTS } from './faults.js';
-import { isRunning } from './services.js';
 import { type DrillFault, type DrillFaultName, type DrillFaults, type DrillPlan, type Subject, type Target,
   type TargetKind, hostsOf } from './subject.js';
 import type { TargetChoice } from './targets.js';
@@ -53,9 +52,9 @@ function replicaOf({ name: service, containers }: Target, others: readonly Targe
 /** A row may be one slot of a service, such as `web.1`. */
 export const serviceOfRow = (row: string): string => row.replace(/\.\d+$/, '');
 
-function hostTargetsOf({ seen, wanted }: Control, services: readonly Target[]): Target[] {
+function hostTargetsOf(control: Control, services: readonly Target[]): Target[] {
   const hosts = [...new Set(services.flatMap(hostsOf))].sort()
-    .filter((name) => seen.swarm?.nodes.some(({ host }) => host === name) !== true);
+    .filter((name) => control.seen.swarm?.nodes.some(({ host }) => host === name) !== true);
   return hosts.map((name) => ({ name, kind: 'host',
-    containers: seen.containers.filter((each) => each.host === name && isRunning(each) && wanted.has(each.service)) }));
+    containers: runningOf(control).filter((each) => each.host === name) }));
 }
