@@ -41,10 +41,10 @@ function read(path, home) {
 }
 
 /** A scenario of `test/bench/lab`. */
-export const written = (name) => read(fileURLToPath(new URL(`../lab/${name}.yaml`, import.meta.url)), tmpdir());
+const written = (name) => read(fileURLToPath(new URL(`../lab/${name}.yaml`, import.meta.url)), tmpdir());
 
 /** Runs a second, as a search makes them; what fails is not looked into. */
-export async function searched({ source, lab, scenario }, warm, count, fixedBugs = []) {
+async function searched({ source, lab, scenario }, warm, count, fixedBugs = []) {
   const budget = readBudget(source, [0, 0]);
   const pool = fastPool(lab, console.error);
   const search = new Search(scenario, { pool, cache: undefined, isOver: () => false, isInterrupted: () => true,

@@ -1,54 +1,69 @@
 // Real servers in a recorded lab, each beside its peer: the same program on this machine, or on real Docker engines.
 
-import { exec, execFileSync, spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { loadPath } from '../../../packages/images/dist/source/archive.js';
 import { ImageStore } from '../../../packages/images/dist/store/store.js';
 import { startLab } from '../../../packages/library/dist/index.js';
 import { whyGuestsCannotRun } from '../../../packages/supervisor/dist/index.js';
+import { ROOT, besideBaseline, realEngine } from '../lab/peers.mjs';
 import { familyCpuUs, measureAsync, spread } from '../measure.mjs';
-import { searched, written } from './explore.mjs';
 
 const MAKE = fileURLToPath(new URL('../../support/images/make.mjs', import.meta.url));
 const INITDB = '/usr/lib/postgresql/15/bin/initdb';
 const NOBODY = 65_534;
 const MEMBERS = [1, 2, 3];
+const MEMBER_NAMES = MEMBERS.map((member) => `etcd${member}`);
+const RUN = 'docker run -d --network net';
+const PAGE = 'exec 3<>/dev/tcp/localhost/80 && printf "GET /wp-admin/install.php HTTP/1.0\\r\\nHost: web\\r\\n\\r\\n" >&3';
+const retried = (line) => `for try in $(seq 120); do ${line} && exit; sleep 1; done; exit 1`;
+const WORDPRESS = ['docker network create net', `${RUN} --name db test/mariadb`,
+  retried('docker exec db mariadb -h db -e "create database wordpress"'), `${RUN} --name web test/wordpress`,
+  retried(`docker exec web bash -c '${PAGE} && grep -c Installation <&3'`)];
 
 const WORKS = {
-  'initdb': initdb,
-  'idle etcd': ({ quick }) => idleEtcd(quick ? 10 : 60),
-  'failover': ({ quick }) => failover(quick ? 30 : 300),
-  'explore': ({ quick }) => searched(written('etcd'), quick ? 4 : 10, quick ? 4 : 20),
+  'initdb': { images: ['postgres'], work: initdb },
+  'idle etcd': { images: ['etcd'], work: ({ quick }) => idleEtcd(quick ? 2 : 60) },
+  'failover': { images: ['etcd'], work: ({ quick }) => failover(quick ? 30 : 300) },
+  'wordpress': { images: ['mariadb', 'wordpress'], work: wordpress },
+  'large file': { images: ['busybox'], work: ({ quick }) => largeFile(quick ? 10 : 500) },
+  'explore': { images: ['etcd'], work: ({ quick }) => explore(quick ? 2 : 45) },
 };
 export const variants = Object.keys(WORKS);
 export const notes = {
   'initdb': 'CPU time of supervisor and guests: the first one in a process, and further ones; nativeMs: Debian\'s own '
     + 'initdb on a tmpfs',
-  'idle etcd': 'CPU time of a minute of three members on an overlay: the first minute, and the next',
+  'idle etcd': 'CPU time of a minute of three members on an overlay: the first minute, and the third; dockerMs: the '
+    + 'same members on a bridge of the engine that NETREEL_BENCH_DOCKER names',
   'failover': 'wall time of five minutes in which three etcd members are killed in turn and take a write each time; '
     + 'dockerMs: the same commands on the engine that NETREEL_BENCH_DOCKER names, which must have test/etcd',
-  'explore': 'test/bench/lab/etcd.yaml on all cores',
+  'wordpress': 'CPU time of netreel run until WordPress answers from a new MariaDB; dockerMs: of the containers alone',
+  'large file': 'peak resident memory of netreel run, while a container writes 500 MB of random bytes',
+  'explore': 'wall time of 45 runs of test/bench/lab/etcd.yaml on all cores, of which five have interleaving: fine',
 };
 export const needs = { limitMs: 900_000 };
 
 export async function run(variant, options) {
   const obstacle = whyGuestsCannotRun();
   if (obstacle !== undefined) return { skipped: obstacle.cause };
-  process.env.NETREEL_IMAGE_STORE ??= await storeWith('postgres', 'etcd');
-  process.env.NETREEL_REGISTRIES = 'none';
-  process.env.NETREEL_FROM_ENGINE = 'none';
-  return WORKS[variant](options);
+  const { images, work } = WORKS[variant];
+  await useImages(...images);
+  return work(options);
 }
 
-/** Makes these test images, and returns the folder of a store that has them. */
-export async function storeWith(...names) {
+/** Makes these test images, unless NETREEL_IMAGE_STORE names a store, and lets labs look nowhere else. */
+export async function useImages(...names) {
+  process.env.NETREEL_REGISTRIES = 'none';
+  process.env.NETREEL_FROM_ENGINE = 'none';
+  if (process.env.NETREEL_IMAGE_STORE !== undefined) return;
   const folders = execFileSync(process.execPath, [MAKE, ...names], { encoding: 'utf8' }).trim().split('\n');
   const store = new ImageStore(join(dirname(folders[0]), 'store'));
   for (const folder of folders) await loadPath(store, folder);
-  return store.folder;
+  process.env.NETREEL_IMAGE_STORE = store.folder;
 }
 
 async function cpuMs(work) {
@@ -86,7 +101,7 @@ async function startEtcd(type) {
   const cluster = MEMBERS.map((member) => `etcd${member}=http://etcd${member}:2380`).join();
   for (const member of MEMBERS) {
     const name = `etcd${member}`;
-    await type(member, `docker run -d --name ${name} --network net test/etcd etcd --name ${name} `
+    await type(member, `${RUN} --name ${name} test/etcd etcd --name ${name} `
       + `--initial-cluster ${cluster} --listen-peer-urls http://0.0.0.0:2380 --listen-client-urls http://0.0.0.0:2379 `
       + `--initial-advertise-peer-urls http://${name}:2380 --advertise-client-urls http://${name}:2379`);
   }
@@ -102,9 +117,57 @@ async function idleEtcd(seconds) {
   await lab.hosts[0].run('docker network create -d overlay --attachable net');
   await startEtcd((member, line) => lab.hosts[member - 1].run(line));
   const minute = async () => (await cpuMs(() => lab.wait(seconds * 1000))) * 60 / seconds;
-  const measured = { firstMs: await minute(), nextMs: await minute() };
+  const [firstMs, , thirdMs] = [await minute(), await minute(), await minute()];
   await lab.end();
-  return measured;
+  return { firstMs, thirdMs, ...await onEngine(['etcd'], MEMBER_NAMES, async (engine) => {
+    await engine.type('docker network create net');
+    await startEtcd((_, line) => engine.type(line));
+    const before = await engine.cpuMs(MEMBER_NAMES);
+    await sleep(seconds * 1000);
+    return (await engine.cpuMs(MEMBER_NAMES) - before) * 60 / seconds;
+  }) };
+}
+
+/** Measures on the real engine, if there is one, and removes the containers `names`. It never pulls an image. */
+async function onEngine(images, names, work) {
+  const engine = realEngine();
+  if (engine === undefined) return {};
+  await engine.type(`docker image inspect ${images.map((name) => `test/${name}`).join(' ')}`);
+  try {
+    return { dockerMs: await work(engine) };
+  } finally {
+    await engine.type(`docker rm -fv ${names.join(' ')}; docker network rm net`);
+  }
+}
+
+async function wordpress() {
+  const labMs = await cpuMs(() => runLines(WORDPRESS));
+  return { labMs, ...await onEngine(['mariadb', 'wordpress'], ['db', 'web'], async (engine) => {
+    for (const line of WORDPRESS) await engine.type(line);
+    return engine.cpuMs(['db', 'web']);
+  }) };
+}
+
+const largeFile = (megabytes) =>
+  runLines([`docker run test/busybox dd if=/dev/urandom of=/large bs=1000000 count=${megabytes}`]);
+
+const explore = (count) => besideBaseline(['explore', join(ROOT, 'test/bench/lab/etcd.yaml'), '--runs', String(count)],
+  ({ runs }) => ({ runs }));
+
+/** `netreel run` of these commands on one host. */
+function runLines(lines) {
+  const home = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
+  try {
+    const steps = lines.map((line) => ({ host1: line }));
+    writeFileSync(join(home, 'lab.yaml'), JSON.stringify({ hosts: 1, images: 'real', began: '2026-01-01', steps }));
+    writeFileSync(join(home, 'peak.cjs'),
+      'process.on("exit", () => require("fs").writeFileSync("peak", String(process.resourceUsage().maxRSS)));');
+    execFileSync(join(ROOT, 'netreel'), ['run', 'lab.yaml'],
+      { cwd: home, env: { ...process.env, NETREEL_HOME: home, NODE_OPTIONS: '--require ./peak.cjs' } });
+    return { peakMb: readFileSync(join(home, 'peak'), 'utf8') * 1024 / 1e6 };
+  } finally {
+    rmSync(home, { recursive: true });
+  }
 }
 
 async function failover(seconds) {
@@ -113,23 +176,16 @@ async function failover(seconds) {
     await killInTurn(seconds, (line) => lab.hosts[0].run(line));
     await lab.end();
   }));
-  const DOCKER_HOST = process.env.NETREEL_BENCH_DOCKER;
-  if (DOCKER_HOST === undefined) return { labMs: wallUs / 1000, labCpuMs };
-  const type = (line) => promisify(exec)(line, { env: { PATH: process.env.PATH, DOCKER_HOST } });
-  const real = await measureAsync(() => killInTurn(seconds, type));
-  return { labMs: wallUs / 1000, labCpuMs, dockerMs: real.wallUs / 1000 };
+  return { labMs: wallUs / 1000, labCpuMs, ...await onEngine(['etcd'], MEMBER_NAMES,
+    async ({ type }) => (await measureAsync(() => killInTurn(seconds, type))).wallUs / 1000) };
 }
 
 async function killInTurn(seconds, type) {
   await type('docker network create net');
-  try {
-    await startEtcd((_, line) => type(line));
-    for (const member of MEMBERS) {
-      await type(`docker kill etcd${member}; ${putAt(member % 3 + 1, `without${member}`)}`);
-      await type(`sleep ${seconds / 6}; docker start etcd${member}; sleep ${seconds / 6}`);
-      await type(`docker exec etcd${member} etcdctl get owner | grep without${member}`);
-    }
-  } finally {
-    await type('docker rm -f etcd1 etcd2 etcd3; docker network rm net');
+  await startEtcd((_, line) => type(line));
+  for (const member of MEMBERS) {
+    await type(`docker kill etcd${member}; ${putAt(member % 3 + 1, `without${member}`)}`);
+    await type(`sleep ${seconds / 6}; docker start etcd${member}; sleep ${seconds / 6}`);
+    await type(`docker exec etcd${member} etcdctl get owner | grep without${member}`);
   }
 }
