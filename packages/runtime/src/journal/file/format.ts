@@ -65,7 +65,8 @@ export function encodeBatch(node: string, entries: readonly Buffer[]): Buffer {
 
 /** Before each commit of a dense batch: its length (4), and the time since the commit before it (8). */
 const DENSE_HEAD_BYTES = 12;
-const DENSE_QUALITY = 9;
+/** Brotli's higher levels save nothing on such batches, and spend ten times as long on their large hash tables. */
+const DENSE_QUALITY = 5;
 
 /**
  * A batch without what follows from its commits: their links, numbers and checksums, which do not compress and are
