@@ -1,5 +1,5 @@
 // All benches, or some: each repeat in a process of its own, one row of JSON for each variant as it is measured, a
-// table in the end. `pnpm bench [--only NAME] [--quick] [--repeats N]`; README.md says what the rows mean.
+// table in the end. README.md has the options, and says what the rows mean.
 
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -11,18 +11,19 @@ const CASES = ['start-up', 'udp-bridge', 'udp-tunnel', 'udp-floor', 'udp-nat', '
   'frames', 'journal', 'recorded-run', 'seek', 'windows-nats', 'real-traffic', 'containers', 'swarm-scale',
   'convergence', 'explore', 'drill', 'node-programs', 'guest-calls', 'real-images', 'console', 'yardstick'];
 const CHILD = fileURLToPath(new URL('child.mjs', import.meta.url));
-const REPEAT_LIMIT_MS = 300_000;
+const REPEAT_LIMIT_MS = 900_000;
 
 function options(words) {
-  const chosen = { only: [], quick: false, repeats: 3 };
+  const chosen = { only: [], variants: [], quick: false, repeats: 3 };
   for (let at = 0; at < words.length; at++) {
     const word = words[at];
     if (word === '--quick') chosen.quick = true;
     else if (word === '--only' && CASES.includes(words[at + 1])) chosen.only.push(words[++at]);
+    else if (word === '--variant' && at + 1 < words.length) chosen.variants.push(words[++at]);
     else if (word === '--repeats' && Number(words[at + 1]) >= 1) chosen.repeats = Number(words[++at]);
     else if (word !== '--') {
       process.stderr.write(`bench: ${word} ${words[at + 1] ?? ''}\n`
-        + `usage: pnpm bench [--only NAME] [--quick] [--repeats N]; names: ${CASES.join(', ')}\n`);
+        + `usage: pnpm bench [--only NAME] [--variant NAME] [--quick] [--repeats N]; names: ${CASES.join(', ')}\n`);
       process.exit(2);
     }
   }
@@ -85,10 +86,11 @@ function table(rows) {
     `${a.padEnd(widths[0])}  ${b.padEnd(widths[1])}  ${c.padStart(widths[2])}  ${d}`).join('\n');
 }
 
-const { only, quick, repeats } = options(process.argv.slice(2));
+const { only, variants: wanted, quick, repeats } = options(process.argv.slice(2));
 const rows = [];
 for (const name of only.length > 0 ? only : CASES) {
-  const { variants, notes = {}, needs = {} } = await import(`./cases/${name}.mjs`);
+  const { variants: all, notes = {}, needs = {} } = await import(`./cases/${name}.mjs`);
+  const variants = all.filter((variant) => wanted.length === 0 || wanted.includes(variant));
   const measured = new Map(variants.map((variant) => [variant, []]));
   // Variants take turns, so that a busy minute of the machine does not fall on one of them alone.
   for (let round = 0; round < repeats; round++) {
@@ -103,6 +105,9 @@ for (const name of only.length > 0 ? only : CASES) {
     rows.push(row);
     process.stdout.write(`${JSON.stringify(row)}\n`);
   }
+}
+for (const variant of wanted.filter((each) => !rows.some((row) => row.variant === each))) {
+  rows.push({ bench: only.join(), variant, failed: 'no such variant' });
 }
 process.stdout.write(`\n${table(rows)}\n`);
 if (rows.some((row) => row.failed !== undefined)) process.exitCode = 1;

@@ -110,13 +110,13 @@ async function openLongRun(paths, quick) {
 async function playLargeLab(paths, quick) {
   const executablePath = spawnSync('sh', ['-c', 'command -v chromium'], { encoding: 'utf8' }).stdout.trim();
   if (executablePath === '') return { skipped: 'no chromium on the path' };
-  record(paths, scenario(quick ? 100 : 1_000));
+  record(paths, scenario(quick ? 10 : 1_000));
   return withCommand(paths, (_, url) => measurePlaying(executablePath, url.href));
 }
 
 /** A fork from the start, and forks that the console prepared: at the shown moment, and ten seconds before it. */
 async function fork(paths, quick) {
-  const seconds = quick ? 120 : 3_600;
+  const seconds = quick ? 20 : 3_600;
   record(paths, swarmScenario(seconds));
   const cold = await measureAsync(() => netreel(paths, 'fork', 'last', '--at', `${seconds}s`, '--live', '--detach'));
   netreel(paths, 'down');

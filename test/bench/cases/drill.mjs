@@ -29,7 +29,7 @@ export async function run(variant, { quick }) {
     const scenario = join(folder, 'five-services', variant.endsWith('stack') ? 'swarm.yaml' : 'netreel.yaml');
     cpSync(PROJECT, dirname(scenario), { recursive: true });
     if (variant === 'everything') appendFileSync(scenario, 'start-times: {}\ndrill: {}\n');
-    const words = ['drill', scenario, ...(quick ? ['--fault', 'kill'] : []),
+    const words = ['drill', scenario, ...(quick ? ['--fault', 'kill', '--service', 'proxy'] : []),
       ...(variant === 'real stack' ? ['--images', 'real'] : [])];
     return besideBaseline(words, ({ cells }) => ({ cells: cells.length }),
       { NETREEL_REGISTRIES: 'none', NETREEL_FROM_ENGINE: 'none', REPOSITORY: variant === 'stack' ? '' : 'test/' });

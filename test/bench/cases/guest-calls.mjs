@@ -16,7 +16,7 @@ const SOURCE = fileURLToPath(new URL('../yardstick/stops.c', import.meta.url));
 export const variants = ['supervisor', 'ptrace in C'];
 
 export function run(variant, { quick }) {
-  const count = quick ? 100_000 : 1_000_000;
+  const count = quick ? 20_000 : 1_000_000;
   const folder = mkdtempSync(join(tmpdir(), 'netreel-bench-'));
   const binary = join(folder, 'stops');
   try {

@@ -45,7 +45,6 @@ export const notes = {
   'large file': 'peak resident memory of netreel run, while a container writes 500 MB of random bytes',
   'explore': 'wall time of 45 runs of test/bench/lab/etcd.yaml on all cores, of which five have interleaving: fine',
 };
-export const needs = { limitMs: 900_000 };
 
 export async function run(variant, options) {
   const obstacle = whyGuestsCannotRun();

@@ -1,13 +1,55 @@
-// Benchmarks run rarely and have no types, so a renamed export would break them unnoticed.
+// Benchmarks run rarely and have no types, so a change of the product would break them unnoticed.
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, parse } from 'node:path';
 
-it('every benchmark finds what it imports', () => {
-  const folder = join(__dirname, '../../bench/cases');
-  const imports = readdirSync(folder).map((file) => `import ${JSON.stringify(`./${file}`)};`).join('');
-  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '--eval', imports],
-    { cwd: folder, encoding: 'utf8' });
-  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+const BENCH = join(__dirname, '../../bench');
+
+/** One or a few cheap variants of each. All of them would take a quarter of an hour. */
+const SAMPLES = {
+  'agenda': ['1,000 pending'],
+  'codec': ['events, 10 a commit', 'frames of 156 B, 40 a commit'],
+  'console': ['10,000,000 records', '1,000 hosts', 'fork'],
+  'containers': ['a fresh process'],
+  'convergence': ['10 hosts, churn'],
+  'drill': ['stack'],
+  'explore': ['runs of three polling services on all cores', 'wait of 16 minutes'],
+  'frames': ['take, write three headers, release', 'check UDP over 64 B'],
+  'guest-calls': ['supervisor', 'ptrace in C'],
+  'history-size': ['short containers'],
+  'journal': ['redis everysec'],
+  'linearizability': ['5 clients, a stale read'],
+  'linux-tcp': ['offloads on'],
+  'node-programs': ['plain server', 'a request', 'appended lines', '100 idle services', 'PostgreSQL'],
+  'reach': ['four overlays'],
+  'real-images': ['idle etcd', 'large file'],
+  'real-traffic': ['exchange'],
+  'recorded-run': ['file'],
+  'seek': ['100,000 events'],
+  'start-up': ['from the shell'],
+  'swarm-scale': ['redeployed', 'million', 'deployed, recorded'],
+  'tcp-bulk': ['overlay, table events recorded'],
+  'tcp-connections': ['table events recorded'],
+  'udp-bridge': ['hop traces'],
+  'udp-floor': ['tunnel, 64 B'],
+  'udp-nat': ['masqueraded'],
+  'udp-tunnel': ['64 B, table events recorded'],
+  'windows-nats': ['2 node processes', '2 node processes, floor'],
+  'yardstick': ['one bridge'],
+};
+/** These measure other programs, which may be missing. */
+const PEERS = ['linux-tcp', 'yardstick'];
+
+it('has a sample of every benchmark', () => {
+  expect(Object.keys(SAMPLES)).toEqual(readdirSync(join(BENCH, 'cases')).map((file) => parse(file).name).sort());
+});
+
+it.each(Object.entries(SAMPLES))('%s gives figures', (name, variants) => {
+  const words = ['--quick', '--repeats', '1', '--only', name, ...variants.flatMap((each) => ['--variant', each])];
+  const { stdout } = spawnSync(process.execPath, [join(BENCH, 'run.mjs'), ...words],
+    { encoding: 'utf8', env: process.env });
+  const rows = stdout.split('\n').filter((line) => line.startsWith('{'));
+  const maySkip = PEERS.includes(name) || process.env['CI'] !== 'true';
+  expect(rows).toEqual(variants.map(() => expect.stringMatching(maySkip ? /"median":|"skipped":/ : /"median":/)));
 });
