@@ -5,6 +5,7 @@ export { type LabImageStore, imageDates, isAvailableImage, labImageStore, lookup
 export type { PinOptions, PinnedImages, WantedImage } from './resolve/pin-images.js';
 export { withPinnedImages } from './resolve/pin-scope.js';
 export type { FailureKind, FoundImage, MissingImage, Resolution, SourceFailure } from './resolve/resolution.js';
+export { imagePlatform } from './settings.js';
 export { imageUploads } from './uploads.js';
 export type { ImageOffer } from './transfer.js';
 

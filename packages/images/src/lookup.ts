@@ -4,10 +4,12 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ImageAnswer, StoredImage } from '@netreel/engine';
+import { foreignPlatform } from './read/document.js';
 import { remoteName } from './reference.js';
 import { Pin } from './resolve/pin.js';
 import { type LookupRules, type MissingImage, type Resolution, missingImageError } from './resolve/resolution.js';
-import { allowedRegistries, asksEngine, forbiddenText, imageStoreFolder, LOCAL_TEXT } from './settings.js';
+import { allowedRegistries, asksEngine, forbiddenText, imagePlatform, imageStoreFolder,
+  LOCAL_TEXT } from './settings.js';
 import { openImageStore } from './store/layers.js';
 import type { ImageStore } from './store/store.js';
 
@@ -17,13 +19,21 @@ export const openStoreOf = (home?: string): ImageStore => openImageStore(imageSt
 /** The id of the image of a full name, or why there is none. A live lab obeys pins, and sets none. */
 export function lookUp(store: ImageStore, name: string, rules: LookupRules, isLive = false): ImageAnswer {
   const sent = store.submitted(name);
-  if (sent !== undefined) {
-    if (sent.id === '' || store.has(sent.id)) return sent;
-    return { id: '', failure: `it was not sent to this worker; \`--images ${name}=real\` sends it` };
-  }
+  if (sent !== undefined) return checkedSubmission(store, name, sent);
   const pin = Pin.of(store, name, rules.order);
   const resolve = (): Resolution => withoutRequest(store, name, rules) ?? resolveInChild(store, name, rules);
   return answerOf((isLive ? pin?.read() : pin?.readOr(resolve)) ?? resolve(), rules);
+}
+
+function checkedSubmission(store: ImageStore, name: string, sent: ImageAnswer): ImageAnswer {
+  if (sent.id === '') return sent;
+  if (!store.has(sent.id)) {
+    return { id: '', failure: `it was not sent to this worker; \`--images ${name}=real\` sends it` };
+  }
+  const platform = foreignPlatform(store, sent.id);
+  if (platform === undefined) return sent;
+  return { id: '', failure: `it is for ${platform}, and this worker runs ${imagePlatform()}; `
+    + `submit the job with NETREEL_PLATFORM=${imagePlatform()}` };
 }
 
 /** Whether a lab will get the image from the engine or the store. Only a lab that asks an engine resolves it now. */
@@ -48,6 +58,7 @@ function withoutRequest(store: ImageStore, name: string, { order, isLocal }: Loo
   if (asksEngine(order)) return undefined;
   const id = store.idOf(name);
   if (id !== undefined) {
+    if (foreignPlatform(store, id) !== undefined) return undefined;
     return { isFound: true, name, id, source: 'store', address: store.folder, isCopied: false, passedOver: [],
       warnings: [] };
   }

@@ -1,11 +1,20 @@
 // The settings of real images. They are variables of the environment, so every process of a lab has the same.
 
 import { join, resolve } from 'node:path';
+import { EXIT, UserError } from '@netreel/errors';
 import type { ImageLookup } from '@netreel/sim';
 
 /** The folder of the image store. `home` is the folder for runs. */
 export function imageStoreFolder(home = process.env['NETREEL_HOME'] || '.netreel'): string {
   return resolve(process.env['NETREEL_IMAGE_STORE'] || join(home, 'images'));
+}
+
+/** The platform for which images are chosen. A machine without Linux runs none, and chooses for the usual workers. */
+export function imagePlatform(): string {
+  const own = process.platform === 'linux' && process.arch === 'arm64' ? 'linux/arm64' : 'linux/amd64';
+  const platform = process.env['NETREEL_PLATFORM']?.trim() || own;
+  if (platform === 'linux/amd64' || platform === 'linux/arm64') return platform;
+  throw new UserError(EXIT.wrong, `NETREEL_PLATFORM is ${platform}; it can be linux/amd64 or linux/arm64`);
 }
 
 /** The address of the engine that the user has named for images; empty for none. */

@@ -2,6 +2,7 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import { machineFacts, whyGuestsCannotRun } from '@netreel/guests';
+import { imagePlatform } from '@netreel/images';
 import type { RunManifest } from '@netreel/runtime';
 import { type LabSpec, hasRealImages } from '@netreel/sim';
 
@@ -19,11 +20,27 @@ export function machineFor({ images, processor }: LabSpec): Pick<RunManifest, 'm
   const obstacle = realImagesObstacle();
   if (obstacle !== undefined) throw new UserError(EXIT.wrong, obstacle);
   const machine = machineFacts(processor);
+  if (imagePlatform() !== `linux/${machine.architecture}`) {
+    throw new UserError(EXIT.wrong, `NETREEL_PLATFORM chooses images for ${imagePlatform()}, and this machine runs `
+      + `linux/${machine.architecture}. Unset it, or run on a worker of that platform with --on`);
+  }
   if (processor !== undefined && machine.guestProcessor !== processor) {
-    throw new UserError(EXIT.wrong, `processor: this machine cannot show ${processor}, since it lacks ${
-      machine.hidesProcessor ? 'some of its features' : 'CPUID faulting'}. Leave the key out, or use another machine`);
+    const lacking = machine.hidesProcessor ? 'some of its features' : 'CPUID faulting';
+    const reason = machine.architecture === 'arm64' ? 'it is arm64' : `it lacks ${lacking}`;
+    throw new UserError(EXIT.wrong,
+      `processor: this machine cannot show ${processor}, since ${reason}. Leave the key out, or use another machine`);
   }
   return { machine };
+}
+
+/** Refuses to execute a run again whose real programs are for another architecture. */
+export function mustBeSameArchitecture({ run, machine, lab }: RunManifest): void {
+  if (!hasRealImages((lab as unknown as LabSpec).images)) return;
+  const recorded = machine?.architecture ?? 'amd64';
+  const here = machineFacts().architecture;
+  if (recorded === here) return;
+  throw new UserError(EXIT.wrong, `run ${run} was recorded with real images on ${recorded}, and this machine is ${
+    here}: it can be viewed here, but executed again only on Linux on ${recorded}`);
 }
 
 /** What differs here from where a run with real images was recorded, each as `NAME THEN, here NOW`. */

@@ -28,12 +28,12 @@ export interface TraceCalls {
 
 const MFD_CLOEXEC = 1;
 
-/** Available on Linux for x86-64 with glibc and koffi. */
+/** Available on Linux for x86-64 and arm64, with glibc and koffi. */
 export const traceCalls = new OptionalFeature(load);
 
 function load(): TraceCalls {
-  if (process.platform !== 'linux' || process.arch !== 'x64') {
-    throw new Error(`this machine runs ${process.platform} on ${process.arch}, not Linux on x86-64`);
+  if (process.platform !== 'linux' || !['x64', 'arm64'].includes(process.arch)) {
+    throw new Error(`this machine runs ${process.platform} on ${process.arch}, not Linux on x86-64 or arm64`);
   }
   const foreign = loadKoffi();
   const library = foreign.load('libc.so.6');

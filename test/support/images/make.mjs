@@ -3,21 +3,25 @@
 //   node test/support/images/make.mjs redis postgres | xargs -n 1 ./netreel image load
 //
 // NETREEL_TEST_IMAGES names the folder that keeps them. An image is made again only when its recipe has changed.
+// With `--arm64` the images are for that architecture.
 
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { closureOf, unpackPackages } from './debian.mjs';
+import { arm64Packages, closureOf, unpackPackages } from './debian.mjs';
 import { NEVER, RECIPES } from './recipes.mjs';
 
 const HERE = dirname(fileURLToPath(import.meta.url));
-const CACHE = resolve(process.env.NETREEL_TEST_IMAGES || join(HERE, '../../../.netreel/test-images'));
+const ARCHITECTURE = process.argv.includes('--arm64') ? 'arm64' : 'amd64';
+const IS_FOREIGN = ARCHITECTURE !== 'amd64';
+const CACHE = resolve(process.env.NETREEL_TEST_IMAGES || join(HERE, '../../../.netreel/test-images'),
+  IS_FOREIGN ? ARCHITECTURE : '');
 const CREATED = '2024-01-01T00:00:00Z';
 const UNUSED = ['usr/share/doc', 'usr/share/man', 'usr/share/info', 'usr/share/locale', 'usr/share/lintian',
   'usr/lib/x86_64-linux-gnu/gconv', 'opt/conda/include', 'opt/conda/conda-meta', 'opt/conda/share/doc',
-  'opt/conda/share/man'];
+  'opt/conda/share/man', 'usr/lib/aarch64-linux-gnu/gconv'];
 const ROOT_FILES = {
   '/etc/passwd': 'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/nonexistent:/bin/false\n',
   '/etc/group': 'root:x:0:\nnogroup:x:65534:\n',
@@ -30,9 +34,21 @@ const installConda = (folder, ...words) =>
   run('micromamba', ['create', '--quiet', '--yes', '--prefix', folder, '--channel', 'conda-forge', ...words]);
 const sourceOf = (file) => fs.readFileSync(join(HERE, 'files', file), 'utf8');
 
+function recipeOf(name) {
+  const recipe = RECIPES[name];
+  if (!IS_FOREIGN) return recipe;
+  if (recipe.conda) {
+    throw new Error(`${name} needs packages of conda-forge, so it cannot be made for ${ARCHITECTURE}`);
+  }
+  return JSON.parse(JSON.stringify(recipe).replaceAll('amd64', ARCHITECTURE));
+}
+
+let foreignOptions;
+const aptOptions = () => (IS_FOREIGN ? foreignOptions ??= arm64Packages('bookworm', join(CACHE, 'bookworm')) : []);
+
 /** The image's folder, and what an image on top of it needs to know. */
 function made(name) {
-  const recipe = RECIPES[name];
+  const recipe = recipeOf(name);
   const below = recipe.from === undefined ? { folder: '', layers: [], packages: [], config: {} } : made(recipe.from);
   const sources = Object.values({ ...recipe.scripts, ...recipe.compiled }).map(sourceOf);
   const folder = join(CACHE, `${name}-${sha256(JSON.stringify([recipe, below.layers, sources])).slice(0, 12)}`);
@@ -51,13 +67,13 @@ function made(name) {
 }
 
 function build(name, below, work) {
-  const recipe = RECIPES[name];
+  const recipe = recipeOf(name);
   const [root, layout] = [join(work, 'root'), join(work, 'layout')];
   const blobs = join(layout, 'blobs/sha256');
   for (const folder of [root, blobs]) fs.mkdirSync(folder, { recursive: true });
   const without = [...NEVER, ...recipe.without ?? [], ...below.packages];
-  const packages = closureOf(recipe.debian ?? [], without);
-  unpackPackages(packages, root, join(CACHE, 'debian'));
+  const packages = closureOf(recipe.debian ?? [], without, aptOptions());
+  unpackPackages(packages, root, join(CACHE, 'debian'), aptOptions());
   if (recipe.conda) {
     installConda(join(root, 'opt/conda'), '--always-copy', '--relocate-prefix', '/opt/conda', ...recipe.conda);
   }
@@ -107,7 +123,10 @@ function addFiles(recipe, root, work) {
     else compileForMusl(source, place(path), work);
   }
   if (recipe.applets !== undefined) {
-    for (const applet of run(place(recipe.applets), ['--list']).split('\n').filter(Boolean)) {
+    // Only the machine's own build can be asked for its applets.
+    if (IS_FOREIGN) unpackPackages(recipe.debian, join(work, 'own'), join(CACHE, '../debian'));
+    const program = join(IS_FOREIGN ? join(work, 'own') : root, recipe.applets);
+    for (const applet of run(program, ['--list']).split('\n').filter(Boolean)) {
       if (!fs.existsSync(place(`/bin/${applet}`))) fs.symlinkSync('busybox', place(`/bin/${applet}`));
     }
   }
@@ -116,8 +135,8 @@ function addFiles(recipe, root, work) {
 /** Links statically, as most images of Go services do. */
 function compileGo(source, target, work) {
   installConda(join(work, 'go'), 'go-nocgo');
-  run('env', ['CGO_ENABLED=0', 'GOTOOLCHAIN=local', `GOCACHE=${join(work, 'go-cache')}`, join(work, 'go/bin/go'),
-    'build', '-trimpath', '-o', target, source]);
+  run('env', ['CGO_ENABLED=0', 'GOTOOLCHAIN=local', `GOCACHE=${join(work, 'go-cache')}`, `GOARCH=${ARCHITECTURE}`,
+    join(work, 'go/bin/go'), 'build', '-trimpath', '-o', target, source]);
 }
 
 /** Calls the compiler itself, since `dotnet build` would ask NuGet. */
@@ -130,11 +149,12 @@ function compileCSharp(source, target, work) {
 }
 
 function compileForMusl(source, target, work) {
-  unpackPackages(['musl', 'musl-dev'], join(work, 'musl'), join(CACHE, 'debian'));
-  const library = join(work, 'musl/usr/lib/x86_64-linux-musl');
-  run('gcc', ['-O1', '-nostdinc', '-isystem', join(work, 'musl/usr/include/x86_64-linux-musl'), '-nostdlib',
-    '-Wl,-dynamic-linker,/lib/ld-musl-x86_64.so.1', join(library, 'Scrt1.o'), source,
-    `-L${join(work, 'musl/lib/x86_64-linux-musl')}`, `-L${library}`, '-lc', '-o', target]);
+  unpackPackages(['musl', 'musl-dev'], join(work, 'musl'), join(CACHE, 'debian'), aptOptions());
+  const machine = IS_FOREIGN ? 'aarch64' : 'x86_64';
+  const folder = (path) => join(work, 'musl', path, `${machine}-linux-musl`);
+  run(`${machine}-linux-gnu-gcc`, ['-O1', '-nostdinc', '-isystem', folder('usr/include'), '-nostdlib',
+    `-Wl,-dynamic-linker,/lib/ld-musl-${machine}.so.1`, join(folder('usr/lib'), 'Scrt1.o'), source,
+    `-L${folder('lib')}`, `-L${folder('usr/lib')}`, '-lc', '-o', target]);
 }
 
 /** The account's folders come last once more, with their owner, so no privilege is needed. */
@@ -156,7 +176,7 @@ function writeLayout(name, { layers, config }, layout) {
     return { mediaType: `${MEDIA}.${kind}.v1+json`, digest: `sha256:${sha256(text)}`, size: Buffer.byteLength(text) };
   };
   const manifest = blob('manifest', { schemaVersion: 2, mediaType: `${MEDIA}.manifest.v1+json`, layers,
-    config: blob('config', { created: CREATED, architecture: 'amd64', os: 'linux', config,
+    config: blob('config', { created: CREATED, architecture: ARCHITECTURE, os: 'linux', config,
       rootfs: { type: 'layers', diff_ids: layers.map(({ digest }) => digest) },
       history: layers.map(() => ({ created: CREATED, created_by: 'test/support/images/make.mjs' })) }) });
   const annotations = { 'io.containerd.image.name': `docker.io/test/${name}:latest` };
@@ -165,9 +185,9 @@ function writeLayout(name, { layers, config }, layout) {
     JSON.stringify({ schemaVersion: 2, manifests: [{ ...manifest, annotations }] }));
 }
 
-const wanted = process.argv.slice(2);
+const wanted = process.argv.slice(2).filter((word) => word !== '--arm64');
 if (wanted.length === 0 || !wanted.every((name) => Object.hasOwn(RECIPES, name))) {
-  process.stderr.write(`usage: make.mjs NAME…, each one of ${Object.keys(RECIPES).join(', ')}\n`);
+  process.stderr.write(`usage: make.mjs [--arm64] NAME…, each one of ${Object.keys(RECIPES).join(', ')}\n`);
   process.exit(2);
 }
 process.umask(0o022);

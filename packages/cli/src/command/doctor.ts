@@ -17,11 +17,13 @@ export async function doctorCommand(context: CommandContext, { json }: { readonl
   if (json === true) {
     return context.out(`${JSON.stringify({ runsRealImages: obstacle === null, obstacle, ...facts })}\n`);
   }
+  const faulting = facts.architecture === 'amd64' ? ['CPUID faulting', facts.hidesProcessor ? 'on' : 'off']
+    : ['counter faulting', facts.hidesCounter ? 'on' : 'off (before Linux 6.12), so generated code can read real time'];
   context.out(columns([
     ['Node.js', `${facts.node} on ${facts.platform}`],
     ['kernel', facts.kernel],
     ['processor', facts.processor],
-    ...obstacle !== null ? [] : [['CPUID faulting', facts.hidesProcessor ? 'on' : 'off'],
+    ...obstacle !== null ? [] : [faulting,
       ['programs see', facts.guestProcessor === 'native' ? 'this processor, so a run may differ on another'
         : `a simulated processor, ${facts.guestProcessor}`]],
     ['image store', `${facts.store}, ${facts.images === 1 ? '1 image' : `${facts.images} images`}`],

@@ -1,10 +1,11 @@
 // The user's engine as a source: one request tells an image's id, and only an unknown id is copied.
 
 import { fieldsOf, textOf } from '../docker-config.js';
-import { type Fields, PLATFORM, wrongPlatform } from '../read/document.js';
+import { type Fields, foreignPlatform, wrongPlatform } from '../read/document.js';
 import type { OnProgress } from '../read/image.js';
 import { about } from '../read/limits.js';
 import { type ImageSource, SourceError } from '../resolve/resolution.js';
+import { imagePlatform } from '../settings.js';
 import { loadArchive } from '../source/archive.js';
 import type { ImageStore } from '../store/store.js';
 import { EngineClient } from './client.js';
@@ -24,7 +25,8 @@ export class EngineSource implements ImageSource {
     const subject = `the engine at ${this.address}`;
     const image = await about(subject, () => this.inspect(name));
     if (image === undefined) throw new SourceError('not-found', `${subject} does not have it`);
-    const known = this.store.idOfEngineImage(textOf(image['Id']));
+    const stored = this.store.idOfEngineImage(textOf(image['Id']));
+    const known = stored === undefined || foreignPlatform(this.store, stored) !== undefined ? undefined : stored;
     const id = known ?? await about(subject, () => this.copy(name, image));
     if (this.store.named(name) !== id) this.store.setName(name, id, { isFromEngine: true });
     return { id, isCopied: known === undefined };
@@ -44,11 +46,11 @@ export class EngineSource implements ImageSource {
     const platform = `${textOf(image['Os']) || 'linux'}/${textOf(image['Architecture']) || 'amd64'}`;
     // Of an index the engine describes its own platform, though it may hold ours too.
     const isIndex = /index|list/.test(textOf(fieldsOf(image['Descriptor'])['mediaType']));
-    if (platform !== PLATFORM && !isIndex) throw wrongPlatform([platform]);
+    if (platform !== imagePlatform() && !isIndex) throw wrongPlatform([platform]);
     const loaded = await loadArchive(store, client.archive(name), { name, keepsNames: true, onProgress })
       .catch((error: unknown) => {
         if (!(error instanceof SourceError) || error.kind === 'unreachable') throw error;
-        if (platform !== PLATFORM) throw wrongPlatform([platform]);
+        if (platform !== imagePlatform()) throw wrongPlatform([platform]);
         throw error.kind === 'not-found' ? new SourceError('invalid', error.message) : error;
       });
     const { id } = loaded[0]!;

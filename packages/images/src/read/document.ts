@@ -1,14 +1,12 @@
 // The JSON documents of the image specification, checked as far as Netreel uses them.
 
 import { SourceError } from '../resolve/resolution.js';
-import { DIGEST, digestOf } from '../store/store.js';
+import { imagePlatform } from '../settings.js';
+import { DIGEST, type ImageStore, digestOf } from '../store/store.js';
 import type { Chunks } from './compression.js';
 import { LIMITS, invalidImage } from './limits.js';
 
 export type Fields = Readonly<Record<string, unknown>>;
-
-/** The only platform whose programs a lab runs. */
-export const PLATFORM = 'linux/amd64';
 
 export const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -55,9 +53,9 @@ export function layersIn(configuration: unknown): readonly string[] {
   if (!isFields(configuration) || !isFields(configuration['rootfs'])) {
     throw invalidImage('its configuration is not that of a container image');
   }
-  const { os, architecture, rootfs } = configuration;
-  const platform = `${String(os ?? 'linux')}/${String(architecture ?? 'amd64')}`;
-  if (platform !== PLATFORM) throw wrongPlatform([platform]);
+  const { rootfs } = configuration;
+  const platform = platformIn(configuration);
+  if (platform !== imagePlatform()) throw wrongPlatform([platform]);
   const layers = rootfs['diff_ids'] ?? [];
   if (!isTexts(layers) || !layers.every((layer) => DIGEST.test(layer))) {
     throw invalidImage('rootfs.diff_ids of its configuration is not a list of SHA-256 digests');
@@ -66,6 +64,16 @@ export function layersIn(configuration: unknown): readonly string[] {
   const wrong = mistypedMember(configuration);
   if (wrong !== undefined) throw invalidImage(`${wrong} of its configuration has the wrong type`);
   return layers;
+}
+
+function platformIn({ os, architecture }: Fields): string {
+  return `${String(os ?? 'linux')}/${String(architecture ?? 'amd64')}`;
+}
+
+/** The platform of a stored image, unless labs run it. Machines of both architectures may share a store. */
+export function foreignPlatform(store: ImageStore, id: string): string | undefined {
+  const platform = platformIn(JSON.parse(store.configuration(id)) as Fields);
+  return platform === imagePlatform() ? undefined : platform;
 }
 
 function mistypedMember({ config, created, history }: Fields): string | undefined {
@@ -79,5 +87,5 @@ function mistypedMember({ config, created, history }: Fields): string | undefine
 /** The error for an image that exists only for these platforms. */
 export function wrongPlatform(platforms: readonly string[]): Error {
   return new SourceError('wrong-platform', `it is for ${platforms.join(', ') || 'no platform'}, `
-    + `and labs run ${PLATFORM}; build or pull it with --platform ${PLATFORM}`);
+    + `and labs run ${imagePlatform()}; build or pull it with --platform ${imagePlatform()}`);
 }

@@ -1,8 +1,9 @@
 // Follows indexes and manifests, of OCI and of Docker's schema 2, to the image for the lab's platform.
 
+import { imagePlatform } from '../settings.js';
 import { DIGEST } from '../store/store.js';
 import type { Chunks } from './compression.js';
-import { type Fields, PLATFORM, documentBytes, isFields, parsed, wrongPlatform } from './document.js';
+import { type Fields, documentBytes, isFields, parsed, wrongPlatform } from './document.js';
 import type { ImageParts } from './image.js';
 import { LIMITS, invalidImage } from './limits.js';
 
@@ -13,6 +14,9 @@ export interface Blobs {
 }
 
 export type Descriptor = Fields & { readonly digest: string };
+
+/** The first variants of amd64 and arm64. */
+const BASELINE = /^(?:v1|v8)?$/;
 
 /** The image of a manifest or an index. */
 export async function imageOf(blobs: Blobs, root: unknown): Promise<ImageParts> {
@@ -48,8 +52,8 @@ export function platformOf({ platform }: Descriptor): string | undefined {
 
 /** The baseline variant is preferred to one such as `v3`, which needs a newer processor. */
 function forPlatform(entries: readonly Descriptor[]): Descriptor {
-  const fitting = entries.filter((entry) => (platformOf(entry) ?? PLATFORM) === PLATFORM);
-  const chosen = fitting.find(({ platform }) => isFields(platform) && (platform['variant'] ?? 'v1') === 'v1')
+  const fitting = entries.filter((entry) => (platformOf(entry) ?? imagePlatform()) === imagePlatform());
+  const chosen = fitting.find(({ platform }) => isFields(platform) && BASELINE.test(String(platform['variant'] ?? '')))
     ?? fitting[0];
   if (chosen !== undefined) return chosen;
   throw wrongPlatform([...new Set(entries.map((entry) => platformOf(entry)!))]

@@ -73,9 +73,9 @@ export class SourceError extends UserError {
   }
 }
 
-/** One error with the reasons of all sources but the store. Its kind is that of the last one that was asked. */
+/** One error with the reasons of all sources but a store that lacks the image. It has the kind of the last one asked. */
 export function missingImageError({ failures }: Pick<MissingImage, 'failures'>): SourceError {
-  const outside = failures.filter(({ source }) => source !== 'store');
+  const outside = failures.filter(({ source, kind }) => source !== 'store' || kind !== 'not-found');
   const asked = outside.filter(({ kind }) => kind !== 'not-asked' && kind !== 'no-engine').at(-1);
   return new SourceError(asked?.kind ?? 'not-asked', outside.map(({ message }) => message).join(', and '));
 }

@@ -4,6 +4,7 @@ import { UserError } from '@netreel/errors';
 import { type UserMachine, thisMachine } from '../docker-config.js';
 import { findEngines } from '../engine/search.js';
 import { EngineSource } from '../engine/source.js';
+import { foreignPlatform, wrongPlatform } from '../read/document.js';
 import type { OnProgress } from '../read/image.js';
 import { checkedName } from '../reference.js';
 import { registrySources } from '../registry/source.js';
@@ -78,7 +79,9 @@ function storeSource(store: ImageStore): ImageSource {
   return { source: 'store', address: store.folder, fetch: async (name) => {
     const id = store.idOf(name);
     if (id === undefined) throw new SourceError('not-found', 'the image store does not have it');
-    return { id, isCopied: false };
+    const platform = foreignPlatform(store, id);
+    if (platform === undefined) return { id, isCopied: false };
+    throw new SourceError('wrong-platform', `the image store has it, but ${wrongPlatform([platform]).message}`);
   } };
 }
 
@@ -90,7 +93,7 @@ function warningsOf(store: ImageStore, name: string, failures: readonly SourceFa
   // An engine that stops may remove its socket, so the stored copy is the only trace of it.
   const isEnginesCopy = used?.source === 'store' && store.isFromEngine(name);
   const isExpected = ({ kind }: SourceFailure): boolean => kind === 'not-found' || kind === 'no-engine';
-  const reasons = failures.filter((failure) => failure.source !== 'store')
+  const reasons = failures.filter((failure) => failure.source !== 'store' || failure.kind !== 'not-found')
     .filter((failure) => failure.source === 'engine' || used !== undefined)
     .filter((failure) => isEnginesCopy || !isExpected(failure))
     .map(({ message }) => message);

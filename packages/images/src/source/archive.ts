@@ -4,11 +4,12 @@ import { statSync } from 'node:fs';
 import { type StoredImage, fullReference, referenceFlaw } from '@netreel/engine';
 import { mustBeReadable } from '@netreel/errors';
 import type { Chunks } from '../read/compression.js';
-import { PLATFORM, documentBytes, isFields, isTexts, parsed } from '../read/document.js';
+import { documentBytes, isFields, isTexts, parsed } from '../read/document.js';
 import { type ImageParts, type OnProgress, storeImage } from '../read/image.js';
 import { LIMITS, about, invalidImage } from '../read/limits.js';
 import { type Descriptor, descriptorsOf, imageOf, platformOf } from '../read/manifest.js';
 import { checkedName } from '../reference.js';
+import { imagePlatform } from '../settings.js';
 import { DIGEST, type ImageStore } from '../store/store.js';
 import { type Members, chunksOf, membersOfArchive, membersOfFolder } from './members.js';
 
@@ -88,7 +89,7 @@ function listedImage(members: Members, entry: unknown): SavedImage {
 function indexedImages(members: Members, entries: readonly Descriptor[]): readonly SavedImage[] {
   const groups = new Map<string, Descriptor[]>();
   for (const entry of entries) {
-    const key = nameOf(entry) ?? (platformOf(entry) === undefined ? entry.digest : PLATFORM);
+    const key = nameOf(entry) ?? (platformOf(entry) === undefined ? entry.digest : imagePlatform());
     groups.set(key, [...groups.get(key) ?? [], entry]);
   }
   return [...groups.values()].map((manifests) => ({ names: [nameOf(manifests[0]!) ?? []].flat(),

@@ -6,6 +6,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { type RunManifest, buildHash } from '@netreel/runtime';
 import { checkoutOf, ownCommit } from '../commit.js';
 import { netreelLine, runWords, shellWord } from '../invocation.js';
+import { mustBeSameArchitecture } from '../machine.js';
 import type { Paths } from '../paths.js';
 import { CODE_VERSION, describeBuild, versionText } from '../version.js';
 
@@ -33,6 +34,7 @@ export function isOfThisBuild({ build, codeVersion }: RunManifest): boolean {
 
 export function mustBeSameCode(manifest: RunManifest): void {
   mustHavePayloads(manifest);
+  mustBeSameArchitecture(manifest);
   if (!isOfThisBuild(manifest)) throw new OtherBuildError(manifest);
 }
 

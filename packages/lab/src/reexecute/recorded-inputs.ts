@@ -6,7 +6,7 @@ import { type Journal, type RunManifest, type StoredCommit, bringFiles } from '@
 import type { AnyRecord, Commit, LabSpec, SimTime } from '@netreel/sim';
 import type { Order } from '@netreel/world';
 import { EXIT, UserError } from '@netreel/errors';
-import { machineFor } from '../machine.js';
+import { machineFor, mustBeSameArchitecture } from '../machine.js';
 import { bringImages } from '../past/images.js';
 import { manifestOf } from '../past/manifest.js';
 import { checkedCommits, decodeStored } from '../past/stored-order.js';
@@ -67,6 +67,7 @@ async function planOf(journal: Journal, manifest: RunManifest): Promise<OpenPlan
   mustHavePrograms(manifest);
   await bringFiles(journal, manifest);
   const lab = manifest.lab as unknown as LabSpec;
+  mustBeSameArchitecture(manifest);
   machineFor(lab);
   return { manifest, lab, inputs: [], links: lab.nodes.map(() => []), lastFrom: 0, records: 0, cutOffs: new CutOffs() };
 }

@@ -9,7 +9,7 @@ import { type DifferingProgram, type Journal, ProgramComparison, type RecordedCo
   mayStayUnstored, recordedWindows } from '@netreel/runtime';
 import { type Commit, type HistoryRecord, type LabSpec, SECOND, type SimTime, isOmitted } from '@netreel/sim';
 import { LiveOperator, type Order, World } from '@netreel/world';
-import { machineFor } from '../machine.js';
+import { machineFor, mustBeSameArchitecture } from '../machine.js';
 import { bringImages } from '../past/images.js';
 import { manifestOf } from '../past/manifest.js';
 import { mustHavePrograms } from './recorded-inputs.js';
@@ -60,6 +60,7 @@ export async function verifyRun(journal: Journal, run: string,
   const manifest = await manifestOf(journal, run);
   mustHavePrograms(manifest);
   const lab = manifest.lab as unknown as LabSpec;
+  mustBeSameArchitecture(manifest);
   machineFor(lab);
   await bringFiles(journal, manifest);
   const checkImages = await bringImages(manifest, true);

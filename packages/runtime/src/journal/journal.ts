@@ -24,7 +24,9 @@ export interface RunManifest {
   readonly packages?: Readonly<Record<string, string>>;
   /** What real programs can notice of the machine. Only in runs with real images. */
   readonly machine?: { readonly processor: string; readonly kernel: string; readonly hidesProcessor: boolean;
-    readonly guestProcessor?: string };
+    readonly guestProcessor?: string;
+    /** Absent in older runs, which are all of amd64. */
+    readonly architecture?: string };
   /** The LabSpec. */
   readonly lab: Json;
   /** The scenario's text as it was given; empty for a live lab. */

@@ -43,8 +43,8 @@ export interface Architecture {
   readonly stepping: Stepping;
   readonly calls: ThreadCalls;
 
-  /** Throws the reason if the real kernel cannot hold guests. */
-  checkKernel?(): void;
+  /** Why the real kernel cannot hold guests, if it cannot. */
+  kernelObstacle?(): string | undefined;
   /** Makes the calls in the template by which instructions that read the real machine fault. */
   hideMachine(call: (name: CallName, ...values: readonly number[]) => number): Traps;
   /** Lets CPUID run in a copy of the template. */

@@ -1,7 +1,9 @@
 // The behaviour of this machine's architecture. The folders beside this file import no value from a module that
 // imports it.
 
+import { IS_ARM64 } from './abi.js';
+import { ARM64 } from './arm64/index.js';
 import type { Architecture } from './contract.js';
 import { X86_64 } from './x86-64/index.js';
 
-export const ARCH: Architecture = X86_64;
+export const ARCH: Architecture = IS_ARM64 ? ARM64 : X86_64;

@@ -3,9 +3,10 @@
 #include <fenv.h>
 #include <setjmp.h>
 #include <sys/mman.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
-#include <ucontext.h>
+#include "machine.h"
 #include "report.h"
 
 static volatile int caught, code, value, order, onAlternate;
@@ -21,7 +22,7 @@ static void note(int signal, siginfo_t *info, void *context) {
   value = info->si_value.sival_int;
   order = order * 10 + value;
   onAlternate = &local > alternate && &local < alternate + sizeof alternate;
-  __asm__ volatile("pxor %%xmm7, %%xmm7" ::: "xmm7");
+  clearKept();
   fesetround(FE_UPWARD);
 }
 
@@ -32,8 +33,7 @@ static void leave(int signal, siginfo_t *info, void *context) {
 }
 
 static void skip(int signal, siginfo_t *info, void *context) {
-  ((ucontext_t *)context)->uc_mcontext.gregs[REG_RIP] += 2;
-  ((ucontext_t *)context)->uc_mcontext.gregs[REG_RAX] = 42;
+  skipInvalidInstruction(context, 42);
 }
 
 static void feed(int signal, siginfo_t *info, void *context) { write(ends[1], "x", 1); }
@@ -74,9 +74,7 @@ static void masks(void) {
 }
 
 static void frames(void) {
-  long kept = 1234567, result = 62;
-  __asm__ volatile("movq %1, %%xmm7; syscall; movq %%xmm7, %1"
-    : "+a"(result), "+b"(kept) : "D"(getpid()), "S"(SIGUSR1) : "rcx", "r11", "xmm7", "memory");
+  long kept = callKeeping(1234567, SYS_kill, getpid(), SIGUSR1);
   SHOW(kept);
   SHOW(fegetround() == FE_TONEAREST);
   sigaltstack(&(stack_t){ .ss_sp = alternate, .ss_size = sizeof alternate }, NULL);
@@ -90,8 +88,7 @@ static void frames(void) {
   SHOW((char *)address - page);
   SHOW(code);
   on(SIGILL, skip, 0);
-  __asm__ volatile("ud2" : "=a"(result));
-  SHOW(result);
+  SHOW(invalidInstruction());
   IN_CHILD(signal(SIGSEGV, SIG_IGN); page[0] = 1);
   IN_CHILD(volatile int zero = 0; SHOW(7 / zero));
   IN_CHILD(abort());

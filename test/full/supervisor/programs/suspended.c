@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include "machine.h"
 
 #define PAGE 4096
 #define BOTH (PROT_READ | PROT_WRITE)
@@ -24,10 +25,7 @@ static char *page(int flags, int file, char content) {
 /** Returns its argument, which it keeps in a vector register during the sleep. */
 static void *sleepWith(void *value) {
   struct timespec span = { 2, 0 };
-  long call = SYS_nanosleep;
-  asm volatile("movq %0, %%xmm7; syscall; movq %%xmm7, %0" : "+r"(value), "+a"(call) : "D"(&span), "S"(0)
-    : "rcx", "r11", "xmm7", "memory");
-  return value;
+  return (void *)callKeeping((long)value, SYS_nanosleep, (long)&span, 0);
 }
 
 int main(void) {

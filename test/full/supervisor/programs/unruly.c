@@ -1,12 +1,11 @@
 // What would differ from run to run on a real machine, and what would hang or harm a lab. The argument chooses.
 
-#include <cpuid.h>
 #include <pthread.h>
 #include <sys/auxv.h>
 #include <sys/random.h>
 #include <sys/syscall.h>
 #include <time.h>
-#include <x86intrin.h>
+#include "machine.h"
 #include "report.h"
 
 static volatile int flag;
@@ -30,15 +29,12 @@ static long nanoseconds(clockid_t clock) {
 
 static void chance(void) {
   pthread_t threads[3];
-  unsigned a, b, c, d;
-  long drawn, hardware = 0;
+  long drawn;
   for (int i = 0; i < 3; i++) pthread_create(&threads[i], NULL, write50, "abc" + i);
   for (int i = 0; i < 3; i++) pthread_join(threads[i], NULL);
   getrandom(&drawn, sizeof drawn, 0);
-  __cpuid(1, a, b, c, d);
-  if (c & bit_RDRND) __asm__ volatile("1: rdrand %0; jnc 1b" : "=r"(hardware));
-  printf("\n%ld\n%ld\n%llu\n%ld\n%ld %p %p\n", drawn, *(long *)getauxval(AT_RANDOM), __rdtsc(),
-    nanoseconds(CLOCK_REALTIME), hardware, &drawn, malloc(1 << 20));
+  printf("\n%ld\n%ld\n%ld\n%ld\n%ld %p %p\n", drawn, *(long *)getauxval(AT_RANDOM), counter(),
+    nanoseconds(CLOCK_REALTIME), hardwareRandom(), &drawn, malloc(1 << 20));
 }
 
 static void spin(void) {
@@ -62,8 +58,13 @@ static void pollAndCount(void) {
 // Loops that only their own counter in memory ends: by a comparison, and by the flags of a subtraction.
 static void countToEnd(void) {
   static long up, down = 20000000;
+#ifdef __x86_64__
   asm volatile("1: lock incq %0; cmpq $20000000, %0; jne 1b" : "+m"(up));
   asm volatile("1: lock decq %0; nop; jnz 1b" : "+m"(down));
+#else
+  while (__sync_add_and_fetch(&up, 1) != 20000000);
+  while (--*(volatile long *)&down);
+#endif
   printf("%ld %ld\n", up, down);
 }
 
