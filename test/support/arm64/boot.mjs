@@ -19,8 +19,7 @@ const OUT = '@out ';
 
 const { values: { kernel, cpu, image: images }, positionals: [folder] } = parseArgs({ allowPositionals: true, options: {
   kernel: { type: 'string', default: '6.12' },
-  // This model has SVE, SME, random numbers and pointer authentication.
-  cpu: { type: 'string', default: 'max,pauth-impdef=on' },
+  cpu: { type: 'string', default: 'neoverse-n1' },
   image: { type: 'string', multiple: true, default: [] },
 } });
 

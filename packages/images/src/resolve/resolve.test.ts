@@ -40,6 +40,24 @@ test('a dead socket gives way to the next', async () => {
   expect(await resolve({}, { machine })).toMatchObject({ source: 'engine', passedOver: [{ kind: 'unreachable' }] });
 });
 
+describe('for another platform', () => {
+  beforeEach(() => { process.env['NETREEL_PLATFORM'] = 'linux/arm64'; });
+  afterEach(() => { delete process.env['NETREEL_PLATFORM']; });
+
+  test('neither the engine nor the store gives the image, until it is rebuilt', async () => {
+    const wrong = { kind: 'wrong-platform', message: expect.stringContaining('amd64, and labs run linux/arm64') };
+    expect(await resolve({}, { isLocal: true })).toMatchObject({ failures: [wrong, wrong, { kind: 'not-asked' }] });
+    const id = await engine.build('app:latest', '2', 'arm64');
+    expect(await resolve()).toMatchObject({ id, source: 'engine' });
+  });
+
+  test('a worker says how to submit the job', () => {
+    store().setSubmitted('app:latest', { id: first, failure: '' });
+    expect(lookUp(store(), 'app:latest', { order: 'store-first' }))
+      .toEqual({ id: '', failure: expect.stringContaining('submit the job with NETREEL_PLATFORM=linux/arm64') });
+  });
+});
+
 test('the stored copy comes with a warning if the engine has another platform, or has stopped', async () => {
   const stale = (kind: string): object =>
     ({ id: first, source: 'store', passedOver: [{ kind }], warnings: [expect.stringContaining('may be stale')] });

@@ -99,6 +99,13 @@ test('what is no image is refused with its cause', async () => {
   await expect(loadBytes(store(), await saved({ architecture: 'arm64' }))).rejects.toThrow('it is for linux/arm64');
 });
 
+test('an index gives its image for the platform of the setting', async () => {
+  process.env['NETREEL_PLATFORM'] = 'linux/arm64';
+  const [image] = await loadBytes(store(), await layoutOf(['amd64', 'arm64'], {}))
+    .finally(() => delete process.env['NETREEL_PLATFORM']);
+  expect(listing(image!.id)).toEqual(['file arm64']);
+});
+
 test('an index gives its image for linux/amd64', async () => {
   const annotations = { 'io.containerd.image.name': 'docker.io/shop/api:2' };
   const [image] = await loadBytes(store(), await layoutOf(['arm64', 'amd64'], annotations));

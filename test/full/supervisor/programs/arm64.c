@@ -33,8 +33,6 @@ static void lockForAWhile(void) {
 }
 
 static void exclusive(void) {
-  static long polls;
-  long rounds = 0;
   lockForAWhile();
   asm volatile("mov w2, 1; 1: ldaxr w0, %0; stxr w1, w2, %0; cbnz w1, 1b; cbnz w0, 1b" : "+Q"(lock)
     :: "x0", "x1", "x2");
