@@ -67,7 +67,7 @@ async function runOn(kernel: string, cpu: string, wrapper = ''): Promise<void> {
       'Features\t: fp asimd aes pmull sha1 sha2 crc32 atomics fphp asimdhp asimdrdm lrcpc dcpop asimddp', '']);
   });
 
-  it.each(['verify last', 'verify last --anyway', 'rerun last', 'strace last redis', 'fork last 1s'])(
+  it.each(['verify last', 'verify last --anyway', 'rerun last', 'strace last redis', 'fork last --at 1s --seed 2'])(
     'a run is not executed again on x86-64 by %s', async (line) => {
       expect(await typed(...line.split(' '))).toMatchObject(
         { status: 2, stderr: expect.stringContaining('real images on arm64, and this machine is amd64') });
