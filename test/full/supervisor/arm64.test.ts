@@ -29,7 +29,7 @@ const logOf = async (name: string) => (await typed('at', 'last', 'end', '--', 'd
 
 async function runOn(kernel: string, cpu: string, wrapper = ''): Promise<void> {
   writeFileSync(join(folder, 'run.sh'), `
-    ln -s /work/app /app; (cd /tmp; ${COMPARE}) | cat > out/native-${kernel}
+    ln -s /job/app /app; (cd /tmp; ${COMPARE}) | cat > out/native-${kernel}
     ${wrapper} netreel run scenario.yaml --strict --json > out/result-${kernel} && echo the run held
     mkdir out/${kernel}; mv $NETREEL_HOME/runs out/${kernel}`);
   const { stdout } = await promisify(execFile)(process.execPath,

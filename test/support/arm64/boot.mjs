@@ -27,11 +27,11 @@ const node = (words, env) =>
   execFileSync(process.execPath, words, { encoding: 'utf8', env: { ...process.env, ...env } }).trim();
 
 function fillRoot(root) {
-  fs.cpSync(folder, join(root, 'work'), { recursive: true });
+  fs.cpSync(folder, join(root, 'job'), { recursive: true });
   if (images.length > 0) {
     const layouts = node([join(HERE, '../images/make.mjs'), '--arm64', ...images]).split('\n');
     node([join(ROOT, 'netreel'), 'image', 'load', ...layouts],
-      { NETREEL_PLATFORM: 'linux/arm64', NETREEL_IMAGE_STORE: join(root, 'work/store') });
+      { NETREEL_PLATFORM: 'linux/arm64', NETREEL_IMAGE_STORE: join(root, 'job/store') });
   }
   const bundle = fs.readdirSync(join(ROOT, 'dist')).filter((name) => /\.(?:m?js|map|build)$/.test(name));
   for (const path of ['netreel', 'package.json', ...bundle.map((name) => `dist/${name}`)]) {
