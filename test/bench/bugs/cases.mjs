@@ -1,5 +1,6 @@
 // The bugs of the benchmark. Each scenario is correct as it is written, and a case sets the variables that break it.
 // `images`: the test images that it needs; `shared`: variables of both the broken and the correct version.
+// A case without `broken` has no correct version, since no package has the fix.
 
 const planted = (system, bugs) =>
   bugs.map((bug) => ({ name: bug, group: system, file: `planted/${system}.yaml`, broken: { bug } }));
@@ -21,4 +22,11 @@ export const CASES = [
     broken: { appendfsync: 'everysec' } },
   { name: 'postgres-async-commit', group: 'servers', file: 'servers/postgres.yaml', images: ['postgres'],
     broken: { 'synchronous-commit': 'off' } },
+  { name: 'etcd-single-member', group: 'published', file: 'published/etcd-single-member.yaml',
+    images: ['etcd', 'etcd-3.4.16'], broken: { image: 'test/etcd-3.4.16' } },
+  { name: 'etcd-old-leader', group: 'published', file: 'published/etcd-old-leader/scenario.yaml', images: ['etcd'] },
+  { name: 'redis-waitaof', group: 'published', file: 'published/redis-waitaof.yaml',
+    images: ['redis-8.6.2', 'redis-7.4.0'], broken: { image: 'test/redis-7.4.0' } },
+  { name: 'nats-deferred-sync', group: 'published', file: 'published/nats-deferred-sync/scenario.yaml',
+    images: ['nats'] },
 ];

@@ -65,7 +65,8 @@ function readOptions() {
 function correctVersions(cases) {
   const nameOf = ({ file, shared = {} }) => [file.replace(/(\/scenario)?\.yaml$/, ''), ...Object.values(shared)]
     .join(' on ');
-  return [...new Map(cases.map((each) => [nameOf(each), { ...each, name: nameOf(each), broken: {} }])).values()];
+  const fixable = cases.filter(({ broken }) => broken !== undefined);
+  return [...new Map(fixable.map((each) => [nameOf(each), { ...each, name: nameOf(each), broken: {} }])).values()];
 }
 
 function installPackages(folder) {

@@ -13,6 +13,10 @@ const JVM = '/usr/lib/jvm/java-17-openjdk-amd64';
 export const NEVER = ['adduser', 'debconf', 'dpkg', 'init-system-helpers', 'logrotate', 'lsb-base', 'passwd', 'perl',
   'perl-base', 'systemd', 'sysvinit-utils', 'ucf', 'libpam-modules', 'libpam-runtime', 'ca-certificates', 'ssl-cert'];
 
+/** One release of a server, for a bug that only some releases have. */
+const release = (name, version) =>
+  ({ from: 'base', conda: [`${name}==${version}`], config: { Env: [`PATH=/opt/conda/bin:${PATH}`], Cmd: [name] } });
+
 export const RECIPES = {
   busybox: {
     debian: ['busybox-static'], applets: '/bin/busybox',
@@ -39,6 +43,9 @@ export const RECIPES = {
     from: 'base', debian: ['etcd-server', 'etcd-client'],
     config: { Cmd: ['etcd'], ExposedPorts: names('2379/tcp', '2380/tcp') },
   },
+  'etcd-3.4.16': release('etcd', '3.4.16'),
+  'redis-7.4.0': release('redis-server', '7.4.0'),
+  'redis-8.6.2': release('redis-server', '8.6.2'),
   postgres: {
     from: 'base', debian: ['postgresql-15', 'postgresql-client-15'],
     without: ['libllvm14', 'locales', 'postgresql-common', 'postgresql-client-common', 'sensible-utils'],
