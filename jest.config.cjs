@@ -6,6 +6,7 @@ const { availableParallelism } = require('node:os');
 // No test may ask a registry or an engine, except one that it has started and names here itself.
 process.env.NETREEL_REGISTRIES = 'none';
 process.env.NETREEL_FROM_ENGINE = 'none';
+process.env.NETREEL_IN_DOCKER = 'off';
 delete process.env.NETREEL_IMAGE_STORE;
 
 /** A test file belongs to the first project with a pattern that matches it. */

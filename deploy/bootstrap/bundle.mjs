@@ -26,6 +26,8 @@ const STARTED = {
   'search-process': 'packages/explore/src/pool/search-process.ts',
   'packet-thread': 'packages/console/src/packet-thread.ts',
   'image-fetcher': 'packages/images/src/image-fetcher.ts',
+  'in-docker-agent': 'packages/cli/src/in-docker/inside/agent.ts',
+  'in-docker-main': 'packages/cli/src/in-docker/inside/main.ts',
   'job-main': 'packages/queue/src/process/job-main.ts',
   conductor: 'services/conductor/src/main.ts',
   'host-agent': 'services/host-agent/src/main.ts',

@@ -10,7 +10,8 @@ import type { CommandContext } from './command/context.js';
 import { visible } from './report/visible.js';
 
 /** Runs one command line. Never throws for a user's mistake; a bug of ours says so and shows where. */
-export async function main(words: readonly string[], root: string): Promise<void> {
+export async function main(typed: readonly string[], root: string): Promise<void> {
+  const words = withCommandFirst(typed);
   // A docker line is the user's own text, and so is what its container prints.
   const options = words[0] === 'docker' ? [] : words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
   const raw: CommandContext['raw'] = { out: (text) => { process.stdout.write(text); },
@@ -64,6 +65,13 @@ export async function main(words: readonly string[], root: string): Promise<void
   }
   // Recorded runs in the middle of somebody's project are no part of its sources.
   if (isNew && existsSync(paths.home)) writeFileSync(join(paths.home, '.gitignore'), '*\n');
+}
+
+/** --in-docker may also stand before its command. */
+function withCommandFirst(words: readonly string[]): readonly string[] {
+  const [option, command, ...rest] = words;
+  const isBefore = (option === '--in-docker' || option === '--no-in-docker') && command !== undefined;
+  return isBefore ? [command, option, ...rest] : words;
 }
 
 /** Those that read no runs and write none. */

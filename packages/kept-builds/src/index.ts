@@ -1,3 +1,4 @@
-export { archiveName, isBuildName, ownArchive, packBuild } from './archive.js';
+export { archiveName, isBuildName, ownArchive, packBuild, unpackBuild } from './archive.js';
 export { environmentChanges, ownEnvironment } from './environment.js';
 export { type KeptBuild, KeptBuilds } from './kept-builds.js';
+export { copyPackage, installedPackages } from './optional-packages.js';

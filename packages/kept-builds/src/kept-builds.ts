@@ -11,7 +11,8 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, s
 import { dirname, join } from 'node:path';
 import { type RunManifest, buildHash } from '@netreel/runtime';
 import { archiveName, isBuildName, ownArchive, unpackBuild } from './archive.js';
-import { type InstalledPackage, OPTIONAL_PACKAGES, copyPackage, installedPackages } from './optional-packages.js';
+import { type InstalledPackage, OPTIONAL_PACKAGES, addonsOf, copyPackage, installedPackages, linkTree }
+  from './optional-packages.js';
 
 export interface KeptBuild {
   readonly archive: string;
@@ -59,7 +60,13 @@ export class KeptBuilds {
     this.create(archiveName(build), (draft) => copyFileSync(archive, draft));
     if (bavail * bsize < FREE_BYTES_MIN.packages) return;
     for (const each of packages) {
-      this.create(packageEntry(each.name, each.version), (draft) => copyPackage(each, draft));
+      const entry = packageEntry(each.name, each.version);
+      this.create(entry, (draft) => copyPackage(each, draft));
+      // With --in-docker, macOS and Linux share a home, and each needs its own addon.
+      const own = each.addons.filter((name) => name.endsWith(`-${process.platform}-${process.arch}`));
+      for (const { name, folder } of addonsOf({ ...each, addons: own })) {
+        this.create(join(entry, 'node_modules', name), (draft) => linkTree(folder, draft));
+      }
     }
   }
 
@@ -130,6 +137,7 @@ export class KeptBuilds {
     const draft = this.draftPath();
     try {
       write(draft);
+      mkdirSync(dirname(path), { recursive: true });
       renameSync(draft, path);
     } catch (error) {
       rmSync(draft, { recursive: true, force: true });

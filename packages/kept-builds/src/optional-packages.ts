@@ -36,15 +36,15 @@ export function findPackage(name: string, from: string): InstalledPackage | unde
 }
 
 /** Installs a package and its addons into `prefix`, where `npm install --prefix` would put them. */
-export function copyPackage({ name, folder, addons }: InstalledPackage, prefix: string): void {
-  linkTree(folder, join(prefix, 'node_modules', name));
-  for (const addon of addons.flatMap((each) => findPackage(each, folder) ?? [])) {
-    linkTree(addon.folder, join(prefix, 'node_modules', addon.name));
-  }
+export function copyPackage(copied: InstalledPackage, prefix: string): void {
+  for (const { name, folder } of [copied, ...addonsOf(copied)]) linkTree(folder, join(prefix, 'node_modules', name));
 }
 
+export const addonsOf = ({ folder, addons }: InstalledPackage): InstalledPackage[] =>
+  addons.flatMap((each) => findPackage(each, folder) ?? []);
+
 /** Package managers replace files and never write into them, so a hard link is as safe as a copy. */
-function linkTree(from: string, to: string): void {
+export function linkTree(from: string, to: string): void {
   mkdirSync(to, { recursive: true });
   for (const entry of readdirSync(from, { withFileTypes: true })) {
     const [source, target] = [join(from, entry.name), join(to, entry.name)];

@@ -20,7 +20,7 @@ let called = 'netreel';
 
 /** Told once, when the command begins; a program that uses this package as a library has no command of its own. */
 export function noteCall(caller: Caller): void {
-  called = callOf(caller);
+  called = caller.environment['NETREEL_OUTER_CALL'] ?? callOf(caller);
 }
 
 /** A command line of netreel's, to be pasted where this process was started. */

@@ -9,5 +9,7 @@ export { LEGEND, MARKS, type Tone, consoleLineOf, harmOf, headlineOf, imitationW
 export type { Finding } from './findings/finding.js';
 export { SEVERITY_MARKS, findingParts } from './findings/words.js';
 export { describeImage } from './images/fidelity.js';
-export { type InitResult, type Inspection, initProject } from './init/init-project.js';
+export { type InitResult, type Inspection, initProject, projectOwner } from './init/init-project.js';
 export { type ServiceReport, adviceOf, isReady, serviceReports } from './init/report.js';
+export { repositoryTop } from './init/repository.js';
+export { selectProject } from './init/selection.js';

@@ -1,5 +1,6 @@
 // A cache of files' digests, keyed by device, inode, size and times. Sharing a folder again reads only changed files.
 
+import { randomUUID } from 'node:crypto';
 import { type Stats, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isSettled } from './signature.js';
@@ -34,7 +35,7 @@ export class DigestCache {
   save(): void {
     if (!this.isChanged && this.now.size === this.before.size) return;
     mkdirSync(dirname(this.file), { recursive: true, mode: 0o700 });
-    const draft = `${this.file}.${process.pid}`;
+    const draft = `${this.file}.${randomUUID()}`;
     writeFileSync(draft, [...this.now].map(([key, digest]) => `${digest} ${key}\n`).join(''));
     renameSync(draft, this.file);
   }

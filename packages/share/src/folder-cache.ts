@@ -1,6 +1,7 @@
 // The cache of one shared folder, stored beside the bundles. An unchanged folder is not read again, and of a changed
 // folder only the changed files are.
 
+import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { contentHash } from '@netreel/protocol';
@@ -40,7 +41,7 @@ export class FolderCache {
     this.digests.save();
     if (!isSettled) return;
     mkdirSync(this.directory, { recursive: true, mode: 0o700 });
-    const draft = `${this.file}.${process.pid}`;
+    const draft = `${this.file}.${randomUUID()}`;
     writeFileSync(draft, JSON.stringify({ signature: hash, digest } satisfies Found));
     renameSync(draft, `${this.file}.json`);
   }

@@ -3,6 +3,7 @@
 import { EXIT } from '@netreel/errors';
 import { loadStoreCode } from '@netreel/images';
 import { machineFacts, realImagesObstacle } from '@netreel/lab';
+import { isInContainer } from '../in-docker/setting.js';
 import type { CommandContext } from './context.js';
 import { columns } from './table.js';
 
@@ -27,7 +28,7 @@ export async function doctorCommand(context: CommandContext, { json }: { readonl
       ['programs see', facts.guestProcessor === 'native' ? 'this processor, so a run may differ on another'
         : `a simulated processor, ${facts.guestProcessor}`]],
     ['image store', `${facts.store}, ${facts.images === 1 ? '1 image' : `${facts.images} images`}`],
-    ['engine', describeEngine()],
+    ['engine', isInContainer() ? 'yours, which is asked from outside this container' : describeEngine()],
     ['registries', facts.registries === null ? 'all' : facts.registries.join(', ') || 'none'],
   ]));
   context.out(obstacle === null ? '✓ real images run on this machine\n' : `✗ ${obstacle}\n`);

@@ -1,17 +1,11 @@
 // The consent that code from a recording of elsewhere needs before it runs natively.
 
-import { createInterface } from 'node:readline';
-import type { Readable, Writable } from 'node:stream';
 import { EXIT, UserError } from '@netreel/errors';
 import { visible } from '../report/visible.js';
+import { type Terminal, ask, hasTerminal } from './question.js';
 
 export interface TrustOptions {
   readonly trust?: boolean;
-}
-
-interface Terminal {
-  readonly stdin: Readable & { readonly isTTY?: boolean };
-  readonly stderr: Writable & { readonly isTTY?: boolean };
 }
 
 const RISK = 'would run on this machine with your rights';
@@ -19,14 +13,9 @@ const RISK = 'would run on this machine with your rights';
 /** True with `--trust`, or if the user agrees at a terminal. `code` says what came from elsewhere. */
 export async function isTrusted(code: string, { trust }: TrustOptions, streams: Terminal = process): Promise<boolean> {
   if (trust === true) return true;
-  if (streams.stderr.isTTY !== true || streams.stdin.isTTY !== true) return false;
-  const terminal = createInterface({ input: streams.stdin, output: streams.stderr, terminal: false });
-  const answer = await new Promise<string>((resolve) => {
-    terminal.once('close', () => resolve(''));
-    terminal.question(`netreel: ${visible(code)} ${RISK}. Do you trust the sender? [y/N] `, resolve);
-  });
-  terminal.close();
-  return /^y(es)?$/i.test(answer.trim());
+  if (!hasTerminal(streams)) return false;
+  const answer = await ask(`${visible(code)} ${RISK}. Do you trust the sender? [y/N]`, streams);
+  return /^y(es)?$/i.test(answer ?? '');
 }
 
 /** For a command that cannot go on without that code. */

@@ -8,6 +8,7 @@ import { addDrill } from './drill.js';
 import { addRealEngines } from './real-engines.js';
 import { addHelp, allCommandsHint, arrangeHelp } from './help.js';
 import { addImageOptions, addImages } from './images.js';
+import { addInDocker } from './in-docker.js';
 import { addInit } from './init.js';
 import { addLive } from './live.js';
 import { addReading } from './reading.js';
@@ -34,6 +35,7 @@ export function programOf(context: CommandContext, behind: readonly string[] = [
   addCommands(program, context, behind);
   addWorkerOptions(program, context);
   addImageOptions(program);
+  addInDocker(program, context);
   arrangeHelp(program);
   return program;
 }

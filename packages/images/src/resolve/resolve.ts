@@ -10,6 +10,7 @@ import { checkedName } from '../reference.js';
 import { registrySources } from '../registry/source.js';
 import { LOCAL_TEXT, asksEngine } from '../settings.js';
 import type { ImageStore } from '../store/store.js';
+import { askOuterResolver } from './outer-resolver.js';
 import { type FoundImage, type ImageSource, type LookupRules, type Resolution, SourceError, type SourceFailure,
   type SourceName, missingImageError } from './resolution.js';
 
@@ -23,6 +24,8 @@ export interface ResolveOptions extends LookupRules {
 /** Throws only for a malformed name, and for a store that cannot be used. */
 export async function resolveImage(store: ImageStore, reference: string, options: ResolveOptions): Promise<Resolution> {
   const name = checkedName(reference);
+  const outer = process.env['NETREEL_OUTER_RESOLVER'];
+  if (outer !== undefined) return askOuterResolver(outer, name, options);
   const failures: SourceFailure[] = [];
   for await (const each of sourcesFor(store, name, options)) {
     const { source, address } = each;

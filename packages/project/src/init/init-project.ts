@@ -138,9 +138,9 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
 }
 
 /** Outside Linux, Docker's virtual machine hides the owner, so that of a usual Linux checkout is taken. */
-function projectOwner(): string {
+export function projectOwner(): string {
   const { uid, gid } = lstatSync('.');
-  return process.platform === 'linux' ? `${uid}:${gid}` : '1000:1000';
+  return process.env['NETREEL_OUTER_OWNER'] ?? (process.platform === 'linux' ? `${uid}:${gid}` : '1000:1000');
 }
 
 /** After one failed build, the user's engine had better build all images. */

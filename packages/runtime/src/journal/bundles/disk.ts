@@ -1,5 +1,6 @@
 // Bundles as files of a folder, each called by its digest.
 
+import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { JournalFault, type RunManifest } from '../journal.js';
@@ -36,7 +37,7 @@ export class DiskBundles implements Bundles {
   write(digest: string, bytes: Uint8Array): void {
     const path = join(this.folder, digest);
     if (existsSync(path)) return;
-    const draft = `${path}.${process.pid}`;
+    const draft = `${path}.${randomUUID()}`;
     try {
       mkdirSync(this.folder, { recursive: true, mode: 0o700 });
       writeFileSync(draft, bytes, { mode: 0o600 });

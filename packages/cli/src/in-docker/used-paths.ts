@@ -1,0 +1,75 @@
+// The files and folders that a command line reads and writes, as far as they are known before it runs.
+
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import type { Command } from 'commander';
+import { UserError } from '@netreel/errors';
+import { SCENARIO_FILE, repositoryTop, selectProject } from '@netreel/project';
+import { type ProjectSummary, ScenarioText, projectKeyOf, readScenarioFile, summariseProject } from '@netreel/scenario';
+import type { CommandContext } from '../command/context.js';
+import type { InitOptions } from '../command/init.js';
+import type { RunOptions } from '../command/run.js';
+import { scenarioFiles } from '../command/scenario-files.js';
+import type { UsedPaths } from './mounts.js';
+
+/** Every other option that takes a `<file>` or a `<folder>` writes it. */
+const INPUT_OPTIONS = new Set(['--env-file', '--har', '--baseline', '--images']);
+
+export function usedPaths(context: CommandContext, command: Command): UsedPaths {
+  const read = [...command.args];
+  const written = ['.', context.paths.home];
+  for (const option of command.options) {
+    const values = [command.getOptionValue(option.attributeName()) as string | string[] | undefined ?? []].flat();
+    if (INPUT_OPTIONS.has(option.long!)) read.push(...values);
+    else if (/<(file|folder)>/.test(option.flags)) written.push(...values.map(nearestExisting));
+  }
+  const scenarios = unlessWrong(() => scenariosOf(command));
+  read.push(...scenarios, ...scenarios.flatMap((file) => unlessWrong(() => inputsOfScenario(file, command))));
+  if (command.name() === 'init') read.push(...unlessWrong(() => inputsOfInit(context, command)));
+  return {
+    written,
+    read: [...read.filter((path) => existsSync(path)), ...extraPaths()],
+    nearby: [repositoryTop(), ...scenarios.filter((file) => existsSync(file)).map((file) => dirname(file))],
+  };
+}
+
+const extraPaths = (): string[] => process.env['NETREEL_DOCKER_MOUNTS']?.split(':').filter(Boolean) ?? [];
+
+const nearestExisting = (path: string): string => (existsSync(path) ? path : nearestExisting(dirname(resolve(path))));
+
+function scenariosOf(command: Command): string[] {
+  if (command.name() === 'run') return scenarioFiles(command.args);
+  if (['drill', 'explore'].includes(command.name())) return [command.args[0] ?? SCENARIO_FILE];
+  return command.args.filter((word) => /\.ya?ml$/.test(word));
+}
+
+/** Compose takes a missing source of a bind for an empty folder, so one that is not mounted would go unnoticed. */
+function inputsOfScenario(file: string, command: Command): string[] {
+  const { var: vars, engine, images } = command.opts<RunOptions>();
+  const shared: string[] = [];
+  const { text } = readScenarioFile(file, undefined, (wanted) => {
+    shared.push(...wanted.map(({ source }) => resolve(dirname(file), source)));
+    return [];
+  }, { vars, override: engine }, Array.isArray(images) ? images : undefined);
+  const { value } = new ScenarioText(file, text, {});
+  if (!projectKeyOf(value)) return shared;
+  return [...shared, ...inputsOfProject(summariseProject(value, dirname(file), process.env))];
+}
+
+function inputsOfInit({ paths }: CommandContext, command: Command): string[] {
+  const options = command.opts<InitOptions>();
+  const request = { ...options, files: command.args, profiles: options.profile, envFiles: options.envFile };
+  return inputsOfProject(selectProject({ paths, notice: () => undefined }, request).project);
+}
+
+const inputsOfProject = ({ composeFiles, inputs }: ProjectSummary): string[] => [...composeFiles, ...inputs];
+
+/** The command in the container reports a wrong file, in its own words. */
+function unlessWrong(list: () => string[]): string[] {
+  try {
+    return list();
+  } catch (error) {
+    if (error instanceof UserError) return [];
+    throw error;
+  }
+}

@@ -1,0 +1,60 @@
+// A real Docker engine in namespaces of its own, without a network. The end of its first process ends all of it.
+
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { temporaryFolder } from '../../support/command.js';
+import { isInstalled } from '../../support/terminal.js';
+
+export const canStartEngine = process.getuid?.() === 0 && ['dockerd', 'docker', 'docker-init'].every(isInstalled);
+
+/** It holds this machine's Node.js and nothing else. */
+export const BASE_IMAGE = 'test/bare-node';
+
+/** Members of this group may use the engine. */
+export const ENGINE_GROUP = 4321;
+
+const START = `mount -t tmpfs tmpfs /run && exec docker-init -- dockerd --config-file "$0/daemon.json" --log-level error \
+  --data-root "$0/data" --host "unix://$0/docker.sock" --group ${ENGINE_GROUP} --bridge none --iptables=false`;
+
+export interface TestEngine {
+  readonly address: string;
+  docker(this: void, ...words: string[]): string;
+}
+
+/** Call it where `beforeAll` may be called. */
+export function testEngine(): TestEngine {
+  let engine: ChildProcess | undefined;
+  let ended: Promise<unknown> | undefined;
+  afterAll(async () => {
+    engine?.kill('SIGKILL');
+    await ended;
+  });
+  const folder = temporaryFolder();
+  const address = `unix://${folder}/docker.sock`;
+  const docker: TestEngine['docker'] = (...words) =>
+    execFileSync('docker', ['--host', address, ...words], { encoding: 'utf8' }).trim();
+  beforeAll(async () => {
+    writeFileSync(join(folder, 'daemon.json'), '{}');
+    engine = spawn('unshare', ['--net', '--pid', '--mount-proc', '--kill-child', 'sh', '-c', START, folder]);
+    ended = once(engine, 'close');
+    let log = '';
+    engine.stderr!.on('data', (text) => { log += text; });
+    while (spawnSync('docker', ['--host', address, 'version']).status !== 0) {
+      if (engine.exitCode !== null) throw new Error(`the engine ended: ${log}`);
+      await sleep(200);
+    }
+    docker('import', '--change', `ENV PATH=${dirname(process.execPath)}`, packNode(folder), BASE_IMAGE);
+  }, 120_000);
+  return { address, docker };
+}
+
+function packNode(folder: string): string {
+  const archive = join(folder, 'node.tar');
+  const libraries = execFileSync('ldd', [process.execPath], { encoding: 'utf8' }).match(/\/\S+/g)!;
+  execFileSync('tar', ['--create', '--file', archive, '--dereference', '--no-recursion', '--directory', '/',
+    ...[process.execPath, ...libraries, '/var/tmp'].map((path) => join('.', path))]);
+  return archive;
+}
