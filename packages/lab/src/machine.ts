@@ -11,6 +11,10 @@ type Machine = NonNullable<RunManifest['machine']>;
 /** The cause and the remedy, if real images cannot run here. */
 export function realImagesObstacle(): string | undefined {
   const obstacle = whyGuestsCannotRun();
+  if (obstacle !== undefined && process.env['NETREEL_OUTER_CALL'] !== undefined) {
+    return `real images cannot run in the container of --in-docker: ${obstacle.cause}. They need an image with glibc, `
+      + 'and an engine whose seccomp profile allows tracing: that of Docker 28 does, that of 20.10 does not';
+  }
   return obstacle && `real images cannot run on this machine: ${obstacle.cause}. To run them, ${obstacle.remedy}`;
 }
 

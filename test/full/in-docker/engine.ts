@@ -37,7 +37,11 @@ export function testEngine(): TestEngine {
   const docker: TestEngine['docker'] = (...words) =>
     execFileSync('docker', ['--host', address, ...words], { encoding: 'utf8' }).trim();
   beforeAll(async () => {
-    writeFileSync(join(folder, 'daemon.json'), '{}');
+    // The default profile of Debian 12's engine, 20.10, denies process_vm_readv, unlike that of today's engines.
+    const profile = join(folder, 'seccomp.json');
+    const denied = { names: ['mount', 'unshare', 'setns', 'bpf', 'perf_event_open'], action: 'SCMP_ACT_ERRNO' };
+    writeFileSync(profile, JSON.stringify({ defaultAction: 'SCMP_ACT_ALLOW', syscalls: [denied] }));
+    writeFileSync(join(folder, 'daemon.json'), JSON.stringify({ 'seccomp-profile': profile }));
     engine = spawn('unshare', ['--net', '--pid', '--mount-proc', '--kill-child', 'sh', '-c', START, folder]);
     ended = once(engine, 'close');
     let log = '';

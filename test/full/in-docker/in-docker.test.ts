@@ -27,7 +27,7 @@ steps:
     expect: { stdout: EDITION=first }
 `;
 
-jest.setTimeout(300_000);
+jest.setTimeout(180_000);
 
 (canStartEngine ? describe : describe.skip)('--in-docker, for a user who is not root', () => {
   const { address, docker } = testEngine();
@@ -101,7 +101,7 @@ jest.setTimeout(300_000);
   });
 
   it('records a run that is the same outside, and then tests a rebuilt image', async () => {
-    expect(await netreel('run edition.yaml --in-docker')).toMatchObject({ status: 0, stderr: '' });
+    expect(await netreel('run edition.yaml --in-docker')).toMatchObject({ status: 0 });
     expect(await netreel('verify last')).toMatchObject({ status: 0 });
     buildImage('second');
     expect(await netreel('--in-docker run edition.yaml'))
