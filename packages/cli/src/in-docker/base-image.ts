@@ -4,6 +4,7 @@ import { text } from 'node:stream/consumers';
 import { EXIT, UserError } from '@netreel/errors';
 import { loadStoreCode } from '@netreel/images';
 import { type Engine, EngineError } from './engine.js';
+import { ARCHITECTURE } from './setting.js';
 
 interface InspectedImage {
   readonly Architecture: string;
@@ -21,9 +22,8 @@ export async function ensureBaseImage(engine: Engine, notice: (text: string) => 
     return inspect();
   });
   // This process chooses the platform of real images, and an emulator has no ptrace.
-  const own = process.arch === 'x64' ? 'amd64' : process.arch;
-  if (architecture === own) return name;
-  throw new UserError(EXIT.wrong, `${name} is for ${architecture}, and this Node.js is for ${own}; `
+  if (architecture === ARCHITECTURE) return name;
+  throw new UserError(EXIT.wrong, `${name} is for ${architecture}, and this Node.js is for ${ARCHITECTURE}; `
     + '--in-docker needs both for the engine\'s own processor');
 }
 

@@ -19,6 +19,14 @@ export function answerFile(): string {
 
 export const isInContainer = (): boolean => process.env['NETREEL_OUTER_CALL'] !== undefined;
 
+/** The container's processor, as images name it. */
+export const ARCHITECTURE = process.arch === 'x64' ? 'amd64' : process.arch;
+
+/** On macOS, images are otherwise chosen for workers on x86-64. */
+export function chooseContainerPlatform(): void {
+  process.env['NETREEL_PLATFORM'] ||= `linux/${ARCHITECTURE}`;
+}
+
 function parseSwitch(source: string, text: string): boolean {
   if (/^(on|true|1)$/i.test(text)) return true;
   if (/^(off|false|0)$/i.test(text)) return false;

@@ -4,7 +4,7 @@ import { type Command, Option } from 'commander';
 import { EXIT, UserError } from '@netreel/errors';
 import { labsUp } from '@netreel/lab';
 import type { CommandContext } from '../command/context.js';
-import { inDockerSetting, isInContainer } from '../in-docker/setting.js';
+import { chooseContainerPlatform, inDockerSetting, isInContainer } from '../in-docker/setting.js';
 
 /** These execute programs, and end when their work is done. */
 const SUPPORTED = new Set(['init', 'drill', 'explore', 'run', 'doctor', 'console', 'verify', 'fork', 'rerun', 'likely',
@@ -30,6 +30,7 @@ export function addInDocker(program: Command, context: CommandContext): void {
   }
   program.hook('preAction', async (_, command) => {
     if (!await wantsContainer(context, command)) return;
+    chooseContainerPlatform();
     const { inDockerCommand } = await import('../in-docker/command.js');
     command.action(() => inDockerCommand(context, command, program.args));
   });
@@ -38,6 +39,11 @@ export function addInDocker(program: Command, context: CommandContext): void {
 async function wantsContainer(context: CommandContext, command: Command): Promise<boolean> {
   const name = command.name();
   const { inDocker, images } = command.optsWithGlobals<{ inDocker?: boolean; images?: unknown }>();
+  if (command.parent?.name() === 'image') {
+    // These change the store that the container copies.
+    if (inDocker ?? inDockerSetting()) chooseContainerPlatform();
+    return false;
+  }
   if (!SUPPORTED.has(name) && !(name in COMMAND_OBSTACLES)) {
     if (inDocker === true) context.notice(`--in-docker has no effect on ${name}, which runs on this machine`);
     return false;
