@@ -16,7 +16,7 @@ export const BASE_IMAGE = 'test/bare-node';
 /** Members of this group may use the engine. */
 export const ENGINE_GROUP = 4321;
 
-const START = `mount -t tmpfs tmpfs /run && exec docker-init -- dockerd --config-file "$0/daemon.json" --log-level error \
+const START = `mount -t tmpfs tmpfs /run && exec docker-init -- dockerd --config-file "$0/daemon.json" \
   --data-root "$0/data" --host "unix://$0/docker.sock" --group ${ENGINE_GROUP} --bridge none --iptables=false`;
 
 export interface TestEngine {

@@ -14,6 +14,7 @@ const USER = 1234;
 const COMPOSE = `services:
   web:
     image: shop/web
+    restart: always
     command: httpd -f -p \${PORT:?} -h /www
     ports: ["8080:\${PORT}"]
     volumes: [../pages:/www]
@@ -58,6 +59,11 @@ jest.setTimeout(180_000);
     return { child, url };
   }
 
+  function copiedFiles(): string {
+    const volume = docker('volume', 'inspect', '--format', '{{.Mountpoint}}', `netreel-${USER}`);
+    return String(execFileSync('find', [volume, '-path', '*/netreel-images-*', '-type', 'f', '-printf', '%p %T@\\n']));
+  }
+
   function buildImage(edition: string): void {
     const [layout] = testImageFolders('busybox') as [string];
     const { layers } = JSON.parse(readFileSync(join(layout, 'made.json'), 'utf8')) as { layers: [{ digest: string }] };
@@ -89,7 +95,7 @@ jest.setTimeout(180_000);
       rmSync(join(project, 'netreel.yaml'), { force: true });
       const init = await netreel('init', more);
       expect(init).toMatchObject({ status: 0, stdout: expect.stringContaining('8080') });
-      const drill = await netreel(`drill --fault kill --lasting 1s --within 5s --parallel 1 --json --record none`
+      const drill = await netreel('drill --fault kill --lasting 1s --within 5s --parallel 1 --json --record none'
         + ` --junit ../reports/${setting}.xml`, more);
       const { cells } = lastObject<{ cells: unknown[] }>(drill);
       expect(cells.length).toBeGreaterThan(0);
@@ -100,9 +106,13 @@ jest.setTimeout(180_000);
     expect(String(execFileSync('find', [join(folder, 'reports/on'), project, '!', '-uid', String(USER)]))).toBe('');
   });
 
-  it('records a run that is the same outside, and then tests a rebuilt image', async () => {
+  it('records a run that is the same outside, and copies an image again only when it is rebuilt', async () => {
     expect(await netreel('run edition.yaml --in-docker')).toMatchObject({ status: 0 });
     expect(await netreel('verify last')).toMatchObject({ status: 0 });
+    const copied = copiedFiles();
+    expect(copied).not.toBe('');
+    expect(await netreel('run edition.yaml --in-docker')).toMatchObject({ status: 0 });
+    expect(copiedFiles()).toBe(copied);
     buildImage('second');
     expect(await netreel('--in-docker run edition.yaml'))
       .toMatchObject({ status: 1, stdout: expect.stringContaining('EDITION=second') });
@@ -138,7 +148,8 @@ jest.setTimeout(180_000);
     const line = ['node', preload, 'init', '--no-trial'];
     const init = async (answer?: string): Promise<string> => {
       rmSync(join(project, 'netreel.yaml'), { force: true });
-      const ended = await run(answer === undefined ? line : ['script', '-qec', line.join(' '), '/dev/null'], more, answer);
+      const atTerminal = ['script', '-qec', line.join(' '), '/dev/null'];
+      const ended = await run(answer === undefined ? line : atTerminal, more, answer);
       return ended.stdout + ended.stderr;
     };
     expect(await init()).toContain('add --in-docker');
@@ -158,6 +169,7 @@ jest.setTimeout(180_000);
     ['doctor', { NETREEL_DOCKER_IMAGE: 'shop/web' }, 5, 'could not start in a container of shop/web'],
     ['doctor', { NETREEL_DOCKER_MOUNTS: join(folder, '..') }, 2, 'holds the socket'],
   ])('names the cause when %s fails (%#)', async (words, more, status, cause) => {
-    expect(await netreel(`${words} --in-docker`, more)).toMatchObject({ status, stderr: expect.stringContaining(cause) });
+    expect(await netreel(`${words} --in-docker`, more))
+      .toMatchObject({ status, stderr: expect.stringContaining(cause) });
   });
 });

@@ -31,7 +31,9 @@ export async function withContainer<T>(engine: Engine, plan: ContainerPlan,
   work: (container: RunningContainer) => Promise<T>): Promise<T> {
   await removeAbandoned(engine);
   const name = `netreel-${randomUUID().slice(0, 8)}`;
-  await engine.json('POST', `/containers/create?name=${name}`, configOf(plan));
+  await engine.json('POST', `/containers/create?name=${name}`, configOf(plan)).catch(({ message }: Error) => {
+    throw new EngineError(`${message}. For --in-docker, it must run on this machine and share your folders`);
+  });
   let socket: Socket | undefined;
   try {
     socket = await engine.upgrade(`/containers/${name}/attach?stream=1&stdin=1&stdout=1&stderr=1`);
@@ -100,7 +102,8 @@ function channelOf(socket: Socket): Duplex {
 /** The engine does not remove the container of a command that was killed between creating and starting it. */
 async function removeAbandoned(engine: Engine): Promise<void> {
   const filters = encodeURIComponent(JSON.stringify({ label: [LABEL], status: ['created'] }));
-  const found = await engine.json<{ Id: string; Created: number }[]>('GET', `/containers/json?all=1&filters=${filters}`);
+  const path = `/containers/json?all=1&filters=${filters}`;
+  const found = await engine.json<{ Id: string; Created: number }[]>('GET', path);
   for (const { Id: id, Created: createdSeconds } of found) {
     if (Date.now() / 1000 - createdSeconds > START_SECONDS_MAX) await remove(engine, id);
   }

@@ -1,6 +1,6 @@
 // The files and folders that a command line reads and writes, as far as they are known before it runs.
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { UserError } from '@netreel/errors';
@@ -21,7 +21,7 @@ export function usedPaths(context: CommandContext, command: Command): UsedPaths 
   for (const option of command.options) {
     const values = [command.getOptionValue(option.attributeName()) as string | string[] | undefined ?? []].flat();
     if (INPUT_OPTIONS.has(option.long!)) read.push(...values);
-    else if (/<(file|folder)>/.test(option.flags)) written.push(...values.map(nearestExisting));
+    else if (/<(file|folder)>/.test(option.flags)) written.push(...values.map(placeOfOutput));
   }
   const scenarios = unlessWrong(() => scenariosOf(command));
   read.push(...scenarios, ...scenarios.flatMap((file) => unlessWrong(() => inputsOfScenario(file, command))));
@@ -35,7 +35,10 @@ export function usedPaths(context: CommandContext, command: Command): UsedPaths 
 
 const extraPaths = (): string[] => process.env['NETREEL_DOCKER_MOUNTS']?.split(':').filter(Boolean) ?? [];
 
-const nearestExisting = (path: string): string => (existsSync(path) ? path : nearestExisting(dirname(resolve(path))));
+/** A file needs its folder, since it may be replaced by a rename. */
+function placeOfOutput(path: string): string {
+  return existsSync(path) && !statSync(path).isFile() ? path : placeOfOutput(dirname(resolve(path)));
+}
 
 function scenariosOf(command: Command): string[] {
   if (command.name() === 'run') return scenarioFiles(command.args);
