@@ -42,6 +42,14 @@ it('a kept build has its files, its packages and their addons after the installa
   expect(readdirSync(findPackage('@k/linux', koffi.folder)!.folder)).toContain('addon.node');
 });
 
+it('adds the addon of this system to a package that another system has kept', () => {
+  const name = `@k/koffi-${process.platform}-${process.arch}`;
+  mkdirSync(join(folder, 'node_modules', name), { recursive: true });
+  writeFileSync(join(folder, 'node_modules', name, 'package.json'), '{ "version": "1.0.0" }');
+  builds.keep(BUILD, builds.find(run())!.archive, [{ name: 'koffi', version: '1.0.0', folder, addons: [name] }]);
+  expect(readdirSync(join(builds.folder, 'koffi@1.0.0/node_modules/@k')).sort()).toEqual([basename(name), 'linux']);
+});
+
 it('names a package that is neither kept nor installed in the recorded version', () => {
   const { missing } = builds.unpack(builds.find(run())!, run({ packages: { koffi: '0.9.0' } }));
   expect(missing).toEqual([{ spec: 'koffi@0.9.0', prefix: join(builds.folder, 'koffi@0.9.0') }]);

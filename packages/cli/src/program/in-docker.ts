@@ -21,13 +21,17 @@ const OPTION_OBSTACLES: Readonly<Record<string, string>> = { live: LIVE, on: NO_
 
 /** All commands must have been added. */
 export function addInDocker(program: Command, context: CommandContext): void {
-  for (const command of program.commands.flatMap((each) => [each, ...each.commands])) {
-    const isHidden = !SUPPORTED.has(command.name());
-    command
-      .addOption(new Option('--in-docker', 'run in a container of your Docker engine (default: NETREEL_IN_DOCKER)')
-        .hideHelp(isHidden))
-      .addOption(new Option('--no-in-docker', 'run on this machine').hideHelp(isHidden));
+  const options = containerOptions();
+  for (const command of program.commands) {
+    if (SUPPORTED.has(command.name())) for (const option of options) command.addOption(option);
   }
+  // Any other command takes them only to say why they do not apply.
+  program.hook('preSubcommand', (_, command) => {
+    if (SUPPORTED.has(command.name())) return;
+    for (const each of [command, ...command.commands]) {
+      for (const option of containerOptions()) each.addOption(option.hideHelp());
+    }
+  });
   program.hook('preAction', async (_, command) => {
     if (!await wantsContainer(context, command)) return;
     chooseContainerPlatform();
@@ -35,6 +39,11 @@ export function addInDocker(program: Command, context: CommandContext): void {
     command.action(() => inDockerCommand(context, command, program.args));
   });
 }
+
+const containerOptions = (): Option[] => [
+  new Option('--in-docker', 'run in a container of your Docker engine (default: NETREEL_IN_DOCKER)'),
+  new Option('--no-in-docker', 'run on this machine'),
+];
 
 async function wantsContainer(context: CommandContext, command: Command): Promise<boolean> {
   const name = command.name();
