@@ -27,7 +27,7 @@ export function addInDocker(program: Command, context: CommandContext): void {
   }
   // Any other command takes them only to say why they do not apply.
   program.hook('preSubcommand', (_, command) => {
-    if (SUPPORTED.has(command.name())) return;
+    if (command.options.some(({ long }) => long === '--in-docker')) return;
     for (const each of [command, ...command.commands]) {
       for (const option of containerOptions()) each.addOption(option.hideHelp());
     }
