@@ -1,4 +1,4 @@
-// The shop as README.md, its own page and docs/debugging.md walk through it: a partition makes a customer pay twice,
+// The shop as its own page and docs/debugging.md walk through it: a partition makes a customer pay twice,
 // the debugger shows why, and the idempotent program does not. Each test continues where the one before it ended.
 
 import { spawn } from 'node:child_process';
@@ -32,27 +32,26 @@ function typeNew(blocks: readonly string[], replaced: Readonly<Record<string, st
   for (const line of lines) typed.add(line);
   // Optimising compilers cost more than so short a run gains.
   return type(['set +e', 'export npm_config_prefer_offline=true npm_config_audit=false',
-    ...lines.map((line) => `${line.replace('./netreel', 'node --liftoff-only --no-opt netreel')}; echo "exit $?"`),
+    ...lines.map((line) => `${line.replace(/^netreel/, 'node --liftoff-only --no-opt netreel')}; echo "exit $?"`),
   ].join('\n'), replaced);
 }
 
 const statusesOf = (output: string): number[] => [...output.matchAll(/^exit (\d+)$/gm)].map(([, n]) => Number(n));
 
-const README = blocksOf('README.md', 'sh').filter((block) => block.includes('examples/shop')).flatMap(linesOf);
-const SEARCH = README.filter((line) => line.includes('explore'));
+const [RUN, SEARCH, ...EXPLAIN] = blocksOf(PAGE, 'sh');
 
-it('README.md: the shop passes without faults', async () => {
-  const output = await typeNew(README.filter((line) => !SEARCH.includes(line)));
+it('its page: the shop passes without faults', async () => {
+  const output = await typeNew([RUN!]);
   expect([statusesOf(output), output]).toEqual([[0, 0], expect.stringContaining(ONCE)]);
 });
 
-it('README.md: the search finds the second payment', async () => {
-  expect(await typeNew(SEARCH)).toMatch(new RegExp(`${TWICE}[^]*partition:[^]*exit 1`));
+it('its page: the search finds the second payment', async () => {
+  expect(await typeNew([SEARCH!])).toMatch(new RegExp(`${TWICE}[^]*partition:[^]*exit 1`));
 });
 
 // why-lost re-executes the run without the flow cache, and fails if the history differs.
 it('its page: the answer to a COMMIT is lost', async () => {
-  const output = await typeNew(blocksOf(PAGE, 'sh').flatMap(linesOf).filter((line) => !SEARCH.includes(line)));
+  const output = await typeNew(EXPLAIN);
   expect(statusesOf(output)).toEqual([1, 0]);
   expect(output).toMatch(new RegExp(`${TWICE}[^]*\\.5432 > .* length 18[^]*lost, on the wire to host2`));
 });
@@ -86,7 +85,7 @@ async function until(isDone: () => boolean | Promise<boolean>): Promise<void> {
 
 it('docs/debugging.md: the debugger stops between the two payments', async () => {
   const port = await freePort();
-  const blocks = blocksOf(DEBUGGING, 'sh').filter((block) => block.includes('netreel debug')).reverse();
+  const blocks = blocksOf(DEBUGGING, 'sh').filter((block) => block.includes('netreel debug'));
   const session = typeNew(blocks, { '--at 25s': `--at 25s --port ${port}` });
   await until(() => fetch(`http://127.0.0.1:${port}/json`).then(({ ok }) => ok, () => false));
   await inspect(port, blocksOf(DEBUGGING, 'text').find((block) => block.startsWith('$ node inspect'))!);
@@ -104,5 +103,5 @@ it('charges once with the idempotent program', async () => {
   const file = join(shop, 'once.yaml');
   const scenario = readFileSync(join(shop, 'paid-twice.yaml'), 'utf8');
   writeFileSync(file, scenario.replace('payments: payments.js', 'payments: payments-once.js'));
-  expect(await typeNew([`./netreel run ${file}`])).toContain(ONCE);
+  expect(await typeNew([`netreel run ${file}`])).toContain(ONCE);
 });

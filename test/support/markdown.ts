@@ -12,6 +12,14 @@ export function blocksOf(page: string, info: string): string[] {
     .filter((match) => match[1] === info).map((match) => match[2]!);
 }
 
+/** `text` after the change that a `diff` block shows. */
+export function patched(text: string, diff: string): string {
+  const linesWith = (sign: string): string =>
+    diff.split('\n').filter((line) => line.startsWith(sign)).map((line) => line.slice(1)).join('\n');
+  expect(text).toContain(linesWith('-'));
+  return text.replace(linesWith('-'), () => linesWith('+'));
+}
+
 export const code = (text: string): string => `\`${text}\``;
 
 /** Plain text in which Markdown finds no emphasis and no HTML. */

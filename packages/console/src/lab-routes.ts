@@ -20,7 +20,7 @@ export const LAB_ROUTES: readonly Route[] = [
       lab: 'the lab to act on, `""` for the unnamed one (default: this console\'s)' },
     returns: '`{ status, stdout, stderr, isOk, text }`; `text` is both streams together', answer: command },
   { method: 'WebSocket', path: '/standby/RUN',
-    about: 'While it is open, [prepares](console.md#forking) `fork RUN --at MOMENT --live --detach` for ' +
+    about: 'While it is open, [prepares](../console.md#forking) `fork RUN --at MOMENT --live --detach` for ' +
       '`/api/command`. Send `{ "at": MOMENT, "isMoving": false }`, or `true` for a moment that goes on moving.',
     returns: '`{ reached, isBusy }` as the re-execution proceeds', connect: prepareForks },
   { method: 'WebSocket', path: '/docker/HOST',

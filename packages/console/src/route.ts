@@ -21,7 +21,7 @@ export interface ApiRequest {
   readonly signal: AbortSignal;
 }
 
-/** docs/http-api.md is generated from these fields. */
+/** docs/reference/http-api.md is generated from these fields. */
 interface Documented {
   /** Upper-case segments are placeholders. */
   readonly path: string;

@@ -13,7 +13,7 @@ import { type Things, furnish, questionOf } from './furnish.js';
 
 const OBSERVED = join(__dirname, 'observed.txt');
 const REAL = process.env['API_SOCKET'];
-/** What no host of a lab has, with the status of its refusal: docs/api.md says why. */
+/** What no host of a lab has, with the status of its refusal: docs/reference/docker-api.md says why. */
 const REFUSED: { readonly [route: string]: number } = { 'GET /images/search': 500, 'GET /distribution/{}/json': 500,
   'GET /plugins/{}/json': 404, 'GET /plugins/{}': 404, 'GET /containers/{}/attach/ws': 400 };
 

@@ -1,4 +1,4 @@
-// Types the blocks of docs/console.md and docs/http-api.md, and checks that an exported session builds the same lab.
+// Types the blocks of docs/console.md, and checks that an exported session builds the same lab.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,14 +6,14 @@ import { blocksOf } from '../../support/markdown.js';
 import { isInstalled, terminal } from '../../support/terminal.js';
 
 const { type, folder } = terminal();
-const [up, session] = blocksOf('docs/console.md', 'sh') as [string, string];
+const [up, session, api] = blocksOf('docs/console.md', 'sh') as [string, string, string];
 let greeting: string;
 
 beforeAll(async () => { greeting = await type(up, { '--swarm': '--swarm --no-ports' }); });
 
 if (!isInstalled('curl')) process.stderr.write('no curl on the path: the examples of the HTTP API are skipped\n');
 (isInstalled('curl') ? it : it.skip)('the examples of the HTTP API work', async () => {
-  const output = await type(`ADDRESS='${/http:\S+/.exec(greeting)![0]}'\n${blocksOf('docs/http-api.md', 'sh')[0]!}`);
+  const output = await type(`ADDRESS='${/http:\S+/.exec(greeting)![0]}'\n${api}`);
   expect(output).toMatch(/"hosts":\["host1","host2","host3"\].*"isOk":true.*10%/s);
 });
 

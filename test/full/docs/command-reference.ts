@@ -24,7 +24,7 @@ function section(command: Command): string {
     ...command.options.filter(({ hidden }) => !hidden).map((each) => [each.flags, help.optionDescription(each)]),
   ].filter(([, text]) => text !== '').map(([term, text]) => [code(term!), escaped(text!)]);
   const description = command.description();
-  return [`### ${nameOf(command)}`, code(help.commandUsage(command)),
+  return [`## ${nameOf(command)}`, code(help.commandUsage(command)),
     escaped(description.charAt(0).toUpperCase() + description.slice(1)),
     ...(rows.length === 0 ? [] : [table(['Argument or option', 'Meaning'], rows)])].join('\n\n');
 }

@@ -14,7 +14,7 @@ if (!present) console.warn(`docker-compose is not installed: the test of ${PAGE}
   for (const info of ['yaml compose.yaml', 'nginx proxy.conf', 'dockerfile Dockerfile']) {
     writeFileSync(join(folder, 'shop', info.split(' ')[1]!), blocksOf(PAGE, info)[0]!);
   }
-  writeFileSync(join(folder, 'images.yaml'), blocksOf('docs/images.md', 'yaml images.yaml')[0]!);
+  writeFileSync(join(folder, 'images.yaml'), blocksOf('docs/programs.md', 'yaml images.yaml')[0]!);
   const output = await type(`cd shop\n${blocksOf(PAGE, 'sh').at(-1)!}`,
     { '--detach': '--detach --no-ports --images ../images.yaml' });
   expect(output).toMatch(/"standIn":"shop.api",.*"port":3000/);

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { freePort } from '../../../packages/runtime/src/servers.js';
@@ -23,43 +23,35 @@ describe('a recorded tour', () => {
   it('CONTRIBUTING.md debugs it', async () => {
     expect(await type(blockWith('CONTRIBUTING.md', 'netreel why'))).toMatch(/FdbAdded[^]*because[^]*every one equal/);
   });
-
-  it('docs/guide.md maps it', async () => {
-    expect(await type(blockWith('docs/guide.md', 'netreel map'))).toContain('ov1');
-    expect(existsSync(join(folder, 'map.html'))).toBe(true);
-  });
-
-  itWith('docker')('docs/guide.md serves it', async () => {
-    expect(await type(blockWith('docs/guide.md', 'netreel serve'))).toMatch(/CONTAINER ID[^]*ov1/);
-  });
 });
 
 describe('a live lab', () => {
   itWith('docker', 'curl')('README.md', async () => {
     expect(await type(blockWith('README.md', 'netreel up'), { 8080: await freePort() }))
-      .toMatch(/Welcome to nginx[^]*every one equal/);
+      .toMatch(/Welcome to nginx[^]*time=100\./);
+    expect(await type(blockWith('README.md', 'netreel verify'))).toMatch(/ web\n[^]*every one equal/);
   });
 
-  itWith('curl')('docs/real-traffic.md publishes a port', async () => {
-    expect(await type(blockWith('docs/real-traffic.md', 'localhost:8080'), { 8080: await freePort() }))
+  itWith('curl')('docs/live-labs.md publishes a port', async () => {
+    expect(await type(blockWith('docs/live-labs.md', 'localhost:8080'), { 8080: await freePort() }))
       .toContain('Welcome to nginx');
   });
 
-  it('docs/real-traffic.md opens a port of this machine', async () => {
+  it('docs/live-labs.md opens a port of this machine', async () => {
     const { port, close } = await greetingServer();
-    expect(await type(blockWith('docs/real-traffic.md', '--open'), { 5432: port }).finally(close))
+    expect(await type(blockWith('docs/live-labs.md', '--open'), { 5432: port }).finally(close))
       .toContain('from this machine');
   });
 
   const hasNamespaces = spawnSync('unshare', ['-rnm', 'true']).status === 0;
-  (hasNamespaces ? itWith('curl', 'ip') : it.skip)('docs/real-traffic.md attaches a program', async () => {
-    expect(await type(blockWith('docs/real-traffic.md', 'netreel attach'))).toContain('Welcome to nginx');
+  (hasNamespaces ? itWith('curl', 'ip') : it.skip)('docs/live-labs.md attaches a program', async () => {
+    expect(await type(blockWith('docs/live-labs.md', 'netreel attach'))).toContain('Welcome to nginx');
   });
 
-  (hasNamespaces ? itWith('docker-compose', 'curl', 'ip') : it.skip)('docs/real-traffic.md mixes images', async () => {
+  (hasNamespaces ? itWith('docker-compose', 'curl', 'ip') : it.skip)('docs/live-labs.md mixes images', async () => {
     const port = await freePort();
     writeFileSync(join(folder, 'web.js'), 'require("http").createServer((_, to) => to.end("real web")).listen(80);');
-    writeFileSync(join(folder, 'compose.yaml'), blocksOf('docs/real-traffic.md', 'yaml compose.yaml')[0]!
+    writeFileSync(join(folder, 'compose.yaml'), blocksOf('docs/live-labs.md', 'yaml compose.yaml')[0]!
       .replace(/nginx -c .*/, 'node web.js').replace('8080', String(port)));
     expect(await type(`./netreel up --real node --real curl --detach; trap './netreel down' EXIT
       eval "$(./netreel env)"; docker-compose up -d
@@ -68,8 +60,8 @@ describe('a live lab', () => {
   });
 
   // test/full/e2e/joined-machine.test.ts runs the script on another kernel namespace.
-  it('docs/real-traffic.md prints the script for another machine', async () => {
-    expect(await type(blockWith('docs/real-traffic.md', 'netreel join'),
+  it('docs/live-labs.md prints the script for another machine', async () => {
+    expect(await type(blockWith('docs/live-labs.md', 'netreel join'),
       { '| ssh root@10.0.0.7 sh': `--port ${await freePort()}`, '10.0.0.7': '127.0.0.1' })).toContain('type vxlan');
   });
 

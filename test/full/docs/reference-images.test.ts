@@ -18,7 +18,7 @@ function standIns(): string {
       `[${entry.source}](https://github.com/${entry.source})`]));
 }
 
-test('docs/images.md lists the catalogue', () => {
-  expectGenerated('docs/images.md',
+test('docs/reference/images.md lists the catalogue', () => {
+  expectGenerated('docs/reference/images.md',
     ['## Simulated images', simulated(), '## Stand-ins of the catalogue', standIns()].join('\n\n'));
 });

@@ -8,7 +8,7 @@ import { checkReference, faultReference, keyReference } from './scenario-referen
 import { systemCallReference } from './system-call-reference.js';
 
 it.each([
-  ['docs/commands.md', commandReference],
+  ['docs/reference/commands.md', commandReference],
   ['docs/reference/scenario-keys.md', keyReference],
   ['docs/reference/faults.md', faultReference],
   ['docs/reference/checks.md', checkReference],

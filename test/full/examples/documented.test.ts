@@ -10,9 +10,7 @@ import { blocksOf } from '../../support/markdown.js';
 import { terminal } from '../../support/terminal.js';
 
 const root = join(__dirname, '../../..');
-/** The README shows the body of a test. */
-const BLOCKS = [...blocksOf('docs/library.md', 'ts'),
-  ...blocksOf('README.md', 'ts').map((block) => `${block.replace('\n\n', '\ntest("README", async () => {\n')}});`)];
+const BLOCKS = [...blocksOf('docs/library.md', 'ts'), ...blocksOf('README.md', 'ts')];
 
 /** What the compiler says of blocks, each a file of its own. */
 function complaintsAbout(blocks: readonly string[]): string {

@@ -13,7 +13,7 @@ const { folder, type } = terminal();
 const [batch, examine] = blocksOf(PAGE, 'sh');
 const [github] = blocksOf(PAGE, 'yaml .github/workflows/netreel.yml');
 const [gitlab] = blocksOf(PAGE, 'yaml .gitlab-ci.yml');
-const commandsOf = (pipeline: string): string => pipeline.match(/npx --no netreel .*/g)!.join('\n');
+const commandsOf = (pipeline: string): string => pipeline.match(/netreel (run|explore) .*/g)!.join('\n');
 
 beforeAll(() => {
   mkdirSync(join(folder, 'checks'));

@@ -1,4 +1,4 @@
-import { checkLinks, checkPaths, withFolders } from './links.js';
+import { anchorsOf, checkAnchors, checkLinks, checkPaths, withFolders } from './links.js';
 import { expectNone, files, read } from './tree.js';
 
 const pages = files.filter((path) => path.endsWith('.md'));
@@ -6,6 +6,11 @@ const pages = files.filter((path) => path.endsWith('.md'));
 it('every link of every page leads somewhere', () => {
   const known = withFolders(files);
   expectNone(pages.flatMap((path) => checkLinks(path, read(path), known)));
+});
+
+it('every link to a heading finds it', () => {
+  const anchors = new Map(pages.map((path) => [path, anchorsOf(read(path))]));
+  expectNone(pages.flatMap((path) => checkAnchors(path, read(path), anchors)));
 });
 
 it('every file that a page names is there', () => {
@@ -35,6 +40,12 @@ describe('the check itself', () => {
   ])('checks the paths in %s: %s', (page, text, count) => {
     expect(checkPaths(page, text, withFolders(['packages/a/src/x/y.ts', 'packages/b/src/z.ts']))).toHaveLength(count);
   });
+
+  it.each([['#1-the-key-x', 0], ['../docs/a.md#1-the-key-x', 0], ['a.md#gone', 1], ['#comment', 1]])(
+    'checks the anchor of %s', (target, count) => {
+      const anchors = new Map([['docs/a.md', anchorsOf('## 1. The key `x`\n```sh\n# comment\n```\n')]]);
+      expect(checkAnchors('docs/a.md', `[a](${target})`, anchors)).toHaveLength(count);
+    });
 
   it('code is no link', () => expect(check('`[a](b.md)`\n```\n[a](b.md)\n```')).toEqual([]));
 });

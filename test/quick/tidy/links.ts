@@ -12,6 +12,22 @@ export function checkLinks(path: string, text: string, known: ReadonlySet<string
   });
 }
 
+/** Complaints about links to headings; `anchors` holds those of every page. */
+export function checkAnchors(path: string, text: string, anchors: ReadonlyMap<string, readonly string[]>): string[] {
+  return linksOf(text).flatMap(({ target, line }) => {
+    const [file, anchor] = target.split('#');
+    const present = anchors.get(file ? posix.join(posix.dirname(path), file) : path);
+    if (anchor === undefined || present === undefined || present.includes(anchor)) return [];
+    return [`${path}:${line}: ${target} names no heading of that page; mend the link`];
+  });
+}
+
+/** The anchors that GitHub gives the headings of a page. */
+export function anchorsOf(text: string): string[] {
+  const headings = text.replace(/^```[^]*?^```/gm, '').matchAll(/^#+ (.*)/gm);
+  return [...headings].map((match) => match[1]!.toLowerCase().replace(/[^\w -]/g, '').replaceAll(' ', '-'));
+}
+
 /** Targets of inline links and of reference definitions, outside code. */
 function linksOf(text: string): { readonly target: string; readonly line: number }[] {
   const found: { target: string; line: number }[] = [];
@@ -43,7 +59,7 @@ const PARTIAL = /`(src\/[\w./-]*|[\w-][\w./-]*\.tsx?)`/g;
 export function checkPaths(path: string, text: string, known: ReadonlySet<string>): string[] {
   const folder = posix.dirname(path);
   const isOfPackage = /^(packages|services)\//.test(path);
-  const isAboutCode = isOfPackage || /^(ARCHITECTURE|CONTRIBUTING|STYLE)\.md$|^docs\/adr\//.test(path);
+  const isAboutCode = isOfPackage || /^(ARCHITECTURE|CONTRIBUTING|STYLE)\.md$|^docs\/(adr|contributing)\//.test(path);
   const near = isAboutCode ? [...known].filter((each) => !isOfPackage || each.startsWith(`${folder}/`)) : [];
   const exists = (name: string): boolean => known.has(name) || known.has(posix.join(folder, name))
     || near.some((each) => each.endsWith(`/${name}`));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { isAnswered, routeTable, settingsList, unlisted } from './page.js';
 import { SPEC } from './spec.js';
 
-const PAGE = join(__dirname, '../../../../docs/api.md');
+const PAGE = join(__dirname, '../../../../docs/reference/docker-api.md');
 
 describe('the page of all routes', () => {
   it('names every route that is answered', () => {
@@ -21,7 +21,7 @@ describe('the page of all routes', () => {
 
   it('is current (WRITE_PAGES=1 writes it)', () => {
     const expected = readFileSync(PAGE, 'utf8').replace(/\| Route \|[^]*/, () =>
-      `${routeTable()}\n### Settings that leave a caveat\n\n${settingsList()}`);
+      `${routeTable()}\n## Settings that leave a caveat\n\n${settingsList()}`);
     if (process.env['WRITE_PAGES'] !== undefined) writeFileSync(PAGE, expected);
     expect(readFileSync(PAGE, 'utf8')).toBe(expected);
   });

@@ -22,7 +22,7 @@ export function unlisted(): readonly string[] {
   return ANSWERED.filter((key) => !SPEC.some((route) => keyOf(route) === key));
 }
 
-/** The table of docs/api.md. */
+/** The table of docs/reference/docker-api.md. */
 export function routeTable(): string {
   const rows = [...SPEC].sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : a.method < b.method ? -1 : 1))
     .map((route) => {
@@ -33,7 +33,7 @@ export function routeTable(): string {
   return `| Route | Status | Streams | Note |\n|---|---|---|---|\n${rows.join('')}`;
 }
 
-/** The list of docs/api.md of the settings that leave a caveat. */
+/** The list of docs/reference/docker-api.md of the settings that leave a caveat. */
 export function settingsList(): string {
   const names = SETTINGS.map(({ name }) => name.replace(/--[\w=-]+|com\.docker\.network\./, '`$&`'));
   return [...new Set(names)].map((name) => `- ${name}\n`).join('');

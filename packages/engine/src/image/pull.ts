@@ -71,8 +71,9 @@ function notFound(full: string, repository: string): string {
     ? `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: `
       + 'requested access to the resource is denied'
     : `manifest for ${full} not found: manifest unknown: manifest unknown`;
-  return `${docker} (netreel: ${full} is not in the catalogue, which docs/images.md lists. \`netreel up --images any\` `
-    + 'runs a stand-in for every unknown image, and `--images FILE` adds your own; in a scenario the key is `images:`)';
+  return `${docker} (netreel: ${full} is not in the catalogue, which docs/reference/images.md lists. `
+    + '`netreel up --images any` runs a stand-in for every unknown image, and `--images FILE` adds your own; '
+    + 'in a scenario the key is `images:`)';
 }
 
 function* fetchLayers(core: EngineCore, image: ImageRow, tell: Tell): Operation<void> {

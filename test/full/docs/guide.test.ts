@@ -1,0 +1,50 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { blocksOf, patched } from '../../support/markdown.js';
+import { isInstalled, terminal } from '../../support/terminal.js';
+import { expectShown } from './shown.js';
+
+const PAGE = 'docs/guide.md';
+const { folder, type } = terminal();
+const [run, explain, rerun, map, serve, ...untyped] = blocksOf(PAGE, 'sh');
+
+function save(language: string, name: string, edit = (text: string): string => text): void {
+  writeFileSync(join(folder, name), edit(blocksOf(PAGE, `${language} ${name}`)[0]!));
+}
+
+it('finds, explains and fixes the missing deadline', async () => {
+  expect(untyped).toEqual([]);
+  mkdirSync(join(folder, 'app'));
+  save('js', 'app/prices.js');
+  save('js', 'app/web.js');
+  save('yaml', 'partition.yaml');
+  expect(await type(run!)).toMatch(/✗.*web answers during the partition[^]*exit status 1/);
+
+  const explained = await type(explain!);
+  expect(explained).toMatch(/lost.* to host2/);
+  expect(explained).toContain('using the last price: fetch failed');
+
+  save('js', 'app/web.js', (text) => patched(text, blocksOf(PAGE, 'diff')[0]!));
+  expect(await type(rerun!)).toMatch(/using the last price: .*timeout/);
+  expect(existsSync(join(folder, 'partition.xml'))).toBe(true);
+});
+
+describe('the recording of that run', () => {
+  const transcript = blocksOf(PAGE, 'console')[0]!.split(/^\$ /m).slice(1).map((part) => {
+    const [command, ...shown] = part.split('\n');
+    return [command!, shown.join('\n')];
+  });
+
+  it.each(transcript)('%s prints what the page shows', async (command, shown) => {
+    expectShown(await type(command), shown);
+  });
+
+  it('has a map', async () => {
+    expect(await type(map!)).toContain('prices');
+    expect(existsSync(join(folder, 'map.html'))).toBe(true);
+  });
+
+  (isInstalled('docker') ? it : it.skip)('is served to the docker client', async () => {
+    expect(await type(serve!)).toMatch(/CONTAINER ID[^]* web\n/);
+  });
+});
