@@ -14,14 +14,16 @@ const proxyConfig = blocksOf(PAGE, 'nginx proxy.conf')[0]!;
 
 const reader = terminal();
 const site = join(reader.folder, 'site');
-const type = (block: string): Promise<string> => reader.type(`cd site; export NETREEL_HOME="$PWD/.netreel"\n${block}`);
+/** With a command outside `node_modules` on the path, hints say `netreel`, as after a global installation. */
+const ENTER = 'export PATH="$PWD:$PATH" NETREEL_HOME="$PWD/site/.netreel"; cd site';
+const type = (block: string): Promise<string> => reader.type(`${ENTER}\n${block}`);
 
 beforeAll(async () => {
   mkdirSync(site);
   writeFileSync(join(site, 'compose.yaml'), blocksOf(PAGE, 'yaml compose.yaml')[0]!);
   writeFileSync(join(site, 'proxy.conf'), proxyConfig);
   await type(`netreel image load '${testImageFolders('nginx')[0]}' --tag nginx:1.27`);
-}, 600_000);
+});
 
 it('has no further commands', () => expect(untyped).toEqual([]));
 
