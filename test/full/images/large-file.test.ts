@@ -9,8 +9,9 @@ const home = temporaryFolder();
 
 it('a large file is recorded whole, in small commits', async () => {
   const file = join(home, 'large.yaml');
-  writeFileSync(file, JSON.stringify({ hosts: 1, images: 'real', always: ['no-leaks'], steps: [
-    { host1: 'docker run test/busybox sh -c "dd if=/dev/urandom of=/a bs=1M count=24 && mv /a /b && truncate -s 9 /b"' }] }));
+  const script = 'dd if=/dev/urandom of=/a bs=1M count=24 && mv /a /b && truncate -s 9 /b';
+  writeFileSync(file, JSON.stringify({ hosts: 1, images: 'real', always: ['no-leaks'],
+    steps: [{ host1: `docker run test/busybox sh -c "${script}"` }] }));
   const ended = await netreel(['run', file, '--json'],
     { home, environment: { NETREEL_IMAGE_STORE: await testImageStore('busybox') } });
   expect(ended).toMatchObject({ status: 0 });
