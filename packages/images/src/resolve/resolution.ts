@@ -73,7 +73,7 @@ export class SourceError extends UserError {
   }
 }
 
-/** One error with the reasons of all sources but a store that lacks the image. It has the kind of the last one asked. */
+/** One error with the reasons of all sources but a store that lacks the image. The last one asked gives its kind. */
 export function missingImageError({ failures }: Pick<MissingImage, 'failures'>): SourceError {
   const outside = failures.filter(({ source, kind }) => source !== 'store' || kind !== 'not-found');
   const asked = outside.filter(({ kind }) => kind !== 'not-asked' && kind !== 'no-engine').at(-1);

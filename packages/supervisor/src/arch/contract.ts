@@ -53,6 +53,8 @@ export interface Architecture {
   hardwareCapabilities(): number;
   /** /proc/cpuinfo, where it is not that of the process layer. */
   cpuinfo?(processors: number): string;
+  /** /proc/PID/smaps, where programs need more of it than the lines of `maps`. */
+  smaps?(maps: string): string;
 
   /** `runToTrap` lets the process go on up to a breakpoint instruction. */
   realThread(tracer: Tracer, pid: number, runToTrap: () => void): RealThread;

@@ -126,7 +126,8 @@ function programFacts({ program: { elf }, identity: { uid, gid, isElevated } }: 
     offset <= headersOffset && headersOffset < offset + fileBytes);
   const headers = holder === undefined ? 0 : base + holder.address + headersOffset - holder.offset;
   return [AT.SYSINFO_EHDR, VDSO, AT.MINSIGSTKSZ, ARCH.frameBytes, AT.HWCAP, ARCH.hardwareCapabilities(),
-    AT.PAGESZ, PAGE_BYTES, AT.CLKTCK, 100, AT.PHDR, headers, AT.PHENT, ELF_BYTES.programHeader, AT.PHNUM, elf.headerCount,
+    AT.PAGESZ, PAGE_BYTES, AT.CLKTCK, 100,
+    AT.PHDR, headers, AT.PHENT, ELF_BYTES.programHeader, AT.PHNUM, elf.headerCount,
     AT.BASE, interpreterBase, AT.FLAGS, 0, AT.ENTRY, base + elf.entry, AT.UID, uid.real, AT.EUID, uid.effective,
     AT.GID, gid.real, AT.EGID, gid.effective, AT.HWCAP2, 0,
     AT.SECURE, Number(isElevated)];

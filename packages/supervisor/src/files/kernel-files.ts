@@ -30,7 +30,10 @@ export function kernelNodeAt(thread: Thread, path: string): KernelNode | undefin
   const { process, tid } = thread;
   if (path === '/proc/self') return { kind: 'link', target: String(process.pid) };
   if (path === '/proc/thread-self') return { kind: 'link', target: `${process.pid}/task/${tid}` };
-  return /^\/proc\/\d/.test(path) ? processNodeAt(thread, path) : generalNodeAt(thread, path);
+  if (!/^\/proc\/\d/.test(path)) return generalNodeAt(thread, path);
+  const node = processNodeAt(thread, path);
+  if (ARCH.smaps === undefined || node?.kind !== 'file' || !path.endsWith('/smaps')) return node;
+  return { ...node, ...textNode(() => ARCH.smaps!(textOf(node.read()))) };
 }
 
 /** What all programs find there, simulated ones too, with {@link MACHINE_FILES}. */

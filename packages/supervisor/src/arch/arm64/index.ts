@@ -8,13 +8,14 @@ import { hideMachine, kernelObstacle } from './kernel.js';
 import { cpuinfo, hardwareCapabilities } from './processor.js';
 import { Arm64RealThread } from './real-thread.js';
 import { PSTATE, REGISTER, VECTORS_AT } from './registers.js';
+import { smaps } from './smaps.js';
 import { stepping } from './stepping.js';
 import { stub } from './stub.js';
 import { vdso } from './vdso.js';
 
 export const ARM64: Architecture = {
   stub, vdso, stepping, calls: {}, frameBytes: FRAME_BYTES, pushFrame, popFrame, patchesIn, emulateInstruction,
-  kernelObstacle, hideMachine, hardwareCapabilities, cpuinfo,
+  kernelObstacle, hideMachine, hardwareCapabilities, cpuinfo, smaps,
 
   realThread: (tracer, pid, runToTrap) => new Arm64RealThread(tracer, pid, runToTrap),
   initialiseRegisters: (registers, ofStub) => registers.set(REGISTER.PSTATE, ofStub.get(REGISTER.PSTATE) & PSTATE.SSBS),
