@@ -6,7 +6,7 @@ import { OptionalFeature, traceCalls } from '@netreel/native';
 import { DEFAULT_PROCESSOR, V3_FEATURES } from '@netreel/process';
 import type { ProcessorName } from '@netreel/sim';
 import { IS_ARM64 } from './arch/abi.js';
-import { ARCH } from './arch/index.js';
+import { ARCH } from './arch/current.js';
 import { emptyTracee } from './real/template.js';
 
 /** Why no guest can run, and what the user can do. */

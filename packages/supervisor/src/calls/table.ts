@@ -1,7 +1,7 @@
 // The handlers of all system calls, by number.
 
 import { CALL, type CallName } from '../abi/call-numbers.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { EVENT_CALLS } from '../events/table.js';
 import { EXEC_CALLS } from '../exec/exec.js';
 import { FILE_CALLS } from '../files/table.js';

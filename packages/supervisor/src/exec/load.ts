@@ -4,7 +4,7 @@ import { type Errno, type OpenFile, RESOURCES, limitOf } from '@netreel/process'
 import { PROT } from '../abi/memory.js';
 import { longs } from '../abi/structs.js';
 import { ABI } from '../arch/abi.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { type Backing, CallError } from '../contract.js';
 import { backingOf } from '../files/backing.js';
 import { AddressSpace, type Mapping } from '../memory/address-space.js';

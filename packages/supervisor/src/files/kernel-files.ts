@@ -2,7 +2,7 @@
 
 import { ASSERTION_FILE, type Description, type Errno, type FileStatus, type Inode, type Owner, bytesOf, errnoOf,
   errnoText, textOf, virtualStatus } from '@netreel/process';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import type { Thread } from '../contract.js';
 import { deviceNodeAt } from './devices.js';
 import { processNodeAt } from './process-files.js';
@@ -30,10 +30,7 @@ export function kernelNodeAt(thread: Thread, path: string): KernelNode | undefin
   const { process, tid } = thread;
   if (path === '/proc/self') return { kind: 'link', target: String(process.pid) };
   if (path === '/proc/thread-self') return { kind: 'link', target: `${process.pid}/task/${tid}` };
-  if (!/^\/proc\/\d/.test(path)) return generalNodeAt(thread, path);
-  const node = processNodeAt(thread, path);
-  if (ARCH.smaps === undefined || node?.kind !== 'file' || !path.endsWith('/smaps')) return node;
-  return { ...node, ...textNode(() => ARCH.smaps!(textOf(node.read()))) };
+  return /^\/proc\/\d/.test(path) ? processNodeAt(thread, path) : generalNodeAt(thread, path);
 }
 
 /** What all programs find there, simulated ones too, with {@link MACHINE_FILES}. */

@@ -1,6 +1,7 @@
 // /proc/PID of real programs, proc(5): the process layer's files, with what only the supervisor knows.
 
 import { OpenFile, virtualStatus } from '@netreel/process';
+import { ARCH } from '../arch/current.js';
 import type { GuestProcess, IdSet, Thread } from '../contract.js';
 import { descriptionName } from './description-status.js';
 import { statusFlags } from './control.js';
@@ -48,7 +49,8 @@ function ownNode(reader: Thread, process: GuestProcess, thread: Thread | undefin
       names: () => process.threads.map(({ tid }) => String(tid)) };
     case 'exe': return { kind: 'link', target: process.executable };
     case 'auxv': return { kind: 'file', read: () => process.auxiliaryVector };
-    case 'maps': case 'smaps': return textNode(() => process.maps());
+    case 'maps': return textNode(() => process.maps());
+    case 'smaps': return textNode(() => ARCH.smaps?.(process.maps()) ?? process.maps());
     case 'io': return textNode(() => IO_COUNTERS.map((counter) => `${counter}: 0\n`).join(''));
     case 'comm': return thread && textNode(() => `${thread.name}\n`);
     case 'stat': return thread && textNode(() => stat(common(), thread));

@@ -3,7 +3,7 @@
 import { SIGNAL, SIGNAL_MAX } from '../abi/signals.js';
 import { longAt } from '../abi/structs.js';
 import { ABI } from '../arch/abi.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import type { Blocking, Result } from '../contract.js';
 import { REGISTER, Registers } from '../real/registers.js';
 import { GuestProcess } from './guest-process.js';

@@ -4,7 +4,7 @@
 
 import { MICROSECOND, SECOND, type SimTime } from '@netreel/sim';
 import { CALL } from '../abi/call-numbers.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import type { Blocking, Thread } from '../contract.js';
 import { firstEpollData } from '../events/epoll.js';
 import type { Stretch } from '../real/pages.js';

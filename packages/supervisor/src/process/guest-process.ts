@@ -5,7 +5,7 @@ import { PROCESSORS, type ProcessControl, ProgramFailure, SIGNAL_NAMES, type Sig
   from '@netreel/process';
 import { MICROSECOND, NEVER, type Operation } from '@netreel/sim';
 import { SIGNAL } from '../abi/signals.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import type * as contract from '../contract.js';
 import type { Loaded } from '../exec/load.js';
 import type { AddressSpace } from '../memory/address-space.js';

@@ -5,7 +5,7 @@ import { MICROSECOND, MILLISECOND, NEVER, type SimTime } from '@netreel/sim';
 import { type CallName, callName } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { ABI } from '../arch/abi.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { type ArgumentIndex, type Blocking, CallError, type Result, type Thread, type WaitEnd,
   type WaitOptions } from '../contract.js';
 import type { TraceeMemory } from '../memory/guest-memory.js';

@@ -3,7 +3,7 @@
 
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
 import { longAt } from '../abi/structs.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { ELF_BYTES, isProgram } from '../exec/elf.js';
 
 export interface CodePatch {

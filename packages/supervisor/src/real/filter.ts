@@ -3,7 +3,7 @@
 
 import { CALL } from '../abi/call-numbers.js';
 import { ABI } from '../arch/abi.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 
 /** What the stub may call for the supervisor. */
 const STUB_CALLS = [CALL.mmap, CALL.munmap, CALL.mremap, CALL.madvise, CALL.openat, CALL.close, CALL.clone,

@@ -7,7 +7,7 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { PAGE_BYTES, STUB } from './layout.js';
 import { type Stretch, existingPages } from './pages.js';
 import type { Registers } from './registers.js';

@@ -2,7 +2,7 @@
 
 import { CALL } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { REGISTER, type Registers } from './registers.js';
 import { AT_TICK, type Tracee } from './tracee.js';
 import { PTRACE } from './tracer.js';

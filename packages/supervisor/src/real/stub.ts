@@ -2,7 +2,7 @@
 // lists in shared memory. Guests are loaded into copies of it.
 
 import { ints, longs } from '../abi/structs.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { elfHeader, programHeader } from './elf-writing.js';
 import { PAGE_BYTES, STUB, STUB_CODE } from './layout.js';
 import { vdsoPage } from './vdso.js';

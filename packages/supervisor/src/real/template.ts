@@ -9,7 +9,7 @@ import { SIGNAL } from '../abi/signals.js';
 import { longs } from '../abi/structs.js';
 import { ABI } from '../arch/abi.js';
 import type { Traps } from '../arch/contract.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { Affinity } from './affinity.js';
 import { CallList } from './call-list.js';
 import { filterProgram } from './filter.js';

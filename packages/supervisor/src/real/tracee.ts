@@ -6,7 +6,7 @@ import { CALL } from '../abi/call-numbers.js';
 import { SIGNAL } from '../abi/signals.js';
 import { longs } from '../abi/structs.js';
 import type { RealThread, Traps } from '../arch/contract.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import type { Affinity } from './affinity.js';
 import type { CallList } from './call-list.js';
 import { REGISTER, Registers } from './registers.js';

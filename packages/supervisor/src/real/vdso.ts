@@ -1,7 +1,7 @@
 // A vDSO that reads virtual time from the page behind it, so that looking at a clock needs no stop. vdso(7).
 
 import { ints, longs } from '../abi/structs.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { elfHeader, programHeader, shorts } from './elf-writing.js';
 import { PAGE_BYTES } from './layout.js';
 

@@ -4,7 +4,7 @@ import { SIGNAL_NAMES, type Signal } from '@netreel/process';
 import { SIGNAL, SIGNAL_MAX } from '../abi/signals.js';
 import { deadlineAt, longAt, longs, putLong } from '../abi/structs.js';
 import { ABI } from '../arch/abi.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { type Blocking, CallError, type Result } from '../contract.js';
 import type { GuestProcess } from '../process/guest-process.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';

@@ -1,7 +1,7 @@
 // The signals of one thread: its mask, and delivery. The real kernel knows nothing of either.
 
 import { SIGNAL } from '../abi/signals.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import type { GuestThread } from '../process/guest-thread.js';
 import { PendingSignals, setOf } from './info.js';
 import { type Action, DEFAULT, SA } from './process-signals.js';

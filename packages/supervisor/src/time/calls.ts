@@ -3,7 +3,7 @@
 import { TIMER_SLACK_NS } from '@netreel/process';
 import { MICROSECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
 import { deadlineAt, longs, timespec, timespecAt } from '../abi/structs.js';
-import { ARCH } from '../arch/index.js';
+import { ARCH } from '../arch/current.js';
 import { type Blocking, CallError, type Result } from '../contract.js';
 import type { GuestThread, ThreadCalls } from '../process/guest-thread.js';
 import { CLOCK, TICK_NS, isSystemClock } from './clock.js';

@@ -2,8 +2,8 @@
 // imports it.
 
 import { IS_ARM64 } from './abi.js';
-import { ARM64 } from './arm64/index.js';
+import { ARM64 } from './arm64/architecture.js';
 import type { Architecture } from './contract.js';
-import { X86_64 } from './x86-64/index.js';
+import { X86_64 } from './x86-64/architecture.js';
 
 export const ARCH: Architecture = IS_ARM64 ? ARM64 : X86_64;
