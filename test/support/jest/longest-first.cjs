@@ -7,8 +7,8 @@ const { default: Sequencer } = require('@jest/test-sequencer');
 
 function rank({ path, duration, context }) {
   const file = relative(context.config.rootDir, path);
-  // Installing the package mostly waits for npm.
-  if (file.startsWith('test/release/package/')) return 0;
+  // Installing the package mostly waits for npm, and QEMU keeps one core busy for longer than any other test.
+  if (file.startsWith('test/release/package/') || file.endsWith('/arm64.test.ts')) return 0;
   return duration === undefined && file.startsWith('test/') ? 1 : 2;
 }
 
