@@ -37,16 +37,6 @@ export function machineFor({ images, processor }: LabSpec): Pick<RunManifest, 'm
   return { machine };
 }
 
-/** Refuses to execute a run again whose real programs are for another architecture. */
-export function mustBeSameArchitecture({ run, machine, lab }: RunManifest): void {
-  if (!hasRealImages((lab as unknown as LabSpec).images)) return;
-  const recorded = machine?.architecture ?? 'amd64';
-  const here = machineFacts().architecture;
-  if (recorded === here) return;
-  throw new UserError(EXIT.wrong, `run ${run} was recorded with real images on ${recorded}, and this machine is ${
-    here}: it can be viewed here, but executed again only on Linux on ${recorded}`);
-}
-
 /** What differs here from where a run with real images was recorded, each as `NAME THEN, here NOW`. */
 export function machineChanges({ machine, lab }: RunManifest,
   here = (): Machine => machineFacts((lab as unknown as LabSpec).processor)): readonly string[] {

@@ -6,9 +6,9 @@ import { EXIT, UserError } from '@netreel/errors';
 import { type RunManifest, buildHash } from '@netreel/runtime';
 import { checkoutOf, ownCommit } from '../commit.js';
 import { netreelLine, runWords, shellWord } from '../invocation.js';
-import { mustBeSameArchitecture } from '../machine.js';
 import type { Paths } from '../paths.js';
 import { CODE_VERSION, describeBuild, versionText } from '../version.js';
+import { mustBeSameArchitecture } from './architecture.js';
 
 /** Two releases were numbered 0.1.0, one for each history format. Their runs do not always name a commit. */
 const COMMITS_OF_0_1_0: ReadonlyMap<string, string> = new Map([['v1', '847c65b7a56b02c9e5bbfb43908786f6f523083c'],

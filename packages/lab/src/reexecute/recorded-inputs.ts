@@ -6,7 +6,8 @@ import { type Journal, type RunManifest, type StoredCommit, bringFiles } from '@
 import type { AnyRecord, Commit, LabSpec, SimTime } from '@netreel/sim';
 import type { Order } from '@netreel/world';
 import { EXIT, UserError } from '@netreel/errors';
-import { machineFor, mustBeSameArchitecture } from '../machine.js';
+import { machineFor } from '../machine.js';
+import { mustBeSameArchitecture } from './architecture.js';
 import { bringImages } from '../past/images.js';
 import { manifestOf } from '../past/manifest.js';
 import { checkedCommits, decodeStored } from '../past/stored-order.js';

@@ -9,7 +9,8 @@ import { type DifferingProgram, type Journal, ProgramComparison, type RecordedCo
   mayStayUnstored, recordedWindows } from '@netreel/runtime';
 import { type Commit, type HistoryRecord, type LabSpec, SECOND, type SimTime, isOmitted } from '@netreel/sim';
 import { LiveOperator, type Order, World } from '@netreel/world';
-import { machineFor, mustBeSameArchitecture } from '../machine.js';
+import { machineFor } from '../machine.js';
+import { mustBeSameArchitecture } from './architecture.js';
 import { bringImages } from '../past/images.js';
 import { manifestOf } from '../past/manifest.js';
 import { mustHavePrograms } from './recorded-inputs.js';
