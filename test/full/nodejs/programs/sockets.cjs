@@ -46,8 +46,9 @@ report({
     socket.setRecvBufferSize(4000);
     socket.on('message', () => count++);
     for (let sent = 0; sent < 100; sent++) socket.send('a', port, '127.0.0.1');
+    await once(socket, 'message');
     await new Promise((done) => { setTimeout(done, 50); });
-    return count > 0 && count < 50;
+    return count < 50;
   }),
   'bind with a callback alone': async () => {
     const socket = dgram.createSocket('udp4');
