@@ -2,6 +2,8 @@
 // runs colder code, since what V8 compiles in it is lost. The choice never changes a verdict.
 
 import { readFileSync } from 'node:fs';
+import { MINUTE, SECOND, hasRealImages } from '@netreel/sim';
+import type { Scenario } from '@netreel/world';
 
 /** The number of trials that are timed each way. */
 const TIMED = 2;
@@ -11,13 +13,32 @@ const SLOW_MS = 2000;
 const WARM_GAIN = 2;
 /** In a copy with less CPU time, V8's optimiser costs more than it saves. */
 const OPTIMISED_MS_MIN = 6000;
+/** Until a copy has been timed, one whose steps wait this long is expected to take that much. */
+const OPTIMISED_WAIT_NS_MIN = 2 * MINUTE;
 /** The unit of the times in /proc/PID/stat, and the places of the children's, counted from the state. */
 const STAT = { tickMs: 10, childrenUser: 13, childrenSystem: 14 } as const;
+
+/** Times trials of different lengths apart: the set-up is most of a short one, and little of a long one. */
+export class TimingsByLength {
+  private readonly all = new Map<string, RunTimings>();
+
+  of({ lab, steps }: Scenario, schedules: number): RunTimings {
+    const waitNs = steps.reduce((sum, step) => sum + (step.kind === 'wait' ? step.ns : 0), 0);
+    // Real programs take CPU time also while they idle.
+    const magnitude = hasRealImages(lab.images) ? Math.floor(Math.log2(1 + waitNs / SECOND)) : 0;
+    const key = schedules > 1 ? 'series' : `single ${magnitude}`;
+    if (!this.all.has(key)) this.all.set(key, new RunTimings(waitNs));
+    return this.all.get(key)!;
+  }
+}
 
 /** CPU times for each schedule of a trial. */
 export class RunTimings {
   readonly aloneMs: number[] = [];
+  /** Infinite for a copy that gave no usable verdict. */
   readonly copiedMs: number[] = [];
+
+  constructor(private readonly waitNs = 0) {}
 
   /** For hosted programs, whose first trial has to show whether they start threads. */
   prefersCopy(): boolean {
@@ -30,18 +51,23 @@ export class RunTimings {
   /** Real programs may take a minute to start, so a trial runs alone only if that can win. */
   prefersCopyOfRealPrograms(setupMs: number): boolean {
     const { aloneMs, copiedMs } = this;
-    if (copiedMs.length === 0) return true;
-    const bestAloneMs = aloneMs.length === 0 ? setupMs : least(aloneMs);
-    return bestAloneMs > mean(copiedMs) * (aloneMs.length > TIMED ? 1 : WARM_GAIN);
+    if (copiedMs.length < TIMED) return true;
+    // A fault can make one trial many times as costly as the others, so medians decide.
+    const copyMs = lowerMedian(copiedMs);
+    if (aloneMs.length > TIMED) return lowerMedian(aloneMs.slice(1)) > copyMs;
+    const bestAloneMs = aloneMs.length === 0 ? setupMs + copyMs : least(aloneMs);
+    return bestAloneMs > copyMs * WARM_GAIN;
   }
 
   get hasShortCopies(): boolean {
-    return this.copiedMs.length === 0 || mean(this.copiedMs) < OPTIMISED_MS_MIN;
+    const { copiedMs, waitNs } = this;
+    return copiedMs.length === 0 ? waitNs < OPTIMISED_WAIT_NS_MIN : lowerMedian(copiedMs) < OPTIMISED_MS_MIN;
   }
 }
 
 const least = (values: readonly number[]): number => values.reduce((a, b) => Math.min(a, b), Infinity);
-const mean = (values: readonly number[]): number => values.reduce((a, b) => a + b) / values.length;
+const lowerMedian = (values: readonly number[]): number =>
+  [...values].sort((a, b) => a - b)[Math.floor((values.length - 1) / 2)]!;
 
 /** The CPU time of this process, and of the guests and copies that it has ended. */
 export function cpuMs(): number {

@@ -11,7 +11,7 @@ import { type Scenario, type WrittenStep, momentOf } from '@netreel/world';
 import { type Job, type Report, runJob } from '../job.js';
 import { TrialRun, runTrial } from '../trial.js';
 import { ProcessCopy } from './process-copy.js';
-import { RunTimings, cpuMs } from './run-timings.js';
+import { type RunTimings, TimingsByLength, cpuMs } from './run-timings.js';
 
 interface Request {
   readonly job: Job;
@@ -53,9 +53,7 @@ export class SetupSnapshot {
   private runs = 0;
   /** The CPU time of the last snapshot's set-up. */
   private setupMs = 0;
-  /** Timed apart: the start is most of a run with one schedule, and little of a run with many. */
-  private readonly single = new RunTimings();
-  private readonly series = new RunTimings();
+  private readonly timings = new TimingsByLength();
 
   constructor(private readonly system: ForkCalls | undefined) {}
 
@@ -78,7 +76,7 @@ export class SetupSnapshot {
 
   private runFastest(system: ForkCalls, job: Job, at: SimTime): Report {
     const scenario = readOf(job);
-    const timings = (job.phases?.length ?? 1) > 1 ? this.series : this.single;
+    const timings = this.timings.of(scenario, job.phases?.length ?? 1);
     const copies = hasRealImages(scenario.lab.images) ? timings.prefersCopyOfRealPrograms(this.setupMs)
       : this.runs > 1 && timings.prefersCopy();
     if (!copies) return alone(scenario, job, timings);
@@ -93,9 +91,12 @@ export class SetupSnapshot {
     const request = { job, skipsOptimiser: this.snapshot.hasRealProcesses && timings.hasShortCopies };
     const answer = job.setupSteps === undefined ? askAhead(system, this.snapshot, request, at)
       : finishInCopy(system, this.snapshot.trial, scenario, request);
-    if (answer === undefined) return alone(scenario, job, timings);
+    if (answer === undefined || !isTrusted(answer.report)) {
+      timings.copiedMs.push(Infinity);
+      return alone(scenario, job, timings);
+    }
     timings.copiedMs.push(answer.cpuTimeMs / schedulesOf(answer.report));
-    return isTrusted(answer.report) ? answer.report : alone(scenario, job, timings);
+    return answer.report;
   }
 
   private switchTo(key: string): void {
