@@ -46,7 +46,7 @@ function processPool(size: number): WorkerPool {
   const next = (): void => { for (const worker of workers) if (worker.isFree) worker.take(queue); };
   const workers = Array.from({ length: size }, () => new SearchProcess(files, next));
   return {
-    size, waiting: size * WAITING,
+    size, waiting: size * WAITING, keepsSetups: true,
     run: (job, isWanted = () => true) => new Promise((resolve, reject) => {
       queue.push({ job, setup: setupKeyOf(job), at: firstFaultAt(job) ?? 0, isWanted, resolve, reject });
       // Jobs come in bursts. A worker that took the first, and not the earliest, would have to set up again.

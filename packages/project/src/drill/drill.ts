@@ -44,7 +44,9 @@ export interface DrillResult extends
 /** Throws a `UserError` unless the system has proved healthy without a fault. */
 export async function runDrill(script: DrillScript, options: DrillOptions, host: DrillHost): Promise<DrillResult> {
   const runs = new DrillRuns(script, options, host.pool, host.signal);
-  const control = await runs.findControl().catch((error: unknown) => {
+  // The rows are not known yet, so the cells of one row are counted.
+  const cells = (options.only ?? options.faults ?? DRILL_FAULT_NAMES).length;
+  const control = await runs.findControl(cells).catch((error: unknown) => {
     throw error instanceof Interrupted ? new UserError(EXIT.interrupted, 'interrupted before the first cell') : error;
   });
   const { targets, notes } = targetsOf(control, options, script.clients);

@@ -43,14 +43,20 @@ export class DrillRuns {
     this.interrupted = new Promise((resolve) => { signal?.addEventListener('abort', () => resolve(undefined)); });
   }
 
-  /** Runs the scenario without a fault, and moves the fault later until the system has started by then. */
-  async findControl(): Promise<Control> {
+  /**
+   * Runs the scenario without a fault, and moves the fault later until the system has started by then. The workers
+   * that `cells` cells will need all make the first run, so that none has to set up afterwards.
+   */
+  async findControl(cells: number): Promise<Control> {
     const { lastingNs, withinNs, runTimeMs } = this.options;
     let timing: Timing = { warmupNs: SHOWN_WARMUP_NS + SECOND, lastingNs,
       afterNs: Math.min(SHORT_NS, withinNs + STEADY_NS), tailNs: 2 * SECOND, leadsNs: new Map() };
+    const workers = this.pool.keepsSetups ? Math.min(this.pool.size, cells) : 1;
     for (let attempt = 1; ; attempt++) {
       const startedMs = performance.now();
-      const { verdict } = await this.run(timing);
+      const others = Array.from({ length: attempt === 1 ? workers - 1 : 0 },
+        () => this.execute(this.script.content(timing), timing, undefined));
+      const [{ verdict }] = await Promise.all([this.run(timing), ...others]);
       this.limitMs = runTimeMs ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
       const control = this.controlOf(timing, verdict);
       if (control === undefined) throw this.unhealthy(failureLines(verdict));
