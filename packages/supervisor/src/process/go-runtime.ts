@@ -19,6 +19,8 @@ const HELD_NS_MAX = SECOND;
 const BUSY_STOPS = 256;
 /** The runtime's sleeps and futex calls come from one file of assembly, which is smaller than this. */
 const STUBS_BYTES = 0x1000;
+/** The runtime's poller asks for this many events. */
+const POLL_EVENTS = 128;
 
 export class GoRuntime {
   private monitor: GuestThread | undefined = undefined;
@@ -68,15 +70,20 @@ export class GoRuntime {
   /** Whether a thread waits in the runtime, which gives up the processor first. C code and `syscall` do not. */
   private isIdle(thread: GuestThread): boolean {
     if (thread === this.monitor) return true;
-    const { registers } = thread;
-    const call = ARCH.callNumber(registers);
-    if (call === CALL.futex) return Math.abs(registers.get(REGISTER.PC) - this.sleepAddress) < STUBS_BYTES;
-    return call === CALL.epoll_pwait && this.isRuntimePoll(thread);
+    const call = ARCH.callNumber(thread.registers);
+    if (call === CALL.futex) return this.isInStubs(thread);
+    if (call !== CALL.epoll_pwait || !this.isRuntimePoll(thread)) return false;
+    // Older runtimes poll in a stub. Newer ones pass 0 as the size of the signal mask, which glibc does not.
+    return this.isInStubs(thread) || thread.int(5) === 0;
   }
 
   /** The runtime's poller first registers its wake-up descriptor, with the address of a static variable. */
   private isRuntimePoll(thread: Thread): boolean {
-    return this.isInExecutable(firstEpollData(thread));
+    return thread.int(2) === POLL_EVENTS && this.isInExecutable(firstEpollData(thread));
+  }
+
+  private isInStubs({ registers }: GuestThread): boolean {
+    return Math.abs(registers.get(REGISTER.PC) - this.sleepAddress) < STUBS_BYTES;
   }
 
   private isInExecutable(address: number): boolean {

@@ -29,6 +29,17 @@ var holders = map[string]func(){
 		poller, _ := syscall.EpollCreate1(0)
 		syscall.Syscall6(syscall.SYS_EPOLL_PWAIT, uintptr(poller), uintptr(unsafe.Pointer(&events)), 128, 60000, 0, 0)
 	},
+	// The calls of a C library that keeps its state in a static variable.
+	"libc-epoll": func() {
+		const maskBytes = 8
+		var ends [2]int
+		var events [128]syscall.EpollEvent
+		syscall.Pipe(ends[:])
+		poller, _ := syscall.EpollCreate1(0)
+		interest := syscall.EpollEvent{Events: syscall.EPOLLIN, Fd: int32(uintptr(unsafe.Pointer(&done)))}
+		syscall.EpollCtl(poller, syscall.EPOLL_CTL_ADD, ends[0], &interest)
+		syscall.Syscall6(syscall.SYS_EPOLL_PWAIT, uintptr(poller), uintptr(unsafe.Pointer(&events)), 128, 60000, 0, maskBytes)
+	},
 	"spin": func() {
 		for atomic.LoadInt32(&done) == 0 {
 		}
