@@ -2,16 +2,15 @@
 // ones, which the supervisor then emulates.
 
 import { closeSync, openSync, readSync, writeSync } from 'node:fs';
-import { longAt } from '../abi/structs.js';
 import { ARCH } from '../arch/current.js';
-import { ELF_BYTES, isProgram } from '../exec/elf.js';
+import { readSections } from '../exec/elf-sections.js';
 
 export interface CodePatch {
   readonly at: number;
   readonly bytes: Uint8Array;
 }
 
-const SECTION = { bytes: 64, PROGBITS: 1, EXECUTABLE: 4, bytesMax: 1 << 30 } as const;
+const SECTION_BYTES_MAX = 1 << 30;
 
 /** Files of images never change, so their patches are kept. */
 const patchesByPath = new Map<string, readonly CodePatch[]>();
@@ -31,21 +30,12 @@ export function patchMappedFile(pid: number, path: string, { start, end, offset 
 /** Only sections of code are searched, since a segment may also hold data. */
 function patchesOf(file: number): CodePatch[] {
   const read = (at: number, sizeBytes: number): Buffer => {
-    if (!Number.isSafeInteger(at) || at < 0 || sizeBytes < 0 || sizeBytes > SECTION.bytesMax) return Buffer.alloc(0);
+    if (!Number.isSafeInteger(at) || at < 0 || sizeBytes < 0 || sizeBytes > SECTION_BYTES_MAX) return Buffer.alloc(0);
     const bytes = Buffer.allocUnsafe(sizeBytes);
     return bytes.subarray(0, readSync(file, bytes, 0, sizeBytes, at));
   };
-  const header = read(0, ELF_BYTES.header);
-  if (!isProgram(header)) return [];
-  const table = read(longAt(header, 40), SECTION.bytes * header.readUInt16LE(60));
-  const patches: CodePatch[] = [];
-  for (let at = 0; at + SECTION.bytes <= table.length; at += SECTION.bytes) {
-    if (table.readUInt32LE(at + 4) !== SECTION.PROGBITS || (table[at + 8]! & SECTION.EXECUTABLE) === 0) continue;
-    const offset = longAt(table, at + 24);
-    const code = read(offset, longAt(table, at + 32));
-    for (const patch of ARCH.patchesIn(code)) patches.push({ ...patch, at: offset + patch.at });
-  }
-  return patches;
+  return readSections(read).filter(({ isCode }) => isCode).flatMap(({ offset, sizeBytes }) =>
+    ARCH.patchesIn(read(offset, sizeBytes)).map((patch) => ({ ...patch, at: offset + patch.at })));
 }
 
 function withFile<T>(path: string, flags: string, action: (file: number) => T): T {
