@@ -2,10 +2,11 @@
 // generations and in the order of seeds, so the same seeds find the same on any number of workers.
 
 import type { ScenarioSource } from '@netreel/scenario';
-import { RandomStream, type SimTime, writeDuration } from '@netreel/sim';
+import { RandomStream, writeDuration } from '@netreel/sim';
 import { type CaveatGroup, mergeCaveats } from '@netreel/views';
-import { type Budget, type Plan, drawPlan, sweepPlan } from '@netreel/world';
+import { type Budget, type Plan, type Trial, drawPlan, sweepPlan } from '@netreel/world';
 import { Deadline } from './deadline.js';
+import type { FaultSpan } from './fault-span.js';
 import { FINE_GENERATION_PART, fineSeries, isFineGeneration } from './fine-runs.js';
 import { Aims } from './guidance/aims.js';
 import { Corpus } from './guidance/corpus.js';
@@ -71,9 +72,9 @@ export class Search {
   private trials = 0;
   private firstSeed = 0;
   private baseline: Verdict | undefined;
-  /** The end of the set-up, if some runs are to have `interleaving: fine`. */
-  private coarseSetupEnd: SimTime | undefined;
-  private fine: Series | undefined;
+  /** The room for faults with coarse interleaving, if some runs are to have `interleaving: fine`. */
+  private coarseSpan: FaultSpan | undefined;
+  private fine: Promise<Series | undefined> | undefined;
 
   constructor(private readonly written: WrittenScenario, private readonly host: SearchHost,
     private readonly options: SearchOptions = {}) {
@@ -109,7 +110,7 @@ export class Search {
     this.baseline = await this.runner.verdictOf({ ...this.written.trial, bugs: this.triage.bugs }, { inventory: true });
     this.caveats = this.baseline?.caveats ?? [];
     if (this.baseline?.hidesInterleavings && !this.written.statesInterleaving) {
-      this.coarseSetupEnd = this.baseline.span?.from;
+      this.coarseSpan = this.baseline.span;
     }
     this.runner.limitMs = this.options.runTimeMs
       ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
@@ -136,13 +137,9 @@ export class Search {
     const end = seeds.from + seeds.count;
     this.firstSeed = seeds.from;
     triage.begin(budget, found);
-    if (baseline !== undefined && baseline.failures.length > 0) {
-      const alone = { ...this.written.trial, bugs: triage.bugs };
-      await triage.examine([{ verdict: baseline,
-        schedules: [{ seed: 0, plan: [], steps: [], drawn: 0, alone, together: undefined }] }], 0);
-    }
+    if (baseline !== undefined) await this.examineUndisturbed({ ...this.written.trial, bugs: triage.bugs }, baseline);
     for (let from = seeds.from, generation = 0; from < end && !this.isOver(); generation++) {
-      const fine = isFineGeneration(generation) ? await this.fineSeries(budget) : undefined;
+      const fine = isFineGeneration(generation) ? await (this.fine ??= this.fineSeries(budget)) : undefined;
       const whole = Math.min(Math.max(Math.floor(this.trials / GENERATION.part), GENERATION.least), GENERATION.most);
       const size = fine === undefined ? whole : Math.ceil(whole / FINE_GENERATION_PART);
       const outcomes = await this.runGeneration(fine ?? series, from, Math.min(from + size * length.count, end));
@@ -156,9 +153,17 @@ export class Search {
   }
 
   private async fineSeries(budget: Budget): Promise<Series | undefined> {
-    if (this.coarseSetupEnd === undefined) return undefined;
-    const trial = { ...this.written.trial, bugs: this.triage.bugs };
-    return this.fine ??= await fineSeries(this.runner, trial, this.coarseSetupEnd, budget);
+    if (this.coarseSpan === undefined) return undefined;
+    const trial: Trial = { ...this.written.trial, bugs: this.triage.bugs, interleaving: 'fine' };
+    const verdict = await this.runner.verdictOf(trial, { inventory: true });
+    if (verdict === undefined) return undefined;
+    await this.examineUndisturbed(trial, verdict);
+    return fineSeries(this.written, verdict, this.coarseSpan, budget);
+  }
+
+  private examineUndisturbed(alone: Trial, verdict: Verdict): Promise<void> {
+    const schedule = { seed: 0, plan: [], steps: [], drawn: 0, alone, together: undefined };
+    return this.triage.examine([{ verdict, schedules: [schedule] }], this.runs);
   }
 
   private learn({ schedules, verdict }: Outcome, budget: Budget): void {

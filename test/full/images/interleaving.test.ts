@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { netreel, temporaryFolder } from '../../support/command.js';
+import { type ExploreFailed, explore } from '@netreel/library';
+import { lastObject, netreel, temporaryFolder } from '../../support/command.js';
 import { testImageStore } from '../../support/images/store.js';
 
 const SCHEDULER = 'docker run test/go-scheduler scheduler';
@@ -8,6 +9,7 @@ const folder = temporaryFolder();
 const environment = { NETREEL_IMAGE_STORE: '' };
 
 beforeAll(async () => { environment.NETREEL_IMAGE_STORE = await testImageStore('go-scheduler'); }, 600_000);
+afterEach(() => jest.restoreAllMocks());
 
 const typed = (...words: string[]) => netreel(words, { home: join(folder, 'home'), environment });
 
@@ -27,7 +29,7 @@ it.each([['coarse', 1, '0'], ['fine', 2, '0-1']])('with %s a Go program has %i c
   });
 
 it('a timer fires within 100 ms while another goroutine holds the only processor, and the run repeats', async () => {
-  const steps = ['read', 'futex', 'epoll', 'spin', 'clock']
+  const steps = ['read', 'futex', 'epoll', 'libc-epoll', 'spin', 'clock']
     .map((holder) => ({ host1: `${SCHEDULER} ${holder}`, expect: { stdout: '/^\\d\\d?\\s*$/' } }));
   const run = await typed('run', scenario('holders', { steps }));
   expect(run.stdout).not.toContain('✗');
@@ -49,8 +51,8 @@ describe('a search', () => {
     { host1: 'docker run -d --name box test/go-scheduler sleep 1000' },
     { wait: '10s' },
     { host1: 'docker exec box scheduler cores', expect: { stdout: '/cores 1/' } }] };
-  const searched = (file: string) =>
-    typed('explore', file, '--runs', '21', '--parallel', '1', '--no-record', '--out', join(folder, 'found'));
+  const searched = (file: string, ...words: string[]) =>
+    typed('explore', file, '--runs', '21', '--parallel', '1', '--no-record', '--out', join(folder, 'found'), ...words);
 
   it('finds what needs two cores, and writes a scenario that fails', async () => {
     const { status, stdout } = await searched(scenario('varied', keys));
@@ -58,6 +60,31 @@ describe('a search', () => {
     const file = join(folder, 'found', readdirSync(join(folder, 'found')).find((name) => name.endsWith('.yaml'))!);
     expect(readFileSync(file, 'utf8')).toContain('\ninterleaving: fine\n');
     expect(await typed('run', file)).toMatchObject({ status: 1 });
+  });
+
+  it('finds what needs two cores and a drawn step', async () => {
+    const steps = [{ host1: 'docker run -d --name box test/go-scheduler sleep 1000' }, { wait: '10s' },
+      { host1: 'docker exec box sh -c "test ! -e /hit || scheduler cores | grep -x \'cores 1\'"' }];
+    const drawn = { kinds: [], quiet: '1s', steps: [{ host1: 'docker exec box touch /hit' }] };
+    const search = await searched(scenario('both', { ...keys, explore: drawn, steps }), '--json');
+    expect(lastObject(search)).toMatchObject({ failures: [{ run: 21, schedule: [expect.anything()] }] });
+  });
+
+  it('reports a set-up that fails with two cores, without any fault', async () => {
+    const [start, wait, cores] = keys.steps;
+    const search = await searched(scenario('set-up', { ...keys, steps: [start, cores, wait] }), '--json');
+    expect(search.status).toBe(1);
+    expect(lastObject(search)).toMatchObject({ runs: 21, failures: [{ drawn: 0 }] });
+  });
+
+  it('of a function finds what needs two cores, and says so in the schedule to repeat', async () => {
+    jest.replaceProperty(process, 'env', { ...process.env, ...environment, NETREEL_HOME: join(folder, 'home') });
+    const failed = await explore(async (lab) => {
+      await lab.hosts[0]!.run('docker run -d --name box test/go-scheduler sleep 1000');
+      await lab.wait('10s');
+      await lab.hosts[0]!.run('docker exec box scheduler cores | grep "cores 1"');
+    }, { runs: 21, lab: { hosts: 2, images: 'real' }, explore: keys.explore }).catch((error: unknown) => error);
+    expect((failed as ExploreFailed).findings).toMatchObject([{ again: expect.stringContaining('"fine"') }]);
   });
 
   it('keeps the interleaving that the scenario states', async () => {
