@@ -33,7 +33,10 @@ export function listSources({ outputs }, all, folder) {
   const lists = new Map([['--help', first], ['all', all]]);
   for (const entry of entries) {
     const name = COMMAND.exec(entry)?.[1];
-    if (name !== undefined) lists.set(name, [...first, ...behind([entry], true)]);
+    if (name === undefined) continue;
+    const files = [...first, ...behind([entry], true)];
+    // A large command also starts threads and processes, to whose sources no import leads.
+    lists.set(name, files.length > all.length / 2 ? all : files);
   }
   mkdirSync(folder, { recursive: true });
   for (const [name, files] of lists) {
