@@ -41,7 +41,7 @@ export class ScenarioFailed extends Error {
       ...failedChecks(outcome.checks),
       `again    npx --no netreel run ${shellWord(fileWord(file))} --seed ${outcome.seed}${
         Object.entries(vars).map(([name, value]) => ` --var ${shellWord(`${name}=${value}`)}`).join('')}`,
-      `look     npx --no netreel replay ${outcome.run}`].join('\n  '));
+      `look     npx --no netreel log ${outcome.run}`].join('\n  '));
   }
 }
 
