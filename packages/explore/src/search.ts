@@ -72,8 +72,10 @@ export class Search {
   private trials = 0;
   private firstSeed = 0;
   private baseline: Verdict | undefined;
-  /** The room for faults with coarse interleaving, if some runs are to have `interleaving: fine`. */
+  /** The room for faults, unless the scenario chooses its interleaving. */
   private coarseSpan: FaultSpan | undefined;
+  /** Whether any run so far had a program for which `interleaving: fine` makes a difference. */
+  private hidesInterleavings = false;
   private fine: Promise<Series | undefined> | undefined;
 
   constructor(private readonly written: WrittenScenario, private readonly host: SearchHost,
@@ -109,9 +111,8 @@ export class Search {
     const startedMs = performance.now();
     this.baseline = await this.runner.verdictOf({ ...this.written.trial, bugs: this.triage.bugs }, { inventory: true });
     this.caveats = this.baseline?.caveats ?? [];
-    if (this.baseline?.hidesInterleavings && !this.written.statesInterleaving) {
-      this.coarseSpan = this.baseline.span;
-    }
+    this.hidesInterleavings = this.baseline?.hidesInterleavings === true;
+    if (!this.written.statesInterleaving) this.coarseSpan = this.baseline?.span;
     this.runner.limitMs = this.options.runTimeMs
       ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
     return this.baseline;
@@ -139,7 +140,8 @@ export class Search {
     triage.begin(budget, found);
     if (baseline !== undefined) await this.examineUndisturbed({ ...this.written.trial, bugs: triage.bugs }, baseline);
     for (let from = seeds.from, generation = 0; from < end && !this.isOver(); generation++) {
-      const fine = isFineGeneration(generation) ? await (this.fine ??= this.fineSeries(budget)) : undefined;
+      const isFine = this.hidesInterleavings && isFineGeneration(generation);
+      const fine = isFine ? await (this.fine ??= this.fineSeries(budget)) : undefined;
       const whole = Math.min(Math.max(Math.floor(this.trials / GENERATION.part), GENERATION.least), GENERATION.most);
       const size = fine === undefined ? whole : Math.ceil(whole / FINE_GENERATION_PART);
       const outcomes = await this.runGeneration(fine ?? series, from, Math.min(from + size * length.count, end));
@@ -175,6 +177,7 @@ export class Search {
     const isTelling = ({ missedTarget }: CaveatGroup): boolean =>
       missedTarget === undefined || (budget.steps.length > 0 && missedTarget !== 'stopped');
     this.caveats = mergeCaveats([...this.caveats, ...verdict.caveats?.filter(isTelling) ?? []]);
+    this.hidesInterleavings ||= verdict.hidesInterleavings === true;
     this.runs += schedules.length;
     this.trials++;
   }

@@ -142,7 +142,7 @@ export class TrialRun {
     const verdict = this.judgeToEnd(options, startedMs, watch);
     const observation = watch?.observation();
     const caveats = this.caveats.groups();
-    const hidesInterleavings = options.inventory && this.guests.runtimes?.some((each) => each.hidesInterleavings?.());
+    const hidesInterleavings = this.guests.runtimes?.some((each) => each.hidesInterleavings?.());
     return { ...verdict, ...probes.end(), ...(observation && { observation }), ...(caveats.length > 0 && { caveats }),
       ...(hidesInterleavings && { hidesInterleavings }),
       ...(options.inventory && { span: faultSpanOf(results.filter(({ index }) => index < scenario.steps.length)) }) };

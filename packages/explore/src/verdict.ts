@@ -53,7 +53,7 @@ export interface Verdict {
   readonly inventory?: Inventory;
   readonly span?: FaultSpan;
   readonly ranPrograms?: boolean;
-  /** With an inventory: a program ran whose threads interleave in more ways with `interleaving: fine`. */
+  /** A program ran whose threads interleave in more ways with `interleaving: fine`. */
   readonly hidesInterleavings?: true;
   readonly survey?: SurveyResult;
   readonly moments?: readonly Moment[];

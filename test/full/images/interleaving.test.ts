@@ -62,7 +62,7 @@ describe('a search', () => {
     expect(await typed('run', file)).toMatchObject({ status: 1 });
   });
 
-  it('finds what needs two cores and a drawn step', async () => {
+  it('gives two cores also to a program that runs only after a drawn step', async () => {
     const steps = [{ host1: 'docker run -d --name box test/go-scheduler sleep 1000' }, { wait: '10s' },
       { host1: 'docker exec box sh -c "test ! -e /hit || scheduler cores | grep -x \'cores 1\'"' }];
     const drawn = { kinds: [], quiet: '1s', steps: [{ host1: 'docker exec box touch /hit' }] };
