@@ -11,7 +11,7 @@ export function askDocker(host: PastHost, words: readonly string[]): LineResult 
   const begun = new Map<number, ApiAnswer>();
   let given: ApiAnswer | undefined;
   for (;;) {
-    const step = client.next(given);
+    const step = host.inCalendar(() => client.next(given));
     if (step.done === true) return withReservations(host, step.value);
     const wanted = step.value;
     // Nothing moves in the past: waiting for it helps nobody.

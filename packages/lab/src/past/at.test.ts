@@ -29,11 +29,13 @@ const LOOKS = [
 ];
 const TEXT = `name: looks
 hosts: { host1: {}, host2: {} }
+began: 2031-05-06
 steps:
   - host1: docker network create -d overlay --attachable ov
   - host1: docker run -d --name web --network ov busybox sleep 1000
   - host2: docker run -d --name box --network ov busybox sleep 1000
   - host2: docker exec box ping -c 1 web
+  - fault: { date: 3h, from: host2 }
 ${LOOKS.map((line) => `  - host2: ${JSON.stringify(line)}\n`).join('')}`;
 
 const scenario = readScenario('looks.yaml', TEXT);

@@ -84,6 +84,11 @@ export class PastHost {
     return this.lab.nodes[this.node]!.name;
   }
 
+  /** Runs `action` with dates that count from the lab's start. */
+  inCalendar<T>(action: () => T): T {
+    return inCalendarOf(this.lab, action);
+  }
+
   /** The answer to a call of the Docker API; undefined for one that would change something. */
   answer(request: ApiRequest): ApiAnswer | undefined {
     return reads(request) ? this.living(() => this.read(request)) : undefined;
@@ -91,7 +96,7 @@ export class PastHost {
 
   /** Does something in the lab's dates. A bug in a program or a request ends that alone, and its answer says so. */
   private living<T>(action: () => T): T {
-    return inCalendarOf(this.lab, () => whileListening(() => undefined, action));
+    return this.inCalendar(() => whileListening(() => undefined, action));
   }
 
   private handle(request: ApiRequest, call: ApiCall): Operation<ApiAnswer> {
