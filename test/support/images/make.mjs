@@ -157,13 +157,18 @@ function compileForMusl(source, target, work) {
     `-L${folder('lib')}`, `-L${folder('usr/lib')}`, '-lc', '-o', target]);
 }
 
-/** The account's folders come last once more, with their owner, so no privilege is needed. */
+/** The account's folders are appended with their owner, so no privilege is needed. */
 function writeLayer({ account, owned = [] }, root, blobs) {
   const file = join(blobs, 'layer');
   const tar = (id, ...words) => run('tar', ['--file', file, '--directory', root, '--sort=name', `--mtime=${CREATED}`,
     '--numeric-owner', `--owner=${id}`, `--group=${id}`, ...words]);
   tar(0, '--create', '.');
-  if (owned.length > 0) tar(account[1], '--append', '--no-recursion', ...owned.map((path) => `.${path}`));
+  if (owned.length > 0) {
+    const folders = ['--no-recursion', ...owned.map((path) => `.${path}`)];
+    // Docker refuses a layer that has a path twice.
+    run('tar', ['--file', file, '--delete', ...folders]);
+    tar(account[1], '--append', ...folders);
+  }
   const [digits, { size }] = [run('sha256sum', [file]).slice(0, 64), fs.statSync(file)];
   fs.renameSync(file, join(blobs, digits));
   return { mediaType: `${MEDIA}.layer.v1.tar`, digest: `sha256:${digits}`, size };
