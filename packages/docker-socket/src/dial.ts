@@ -20,7 +20,7 @@ const TLS_PORT = 2376;
 const KEEP_ALIVE_MS = 30_000;
 
 /** A folder of certificates, the options themselves, or false for none. By default the environment decides. */
-type TlsChoice = string | ConnectionOptions | false | undefined;
+export type TlsChoice = string | ConnectionOptions | false | undefined;
 
 /** Refuses a text that is not the URL of an engine. */
 export function dialerOf(text: string, tls: TlsChoice): Dialer {

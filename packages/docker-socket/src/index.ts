@@ -1,7 +1,8 @@
 export { CallDesk } from './call-desk.js';
 export type { Waiting } from './call-desk.js';
 export type { CallListener, EngineDoor, OpenedCall } from '@netreel/docker-api';
-export { dialerOf } from './dial.js';
+export { EngineClient, EngineFailure, EngineRefusal } from './engine-client.js';
+export type { EngineRequest } from './engine-client.js';
 export { FrameReader } from './frame.js';
 export { DockerSocket } from './server.js';
 export type { Place, TlsFiles } from './server.js';

@@ -3,7 +3,7 @@
 import { familiarName, fullReference, parseReference } from '@netreel/engine';
 import type { LabImages } from '@netreel/sim';
 import { fieldsOf } from './docker-config.js';
-import { EngineClient } from './engine/client.js';
+import { EngineReader } from './engine/reader.js';
 import { findEngines } from './engine/search.js';
 import { lookupRules } from './lab-images.js';
 import { answerOf } from './lookup.js';
@@ -51,7 +51,7 @@ async function namesInEngine(notice: (text: string) => void): Promise<readonly s
     }
   };
   for (const endpoint of await attempt(findEngines) ?? []) {
-    const listed = await attempt(() => new EngineClient(endpoint).json('/images/json'));
+    const listed = await attempt(() => new EngineReader(endpoint).json('/images/json'));
     if (!Array.isArray(listed)) continue;
     const names = listed.map(fieldsOf).flatMap(({ RepoTags, RepoDigests }) => [RepoTags, RepoDigests]);
     // Podman puts `localhost/` before the names that it builds, and finds them without it.

@@ -1,7 +1,6 @@
-// The only code that talks to real engines. It can send nothing but GET requests for the paths listed here.
+// Reads a real engine. It can send nothing but GET requests for the paths listed here.
 
-import { Agent, type ClientRequest, type IncomingMessage, get } from 'node:http';
-import { dialerOf } from '@netreel/docker-socket';
+import { EngineClient, EngineFailure, EngineRefusal, type EngineRequest } from '@netreel/docker-socket';
 import { EXIT, UserError } from '@netreel/errors';
 import { assert } from '@netreel/sim';
 import type { EngineApi } from './api.js';
@@ -11,8 +10,9 @@ const ALLOWED = [/^\/(version|info|events|networks|volumes|nodes|services|tasks|
   /^\/networks\/\w+$/, /^\/(containers|images)\/[\w:]+\/json$/];
 const OLDEST_MINOR = 41;
 const NEWEST_MINOR = 47;
-const ANSWER_CHARACTERS_MAX = 256 << 20;
 const EVENT_CHARACTERS_MAX = 4 << 20;
+
+type Query = Readonly<Record<string, string>>;
 
 export interface ConnectionOptions {
   /** Folder with ca.pem, cert.pem and key.pem. */
@@ -31,40 +31,32 @@ export class RemoteEngine implements EngineApi {
   readonly url: string;
   readonly name: string | undefined;
   readonly address: string;
-  private readonly agent = new Agent({ keepAlive: true });
+  private readonly client: EngineClient;
   private prefix: string | undefined;
 
   /** `target`: `URL` or `NAME=URL`. */
   constructor(target: string, private readonly options: ConnectionOptions = {}) {
     const [, name, url = target] = /^([\w.-]+)=(.*)$/.exec(target) ?? [];
-    const dialer = dialerOf(url, options.tls);
+    this.client = new EngineClient(url, options.tls, { keepAlive: true });
     this.url = url;
     this.name = name;
-    this.address = dialer.hostname;
-    Object.assign(this.agent, { createConnection: dialer.open });
+    this.address = this.client.hostname;
   }
 
-  async get<T>(path: string, query: Readonly<Record<string, string>> = {}): Promise<T | undefined> {
+  async get<T>(path: string, query: Query = {}): Promise<T | undefined> {
     return this.json(this.prefix ??= await this.negotiate(), path, query);
   }
 
   /** Resolves once the engine has accepted the subscription. `onEnd` is called when the stream ends or breaks. */
   async subscribe(onEvent: (event: ApiEvent) => void, onEnd: () => void): Promise<void> {
-    await this.request(this.prefix ??= await this.negotiate(), '/events', {}, async (response) => {
-      if (response.statusCode !== 200) throw new Error(`GET /events: status ${response.statusCode}`);
-      let rest = '';
-      response.on('close', onEnd).on('data', (text: string) => {
-        const lines = `${rest}${text}`.split('\n');
-        rest = lines.pop()!;
-        for (const event of lines.map(parsed)) if (event) onEvent(event as ApiEvent);
-        if (rest.length > EVENT_CHARACTERS_MAX) response.destroy();
-      });
-    });
+    const request = this.requestFor(this.prefix ??= await this.negotiate(), '/events', {}, 'head');
+    const chunks = await this.client.send(request).catch((error: unknown) => this.fail('/events', error));
+    void readEvents(chunks, onEvent).finally(onEnd);
   }
 
   /** Closes all connections. A later request opens a new one. */
   disconnect(): void {
-    this.agent.destroy();
+    this.client.disconnect();
     this.prefix = undefined;
   }
 
@@ -79,43 +71,47 @@ export class RemoteEngine implements EngineApi {
     return `/v1.${Math.max(Math.min(newest, NEWEST_MINOR), minorOf(version?.MinAPIVersion))}`;
   }
 
-  private json<T>(prefix: string, path: string, query: Readonly<Record<string, string>>): Promise<T | undefined> {
-    return this.request(prefix, path, query, async (response) => {
-      let text = '';
-      for await (const piece of response) {
-        text += piece;
-        if (text.length > ANSWER_CHARACTERS_MAX) throw new Error(`the answer to GET ${path} exceeds 256 MB`);
-      }
-      const { statusCode } = response;
-      if (statusCode === 404 && path !== '/info') return undefined;
-      const body = parsed(text) as { message?: string } | undefined;
-      if (statusCode === 200 && body !== undefined) return body as T;
-      throw new UserError(EXIT.unreachable, `${this.url}: GET ${path}: ${statusCode === 200
-        ? 'the answer is not JSON' : `status ${statusCode} ${JSON.stringify(body?.message ?? text.slice(0, 200))}`}`);
-    });
+  private async json<T>(prefix: string, path: string, query: Query): Promise<T | undefined> {
+    try {
+      const answer = await this.client.json(this.requestFor(prefix, path, query, 'all'));
+      if (answer === undefined) throw new EngineFailure('the answer is empty', true);
+      return answer as T;
+    } catch (error) {
+      const isAbsent = error instanceof EngineRefusal && error.status === 404 && path !== '/info';
+      return isAbsent ? undefined : this.fail(path, error);
+    }
   }
 
-  private async request<T>(prefix: string, path: string, query: Readonly<Record<string, string>>,
-    read: (response: IncomingMessage) => Promise<T>): Promise<T> {
+  private requestFor(prefix: string, path: string, query: Query, awaited: 'head' | 'all'): EngineRequest {
     assert(ALLOWED.some((pattern) => pattern.test(path)), `${path} is not on the list of paths that may be read`);
-    const { timeout = 30 } = this.options;
     const search = new URLSearchParams(query).toString();
-    const sent: ClientRequest = get({ agent: this.agent, host: 'docker',
-      path: `${prefix}${path}${search === '' ? '' : `?${search}`}` });
-    let timer: NodeJS.Timeout | undefined;
-    try {
-      return await new Promise<T>((resolve, reject) => {
-        timer = setTimeout(() => reject(new Error(`no answer within ${timeout}s`)), timeout * 1000);
-        sent.on('error', reject).on('response', (response) => read(response.setEncoding('utf8')).then(resolve, reject));
-      });
-    } catch (error) {
-      sent.destroy();
-      if (error instanceof UserError) throw error;
-      const { code = '', message } = error as NodeJS.ErrnoException;
-      throw new UserError(EXIT.unreachable, `${this.url}: ${CAUSES[code] ?? (message.trim() || code)}`);
-    } finally {
-      clearTimeout(timer);
+    return { method: 'GET', path: `${prefix}${path}${search === '' ? '' : `?${search}`}`,
+      timeout: { ms: (this.options.timeout ?? 30) * 1000, for: awaited } };
+  }
+
+  private fail(path: string, error: unknown): never {
+    const failure = (what: string): UserError => new UserError(EXIT.unreachable, `${this.url}: ${what}`);
+    if (error instanceof EngineRefusal) {
+      throw failure(`GET ${path}: status ${error.status} ${JSON.stringify(error.message)}`);
     }
+    if (!(error instanceof EngineFailure)) throw error;
+    throw failure(CAUSES[error.code] ?? `${error.hasAnswered ? `GET ${path}: ` : ''}${error.message}`);
+  }
+}
+
+/** Resolves when the stream ends or breaks. */
+async function readEvents(chunks: AsyncIterable<Buffer>, onEvent: (event: ApiEvent) => void): Promise<void> {
+  const decoder = new TextDecoder();
+  let rest = '';
+  try {
+    for await (const chunk of chunks) {
+      const lines = `${rest}${decoder.decode(chunk, { stream: true })}`.split('\n');
+      rest = lines.pop()!;
+      for (const event of lines.map(parsed)) if (event) onEvent(event as ApiEvent);
+      if (rest.length > EVENT_CHARACTERS_MAX) return;
+    }
+  } catch (error) {
+    if (!(error instanceof EngineFailure)) throw error;
   }
 }
 

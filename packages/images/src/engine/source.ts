@@ -8,17 +8,17 @@ import { type ImageSource, SourceError } from '../resolve/resolution.js';
 import { imagePlatform } from '../settings.js';
 import { loadArchive } from '../source/archive.js';
 import type { ImageStore } from '../store/store.js';
-import { EngineClient } from './client.js';
+import { EngineReader } from './reader.js';
 import { type EngineEndpoint, shownAddress } from './search.js';
 
 export class EngineSource implements ImageSource {
   readonly source = 'engine';
   readonly address: string;
-  readonly client: EngineClient;
+  readonly client: EngineReader;
 
   constructor(private readonly store: ImageStore, endpoint: EngineEndpoint, private readonly onProgress?: OnProgress) {
     this.address = shownAddress(endpoint);
-    this.client = new EngineClient(endpoint);
+    this.client = new EngineReader(endpoint);
   }
 
   async fetch(name: string): ReturnType<ImageSource['fetch']> {

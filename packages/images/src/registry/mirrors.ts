@@ -2,14 +2,14 @@
 
 import { join } from 'node:path';
 import { type UserMachine, configFolder, dockerFolder, fieldsOf, readConfig } from '../docker-config.js';
-import type { EngineClient } from '../engine/client.js';
+import type { EngineReader } from '../engine/reader.js';
 import { isTexts } from '../read/document.js';
 import { DOCKER_HUB } from '../reference.js';
 import { SourceError } from '../resolve/resolution.js';
 import { allowedRegistries, listOf, mayAsk } from '../settings.js';
 import type { RegistryEndpoint } from './repository.js';
 
-export async function mirrorsOf(registry: string, machine: UserMachine, engine: EngineClient | undefined):
+export async function mirrorsOf(registry: string, machine: UserMachine, engine: EngineReader | undefined):
   Promise<readonly RegistryEndpoint[]> {
   const { environment } = machine;
   if (allowedRegistries(environment)?.length === 0) return [];
@@ -25,7 +25,7 @@ export async function mirrorsOf(registry: string, machine: UserMachine, engine: 
 }
 
 /** The files are those of Docker Desktop, a rootless engine and the system's. The last may be closed to the user. */
-async function daemonMirrors(machine: UserMachine, engine: EngineClient | undefined): Promise<readonly string[]> {
+async function daemonMirrors(machine: UserMachine, engine: EngineReader | undefined): Promise<readonly string[]> {
   const folders = [dockerFolder(machine), join(configFolder(machine), 'docker'), join(machine.root, 'etc/docker')];
   const readers = [
     async () => fieldsOf(fieldsOf(await engine?.json('/info'))['RegistryConfig'])['Mirrors'],

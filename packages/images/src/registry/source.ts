@@ -2,7 +2,7 @@
 
 import { parseReference } from '@netreel/engine';
 import type { UserMachine } from '../docker-config.js';
-import type { EngineClient } from '../engine/client.js';
+import type { EngineReader } from '../engine/reader.js';
 import { documentBytes, parsed } from '../read/document.js';
 import { type OnProgress, storeImage } from '../read/image.js';
 import { imageOf } from '../read/manifest.js';
@@ -18,7 +18,7 @@ const HUB_HOST = 'registry-1.docker.io';
 interface RegistryOptions {
   readonly machine: UserMachine;
   /** The user's engine, which knows its mirrors. */
-  readonly engine: EngineClient | undefined;
+  readonly engine: EngineReader | undefined;
   readonly onProgress: OnProgress | undefined;
 }
 
