@@ -54,7 +54,7 @@ export async function withContainer<T>(engine: Engine, plan: ContainerPlan,
   }
 }
 
-function configOf({ info, image, command, binds }: ContainerPlan): object {
+export function configOf({ info, image, command, binds }: ContainerPlan): object {
   const has = (feature: string): boolean => info.SecurityOptions?.includes(`name=${feature}`) === true;
   const isLinux = process.platform === 'linux';
   // These engines map the container's root to the user, and any other id to a stranger.
@@ -72,7 +72,8 @@ function configOf({ info, image, command, binds }: ContainerPlan): object {
       AutoRemove: true,
       Init: true,
       CapDrop: ['ALL'],
-      SecurityOpt: ['no-new-privileges'],
+      // SELinux denies binds of the user's folders, and the option `z` would relabel them for good.
+      SecurityOpt: ['no-new-privileges', ...(has('selinux') ? ['label=disable'] : [])],
       NetworkMode: 'none',
       // A report that is written outside the binds must fail, and not vanish with the container.
       ReadonlyRootfs: true,
