@@ -1,13 +1,7 @@
 // Go's YAML library accepts three things that YAML 1.2 forbids: lines without indentation inside
 // brackets or quotes, a lone `-` inside brackets, and a colon directly after an alias.
 
-import { CST, Lexer } from 'yaml';
-
-interface Token {
-  readonly type: string | null;
-  readonly source: string;
-  readonly offset: number;
-}
+import { type Token, tokenize } from '../text/yaml-tokens.js';
 
 /** The widest indentation that is added, which bounds the size of the result. */
 const INDENT_MAX = 60;
@@ -57,16 +51,4 @@ function flowNodeAt(text: string, offset: number): { source: string; end: number
 function respell({ type, source }: Token, nextCharacter: string): string {
   if (type === 'seq-item-ind' && /[,\]}]/.test(nextCharacter)) return '"-"';
   return type === 'alias' ? source.replace(/:$/, ' :') : source;
-}
-
-function* tokenize(text: string, start: number): Generator<Token, void> {
-  let offset = start;
-  let previous = '';
-  for (const source of new Lexer().lex(text.slice(start))) {
-    const type = previous === CST.SCALAR ? 'scalar' : CST.tokenType(source);
-    previous = source;
-    if (source === CST.SCALAR || source === CST.DOCUMENT || source === CST.FLOW_END) continue;
-    yield { type, source, offset };
-    offset += source.length;
-  }
 }

@@ -3,6 +3,7 @@
 
 import { Composer, type CST, type Document, Lexer, LineCounter, Parser, type DocumentOptions, type ParseOptions,
   type SchemaOptions } from 'yaml';
+import { offsetBeyond } from './yaml-tokens.js';
 
 export const YAML_DEPTH_MAX = 100;
 export const YAML_VALUES_MAX = 500_000;
@@ -18,22 +19,16 @@ export interface YamlText {
   readonly lines: LineCounter;
 }
 
-/** The lexer puts this before each word. */
-const WORD = '\u001f';
-
-/** `valuesMax`: fewer where each key is compared with all others of its mapping. */
-export function readYaml(text: string, options: ParseOptions & DocumentOptions & SchemaOptions,
-  valuesMax = YAML_VALUES_MAX): YamlText | YamlExcess {
+export function readYaml(text: string, options: ParseOptions & DocumentOptions & SchemaOptions):
+  YamlText | YamlExcess {
+  const offset = offsetBeyond(text, YAML_VALUES_MAX);
+  if (offset !== undefined) return { offset, problem: `more than ${YAML_VALUES_MAX} keys and values` };
   const lines = new LineCounter();
   lines.addNewLine(0);
   const parser = new Parser(lines.addNewLine);
   const tokens: CST.Token[] = [];
-  let values = 0;
   for (const lexeme of new Lexer().lex(text)) {
     for (const token of parser.next(lexeme)) tokens.push(token);
-    if (lexeme === WORD && ++values > valuesMax) {
-      return { offset: parser.offset, problem: `more than ${valuesMax} keys and values` };
-    }
     // The document itself is one of them.
     if (parser.stack.length > YAML_DEPTH_MAX + 1) {
       return { offset: parser.offset, problem: `nested deeper than ${YAML_DEPTH_MAX} levels` };

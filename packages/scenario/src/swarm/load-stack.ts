@@ -12,7 +12,7 @@ export const STACK_FILES = ['docker-stack', 'stack', 'docker-swarm', 'swarm', 'd
 
 /** The name of a service, which begins with that of its stack, has at most 63 characters. */
 const NAME_MAX = 24;
-/** The loader has read the first, and a swarm ignores the others. */
+/** `readStack` has merged `env_file` into `environment`. The other keys have no effect in a swarm. */
 const DROPPED_KEYS = ['env_file', 'depends_on', 'network_mode', 'container_name'];
 const VARIABLE_WITHOUT_DEFAULT = /(?<!\$)\$(?:\{(\w+)\}|(\w+))/g;
 const RELATIVE_PATH = /(?<=^|[\s"'[])\.\.\/[^\s:,"'\]}]*/g;

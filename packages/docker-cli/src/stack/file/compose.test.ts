@@ -74,6 +74,19 @@ volumes:
     expect(serviceLines(`labels: {l: "${text}"}`)).toBe(`labels:\n  l: ${shown}\n`);
   });
 
+  it.each([
+    ['987654321098765432', '987654321098765432'], ['12345678.5', '1.23456785e+07'], ['1.10', '1.1'],
+    ['!reset null', 'null'],
+  ])('gives a variable with the value %s the text %s', (value, text) => {
+    expect(serviceLines(`environment: {A: ${value}}`)).toBe(`environment:\n  A: "${text}"\n`);
+  });
+
+  it('lets many services share nested anchors', () => {
+    const services = Array.from({ length: 120 }, (_, index) => `s${index}: {<<: *base}`);
+    const text = `x-a: &tags {a: b}\nx-b: &base {image: x, labels: *tags}\nservices: {${services.join()}}`;
+    expect(configOf({ 'a.yml': text })).toContain('  s119:\n    image: x\n    labels:\n      a: b\n');
+  });
+
   it('sorts names with digits as numbers, and letters last', () => {
     expect(serviceLines('labels: {a10: , a9: , ab: , a_b: , A: , a: }').match(/\S+(?=: "")/g))
       .toEqual(['A', 'a', 'a_b', 'a9', 'a10', 'ab']);
@@ -134,6 +147,9 @@ describe('a compose file that is none', () => {
     ['services:\n  a:\n    image: x\n    foo\n    b: c', 'yaml: line 4: could not find expected \':\''],
     ['services:\n  a:\n    image: x\n  - b', 'yaml: line 1: did not find expected key'],
     ['a: 1\na: 2', 'yaml: unmarshal errors:\n  line 2: mapping key "a" already defined at line 1'],
+    ['services: {labels: {image: x, user: 1.5}}', 'services.labels.user must be a string'],
+    ['services: {a: {image: x, labels: {1: a}}}', 'json: unsupported type: map[interface {}]interface {}'],
+    ['a: {<<: b}', 'yaml: map merge requires map or sequence of maps as the value'],
     ['a: *b', 'yaml: unknown anchor \'b\' referenced'],
     [`a: ${'['.repeat(10_000)}`, 'yaml: line 1: nested deeper than 100 levels'],
     [`a0: &a0 [x, x]\n${Array.from({ length: 40 }, (_, place) =>

@@ -3,10 +3,7 @@
 
 import type { YAMLParseError } from 'yaml';
 
-export function flawText(text: string, errors: readonly YAMLParseError[]): string {
-  const [first] = errors;
-  if (first === undefined) return '';
-  if (first.code === 'DUPLICATE_KEY') return duplicates(text, errors);
+export function flawText(text: string, first: YAMLParseError): string {
   const [at] = first.pos;
   const lines = text.split('\n');
   const line = lineAt(text, at);
@@ -44,18 +41,6 @@ function valuesFlaw(text: string, at: number): string {
 
 function lineAt(text: string, offset: number): number {
   return text.slice(0, offset).split('\n').length - 1;
-}
-
-/** Every name that a mapping has twice, with both of its lines. */
-function duplicates(text: string, errors: readonly YAMLParseError[]): string {
-  const lines = text.split('\n');
-  return ['unmarshal errors:', ...errors.filter(({ code }) => code === 'DUPLICATE_KEY').map(({ pos: [at] }) => {
-    const name = /^["']?([^"':,}]+)/.exec(text.slice(at))?.[1] ?? '';
-    const line = lineAt(text, at);
-    const column = at - text.lastIndexOf('\n', at - 1) - 1;
-    const before = lines.slice(0, line).map((each) => each.slice(column).startsWith(name)).lastIndexOf(true);
-    return `  line ${line + 1}: mapping key "${name}" already defined at line ${(before < 0 ? line : before) + 1}`;
-  })].join('\n');
 }
 
 /** The last bracket that nothing closes. */

@@ -59,13 +59,21 @@ export const listOfRule = (member: Rule, isSet = false): Rule => ({
   kinds: ['list'],
   flaws: (value, path, minor) => {
     const members = (value as readonly Json[]);
-    const twin = isSet ? members.map((each) => JSON.stringify(each)).findIndex((each, place, all) =>
-      all.indexOf(each) < place) : -1;
-    const first = twin < 0 ? 0 : members.findIndex((each) => JSON.stringify(each) === JSON.stringify(members[twin]));
-    return [...twin < 0 ? [] : [flaw(path, `array items[${first},${twin}] must be unique`)],
+    return [...isSet ? repetitionIn(members, path) : [],
       ...members.flatMap((each, place) => flawsOf(member, each, `${path}.${place}`, minor))];
   },
 });
+
+function repetitionIn(members: readonly Json[], path: string): Flaw[] {
+  const places = new Map<string, number>();
+  for (const [place, member] of members.entries()) {
+    const text = JSON.stringify(member);
+    const first = places.get(text);
+    if (first !== undefined) return [flaw(path, `array items[${first},${place}] must be unique`)];
+    places.set(text, place);
+  }
+  return [];
+}
 
 interface MappingOptions {
   readonly required?: readonly string[];
