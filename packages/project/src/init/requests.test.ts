@@ -30,3 +30,12 @@ test('a port on the loopback, or a project without published ports, is reached b
   expect(new Clients(local, endpointsOf(local)).setUp()).toEqual([{ host3: expect.stringContaining('--network net') }]);
   expect(guessedUrls(projectOf({ cache: { image: 'redis' } }))).toEqual(['tcp://cache:6379']);
 });
+
+test.each<ServiceSummary['settings']>([
+  { deploy: { labels: { 'traefik.http.services.web.loadBalancer.server.port': '2368' } } },
+  { labels: { 'traefik.tcp.services.ssh.loadbalancer.server.port': '22', 'traefik.port': '2368' } },
+  { labels: { 'caddy.reverse_proxy': '{{upstreams 2368}}' } },
+  { environment: { VIRTUAL_PORT: '2368' } },
+])('a service behind a proxy of another project gets HTTP at the port in %j', (settings) => {
+  expect(guessedUrls(projectOf({ web: settings }))).toEqual(['http://web:2368/']);
+});

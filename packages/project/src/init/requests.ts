@@ -3,6 +3,7 @@
 import { catalogueImage } from '@netreel/engine';
 import type { ProjectSummary, ServiceSummary } from '@netreel/scenario';
 import type { readLoad } from '@netreel/views';
+import { proxiedPortOf } from './proxied-port.js';
 
 /** The container that sends requests to ports which the router cannot reach. */
 const CLIENT = 'netreel-client';
@@ -62,7 +63,7 @@ const USUAL_PATHS = ['/health', '/healthz', '/api/health', '/actuator/health', '
 const PORTS_PER_SERVICE = 4;
 const LAB_PORTS_FROM = 18_000;
 
-/** The published ports. Where a project has none, the ports that its containers check or expose. */
+/** The published ports. Where a project has none, the ports that its containers name to a proxy, check or expose. */
 export function endpointsOf({ services, hostCount }: ProjectSummary): readonly Endpoint[] {
   const running = services.filter(({ isJob }) => !isJob);
   const published = running.flatMap(publishedOf);
@@ -112,7 +113,7 @@ function publishedOf(service: ServiceSummary): readonly Endpoint[] {
 function unpublishedOf(service: ServiceSummary): readonly Endpoint[] {
   const { settings: { expose = [], network_mode: mode }, image, networks, hosts } = service;
   const ofImage = Object.keys(catalogueImage(image, true)?.row.config.ExposedPorts ?? {});
-  const known = [healthOf(service)?.port, ...expose, ...ofImage];
+  const known = [proxiedPortOf(service.settings), healthOf(service)?.port, ...expose, ...ofImage];
   const [port] = known.map((each) => Number(/^(\d+)(?:\/tcp)?$/.exec(String(each))?.[1])).filter((each) => each > 0);
   if (port === undefined || (mode !== 'host' && networks.length === 0)) return [];
   return [{ ...endpointOf(service, port), ...(mode === 'host' ? { host: hosts[0]! } : {}) }];
@@ -121,7 +122,8 @@ function unpublishedOf(service: ServiceSummary): readonly Endpoint[] {
 function endpointOf(service: ServiceSummary, port: number): Endpoint {
   const health = healthOf(service);
   const healthPath = health?.port === port ? health.path : undefined;
-  const isHttp = healthPath !== undefined || USUAL_HTTP.test(String(port)) ? true
+  const isProxied = port === proxiedPortOf(service.settings) && !OTHER_PROTOCOLS.has(port);
+  const isHttp = healthPath !== undefined || isProxied || USUAL_HTTP.test(String(port)) ? true
     : OTHER_PROTOCOLS.has(port) ? false : undefined;
   return { service: service.name, host: service.name, port, network: service.networks[0], healthPath, isHttp,
     ...(USUAL_HTTPS.has(port) && healthPath === undefined && { isTls: true }) };
