@@ -6,6 +6,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, renameS
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, join } from 'node:path';
 import { AT_ONCE, toScript, withLateBuiltins } from './scripts.mjs';
+import { NOTICES_FILE, noticesOf } from './notices.mjs';
 import { withoutIndexes } from './origins.mjs';
 import { root } from './places.mjs';
 import { Rewrite, checkRewrites } from './rewrites.mjs';
@@ -101,6 +102,15 @@ const asCommonJs = {
   },
 };
 
+/** The index of htmlparser2 imports libraries for a DOM, whose unused tables every lab would build at its start. */
+const withoutDom = {
+  name: 'without-dom',
+  setup(build) {
+    build.onResolve({ filter: /^htmlparser2$/ }, ({ path, importer }) =>
+      ({ path: join(createRequire(importer).resolve(path), '..', '..', 'esm', 'Parser.js') }));
+  },
+};
+
 /** Writes `dist` anew. To be called once all packages are compiled. */
 export async function bundle() {
   const load = createRequire(join(root, 'packages', 'lab', 'dist', 'index.js'));
@@ -113,7 +123,7 @@ export async function bundle() {
     entryPoints: Object.fromEntries([['library', join(root, LIBRARY)],
       ...Object.entries(STARTED).map(([name, file]) => [`code-${name}`, join(root, file)])]),
     bundle: true, splitting: true, format: 'esm', chunkNames: 'chunk-[hash]', platform: 'node', target: TARGET,
-    plugins: [sources, named, withoutPrograms, asCommonJs], minifySyntax: true, legalComments: 'eof',
+    plugins: [sources, named, withoutPrograms, asCommonJs, withoutDom], minifySyntax: true, legalComments: 'eof',
     // All but koffi are optional parts of BullMQ that Netreel does not use.
     external: ['koffi', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
     logLevel: 'error', sourcemap: 'external', sourcesContent: false,
@@ -133,8 +143,9 @@ export async function bundle() {
   const library = Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === LIBRARY);
   writeFileSync(join(made, 'library.mjs'),
     `import library from './library.js';\nexport const { ${library.exports.join(', ')} } = library;\n`);
-  await bundlePostgres(build, join(made, 'postgres'));
-  await bundlePage(build, join(made, 'console'));
+  const metafiles = [metafile, await bundlePostgres(build, join(made, 'postgres')),
+    ...await bundlePage(build, join(made, 'console'))];
+  writeFileSync(join(made, NOTICES_FILE), noticesOf(metafiles));
   writeFileSync(join(made, archiveName(buildHash())), packBuild(join(root, 'netreel'), made));
   writeFileSync(join(made, 'meta.json'), JSON.stringify(metafile));
   listSources(metafile, buildSources(root), join(made, 'sources'));

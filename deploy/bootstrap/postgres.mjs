@@ -10,9 +10,7 @@ import { root } from './places.mjs';
 
 const room = join(root, 'packages', 'postgres');
 const image = join(room, 'dist', 'cluster.image');
-/** By name, where each begins. */
-const PROGRAMS = { postgres: 'src/postgres.ts', psql: 'src/psql.ts', createdb: 'src/createdb.ts',
-  dropdb: 'src/dropdb.ts' };
+const PROGRAMS = ['postgres', 'psql', 'createdb', 'dropdb'].map((name) => join(room, 'src', `${name}.ts`));
 
 /** Makes the data directory, once for each version of what it is made of. */
 export async function prepareImage() {
@@ -29,13 +27,14 @@ export async function prepareImage() {
   writeFileSync(stampFile, stamp);
 }
 
-/** Puts the programs and the image into `outdir`. PGlite itself stays a package. */
+/** Puts the programs and the image into `outdir`, and returns esbuild's metafile. PGlite itself stays a package. */
 export async function bundlePostgres(build, outdir) {
   mkdirSync(outdir, { recursive: true });
-  await build({ absWorkingDir: room, outdir, bundle: true, platform: 'node', format: 'cjs', target: 'node20.19',
+  const { metafile } = await build({ absWorkingDir: root, outdir, bundle: true, platform: 'node', format: 'cjs',
     entryPoints: PROGRAMS, external: ['@electric-sql/pglite'], minifySyntax: true, minifyWhitespace: true,
-    logLevel: 'error',
+    target: 'node20.19', logLevel: 'error', metafile: true,
     tsconfigRaw: { compilerOptions: { target: 'es2022', useDefineForClassFields: false } } });
   writeFileSync(join(outdir, 'package.json'), '{ "type": "commonjs" }\n');
   copyFileSync(image, join(outdir, 'cluster.image'));
+  return metafile;
 }

@@ -45,6 +45,12 @@ describe('from a tarball', () => {
 
   it('has the library', () => expectLibrary(place));
 
+  it.each(['yaml', 'commander', 'preact', '@xterm/xterm'])('has the version and the notice of %s', (name) => {
+    const notices = readFileSync(join(place, 'node_modules/netreel/dist/THIRD-PARTY-NOTICES.txt'), 'utf8');
+    expect(notices.split(/^={80}\n/m).find((notice) => notice.startsWith(`${name}@`)))
+      .toMatch(/@\d+\.\d+\.\d+ [^]*Copyright[^]*Permission/);
+  });
+
   it('compiles checks of one\'s own, and gives them what they import', () => {
     writeFileSync(join(place, 'checks.ts'), "import { LabFold } from '@netreel/views';\n"
       + "export const known = (lab: LabFold): string | undefined => lab instanceof LabFold ? undefined : 'another';\n");
