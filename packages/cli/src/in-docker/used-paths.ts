@@ -26,10 +26,12 @@ export function usedPaths(context: CommandContext, command: Command): UsedPaths 
   const scenarios = unlessWrong(() => scenariosOf(command));
   read.push(...scenarios, ...scenarios.flatMap((file) => unlessWrong(() => inputsOfScenario(file, command))));
   if (command.name() === 'init') read.push(...unlessWrong(() => inputsOfInit(context, command)));
+  // A HAR file may have its bodies beside it.
+  const including = [...scenarios, ...[command.opts<{ har?: string }>().har ?? []].flat()];
   return {
     written,
     read: [...read.filter((path) => existsSync(path)), ...extraPaths()],
-    nearby: [repositoryTop(), ...scenarios.filter((file) => existsSync(file)).map((file) => dirname(file))],
+    nearby: [repositoryTop(), ...including.filter((file) => existsSync(file)).map((file) => dirname(file))],
   };
 }
 

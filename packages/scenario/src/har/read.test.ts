@@ -1,3 +1,6 @@
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { headerOf } from './entry.js';
 import { readHar } from './read.js';
 
@@ -46,5 +49,31 @@ describe('readHar', () => {
     [har([get('/a')]), 'entry 1: request.url is no absolute URL'],
   ])('refuses %j', (text, problem) => {
     expect(() => readHar(text, 'a.har')).toThrow(problem);
+  });
+});
+
+describe('a body in a file', () => {
+  let top: string;
+  beforeAll(() => {
+    top = mkdtempSync(join(tmpdir(), 'netreel-har-'));
+    mkdirSync(join(top, 'visit'));
+    for (const name of ['key', 'visit/.env', 'visit/1.json']) writeFileSync(join(top, name), '{}');
+    symlinkSync('../key', join(top, 'visit/link'));
+  });
+  afterAll(() => rmSync(top, { recursive: true }));
+
+  function bodies(name: string): unknown[] {
+    const { request, response } = readHar(har([{ response: { status: 200, content: { _file: name } },
+      request: { method: 'PUT', url: 'http://a.test/', postData: { text: '', _file: name } } }]),
+    join(top, 'visit/a.har'))[0]!;
+    return [request.body?.text, response!.body?.text];
+  }
+
+  it('is read from the folder of the HAR file, if it is there', () => {
+    expect([bodies('1.json'), bodies('2.json')]).toEqual([['{}', '{}'], ['', undefined]]);
+  });
+
+  it.each(['../key', 'link', '.env', '.'])('is not taken from %s', (name) => {
+    expect(() => bodies(name)).toThrow('must be a file in its folder');
   });
 });

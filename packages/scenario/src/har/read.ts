@@ -1,10 +1,11 @@
-// Reads an HTTP Archive as Chrome, Firefox, Safari and proxies save it.
+// Reads an HTTP Archive as Chrome, Firefox, Safari, Playwright and proxies save it.
 
 import { isUtf8 } from 'node:buffer';
 import { EXIT, UserError } from '@netreel/errors';
 import { z } from 'zod';
 import { problemsOf } from '../checked.js';
 import { readTextFile } from '../text-file.js';
+import { Attachments } from './attachments.js';
 import type { HarBody, HarEntry, HarHeader, HarResponse } from './entry.js';
 
 const MEGABYTES_MAX = 400;
@@ -15,7 +16,8 @@ const FORM = 'application/x-www-form-urlencoded';
 
 const optionalText = z.string().nullish();
 const pairs = z.array(z.object({ name: z.string(), value: z.string().or(z.number()).nullish() })).nullish();
-const content = z.object({ mimeType: optionalText, text: optionalText, encoding: optionalText, params: pairs });
+const content = z.object({ mimeType: optionalText, text: optionalText, encoding: optionalText, params: pairs,
+  _file: optionalText });
 const responseShape = z.object({ status: z.number().nullish(), headers: pairs, content: content.nullish(),
   redirectURL: optionalText });
 const entryShape = z.object({
@@ -36,8 +38,9 @@ export const readHarFile = (file: string): readonly HarEntry[] =>
 /** The HTTP and HTTPS requests in the order in which they began. Throws a UserError that names `file`. */
 export function readHar(text: string, file: string): readonly HarEntry[] {
   const refuse: Refuse = (problem) => new UserError(EXIT.wrong, `${file}: ${problem}`);
+  const files = new Attachments(file, MEGABYTES_MAX);
   const entries = writtenEntries(text, refuse).flatMap((written, index) =>
-    entryOf(written, index + 1, (problem) => refuse(`entry ${index + 1}: ${problem}`)) ?? []);
+    entryOf(written, index + 1, files, (problem) => refuse(`entry ${index + 1}: ${problem}`)) ?? []);
   // The format does not promise an order.
   if (entries.every(({ startedMs }) => !Number.isNaN(startedMs))) entries.sort((a, b) => a.startedMs - b.startedMs);
   return entries.map(({ entry }) => entry);
@@ -75,7 +78,7 @@ function parseJson(text: string, refuse: Refuse): unknown {
 }
 
 /** Undefined for other schemes, such as data:, ws: and those of browser extensions. */
-function entryOf(written: unknown, number: number, refuse: Refuse):
+function entryOf(written: unknown, number: number, files: Attachments, refuse: Refuse):
   { readonly entry: HarEntry; readonly startedMs: number } | undefined {
   const read = entryShape.safeParse(written);
   if (!read.success) {
@@ -91,13 +94,13 @@ function entryOf(written: unknown, number: number, refuse: Refuse):
   return { startedMs: Date.parse(startedDateTime ?? ''), entry: {
     number,
     request: { method: request.method.toUpperCase(), url, headers: headersOf(request.headers),
-      body: bodyOf(request.postData ?? {}) },
-    response: responseOf(response ?? {}),
+      body: bodyOf(request.postData ?? {}, files) },
+    response: responseOf(response ?? {}, files),
     resourceType: resourceType?.toLowerCase(),
   } };
 }
 
-function responseOf(written: z.output<typeof responseShape>): HarResponse | undefined {
+function responseOf(written: z.output<typeof responseShape>, files: Attachments): HarResponse | undefined {
   const status = written.status ?? 0;
   if (!Number.isInteger(status) || status < 100 || status > 999) return undefined;
   const headers = headersOf(written.headers);
@@ -105,7 +108,8 @@ function responseOf(written: z.output<typeof responseShape>): HarResponse | unde
     headers.push(...headersOf([{ name: 'location', value: written.redirectURL }]));
   }
   const type = headers.find(({ name }) => name === 'content-type')?.value ?? written.content?.mimeType ?? '';
-  return { status, headers, mediaType: type.split(';')[0]!.trim().toLowerCase(), body: bodyOf(written.content ?? {}) };
+  return { status, headers, mediaType: type.split(';')[0]!.trim().toLowerCase(),
+    body: bodyOf(written.content ?? {}, files) };
 }
 
 /** Browsers join repeated fields, such as Set-Cookie, by line breaks. */
@@ -114,13 +118,20 @@ function headersOf(written: z.output<typeof pairs>): HarHeader[] {
     String(value ?? '').trim().split(/[\r\n\0]+/).map((line) => ({ name: name.toLowerCase(), value: line })));
 }
 
-function bodyOf({ mimeType, text, encoding, params }: z.output<typeof content>): HarBody | undefined {
+function bodyOf({ mimeType, text, encoding, params, _file: file }: z.output<typeof content>,
+  files: Attachments): HarBody | undefined {
   const type = mimeType ?? '';
+  const attached = file && !text ? files.read(file) : undefined;
+  if (attached !== undefined) return binaryBody(type, attached);
   const written = !text && params && type.startsWith(FORM) ? formOf(params) : text;
   if (typeof written !== 'string') return undefined;
   if (encoding !== 'base64') return { mimeType: type, text: written, get bytes() { return Buffer.from(written); } };
-  const bytes = Buffer.from(written, 'base64');
-  return { mimeType: type, bytes, get text() { return isUtf8(bytes) ? bytes.toString() : undefined; } };
+  return binaryBody(type, Buffer.from(written, 'base64'));
+}
+
+function binaryBody(mimeType: string, bytes: Buffer): HarBody {
+  let text: string | undefined;
+  return { mimeType, bytes, get text() { return text ??= isUtf8(bytes) ? bytes.toString() : undefined; } };
 }
 
 const formOf = (params: NonNullable<z.output<typeof pairs>>): string =>
