@@ -7,6 +7,7 @@ import { flag, text, word } from './values.js';
 
 const REQUEST = /^(?:([A-Z]+)\s+)?(\S+:\/\/\S+|[/$]\S*)(?:\s+([^]*))?$/;
 const NAMED_PART = /^(header|cookie|field)\s+(\S+)(?:\s+([^]+))?$/;
+const CHOSEN_FIELD = /^field\s+(\S+)(?:\s+in\s+(\/\S*))?(?:\s+number\s+([1-9]\d*))?$/;
 const EXPRESSION = /^\/([^]+)\/([gimsu]*)$/;
 const PATH = /^(?:\.?[^.[\]\s]+|\.?\[\d*\])(?:\.[^.[\]\s]+|\.?\[\d*\])*$/;
 
@@ -53,6 +54,10 @@ function placeOf(given: string, context: z.RefinementCtx): ValuePlace {
 }
 
 const source = z.string().trim().transform((given, context): ValueSource => {
+  const [, field, form, number] = CHOSEN_FIELD.exec(given) ?? [];
+  if (field !== undefined) {
+    return { part: 'field', name: field, ...(form && { form }), ...(number && { number: Number(number) }) };
+  }
   const [, part = 'body', name = '', within = part === 'body' ? given : undefined] = NAMED_PART.exec(given) ?? [];
   return { part: part as ValueSource['part'], name, ...(within !== undefined && { place: placeOf(within, context) }) };
 });
@@ -73,7 +78,8 @@ const longForm = z.strictObject({
   ...requestKeys,
   ok: patterns.optional().describe('Statuses and texts of a success (default: a status below 400)'),
   save: z.record(valueName, source).optional()
-    .describe('Values for later requests: .json.path, /an (expression)/, field NAME, header NAME or cookie NAME'),
+    .describe('Values for later requests: .json.path, /an (expression)/, field NAME [in /PATH] [number N], '
+      + 'header NAME or cookie NAME'),
 });
 
 export type WrittenRequest = z.output<typeof longForm>;

@@ -62,7 +62,10 @@ export class SessionReader {
       const plan = requestPlanOf(request, { ...this.written, headers: this.headersFor(under[0]!, known) });
       if (typeof plan === 'string') throw this.mistake(path, plan);
       this.check(path, plan, known);
-      for (const name of Object.keys(plan.save)) this.define(path, name, known);
+      for (const [name, { form = '' }] of Object.entries(plan.save)) {
+        this.checkPlaceholders(path, [form], known);
+        this.define(path, name, known);
+      }
       return plan;
     });
   }
@@ -77,8 +80,11 @@ export class SessionReader {
   private check(path: readonly PropertyKey[], request: RequestTemplate, known: ReadonlySet<string>): void {
     const { url, body = '' } = request;
     if (this.kind === 'operations' && url.startsWith('/')) throw this.mistake(path, WHOLE_URL);
-    const unknown = [url, body, ...Object.values(request.headers)].flatMap(placeholdersIn)
-      .find((name) => !known.has(name));
+    this.checkPlaceholders(path, [url, body, ...Object.values(request.headers)], known);
+  }
+
+  private checkPlaceholders(path: readonly PropertyKey[], texts: readonly string[], known: ReadonlySet<string>): void {
+    const unknown = texts.flatMap(placeholdersIn).find((name) => !known.has(name));
     if (unknown === undefined) return;
     throw this.mistake(path, `no earlier request saves $${unknown}, and it is not among the secrets; `
       + `$$ is a dollar sign${didYouMean(unknown, [...known])}`);

@@ -13,6 +13,9 @@ export interface HttpAddress {
   readonly text: string;
 }
 
+/** This package is compiled without the types of Node.js. */
+declare const URL: new (reference: string, base: string) => { readonly href: string };
+
 const PORTS: Readonly<Record<string, number>> = { http: 80, https: 443, ftp: 21 };
 
 /** `http://web:8080/index.html`; the scheme may be left out. Undefined when it is no address. */
@@ -31,12 +34,33 @@ export function parseAddress(text: string): HttpAddress | undefined {
   return { scheme, user: match[2], host, port, path, named, text: `${scheme}://${named}${path}` };
 }
 
-/** Where a Location leads, seen from the page that named it. */
-export function followed(from: HttpAddress, location: string): HttpAddress | undefined {
-  if (/^[A-Za-z][A-Za-z0-9+.-]*:\/\//.test(location)) return parseAddress(location);
-  if (location.startsWith('//')) return parseAddress(`${from.scheme}:${location}`);
-  const path = location.startsWith('/') ? location
-    : location.startsWith('?') ? `${from.path.split('?')[0]!}${location}`
-      : `${from.path.split('?')[0]!.replace(/[^/]*$/, '')}${location}`;
-  return parseAddress(`${from.scheme}://${from.named}${path}`);
+export const originOf = ({ scheme, named }: HttpAddress): string => `${scheme}://${named}`;
+
+/** Where a reference leads from `base`, by the WHATWG URL Standard. A login holds within its origin. */
+export function resolveAddress(base: HttpAddress, reference: string): HttpAddress | undefined {
+  const whole = reference.startsWith('//') ? `${base.scheme}:${reference}` : reference;
+  const isAbsolute = /^[a-z][a-z\d+.-]*:\/\//i.test(whole);
+  const from = isAbsolute ? parseAddress(whole) : base;
+  const path = from && resolvePath(from.path, isAbsolute ? '' : reference);
+  if (from === undefined || path === undefined) return undefined;
+  const user = from.user ?? (originOf(from) === originOf(base) ? base.user : undefined);
+  return { ...from, user, path, text: originOf(from) + path };
 }
+
+/** The standard refuses hosts that Docker resolves, such as `web.1`, so `URL` gets only the path. */
+function resolvePath(path: string, reference: string): string | undefined {
+  const origin = 'http://host.invalid';
+  try {
+    const href = new URL(portable(reference), origin + portable(path)).href.split('#')[0]!;
+    return href.startsWith(`${origin}/`) ? href.slice(origin.length) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * A spelling that all versions of Node.js resolve alike. Node.js 20 leaves `^` unencoded, and misses
+ * the dot segment of `/a/.b/..` unless it is written with `%2e`.
+ */
+const portable = (reference: string): string => reference.replace(/^[^?#]*/, (path) =>
+  path.replaceAll('^', '%5E').replace(/(?<=^|\/)\.(?=\.?(?:\/|$))/g, '%2e'));

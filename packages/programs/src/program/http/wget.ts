@@ -6,7 +6,7 @@ import { formatIpv4 } from '@netreel/wire';
 import { resolve } from '../../dns/resolver.js';
 import { type ParsedOptions, busyboxOptions, errorText, usage } from '../../usage.js';
 import { connectTo, hostText, sendAll } from '../stream/stream.js';
-import { type HttpAddress, followed, parseAddress } from './address.js';
+import { type HttpAddress, parseAddress, resolveAddress } from './address.js';
 import { AnswerReader, type HttpHead } from './answer.js';
 
 const TIMEOUT_SECONDS = 900;
@@ -87,7 +87,7 @@ class Download {
       if (flags.has('S')) this.showHead(head);
       const location = head.field('location');
       if ([301, 302, 303, 307, 308].includes(head.status) && location !== undefined) {
-        return followed(address, location) ?? complain(sys, `not an http or ftp url: ${location}`);
+        return resolveAddress(address, location) ?? complain(sys, `not an http or ftp url: ${location}`);
       }
       if (head.status !== 200 && head.status !== 206) return complain(sys, `server returned error: ${head.statusLine}`);
       if (!flags.has('#')) return yield* this.save(reader, address);

@@ -41,3 +41,9 @@ export function requestText(options: CurlOptions, address: HttpAddress, body: st
   const all = [...lines.slice(0, place), ...users, ...lines.slice(place)];
   return { method, head: `${method} ${path} HTTP/1.1\r\n${all.join('\r\n')}\r\n\r\n`, body: sent ?? '' };
 }
+
+/** The options that hold after a redirect to another origin. */
+export function withoutCredentials(options: CurlOptions): CurlOptions {
+  return { ...options, values: new Map([...options.values].filter(([name]) => name !== 'u')),
+    headers: options.headers.filter((header) => !/^(?:authorization|cookie):/i.test(header)) };
+}

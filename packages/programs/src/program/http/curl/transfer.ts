@@ -7,11 +7,11 @@ import { type Address, formatAddress, parseAddress as parseIp } from '@netreel/w
 import { resolve } from '../../../dns/resolver.js';
 import { errorText } from '../../../usage.js';
 import { connectTo, sendAll } from '../../stream/stream.js';
-import { type HttpAddress, followed, parseAddress } from '../address.js';
+import { type HttpAddress, originOf, parseAddress, resolveAddress } from '../address.js';
 import { AnswerReader, type HttpHead, type ReadFailure } from '../answer.js';
 import { Meter } from './meter.js';
 import type { CurlOptions } from './options.js';
-import { requestText } from './request.js';
+import { requestText, withoutCredentials } from './request.js';
 
 /** Exit statuses of curl(1). */
 export const EXIT = { scheme: 1, usage: 2, url: 3, resolve: 6, connect: 7, partial: 18, http: 22, write: 23, read: 26,
@@ -67,15 +67,17 @@ export class Transfer {
     const { flags, values } = this.options;
     let address = parseAddress(url);
     if (address === undefined) return this.fail(EXIT.url, 'URL using bad/illegal format or missing URL');
+    const first = address;
     const most = Number(values.get('+redirs') ?? REDIRECTS_MAX);
     for (;;) {
-      this.url = flags.has('L') && this.redirects > 0 ? address.text : address.text;
+      this.url = address.text;
       if (address.scheme !== 'http' && address.scheme !== 'https') {
         return this.fail(EXIT.scheme, `Protocol "${address.scheme}" not supported or disabled in libcurl`);
       }
-      const status: number | undefined = yield* this.exchange(address);
+      const status: number | undefined = yield* this.exchange(address,
+        originOf(address) === originOf(first) ? this.options : withoutCredentials(this.options));
       if (status !== undefined) return status;
-      const next: HttpAddress | undefined = this.redirectUrl === undefined ? undefined : parseAddress(this.redirectUrl);
+      const next = this.redirectUrl === undefined ? undefined : resolveAddress(first, this.redirectUrl);
       if (!flags.has('L') || next === undefined) return this.exitCode;
       if (this.redirects >= most) return this.fail(EXIT.redirects, `Maximum (${most}) redirects followed`);
       this.redirects++;
@@ -86,8 +88,8 @@ export class Transfer {
   }
 
   /** Undefined when it went well. */
-  private *exchange(address: HttpAddress): Operation<number | undefined> {
-    const { sys, options } = this;
+  private *exchange(address: HttpAddress, options: CurlOptions): Operation<number | undefined> {
+    const { sys } = this;
     const failed = yield* this.connect(address);
     if (failed !== undefined) return failed;
     if (address.scheme === 'https') {
@@ -119,7 +121,7 @@ export class Transfer {
     this.showLines('<', [...head.lines, '']);
     const location = head.field('location');
     const moved = head.status >= 300 && head.status < 400 && location !== undefined;
-    if (moved) this.redirectUrl = followed(address, location)?.text;
+    if (moved) this.redirectUrl = resolveAddress(address, location)?.text;
     if (flags.has('i') || flags.has('I')) this.output([...head.lines, '', ''].join('\r\n'));
     if (flags.has('f') && head.status >= 400) {
       this.meterEnd(reader);

@@ -27,8 +27,9 @@ export function* byHttp(sys: Sys, sessions: Sessions, plan: ClientsPlan, operati
     const answer = yield* session.send(sys, request, deadline,
       { isIdempotent: call.type === 'read', textLengthMax: ANSWER_LENGTH_MAX });
     if ('reason' in answer) return answer;
-    const { head: { status }, text } = answer;
+    const { head: { status }, text, textProblem } = answer;
     if (LOGGED_OUT.includes(status)) session.isLoggedIn = false;
+    if (textProblem !== undefined && call.type === 'read') return { reason: textProblem, wasSent: true };
     return text.length > ANSWER_LENGTH_MAX ? TOO_LONG : { status, text, errorText: '' };
   });
   return typeof reply === 'string' ? { reason: reply, wasSent: false } : reply;

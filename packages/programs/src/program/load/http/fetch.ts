@@ -2,7 +2,7 @@
 
 import { type Sys, calendarAt } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import { type HttpAddress, followed } from '../../http/address.js';
+import { type HttpAddress, originOf, resolveAddress } from '../../http/address.js';
 import type { NoAnswer } from '../clients/answer.js';
 import type { Deadline } from '../deadline.js';
 import type { CookieJar } from './cookies.js';
@@ -16,6 +16,8 @@ export interface Fetch {
 }
 
 export interface Fetched extends HttpAnswer {
+  /** Where the answer came from. */
+  readonly address: HttpAddress;
   /** Where a redirect leads that was not followed. */
   readonly redirect: HttpAddress | undefined;
 }
@@ -37,8 +39,8 @@ export function* fetchAnswer(sys: Sys, first: HttpRequest, options: Fetch): Oper
       cookies?.store(line.slice(line.indexOf(':') + 1), address, calendarAt(sys.wallTime()));
     }
     const location = REDIRECTS.includes(status) ? reply.head.field('location') : undefined;
-    const redirect = location === undefined ? undefined : followed(address, location);
-    if (redirect === undefined || !options.follows(status, redirect)) return { ...reply, redirect };
+    const redirect = location === undefined ? undefined : resolveAddress(address, location);
+    if (redirect === undefined || !options.follows(status, redirect)) return { ...reply, address, redirect };
     request = redirected(request, status, redirect);
   }
   return { reason: 'Too many redirects', wasSent: true };
@@ -53,7 +55,12 @@ function withCookies(request: HttpRequest, field: string): HttpRequest {
 function redirected(request: HttpRequest, status: number, address: HttpAddress): HttpRequest {
   const { method } = request;
   const becomesGet = status === 303 ? !['GET', 'HEAD'].includes(method) : method === 'POST';
-  if (KEEP_METHOD.includes(status) || !becomesGet) return { ...request, address };
-  const headers = Object.fromEntries(Object.entries(request.headers).filter(([name]) => !/^content-/i.test(name)));
-  return { ...request, address, method: 'GET', body: undefined, headers, isIdempotent: true };
+  const isSameOrigin = originOf(address) === originOf(request.address);
+  const headers = isSameOrigin ? request.headers : without(request.headers, /^(?:authorization|cookie)$/i);
+  if (KEEP_METHOD.includes(status) || !becomesGet) return { ...request, address, headers };
+  return { ...request, address, method: 'GET', body: undefined, isIdempotent: true,
+    headers: without(headers, /^content-/i) };
 }
+
+const without = (headers: HttpRequest['headers'], names: RegExp): HttpRequest['headers'] =>
+  Object.fromEntries(Object.entries(headers).filter(([name]) => !names.test(name)));

@@ -12,6 +12,10 @@ export interface ValueSource {
   readonly part: 'body' | 'header' | 'cookie' | 'field';
   /** Empty for the body. */
   readonly name: string;
+  /** Of a field: the path to which its form is sent. It may hold placeholders. */
+  readonly form?: string;
+  /** Of a field: which of several that fit, from 1. */
+  readonly number?: number;
   /** Absent for all of that part. */
   readonly place?: ValuePlace;
 }

@@ -2,7 +2,7 @@
 
 import type { Sys } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
-import { type HttpAddress, followed, parseAddress } from '../../http/address.js';
+import { type HttpAddress, parseAddress, resolveAddress } from '../../http/address.js';
 import { type NoAnswer, isMatch, shortened } from '../clients/answer.js';
 import type { Deadline } from '../deadline.js';
 import type { CookieJar } from './cookies.js';
@@ -36,7 +36,7 @@ export class Session {
       const problem = mismatchOf(ok.map((pattern) => this.filled(pattern)), reply) ?? this.save(request, reply);
       if (problem === undefined) continue;
       if (reply.head.status < 500) this.isLoggedIn = false;
-      return shortened(`${problem} for ${method} ${url.replace(/^\w+:\/\/[^/]*/, '') || '/'}`);
+      return shortened(`${reply.textProblem ?? problem} for ${method} ${url.replace(/^\w+:\/\/[^/]*/, '') || '/'}`);
     }
     return undefined;
   }
@@ -45,7 +45,7 @@ export class Session {
   *send(sys: Sys, { method, url, headers, body, redirects }: RequestTemplate, deadline: Deadline,
     handling: Pick<HttpRequest, 'isIdempotent' | 'textLengthMax'>): Operation<Fetched | NoAnswer> {
     const { transport, base, cookies } = this;
-    const address = base === undefined ? parseAddress(url) : followed(base, url);
+    const address = base === undefined ? parseAddress(url) : resolveAddress(base, url);
     if (address === undefined) return { reason: 'Not an HTTP address', wasSent: false };
     const user = address.user ?? (address.named === base?.named ? base.user : undefined);
     // A login page has the status 200, and would pass for the page that was asked for.
@@ -63,9 +63,10 @@ export class Session {
     return 'text' in pattern ? { text: filledText(pattern.text, this.values) } : pattern;
   }
 
-  private save({ save }: RequestPlan, { head, text }: Fetched): string | undefined {
+  private save({ save }: RequestPlan, { address, head, text }: Fetched): string | undefined {
+    const answer = { address, text, header: head.field, cookie: (key: string) => this.cookies?.get(key) };
     for (const [name, source] of Object.entries(save)) {
-      const value = savedValue(source, { text, header: head.field, cookie: (key) => this.cookies?.get(key) });
+      const value = savedValue(source, answer, this.values);
       if (value === undefined) return `No $${name} in the answer`;
       this.values.set(name, value);
     }

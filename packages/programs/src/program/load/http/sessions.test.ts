@@ -62,3 +62,20 @@ describe('a visit', () => {
       .toMatchObject({ exitCode: 1, stderr: 'load: setup failed: HTTP 503 for POST /users\n' });
   });
 });
+
+describe.each([['/b', true], [`http://${SERVER}/b`, false]])('a redirect to %s', (location, isKept) => {
+  const visit = (more: Partial<RequestPlan>): string[] =>
+    ['load', ...wordsOf(1, { requests: [request('GET', '/a', more)] })];
+
+  it.each([
+    ['a field', visit({ headers: { Authorization: 'Bearer a' } })],
+    ['a URL', visit({ url: 'http://ann:pw@shop.test:81/a' })],
+    ['curl -u', ['curl', '-L', '-u', 'ann:pw', 'http://localhost/a']],
+    ['curl\'s URL', ['curl', '-L', 'http://ann:pw@localhost/a']],
+  ])(`${isKept ? 'keeps' : 'drops'} the login of %s`, (_, words) => {
+    const web = new WebLab(({ target }) => answer(target === '/a' ? 302 : 200, '', `Location: ${location}`));
+    web.lab.run('b', words);
+    expect(web.seen.map(({ field }) => [field('accept'), field('authorization') !== undefined]))
+      .toEqual([['*/*', true], ['*/*', isKept]]);
+  });
+});

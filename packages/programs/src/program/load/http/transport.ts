@@ -1,15 +1,16 @@
 // One HTTP/1.1 request and its answer, on a new or a kept connection.
 
 import type { StreamSocket } from '@netreel/kernel';
-import { type Sys, TextReader, bytesOf } from '@netreel/process';
+import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { toBase64 } from '../../bytes/base64.js';
-import type { HttpAddress } from '../../http/address.js';
+import { type HttpAddress, originOf } from '../../http/address.js';
 import { AnswerReader, type HttpHead, type ReadFailure } from '../../http/answer.js';
 import type { NoAnswer } from '../clients/answer.js';
 import type { Deadline } from '../deadline.js';
 import { Dialer, discard } from '../dialer.js';
 import { inWords } from '../reasons.js';
+import { BodyDecoder } from './body-decoder.js';
 import { ConnectionPool } from './pool.js';
 import { startTls } from './tls-socket.js';
 
@@ -33,6 +34,8 @@ export interface HttpRequest {
 export interface HttpAnswer {
   readonly head: HttpHead;
   readonly text: string;
+  /** Why the body could not be decoded. */
+  readonly textProblem: string | undefined;
 }
 
 interface Broken {
@@ -84,8 +87,6 @@ export class HttpTransport {
   }
 }
 
-const originOf = ({ scheme, named }: HttpAddress): string => `${scheme}://${named}`;
-
 const replyOf = (result: HttpAnswer | Broken): HttpAnswer | NoAnswer =>
   ('failure' in result ? { reason: inWords(result.failure), wasSent: true } : result);
 
@@ -94,6 +95,7 @@ function messageOf({ method, address, headers, body }: HttpRequest, keepsAlive: 
   const usual: Record<string, string | undefined> = {
     'Host': address.named,
     'User-Agent': 'load',
+    'Accept': '*/*',
     'Connection': keepsAlive ? 'keep-alive' : 'close',
     'Authorization': address.user === undefined ? undefined : `Basic ${toBase64(bytesOf(address.user))}`,
     'Content-Type': body === undefined ? undefined : contentTypeOf(body),
@@ -114,12 +116,12 @@ function* readAnswer(reader: AnswerReader, { method, textLengthMax }: HttpReques
   Operation<HttpAnswer | ReadFailure> {
   const head = yield* reader.head(method === 'HEAD');
   if (typeof head === 'string') return head;
-  const decoder = new TextReader();
-  for (let text = ''; ;) {
+  const body = new BodyDecoder(head.field('content-encoding') ?? '', textLengthMax);
+  for (;;) {
     const piece = yield* reader.piece();
     if (typeof piece === 'string') return piece;
-    if (piece.length === 0) return { head, text };
-    if (textLengthMax > 0 && text.length <= textLengthMax) text += decoder.read(piece);
+    if (piece.length === 0) return { head, textProblem: body.end(), text: body.text };
+    body.push(piece);
   }
 }
 
