@@ -1,9 +1,8 @@
 // Divides a recording into what happens once, what begins a session, and what is repeated.
 
-import { innerSlots } from './secrets.js';
 import { type Exchange, isWrite } from './select.js';
 import { slotsOf } from './template.js';
-import { isPassword } from './values.js';
+import { innerSlots, isPassword } from './values.js';
 
 export const PHASES = ['setup', 'login', 'requests'] as const;
 export type Phases<T> = Readonly<Record<(typeof PHASES)[number], readonly T[]>>;

@@ -105,3 +105,34 @@ test('takes a hundred requests of thousands, and refuses a file without any', ()
     .toContain('2900 beyond the limit of 100');
   expect(() => recorded(entry('GET /a.css'))).toThrow('none of its 1 requests can be repeated (left out: 1 for static');
 });
+
+test.each<[string, Parts]>([
+  ['<input type=PASSWORD name="geheim">', { sent: FORM, body: 'who=ann&geheim=hunter' }],
+  ['<input data-on="a->b" type="password" id="geheim">', { body: '{"who":"ann","geheim":"hunter"}' }],
+  ['<input autocomplete="current-password" name="geheim">', { body: '<who>ann</who><geheim>hunter</geheim>' }],
+])('knows a password and its login by %s', (text, parts) => {
+  const { workload, secrets } = recorded(entry('GET /', { status: 401, text }), entry('POST /', parts),
+    entry('GET /mail'));
+  expect([...secrets]).toEqual([['HAR_PASSWORD', 'hunter']]);
+  expect(JSON.stringify(workload['login'])).toMatch(/ann.*HAR_PASSWORD/);
+});
+
+test('takes a token from the form that was sent', () => {
+  const text = ['/search', '/posts/7', '/posts/7']
+    .map((action, index) => `<form action="${action}"><input name="csrf" value="t0ken${index}"></form>`).join('');
+  expect(recorded(entry('POST /posts', { text: '{"id":7}' }), entry('GET /all', { text }),
+    entry('POST /posts/7', { sent: FORM, body: 'csrf=t0ken2' })).workload['requests'])
+    .toMatchObject([{}, { save: { csrf: 'field csrf in /posts/$saved_id number 2' } }, { form: { csrf: '$csrf' } }]);
+});
+
+test.each<[Parts, object]>([
+  [{ sent: { Authorization: `Token token="${JWT}"` } }, { headers: { authorization: 'Token token="${jwt}"' } }],
+  [{ sent: { Authorization: `App hunter:${JWT}` } }, { headers: { authorization: '${HAR_AUTHORIZATION}${jwt}' } }],
+  [{ body: `{"query":"{ me(token: \\"${JWT}\\") }"}` }, { body: '{"query":"{ me(token: \\"${jwt}\\") }"}' }],
+  [{ sent: { Cookie: `sid=a1b2c3d4e5; _ga=GA1.2.34567; me=${JWT}` } }, { headers: { cookie: 'me=$jwt' } }],
+  [{ sent: { Cookie: `me=Bearer%20${JWT}` } }, { headers: { cookie: 'me=Bearer%20${jwt}' } }],
+])('passes on a token within %j', (parts, request) => {
+  const first = entry('POST /start', { text: `{"jwt":"${JWT}"}`, got: { 'Set-Cookie': 'sid=a1b2c3d4e5' } });
+  expect(recorded(first, entry('POST /next', parts)).workload['requests'])
+    .toMatchObject([{ save: { jwt: '.jwt' } }, request]);
+});

@@ -3,6 +3,7 @@
 import { EXIT, UserError } from '@netreel/errors';
 import { type HarEntry, REQUESTS_IN_SEQUENCE_MAX } from '@netreel/scenario';
 import { type Endpoint, clientOf } from '../requests.js';
+import { withPasswordFields } from './password-fields.js';
 import { PHASES, phasesOf } from './phases.js';
 import { Secrets } from './secrets.js';
 import { type Exchange, isPage, isWrite, omissionOf } from './select.js';
@@ -31,7 +32,8 @@ export function recordingOf(file: string, entries: readonly HarEntry[], endpoint
   const useful = omitted.filter(entries, omissionOf) as Exchange[];
   const sites = sitesOf(useful, endpoints);
   const siteOf = ({ origin }: URL): Site | undefined => sites.get(origin);
-  const own = omitted.filter(useful, ({ request }) => (siteOf(request.url) ? undefined : 'to other sites'));
+  const own = withPasswordFields(
+    omitted.filter(useful, ({ request }) => (siteOf(request.url) ? undefined : 'to other sites')), entries);
   const limited = omitted.filter(omitted.filter(own, repetitions()), (_, index) =>
     (index < REQUESTS_IN_SEQUENCE_MAX ? undefined : `beyond the limit of ${REQUESTS_IN_SEQUENCE_MAX}`));
   const phases = phasesOf(limited);

@@ -6,17 +6,19 @@ import { pathError } from '@netreel/errors';
 import { SECRETS_FILE, headerOf, readSecrets } from '@netreel/scenario';
 import { stringify } from 'yaml';
 import type { Exchange } from './select.js';
-import { pairsOf } from './sources.js';
 import { type Piece, slotsOf } from './template.js';
-import { type Slot, isOpaque, isPassword, isToken, wordsOf } from './values.js';
+import { type Slot, innerSlots, isOpaque, isPassword, isToken, pairsOf, wordsOf } from './values.js';
 
 /** A shorter secret is sought only as a whole value, as a part may mean something else. */
 const SOUGHT_LENGTH_MIN = 8;
-/** A name and its value within a text, as in GraphQL, XML, JSON or a URL. */
-const INNER_PAIR = /\b([\w-]{1,40})(?=\\?["']?\s?[:=]\s?\\?(?:"([^"]+)"|'([^']+)')|>([^<]+)<|=([^\s&;"']+))/g;
+/** What may stand around a token without being secret: a scheme, a name, quotes, a file's ending. */
+const SYNTAX = /^(?:[a-z]+(?: |%20))?(?:[a-z_]+=)?\W{0,3}$|^\.[a-z]{2,4}$/i;
 
-export const innerSlots = ({ value }: Slot): Slot[] => [...value.matchAll(INNER_PAIR)]
-  .map(([, name, ...values]) => ({ part: 'form', name: name!, value: values.join('') }));
+/** A part of a value that gives way to a placeholder. */
+export interface Substitution {
+  readonly value: string;
+  placeholder(): Piece;
+}
 
 const isSecret = (slot: Slot): boolean => isPassword(slot) || isToken(slot);
 
@@ -33,20 +35,18 @@ export class Secrets {
     this.sought = [...new Map(all.map((slot) => [slot.value, slot])).values()];
   }
 
-  /** The value, with a placeholder for each secret in it. */
-  hide(slot: Slot): Piece[] {
-    if (isSecret(slot)) return [this.placeholderOf(slot)];
+  /** The value, with a placeholder for each secret in it, and for each part that is `saved` from an answer. */
+  hide(slot: Slot, saved: readonly Substitution[] = []): Piece[] {
+    if (isSecret(slot)) {
+      if (saved.length === 0) return [this.placeholderOf(slot)];
+      return substituted(slot.value, saved).map((piece) =>
+        (typeof piece !== 'string' || SYNTAX.test(piece) ? piece : this.placeholderOf({ ...slot, value: piece })));
+    }
     const isWithin = ({ value }: Slot): boolean =>
       (value.length >= SOUGHT_LENGTH_MIN ? slot.value.includes(value) : slot.part !== 'path' && slot.value === value);
     const inner = [...innerSlots(slot).filter(isSecret), ...this.sought.filter(isWithin)]
-      .sort((a, b) => b.value.length - a.value.length);
-    let pieces: Piece[] = [slot.value];
-    for (const secret of inner) {
-      const split = (whole: string): Piece[] =>
-        whole.split(secret.value).flatMap((text, index) => (index === 0 ? text : [this.placeholderOf(secret), text]));
-      pieces = pieces.flatMap((piece) => (typeof piece === 'string' ? split(piece) : piece));
-    }
-    return pieces.filter((piece) => piece !== '');
+      .map((secret) => ({ value: secret.value, placeholder: () => this.placeholderOf(secret) }));
+    return substituted(slot.value, [...saved, ...inner]);
   }
 
   private placeholderOf(slot: Slot): Piece {
@@ -58,6 +58,17 @@ export class Secrets {
     this.used.set(placeholder, slot.value);
     return { placeholder };
   }
+}
+
+/** A longer part wins, and of equal ones the first. */
+function substituted(text: string, parts: readonly Substitution[]): Piece[] {
+  let pieces: Piece[] = [text];
+  for (const part of [...parts].sort((a, b) => b.value.length - a.value.length)) {
+    const split = (whole: string): Piece[] =>
+      whole.split(part.value).flatMap((rest, index) => (index === 0 ? rest : [part.placeholder(), rest]));
+    pieces = pieces.flatMap((piece) => (typeof piece === 'string' ? split(piece) : piece));
+  }
+  return pieces.filter((piece) => piece !== '');
 }
 
 export function freeName(stem: string, isTaken: (name: string) => boolean): string {

@@ -1,17 +1,28 @@
 // Which entries of a HAR file are worth sending again.
 
-import { type HarEntry, type HarResponse, headerOf } from '@netreel/scenario';
+import { type HarEntry, type HarRequest, type HarResponse, headerOf } from '@netreel/scenario';
+
+export interface RecordedRequest extends HarRequest {
+  /** The names that the recorded pages give to their inputs for passwords. */
+  readonly passwordFields?: ReadonlySet<string>;
+}
 
 export interface Exchange extends HarEntry {
+  readonly request: RecordedRequest;
   readonly response: HarResponse;
 }
 
 const BODY_LENGTH_MAX = 65_536;
+/** A workload reads no more of an answer. */
+const ANSWER_LENGTH_MAX = 16 * 1_048_576;
 const STATIC_KINDS = /^(?:script|style(?:sheet)?|image|font|media|audio|video|(?:text)?track|manifest|\w*worker)$/;
 const STATIC_TYPES = /^(?:image|font|audio|video)\/|css|(?:java|ecma)script|wasm|font/;
 const STATIC_PATHS = /\.(?:css|m?js|map|png|jpe?g|gif|svg|ico|webp|avif|woff2?|[ot]tf|eot|mp[34]|webm|webmanifest)$/i;
 const BACKGROUND_KINDS = /^(?:ping|preflight|prefetch|websocket|eventsource|csp.*|report)$/;
 const BACKGROUND_PATHS = /\/(?:socket\.io|sockjs[\w-]*|__webpack_hmr|\.well-known\/appspecific)\b/;
+
+export const textOf = ({ response }: HarEntry): string =>
+  response?.body?.text?.slice(0, ANSWER_LENGTH_MAX) ?? '';
 
 export const isWrite = ({ request }: HarEntry): boolean => !['GET', 'HEAD', 'OPTIONS'].includes(request.method);
 

@@ -2,11 +2,12 @@
 
 import { headerOf } from '@netreel/scenario';
 import { OPERATION_PLACEHOLDERS } from '@netreel/views';
-import { type Secrets, freeName } from './secrets.js';
+import { type ScriptCookie, scriptCookiesOf } from './script-cookies.js';
+import { type Secrets, type Substitution, freeName } from './secrets.js';
 import { type Exchange, isWrite, redirectOf } from './select.js';
 import { type Source, Sources } from './sources.js';
-import { type Piece, literal, slotsOf, templateOf } from './template.js';
-import { type Slot, isFormToken, isPassword, wordsOf } from './values.js';
+import { type Piece, literal, pathText, slotsOf, templateOf, written } from './template.js';
+import { type Slot, embeddedValues, isFormToken, isOpaque, isPassword, wordsOf } from './values.js';
 
 /** The long form of a workload's request. */
 export interface WrittenRequest {
@@ -24,7 +25,7 @@ export class Sequence {
   readonly written = new Map<Exchange, WrittenRequest>();
   /** The names of the tokens that writes send as they were recorded. */
   readonly staleTokens = new Set<string>();
-  private readonly sources = new Sources();
+  private readonly sources: Sources;
   private readonly names = new Set([...OPERATION_PLACEHOLDERS, 'uuid']);
   /** Chrome's default export has no Cookie and Authorization fields. */
   private readonly isSanitized: boolean;
@@ -33,23 +34,30 @@ export class Sequence {
   constructor(exchanges: readonly Exchange[], private readonly secrets: Secrets,
     private readonly prefixOf: (url: URL) => string) {
     this.isSanitized = !exchanges.some(hasCredentials);
+    const cookies = scriptCookiesOf(exchanges);
+    const slots = [...exchanges.flatMap(({ request }) => slotsOf(request)),
+      ...[...cookies.values()].flat().flatMap(({ decoded, raw }) => [decoded, raw])];
+    this.sources = new Sources(new Set(slots.flatMap((slot) => [slot.value, ...embeddedValues(slot)])));
     for (const [index, exchange] of exchanges.entries()) {
       const redirect = this.redirectTo(exchange);
       const stale = slotsOf(exchange.request).filter((slot) => redirect === undefined && isFormToken(slot)
-        && slot.name !== 'token' && this.sources.find(slot, exchange) === undefined);
+        && slot.name !== 'token' && this.sources.find(slot, exchange) === undefined
+        && this.savedParts(slot).length === 0);
       if (stale.length > 0 && !isWrite(exchange)) continue;
       for (const { name } of stale) this.staleTokens.add(wordsOf(name));
-      this.written.set(exchange, this.write(exchange, redirect));
+      this.written.set(exchange, this.write(exchange, redirect, cookies.get(exchange)!));
       this.sources.add(exchange, exchanges.slice(index + 1));
     }
   }
 
-  private write(exchange: Exchange, redirect: Source | undefined): WrittenRequest {
+  private write(exchange: Exchange, redirect: Source | undefined, cookies: readonly ScriptCookie[]): WrittenRequest {
     const { request } = exchange;
     const url = redirect === undefined ? request.url : new URL(request.url.origin);
     const { path, headers, content } = templateOf({ ...request, url }, (slot) => this.replace(slot, exchange));
-    const token = this.isSanitized ? this.sources.accessToken() : undefined;
+    const token = this.isSanitized ? this.sources.accessToken : undefined;
     if (token !== undefined) headers['authorization'] = `Bearer $${this.saved(token)}`;
+    const cookie = cookies.flatMap((each) => this.cookieText(each) ?? []).join('; ');
+    if (cookie !== '') headers['cookie'] = cookie;
     const target = redirect === undefined ? literal(this.prefixOf(url)) + path : `$${this.saved(redirect)}`;
     return { http: `${request.method} ${target}`, ...(Object.keys(headers).length > 0 && { headers }), ...content,
       ok: expectedStatus(exchange) };
@@ -67,11 +75,42 @@ export class Sequence {
 
   private replace(slot: Slot, exchange: Exchange): readonly Piece[] {
     if (slot.part === 'header' && UNIQUE_HEADER.test(slot.name)) return [{ placeholder: 'uuid' }];
-    const source = isPassword(slot) ? undefined : this.sources.find(slot, exchange);
-    return source === undefined ? this.secrets.hide(slot) : [{ placeholder: this.saved(source) }];
+    if (isPassword(slot)) return this.secrets.hide(slot);
+    const source = this.sources.find(slot, exchange);
+    return source ? [{ placeholder: this.saved(source) }] : this.secrets.hide(slot, this.savedParts(slot));
   }
 
-  private saved({ exchange, name, place }: Source): string {
+  /** The parts of a value that came from answers. */
+  private savedParts(slot: Slot): Substitution[] {
+    return embeddedValues(slot).flatMap((value) => {
+      const source = this.sources.recorded({ ...slot, value });
+      return source ? { value, placeholder: () => ({ placeholder: this.saved(source) }) } : [];
+    });
+  }
+
+  /** Undefined for a cookie that holds nothing from an answer, such as a tracker's. */
+  private cookieText({ name, decoded, raw }: ScriptCookie): string | undefined {
+    const source = isOpaque(decoded.value) ? this.sources.recorded(decoded) : undefined;
+    if (source !== undefined) return `${name}=$${this.saved(source)}`;
+    const parts = this.savedParts(raw);
+    return parts.length === 0 ? undefined : `${name}=${written(this.secrets.hide(raw, parts), raw.value)}`;
+  }
+
+  /** The path of a field's form may hold ids, which must be known when its page arrives. */
+  private placeOf({ exchange: page, place, choice }: Source): string {
+    if (choice === undefined) return place;
+    const order = [...this.written.keys()];
+    const path = choice.form && pathText(choice.form, '/', (slot) => {
+      const id = this.sources.find(slot, page);
+      const isKnown = id !== undefined && !id.choice && order.indexOf(id.exchange) <= order.indexOf(page);
+      return isKnown ? [{ placeholder: this.saved(id) }] : this.secrets.hide(slot);
+    });
+    return `${place}${path ? ` in ${path}` : ''}${choice.number > 1 ? ` number ${choice.number}` : ''}`;
+  }
+
+  private saved(source: Source): string {
+    const { exchange, name } = source;
+    const place = this.placeOf(source);
     const save = this.written.get(exchange)!.save ??= {};
     const words = wordsOf(name).replace(/^x /, '').replaceAll(' ', '_') || 'value';
     const stem = OPERATION_PLACEHOLDERS.includes(words) || words === 'random' ? `saved_${words}` : words;

@@ -1,66 +1,60 @@
 // Finds the earlier answer from which a request took a value.
 
-import { unescape as decoded } from 'node:querystring';
 import { headerOf } from '@netreel/scenario';
-import { pageFields } from '@netreel/views';
-import { type Exchange, isPage, isWrite } from './select.js';
-import { type Slot, isFormToken, isIdName, isOpaque, isToken, wordsOf } from './values.js';
+import { HEADER_TOKENS } from './conventions.js';
+import { type Place, isFieldName, offersOf } from './offers.js';
+import { type Exchange, isPage, isWrite, textOf } from './select.js';
+import { type Slot, isFormToken, isIdName, isOpaque, isToken, pairsOf, wordsOf } from './values.js';
 
-export interface Source {
+export interface Source extends Place {
   readonly exchange: Exchange;
-  /** What the answer calls the value. */
-  readonly name: string;
-  /** As the key `save` takes it. */
-  readonly place: string;
 }
 
-interface Offer extends Source {
-  readonly value: string;
-}
-
-const NESTING_MAX = 12;
 const CONTEXT_LENGTH = 40;
 const PAGING = /page|limit|offset|size|count|step|quantity|qty|amount|version/;
 const ACCESS_TOKEN = /"(?:access(?:_?token)?|auth_?token|token|jwt)"\s*:\s*"([^"]+)"/i;
-
-/** Where frameworks keep the token that their scripts send in a header. */
-const HEADER_TOKENS = new Map([
-  ['x-csrf-token', 'field csrf-token'], // Rails, Laravel, Phoenix
-  ['x-xsrf-token', 'cookie XSRF-TOKEN'], // Angular, axios, Spring
-  ['x-csrftoken', 'cookie csrftoken'], // Django
-  ['requestverificationtoken', 'field __RequestVerificationToken'], // ASP.NET
-  ['x-wp-nonce', String(/(?:createNonceMiddleware\( ?|wpApiSettings = .*?"nonce":)"(\w+)/)],
-]);
+const LONG_WORD = /[\w-]{8,}/g;
 
 export class Sources {
+  /** The latest answer to a login that holds a bearer token. */
+  accessToken: Source | undefined;
   private readonly earlier: Exchange[] = [];
-  private readonly offers = new Map<string, Offer[]>();
+  private readonly offers = new Map<string, Source[]>();
+  /** The answers that have a word with this ending. It spares a search of all texts for each value. */
+  private readonly byEnding: ReadonlyMap<string | undefined, Set<Exchange>>;
+
+  /** Only the `wanted` values can be found, since answers may hold millions. */
+  constructor(private readonly wanted: ReadonlySet<string>) {
+    this.byEnding = new Map([...wanted].flatMap(endingsOf).map((ending) => [ending, new Set()]));
+  }
 
   /** `later`: the requests that follow it. */
   add(exchange: Exchange, later: readonly Exchange[]): void {
     this.earlier.push(exchange);
-    for (const offer of [...offersOf(exchange), ...draftOffers(exchange, later)]) {
-      if (!this.offers.has(offer.value)) this.offers.set(offer.value, []);
-      this.offers.get(offer.value)!.push({ ...offer, exchange });
+    for (const { value, ...place } of offersOf(exchange, this.wanted, later)) {
+      if (!this.offers.has(value)) this.offers.set(value, []);
+      this.offers.get(value)!.push({ ...place, exchange });
+    }
+    for (const ending of endingsOf(textOf(exchange))) this.byEnding.get(ending)?.add(exchange);
+    if (isWrite(exchange) && ACCESS_TOKEN.test(textOf(exchange))) {
+      this.accessToken = { exchange, name: 'token', place: String(ACCESS_TOKEN) };
     }
   }
 
   find(slot: Slot, user: Exchange): Source | undefined {
-    const offers = this.offers.get(slot.value) ?? [];
-    if (!isToken(slot) && !isOpaque(slot.value)) return idSource(slot, offers);
-    // A form's token may change with each page, whereas an id comes from the answer that first had it.
-    return (isFormToken(slot) ? offers.at(-1) : offers[0]) ?? this.inText(slot) ?? this.presumed(slot, user);
+    if (!isToken(slot) && !isOpaque(slot.value)) return idSource(slot, this.offers.get(slot.value) ?? []);
+    return this.recorded(slot) ?? this.presumed(slot, user);
   }
 
-  /** The answer to a login that holds a bearer token. */
-  accessToken(): Source | undefined {
-    const exchange = this.earlier.filter((each) => isWrite(each) && ACCESS_TOKEN.test(textOf(each))).at(-1);
-    return exchange && { exchange, name: 'token', place: String(ACCESS_TOKEN) };
+  /** The answer in which the recording shows a token. */
+  recorded(slot: Slot): Source | undefined {
+    // A form's token may change with each page, whereas an id comes from the answer that first had it.
+    return this.offers.get(slot.value)?.at(isFormToken(slot) ? -1 : 0) ?? this.inText(slot);
   }
 
   private inText({ name, value }: Slot): Source | undefined {
     if (value.length < 8) return undefined;
-    for (const exchange of [...this.earlier].reverse()) {
+    for (const exchange of [...this.byEnding.get(endingsOf(value)[0]) ?? this.earlier].reverse()) {
       const text = textOf(exchange);
       const at = text.indexOf(value);
       if (at < 0) continue;
@@ -84,7 +78,7 @@ export class Sources {
         && textOf(each) === '' && /log.?in|sign.?in|auth|token|session/i.test(each.request.url.pathname));
       return login && { exchange: login, name: 'token', place: String(ACCESS_TOKEN) };
     }
-    const field = part === 'form' && isFormToken(slot) && isWord(name) ? `field ${name}` : undefined;
+    const field = part === 'form' && isFormToken(slot) && isFieldName(name) ? `field ${name}` : undefined;
     const place = part === 'header' ? HEADER_TOKENS.get(name) : field;
     if (place === undefined) return undefined;
     const exchange = place.startsWith('cookie') ? last : this.earlier.filter(isPage).at(-1);
@@ -92,72 +86,19 @@ export class Sources {
   }
 }
 
-const textOf = ({ response }: Exchange): string => response.body?.text ?? '';
-const isWord = (name: string): boolean => /^[\w.:[\]-]+$/.test(name);
+const endingsOf = (text: string): string[] => (text.match(LONG_WORD) ?? []).map((word) => word.slice(-8));
 
 /** A small number occurs in many answers, so the source has to be about the same thing, as in /posts/5 and post_id. */
-function idSource({ part, name, value }: Slot, offers: readonly Offer[]): Source | undefined {
+function idSource({ part, name, value }: Slot, offers: readonly Source[]): Source | undefined {
   const isNumber = /^[1-9]\d*$/.test(value);
   const mayBeId = part === 'path' || isIdName(name) || (part === 'query' && isNumber && !PAGING.test(name));
   if (!mayBeId || ['', '0'].includes(value)) return undefined;
   const subject = wordsOf(name).replace(/ ?\b(?:ids?|pk)$/, '').replace(/(?:ies|es|s|y)$/, '');
   const related = offers.filter(({ exchange, place, name: key }) => isIdName(key) && (isNumber || isWrite(exchange))
     && wordsOf(`${place} ${exchange.request.url.pathname}`).includes(subject));
-  const isCreation = ({ exchange }: Offer): boolean => isWrite(exchange)
+  const isCreation = ({ exchange }: Source): boolean => isWrite(exchange)
     && !exchange.request.url.href.split(/%2F|\W/i).includes(value);
   const created = related.filter(isCreation).at(-1)?.exchange;
-  const depth = ({ place }: Offer): number => place.split('.').length;
+  const depth = ({ place }: Source): number => place.split('.').length;
   return related.filter(({ exchange }) => exchange === created).sort((a, b) => depth(a) - depth(b))[0] ?? related[0];
 }
-
-type Found = Omit<Offer, 'exchange'>;
-
-function* offersOf(exchange: Exchange): Generator<Found> {
-  const { headers, mediaType } = exchange.response;
-  if (mediaType.includes('json')) yield* leavesOf(parsed(textOf(exchange)), []);
-  for (const [name, value] of mediaType.includes('html') ? pageFields(textOf(exchange)) : []) {
-    if (isWord(name)) yield { name, value, place: `field ${name}` };
-  }
-  for (const { name, value } of headers) {
-    if (headerOf(exchange.request, name) === value) continue;
-    const [cookie] = name === 'set-cookie' ? pairsOf(value) : [];
-    yield cookie ? { ...cookie, place: `cookie ${cookie.name}` } : { name, value, place: `header ${name}` };
-    if (value.startsWith('Bearer ')) yield { name: 'token', value: value.slice(7), place: `header ${name} / (.+)/` };
-    if (name !== 'location') continue;
-    for (const [, before, id] of value.matchAll(/([a-z_]{1,20}[/=])(?=([\w-]+))/gi)) {
-      const place = `header location ${String(new RegExp(`${before!}([\\w-]+)`))}`;
-      if (/\d/.test(id!)) yield { name: `${before!}id`, value: id!, place };
-    }
-  }
-}
-
-/** WordPress creates a post when it shows the editor, and only the request that saves it tells its number. */
-function draftOffers(page: Exchange, later: readonly Exchange[]): Found[] {
-  if (!page.request.url.pathname.endsWith('/wp-admin/post-new.php') || textOf(page) !== '') return [];
-  const saves = later.filter(isWrite).map(({ request }) => `${decoded(request.url.href)} ${request.body?.text ?? ''}`);
-  const value = /(?:\/wp\/v2\/(?:posts|pages)\/|\bpost_ID=)(\d+)/.exec(saves.join(' '))?.[1];
-  return value === undefined ? [] : [{ name: 'post_ID', value, place: 'field post_ID' }];
-}
-
-function* leavesOf(value: unknown, path: readonly string[]): Generator<Found> {
-  if (typeof value === 'string' || typeof value === 'number') {
-    yield { name: path.at(-1) ?? 'id', value: String(value), place: `.${path.join('.')}` };
-  } else if (typeof value === 'object' && value !== null && path.length < NESTING_MAX) {
-    for (const [key, inner] of Object.entries(value)) {
-      if (/^[\w@-]+$/.test(key) && !isOpaque(key)) yield* leavesOf(inner, [...path, key]);
-    }
-  }
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-/** The parts of a Cookie or Set-Cookie field. */
-export const pairsOf = (field: string): { name: string; value: string }[] =>
-  [...field.matchAll(/(?:^|;)\s*([\w.-]+)=([^;]*)/g)]
-    .map(([, name, value]) => ({ name: name!, value: decoded(value!) }));

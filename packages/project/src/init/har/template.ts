@@ -3,6 +3,7 @@
 import { unescape as decoded } from 'node:querystring';
 import { type HarRequest, headerOf } from '@netreel/scenario';
 import { formEncoded } from '@netreel/views';
+import type { RecordedRequest } from './select.js';
 import { type Slot, isPassword } from './values.js';
 
 /** A text, or the name of a placeholder. */
@@ -26,7 +27,8 @@ const MULTIPART_FIELD = /(; name="([^"]*)"\r?\n(?:[^\r\n]+\r?\n)*\r?\n)([^]*?)(?
 
 export const literal = (text: string): string => text.replaceAll('$', '$$$$');
 
-export function templateOf(request: HarRequest, replace: Replace): Template {
+export function templateOf(request: RecordedRequest, replaceSlot: Replace): Template {
+  const replace: Replace = (slot) => replaceSlot({ ...slot, passwordFields: request.passwordFields });
   const { pathname, search } = request.url;
   const content = contentOf(request, replace);
   const headers = headersOf(request, replace);
@@ -37,14 +39,14 @@ export function templateOf(request: HarRequest, replace: Replace): Template {
 }
 
 /** `raw`: the value as it was sent, which is kept if nothing in it is replaced. */
-function written(pieces: readonly Piece[], raw: string, encode = (text: string): string => text): string {
+export function written(pieces: readonly Piece[], raw: string, encode = (text: string): string => text): string {
   if (pieces.every((piece) => typeof piece === 'string')) return literal(raw);
   const named = (name: string): string => (pieces.length === 1 ? `$${name}` : `\${${name}}`);
   return pieces.map((piece) => (typeof piece === 'string' ? literal(encode(piece)) : named(piece.placeholder)))
     .join('');
 }
 
-function pathText(path: string, slash: string, replace: Replace): string {
+export function pathText(path: string, slash: string, replace: Replace): string {
   return path.split(slash).map((raw, index, all) =>
     written(replace({ part: 'path', name: all[index - 1] ?? '', value: decoded(raw) }), raw, formEncoded)).join(slash);
 }
@@ -74,12 +76,12 @@ function headersOf({ headers, method, url }: HarRequest, replace: Replace): Reco
   }));
 }
 
-function contentOf(request: HarRequest, replace: Replace): Template['content'] {
+function contentOf(request: RecordedRequest, replace: Replace): Template['content'] {
   const { text = '', mimeType = '' } = request.body ?? {};
   const type = headerOf(request, 'content-type') ?? mimeType;
   const field = (name: string, value: string): string => written(replace({ part: 'form', name, value }), value);
   if (text === '') return {};
-  if (isJson(text)) return { body: jsonText(text, replace) };
+  if (isJson(text)) return { body: jsonText(text, request, replace) };
   if (/multipart/i.test(type)) {
     return { body: replaced(text, MULTIPART_FIELD, ([, head, name, value]) => literal(head!) + field(name!, value!)) };
   }
@@ -100,13 +102,13 @@ function isJson(text: string): boolean {
 }
 
 /** The text is not parsed and written again, which would round large numbers. */
-function jsonText(text: string, replace: Replace): string {
+function jsonText(text: string, { passwordFields }: RecordedRequest, replace: Replace): string {
   const keys = [''];
   let label = '';
   // As in { "password": { "first": … } } and { "name": "password", "value": … }.
   const slotOf = (value: string): Slot => {
     const names = [keys.at(-1)!, keys.at(-2) ?? '', keys.at(-1) === 'value' ? label : ''];
-    const slots = names.map((name): Slot => ({ part: 'json', name, value }));
+    const slots = names.map((name): Slot => ({ part: 'json', name, value, passwordFields }));
     return slots.find(isPassword) ?? slots[0]!;
   };
   const encode = (piece: string): string => JSON.stringify(piece).slice(1, -1);
@@ -136,7 +138,7 @@ function replaced(text: string, pattern: RegExp, write: (match: RegExpExecArray)
 }
 
 /** All values of a request. */
-export function slotsOf(request: HarRequest): Slot[] {
+export function slotsOf(request: RecordedRequest): Slot[] {
   const slots: Slot[] = [];
   templateOf(request, (slot) => {
     slots.push(slot);

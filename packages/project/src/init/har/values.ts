@@ -1,11 +1,15 @@
 // What the name and the look of a value in a request say about it.
 
+import { unescape as decoded } from 'node:querystring';
+
 /** A value in a request. */
 export interface Slot {
   readonly part: 'path' | 'query' | 'header' | 'form' | 'json';
   /** In a path, the segment before. */
   readonly name: string;
   readonly value: string;
+  /** The names that the recorded pages give to their inputs for passwords. */
+  readonly passwordFields?: ReadonlySet<string> | undefined;
 }
 
 const PASSWORD = /passw|passphrase|passcode|pwd|\b(?:pass|pw|psw|pin|kennwort|senha|contrasena|mdp|passe)\b/;
@@ -13,6 +17,10 @@ const FORM_TOKEN = /[cx]srf|nonce|authenticity|verification token|viewstate|even
 const CREDENTIAL = /token|secret|credential|authoriz|authentic|signature|apikey|session|sessid|card number/;
 const CREDENTIAL_WORD = /\b(?:auth|bearer|jwt|t?otp|sid|sig|cv[cv]|(?:api|access|private) key)\b/;
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+/** A name and its value within a text, as in GraphQL, XML, JSON or a URL. */
+const INNER_PAIR = /\b([\w-]{1,40})(?=\\?["']?\s?[:=]\s?\\?(?:"([^"]+)"|'([^']+)')|>([^<]+)<|=([^\s&;"']+))/g;
+/** Base64 or a JWT, and a single word. Shorter ones may be equal by chance. */
+const LONG_WORDS = [/[\w+/.~-]{16,}=*/g, /[\w-]{16,}/g];
 
 /** `user[apiKey2]` becomes `user api key`. */
 export const wordsOf = (name: string): string =>
@@ -22,7 +30,8 @@ export const wordsOf = (name: string): string =>
 const isNamed = ({ part, name, value }: Slot, ...patterns: readonly RegExp[]): boolean =>
   part !== 'path' && !/^(?:|[01]|on|true|false)$/.test(value) && patterns.some((each) => each.test(wordsOf(name)));
 
-export const isPassword = (slot: Slot): boolean => isNamed(slot, PASSWORD);
+export const isPassword = (slot: Slot): boolean => isNamed(slot, PASSWORD)
+  || (slot.part !== 'path' && slot.value !== '' && slot.passwordFields?.has(slot.name) === true);
 /** Such a token is valid only in the session that got it. */
 export const isFormToken = (slot: Slot): boolean => isNamed(slot, FORM_TOKEN);
 
@@ -40,3 +49,19 @@ export function isToken(slot: Slot): boolean {
 }
 
 export const isIdName = (name: string): boolean => /\b(?:ids?|pk|uuid|slug)$/.test(wordsOf(name));
+
+export const innerSlots = (slot: Slot): Slot[] => [...slot.value.matchAll(INNER_PAIR)]
+  .map(([, name, ...values]) => ({ ...slot, part: 'form', name: name!, value: values.join('') }));
+
+/** The parts of a value that may be tokens or ids, as in `Scheme user="ann", token="…"`. */
+export function embeddedValues(slot: Slot): string[] {
+  const words = LONG_WORDS.flatMap((pattern) => decoded(slot.value).match(pattern) ?? []);
+  const tokens = innerSlots(slot).filter(isToken).map(({ value }) => value);
+  return [...new Set([...tokens, ...words])]
+    .filter((value) => value !== slot.value && isOpaque(value) && slot.value.includes(value));
+}
+
+/** The parts of a Cookie or Set-Cookie field. `raw`: the value as it was sent. */
+export const pairsOf = (field: string): { name: string; value: string; raw: string }[] =>
+  [...field.matchAll(/(?:^|;)\s*([\w.-]+)=([^;]*)/g)]
+    .map(([, name, raw]) => ({ name: name!, value: decoded(raw!), raw: raw! }));
