@@ -5,7 +5,7 @@ import type { EngineEvent, EnginePort } from '@netreel/engine';
 import { DEFAULT_TUNABLES, isReservedPort, isTunable, parentRefusal, parseLinkSysctl,
   withTunable } from '@netreel/kernel';
 import { canRun } from '@netreel/process';
-import { isFixed } from '@netreel/sim';
+import { hasSetting, isFixed } from '@netreel/sim';
 import type { Dockerd } from './dockerd.js';
 import { HOST_NETNS } from './drivers/bridge.js';
 import { asFound } from './drivers/records.js';
@@ -38,7 +38,7 @@ export function enginePort(dockerd: Dockerd): EnginePort {
     },
     usage: (container) => dockerd.usageOf(container),
     isUsedUp: (resource) => isUsedUp(tables.faults, name, resource),
-    startsTakeTime: lab.startTimes !== undefined,
+    startsTakeTime: hasSetting(lab, 'runtime-start-delay'),
     turnDelayNs: (container) => turnDelayNs(machine, tables.faults, tables.engine.containers.get(container)!),
     startTimeNs: (container) => startTimeNs(machine, tables.faults, tables.engine.containers.get(container)!),
     ephemeralPorts: () => {

@@ -1,7 +1,7 @@
 // When the containers of a host start, and how long that takes: by the lab's start times, and by faults.
 
 import type { ContainerRow } from '@netreel/engine';
-import { MILLISECOND, type Machine } from '@netreel/sim';
+import { MILLISECOND, type Machine, hasSetting } from '@netreel/sim';
 import { isFrom } from './fault/match.js';
 import type { FaultEffect } from './fault/rule.js';
 import type { FaultRules } from './fault/tables.js';
@@ -17,7 +17,8 @@ export function turnDelayNs(machine: Machine, rules: FaultRules, row: ContainerR
     const rank = order.findIndex((name) => isNamed(row, name));
     if (rank >= 0) return Math.floor(TOGETHER_NS * rank / Math.max(1, order.length - 1));
   }
-  return machine.lab.startTimes === undefined ? 0 : machine.random('start order').below(TOGETHER_NS);
+  return hasSetting(machine.lab, 'random-restart-order')
+    ? machine.random('start order').below(TOGETHER_NS) : 0;
 }
 
 /** Computing takes no virtual time, so a container's first process waits this long before its program begins. */

@@ -1,5 +1,7 @@
 export { problemsOf } from './checked.js';
 export { readClockTime } from './date.js';
+export { type DrillPreset, NEWEST_GENERATION, SETTING_EFFECTS, drillPresetOf, labSettingsOf }
+  from './defaults.js';
 export { draw } from './draw.js';
 export { exploreOf, readBudget } from './explore-budget.js';
 export { hostNames } from './expand.js';

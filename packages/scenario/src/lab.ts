@@ -8,6 +8,7 @@ import { AddressPlan, type Subnet } from './address-plan.js';
 import type { WrittenAddress } from './address-shape.js';
 import type { Path } from './checked.js';
 import { unknownSetting } from './daemon-shape.js';
+import { labSettingsOf } from './defaults.js';
 import type { HostShape } from './host-shape.js';
 import { COORDINATED_HOSTS_MAX } from './hosts-max.js';
 import { OUTSIDE_HOST, hasContainers } from './outside/containers.js';
@@ -28,6 +29,7 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     throw source.error(['hosts'], `more than ${COORDINATED_HOSTS_MAX} hosts need coordinator: false`);
   }
   const epochSeconds = typeof shape.began === 'object' ? shape.began.earliest : shape.began;
+  const settings = labSettingsOf(shape);
   return defineLab({
     name: shape.name,
     seed: shape.seed,
@@ -39,7 +41,9 @@ export function labOf(source: ScenarioSource, shape: ScenarioShape): LabSpec {
     ...(shape.interleaving === undefined ? {} : { interleaving: shape.interleaving }),
     ...(shape.gossip === undefined ? {} : { largestSyncBytes: shape.gossip['largest-sync'] }),
     ...(shape.disk === undefined ? {} : { unsynced: shape.disk.unsynced }),
-    ...(shape['start-times'] === undefined ? {} : { startTimes: shape['start-times'] }),
+    ...(settings.length === 0 ? {} : { settings }),
+    // Start times without a list of settings would imply some.
+    ...(shape['start-times'] === undefined ? {} : { startTimes: shape['start-times'], settings }),
     ...(shape['flow-cache'] === false ? { flowCache: 'off' } : {}),
     ...(shape.shared === undefined ? {} : { sharedFolders: shape.shared }),
     ...(shape['share-owner'] === undefined ? {} : { shareOwner: shape['share-owner'] }),

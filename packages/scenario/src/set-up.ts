@@ -9,10 +9,10 @@ import { deployStack } from './swarm/deploy-stack.js';
 import { votersOf, swarmSteps } from './swarm/form.js';
 import { swarmShape } from './swarm/shape.js';
 
-/** A stack implies a swarm and the engine's delays, and a swarm implies that there is no coordinator. */
+/** A stack implies a swarm, and a swarm implies that there is no coordinator. */
 export function withImpliedKeys(source: ScenarioSource, shape: ScenarioShape): ScenarioShape {
   if ((shape.swarm ?? shape.stack) === undefined) return shape;
-  return { ...(shape.stack && { 'swarm': swarmShape.parse({}), 'start-times': {} }), ...shape,
+  return { ...(shape.stack && { swarm: swarmShape.parse({}) }), ...shape,
     coordinator: 'coordinator' in (source.value as object) && shape.coordinator };
 }
 

@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { composeShape, stackShape } from './compose/shape.js';
 import { daemonShape } from './daemon-shape.js';
 import { readDate } from './date.js';
+import { defaultsKeys } from './defaults.js';
 import { drillShape } from './drill-shape.js';
 import { engineShape } from './engine-shape.js';
 import { exploreShape } from './explore-shape.js';
@@ -152,9 +153,9 @@ export const scenarioShape = z.strictObject({
     unsynced: unsyncedFate.describe('What a power loss does to unsynced writes, unless it says: lost, kept, torn or '
       + 'random (default: only real images lose them)'),
   }).optional().describe('Settings of the hosts\' disks'),
-  'start-times': z.record(z.string(), duration).optional().describe('By service or container: how long its program '
-    + 'computes at each start. With this key, every start takes time, restarts come in a drawn order, and a swarm\'s '
-    + 'task gets its stop signal 2s after it has left the load balancers. Clients also take rising ports'),
+  ...defaultsKeys,
+  'start-times': z.record(z.string(), duration).optional()
+    .describe('By service or container: how long its program computes at each start'),
   'flow-cache': flag.optional()
     .describe('With false, every packet takes the kernel\'s slow path. The history is the same'),
   'think-time': duration.default(100_000_000).describe('Pause between steps (default: 100ms)'),
@@ -162,7 +163,7 @@ export const scenarioShape = z.strictObject({
   steps: steps.default([]).describe('Commands, faults and checks, run in order'),
   meanwhile: steps.optional().describe('Steps that start at their own time (at), independently of the others'),
   explore: exploreShape.optional().describe('Faults and operations that netreel explore may add'),
-  drill: drillShape.optional().describe('Gives netreel drill all its faults, variants of each, and rows for hosts'),
+  drill: drillShape.optional().describe('Settings of netreel drill'),
   always: z.array(z.unknown()).default([]),
   eventually: finalCheck.transform((name) => [name]).or(z.array(finalCheck).min(1)).default([])
     .describe('Checks that must hold at the end of the run'),

@@ -103,3 +103,4 @@ export const { SPIN_GAP_NS } = spinWatch;
 export type { LabOutside, OutsideAnswer, OutsideListener, OutsideService, RecordedAnswer,
   RequestPattern } from './lab-outside.js';
 export const { serviceNamed } = labOutside;
+export { LAB_SETTINGS, type LabSetting, hasSetting, settingsOf } from './lab-settings.js';

@@ -6,6 +6,7 @@ import { MAX_NODES } from './agenda.js';
 import type { EngineVersion } from './engines/releases.js';
 import type { Interleaving, LabImages, ProcessorName } from './lab-images.js';
 import type { LabOutside } from './lab-outside.js';
+import type { LabSetting } from './lab-settings.js';
 
 export type NodeKind = 'host' | 'overlay' | 'router';
 
@@ -111,10 +112,9 @@ export interface LabSpec {
   readonly largestSyncBytes?: number;
   /** For a power loss that does not say. When absent, only real programs lose their unsynced writes. */
   readonly unsynced?: UnsyncedFate;
-  /**
-   * By service or container: the nanoseconds that its program computes at each start. If present, the runtime takes
-   * its time on every network, and containers that start together do so in a drawn order.
-   */
+  /** The settings that are on. `hasSetting` also answers for labs that list none. */
+  readonly settings?: readonly LabSetting[];
+  /** By service or container: the nanoseconds that its program computes at each start. */
   readonly startTimes?: { readonly [name: string]: number };
   /** Images beside those of the built-in catalogue. */
   readonly images?: LabImages;

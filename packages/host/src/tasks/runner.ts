@@ -13,8 +13,8 @@ export interface RunnerPort {
   readonly hostname: string;
   /** Whether what a container's checks find right after its start is missed: a bug of Docker's. */
   readonly listensLate: boolean;
-  /** Whether the lab has start times, and so the engine's own delays too. */
-  readonly takesTime: boolean;
+  /** Whether a stop waits until gossip has taken the task out of the load balancers. */
+  readonly delaysStop: boolean;
   now(): SimTime;
   /** The task as it was assigned last; undefined once it is forgotten. */
   assigned(task: string): AssignedTask | undefined;
@@ -148,7 +148,7 @@ export class TaskRunner implements EndWatcher {
     const isSick = !this.isUnwanted();
     // Nobody is sent to it any more while it comes to its end.
     engine.bindService(this.container, 'disabled');
-    if (this.port.takesTime && this.hasNetworks) yield* this.port.pause(GOSSIP_DELAY_NS);
+    if (this.port.delaysStop && this.hasNetworks) yield* this.port.pause(GOSSIP_DELAY_NS);
     yield* engine.stopContainer(this.container, this.graceSeconds);
     engine.forgetWatcher(this.container, this);
     const exitCode = this.exited ?? 0;

@@ -3,7 +3,7 @@
 
 import type { Engine } from '@netreel/engine';
 import type { MemberTables, ReportedStatus, StoreClientAgent, TaskStatus } from '@netreel/swarm';
-import { IdMap, SECOND, isFixed, startOperation, suspended, type Json, type MachinePort,
+import { IdMap, SECOND, hasSetting, isFixed, startOperation, suspended, type Json, type MachinePort,
   type Operation } from '@netreel/sim';
 import { type RunnerPort, TaskRunner } from './runner.js';
 
@@ -19,7 +19,7 @@ export class NodeTasks {
   constructor(private readonly machine: MachinePort, engine: Engine,
     private readonly tables: MemberTables, private readonly client: StoreClientAgent) {
     this.port = {
-      engine, hostname: machine.name, takesTime: machine.lab.startTimes !== undefined,
+      engine, hostname: machine.name, delaysStop: hasSetting(machine.lab, 'task-stop-delay'),
       listensLate: !isFixed(machine.lab, 'early-health-unheard'),
       now: () => machine.now(),
       assigned: (task) => tables.assigned.get(task),

@@ -1,0 +1,48 @@
+import { type LabSetting, settingsOf } from '@netreel/sim';
+import { NEWEST_GENERATION, drillPresetOf, labSettingsOf } from './defaults.js';
+import { readScenario } from './read.js';
+
+const SECOND_GENERATION: LabSetting[] = ['rising-source-ports', 'random-restart-order',
+  'runtime-start-delay', 'task-stop-delay'];
+const labWith = (keys: string) => readScenario('lab.yaml', `hosts: 1\n${keys}`).lab;
+
+it.each([
+  ['', []],
+  ['drill: {}', []],
+  ['start-times: {}', SECOND_GENERATION],
+  ['defaults: 1\nstart-times: { db: 1s }', []],
+  ['defaults: 2', SECOND_GENERATION],
+  ['defaults: "2"\nrising-source-ports: no', SECOND_GENERATION.slice(1)],
+  ['task-stop-delay: true', ['task-stop-delay']],
+])('a lab with %j has the settings %j', (keys, settings) => {
+  expect(settingsOf(labWith(keys))).toEqual(settings);
+});
+
+it('a stack implies settings only without defaults', () => {
+  expect(labSettingsOf({ stack: '.' })).toEqual(SECOND_GENERATION);
+  expect(labSettingsOf({ stack: '.', defaults: 1 })).toEqual([]);
+});
+
+it('a lab that 0.3.0 recorded with start times keeps their settings', () => {
+  expect(settingsOf({ startTimes: {} })).toEqual(SECOND_GENERATION);
+});
+
+it.each([
+  [{ 'start-times': {} }, 'basic'],
+  [{ drill: {} }, 'full'],
+  [{ drill: { preset: 'basic' } }, 'basic'],
+  [{ defaults: 1, drill: { idle: '1m' } }, 'basic'],
+  [{ defaults: 1, drill: { preset: 'full' } }, 'full'],
+  [{ defaults: 2 }, 'full'],
+  [{ defaults: 2, drill: { preset: 'basic' } }, 'basic'],
+])('the drill of %j is %s', (scenario, preset) => {
+  expect(drillPresetOf(scenario)).toBe(preset);
+});
+
+it.each([
+  [`${NEWEST_GENERATION + 1}\nlater-key: 1`, /^lab.yaml:2:11: .*needs a newer Netreel/],
+  ['0', /1 or more/],
+  ['latest', /^lab.yaml:2:11: /],
+])('refuses defaults: %j', (value, message) => {
+  expect(() => labWith(`defaults: ${value}`)).toThrow(message);
+});

@@ -1,0 +1,69 @@
+// The key `defaults`, which chooses the generation of default settings, and the keys of those.
+
+import { LAB_SETTINGS, type LabSetting } from '@netreel/sim';
+import { z } from 'zod';
+import { flag, whole } from './values.js';
+
+export type DrillPreset = 'basic' | 'full';
+
+interface Defaults {
+  /** The settings that are on. */
+  readonly lab: readonly LabSetting[];
+  readonly drill: DrillPreset;
+}
+
+/** A released row never changes. A new default needs a new row. */
+const GENERATIONS: Readonly<Record<number, Defaults>> = {
+  1: { drill: 'basic', lab: [] },
+  2: { drill: 'full',
+    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'] },
+};
+
+export const NEWEST_GENERATION = Math.max(...Object.keys(GENERATIONS).map(Number));
+
+/** What holds while a setting is on. */
+export const SETTING_EFFECTS: Readonly<Record<LabSetting, string>> = {
+  'rising-source-ports': 'TCP clients take rising source ports, not random ones',
+  'random-restart-order': 'Containers that restart together do so in a random order',
+  'runtime-start-delay': 'The start of a container takes 250ms on every network, not only on overlays',
+  'task-stop-delay': 'A swarm\'s task gets its stop signal 2s after it has left the load balancers',
+};
+
+const generation = whole(1).refine((given) => given <= NEWEST_GENERATION, { error: ({ input }) =>
+  `generation ${String(input)} needs a newer Netreel; this one knows up to ${NEWEST_GENERATION}` });
+
+const settingShape = (name: LabSetting) =>
+  flag.optional().describe(`${SETTING_EFFECTS[name]} (default: as the key defaults says)`);
+
+export const defaultsKeys = {
+  defaults: generation.optional().describe(`Generation of the default settings, from 1 to ${
+    NEWEST_GENERATION}. netreel init --update moves a file to the newest`),
+  ...Object.fromEntries(LAB_SETTINGS.map((name) => [name, settingShape(name)])) as
+    Record<LabSetting, ReturnType<typeof settingShape>>,
+};
+
+/** The keys that decide a scenario's settings. */
+const decidingKeys = z.object({
+  ...defaultsKeys,
+  'drill': z.object({ preset: z.enum(['basic', 'full']).optional() }).nullish(),
+  'start-times': z.unknown().optional(),
+  'stack': z.unknown().optional(),
+});
+
+/** The lab's settings that are on in a valid scenario. */
+export function labSettingsOf(scenario: unknown): LabSetting[] {
+  const keys = decidingKeys.parse(scenario);
+  const { lab } = defaultsOf(keys);
+  return LAB_SETTINGS.filter((name) => keys[name] ?? lab.includes(name));
+}
+
+export function drillPresetOf(scenario: unknown): DrillPreset {
+  const keys = decidingKeys.parse(scenario);
+  return keys.drill?.preset ?? defaultsOf(keys).drill;
+}
+
+/** In a file without `defaults`, the keys that came with generation 2 each imply their part of it. */
+function defaultsOf(keys: z.output<typeof decidingKeys>): Defaults {
+  const impliedBy = (key: unknown) => GENERATIONS[keys.defaults ?? (key === undefined ? 1 : 2)]!;
+  return { lab: impliedBy(keys['start-times'] ?? keys.stack).lab, drill: impliedBy(keys.drill).drill };
+}
