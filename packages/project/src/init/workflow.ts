@@ -73,15 +73,15 @@ function workflowText(project: ProjectSummary | undefined, installation: Install
   const steps = [
     { uses: 'actions/checkout@v5' },
     { uses: 'actions/setup-node@v5', with: { 'node-version': 22, 'package-manager-cache': false } },
-    { id: 'images', uses: 'actions/cache/restore@v4', with: cache },
+    { id: 'images', uses: 'actions/cache/restore@v5', with: cache },
     ...(project === undefined ? [] : imageLines(project)).map(run),
     ...installation.lines.map(run),
     { ...run([installation.command, 'drill', REPORT_OPTIONS, ...imageOptions].join(' ')),
       ...(secrets.length > 0
         && { env: Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${name} }}`])) }) },
-    { if: '${{ !cancelled() && steps.images.outputs.cache-hit != \'true\' }}', uses: 'actions/cache/save@v4',
+    { if: '${{ !cancelled() && steps.images.outputs.cache-hit != \'true\' }}', uses: 'actions/cache/save@v5',
       with: cache },
-    { if: 'always()', uses: 'actions/upload-artifact@v5',
+    { if: 'always()', uses: 'actions/upload-artifact@v6',
       with: { name: 'drill', path: `${fromTop('drill.xml')}\n${fromTop('drill.html')}\n` } },
   ];
   // The names of built images follow from the project's, which must not depend on the name of the checkout.
