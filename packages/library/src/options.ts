@@ -25,6 +25,8 @@ export interface LabOptions {
   readonly engine?: number | string | { readonly [host: string]: number | string };
   /** The seed of all random numbers: a whole number. The environment's `NETREEL_SEED` by default, else 1. */
   readonly seed?: number;
+  /** The generation of default settings, as in a scenario: 2 with `stack`, otherwise 1. */
+  readonly defaults?: number;
   /** Name of the recording; the running test's name by default. */
   readonly name?: string;
   /** Files in `/` of every host, as contents by path; for `docker build`, `docker stack deploy` and shell commands. */
@@ -87,7 +89,7 @@ export interface PlannedLab {
 }
 
 const KEYS: ReadonlySet<string> = new Set(['hosts', 'seed', 'name', 'files', 'images', 'share', 'underlay', 'behaviour',
-  'engine', 'within', 'compose', 'swarm', 'stack', 'imageLookup', 'processor', 'interleaving', 'outside']);
+  'engine', 'within', 'compose', 'swarm', 'stack', 'imageLookup', 'processor', 'interleaving', 'outside', 'defaults']);
 
 /**
  * The lab that options describe; a mistake is told under its key.

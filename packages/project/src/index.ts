@@ -13,3 +13,4 @@ export { type InitResult, type Inspection, initProject, projectOwner } from './i
 export { type ServiceReport, adviceOf, isReady, serviceReports } from './init/report.js';
 export { repositoryTop } from './init/repository.js';
 export { selectProject } from './init/selection.js';
+export { updateScenario } from './init/update.js';

@@ -31,6 +31,21 @@ test('the seed draws the order of a boot, only with start times', async () => {
   expect(await boot(TIMED, 1)).toEqual(await boot(TIMED, 1));
 });
 
+const SERVICE = ['host1: docker swarm init', 'host1: docker service create --name s -p 80:80 nginx'];
+test.each([
+  ['rising-source-ports', [THREE[0]!, 'host1: curl 172.17.0.2; curl 172.17.0.2; netstat -tan']],
+  ['random-restart-order', [...THREE, ...BOOT]],
+  ['runtime-start-delay', [THREE[0]!]],
+  ['task-stop-delay', [...SERVICE, 'host1: docker service rm s', 'wait: 5s']],
+])('%s acts by its own key, and start-times implies it only without defaults', async (key, steps) => {
+  const historyWith = async (keys: string) => (await run(keys, steps)).history;
+  const [first, second] = [await historyWith(''), await historyWith('defaults: 2')];
+  expect(await historyWith(`${key}: true`)).not.toBe(first);
+  expect(await historyWith(`defaults: 2\n${key}: false`)).not.toBe(second);
+  expect(await historyWith('defaults: 1\nstart-times: {}')).toBe(first);
+  expect(await historyWith('start-times: {}')).toBe(second);
+});
+
 test('start-order decides who gets which address', async () => {
   const { words } = await run(TIMED, [...THREE, 'fault: { start-order: [web, db, api] }', ...BOOT, ADDRESSES]);
   expect(words).toEqual(['172.17.0.3', '172.17.0.4', '172.17.0.2']);

@@ -22,7 +22,9 @@ export function addInDocker(program: Command, context: CommandContext): void {
   });
   program.hook('preAction', async (_, command) => {
     const { redirectToContainer } = await import('../in-docker/choice.js');
-    await redirectToContainer(context, command, program.args, SUPPORTED.has(command.name()));
+    // init --update executes no program.
+    const isSupported = SUPPORTED.has(command.name()) && command.opts()['update'] !== true;
+    await redirectToContainer(context, command, program.args, isSupported);
   });
 }
 

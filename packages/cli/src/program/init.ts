@@ -22,6 +22,9 @@ export function addInit(program: Command, context: CommandContext): void {
     .option('--har <file>', 'repeat the requests that a browser\'s network tab has saved')
     .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github']))
-    .action(async (files: string[], options: InitOptions) =>
-      (await import('../command/init.js')).initCommand(context, files, options));
+    .addOption(new Option('--update', 'move netreel.yaml, or the named scenario, to the newest defaults')
+      .conflicts(['profile', 'envFile', 'images', 'hosts', 'swarm', 'har', 'trial', 'ci']))
+    .action(async (files: string[], options: InitOptions & { update?: true }) => (options.update
+      ? (await import('../command/init-update.js')).updateCommand(context, files)
+      : (await import('../command/init.js')).initCommand(context, files, options)));
 }

@@ -4,7 +4,8 @@ import type { FaultRule } from '@netreel/host';
 import { manifestOf, recordsInOrder } from '@netreel/lab';
 import type { Journal, RunManifest } from '@netreel/runtime';
 import { ScenarioText, hostNames } from '@netreel/scenario';
-import { type HistoryRecord, type LabSpec, MILLISECOND, NEVER, type SimTime, writeDuration } from '@netreel/sim';
+import { type HistoryRecord, type LabSpec, MILLISECOND, NEVER, type SimTime, settingsOf,
+  writeDuration } from '@netreel/sim';
 import { Document, isCollection, isScalar, visit } from 'yaml';
 import type { ExportedScenario } from '../api.js';
 import { CommandLog } from './command-log.js';
@@ -69,10 +70,12 @@ async function labKeys(journal: Journal, { run, name, seed, scenario, forks, lab
     const { value } = new ScenarioText(run, text, { seed });
     return Object.fromEntries(Object.entries(value as object).filter(([key]) => !SCRIPT_KEYS.has(key)));
   }
-  const { nodes } = lab as unknown as LabSpec;
+  const spec = lab as unknown as LabSpec;
+  const { nodes } = spec;
   const hosts = nodes.filter(({ kind }) => kind === 'host').map((node) => node.name);
   return { name, hosts: hostNames(hosts.length).every((host) => hosts.includes(host)) ? hosts.length : hosts,
-    coordinator: nodes.some(({ kind }) => kind === 'overlay') };
+    coordinator: nodes.some(({ kind }) => kind === 'overlay'),
+    ...Object.fromEntries(settingsOf(spec).map((setting) => [setting, true])) };
 }
 
 /** Join tokens depend on the seed, so the scenario asks for them. */

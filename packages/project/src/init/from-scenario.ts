@@ -3,7 +3,8 @@
 import { statSync } from 'node:fs';
 import { EXIT, UserError } from '@netreel/errors';
 import { type Observation, WrittenScenario, localPool, movedTo, writeScenario } from '@netreel/explore';
-import { ScenarioData, ScenarioText, readScenarioFile, readTextFile, scenarioOf } from '@netreel/scenario';
+import { NEWEST_GENERATION, ScenarioData, ScenarioText, readScenarioFile, readTextFile,
+  scenarioOf } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import type { WrittenStep } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
@@ -23,7 +24,7 @@ export async function fromScenario(context: ProjectContext, file: string): Promi
   const { scenario, text } = readScenarioFile(file, undefined, sharing(context));
   const written = new WrittenScenario(new ScenarioText(file, text, {}), scenario.lab);
   const steps = withoutInnerWorkloads(written.trial.steps, written.trial.hosts);
-  const contentWith = (more: readonly object[]): Written => ({ 'start-times': {},
+  const contentWith = (more: readonly object[]): Written => ({ defaults: NEWEST_GENERATION,
     ...written.with({ ...written.trial, steps: [...steps, ...more as WrittenStep[]] }, written.seed) });
   const observe = (more: readonly object[]): Promise<Observation> =>
     observed(contentWith([...more, { wait: '5s' }]), written);

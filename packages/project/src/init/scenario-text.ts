@@ -1,6 +1,6 @@
 // The text of the scenario that `netreel init` writes.
 
-import type { ProjectSummary } from '@netreel/scenario';
+import { NEWEST_GENERATION, type ProjectSummary } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { Document, stringify, visit } from 'yaml';
 import type { ClusterPlan } from './cluster-plan.js';
@@ -23,6 +23,7 @@ export interface LabKeys {
   readonly 'outside'?: object;
 }
 
+export const DEFAULTS_COMMENT = 'netreel init --update moves to the newest';
 export const LASTING = '30s';
 export const ASSUMED_START = '100ms';
 /** A swarm's virtual addresses forget a connection after 15 minutes. */
@@ -45,6 +46,7 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     '# netreel drill                   tries each service against each fault',
     '# netreel explore netreel.yaml    searches combinations of faults',
     `name: ${flow(keys.name)}`,
+    `defaults: ${NEWEST_GENERATION}   # ${DEFAULTS_COMMENT}`,
     `engine: ${keys.engine}`,
     `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; real runs your own images'}`,
     `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
@@ -59,7 +61,7 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     'start-times:   # how long each service computes until it is ready',
     ...project.services.filter(({ isJob }) => !isJob).map(({ name }) => startLine(name, startTimesNs.get(name))),
     `drill: { idle: ${keys.cluster ? CLUSTER_IDLE : '11m'} }   `
-      + '# all faults; idle is the longest time without requests to survive',
+      + '# the longest time without requests to survive',
     ...asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : [],
     '',
     'steps:',

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Flow } from '@netreel/explore';
 import { type FailureKind, type Outcome, runAndRecord } from '@netreel/lab';
-import { composeElsewhere, readScenarioFile } from '@netreel/scenario';
+import { NEWEST_GENERATION, composeElsewhere, readScenarioFile } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import { type CaveatGroup, readLoad, standInsOf } from '@netreel/views';
 import type { Deployment, StepResult } from '@netreel/world';
@@ -50,7 +50,7 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
     const file = join(folder, 'trial.yaml');
     const { settings, cluster, ...shared } = keys;
     const project = composeElsewhere({ ...settings, ...publishKey(endpoints) }, SCENARIO_FILE, file);
-    writeFileSync(file, JSON.stringify({ ...shared, 'name': `${keys.name}-init`, 'start-times': {}, steps,
+    writeFileSync(file, JSON.stringify({ ...shared, name: `${keys.name}-init`, defaults: NEWEST_GENERATION, steps,
       ...(cluster ? { ...cluster, stack: project } : { hosts: clients.hostCount, compose: project }) }));
     const environment = { ...process.env, ...Object.fromEntries(recording?.secrets ?? []) };
     const { scenario, text } = readScenarioFile(file, undefined, sharing(context), { environment },

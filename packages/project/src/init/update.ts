@@ -1,0 +1,61 @@
+// `netreel init --update`: moves a scenario to the newest generation of defaults.
+
+import { isDeepStrictEqual } from 'node:util';
+import { EXIT, UserError } from '@netreel/errors';
+import { NEWEST_GENERATION, SETTING_EFFECTS, ScenarioText, drillPresetOf, labSettingsOf,
+  projectKeyOf, readScenarioFile, readTextFile } from '@netreel/scenario';
+import { LAB_SETTINGS } from '@netreel/sim';
+import { rewriteFile } from './rewrite-file.js';
+import { DEFAULTS_COMMENT } from './scenario-text.js';
+import { withKey } from './set-key.js';
+
+export interface Update {
+  /** False if the file had the newest generation already. */
+  readonly isWritten: boolean;
+  readonly generation: number;
+  /** What behaves differently now, each with the key that undoes it. */
+  readonly changes: readonly { readonly effect: string; readonly undo: string }[];
+  readonly notes: readonly string[];
+}
+
+/** `init` writes these keys for a project. No generation gives them: they describe the user's side. */
+const PROJECT_KEYS = {
+  'image-lookup': 'with engine-first, the images that you have just built are tested',
+  'began': 'with { earliest: DATE }, new certificates are valid',
+  'share-owner': 'with your UID:GID, a service that is not root can read its binds',
+  'start-times': 'with a time for each service, a drill finds races at a start',
+};
+
+export function updateScenario(file: string): Update {
+  const generation = NEWEST_GENERATION;
+  const text = readTextFile(file);
+  // The reader appends the files that the scenario includes.
+  const carried = readScenarioFile(file).text.slice(text.length);
+  const valueOf = (own: string) =>
+    new ScenarioText(file, own + carried).value as Readonly<Record<string, unknown>>;
+  const before = valueOf(text);
+  if (Number(before['defaults']) === generation) {
+    return { isWritten: false, generation, changes: [], notes: [] };
+  }
+  const after = { ...before, defaults: generation };
+  const updated = withKey(text, 'defaults', generation, DEFAULTS_COMMENT);
+  if (!isDeepStrictEqual(valueOf(updated), after)) {
+    throw new UserError(EXIT.wrong,
+      `${file}: other keys would change too; write defaults: ${generation} yourself`);
+  }
+  rewriteFile(file, updated);
+  const notes = Object.entries(projectKeyOf(before) ? PROJECT_KEYS : {})
+    .filter(([key]) => !(key in before)).map(([key, use]) => `It has no ${key}: ${use}`);
+  return { isWritten: true, generation, changes: changesBetween(before, after), notes };
+}
+
+function changesBetween(before: object, after: object): Update['changes'] {
+  const [wereOn, areOn] = [labSettingsOf(before), labSettingsOf(after)];
+  const ofLab = LAB_SETTINGS.filter((name) => wereOn.includes(name) !== areOn.includes(name))
+    .map((name) => ({ effect: `${areOn.includes(name) ? '' : 'No longer: '}${SETTING_EFFECTS[name]}`,
+      undo: `${name}: ${wereOn.includes(name)}` }));
+  const [oldPreset, preset] = [drillPresetOf(before), drillPresetOf(after)];
+  if (preset === oldPreset) return ofLab;
+  const effect = `The drill has the faults and variants of the ${preset} preset`;
+  return [{ effect, undo: `drill: { preset: ${oldPreset} }` }, ...ofLab];
+}
