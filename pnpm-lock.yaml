@@ -77,6 +77,9 @@ importers:
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../docker-socket
+      '@netreel/drill':
+        specifier: workspace:*
+        version: link:../drill
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
@@ -314,6 +317,39 @@ importers:
         specifier: workspace:*
         version: link:../sim
 
+  packages/drill:
+    dependencies:
+      '@netreel/engine':
+        specifier: workspace:*
+        version: link:../engine
+      '@netreel/errors':
+        specifier: workspace:*
+        version: link:../errors
+      '@netreel/host':
+        specifier: workspace:*
+        version: link:../host
+      '@netreel/lab':
+        specifier: workspace:*
+        version: link:../lab
+      '@netreel/scenario':
+        specifier: workspace:*
+        version: link:../scenario
+      '@netreel/sim':
+        specifier: workspace:*
+        version: link:../sim
+      '@netreel/swarm':
+        specifier: workspace:*
+        version: link:../swarm
+      '@netreel/views':
+        specifier: workspace:*
+        version: link:../views
+      '@netreel/wire':
+        specifier: workspace:*
+        version: link:../wire
+      '@netreel/world':
+        specifier: workspace:*
+        version: link:../world
+
   packages/engine:
     dependencies:
       '@netreel/patterns':
@@ -336,6 +372,9 @@ importers:
       '@netreel/checkers':
         specifier: workspace:*
         version: link:../checkers
+      '@netreel/drill':
+        specifier: workspace:*
+        version: link:../drill
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine
@@ -366,9 +405,6 @@ importers:
       '@netreel/sim':
         specifier: workspace:*
         version: link:../sim
-      '@netreel/swarm':
-        specifier: workspace:*
-        version: link:../swarm
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
@@ -586,6 +622,9 @@ importers:
       '@netreel/docker-socket':
         specifier: workspace:*
         version: link:../docker-socket
+      '@netreel/drill':
+        specifier: workspace:*
+        version: link:../drill
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine
@@ -783,6 +822,9 @@ importers:
 
   packages/project:
     dependencies:
+      '@netreel/drill':
+        specifier: workspace:*
+        version: link:../drill
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine

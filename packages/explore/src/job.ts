@@ -1,9 +1,9 @@
 // The request for a trial and its report, as JSON that passes between threads, processes and machines.
 
+import type { WatchOrder } from '@netreel/drill';
 import type { CutOffRows } from '@netreel/guests';
 import { UserError } from '@netreel/errors';
 import { ScenarioData, scenarioOf } from '@netreel/scenario';
-import type { WatchOrder } from './observe/watch.js';
 import type { SimTime } from '@netreel/sim';
 import { type Branch, runTrial } from './trial.js';
 import type { Phase } from './phases.js';

@@ -1,5 +1,6 @@
 // One trial of a search: a scenario that runs without a recorded history and is evaluated by the usual checks.
 
+import { DrillWatch } from '@netreel/drill';
 import { type Guests, NodeMaker } from '@netreel/host';
 import { type CutOffRows, CutOffs, labGuests } from '@netreel/guests';
 import { type AnyRecord, BrokenAssertion, type SimTime, Underlay, formatTime } from '@netreel/sim';
@@ -8,7 +9,6 @@ import { CaveatCollector, Judge, type LabFold, liveLab } from '@netreel/views';
 import { type CommitSink, type Ending, ForkedOperator, type Operator, STEP_CALLS_FROM, type Scenario, ScenarioOperator,
   type Step, World, isAnswerEvent, sideBySide } from '@netreel/world';
 import { cpuObserver, questionsOf } from '@netreel/lab';
-import { DrillWatch } from './observe/watch.js';
 import { faultSpanOf } from './fault-span.js';
 import type { Job } from './job.js';
 import { Phases } from './phases.js';

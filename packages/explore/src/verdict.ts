@@ -1,11 +1,11 @@
 // The result of a trial as JSON: its failures, and the signatures that tell kinds of failure apart.
 
+import type { Observation } from '@netreel/drill';
 import type { SimTime } from '@netreel/sim';
 import type { Anomaly } from '@netreel/checkers';
 import type { CaveatGroup, Judgement } from '@netreel/views';
 import { type Ending, type Moment, type Scenario, type StepResult, mismatchesOf } from '@netreel/world';
 import { type FailureKind, evaluateSteps, withoutStepNumber } from '@netreel/lab';
-import type { Observation } from './observe/watch.js';
 import { type FaultSpan, longestWait } from './fault-span.js';
 import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { fastPool, localPool } from '@netreel/explore';
 import { machineFor } from '@netreel/lab';
-import { type ProjectContext, adviceOf, drillProject, findingParts, imitationWords, initProject, serviceReports,
-  verdictWords } from '@netreel/project';
+import { findingParts, imitationWords, verdictWords } from '@netreel/drill';
+import { type ProjectContext, adviceOf, drillProject, initProject, serviceReports }
+  from '@netreel/project';
 import { MINUTE } from '@netreel/sim';
 import { type Duration, nanosecondsOf } from './duration.js';
 import { warn } from './options.js';
@@ -68,10 +69,10 @@ export interface DrillOutcome {
   readonly verdict: 'held' | 'failed';
   /** What ran for each service. */
   readonly images: readonly { readonly service: string; readonly image: string; readonly kind: string }[];
-  /** One for each cause, the worst first. */
+  /** One for each cause, the worst first. `accepted` is the reason under the scenario's `drill.accept`. */
   readonly findings: readonly { readonly rule: string; readonly severity: 'failure' | 'warning';
     readonly service: string; readonly title: string; readonly evidence: readonly string[];
-    readonly remedy?: string }[];
+    readonly remedy?: string; readonly accepted?: string }[];
   /** One for each row and fault. `file` is the scenario that repeats it. */
   readonly cells: readonly { readonly service: string; readonly fault: string; readonly state: string;
     readonly recoveryNs?: number; readonly problems: readonly string[]; readonly file?: string }[];

@@ -30,6 +30,7 @@ it('a lab that 0.3.0 recorded with start times keeps their settings', () => {
 it.each([
   [{ 'start-times': {} }, 'basic'],
   [{ drill: {} }, 'full'],
+  [{ drill: { accept: [] } }, 'basic'],
   [{ drill: { preset: 'basic' } }, 'basic'],
   [{ defaults: 1, drill: { idle: '1m' } }, 'basic'],
   [{ defaults: 1, drill: { preset: 'full' } }, 'full'],

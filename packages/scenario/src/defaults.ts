@@ -2,6 +2,7 @@
 
 import { LAB_SETTINGS, type LabSetting } from '@netreel/sim';
 import { z } from 'zod';
+import { drillShape } from './drill-shape.js';
 import { flag, whole } from './values.js';
 
 export type DrillPreset = 'basic' | 'full';
@@ -45,7 +46,7 @@ export const defaultsKeys = {
 /** The keys that decide a scenario's settings. */
 const decidingKeys = z.object({
   ...defaultsKeys,
-  'drill': z.object({ preset: z.enum(['basic', 'full']).optional() }).nullish(),
+  'drill': z.looseObject({ preset: drillShape.shape.preset }).nullish(),
   'start-times': z.unknown().optional(),
   'stack': z.unknown().optional(),
 });
@@ -65,5 +66,7 @@ export function drillPresetOf(scenario: unknown): DrillPreset {
 /** In a file without `defaults`, the keys that came with generation 2 each imply their part of it. */
 function defaultsOf(keys: z.output<typeof decidingKeys>): Defaults {
   const impliedBy = (key: unknown) => GENERATIONS[keys.defaults ?? (key === undefined ? 1 : 2)]!;
-  return { lab: impliedBy(keys['start-times'] ?? keys.stack).lab, drill: impliedBy(keys.drill).drill };
+  // Accepting a finding must not change the drill that found it.
+  const drill = Object.keys(keys.drill ?? {}).join() === 'accept' ? undefined : keys.drill;
+  return { lab: impliedBy(keys['start-times'] ?? keys.stack).lab, drill: impliedBy(drill).drill };
 }

@@ -9,12 +9,25 @@ export const DRILL_FAULT_NAMES = ['kill', 'freeze', 'partition', 'delay', 'dns',
   'power-loss', 'lost', 'drain', 'leader', 'quorum', 'vxlan', 'gossip', 'mtu', 'idle',
   'hang', 'refuse', 'slow', '503', '429', 'lose-answer'] as const;
 
-export const drillShape = z.strictObject({
-  faults: names.pipe(z.array(z.enum(DRILL_FAULT_NAMES)).min(1)).optional()
-    .describe(`The columns (default: ${DRILL_FAULT_NAMES.join(', ')})`),
-  idle: duration.refine((ns) => ns > 0 && ns <= 24 * HOUR, 'expected a time above 0, and at most 24h')
-    .default(11 * MINUTE).describe('The long time without requests (default: 11m)'),
-  remedies: flag.default(true).describe('Whether changes of the Compose file are tried (default: true)'),
+const faults = names.pipe(z.array(z.enum(DRILL_FAULT_NAMES)).min(1)).optional();
+
+const acceptance = z.strictObject({
+  rule: z.string().describe('The rule that the finding names'),
+  service: z.string().describe('The service that the finding names'),
+  reason: z.string().trim().min(1, 'expected the reason why the finding is accepted')
+    .describe('Why your team accepts it; every report shows this'),
+  faults: faults.describe('Accepts it only in these columns (default: in all)'),
 });
 
-export type DrillShape = z.output<typeof drillShape>;
+export const drillShape = z.strictObject({
+  preset: z.enum(['basic', 'full']).optional()
+    .describe('With full, there are all columns, variants, and rows for hosts (default: as the key defaults says)'),
+  faults: faults.describe(`The columns, of ${DRILL_FAULT_NAMES.join(', ')} (default: those of the preset)`),
+  idle: duration.refine((ns) => ns > 0 && ns <= 24 * HOUR, 'expected a time above 0, and at most 24h')
+    .default(11 * MINUTE).describe('The long time without requests, with the preset full (default: 11m)'),
+  remedies: flag.optional()
+    .describe('Whether changes of the Compose file are tried (default: true with the preset full)'),
+  accept: z.array(acceptance).default([]).describe('Findings that stay visible, and fail nothing'),
+});
+
+export type Acceptance = z.output<typeof acceptance>;

@@ -29,7 +29,7 @@ export { composeElsewhere, projectKeyOf } from './compose/shape.js';
 export { composeFileIn, stackFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { hasOperations, readCheckedWorkload } from './workload-shape.js';
-export { DRILL_FAULT_NAMES, type DrillShape, drillShape } from './drill-shape.js';
+export { type Acceptance, DRILL_FAULT_NAMES, drillShape } from './drill-shape.js';
 export { type HarBody, type HarEntry, type HarHeader, type HarRequest, type HarResponse,
   headerOf } from './har/entry.js';
 export { REQUESTS_IN_SEQUENCE_MAX } from './request-shape.js';

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { DrillTable } from '@netreel/project';
+import type { DrillTable } from '@netreel/drill';
 import { ROOT, lastObject, netreel, temporaryFolder } from '../../support/command.js';
 import { browserPath, startBrowser, troublesOf, violationsOf } from './browser.js';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { programOf } from '@netreel/cli';
-import type { Cell, DrillReport } from '@netreel/project';
+import type { Cell, DrillReport } from '@netreel/drill';
 import { pathsOf, runEmbedded } from '@netreel/lab';
 import { readScenarioFile } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
@@ -165,10 +165,11 @@ describe('recovery', () => {
   });
 
   it('counts a step after the wait', async () => {
-    const { cells, status } = await drill([web('--restart always --tmpfs /state'),
+    const { cells, status, printed } = await drill([web('--restart always --tmpfs /state'),
       'host1: docker exec web touch /state/order', VISITORS, 'wait: 1m', 'host1: docker exec web cat /state/order'],
     '--fault kill --fault freeze');
     expect(cells.map(({ state }) => state)).toEqual(['check-failed', 'recovered']);
+    expect(printed).toMatch(/^ +output +cat: .*order.*No such file/m);
     expect(status).toBe(1);
   });
 

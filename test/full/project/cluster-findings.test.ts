@@ -1,52 +1,36 @@
-import { join } from 'node:path';
-import { localPool } from '@netreel/explore';
-import { pathsOf } from '@netreel/lab';
-import { drillProject } from '@netreel/project';
-import { MILLISECOND, SECOND } from '@netreel/sim';
-import { ROOT, temporaryFolder } from '../../support/command.js';
-import { CLUSTER_CASES, type ClusterCase } from './cluster-cases.js';
+import { SECOND } from '@netreel/sim';
+import { temporaryFolder } from '../../support/command.js';
+import { type Files, exampleOf } from '../../support/drill/examples.js';
+import { drillFolder } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
 
 const top = temporaryFolder();
 
-async function drill({ cell: [row, fault], services, keys }: Omit<ClusterCase, 'finding'>, volume = {}) {
+function drill({ cell: [row, fault], services, files }: { cell: [string, string]; services?: object; files?: Files }) {
   const workload = { name: 'web', from: 'router', to: 'http://host1:8080/', via: ['host1', 'host2'],
     rate: '2/s', for: '9s' };
-  const { path, env } = new ProjectFolder(top, {
-    'stack.yml': JSON.stringify({ version: '3.8', services, volumes: { data: volume } }, null, 1),
-    'netreel.yaml': JSON.stringify({ hosts: 2, engine: 28, images: 'any', stack: '.', drill: { idle: '16m' }, ...keys,
+  const folder = new ProjectFolder(top, files ?? {
+    'stack.yml': JSON.stringify({ version: '3.8', services, volumes: { data: {} } }, null, 1),
+    'netreel.yaml': JSON.stringify({ hosts: 2, engine: 28, images: 'any', stack: '.', drill: {},
       steps: [{ workload }] }),
   });
-  const request = { file: join(path, 'netreel.yaml'), services: [row], faults: [fault],
-    lastingNs: 3 * SECOND, withinNs: 30 * SECOND, delayNs: 100 * MILLISECOND };
-  const context = { paths: pathsOf(ROOT, env), notice: () => {} };
-  return (await drillProject(context, request, { isRemote: false, openPool: localPool })).report;
+  return drillFolder(folder, { services: [row], faults: [fault], withinNs: 30 * SECOND });
 }
 
-test.each(Object.entries(CLUSTER_CASES))('%s is found, and not in the mended twin', async (rule, given) => {
-  const { finding: [service, evidence], mended } = given;
-  const { findings } = await drill(given);
-  expect(findings).toMatchObject([{ rule, service }]);
-  expect(findings[0]!.evidence.join('\n')).toContain(evidence);
-  if (mended === undefined) {
-    expect(findings[0]!.trial).toEqual({ helps: true, passed: 1, uncovered: [] });
-    return;
-  }
-  const twin = { ...given, services: { ...given.services, ...mended.services },
-    keys: { ...given.keys, ...mended.keys } };
-  expect(await drill(twin)).toMatchObject({ verdict: 'held', findings: [] });
-});
-
 test('a volume on a file server is a doubt, not lost data', async () => {
-  const { findings, cells } = await drill({ ...CLUSTER_CASES['moved-from-volume']!, cell: ['web', 'drain'] },
-    { driver_opts: { type: 'nfs', o: 'addr=10.0.0.9', device: ':/export' } });
+  const files = exampleOf('moved-from-volume').failing;
+  files['stack.yml'] = files['stack.yml']!
+    .replace('data: {}', 'data: { driver_opts: { type: nfs, o: addr=10.0.0.9, device: ":/export" } }');
+  const { findings, cells } = await drill({ files, cell: ['web', 'drain'] });
   expect(findings).toEqual([]);
   expect(cells[0]!.doubts).toContainEqual(expect.stringContaining('unless your nodes share that storage'));
 });
 
 test('one replica has a row beside that of all', async () => {
-  const { cells } = await drill({ ...CLUSTER_CASES['traffic-before-ready']!, cell: ['web', 'kill'] });
+  const files = exampleOf('traffic-before-ready').failing;
+  const { cells } = await drill({ files, cell: ['web', 'kill'] });
   expect(cells).toMatchObject([{ service: 'web', state: 'recovered' }, { service: 'web.1', state: 'unaffected' }]);
+  expect((await drill({ files, cell: ['web.1', 'kill'] })).cells).toMatchObject([{ state: 'unaffected' }]);
 });
 
 test('an update loses long requests unless the server finishes them', async () => {

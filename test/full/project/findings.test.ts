@@ -1,14 +1,9 @@
 import { join, resolve } from 'node:path';
-import { localPool } from '@netreel/explore';
-import { pathsOf } from '@netreel/lab';
-import { type DrillRequest, drillProject } from '@netreel/project';
-import { MILLISECOND, SECOND } from '@netreel/sim';
 import { explanationLines, tableLines } from '../../../packages/cli/src/report/drill/terminal.js';
-import { RULES } from '../../../packages/project/src/findings/causes.js';
-import { ROOT, temporaryFolder } from '../../support/command.js';
-import { CLUSTER_CASES } from './cluster-cases.js';
+import { temporaryFolder } from '../../support/command.js';
+import { exampleOf } from '../../support/drill/examples.js';
+import { drillFolder as drill } from './drill-folder.js';
 import { ProjectFolder } from './folder.js';
-import { RULE_CASES, type RuleCase } from './rule-cases.js';
 
 const top = temporaryFolder();
 
@@ -19,45 +14,24 @@ compose: .
 steps: [{ workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 30s } }]
 `;
 
-function projectOf({ services, top: more, files }: Partial<RuleCase>, keys = 'start-times: {}\ndrill: { idle: 1m }') {
+const KEYS = 'start-times: {}\ndrill: { idle: 1m }';
+
+function projectOf({ services, files }: { services?: object; files?: object }, keys = KEYS) {
   return new ProjectFolder(top,
-    { 'compose.yaml': JSON.stringify({ services, ...more }, null, 1), 'netreel.yaml': SCENARIO + keys, ...files });
+    { 'compose.yaml': JSON.stringify({ services }, null, 1), ...files, 'netreel.yaml': SCENARIO + keys });
 }
 
-async function drill({ path, env }: ProjectFolder, request: Partial<DrillRequest> = {}) {
-  const lines: string[] = [];
-  const context = { paths: pathsOf(ROOT, env), notice: () => {}, progress: (line: string) => lines.push(line) };
-  const settings = { lastingNs: 3 * SECOND, withinNs: 20 * SECOND, delayNs: 100 * MILLISECOND };
-  const { report } = await drillProject(context, { ...settings, file: join(path, 'netreel.yaml'), ...request },
-    { isRemote: false, openPool: localPool });
-  return { ...report, lines };
+/** The failing project of a rule, with these services merged into it. */
+function example(rule: string, services?: object) {
+  const override = services && { 'compose.override.yaml': JSON.stringify({ services }) };
+  return { files: { ...exampleOf(rule).failing, ...override } };
 }
-
-test('every rule has a case', () => {
-  expect(Object.keys({ ...RULE_CASES, ...CLUSTER_CASES }).sort()).toEqual(Object.keys(RULES).sort());
-});
-
-test.each(Object.entries(RULE_CASES))('%s is found, and not in the mended twin', async (rule, given) => {
-  const { cell: [row, fault], finding: [service, evidence], mended } = given;
-  const request = { services: [row], faults: [fault] };
-  const { findings, verdict, overrideFile } = await drill(projectOf(given), request);
-  expect(findings).toMatchObject([{ rule, service }]);
-  expect(findings[0]!.evidence.join('\n')).toContain(evidence);
-  expect(verdict).toBe(RULES[rule]!.severity === 'failure' ? 'failed' : 'held');
-
-  const twin = projectOf({ ...given, ...mended, services: { ...given.services, ...mended?.services } });
-  if (mended === undefined) {
-    expect(findings[0]!.trial).toEqual({ helps: true, passed: 1, uncovered: [] });
-    twin.write({ 'compose.override.yaml': twin.read(resolve(overrideFile!)) });
-  }
-  expect(await drill(twin, request)).toMatchObject({ verdict: 'held', findings: [] });
-});
 
 describe('a whole drill', () => {
   let folder: ProjectFolder;
   let report: Awaited<ReturnType<typeof drill>>;
   beforeAll(async () => {
-    folder = projectOf(RULE_CASES['stale-address']!);
+    folder = projectOf(example('stale-address'));
     report = await drill(folder);
   });
 
@@ -82,6 +56,11 @@ describe('a whole drill', () => {
     expect(lines.filter((line) => line.length > 120 && !line.includes('console'))).toEqual([]);
   });
 
+  it('gives the row of the host alone', async () => {
+    const { cells } = await drill(folder, { services: ['host1'], faults: ['kill', 'restarts'] });
+    expect(cells).toEqual(report.cells.filter(({ service, fault }) => service === 'host1' && fault === 'restarts'));
+  });
+
   it('is its own baseline', async () => {
     folder.write({ 'saved.json': JSON.stringify(report) });
     const again = await drill(folder,
@@ -101,7 +80,7 @@ test('a shell that keeps the stop signal from its server gets an exec', async ()
 });
 
 test('cells that continue a copy of the set-up equal those that run from the start', async () => {
-  const folder = projectOf(RULE_CASES['stale-address']!);
+  const folder = projectOf(example('stale-address'));
   const line = 'drill --service api --fault kill,redeploy,idle --within 10s --record none --json --parallel';
   const cellsWith = async (parallel: number) => JSON.parse((await folder.netreel(`${line} ${parallel}`)).stdout).cells;
   expect(await cellsWith(1)).toEqual(await cellsWith(0));
@@ -115,13 +94,13 @@ test('on-failure survives a power loss, and not an orderly restart of Docker', a
 });
 
 test('a sidecar survives a boot, and a redeploy of the owner of its network', async () => {
-  const report = await drill(projectOf(RULE_CASES['lost-namespace']!), { faults: ['redeploy', 'power-loss'] });
+  const report = await drill(projectOf(example('lost-namespace')), { faults: ['redeploy', 'power-loss'] });
   expect(report.verdict).toBe('held');
 });
 
 test('a remedy names what it uncovers', async () => {
-  const services = { web: { ...RULE_CASES['leftover-file']!.services['web'], restart: 'no' } };
-  const { findings } = await drill(projectOf({ services }), { faults: ['kill'] });
+  const folder = projectOf(example('leftover-file', { web: { restart: 'no' } }));
+  const { findings } = await drill(folder, { faults: ['kill'] });
   expect(findings).toMatchObject([{ rule: 'no-restart-policy',
     trial: { helps: true, passed: 0, uncovered: [{ rule: 'leftover-file' }] } }]);
 });
@@ -137,23 +116,66 @@ test('a failure that no rule knows has evidence and no remedy', async () => {
 });
 
 test('failing DNS meets a client that keeps its connection', async () => {
-  const { services, mended } = RULE_CASES['stale-connections']!;
-  const { cells } = await drill(projectOf({ services: { ...services, ...mended!.services } }), { faults: ['dns'] });
+  const files = exampleOf('stale-connections').mended;
+  const { cells } = await drill(projectOf({ files }), { faults: ['dns'] });
   expect(cells).toMatchObject([{ service: 'db', isNeedless: true }, { state: 'recovered', doubts: [] }]);
 });
 
 test('a client that fails over is no dead consumer', async () => {
-  const { web, db, worker } = RULE_CASES['dead-consumer']!.services;
   const command = ['sh', '-c', 'for db in db spare; do while wget -qO /job $$db; do sleep 0.2; done; done'];
-  const folder = projectOf({ services: { web: web!, db: db!, spare: db!, worker: { ...worker, command } } });
+  const folder = projectOf(example('dead-consumer', { spare: { image: 'nginx' }, worker: { command } }));
   expect(await drill(folder, { services: ['db'], faults: ['kill'] })).toMatchObject({ verdict: 'held', findings: [] });
 });
 
 test('a scenario without the key keeps its columns and results, and is told of the rest', async () => {
-  const folder = projectOf(RULE_CASES['dead-consumer']!, '');
+  const folder = projectOf(example('dead-consumer'), '');
   const { rows, cells, verdict, lines } = await drill(folder, { services: ['db'] });
   expect(rows).toEqual([{ name: 'db', kind: 'service',
     faults: ['kill', 'freeze', 'partition', 'delay', 'dns', 'power-loss'] }]);
   expect([verdict, cells.filter(({ variants }) => variants)]).toEqual(['held', []]);
-  expect(lines).toEqual([expect.stringContaining('netreel init again')]);
+  expect(lines).toEqual([expect.stringContaining('preset: full')]);
+});
+
+test('a restart_policy that replaces restart is mended itself', async () => {
+  const web = { restart: 'always', deploy: { restart_policy: { delay: '1s' } } };
+  const { findings } = await drill(projectOf(example('no-restart-policy', { web })), { faults: ['kill'] });
+  expect(findings).toMatchObject([{ rule: 'no-restart-policy', key: 'deploy', trial: { helps: true, passed: 1 } }]);
+});
+
+describe('drill.accept', () => {
+  const accept = (...services: string[]) => `defaults: 2\ndrill: ${JSON.stringify({ faults: ['power-loss'],
+    accept: services.map((service) => ({ rule: 'no-restart-policy', service, reason: 'started by hand' })) })}`;
+
+  it('keeps a finding in every report, fails nothing, and names an entry without effect', async () => {
+    const folder = projectOf(example('no-restart-policy'), accept('web', 'wbe'));
+    const { status, stdout } = await folder.netreel('drill --strict --parallel 0 --junit x --html h --markdown m');
+    expect(stdout).toMatch(/○ web down[^]*no effect for no-restart-policy of wbe[^]*1 accepted finding/);
+    expect(status).toBe(0);
+    for (const text of [stdout, ...['x', 'h', 'm'].map((name) => folder.read(name))]) {
+      expect(text).toContain('accepted: started by hand');
+    }
+    expect(folder.read('x')).toContain('<skipped message="accepted: ');
+  });
+
+  it('goes on to the variants in which another service fails', async () => {
+    const folder = projectOf(example('start-race', { tool: { image: 'nginx' } }), accept('tool'));
+    expect(await drill(folder)).toMatchObject({ verdict: 'failed',
+      findings: [{ rule: 'start-race' }, { service: 'tool', accepted: 'started by hand' }] });
+  });
+
+  it.each([
+    ['rule: crash-lop, service: web, reason: known', /no rule "crash-lop".*crash-loop/],
+    ['rule: crash-loop, service: web', /reason/],
+  ])('refuses { %s }', async (entry, message) => {
+    const folder = projectOf(example('crash-loop'), `drill: { accept: [{ ${entry} }] }`);
+    await expect(drill(folder)).rejects.toThrow(message);
+  });
+});
+
+test('explain prints the page of a rule, and lists the rules', async () => {
+  const folder = projectOf({});
+  expect((await folder.netreel('explain restart-limit')).stdout)
+    .toMatch(/^restart-limit\n[^]*^ {4}\+ +restart: unless-stopped$/m);
+  expect((await folder.netreel('explain')).stdout).toMatch(/^crash-loop +A service exits/m);
+  expect(await folder.netreel('explain ../drill')).toMatchObject({ status: 2, stdout: '' });
 });

@@ -1,14 +1,31 @@
 // Outside services in the drill, in init, in a search and over processes.
 
-import type { DrillReport } from '@netreel/project';
+import type { DrillReport } from '@netreel/drill';
 import { Cluster, describeWithServers, runProcesses, until } from '../../support/cluster.js';
 import { temporaryFolder } from '../../support/command.js';
 import { testImageStore } from '../../support/images/store.js';
 import { ProjectFolder } from './folder.js';
-import { OUTSIDE_SCENARIO, caller } from './outside-cases.js';
 
 const top = temporaryFolder();
 const REAL_IMAGES_MS = 900_000;
+
+const OUTSIDE_SCENARIO = `hosts: 1
+images: any
+compose: .
+drill: {}
+outside: { pay.test: { answers: { "* /*": { body: {} } } } }
+steps: [{ workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 30s } }]
+`;
+
+/** Calls pay.test for each request. */
+const caller = (attempts: number) => ({ image: 'node:22', restart: 'always', ports: ['8080:80'],
+  command: ['node', '-e', `http.createServer(async (_, out) => {
+    for (let attempt = 0; attempt < ${attempts}; attempt++) {
+      const answer = await fetch('https://pay.test/charges').catch(() => undefined);
+      if (answer?.ok) return out.end(await answer.text());
+    }
+    out.writeHead(502).end();
+  }).listen(80);`] });
 
 const projectOf = (services: object, files: object = { 'netreel.yaml': OUTSIDE_SCENARIO }): ProjectFolder =>
   new ProjectFolder(top, { 'compose.yaml': JSON.stringify({ services }), ...files });

@@ -2,7 +2,8 @@
 
 import { UserError } from '@netreel/errors';
 import { writeScenario } from '@netreel/explore';
-import { type Cell, type FinishedDrill, failsDrill } from '@netreel/project';
+import { type Cell, failsDrill } from '@netreel/drill';
+import type { FinishedDrill } from '@netreel/project';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import type { DrillCommandOptions } from './drill.js';

@@ -2,8 +2,8 @@
 
 import { join, relative, resolve } from 'node:path';
 import { EXIT, mustBeWritable } from '@netreel/errors';
-import { type DrillReport, type DrillRequest, type FinishedDrill, SEVERITY_MARKS, drillProject, failsDrill }
-  from '@netreel/project';
+import { type DrillReport, failsDrill, markOf } from '@netreel/drill';
+import { type DrillRequest, type FinishedDrill, drillProject } from '@netreel/project';
 import type { Variables } from '@netreel/scenario';
 import type { EngineVersion } from '@netreel/sim';
 import { drillJunit } from '../report/drill/junit.js';
@@ -86,7 +86,7 @@ async function runDrill(context: CommandContext, file: string | undefined, optio
   try {
     return await drillProject(await projectContext(context), requestOf(file, options), {
       signal, advanced, isRemote: options.on !== undefined,
-      found: ({ severity, title }) => progress.tell(`Found: ${SEVERITY_MARKS[severity]} ${title}`),
+      found: (cause) => progress.tell(`Found: ${markOf(cause)} ${cause.title}`),
       openPool: (lab) => {
         if (timer === undefined) onStart();
         else progress.tell('Trying the remedies');

@@ -24,8 +24,9 @@ const names = (flags: string, help: string): Option => new Option(`${flags} <nam
 export function addDrill(program: Command, context: CommandContext): void {
   program.command('drill').argument('[file]', 'a scenario with a workload (default: netreel.yaml)')
     .description('try each service against each fault under steady requests, and show what recovers')
-    .addOption(names('--service', 'only these services or containers (default: explore.targets, else all)'))
-    .addOption(names('--exclude', 'leave these services out'))
+    .addOption(names('--service', 'only these rows, such as services, containers or hosts '
+      + '(default: explore.targets, else all)'))
+    .addOption(names('--exclude', 'leave these rows out'))
     .addOption(names('--fault', 'only these of kill, freeze, partition, delay, dns, redeploy, restarts, disk, '
       + 'power-loss, idle; of a swarm: lost, drain, leader, quorum, vxlan, gossip, mtu; '
       + 'of outside services: hang, refuse, slow, 503, 429, lose-answer'))
@@ -47,4 +48,8 @@ export function addDrill(program: Command, context: CommandContext): void {
     .option('--json', 'print the table as one JSON object on the last line')
     .action(async (file: string | undefined, options: DrillCommandOptions) =>
       (await import('../command/drill.js')).drillCommand(context, file, options));
+  program.command('explain').argument('[rule]', 'the rule that a finding names (default: list all)')
+    .description('describe a rule of the drill, with a project that fails and its remedy')
+    .action(async (rule: string | undefined) =>
+      (await import('../command/explain.js')).explainCommand(context, rule));
 }

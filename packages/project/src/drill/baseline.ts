@@ -1,13 +1,12 @@
 // Reads the saved table that `drill --baseline` names.
 
+import { type SavedCell, serviceOfRow } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { readTextFile } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { z } from 'zod';
 import type { ProjectContext } from '../context.js';
-import type { SavedCell } from './compare.js';
 import type { DrillOptions } from './drill.js';
-import { serviceOfRow } from './rows.js';
 
 const savedTable = z.object({
   lastingNs: z.int(), withinNs: z.int(), delayNs: z.int(),
@@ -17,6 +16,7 @@ const savedTable = z.object({
     state: z.enum(['unaffected', 'unnoticed', 'recovered', 'not-recovered', 'check-failed', 'unfinished', 'skipped']),
     isStillFailing: z.boolean(), recoveryNs: z.number().optional(), doubts: z.array(z.string()),
     requests: z.array(z.object({ workload: z.string(), outageNs: z.number() })),
+    isAccepted: z.boolean().optional(),
     silent: z.array(z.string()).optional(),
     troubled: z.array(z.object({ service: z.string() })),
     failedChecks: z.array(z.object({ check: z.string() })),
@@ -39,10 +39,14 @@ export function readBaseline({ notice }: ProjectContext, file: string, settings:
     const option = `${OPTIONS[key]} ${writeDuration(parsed.data[key])}`;
     notice(`${file} was made with ${option}, so cells may differ for that reason alone`);
   }
-  const isHost = (row: string): boolean => parsed.data.services?.includes(row) === false;
+  const isHost = (row: string): boolean => parsed.data.services?.includes(row) === false
+    && parsed.data.cells.some(({ service }) => service === row);
   const isAmong = (names: readonly string[] | undefined, row: string): boolean | undefined =>
-    names?.some((name) => name === row || (settings.full !== undefined && name === serviceOfRow(row)));
-  return parsed.data.cells.filter(({ service, fault }) => (isHost(service) || isAmong(chosen, service) !== false)
+    names?.some((name) => name === row || (settings.plan.preset.hasAllRows && name === serviceOfRow(row)));
+  // A chosen service brings the rows of its hosts along.
+  const isChosen = (row: string): boolean =>
+    isAmong(chosen, row) !== false || (isHost(row) && !chosen!.every(isHost));
+  return parsed.data.cells.filter(({ service, fault }) => isChosen(service)
     && isAmong(settings.excluded, service) !== true && settings.faults?.some((each) => each === fault) !== false);
 }
 

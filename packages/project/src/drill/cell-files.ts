@@ -3,24 +3,24 @@
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { writeUserFile } from '@netreel/errors';
-import { type WrittenScenario, movedTo, slugOf, writeScenario } from '@netreel/explore';
+import { WrittenScenario, movedTo, slugOf, writeScenario } from '@netreel/explore';
 import type { DrillResult } from './drill.js';
-import type { JudgedVariant } from './variants.js';
+import type { VariantRun } from './variants.js';
 
 /** The files in `folder` replace those of the last drill. */
-export function withFiles({ judged }: DrillResult, source: WrittenScenario, folder: string): JudgedVariant[][] {
+export function withFiles({ judged }: DrillResult, source: WrittenScenario, folder: string): VariantRun[][] {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   for (const name of readdirSync(folder)) if (name.endsWith('.yaml')) rmSync(join(folder, name));
   const taken = new Set<string>();
-  return judged.map((variants) => variants.map((variant) => {
-    const { name, cell, run } = variant;
-    if (run === undefined) return variant;
+  return judged.map((variants) => variants.map((run) => {
+    const { variant: { name }, cell, scenario } = run;
+    if (scenario === undefined) return run;
     const wish = [slugOf(cell.service) || 'service', cell.fault, slugOf(name) || []].flat().join('-');
     const stem = taken.has(wish) ? `${wish}-${taken.size}` : wish;
     taken.add(stem);
     const file = join(folder, `${stem}.yaml`);
     const about = `A cell of netreel drill ${source.name}: ${cell.action}.`;
-    writeUserFile(file, writeScenario(movedTo(file, source.name, run.content, source.files), [about]));
-    return { ...variant, cell: { ...cell, file: relative(process.cwd(), file) } };
+    writeUserFile(file, writeScenario(movedTo(file, source.name, scenario, source.files), [about]));
+    return { ...run, cell: { ...cell, file: relative(process.cwd(), file) } };
   }));
 }

@@ -1,25 +1,20 @@
 // A drill from its scenario file to its report.
 
 import { join } from 'node:path';
+import { type CellFacts, type DrillReport, type DrillTable, PRESETS, type Written, cellsOf,
+  compareTables, findingsOf, reportOf, unusedAcceptances, worstOf } from '@netreel/drill';
 import { type WorkerPool, slugOf } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/images';
-import { netreelLine } from '@netreel/lab';
 import { missedFolders } from '@netreel/share';
 import type { LabSpec } from '@netreel/sim';
 import type { ProjectContext } from '../context.js';
-import { findingsOf } from '../findings/causes.js';
-import { tryRemedies } from '../findings/remedies.js';
 import { requireImages } from '../images/require.js';
 import { readBaseline } from './baseline.js';
 import { withFiles } from './cell-files.js';
-import { withDependence } from './cell.js';
-import { compareTables } from './compare.js';
 import { type DrillHost, type DrillResult, runDrill } from './drill.js';
-import { type DrillReport, reportOf } from './report.js';
+import { locationOf } from './location.js';
+import { tryRemedies } from './remedies.js';
 import { type DrillRequest, type PreparedDrill, prepareDrill } from './request.js';
-import type { Written } from './subject.js';
-import type { Cell, DrillTable } from './table.js';
-import { type JudgedVariant, worstOf } from './variants.js';
 
 export interface DrillRunner extends Omit<DrillHost, 'pool'> {
   /** Workers on other machines look for the images that this one lacks. */
@@ -34,6 +29,8 @@ export interface FinishedDrill {
   readonly folder: string;
   /** For each cell, the scenario of its worst variant. Cells that share a run share the object. */
   readonly scenarios: readonly (Written | undefined)[];
+  /** What each variant was judged by. Secrets are not masked in them. */
+  readonly facts: readonly CellFacts[];
   /** The texts of the files that those scenarios name. */
   readonly files: Readonly<Record<string, string>>;
 }
@@ -49,37 +46,30 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     const saved = baseline === undefined ? undefined : readBaseline(context, baseline, options, request.services);
     const imageWarnings = options.project === undefined || runner.isRemote ? []
       : await requireImages(context, options.project, lab.images, file);
-    if (options.full === undefined) context.progress?.(hintOf(prepared));
+    if (options.plan.preset === PRESETS.basic) {
+      context.progress?.('For redeploys, idle times, start orders and more, '
+        + `write \`drill: { preset: full }\` in ${file}.`);
+    }
     const result = await execute(prepared, runner);
     const folder = join(context.paths.home, 'drills', slugOf(name) || 'scenario');
     const judged = withFiles(result, written, folder);
-    const remedied = await tryRemedies(context, prepared, findingsOf(judged, options.project), folder,
+    const findings = findingsOf(judged.flat())
+      .map((each) => ({ ...each, location: options.project && locationOf(options.project, each) }));
+    const remedied = await tryRemedies(context, prepared, findings, folder,
       (mended) => execute(mended, { ...runner, found: () => undefined }));
     const { services, faults, rows, nodes, images, notes, caveats } = result;
-    // An outside service is drilled only if it is called.
-    const needed = rows.filter((row) => row.kind === 'outside' || !services.includes(row.name)).map((row) => row.name);
+    const isWhole = !(request.services ?? request.excluded ?? request.faults) && !runner.signal?.aborted;
+    const unused = isWhole ? unusedAcceptances(options.plan.accepted, findings) : [];
     const table: DrillTable = { name, seed: written.seed, lastingNs, delayNs, withinNs, services, faults, rows, images,
-      cells: withDependence(judged.map(cellOfVariants), needed), ...remedied, caveats,
-      nodes, notes: [...imageWarnings, ...notes] };
-    return { lab, folder, files: written.files, scenarios: judged.map((variants) => worstOf(variants).run?.content),
+      cells: cellsOf(judged, rows), ...remedied, caveats,
+      nodes, notes: [...imageWarnings, ...notes, ...unused] };
+    return { lab, folder, files: written.files, scenarios: judged.map((variants) => worstOf(variants).scenario),
+      facts: judged.flat().flatMap(({ facts }) => facts ?? []),
       report: reportOf(table, saved && compareTables(saved, table), strict) };
   });
-}
-
-function hintOf({ file, options }: PreparedDrill): string {
-  const way = options.project === undefined ? `add \`drill: {}\` to ${file}`
-    : `move ${file} away and run ${netreelLine('init')} again`;
-  return `For redeploys, idle times, start orders and more, ${way}.`;
 }
 
 async function execute({ scenario, script, options }: PreparedDrill, runner: DrillRunner): Promise<DrillResult> {
   const pool = await runner.openPool(scenario.lab);
   return runDrill(script, options, { ...runner, pool }).finally(() => pool.close());
-}
-
-function cellOfVariants(variants: readonly JudgedVariant[]): Cell {
-  const { cell } = worstOf(variants);
-  if (variants.length === 1) return cell;
-  return { ...cell, variants: variants.map(({ name, cell: { action, state, recoveryNs, file } }) =>
-    ({ name, action, state, ...(recoveryNs !== undefined && { recoveryNs }), ...(file !== undefined && { file }) })) };
 }

@@ -2,11 +2,13 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { type DrillFaultName, type DrillPlan, PRESETS, mustBeRule } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario } from '@netreel/explore';
 import { netreelLine } from '@netreel/lab';
-import { DRILL_FAULT_NAMES, ScenarioText, type Variables, composeFileIn, didYouMean, drillShape, exploreShape,
-  projectKeyOf, readScenarioFile, scenarioOf, summariseProject } from '@netreel/scenario';
+import { DRILL_FAULT_NAMES, ScenarioText, type Variables, composeFileIn, didYouMean, drillPresetOf,
+  drillShape, exploreShape, projectKeyOf, readScenarioFile, scenarioOf, summariseProject }
+  from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
@@ -14,7 +16,6 @@ import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import type { DrillOptions } from './drill.js';
 import type { RunOptions } from './runs.js';
 import { DrillScript } from './script.js';
-import type { DrillFaultName } from './subject.js';
 
 export interface DrillRequest extends Omit<RunOptions, 'hosts'> {
   readonly file?: string | undefined;
@@ -45,12 +46,20 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
   const scenario = scenarioOf(source, seed);
   const { explore, drill } = source.value as Readonly<Record<string, unknown>>;
   const { targets, hosts } = exploreShape.parse(explore ?? {});
-  const options: DrillOptions = { ...request, hosts,
-    faults: request.faults?.map(faultNamed), services: request.services ?? targets,
-    full: drill === undefined ? undefined : drillShape.parse(drill ?? {}),
-    project: projectKeyOf(source.value) && summariseProject(source.value, dirname(file), process.env),
-    startTimesNs: new Map(Object.entries(scenario.lab.startTimes ?? {})) };
-  return { file, scenario, options, script: new DrillScript(new WrittenScenario(source, scenario.lab)) };
+  const shape = drillShape.parse(drill ?? {});
+  const preset = PRESETS[drillPresetOf(source.value)];
+  const faults = request.faults?.map(faultNamed);
+  for (const { rule } of shape.accept) mustBeRule(rule, `${file}: drill.accept: `);
+  const project = projectKeyOf(source.value) && summariseProject(source.value, dirname(file), process.env);
+  const script = new DrillScript(new WrittenScenario(source, scenario.lab));
+  const { lastingNs, delayNs, withinNs } = request;
+  const plan: DrillPlan = { lastingNs, delayNs, withinNs, preset, idleNs: shape.idle,
+    canPause: script.isSteady, accepted: shape.accept, startTimesNs: scenario.lab.startTimes ?? {},
+    services: project?.services.map(({ name, settings }) => ({ name, settings })) ?? [] };
+  const options: DrillOptions = { ...request, hosts, plan, project, faults,
+    columns: faults ?? shape.faults ?? preset.faults, services: request.services ?? targets,
+    triesRemedies: shape.remedies ?? preset.triesRemedies };
+  return { file, scenario, options, script };
 }
 
 /** A user who has only a compose file is sent to `init`. */

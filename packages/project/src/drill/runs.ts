@@ -1,18 +1,18 @@
 // Executes the runs of a drill, each only once, and finds the healthy one that all others are compared with.
 
+import { type Conditions, type Control, type DrillSettings, type RunFacts, SHOWN_WARMUP_NS,
+  STEADY_NS, type TargetChoice, type Timing, type Written, controlOf, describeCheck, fittedTo,
+  isNeeded, warmupFor, withConditions } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import type { Verdict, WorkerPool } from '@netreel/explore';
+import type { Failure, Verdict, WorkerPool } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
-import { type Conditions, withConditions } from './conditions.js';
-import { type Control, STEADY_NS, controlOf, failureLines, fittedTo, warmupFor } from './control.js';
-import { SHOWN_WARMUP_NS } from './requests.js';
-import type { DrillScript, Injection, Timing } from './script.js';
-import type { DrillSettings, Written } from './subject.js';
-import { type TargetChoice, isNeeded } from './targets.js';
+import { DrillScript, type Injection } from './script.js';
 
 export interface Run {
   readonly content: Written;
-  readonly verdict: Verdict;
+  readonly failures: readonly Failure[];
+  /** Undefined if the run did not reach the end of its wait. */
+  readonly facts: RunFacts | undefined;
 }
 
 export interface RunOptions extends DrillSettings, TargetChoice {
@@ -33,7 +33,7 @@ export class Interrupted extends Error {}
 
 export class DrillRuns {
   /** By scenario: the services of one host share the run of its power loss. */
-  private readonly runs = new Map<string, Promise<Run>>();
+  private readonly runs = new Map<string, Promise<Verdict>>();
   private readonly interrupted: Promise<undefined>;
   private limitMs: number;
 
@@ -50,37 +50,42 @@ export class DrillRuns {
   async findControl(cells: number): Promise<Control> {
     const { lastingNs, withinNs, runTimeMs } = this.options;
     let timing: Timing = { warmupNs: SHOWN_WARMUP_NS + SECOND, lastingNs,
-      afterNs: Math.min(SHORT_NS, withinNs + STEADY_NS), tailNs: 2 * SECOND, leadsNs: new Map() };
+      afterNs: Math.min(SHORT_NS, withinNs + STEADY_NS), tailNs: 2 * SECOND, leadsNs: [] };
     const workers = this.pool.keepsSetups ? Math.min(this.pool.size, cells) : 1;
     for (let attempt = 1; ; attempt++) {
       const startedMs = performance.now();
       const others = Array.from({ length: attempt === 1 ? workers - 1 : 0 },
         () => this.execute(this.script.content(timing), timing, undefined));
-      const [{ verdict }] = await Promise.all([this.run(timing), ...others]);
+      const [{ facts, failures }] = await Promise.all([this.run(timing), ...others]);
       this.limitMs = runTimeMs ?? Math.max(RUN_TIME.leastMs, RUN_TIME.factor * (performance.now() - startedMs));
-      const control = this.controlOf(timing, verdict);
-      if (control === undefined) throw this.unhealthy(failureLines(verdict));
-      const { seen, problems } = control;
-      const fitted = fittedTo(timing, seen);
-      const warmupNs = Math.max(warmupFor(seen) ?? Infinity, SHOWN_WARMUP_NS + SECOND);
+      if (facts === undefined) throw this.unhealthy(failures.map(describeCheck));
+      const control = this.controlOf(facts);
+      const { problems } = control;
+      const fitted = fittedTo(timing, facts);
+      const warmupNs = Math.max(warmupFor(facts) ?? Infinity, SHOWN_WARMUP_NS + SECOND);
       const next = { ...fitted, warmupNs: Math.min(warmupNs, withinNs + SHOWN_WARMUP_NS) };
-      const hasLeads = [...fitted.leadsNs].every(([name, ns]) => ns === (timing.leadsNs.get(name) ?? 0));
+      const hasLeads = fitted.leadsNs.every(([name, ns]) => ns === (new Map(timing.leadsNs).get(name) ?? 0));
       const isLast = attempt === CONTROLS_MAX || this.runs.has(JSON.stringify(this.script.content(next)));
       if (problems.length > 0) {
-        if (isLast || verdict.failures.some(({ at }) => at < seen.waitAt)) throw this.unhealthy(problems);
+        if (isLast || failures.some(({ at }) => at < facts.waitAt)) throw this.unhealthy(problems);
       } else if (isLast || (hasLeads && next.warmupNs >= timing.warmupNs)) return { ...control, timing: fitted };
       timing = next;
     }
   }
 
-  run(timing: Timing, injections: readonly Injection[] = [], conditions?: Conditions): Promise<Run> {
+  async run(timing: Timing, injections: readonly Injection[] = [], conditions?: Conditions): Promise<Run> {
     const content = withConditions(this.script.content(timing, injections), conditions);
     const key = JSON.stringify(content);
     if (!this.runs.has(key)) this.runs.set(key, this.execute(content, timing, injections[0]?.at));
-    return this.runs.get(key)!;
+    const { observation, failures, caveats = [] } = await this.runs.get(key)!;
+    const failedChecks = failures.map(({ check, detail, kind, container }) =>
+      ({ check, detail, ...(kind && { kind }), ...(container && { container }) }));
+    const facts = observation && { ...observation, timing, failedChecks, caveats };
+    return { content, failures, facts };
   }
 
-  private async execute(content: Written, { warmupNs, lastingNs }: Timing, from: number | undefined): Promise<Run> {
+  private async execute(content: Written, { warmupNs, lastingNs }: Timing, from: number | undefined):
+    Promise<Verdict> {
     const { pool, signal, script } = this;
     const limitMs = this.options.runTimeMs ?? this.limitMs * Math.max(1, lastingNs / USUAL_FAULT_NS);
     const job = { scenario: content, files: script.written.files, limitMs, setupSteps: script.setupSteps,
@@ -88,11 +93,11 @@ export class DrillRuns {
     const report = await Promise.race([this.interrupted, pool.run(job, () => signal?.aborted !== true)]);
     if (report === undefined) throw new Interrupted();
     if ('refused' in report) throw new UserError(EXIT.wrong, `the scenario cannot be drilled: ${report.refused}`);
-    return { content, verdict: report };
+    return report;
   }
 
-  controlOf(timing: Timing, verdict: Verdict): Control | undefined {
-    return controlOf(timing, verdict, (containers) => isNeeded(this.options, containers));
+  controlOf(facts: RunFacts): Control {
+    return controlOf(facts, (containers) => isNeeded(this.options, facts, containers));
   }
 
   private unhealthy(problems: readonly string[]): UserError {

@@ -1,30 +1,12 @@
 // Turns the user's scenario into the runs of a drill: it sets the length of the workloads and of one wait, and adds
 // a fault. Each run is an ordinary scenario.
 
+import type { Timing, Written } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { type Observation, type WrittenScenario, waitOf } from '@netreel/explore';
+import { WrittenScenario, waitOf } from '@netreel/explore';
 import { ScenarioData, hasOperations, scenarioOf } from '@netreel/scenario';
 import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { WrittenStep } from '@netreel/world';
-import type { Written } from './subject.js';
-
-/** The course of a run, from the start of its wait on. */
-export interface Timing {
-  /** Requests before the fault. */
-  readonly warmupNs: number;
-  readonly lastingNs: number;
-  /** No request is sent while the fault lasts. */
-  readonly isIdle?: true;
-  /** Requests after the fault. */
-  readonly afterNs: number;
-  /** After the last request: time for its answer, and for one more round of health checks. */
-  readonly tailNs: number;
-  /** By workload: how long before the wait it begins. */
-  readonly leadsNs: ReadonlyMap<string, number>;
-}
-
-export const requestsEndOf = ({ faultAt }: Observation, { lastingNs, afterNs }: Timing): SimTime =>
-  faultAt + lastingNs + afterNs;
 
 /** A step that a drill adds. */
 export interface Injection {
@@ -84,7 +66,7 @@ export class DrillScript {
     const before = this.before.map((step) => {
       const workload = workloadOf(step);
       if (workload === undefined) return step;
-      const leadNs = timing.leadsNs.get(String(workload['name'])) ?? 0;
+      const leadNs = new Map(timing.leadsNs).get(String(workload['name'])) ?? 0;
       if (!timing.isIdle) return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs) } };
       const pause = { after: writeDuration(leadNs + timing.warmupNs), for: writeDuration(timing.lastingNs) };
       return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs - timing.lastingNs), pause } };

@@ -1,16 +1,14 @@
 // Prepares a scenario that sets a cluster up, such as one of `netreel clone`, for a drill.
 
 import { statSync } from 'node:fs';
+import { type Observation, type Written, describeCheck, isRunning, servicesOf } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
-import { type Observation, WrittenScenario, localPool, movedTo, writeScenario } from '@netreel/explore';
+import { WrittenScenario, localPool, movedTo, writeScenario } from '@netreel/explore';
 import { NEWEST_GENERATION, ScenarioData, ScenarioText, readScenarioFile, readTextFile,
   scenarioOf } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import type { WrittenStep } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
-import { failureLines } from '../drill/control.js';
-import { isRunning } from '../drill/services.js';
-import { type Written, servicesOf } from '../drill/subject.js';
 import { type Answers, type Endpoint, requestsOf, targetKeys, urlOf } from './requests.js';
 import { ASSUMED_START, CLUSTER_IDLE, LASTING } from './scenario-text.js';
 
@@ -67,7 +65,7 @@ async function observed(scenario: Written, { files, name }: WrittenScenario): Pr
   const waitIndex = scenarioOf(new ScenarioData(scenario, files)).steps.length - 1;
   const report = (await localPool().run({ scenario, files, drill: { waitIndex, warmupNs: 0, lastingNs: 0 } }))!;
   if (!('refused' in report) && report.observation !== undefined) return report.observation;
-  const reasons = 'refused' in report ? [report.refused] : failureLines(report);
+  const reasons = 'refused' in report ? [report.refused] : report.failures.map(describeCheck);
   throw new UserError(EXIT.failed, [`${name} does not come to its end:`, ...reasons].join('\n  '));
 }
 

@@ -1,6 +1,6 @@
 // Which services a project's requests reach, by the TCP traffic between services while a request is under way.
 
-import { type Flow, FlowTally } from '@netreel/explore';
+import { type Flow, FlowTally } from '@netreel/drill';
 import { type RunObserver, watchPackets } from '@netreel/lab';
 import type { ProjectSummary } from '@netreel/scenario';
 import { MICROSECOND, MILLISECOND } from '@netreel/sim';

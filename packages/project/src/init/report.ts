@@ -1,9 +1,9 @@
 // What `init` says: what runs for each service, which requests it has chosen, and what the user has to do.
 
+import { type Fidelity, counted } from '@netreel/drill';
 import { describeCaveat } from '@netreel/views';
 import { SCENARIO_FILE } from '../context.js';
-import { counted } from '../drill/words.js';
-import { type Fidelity, simulatedFidelity } from '../images/fidelity.js';
+import { simulatedFidelity } from '../images/fidelity.js';
 import { imitationOffer, missingAdvice, missingOf } from '../images/require.js';
 import type { ResolvedService } from '../images/resolve.js';
 import type { Inspection } from './init-project.js';

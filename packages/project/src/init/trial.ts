@@ -2,7 +2,7 @@
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Flow } from '@netreel/explore';
+import type { Flow } from '@netreel/drill';
 import { type FailureKind, type Outcome, runAndRecord } from '@netreel/lab';
 import { NEWEST_GENERATION, composeElsewhere, readScenarioFile } from '@netreel/scenario';
 import { sharing } from '@netreel/share';

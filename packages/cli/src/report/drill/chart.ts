@@ -1,6 +1,6 @@
 // The requests of a drill's cell over time, as a strip of coloured slots beneath the span of the fault.
 
-import { type Cell, SHOWN_WARMUP_NS, SLOT_NS } from '@netreel/project';
+import { type Cell, SHOWN_WARMUP_NS, SLOT_NS } from '@netreel/drill';
 import { SECOND } from '@netreel/sim';
 import { escaped } from '../junit.js';
 

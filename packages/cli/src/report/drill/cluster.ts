@@ -1,6 +1,6 @@
 // The picture of a swarm on a drill's page: its nodes with their tasks, and its single points of failure.
 
-import { type DrillReport, hasFailed } from '@netreel/project';
+import { type DrillReport, hasFailed } from '@netreel/drill';
 import { escaped } from '../junit.js';
 
 type Node = DrillReport['nodes'][number];
@@ -14,8 +14,9 @@ export function clusterPicture(report: DrillReport): string {
 }
 
 function nodeBox({ nodes, cells, findings }: DrillReport, { host, role, isLeader, tasks, row }: Node): string {
+  const loss = cells.find(({ service, lostNode }) => service === row && lostNode === row);
   const isLoss = (cell: { readonly service: string; readonly fault: string }): boolean =>
-    cell.service === row && cell.fault === 'lost';
+    cell.service === row && cell.fault === loss?.fault;
   const causes = findings.filter((each) => each.severity === 'failure' && each.cells.some(isLoss));
   const toneOf = (service: string): string => {
     if (causes.some((each) => each.service === service)) return 'bad';
@@ -25,7 +26,7 @@ function nodeBox({ nodes, cells, findings }: DrillReport, { host, role, isLeader
     const count = tasks.filter((each) => each === service).length;
     return `<b class="task ${toneOf(service)}">${escaped(service)}${count > 1 ? ` ×${count}` : ''}</b>`;
   });
-  const isVital = nodes.length === 1 || cells.some((cell) => isLoss(cell) && hasFailed(cell));
+  const isVital = nodes.length === 1 || (loss !== undefined && hasFailed(loss));
   const reasons = causes.map(({ title }) => `<br>${escaped(title)}`).join('');
   return `<li class="tile${isVital ? ' bad' : ''}"><strong>${escaped(host)}</strong>
 <span class="role">${isLeader ? 'manager, leader' : role}${row === host ? '' : `; drilled as ${escaped(row)}`}</span>

@@ -1,7 +1,7 @@
 // A drill as JUnit XML: a suite for each service, and a test case for each fault.
 
-import { type Cell, type DrillReport, changeOf, consoleLineOf, failsDrill, storyOf, toneOf, unnoticedWords,
-  imitationWords } from '@netreel/project';
+import { type Cell, type DrillReport, changeOf, consoleLineOf, failsDrill, imitationWords, storyOf,
+  toneOf, unnoticedWords } from '@netreel/drill';
 import { describeCaveat } from '@netreel/views';
 import { escaped } from '../junit.js';
 import { findingLines } from './terminal.js';

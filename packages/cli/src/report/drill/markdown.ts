@@ -1,7 +1,7 @@
 // A drill as GitHub's Markdown, for the summary of a job.
 
-import { type DrillReport, MARKS, harmOf, headlineOf, imitationWords, sectionsOf, toneOf, verdictWords }
-  from '@netreel/project';
+import { type DrillReport, MARKS, harmOf, headlineOf, imitationWords, sectionsOf, toneOf,
+  verdictWords } from '@netreel/drill';
 import { visible } from '../visible.js';
 import { explanationLines } from './terminal.js';
 

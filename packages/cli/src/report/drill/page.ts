@@ -2,9 +2,9 @@
 // in the console.
 
 import type { EmbeddedConsole } from '@netreel/console';
-import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, SEVERITY_MARKS, type Tone, changeOf, consoleLineOf,
-  describeImage, findingParts, harmOf, hasFailed, headlineOf, imitationWords, roughly, sectionsOf, storyOf, toneOf,
-  verdictWords } from '@netreel/project';
+import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, type Tone, changeOf,
+  consoleLineOf, describeImage, findingParts, harmOf, hasFailed, headlineOf, imitationWords, markOf,
+  roughly, sectionsOf, storyOf, toneOf, verdictWords } from '@netreel/drill';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
 import { describeCaveat } from '@netreel/views';
 import { escaped } from '../junit.js';
@@ -25,7 +25,7 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
   const { name, cells, seed, lastingNs, withinNs, changes = [] } = report;
   const verdict = verdictWords(report);
   const imitations = imitationWords(report);
-  const worstFirst = (['bad', 'hurt', 'good', 'unknown'] as const)
+  const worstFirst = (['bad', 'accepted', 'hurt', 'good', 'unknown'] as const)
     .flatMap((tone) => cells.filter((cell) => toneOf(cell) === tone));
   const first = cells.find((cell) => changeOf(report, cell)?.kind === 'worse') ?? worstFirst[0];
   const tones = (Object.keys(MARKS) as Tone[]).filter((tone) => cells.some((cell) => toneOf(cell) === tone))
@@ -89,13 +89,15 @@ function findingCard(report: DrillReport, finding: Finding): string {
     .map((cell) => `<a href="#${idOf(report, cell)}">${text(`${cell.service} ${cell.fault}`)}</a>`);
   const parts = findingParts(finding).map(([label, lines]) => {
     const shown = lines.map(text).join('<br>');
+    const withCode = shown.replace(/`([^`]+)`/g, '<code>$1</code>');
     const special: Readonly<Record<string, string>> = { cells: links.join(', '), open: `<code>${shown}</code>`,
-      remedy: shown.replace(/`([^`]+)`/g, '<code>$1</code>') };
+      output: `<pre>${shown}</pre>`, remedy: withCode, rule: withCode };
     return `<dt>${label}</dt><dd>${special[label] ?? shown}</dd>`;
   });
-  const { severity, title } = finding;
-  return `<section class="finding ${severity === 'failure' ? 'bad' : 'hurt'}">
-<h2><span class="badge">${SEVERITY_MARKS[severity]}</span> ${text(title)}</h2><dl>${parts.join('')}</dl></section>`;
+  const { severity, accepted, title } = finding;
+  const tone: Tone = severity === 'failure' ? 'bad' : 'hurt';
+  return `<section class="finding ${accepted === undefined ? tone : 'accepted'}">
+<h2><span class="badge">${markOf(finding)}</span> ${text(title)}</h2><dl>${parts.join('')}</dl></section>`;
 }
 
 function variantRows({ variants = [] }: Cell): string[][] {

@@ -7,6 +7,7 @@ h1, .matrix th { overflow-wrap: anywhere; }
 .imitations { margin: 10px 0; padding: 8px 12px; border-left: 3px solid var(--warn); overflow-wrap: anywhere;
   background: color-mix(in srgb, var(--warn) 10%, var(--panel)); }
 .good { --tone: var(--good); } .hurt { --tone: var(--warn); } .bad { --tone: var(--bad); }
+.accepted { --tone: var(--accent); }
 .unknown, .none { --tone: var(--muted); }
 .badge { display: inline-block; width: 1.35em; height: 1.35em; border-radius: 50%; background: var(--tone);
   color: var(--panel); font-size: .85em; font-weight: 700; line-height: 1.35; text-align: center; }
@@ -29,7 +30,8 @@ a.tile:hover { border-color: var(--tone); }
   border-radius: 8px; background: var(--panel); overflow-wrap: anywhere; }
 .finding h2 { margin: 0 0 8px; font-size: 16px; } .finding a { color: var(--accent); }
 .finding dl { display: grid; grid-template-columns: max-content 1fr; gap: 3px 16px; margin: 0; font-size: 14px; }
-.finding dt { color: var(--muted); } .finding dd { margin: 0; }
+.finding dt { color: var(--muted); } .finding dd { margin: 0; min-width: 0; }
+.finding pre { margin: 0; overflow-x: auto; }
 .cluster ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(200px, 1fr)); gap: 12px; margin: 0;
   padding: 18px 0 6px; border-top: 3px solid var(--line); overflow-wrap: anywhere; }
 .cluster li { position: relative; } .cluster li p { margin: 8px 0 4px; } .cluster small b { color: var(--bad); }

@@ -1,14 +1,17 @@
 // A drill in the terminal: the table, and below it what the table has no room for.
 
-import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, SEVERITY_MARKS, type Tone, changeOf, findingParts,
-  harmOf, headlineOf, imitationWords, sectionsOf, toneOf, unnoticedWords, verdictWords } from '@netreel/project';
+import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, type Tone, changeOf,
+  findingParts, harmOf, hasFailed, headlineOf, imitationWords, markOf, sectionsOf, toneOf,
+  unnoticedWords, verdictWords } from '@netreel/drill';
 import { caveatLines } from '../caveats.js';
 import { visible } from '../visible.js';
 
-const COLOURS: Readonly<Record<Tone, number>> = { good: 32, hurt: 33, bad: 31, unknown: 2, none: 2 };
+const COLOURS: Readonly<Record<Tone, number>> = { good: 32, hurt: 33, bad: 31, accepted: 35, unknown: 2, none: 2 };
 const GAP = 2;
 const WIDTH_MAX = 120;
 const LABEL_WIDTH = 12;
+/** A command stays on one line, for pasting, and a step's output keeps its lines. */
+const UNWRAPPED = ['open', 'output'];
 
 /** The cells of one fault, each as its lines. A cell that an interrupted drill did not reach has no tone. */
 interface Column {
@@ -81,7 +84,7 @@ export function explanationLines(report: DrillReport): string[] {
     [...remarks('?', cells, (cell) => [...cell.doubts,
       ...(cell.state === 'skipped' && !cell.isNeedless ? cell.problems : []),
       ...(cell.state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(cell.service)] : [])]),
-    ...remarks('!', cells.filter((cell) => toneOf(cell) !== 'bad'), ({ notes }) => notes),
+    ...remarks('!', cells.filter((cell) => !hasFailed(cell)), ({ notes }) => notes),
     ...report.notes.map((note) => `! ${note}`), ...caveatLines(report.caveats)],
     changes.map(({ service, fault, kind, detail }) => `${kind.padEnd(8)} ${service}, ${fault}: ${detail}`),
     [`${report.verdict === 'held' ? '✓' : '✗'} ${verdictWords(report)} (${(report.wallMs / 1000).toFixed(1)} s)`]];
@@ -90,10 +93,9 @@ export function explanationLines(report: DrillReport): string[] {
 
 export function findingLines(finding: Finding): string[] {
   const parts = findingParts(finding).flatMap(([label, texts]) => texts.flatMap((text) => text.split('\n'))
-    // A command stays on one line, for pasting.
-    .flatMap((text) => (label === 'open' ? [text] : wrapped(text.split(' '), ' ', WIDTH_MAX - LABEL_WIDTH)))
+    .flatMap((text) => (UNWRAPPED.includes(label) ? [text] : wrapped(text.split(' '), ' ', WIDTH_MAX - LABEL_WIDTH)))
     .map((line, index) => (index === 0 ? `    ${label}` : '').padEnd(LABEL_WIDTH) + line));
-  return [`${SEVERITY_MARKS[finding.severity]} ${finding.title}`, ...parts];
+  return [`${markOf(finding)} ${finding.title}`, ...parts];
 }
 
 function wrapped(words: readonly string[], gap: string, width: number): string[] {

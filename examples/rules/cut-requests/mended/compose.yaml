@@ -1,0 +1,11 @@
+services:
+  web:
+    image: node:22
+    restart: always
+    ports: ["8080:80"]
+    command:
+      - node
+      - -e
+      - |
+        const server = http.createServer((_, out) => setTimeout(() => out.end(), 700)).listen(80);
+        process.on('SIGTERM', () => server.close());

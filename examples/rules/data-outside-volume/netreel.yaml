@@ -1,0 +1,9 @@
+# netreel drill --service db --fault redeploy --lasting 3s --within 20s
+# Evidence against db: it syncs files in /srv/db
+defaults: 2
+hosts: 1
+engine: 28
+images: any
+compose: .
+steps:
+  - workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 9s }

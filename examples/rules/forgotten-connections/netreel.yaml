@@ -1,0 +1,10 @@
+# netreel drill --service web --fault idle --lasting 3s --within 30s
+# Evidence against db: web used its connection after the pause
+defaults: 2
+hosts: 2
+engine: 28
+images: any
+stack: .
+drill: { idle: 16m }
+steps:
+  - workload: { name: web, from: router, to: "http://host1:8080/", via: [host1, host2], rate: 2/s, for: 9s }

@@ -1,0 +1,6 @@
+services:
+  web:
+    image: busybox
+    restart: always
+    command: [sh, -c, echo hi > /index.html; exec httpd -f]
+    ports: ["8080:80"]

@@ -1,0 +1,7 @@
+services:
+  web:
+    image: busybox
+    restart: always
+    command: [sh, -c, echo hi > /index.html; exec httpd -f]
+    ports: ["8080:80"]
+    init: true

@@ -1,0 +1,14 @@
+version: "3.8"
+services:
+  web:
+    image: nginx
+    ports: ["8080:80"]
+    healthcheck:
+      test: curl -fs localhost
+      interval: 1s
+    deploy:
+      placement:
+        constraints: [node.role == worker]
+    volumes: [data:/srv/uploads]
+volumes:
+  data: {}

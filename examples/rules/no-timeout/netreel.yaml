@@ -1,0 +1,11 @@
+# netreel drill --service pay.test --fault hang --lasting 3s --within 20s
+# Evidence against web: and still did
+defaults: 2
+hosts: 1
+engine: 28
+images: any
+compose: .
+outside:
+  pay.test: { answers: { "* /*": { body: {} } } }
+steps:
+  - workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 9s }

@@ -1,0 +1,6 @@
+services:
+  web:
+    image: nginx
+    restart: unless-stopped
+    ports: ["8080:80"]
+    stop_signal: SIGKILL

@@ -1,0 +1,11 @@
+# netreel drill --service pay.test --fault 503 --lasting 3s --within 20s
+# Evidence against web: 4 times the load
+defaults: 2
+hosts: 1
+engine: 28
+images: any
+compose: .
+outside:
+  pay.test: { answers: { "* /*": { body: {} } } }
+steps:
+  - workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 9s }

@@ -1,0 +1,10 @@
+# netreel drill --service db --fault idle --lasting 3s --within 20s
+# Evidence against web: Error: connection lost
+defaults: 2
+hosts: 1
+engine: 28
+images: any
+compose: .
+drill: { idle: 1m }
+steps:
+  - workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 9s }

@@ -1,0 +1,14 @@
+version: "3.8"
+services:
+  web:
+    image: nginx
+    ports: ["8080:80"]
+    healthcheck:
+      test: curl -fs localhost
+      interval: 1s
+    deploy:
+      replicas: 2
+      placement:
+        max_replicas_per_node: 1
+      update_config:
+        order: start-first

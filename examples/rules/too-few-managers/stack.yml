@@ -1,0 +1,10 @@
+version: "3.8"
+services:
+  web:
+    image: nginx
+    ports: ["8080:80"]
+    healthcheck:
+      test: curl -fs localhost
+      interval: 1s
+    deploy:
+      mode: global

@@ -1,0 +1,12 @@
+version: "3.8"
+services:
+  web:
+    image: nginx
+    ports: ["8080:80"]
+    healthcheck:
+      test: curl -fs localhost
+      interval: 1s
+    deploy:
+      update_config:
+        failure_action: rollback
+        order: start-first

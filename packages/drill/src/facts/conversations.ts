@@ -1,0 +1,45 @@
+// Which service talks to which, and when.
+
+import type { SimTime } from '@netreel/sim';
+import type { Connection } from '../observe/flows.js';
+import type { RunFacts } from './facts.js';
+import { containersOf, isRunning } from './services.js';
+
+export type Pair = Pick<Connection, 'client' | 'server'>;
+
+/** The connections that were made or used in a run, or were open at its end. */
+export const connectionsOf = ({ flows, connections }: RunFacts): Connection[] =>
+  [...flows, ...connections].filter(({ client, server, port }) => port !== 0 && client !== server);
+
+export const hasClients = (run: RunFacts, service: string): boolean =>
+  connectionsOf(run).some(({ server }) => server === service);
+
+export const isPair = (one: Pair, other: Pair): boolean =>
+  one.client === other.client && one.server === other.server;
+
+/** Each pair of services once. */
+export function pairsOf(connections: readonly Pair[]): Pair[] {
+  const known = connections.filter(({ client, server }) => server !== '' && server !== client);
+  return [
+    ...new Map(
+      known.map(({ client, server }) => [`${client} ${server}`, { client, server }]),
+    ).values(),
+  ];
+}
+
+/** When the client tried to connect or data passed, in rising order. */
+export function contactsOf({ flows }: RunFacts, pair: Pair): SimTime[] {
+  return flows
+    .filter((flow) => isPair(flow, pair))
+    .flatMap(({ attempts, exchanges }) => [...attempts, ...exchanges])
+    .sort((a, b) => a - b);
+}
+
+/** The longest time between `from` and `until` without any of these moments. */
+export function longestGapNs(moments: readonly SimTime[], from: SimTime, until: SimTime): number {
+  const all = [from, ...moments.filter((at) => at > from && at < until), until];
+  return all.reduce((most, at, index) => Math.max(most, at - (all[index - 1] ?? at)), 0);
+}
+
+export const bothRun = (run: RunFacts, { client, server }: Pair): boolean =>
+  [client, server].every((service) => containersOf(run, service).some(isRunning));

@@ -1,0 +1,26 @@
+// Where services keep their data.
+
+import type { SwarmService } from '../observe/swarm.js';
+import type { RunFacts } from './facts.js';
+
+const SCRATCH = /\/(tmp|temp|run|dev|logs?|\.?cache|__pycache__)(\/|$)/;
+
+export const isScratch = (folder: string): boolean => SCRATCH.test(folder);
+
+export const isBelow = (path: string, folder: string): boolean =>
+  `${path}/`.startsWith(`${folder.replace(/\/$/, '')}/`);
+
+/** What a service keeps: its volumes, and the binds that it writes. */
+export function dataOf(
+  { name, storage }: SwarmService,
+  { containers, writes }: RunFacts,
+): SwarmService['storage'] {
+  const own = writes.filter(({ container }) =>
+    containers.some((each) => each.name === container && each.service === name),
+  );
+  return storage.filter(
+    ({ type, target }) =>
+      !isScratch(target)
+      && (type === 'volume' || own.some(({ folder }) => isBelow(folder, target))),
+  );
+}

@@ -1,0 +1,177 @@
+// Asks all judges about one run, and rates it once.
+
+import { standInsOf } from '@netreel/views';
+import { wantedCountOf } from '../facts/control.js';
+import { type CellFacts, describeCheck } from '../facts/facts.js';
+import { type RequestCounts, failedCountOf, isFelt } from '../facts/requests.js';
+import type { Doubt } from '../plan/column.js';
+import { faultOf } from '../plan/columns/index.js';
+import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
+import { type Variant, faultMoment } from '../plan/variant.js';
+import { type Cell, type CellState, hasFailed } from '../report/table.js';
+import { judgeCalls } from './calls.js';
+import { judgeDocker } from './docker.js';
+import { judgeMoves, judgeRemovedData } from './lost-data.js';
+import { notesOf } from './notes.js';
+import { judgeRequests, judgeServices, recoveryNsOf, requestCountsOf } from './recovery.js';
+import { judgeSilences } from './silences.js';
+import { type Judge, OUTAGE, type Symptom, ofKind } from './symptom.js';
+
+const judgeChecks: Judge = ({ run }) => ({
+  symptoms: run.failedChecks.map((check) => ({ kind: 'check', check, text: describeCheck(check) })),
+});
+
+/** Reports list symptoms in this order. */
+const JUDGES: readonly Judge[] = [
+  judgeServices,
+  judgeRequests,
+  judgeDocker,
+  judgeSilences,
+  judgeChecks,
+  judgeRemovedData,
+  judgeCalls,
+  judgeMoves,
+];
+
+/** What a rule sees. */
+export interface JudgedRun extends CellFacts {
+  readonly cell: Cell;
+  /** Empty unless the cell has failed. */
+  readonly symptoms: readonly Symptom[];
+}
+
+export function judgeRun(facts: CellFacts): JudgedRun {
+  const { run, variant } = facts;
+  const assessments = JUDGES.map((judge) => judge(facts));
+  const symptoms = assessments.flatMap((each) => each.symptoms);
+  const reservations = assessments.flatMap((each) => each.reservations ?? []);
+  const outcome = { ...fieldsOf(failuresAmong(symptoms)), requests: requestCountsOf(facts) };
+  const isInconclusive = reservations.length > 0 && mayBeOfLab(symptoms, outcome, variant);
+  const state = isInconclusive ? 'skipped' : stateOf(outcome);
+  const doubts = doubtsOf(facts, outcome.requests);
+  const notes = [
+    ...notesOf(facts, { ...outcome, state }),
+    ...assessments.flatMap((each) => each.notes ?? []),
+  ];
+  const cell: Cell = {
+    ...emptyCell(facts, variant, state, []),
+    ...outcome,
+    ...(outcome.problems.length === 0 && { recoveryNs: recoveryNsOf(facts) }),
+    ...(doubts.length === 1 && doubts[0]!.isUsual && { needsNoDns: true }),
+    doubts: [...doubts.map(({ text }) => text), ...reservations],
+    notes: [...new Set(notes)],
+    logs: run.logs,
+    losses: run.losses,
+  };
+  return { ...facts, cell, symptoms: hasFailed(cell) ? symptoms : [] };
+}
+
+/** A cell that has no run to show. */
+export function emptyCell(
+  subject: Subject,
+  variant: Variant,
+  state: CellState,
+  problems: readonly string[],
+): Cell {
+  const { action, lastingNs, effect, goneHost } = variant;
+  return {
+    service: subject.target.name,
+    fault: subject.fault,
+    state,
+    faultAt: faultMoment(subject, variant),
+    lastingNs,
+    problems,
+    action,
+    ...((isOneOfSeveral(subject) || variant.release) && { isRedundant: true }),
+    ...(effect === 'node-loss' && { lostNode: goneHost! }),
+    requests: [],
+    troubled: [],
+    isStillFailing: false,
+    failedChecks: [],
+    doubts: [],
+    notes: [],
+    logs: [],
+    losses: [],
+  };
+}
+
+function isOneOfSeveral({ target, control, plan }: Subject): boolean {
+  return (
+    plan.preset.hasAllRows
+    && isOfService(target)
+    && target.containers.length < wantedCountOf(control, serviceOfRow(target.name))
+  );
+}
+
+/**
+ * The symptoms that fail a cell. While a service is down or requests fail, others fall silent for
+ * want of work.
+ */
+export function failuresAmong(symptoms: readonly Symptom[]): Symptom[] {
+  const lacksWork = symptoms.some(({ kind }) => kind === 'down' || kind === 'requests');
+  return symptoms.filter(
+    ({ kind, isAdvisory }) => !isAdvisory && !(kind === 'silence' && lacksWork),
+  );
+}
+
+type Outcome = Pick<
+  Cell,
+  | 'problems'
+  | 'troubled'
+  | 'isStillFailing'
+  | 'failedChecks'
+  | 'silent'
+  | 'lostFolder'
+  | 'repeatsWrites'
+  | 'requests'
+>;
+
+function fieldsOf(failures: readonly Symptom[]): Omit<Outcome, 'requests'> {
+  const silent = [...new Set(ofKind(failures, 'silence').map(({ service }) => service))];
+  const lost = ofKind(failures, 'lost-data');
+  const repeated = ofKind(failures, 'repeated-write');
+  return {
+    problems: failures.filter(({ kind }) => OUTAGE.includes(kind)).map(({ text }) => text),
+    troubled: ofKind(failures, 'down')
+      .map(({ service, staysDown }) => ({ service, staysDown }))
+      .sort((a, b) => (a.service < b.service ? -1 : 1)),
+    isStillFailing: ofKind(failures, 'requests').length > 0,
+    failedChecks: [
+      ...ofKind(failures, 'check').map(({ check }) => check),
+      ...lost.map(({ text }) => ({ check: 'data is kept', detail: text })),
+      ...repeated.map(({ text }) => ({ check: 'writes arrive once', detail: text })),
+    ],
+    ...(silent.length > 0 && { silent }),
+    ...(lost[0] && { lostFolder: lost[0].folder }),
+    ...(repeated.length > 0 && { repeatsWrites: true }),
+  };
+}
+
+function stateOf({ problems, failedChecks, requests }: Outcome): CellState {
+  if (problems.length > 0) return 'not-recovered';
+  if (failedChecks.length > 0) return 'check-failed';
+  return failedCountOf(requests) > 0 ? 'recovered' : 'unaffected';
+}
+
+/**
+ * Whether a reservation could account for the failure. It accounts for no lost quorum, and no task
+ * that is not replaced.
+ */
+function mayBeOfLab(symptoms: readonly Symptom[], outcome: Outcome, { release }: Variant): boolean {
+  const hasOtherCause =
+    outcome.troubled.some(({ staysDown }) => staysDown)
+    || (release === undefined && ofKind(symptoms, 'stuck').length > 0);
+  return !hasOtherCause && (outcome.isStillFailing || stateOf(outcome) === 'check-failed');
+}
+
+function doubtsOf(facts: CellFacts, requests: readonly RequestCounts[]): Doubt[] {
+  const { name, containers } = facts.target;
+  const doubts: Doubt[] = standInsOf(facts.run.caveats, containers).map(({ detail }) => ({
+    text: `${name} is not all real: ${detail}`,
+  }));
+  if (requests.length === 0) {
+    doubts.push({ text: 'no workload gave a result for each request, so callers were not seen' });
+  }
+  const miss = isFelt(requests) ? undefined : faultOf(facts).doubt?.(facts);
+  return miss === undefined ? doubts : [...doubts, miss];
+}

@@ -1,0 +1,59 @@
+// What cannot work without a service, as far as the run without faults shows.
+
+import type { Control } from '../facts/control.js';
+import { type Pair, connectionsOf } from '../facts/conversations.js';
+import { isRunning } from '../facts/services.js';
+import { type Subject, servicesOf } from '../plan/subject.js';
+
+export interface Dependents {
+  /** The service itself, and those that need it directly or through others. */
+  readonly services: ReadonlySet<string>;
+  /** The workloads whose requests go to one of them. */
+  readonly workloads: readonly string[];
+}
+
+export function dependentsOf(subject: Subject, service: string): Dependents {
+  const { control } = subject;
+  const needs = needsOf(subject);
+  const services = new Set([service]);
+  // The loop also visits the members that it adds.
+  for (const needed of services) {
+    for (const { client, server } of needs) if (server === needed) services.add(client);
+  }
+  const workloads = control.workloads.filter(({ load }) =>
+    serversAt(control, load?.target ?? '').some((each) => services.has(each)),
+  );
+  return { services, workloads: workloads.map(({ name }) => name) };
+}
+
+function needsOf({ control, plan }: Subject): Pair[] {
+  const { containers } = control;
+  const declared = plan.services.flatMap(({ name, settings }) =>
+    Object.keys(settings.depends_on ?? {}).map((server) => ({ client: name, server })),
+  );
+  // Ports and connections in a shared network namespace may be those of any of its containers.
+  const shared = containers
+    .filter(isRunning)
+    .flatMap(({ service: client, host, netns }) =>
+      containers
+        .filter((each) => each.host === host && each.netns === netns)
+        .map(({ service: server }) => ({ client, server })),
+    );
+  return [...connectionsOf(control), ...declared, ...shared];
+}
+
+/** The services that have the URL's name, or publish its port. */
+function serversAt({ containers, swarm }: Control, url: string): string[] {
+  if (!URL.canParse(url)) return [];
+  const { hostname, port, protocol } = new URL(url);
+  const named = containers.filter(({ names }) => names.includes(hostname));
+  if (named.length > 0) return servicesOf({ containers: named });
+  const number = Number(port) || (protocol === 'https:' ? 443 : 80);
+  const publishers = containers.filter(({ ports }) =>
+    ports.some(({ hostPort }) => hostPort === number),
+  );
+  const balanced =
+    swarm?.services.filter(({ ports }) => ports.some(({ published }) => published === number))
+    ?? [];
+  return [...servicesOf({ containers: publishers }), ...balanced.map(({ name }) => name)];
+}

@@ -1,0 +1,95 @@
+// The evidence and the remedies that several rules share.
+
+import { failedCountOf, totalOf } from '../facts/requests.js';
+import { containersOf, isRunning, staysDown } from '../facts/services.js';
+import { swarmServiceOf } from '../facts/tasks.js';
+import type { ContainerState } from '../observe/containers.js';
+import { gravestLine } from '../observe/logs.js';
+import type { Stop } from '../observe/stops.js';
+import type { SwarmService } from '../observe/swarm.js';
+import { settingsOf } from '../plan/subject.js';
+import { type Cell, roughly } from '../report/table.js';
+import type { JudgedRun } from './cell.js';
+import type { Match, Rule } from './rule.js';
+import { ofKind } from './symptom.js';
+
+/** For each of these containers, the gravest of the lines that are new since the fault. */
+export function errorLines({ logs }: Cell, containers: readonly string[]): string[] {
+  return containers.flatMap((name) => {
+    const line = gravestLine(
+      logs.filter(({ container }) => container === name).map(({ text }) => text),
+    );
+    return line === undefined ? [] : [`${name} logs: ${line}`];
+  });
+}
+
+export const errorLinesOf = ({ cell, run }: JudgedRun, service: string): string[] =>
+  errorLines(
+    cell,
+    containersOf(run, service).map(({ name }) => name),
+  ).slice(0, 1);
+
+/** The containers of the services that are down or unhealthy. */
+export const troubledOf = ({ symptoms, run }: JudgedRun): ContainerState[] =>
+  ofKind(symptoms, 'down').flatMap(({ service }) => containersOf(run, service));
+
+export const exitedOf = (facts: JudgedRun): ContainerState[] =>
+  troubledOf(facts).filter((each) => staysDown(each) && each.startError === '');
+
+/** A container that has started since the fault, and ended again by itself. */
+export const crashedAtStart = (facts: JudgedRun): ContainerState[] =>
+  troubledOf(facts).filter((each) => each.startedAt > facts.cell.faultAt && !isRunning(each));
+
+export function exitLines({ service, exitCode, fatalLine }: ContainerState): string[] {
+  return [
+    `${service} exited with status ${exitCode}`,
+    ...(fatalLine === undefined ? [] : [`it logs: ${fatalLine}`]),
+  ];
+}
+
+export function alwaysRestart(
+  facts: JudgedRun,
+  service: string,
+): Pick<Match, 'remedy' | 'key' | 'override'> {
+  // Compose lets this key replace `restart`.
+  if (settingsOf(facts, service)?.deploy?.restart_policy !== undefined) {
+    return {
+      key: 'deploy',
+      remedy: 'give its restart_policy `condition: any`, without max_attempts',
+      override: { service: { deploy: { restart_policy: { condition: 'any', max_attempts: 0 } } } },
+    };
+  }
+  return {
+    key: 'restart',
+    remedy: 'give it `restart: unless-stopped`',
+    override: { service: { restart: 'unless-stopped' } },
+  };
+}
+
+export const constraintLines = (
+  constraints: readonly string[],
+  words = 'its constraints',
+): string[] => (constraints.length === 0 ? [] : [`${words}: ${constraints.join(', ')}`]);
+
+export const killedAfter = ({ signalledAt, endedAt }: Stop): string =>
+  `it was killed after ${roughly(endedAt - signalledAt)}`;
+
+export const updateConfig = (
+  config: Readonly<Record<string, string | number>>,
+): Pick<Match, 'key' | 'override'> => ({
+  key: 'deploy',
+  override: { service: { deploy: { update_config: config } } },
+});
+
+/** Matches only the updates to such a release in which requests failed. */
+export function onLossyUpdate(
+  release: 'good' | 'broken',
+  match: (facts: JudgedRun, service: SwarmService, loss: string) => Match[],
+): Rule['match'] {
+  return (facts) => {
+    const { requests } = facts.cell;
+    if (facts.variant.release !== release || failedCountOf(requests) === 0) return [];
+    const loss = `requests failed for ${roughly(totalOf(requests).outageNs)}`;
+    return match(facts, swarmServiceOf(facts)!, loss);
+  };
+}

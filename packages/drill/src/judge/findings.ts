@@ -1,0 +1,76 @@
+// A finding is one cause, with all cells in which it shows.
+
+import type { Acceptance } from '@netreel/scenario';
+import type { Cell } from '../report/table.js';
+import { type Cause, UNEXPLAINED, accepts, keyOf, ruleOf } from './causes.js';
+import { OUTAGE } from './symptom.js';
+import type { JudgedVariant } from './variants.js';
+
+export interface Finding extends Cause {
+  readonly cells: readonly Pick<Cell, 'service' | 'fault'>[];
+  /** The variant that the evidence is from, and its scenario. */
+  readonly action: string;
+  readonly file?: string | undefined;
+  /** Where to apply the remedy. */
+  readonly location?: { readonly file: string; readonly line: number } | undefined;
+  readonly trial?: RemedyTrial;
+}
+
+/** The cells of a finding, run again with the overrides of all findings. */
+export interface RemedyTrial {
+  /** Whether the cause is gone from all of them. */
+  readonly helps: boolean;
+  readonly passed: number;
+  /** The causes that only show with the remedy. */
+  readonly uncovered: readonly Cause[];
+  /** Why the cells could not be run. */
+  readonly obstacle?: string;
+}
+
+/**
+ * The worst first. The evidence is that of the first variant which the cause fails, or else shows
+ * in.
+ */
+export function findingsOf(variants: readonly JudgedVariant[]): Finding[] {
+  const findings = new Map<string, Finding>();
+  for (const { cell, causes } of variants) {
+    const { service, fault, action, file } = cell;
+    for (const cause of causes) {
+      const known = findings.get(keyOf(cause));
+      const others = (known?.cells ?? []).filter(
+        (each) => each.service !== service || each.fault !== fault,
+      );
+      const isGraver = known === undefined || rankOf(cause) < rankOf(known);
+      findings.set(keyOf(cause), {
+        ...(isGraver ? { ...cause, action, file } : known),
+        cells: [...others, { service, fault }],
+      });
+    }
+  }
+  return [...findings.values()].sort(
+    (a, b) => rankOf(a) - rankOf(b) || b.cells.length - a.cells.length,
+  );
+}
+
+function rankOf({ rule, severity, accepted }: Cause): number {
+  if (accepted !== undefined) return severity === 'failure' ? 4 : 5;
+  if (severity === 'warning') return 3;
+  if (rule === UNEXPLAINED) return 2;
+  const harmsData = ruleOf(rule)!.explains.some((kind) => !OUTAGE.includes(kind));
+  return harmsData ? 0 : 1;
+}
+
+/** A note for each entry of `drill.accept` that matches no finding. */
+export function unusedAcceptances(
+  accepted: readonly Acceptance[],
+  findings: readonly Finding[],
+): string[] {
+  const isUsed = (entry: Acceptance): boolean =>
+    findings.some((finding) => finding.cells.some(({ fault }) => accepts(entry, finding, fault)));
+  return accepted
+    .filter((entry) => !isUsed(entry))
+    .map(
+      ({ rule, service }) =>
+        `drill.accept has no effect for ${rule} of ${service}: there is no such finding`,
+    );
+}

@@ -1,0 +1,69 @@
+// What else happened in the run of a cell.
+
+import { isWanted } from '../facts/control.js';
+import { contactsOf, isPair, pairsOf } from '../facts/conversations.js';
+import type { CellFacts, RunFacts } from '../facts/facts.js';
+import { byService, isRunning } from '../facts/services.js';
+import type { ContainerState } from '../observe/containers.js';
+import { type Cell, hasFailed } from '../report/table.js';
+
+export function notesOf(
+  { target, variant, control, plan, run }: CellFacts,
+  cell: Pick<Cell, 'state' | 'isStillFailing' | 'requests'>,
+): string[] {
+  const own = new Set(target.containers.map(({ service }) => service));
+  const others = (containers: readonly ContainerState[]): string[] =>
+    [...byService(containers).keys()].filter(
+      (service) => isWanted(control, service) && !own.has(service),
+    );
+  const hosts = variant.poweredOff ?? [];
+  const alsoHit = others(
+    control.containers.filter((each) => isRunning(each) && hosts.includes(each.host)),
+  );
+  const restarted = others(
+    run.containers.filter(({ startedAt }) => startedAt > run.faultAt),
+  ).filter((service) => !alsoHit.includes(service));
+  const moved = run.containers.filter(
+    (each) =>
+      isRunning(each)
+      && control.containers.some(
+        (usual) =>
+          usual.host === each.host
+          && usual.name === each.name
+          && usual.addresses.join() !== each.addresses.join(),
+      ),
+  );
+  return [
+    ...(cell.isStillFailing ? moved : []).map(
+      ({ name }) => `${name} came back with another address`,
+    ),
+    ...(alsoHit.length === 0
+      ? []
+      : [
+          `the power loss of ${hosts.join(', ')} hit ${[...own, ...alsoHit].sort().join(', ')} together`,
+        ]),
+    ...restarted.map((service) => `${service} ended too, and was started again`),
+    ...(!plan.preset.judgesConversations || hasFailed(cell)
+      ? []
+      : untestedReconnects(control, run)),
+    ...(variant.effect === 'replacement' ? run.stops : [])
+      .filter(({ wasKilled }) => wasKilled)
+      .map(({ service }) => `${service} did not end on its stop signal, and was killed`),
+    ...cell.requests
+      .filter(({ timeline }) => /^s+$/.test(timeline.slice(-4)))
+      .map(({ workload }) => `requests of ${workload} are still slow at the end`),
+  ];
+}
+
+/** Without traffic, a dead consumer looks like a pool that connects when it is next used. */
+function untestedReconnects(usual: RunFacts, run: RunFacts): string[] {
+  return pairsOf(usual.connections)
+    .filter(
+      (pair) =>
+        contactsOf(usual, pair).length === 0 && !run.connections.some((each) => isPair(each, pair)),
+    )
+    .map(
+      ({ client, server }) =>
+        `${client} has not connected to ${server} again; no request uses that connection, so it may be dead`,
+    );
+}

@@ -1,0 +1,123 @@
+// Whether and when all containers ran and all requests succeeded again.
+
+import { MILLISECOND, type SimTime } from '@netreel/sim';
+import { STEADY_NS, isWanted, wantedCountOf } from '../facts/control.js';
+import { type CellFacts, requestsEndOf } from '../facts/facts.js';
+import { type RequestCounts, countRequests, endOf, lastFailure } from '../facts/requests.js';
+import { containersOf, isRunning, serviceTrouble, staysDown } from '../facts/services.js';
+import { serviceIn } from '../facts/tasks.js';
+import type { ContainerState } from '../observe/containers.js';
+import { servicesOf } from '../plan/subject.js';
+import { faultMoment } from '../plan/variant.js';
+import type { Judge, Symptom } from './symptom.js';
+
+/** Requests a few times a second cannot tell the moment of a recovery more exactly. */
+const RECOVERY_GRAIN_NS = 100 * MILLISECOND;
+
+export const judgeServices: Judge = (facts) => {
+  const troubles = facts.control.wanted.flatMap(({ service }) => {
+    const trouble = troubleOf(facts, service);
+    return trouble === undefined ? [] : [{ kind: 'down' as const, service, ...trouble }];
+  });
+  // A service that stays down is the likely cause of the other troubles, and is named first.
+  return { symptoms: troubles.sort((a, b) => Number(b.staysDown) - Number(a.staysDown)) };
+};
+
+export const judgeRequests: Judge = (facts) => ({
+  symptoms: loadsOf(facts).flatMap(({ workload, load }): Symptom[] => {
+    if (load === undefined) {
+      return [
+        { kind: 'requests', workload, text: `the workload ${workload} ended without a result` },
+      ];
+    }
+    const failure = lastFailure(load);
+    const deadline = Math.min(deadlineOf(facts), endOf(load) - load.intervalNs);
+    if (failure === undefined || failure.overAt <= deadline) return [];
+    const text = `requests of ${workload} still fail at the end: ${failure.reason}`;
+    return [{ kind: 'requests', workload, text }];
+  }),
+});
+
+/** From the end of the fault until the last start of a container and the last failed request. */
+export function recoveryNsOf(facts: CellFacts): number {
+  const { run, control } = facts;
+  const overAt = faultEndOf(facts);
+  const running = run.containers.filter(
+    (each) => isRunning(each) && isWanted(control, each.service),
+  );
+  const backAt = Math.max(
+    overAt,
+    ...running.map(({ startedAt }) => startedAt),
+    ...loadsOf(facts).map(({ load }) => (load && lastFailure(load)?.overAt) ?? 0),
+  );
+  return Math.round((backAt - overAt) / RECOVERY_GRAIN_NS) * RECOVERY_GRAIN_NS;
+}
+
+export function requestCountsOf(facts: CellFacts): RequestCounts[] {
+  const { variant } = facts;
+  const idleNs = variant.isIdle ? variant.lastingNs : 0;
+  return loadsOf(facts).flatMap(({ workload, load, usual }) =>
+    load ? [countRequests(workload, load, usual, faultMoment(facts, variant), idleNs)] : [],
+  );
+}
+
+/** The results of each workload in both runs. */
+function loadsOf({ run, control }: CellFacts) {
+  return control.workloads.flatMap(({ name: workload, load: usual }) => {
+    const load = run.workloads.find(({ name }) => name === workload)?.load;
+    return usual === undefined ? [] : [{ workload, load, usual }];
+  });
+}
+
+function troubleOf(
+  facts: CellFacts,
+  service: string,
+): { text: string; staysDown: boolean } | undefined {
+  const { run, control, variant } = facts;
+  const usual = containersOf(control, service);
+  const hadExited = ({ host, name }: ContainerState): boolean =>
+    usual.some((each) => each.host === host && each.name === name && !isRunning(each));
+  const containers = containersOf(run, service).filter((each) => !hadExited(each));
+  const swarm = serviceIn(run, service);
+  const lacksNode =
+    variant.goneHost !== undefined
+    && swarm !== undefined
+    && (swarm.replicas === undefined || swarm.pendingReason !== '');
+  const count = lacksNode ? 1 : wantedCountOf(control, service);
+  const demand = { runningSince: deadlineOf(facts), checkedSince: faultEndOf(facts) };
+  const text = serviceTrouble(service, containers, count, demand);
+  if (text === undefined) return undefined;
+  if (
+    lacksNode
+    && !containers.some(isRunning)
+    && (swarm.pendingReason !== '' || swarm.wantedTasks === 0)
+  ) {
+    return { text: `${service} has no node to run on`, staysDown: true };
+  }
+  if (swarm?.replicas !== undefined && swarm.wantedTasks < count) return { text, staysDown: true };
+  const isOfSwarm = usual.some(({ owner }) => owner === 'swarm');
+  return {
+    text,
+    staysDown: !isOfSwarm && (containers.length < count || containers.some(staysDown)),
+  };
+}
+
+/** A service that is slow to stop may serve until it ends, so its fault lasts until then. */
+function faultEndOf(facts: CellFacts): SimTime {
+  const { target, run, variant } = facts;
+  const plannedAt = faultMoment(facts, variant) + variant.lastingNs;
+  if (variant.graceNs === undefined && variant.release === undefined) return plannedAt;
+  const stops = servicesOf(target).flatMap(
+    (name) =>
+      run.stops.filter(({ service }) => service === name).at(variant.release ? -1 : 0) ?? [],
+  );
+  return Math.max(plannedAt, ...stops.map(({ endedAt }) => endedAt));
+}
+
+/** From this moment on, all has to be well. */
+function deadlineOf(facts: CellFacts): SimTime {
+  const { variant, plan, run } = facts;
+  const reactedAt = faultMoment(facts, variant) + (variant.reactionNs?.longest ?? 0);
+  const limitAt = Math.max(faultEndOf(facts), reactedAt) + plan.withinNs;
+  return Math.min(limitAt, requestsEndOf(run) - STEADY_NS);
+}

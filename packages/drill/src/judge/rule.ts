@@ -1,0 +1,45 @@
+// What a rule declares. Rules go by what happened, never by the name of an image or a column.
+
+import type { Written } from '../plan/subject.js';
+import type { JudgedRun } from './cell.js';
+import type { SymptomKind } from './symptom.js';
+
+export interface Rule {
+  /** The name of its file, its page and its example. */
+  readonly id: string;
+  /** A match is a failure in a cell with such a symptom, and a warning in any other. */
+  readonly explains: readonly SymptomKind[];
+  /**
+   * The rules whose matches follow from this cause. A match hides theirs, and those that they would
+   * hide.
+   */
+  readonly supersedes?: readonly string[];
+  /** No other variant of the fault can end better, so none is run. */
+  readonly isConclusive?: true;
+  readonly docs: RuleDocs;
+  /** Sees every run with a fault, passed or failed. */
+  match(facts: JudgedRun): Match[];
+}
+
+/** The text of a rule's page, in Markdown. */
+export interface RuleDocs {
+  /** What happens, in one sentence. */
+  readonly summary: string;
+  readonly why: string;
+  readonly remedy: string;
+}
+
+/** What a rule has recognised. */
+export interface Match {
+  /** The service at fault. */
+  readonly service: string;
+  /** The service that it fails to reach. */
+  readonly peer?: string;
+  readonly title: string;
+  readonly evidence: readonly string[];
+  readonly remedy?: string;
+  /** The service's key in the Compose file that the remedy is about. */
+  readonly key?: string;
+  /** The remedy as a Compose file. */
+  readonly override?: { readonly service: Written; readonly volumes?: Written };
+}

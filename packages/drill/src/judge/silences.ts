@@ -1,0 +1,73 @@
+// Notices services that have stopped talking to each other.
+
+import { SECOND } from '@netreel/sim';
+import { type Control, isWanted } from '../facts/control.js';
+import { type Pair, contactsOf, isPair, longestGapNs, pairsOf } from '../facts/conversations.js';
+import { type RunFacts, requestsEndOf } from '../facts/facts.js';
+import { servicesOf } from '../plan/subject.js';
+import type { Judge } from './symptom.js';
+
+export interface Silence extends Pair {
+  /** For how long they have not talked, at the end of the run. */
+  readonly silentNs: number;
+  /** Their longest pause without a fault. */
+  readonly usualNs: number;
+}
+
+/**
+ * A silence counts if it is this many times the longest usual pause, and half of the time after the
+ * fault.
+ */
+const SILENCE_FACTOR = 3;
+
+export const judgeSilences: Judge = ({ control, run, target, plan }) => {
+  const all = silencesOf(control, run).filter(
+    ({ client, server }) => isWanted(control, client) && isWanted(control, server),
+  );
+  // A worker that no longer reads its queue also stops writing to its database; the first is the
+  // cause.
+  const direct = all.filter(({ server }) => servicesOf(target).includes(server));
+  return {
+    symptoms: (direct.length > 0 ? direct : all).map((silence) => ({
+      kind: 'silence',
+      service: silence.client,
+      silence,
+      text: `${silence.client} runs, but never talks to ${silence.server} again`,
+      isAdvisory: !plan.preset.judgesConversations,
+    })),
+  };
+};
+
+/** The pairs that talk regularly without a fault, and no more in this run. */
+function silencesOf(usual: Control, run: RunFacts): Silence[] {
+  const { timing } = run;
+  const endAt = requestsEndOf(run);
+  const silentNsOf = (pair: Pair): number => endAt - (contactsOf(run, pair).at(-1) ?? run.faultAt);
+  const isRecent = (pair: Pair): boolean => silentNsOf(pair) < timing.afterNs / 2;
+  const regular = pairsOf(usual.flows);
+  return regular.flatMap((pair) => {
+    const { client, server } = pair;
+    // Workloads end up to a second before their nominal end.
+    const usualNs = longestGapNs(
+      contactsOf(usual, pair),
+      usual.faultAt,
+      requestsEndOf(usual) - SECOND,
+    );
+    const silentNs = silentNsOf(pair);
+    if (isRecent(pair) || Math.min(silentNs, 2 * timing.afterNs) < SILENCE_FACTOR * usualNs) {
+      return [];
+    }
+    // Peers may have swapped roles, a client may have failed over, and a standby may have taken the
+    // client's work.
+    const ports = usual.flows.filter((flow) => isPair(flow, pair)).map(({ port }) => port);
+    const successors = run.flows.filter(
+      (flow) =>
+        ports.includes(flow.port)
+        && flow.exchanges.length > 0
+        && (flow.client === client || flow.server === server)
+        && !regular.some((each) => isPair(each, flow)),
+    );
+    const hasSuccessor = [{ client: server, server: client }, ...successors].some(isRecent);
+    return hasSuccessor ? [] : [{ ...pair, silentNs, usualNs }];
+  });
+}

@@ -1,0 +1,59 @@
+// Judges notice symptoms, and rules explain them.
+
+import type { CellFacts, FailedCheck } from '../facts/facts.js';
+import type { RepeatedWrite } from './calls.js';
+import type { Move } from './lost-data.js';
+import type { Silence } from './silences.js';
+
+type Details =
+  /** A service is down or unhealthy at the end. */
+  | { readonly kind: 'down'; readonly service: string; readonly staysDown: boolean }
+  /** Requests still fail at the end. */
+  | { readonly kind: 'requests'; readonly workload: string }
+  /** Docker does not finish a command or an update, or has no quorum. */
+  | { readonly kind: 'stuck' }
+  /**
+   * A service runs, and no longer talks to another. Calls to an outside service have no `silence`.
+   */
+  | { readonly kind: 'silence'; readonly service: string; readonly silence?: Silence }
+  /** A step or a check of the scenario failed. */
+  | { readonly kind: 'check'; readonly check: FailedCheck }
+  /** A folder was removed with its container, or left behind by a `move`. */
+  | {
+      readonly kind: 'lost-data';
+      readonly service: string;
+      readonly folder: string;
+      readonly move?: Move;
+    }
+  | ({ readonly kind: 'repeated-write'; readonly service: string } & RepeatedWrite);
+
+export type Symptom = Details & {
+  readonly text: string;
+  /** Rules may use it, but it fails no cell. */
+  readonly isAdvisory?: boolean;
+};
+
+export type SymptomKind = Symptom['kind'];
+
+/** The symptoms of a system that has not recovered. */
+export const OUTAGE: readonly SymptomKind[] = ['down', 'requests', 'stuck', 'silence'];
+
+export interface Assessment {
+  readonly symptoms: readonly Symptom[];
+  readonly notes?: readonly string[];
+  /**
+   * Ways in which the lab may differ from the user's system, and so fail requests and checks by
+   * itself.
+   */
+  readonly reservations?: readonly string[];
+}
+
+/** A judge sees the facts alone, and nothing of what the others say. */
+export type Judge = (facts: CellFacts) => Assessment;
+
+export function ofKind<Kind extends SymptomKind>(
+  symptoms: readonly Symptom[],
+  kind: Kind,
+): Extract<Symptom, { kind: Kind }>[] {
+  return symptoms.filter((each): each is Extract<Symptom, { kind: Kind }> => each.kind === kind);
+}

@@ -1,0 +1,122 @@
+// From the variants of all cells to the cells of the table.
+
+import type { CellFacts } from '../facts/facts.js';
+import { isFelt, totalOf } from '../facts/requests.js';
+import { faultOf } from '../plan/columns/index.js';
+import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
+import type { Variant } from '../plan/variant.js';
+import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted,
+  hasFailed } from '../report/table.js';
+import { type Cause, causesOf, isOpenFailure, unexplained } from './causes.js';
+import { emptyCell, judgeRun } from './cell.js';
+
+export interface JudgedVariant {
+  readonly variant: Variant;
+  readonly cell: Cell;
+  readonly causes: readonly Cause[];
+}
+
+const WORST_FIRST: readonly CellState[] = [
+  'unfinished',
+  'not-recovered',
+  'check-failed',
+  'skipped',
+  'recovered',
+  'unaffected',
+];
+
+/** The judge stage for one run. */
+export function judgeVariant(facts: CellFacts): JudgedVariant {
+  const judged = judgeRun(facts);
+  const causes = causesOf(judged);
+  const isAccepted = hasFailed(judged.cell) && !causes.some(isOpenFailure);
+  return {
+    variant: facts.variant,
+    cell: { ...judged.cell, ...(isAccepted && { isAccepted }) },
+    causes,
+  };
+}
+
+/** A run without a verdict cannot be accepted. */
+export function unfinishedVariant(
+  subject: Subject,
+  variant: Variant,
+  problems: readonly string[],
+): JudgedVariant {
+  const cell = emptyCell(subject, variant, 'unfinished', problems);
+  return { variant, cell, causes: [unexplained(cell, problems)] };
+}
+
+/** Undefined for a cell that has to run. */
+export function skippedVariant(subject: Subject): JudgedVariant | undefined {
+  const fault = faultOf(subject);
+  const obstacle = fault.obstacle?.(subject);
+  const reason = obstacle ?? fault.skipReason?.(subject);
+  if (reason === undefined) return undefined;
+  const variant = fault.plain(subject);
+  const cell = emptyCell(subject, variant, 'skipped', [reason]);
+  return {
+    variant,
+    cell: obstacle === undefined ? { ...cell, isNeedless: true } : cell,
+    causes: [],
+  };
+}
+
+/**
+ * The outage of a broken release would hide that of every good one, so it counts only if it has no
+ * end.
+ */
+export function worstOf<Judged extends JudgedVariant>(variants: readonly Judged[]): Judged {
+  const counted = variants.filter(
+    ({ variant, cell }) => variant.release !== 'broken' || hasFailed(cell),
+  );
+  return counted.sort(
+    ({ cell: a }, { cell: b }) =>
+      Number(failsUnaccepted(b)) - Number(failsUnaccepted(a))
+      || WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)
+      || (b.recoveryNs ?? 0) - (a.recoveryNs ?? 0)
+      || totalOf(b.requests).outageNs - totalOf(a.requests).outageNs,
+  )[0]!;
+}
+
+/**
+ * Each cell is its worst variant. A service is `unnoticed` unless a fault on it alone reached a
+ * caller.
+ */
+export function cellsOf(
+  judged: readonly (readonly JudgedVariant[])[],
+  rows: DrillTable['rows'],
+): Cell[] {
+  const worst = judged.map(worstOf);
+  const needed = new Set([
+    ...worst
+      .filter(({ cell, variant }) => isFelt(cell.requests) && !variant.poweredOff)
+      .map(({ cell }) => cell.service),
+    ...rows.filter((row) => !isOfService(row)).map(({ name }) => name),
+  ]);
+  const isUnnoticed = ({ state, requests, service, isRedundant }: Cell): boolean => {
+    const whole = isRedundant ? serviceOfRow(service) : service;
+    return (
+      state === 'unaffected'
+      && !isFelt(requests)
+      && !needed.has(whole)
+      && worst.some(({ cell }) => cell.service === whole && !cell.isRedundant)
+    );
+  };
+  return worst.map(({ cell }, index) => ({
+    ...cell,
+    ...(isUnnoticed(cell) && { state: 'unnoticed' }),
+    ...(judged[index]!.length > 1 && { variants: judged[index]!.map(resultOf) }),
+  }));
+}
+
+function resultOf({ variant, cell }: JudgedVariant): VariantResult {
+  const { action, state, recoveryNs, file } = cell;
+  return {
+    name: variant.name,
+    action,
+    state,
+    ...(recoveryNs !== undefined && { recoveryNs }),
+    ...(file !== undefined && { file }),
+  };
+}

@@ -1,0 +1,152 @@
+// Watches one run of a drill from inside its trial. Watching does not change the run.
+
+import type { HostNode, NodeMaker } from '@netreel/host';
+import { watchPackets } from '@netreel/lab';
+import { MILLISECOND, type SimTime, isClusterHost } from '@netreel/sim';
+import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
+import type { StepResult, World } from '@netreel/world';
+import { type ContainerState, containersOf } from './containers.js';
+import { type Connection, type Flow, type Refusal, openConnections } from './flows.js';
+import { type LogLine, lastLinesOf, newLogLines } from './logs.js';
+import { type OutsideObservation, OutsideWatch } from './outside.js';
+import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
+import { type Stop, watchStops } from './stops.js';
+import { type SwarmState, hasPower, swarmOf } from './swarm.js';
+import { type FolderWrites, WriteTally } from './writes.js';
+
+/** When the fault of a run holds. A run without a fault is watched over the same time. */
+export interface WatchOrder {
+  /** The index of the wait in which it happens, among the scenario's steps. */
+  readonly waitIndex: number;
+  /** From the start of the wait to the fault. */
+  readonly warmupNs: number;
+  readonly lastingNs: number;
+  /** The moment of the fault's first step, if the run has one. */
+  readonly from?: SimTime | undefined;
+}
+
+/** A workload that began before the wait. */
+export interface ObservedWorkload {
+  readonly name: string;
+  /** The host or router that sent its requests. */
+  readonly host: string;
+  readonly startedAt: SimTime;
+  /** Absent if the workload gave no result for each request. */
+  readonly load?: NonNullable<ReturnType<typeof readLoad>>;
+}
+
+/** What a run showed. Containers, logs and losses are those at the end of the wait, before any later step. */
+export interface Observation {
+  readonly waitAt: SimTime;
+  readonly faultAt: SimTime;
+  readonly workloads: readonly ObservedWorkload[];
+  readonly containers: readonly ContainerState[];
+  /** False if a check under `always` was untrue, and its `within` not yet over. */
+  readonly isSettled: boolean;
+  readonly activity: readonly Activity[];
+  readonly logs: readonly LogLine[];
+  readonly losses: readonly PacketLoss[];
+  /** The number of packets that faults dropped. */
+  readonly faultedPackets: number;
+  readonly flows: readonly Flow[];
+  readonly connections: readonly Connection[];
+  readonly refusals: readonly Refusal[];
+  readonly swarm: SwarmState | undefined;
+  readonly writes: readonly FolderWrites[];
+  readonly stops: readonly Stop[];
+  readonly outside: OutsideObservation;
+  /** The commands that began with the fault, and have ended. */
+  readonly commands: readonly Pick<StepResult, 'exit' | 'stderr'>[];
+  /** The last lines of what the first step that failed has printed. */
+  readonly failedOutput: readonly string[];
+}
+
+interface WatchedLab {
+  readonly world: World;
+  readonly maker: NodeMaker;
+  readonly judge: Judge;
+  /** Grows as steps end. */
+  readonly results: readonly StepResult[];
+}
+
+/** A fault begins at a multiple of this, so that its moment reads well. */
+const GRAIN_NS = 100 * MILLISECOND;
+
+export class DrillWatch {
+  private resultsSeen = 0;
+  private begun: { readonly wait: StepResult; readonly faultAt: SimTime; readonly tally: PacketTally;
+    readonly outside: OutsideWatch; readonly unwatch: readonly (() => void)[] } | undefined;
+  private readonly writes = new WriteTally();
+  private readonly stops: Stop[] = [];
+  private seen: Omit<Observation, 'workloads' | 'failedOutput'> | undefined;
+
+  constructor(private readonly order: WatchOrder, private readonly lab: WatchedLab) {}
+
+  /** Called before each window, with the time of the next work. */
+  before(next: SimTime): void {
+    const { results } = this.lab;
+    while (this.begun === undefined && this.resultsSeen < results.length) {
+      const result = results[this.resultsSeen++]!;
+      if (result.index === this.order.waitIndex) this.begin(result);
+    }
+    this.begun?.outside.before(next);
+    if (this.begun !== undefined && next >= this.begun.wait.endedAt) this.look();
+  }
+
+  /** Undefined if the run did not reach the end of the wait. */
+  observation(): Observation | undefined {
+    this.before(this.lab.world.until);
+    if (this.seen === undefined) return undefined;
+    const { waitAt } = this.seen;
+    const workloads = [...this.lab.results].sort((a, b) => a.index - b.index).flatMap(({ step, startedAt, stdout }) => {
+      if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
+      const load = readLoad(stdout);
+      return [{ name: step.workload.name, host: step.host, startedAt, ...(load === undefined ? {} : { load }) }];
+    });
+    const failed = this.lab.results.find(({ step, complaints }) =>
+      step.kind === 'command' && step.workload === undefined && complaints.length > 0);
+    const failedOutput = failed ? [failed.stdout, failed.stderr].flatMap(lastLinesOf) : [];
+    return { ...this.seen, workloads, failedOutput };
+  }
+
+  private begin(wait: StepResult): void {
+    const faultAt = Math.ceil((wait.startedAt + this.order.warmupNs) / GRAIN_NS) * GRAIN_NS;
+    const tally = new PacketTally(() => this.fold(), faultAt + this.order.lastingNs);
+    const { maker, world } = this.lab;
+    const from = this.order.from ?? faultAt;
+    maker.onActivity = ({ at, container, file }) => {
+      if (file !== undefined && at >= from) this.writes.see(container, file.call, file.path);
+    };
+    this.begun = { wait, faultAt, tally, outside: new OutsideWatch(maker, world), unwatch: [
+      watchPackets(maker, world, tally, from),
+      () => { maker.onActivity = undefined; },
+      ...this.hosts().map(({ node, live }) => watchStops(live, () => world.machines[node]!.now(), this.stops)),
+    ] };
+  }
+
+  private look(): void {
+    if (this.seen !== undefined) return;
+    const { wait, faultAt, tally, outside, unwatch } = this.begun!;
+    const fold = this.fold();
+    for (const each of unwatch) each();
+    const { from = faultAt } = this.order;
+    const commands = this.lab.results.filter(({ step }) => step.kind === 'command' && step.at === from);
+    this.seen = { waitAt: wait.startedAt, faultAt, isSettled: this.lab.judge.rest(wait.endedAt),
+      containers: this.hosts().flatMap(({ name, live }) => containersOf(name, live, from)),
+      activity: tally.activity(), losses: tally.losses(), faultedPackets: tally.faultedPackets,
+      flows: tally.flows.all(), connections: openConnections(fold), writes: this.writes.all(),
+      refusals: tally.flows.refusals, swarm: swarmOf(fold), outside: outside.end(wait.endedAt),
+      logs: newLogLines(fold, wait.startedAt, faultAt),
+      stops: this.stops.filter(({ signalledAt }) => signalledAt >= from),
+      commands: commands.map(({ exit, stderr }) => ({ exit, stderr })) };
+  }
+
+  private hosts(): { node: number; name: string; live: HostNode }[] {
+    return this.fold().hosts().filter(hasPower).filter(({ node }) => isClusterHost(this.lab.world.lab.nodes[node]!))
+      .map(({ node, name }) => ({ node, name, live: this.lab.maker.nodes.get(node) as HostNode }));
+  }
+
+  private fold(): LabFold {
+    return liveLab(this.lab.world.lab, this.lab.maker.nodes);
+  }
+}

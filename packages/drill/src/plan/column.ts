@@ -1,0 +1,40 @@
+// What a column of the table declares.
+
+import type { CellFacts, RunFacts } from '../facts/facts.js';
+import type { Preset } from './presets.js';
+import type { Subject, TargetKind } from './subject.js';
+import type { Variant } from './variant.js';
+
+/** A fault for one kind of row. */
+export interface Fault {
+  /** The variant that always runs, and runs first. */
+  plain(subject: Subject): Variant;
+  /** The other variants that can end differently. `run` is that of the plain one. */
+  variants?(subject: Subject, plain: Variant, run: RunFacts): Variant[];
+  /** Its variants run under every preset. */
+  readonly alwaysVaries?: true;
+  /** Whether the row has this column. By default it has. */
+  isListed?(preset: Preset): boolean;
+  /** Why the fault cannot be applied. The cell is then untested. */
+  obstacle?(subject: Subject): string | undefined;
+  /** Why there is nothing to test in this row. */
+  skipReason?(subject: Subject): string | undefined;
+  /** Why a run in which no caller noticed the fault says little. */
+  doubt?(facts: CellFacts): Doubt | undefined;
+}
+
+export type Column = Readonly<Partial<Record<TargetKind, Fault>>>;
+
+export interface Doubt {
+  readonly text: string;
+  /** Nearly every system has such a cell, so `--strict` accepts it. */
+  readonly isUsual?: true;
+}
+
+/** The cell of one replica under a fault that hits all of them. */
+export const WHOLE_SERVICE_ONLY: Fault = {
+  plain: () => ({ name: '', action: '', lastingNs: 0, steps: [] }),
+  skipReason: () => 'the row of the whole service has this fault',
+};
+
+export const forServiceAndReplica = (fault: Fault): Column => ({ service: fault, replica: fault });

@@ -1,0 +1,45 @@
+// The columns that drop or delay the packets of a service or a node.
+
+import { MILLISECOND, writeDuration } from '@netreel/sim';
+import { type Column, forServiceAndReplica } from '../column.js';
+import { nodesOf, shortAndLong } from '../nodes.js';
+import { awaitedOf, droppedNothing, withOneNode, withoutOwnNetwork, withoutTraffic }
+  from '../preconditions.js';
+import type { Subject } from '../subject.js';
+import { type Variant, lasting } from '../variant.js';
+
+/** No multiple of the usual periods of health checks and retries. */
+const OTHER_PHASE_NS = 1100 * MILLISECOND;
+
+export const partition: Column = {
+  ...forServiceAndReplica({
+    plain(subject) {
+      const { name } = subject.target;
+      return lasting(subject, `${name} is cut off from the network`, { isolate: name });
+    },
+    variants(subject, plain) {
+      if (awaitedOf(subject).length === 0) return [];
+      const action = `${plain.action}, ${writeDuration(OTHER_PHASE_NS)} later`;
+      return [{ ...plain, name: 'later', action, offsetNs: OTHER_PHASE_NS }];
+    },
+    obstacle: withoutOwnNetwork,
+    doubt: (facts) => withoutTraffic(facts) ?? droppedNothing(facts),
+  }),
+  node: { ...shortAndLong(isolatedNode), skipReason: withOneNode },
+};
+
+export const delay = forServiceAndReplica({
+  plain(subject) {
+    const [container, by] = [subject.target.name, writeDuration(subject.plan.delayNs)];
+    const action = `packets to and from ${container} are ${by} late`;
+    return lasting(subject, action, { delay: by, container });
+  },
+  obstacle: withoutOwnNetwork,
+  doubt: withoutTraffic,
+});
+
+function isolatedNode(subject: Subject, lastingNs?: number): Variant {
+  const { name } = subject.target;
+  const fault = { partition: [[name], nodesOf(subject).filter((host) => host !== name)] };
+  return lasting(subject, `${name} is cut off from the other nodes`, fault, lastingNs);
+}

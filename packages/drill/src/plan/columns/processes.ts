@@ -1,0 +1,51 @@
+// The columns that end, pause or starve a service's processes.
+
+import { SECOND } from '@netreel/sim';
+import { swarmServiceOf } from '../../facts/tasks.js';
+import { type Column, WHOLE_SERVICE_ONLY, forServiceAndReplica } from '../column.js';
+import { awaitedOf, withoutTraffic } from '../preconditions.js';
+import { otherOrders, slowStart } from '../starts.js';
+import { faultStep, lasting } from '../variant.js';
+
+/** A slow start outlasts the first repeat of a SYN, which hides a quicker restart from clients. */
+const SLOWER_NS = SECOND;
+
+export const kill = forServiceAndReplica({
+  plain: ({ target: { name } }) => ({
+    name: '',
+    action: `${name} crashes`,
+    effect: 'crash',
+    lastingNs: 0,
+    steps: [faultStep({ kill: name, id: 'drill' })],
+  }),
+  variants(subject, plain, run) {
+    // The delay with which a swarm replaces a task is longer than that of a slow start.
+    if (swarmServiceOf(subject)) return [];
+    return [
+      ...awaitedOf(subject).map((service) => slowStart(subject, plain, service, SLOWER_NS)),
+      ...otherOrders(subject, plain, run),
+    ];
+  },
+  doubt: withoutTraffic,
+});
+
+export const freeze = forServiceAndReplica({
+  plain: (subject) =>
+    lasting(subject, `${subject.target.name} is frozen`, { freeze: subject.target.name }),
+  doubt: withoutTraffic,
+});
+
+export const disk: Column = {
+  service: {
+    plain(subject) {
+      const container = subject.target.name;
+      return lasting(subject, `the disk of ${container} is full`, { disk: 'full', container });
+    },
+    skipReason: ({ target: { name, containers }, control }) =>
+      control.writes.some(({ container }) => containers.some((each) => each.name === container))
+        ? undefined
+        : `${name} writes no file under these requests`,
+    doubt: withoutTraffic,
+  },
+  replica: WHOLE_SERVICE_ONLY,
+};

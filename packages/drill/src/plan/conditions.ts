@@ -1,0 +1,54 @@
+// What a variant changes in the scenario beside its fault. It is compared with a run that has the
+// same changes.
+
+import { type Json, type QuirkName, writeDuration } from '@netreel/sim';
+import type { Written } from './subject.js';
+
+export interface Conditions {
+  /**
+   * Requests to these ports enter at one node. A load balancer would try another node after a
+   * refusal, and hide it.
+   */
+  readonly unbalancedPorts?: readonly number[];
+  /** HTTP requests stay in flight for this long. */
+  readonly slowNs?: number;
+  readonly keepsAlive?: true;
+  /** The only known bugs that the engines have. */
+  readonly bugs?: readonly QuirkName[];
+}
+
+export function withConditions(content: Written, conditions: Conditions = {}): Written {
+  const { bugs } = conditions;
+  const steps = (content['steps'] as readonly Written[]).map((step) =>
+    'workload' in step
+      ? { ...step, workload: workloadWith(step['workload'] as Written, conditions) }
+      : step,
+  );
+  return { ...content, steps, ...(bugs && { behaviour: { faithful: bugs } }) };
+}
+
+function workloadWith(
+  workload: Written,
+  { unbalancedPorts = [], slowNs, keepsAlive }: Conditions,
+): Written {
+  const { to, via } = workload;
+  if (typeof to !== 'string' || !URL.canParse(to)) return workload;
+  const { protocol, port } = new URL(to);
+  const isUnbalanced = unbalancedPorts.includes(Number(port) || (protocol === 'https:' ? 443 : 80));
+  const manner = {
+    ...(slowNs && { slow: writeDuration(slowNs) }),
+    ...(keepsAlive && { 'keep-alive': true }),
+  };
+  return {
+    ...workload,
+    ...(isUnbalanced && via !== undefined && { via: firstHosts(via) }),
+    ...(protocol !== 'tcp:' && manner),
+  };
+}
+
+/** `via` has hosts, or hosts by name. */
+function firstHosts(via: Json): Json {
+  if (Array.isArray(via)) return via.slice(0, 1);
+  if (typeof via !== 'object' || via === null) return via;
+  return Object.fromEntries(Object.entries(via).map(([name, hosts]) => [name, firstHosts(hosts!)]));
+}

@@ -1,0 +1,82 @@
+// What a cell is about.
+
+import { type Acceptance, DRILL_FAULT_NAMES, type ServiceSummary } from '@netreel/scenario';
+import type { Json } from '@netreel/sim';
+import type { Control } from '../facts/control.js';
+import type { ContainerState } from '../observe/containers.js';
+import type { Preset } from './presets.js';
+
+export type DrillFaultName = (typeof DRILL_FAULT_NAMES)[number];
+
+/** A mapping of a scenario file. */
+export type Written = { readonly [key: string]: Json };
+
+/** A node is a host in a swarm, and the cluster is that swarm as a whole. */
+export type TargetKind = 'service' | 'replica' | 'host' | 'node' | 'cluster' | 'outside';
+
+/** A row of the table: a name that faults can use, and the containers that run under it. */
+export interface Target {
+  readonly name: string;
+  readonly containers: readonly ContainerState[];
+  readonly kind: TargetKind;
+}
+
+export interface DrillSettings {
+  readonly lastingNs: number;
+  readonly delayNs: number;
+  /** The time in which the system must recover after a fault. */
+  readonly withinNs: number;
+}
+
+/** A service of the user's Compose or stack files. */
+export interface DeclaredService {
+  readonly name: string;
+  readonly settings: ServiceSummary['settings'];
+}
+
+/** What a drill knows of its scenario. */
+export interface DrillPlan extends DrillSettings {
+  readonly preset: Preset;
+  /** The long time without requests. */
+  readonly idleNs: number;
+  /** Whether all workloads only send requests, and so can pause. */
+  readonly canPause: boolean;
+  /** Empty without a Compose project or a stack. */
+  readonly services: readonly DeclaredService[];
+  readonly startTimesNs: Readonly<Record<string, number>>;
+  readonly accepted: readonly Acceptance[];
+}
+
+export interface Subject {
+  readonly target: Target;
+  readonly fault: DrillFaultName;
+  readonly plan: DrillPlan;
+  readonly control: Control;
+}
+
+export const isOfService = ({ kind }: Pick<Target, 'kind'>): boolean =>
+  kind === 'service' || kind === 'replica';
+
+/** The hosts of a target's containers, each once. */
+export const hostsOf = ({ name, kind, containers }: Target): string[] =>
+  kind === 'node' ? [name] : [...new Set(containers.map(({ host }) => host))];
+
+export const longestGraceNs = ({ containers }: Target): number =>
+  Math.max(0, ...containers.map(({ graceNs }) => graceNs));
+
+export const servicesOf = ({ containers }: Pick<Target, 'containers'>): string[] => [
+  ...new Set(containers.map(({ service }) => service)),
+];
+
+/** A row may be one slot of a service, such as `web.1`. */
+export const serviceOfRow = (row: string): string => row.replace(/\.\d+$/, '');
+
+/** Undefined for a service that is not of a Compose project. */
+export const settingsOf = (
+  { plan }: Subject,
+  service: string,
+): ServiceSummary['settings'] | undefined =>
+  plan.services.find(({ name }) => name === service)?.settings;
+
+export const startTimeNs = ({ startTimesNs }: DrillPlan, service: string): number =>
+  Object.hasOwn(startTimesNs, service) ? startTimesNs[service]! : 0;

@@ -1,0 +1,90 @@
+// The ways in which a fault happens. Judges and rules go by what a variant declares, and never by
+// its column.
+
+import { MILLISECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { nextRequestAt } from '../facts/requests.js';
+import type { Conditions } from './conditions.js';
+import type { Subject, Written } from './subject.js';
+
+export type Effect =
+  /** The row's processes end once, without warning. */
+  | 'crash'
+  /** The row's containers are stopped and removed, and new ones take their place. */
+  | 'replacement'
+  /** A node fails for good, without warning. */
+  | 'node-loss'
+  /** Calls to an outside service stay open. */
+  | 'unanswered-calls'
+  /** Calls to an outside service fail at once. */
+  | 'rejected-calls'
+  /** An outside service acts, and its caller may not learn of it. */
+  | 'unconfirmed-calls';
+
+/** One way in which a fault happens. */
+export interface Variant {
+  /** A word for file names; empty for the plain one. */
+  readonly name: string;
+  /** What happens, such as `db is frozen for 10s`. */
+  readonly action: string;
+  readonly effect?: Effect;
+  /** The hosts that are without power while it lasts. */
+  readonly poweredOff?: readonly string[];
+  /** Steps of a scenario, each with its time after the beginning. */
+  readonly steps: readonly { readonly afterNs: number; readonly step: Written }[];
+  /**
+   * Recovery counts from the end of this time. A variant without any begins just before a request.
+   */
+  readonly lastingNs: number;
+  /** It begins this much later than the others. */
+  readonly offsetNs?: number;
+  /** The longest time that its stop may take. Recovery counts from the end of that stop. */
+  readonly graceNs?: number;
+  /** The run goes on for at least this long after the last request. */
+  readonly tailNs?: number;
+  /** No request is sent while it lasts. */
+  readonly isIdle?: true;
+  /** The time that a swarm needs to act on it: in a short run, and at the most. */
+  readonly reactionNs?: { readonly usual: number; readonly longest: number };
+  /** The node that runs no task afterwards. */
+  readonly goneHost?: string;
+  /** It is a rolling update to such a release. */
+  readonly release?: 'good' | 'broken';
+  readonly conditions?: Conditions;
+}
+
+/** A kill is over at once, but a fault needs a duration to end. */
+export const INSTANT_NS = MILLISECOND;
+
+export function faultStep(
+  fault: Written,
+  forNs = INSTANT_NS,
+  afterNs = 0,
+): Variant['steps'][number] {
+  return { afterNs, step: { fault: { ...fault, for: writeDuration(forNs) } } };
+}
+
+export function lasting(
+  { plan }: Subject,
+  words: string,
+  fault: Written,
+  lastingNs = plan.lastingNs,
+): Variant {
+  return {
+    name: '',
+    action: `${words} for ${writeDuration(lastingNs)}`,
+    lastingNs,
+    steps: [faultStep({ ...fault, id: 'drill' }, lastingNs)],
+  };
+}
+
+/**
+ * When a fault begins. A crash comes just before a request, or a quick restart could fall between
+ * two.
+ */
+export function faultMoment({ control }: Subject, { lastingNs, offsetNs = 0 }: Variant): SimTime {
+  const { workloads, faultAt } = control;
+  if (lastingNs > 0) return faultAt + offsetNs;
+  const load = workloads.find((each) => each.load !== undefined)?.load;
+  const dueAt = load && nextRequestAt(load, faultAt + MILLISECOND);
+  return dueAt === undefined ? faultAt : (Math.floor(dueAt / MILLISECOND) - 1) * MILLISECOND;
+}

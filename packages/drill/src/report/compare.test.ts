@@ -1,0 +1,39 @@
+import { SECOND } from '@netreel/sim';
+import { compareTables } from './compare.js';
+import type { Cell, DrillTable } from './table.js';
+
+const CELL = {
+  service: 'web',
+  fault: 'kill',
+  state: 'recovered',
+  isStillFailing: false,
+  doubts: [],
+  requests: [],
+  troubled: [],
+  failedChecks: [],
+};
+
+function changeBetween(old: object, now: object) {
+  const table: object = { rows: [{ name: 'web', faults: ['kill'] }], cells: [{ ...CELL, ...now }] };
+  return compareTables([{ ...CELL, ...old } as object as Cell], table as DrillTable)[0]?.kind;
+}
+
+it('allows a recovery 25 % plus 2 s', () => {
+  const recovery = (seconds: number) => ({ recoveryNs: seconds * SECOND });
+  expect(changeBetween(recovery(8), recovery(12))).toBeUndefined();
+  expect(changeBetween(recovery(8), recovery(12.1))).toBe('worse');
+});
+
+it('allows an outage 25 % plus 1 s', () => {
+  const outage = (seconds: number) => ({
+    requests: [{ workload: 'a', outageNs: seconds * SECOND }],
+  });
+  expect(changeBetween(outage(8), outage(11))).toBeUndefined();
+  expect(changeBetween(outage(8), outage(11.1))).toBe('worse');
+});
+
+it('allows an accepted failure, and no other in its place', () => {
+  const failed = { state: 'not-recovered' };
+  expect(changeBetween({}, { ...failed, isAccepted: true })).toBeUndefined();
+  expect(changeBetween({ ...failed, isAccepted: true }, failed)).toBe('worse');
+});

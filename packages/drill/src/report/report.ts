@@ -1,0 +1,59 @@
+// The verdict of a drill.
+
+import type { Finding } from '../judge/findings.js';
+import type { CellChange } from './compare.js';
+import { type Cell, type DrillTable, failsUnaccepted, isUntested } from './table.js';
+
+/** A drill's table with its verdict: what `--json` prints. */
+export interface DrillReport extends DrillTable {
+  readonly verdict: 'held' | 'failed';
+  readonly interrupted: boolean;
+  /** Whether cells that tested nothing, caveats and warnings fail the drill. */
+  readonly strict: boolean;
+  readonly wallMs: number;
+  /** Present with a baseline. */
+  readonly changes?: readonly CellChange[];
+}
+
+/** Gives a table its verdict. `changes` are those against a baseline, if there is one. */
+export function reportOf(
+  table: DrillTable,
+  changes: readonly CellChange[] | undefined,
+  strict: boolean,
+): DrillReport {
+  const { cells, caveats, findings } = table;
+  const rules = { strict, ...(changes && { changes }) };
+  const interrupted = missingCells(table) > 0;
+  const isFailed =
+    interrupted
+    || cells.some((cell) => failsDrill(rules, cell))
+    || (strict && (caveats.length > 0 || findings.some(isOpenWarning)));
+  return { verdict: isFailed ? 'failed' : 'held', interrupted, wallMs: 0, ...rules, ...table };
+}
+
+export const missingCells = ({ rows, cells }: DrillTable): number =>
+  rows.reduce((sum, { faults }) => sum + faults.length, 0) - cells.length;
+
+/** How a cell differs from the baseline, if it does. */
+export const changeOf = (
+  { changes }: Pick<DrillReport, 'changes'>,
+  { service, fault }: Cell,
+): CellChange | undefined =>
+  changes?.find((each) => each.service === service && each.fault === fault);
+
+/** Whether this cell makes the drill fail. With a baseline, a failure that it has too does not. */
+export function failsDrill(report: Pick<DrillReport, 'changes' | 'strict'>, cell: Cell): boolean {
+  return (
+    (report.changes === undefined
+      ? failsUnaccepted(cell)
+      : changeOf(report, cell)?.kind === 'worse')
+    || (report.strict && failsStrictly(cell))
+  );
+}
+
+/** Nearly every system has a service that looks up no name, so `--strict` accepts that cell. */
+export const failsStrictly = (cell: Cell): boolean =>
+  isUntested(cell) && !cell.needsNoDns && !cell.isNeedless;
+
+export const isOpenWarning = ({ severity, accepted }: Finding): boolean =>
+  severity === 'warning' && accepted === undefined;

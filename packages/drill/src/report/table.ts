@@ -1,0 +1,135 @@
+// The result of a drill, as `--json` prints it. Reports and comparisons read nothing else.
+
+import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
+import type { CaveatGroup } from '@netreel/views';
+import type { FailedCheck } from '../facts/facts.js';
+import type { ServiceImage } from '../facts/images.js';
+import type { RequestCounts } from '../facts/requests.js';
+import type { Finding } from '../judge/findings.js';
+import type { LogLine } from '../observe/logs.js';
+import type { PacketLoss } from '../observe/packet-tally.js';
+import type { ClusterNode } from '../plan/host-targets.js';
+import type { DrillFaultName, DrillSettings, TargetKind } from '../plan/subject.js';
+
+export type CellState =
+  /** No request failed, although requests depend on the service. */
+  | 'unaffected'
+  /** No request failed, and nothing shows that any depends on the service. */
+  | 'unnoticed'
+  /** Requests failed, and then succeeded again. */
+  | 'recovered'
+  /** Requests still fail at the end, or a service is down or unhealthy. */
+  | 'not-recovered'
+  /** The system recovered, but a step or a check of the scenario failed. */
+  | 'check-failed'
+  /** The run gave no verdict. */
+  | 'unfinished'
+  /** The fault cannot be applied to this service. */
+  | 'skipped';
+
+/** One service or host under one fault, in its worst variant. */
+export interface Cell {
+  /** The name of its row. */
+  readonly service: string;
+  readonly fault: DrillFaultName;
+  readonly state: CellState;
+  /** What was done to the service, such as `db is frozen for 10s`. */
+  readonly action: string;
+  readonly faultAt: SimTime;
+  /** 0 for a kill. */
+  readonly lastingNs: number;
+  /**
+   * From the end of the fault until all containers ran and all requests succeeded. Absent if that
+   * never happened.
+   */
+  readonly recoveryNs?: number;
+  readonly requests: readonly RequestCounts[];
+  /** Why it did not recover, gave no verdict, or was skipped. */
+  readonly problems: readonly string[];
+  /** The services that are down or unhealthy at the end. */
+  readonly troubled: readonly { readonly service: string; readonly staysDown: boolean }[];
+  /** Whether requests still failed at the end. */
+  readonly isStillFailing: boolean;
+  readonly failedChecks: readonly FailedCheck[];
+  /** Why a good result says little: the fault hit nothing, or the service is a stand-in. */
+  readonly doubts: readonly string[];
+  /**
+   * The only doubt is that the service has traffic but looks up no name, as is usual for a
+   * database.
+   */
+  readonly needsNoDns?: true;
+  /**
+   * It is skipped since the fault has nothing to act on, such as a full disk for a service that
+   * writes nothing.
+   */
+  readonly isNeedless?: true;
+  /** Services that run, and no longer talk to another as they did. */
+  readonly silent?: readonly string[];
+  /** The folder whose files a redeploy has removed, or a task has left behind. */
+  readonly lostFolder?: string;
+  /** Other tasks or replicas are meant to serve meanwhile, so that no caller notices. */
+  readonly isRedundant?: true;
+  /** The node that its fault takes away for good. */
+  readonly lostNode?: string;
+  /** It has failed, and the scenario accepts all its findings. */
+  readonly isAccepted?: true;
+  /** An outside service has carried out a write twice. */
+  readonly repeatsWrites?: true;
+  /** Present if there were several. */
+  readonly variants?: readonly VariantResult[];
+  /** What else happened, such as the restart of another service. */
+  readonly notes: readonly string[];
+  readonly logs: readonly LogLine[];
+  readonly losses: readonly PacketLoss[];
+  /** The scenario file that repeats its run. */
+  readonly file?: string;
+  /** Its recorded run. */
+  readonly run?: string;
+}
+
+export interface VariantResult extends Pick<Cell, 'action' | 'state' | 'recoveryNs' | 'file'> {
+  readonly name: string;
+}
+
+export interface DrillTable extends DrillSettings {
+  readonly name: string;
+  readonly seed: number;
+  readonly services: readonly string[];
+  readonly faults: readonly DrillFaultName[];
+  /** The rows of the services, and then those of the hosts, each with its columns. */
+  readonly rows: readonly {
+    readonly name: string;
+    readonly kind: TargetKind;
+    readonly faults: readonly DrillFaultName[];
+  }[];
+  /** The swarm before any fault; empty without one. */
+  readonly nodes: readonly ClusterNode[];
+  /** What ran for each service, also for those without a row. */
+  readonly images: readonly ServiceImage[];
+  /** By row, then by fault. An interrupted drill lacks some. */
+  readonly cells: readonly Cell[];
+  /** One for each cause, the worst first. */
+  readonly findings: readonly Finding[];
+  /** The Compose file with the remedies that helped. */
+  readonly overrideFile?: string;
+  /** What was left out, and why. */
+  readonly notes: readonly string[];
+  readonly caveats: readonly CaveatGroup[];
+}
+
+export const hasFailed = ({ state }: Pick<Cell, 'state'>): boolean =>
+  state === 'not-recovered' || state === 'check-failed' || state === 'unfinished';
+
+/** Whether the cell fails a drill that has no baseline. */
+export const failsUnaccepted = (cell: Pick<Cell, 'state' | 'isAccepted'>): boolean =>
+  hasFailed(cell) && !cell.isAccepted;
+
+/** Whether the cell did not fail only because it tested nothing, or not the real program. */
+export const isUntested = (cell: Pick<Cell, 'state' | 'doubts'>): boolean =>
+  !hasFailed(cell) && (cell.state === 'skipped' || cell.doubts.length > 0);
+
+/** A duration for reports: `40ms`, `0.4s`, `12s`. */
+export function roughly(ns: number): string {
+  if (ns > 0 && ns < 95 * MILLISECOND) return `${Math.ceil(ns / MILLISECOND)}ms`;
+  return `${Number((ns / SECOND).toFixed(ns < 10 * SECOND ? 1 : 0))}s`;
+}

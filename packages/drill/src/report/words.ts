@@ -1,0 +1,196 @@
+// What a drill's cells and its verdict are called, in the terminal, the page and JUnit alike.
+
+import { netreelLine, runWords } from '@netreel/lab';
+import { describeImage } from '../facts/images.js';
+import { totalOf } from '../facts/requests.js';
+import { type TargetKind, isOfService, serviceOfRow } from '../plan/subject.js';
+import { type DrillReport, failsStrictly, isOpenWarning, missingCells } from './report.js';
+import { type Cell, type DrillTable, hasFailed, isUntested, roughly } from './table.js';
+
+/** A longer name of another service does not fit into a cell. */
+const NAME_MAX = 9;
+
+/** How a cell is coloured. */
+export type Tone = 'good' | 'hurt' | 'bad' | 'accepted' | 'unknown' | 'none';
+
+/** The sign of each tone, for those who see no colour. */
+export const MARKS: Readonly<Record<Tone, string>> = {
+  good: '✓',
+  hurt: '~',
+  bad: '✗',
+  accepted: '○',
+  unknown: '?',
+  none: '·',
+};
+
+/** What each tone means. */
+export const LEGEND: Readonly<Record<Tone, string>> = {
+  good: 'no request failed',
+  hurt: 'requests failed, then it recovered',
+  bad: 'no recovery, or a check failed',
+  accepted: 'fails, and is accepted',
+  unknown: 'shows little or nothing',
+  none: 'nothing to test',
+};
+
+/** A good result that says little is not shown as good. */
+export function toneOf(cell: Cell): Tone {
+  if (hasFailed(cell)) return cell.isAccepted ? 'accepted' : 'bad';
+  if (cell.isNeedless) return 'none';
+  if (isUntested(cell) || cell.state === 'unnoticed') return 'unknown';
+  return cell.state === 'recovered' ? 'hurt' : 'good';
+}
+
+/** A cell in two or three words. */
+export function headlineOf(cell: Cell): string {
+  switch (cell.state) {
+    case 'not-recovered':
+      return troubleWords(cell);
+    case 'check-failed':
+      if (cell.repeatsWrites) return 'writes twice';
+      return cell.lostFolder === undefined ? 'check failed' : 'data lost';
+    case 'unfinished':
+      return 'no verdict';
+    case 'skipped':
+      return cell.isNeedless ? '' : 'skipped';
+    case 'recovered':
+      return cell.recoveryNs === 0 ? 'back at once' : `back in ${roughly(cell.recoveryNs!)}`;
+    default:
+      return cell.doubts.length > 0
+        ? 'not tested'
+        : cell.state === 'unnoticed'
+          ? 'not noticed'
+          : 'no errors';
+  }
+}
+
+function troubleWords({ service, troubled, isStillFailing, silent }: Cell): string {
+  if (silent !== undefined) {
+    return silent[0]!.length <= NAME_MAX ? `${silent[0]!} silent` : 'one is silent';
+  }
+  const down = troubled.filter(({ staysDown }) => staysDown).map((each) => each.service);
+  if (down.some((name) => isOwn(service, name))) return 'stays down';
+  if (down.length > 0) {
+    return down.length === 1 && down[0]!.length <= NAME_MAX ? `${down[0]!} down` : 'others down';
+  }
+  if (isStillFailing) return 'still fails';
+  if (troubled.length === 0) return 'stuck';
+  return troubled.some((each) => isOwn(service, each.service)) ? 'unhealthy' : 'other unhealthy';
+}
+
+const isOwn = (row: string, service: string): boolean => serviceOfRow(row) === service;
+
+/** `1 error`, `2 errors`. */
+export const counted = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+/** What callers saw, a few words for each kind of harm. */
+export function harmOf({ requests, variants = [] }: Cell): string[] {
+  if (variants.some(hasFailed)) {
+    return [`fails in ${variants.filter(hasFailed).length} of ${variants.length}`];
+  }
+  const { errors, hangs, slow, slowestNs } = totalOf(requests);
+  const failed = [
+    ...(errors > 0 ? [counted(errors, 'error')] : []),
+    ...(hangs > 0 ? [`${hangs} hung`] : []),
+  ];
+  return failed.length === 0 && slow > 0 ? [`slow: ${roughly(slowestNs)}`] : failed;
+}
+
+/** What callers saw and whether the system recovered, as sentences without a full stop. */
+export function storyOf(cell: Cell): string[] {
+  const { state, recoveryNs, requests, problems, failedChecks, service } = cell;
+  const { sent, errors, hangs, slow, slowestNs, outageNs } = totalOf(requests);
+  const reasons = requests.flatMap((each) =>
+    Object.entries(each.reasons)
+      .sort(([, a], [, b]) => b - a)
+      .map(
+        ([reason, count]) =>
+          `${count} × ${reason}${requests.length > 1 ? ` (${each.workload})` : ''}`,
+      ),
+  );
+  const callers =
+    errors + hangs > 0
+      ? `${errors + hangs} of ${sent} requests failed, for ${roughly(outageNs)}: ${reasons.join(', ')}`
+      : `none of ${sent} requests failed`;
+  const recovery =
+    recoveryNs === undefined || (recoveryNs === 0 && errors + hangs === 0)
+      ? []
+      : [
+          `it recovered by itself, ${
+            recoveryNs === 0
+              ? 'as soon as the fault ended'
+              : `${roughly(recoveryNs)} after the fault`
+          }`,
+        ];
+  const checks = failedChecks.map(({ check, detail }) => `failed: ${check}: ${detail}`);
+  // What makes the cell fail comes first.
+  const [before, after] = problems.length === 0 ? [checks, []] : [problems, checks];
+  return [
+    ...before,
+    ...(requests.length === 0 ? [] : [callers]),
+    ...after,
+    ...(slow > 0
+      ? [`${counted(slow, 'request')} answered slowly, in up to ${roughly(slowestNs)}`]
+      : []),
+    ...recovery,
+    ...(state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(service)] : []),
+  ];
+}
+
+/** Why the cells of a service that no caller missed are no plain pass. */
+export const unnoticedWords = (service: string): string =>
+  `no fault of ${service} alone reached a caller: no request depends on it, or its callers do without it`;
+
+/** The command that opens a cell's run; undefined for a cell without one. */
+export function consoleLineOf({ run, file }: Pick<Cell, 'run' | 'file'>): string | undefined {
+  return run !== undefined
+    ? netreelLine('console', ...runWords(run))
+    : file && netreelLine('console', file);
+}
+
+/** The verdict in one line. */
+export function verdictWords(report: DrillReport): string {
+  const { cells, changes, findings, interrupted } = report;
+  const count = (tone: Tone): number => cells.filter((cell) => toneOf(cell) === tone).length;
+  const [bad, unknown] = [count('bad'), count('unknown')];
+  const worse = changes?.filter(({ kind }) => kind === 'worse').length;
+  const of = `of ${counted(cells.length - count('none'), 'cell')}`;
+  const main =
+    worse !== undefined
+      ? `${worse === 0 ? 'None' : worse} ${of} got worse than the baseline${bad === 0 ? '' : `; ${bad} failed`}`
+      : `${bad === 0 ? 'None' : bad} ${of} failed`;
+  const isRefused = report.strict && (cells.some(failsStrictly) || report.caveats.length > 0);
+  const warnings = findings.filter(isOpenWarning).length;
+  const accepted = findings.filter((each) => each.accepted !== undefined).length;
+  return [
+    main,
+    warnings > 0 && counted(warnings, 'warning'),
+    accepted > 0 && counted(accepted, 'accepted finding'),
+    unknown > 0 && `${unknown} showed little or nothing`,
+    isRefused && '--strict refuses what is untested',
+    interrupted && `interrupted with ${missingCells(report)} to go`,
+  ]
+    .filter(Boolean)
+    .join('; ');
+}
+
+/** The sentence at the top of every report of a drill in which not all images were real. */
+export function imitationWords({ images }: DrillTable): string | undefined {
+  const unreal = images.filter(({ kind }) => kind !== 'real');
+  if (unreal.length === 0) return undefined;
+  return `Not the real images: ${unreal.map((each) => `${each.service} ran as ${describeImage(each)}`).join('; ')}`;
+}
+
+/** The rows of one kind, which have the same columns. Replicas stand among the services. */
+export function sectionsOf({
+  rows,
+}: DrillTable): { kind: TargetKind; names: string[]; faults: DrillTable['faults'] }[] {
+  const kindOf = (row: DrillTable['rows'][number]): TargetKind =>
+    isOfService(row) ? 'service' : row.kind;
+  return [...new Map(rows.map((row) => [kindOf(row), row.faults]))].map(([kind, faults]) => ({
+    kind,
+    faults,
+    names: rows.filter((row) => kindOf(row) === kind).map(({ name }) => name),
+  }));
+}

@@ -1,0 +1,43 @@
+import { failedCountOf } from '../facts/requests.js';
+import { hostsOfTasks } from '../facts/tasks.js';
+import { constraintLines } from '../judge/evidence.js';
+import type { Rule } from '../judge/rule.js';
+import { counted } from '../report/words.js';
+
+export const rule: Rule = {
+  id: 'replicas-on-one-node',
+  explains: [],
+  docs: {
+    summary: 'All replicas of a service run on one node, and end together.',
+    why:
+      'The constraints allow only that node, or the others were away when the tasks were '
+      + 'placed. A swarm does not move running tasks to a node that comes back.',
+    remedy:
+      'Let several nodes meet the constraints, then spread the tasks with `docker service '
+      + 'update --force`.',
+  },
+  match: ({ target, variant, cell, control }) => {
+    const failed = failedCountOf(cell.requests);
+    const { services = [], nodes = [] } = control.swarm ?? {};
+    if (target.kind !== 'node' || !variant.poweredOff || failed === 0 || nodes.length === 1) {
+      return [];
+    }
+    return services.flatMap(({ name, placement: { constraints } }) => {
+      const hosts = hostsOfTasks(control, name);
+      return hosts.length < 2 || hosts.some((host) => host !== target.name)
+        ? []
+        : [
+            {
+              service: name,
+              key: 'deploy',
+              title: `all replicas of ${name} run on one node`,
+              evidence: [
+                `its ${hosts.length} tasks ended with ${target.name}; ${counted(failed, 'request')} failed`,
+                ...constraintLines(constraints),
+              ],
+              remedy: `let several nodes meet its constraints, and spread it with \`docker service update --force\``,
+            },
+          ];
+    });
+  },
+};

@@ -1,0 +1,46 @@
+import { SECOND } from '@netreel/sim';
+import { isPair, pairsOf } from '../facts/conversations.js';
+import { failedCountOf } from '../facts/requests.js';
+import { errorLinesOf } from '../judge/evidence.js';
+import type { Rule } from '../judge/rule.js';
+import { servicesOf } from '../plan/subject.js';
+
+export const rule: Rule = {
+  id: 'stale-connections',
+  explains: [],
+  docs: {
+    summary: 'The first requests after a quiet time fail on dead connections.',
+    why:
+      "The server has restarted, or has closed idle connections. The client's pool notices "
+      + 'only when it uses one, so each dead connection costs a request.',
+    remedy:
+      'Let the pool test a connection before it hands it out, or retry once on a new '
+      + 'connection.',
+  },
+  match: (facts) => {
+    const { cell, control, target, run } = facts;
+    if (!run.timing.isIdle || cell.state !== 'recovered') return [];
+    const failed = failedCountOf(cell.requests);
+    const resumedAt = cell.faultAt + cell.lastingNs - SECOND;
+    const renewed = pairsOf(control.connections).filter(
+      (pair) =>
+        servicesOf(target).includes(pair.server)
+        && run.flows.some(
+          (flow) => isPair(flow, pair) && flow.attempts.some((at) => at >= resumedAt),
+        ),
+    );
+    // Clients that renew a connection without harm print no error.
+    const complaining = renewed.filter(({ client }) => errorLinesOf(facts, client).length > 0);
+    return (complaining.length > 0 ? complaining : renewed).map(({ client, server }) => ({
+      service: client,
+      peer: server,
+      title: `${client} fails requests on dead connections to ${server}`,
+      evidence: [
+        `${failed} of the first requests after the pause failed, although ${server} was up; `
+          + `${client} connected anew only then`,
+        ...errorLinesOf(facts, client),
+      ],
+      remedy: `let the pool of ${client} test a connection before it uses it, or retry once on a new one`,
+    }));
+  },
+};

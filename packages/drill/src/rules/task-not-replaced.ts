@@ -1,0 +1,44 @@
+import { wantedCountOf } from '../facts/control.js';
+import { serviceIn } from '../facts/tasks.js';
+import type { Rule } from '../judge/rule.js';
+import { OUTAGE, ofKind } from '../judge/symptom.js';
+
+export const rule: Rule = {
+  id: 'task-not-replaced',
+  explains: OUTAGE,
+  supersedes: ['crash-loop'],
+  docs: {
+    summary: 'The swarm gives up on the tasks of a service.',
+    why:
+      'With `condition: none` a swarm replaces no task, and with `on-failure` none that has '
+      + 'completed. With `max_attempts` and no `window`, all attempts count, however long ago '
+      + 'they were.',
+    remedy:
+      'Give the `restart_policy` `condition: any`, and remove `max_attempts`. The drill '
+      + 'tries the condition.',
+  },
+  match: ({ symptoms, run, control }) =>
+    ofKind(symptoms, 'down').flatMap(({ service: name }) => {
+      const service = serviceIn(run, name);
+      if (service === undefined || service.wantedTasks >= wantedCountOf(control, name)) return [];
+      const { condition, attemptsMax } = service.restart;
+      if (condition === 'any' && attemptsMax === 0) return [];
+      const limit = attemptsMax === 0 ? '' : ` and max_attempts ${attemptsMax}`;
+      return [
+        {
+          service: name,
+          key: 'deploy',
+          title: `the swarm gives up on the tasks of ${name}`,
+          evidence: [
+            `it wants ${service.wantedTasks} of ${wantedCountOf(control, name)} tasks to run`,
+            `its restart_policy has the condition ${condition}${limit}`,
+          ],
+          remedy: 'give its restart_policy `condition: any`, without max_attempts',
+          // A later stack file cannot set a number back to 0.
+          ...(attemptsMax === 0 && {
+            override: { service: { deploy: { restart_policy: { condition: 'any' } } } },
+          }),
+        },
+      ];
+    }),
+};

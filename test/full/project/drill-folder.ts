@@ -1,0 +1,29 @@
+// Drills a project's folder in this process.
+
+import { join } from 'node:path';
+import { localPool } from '@netreel/explore';
+import { pathsOf } from '@netreel/lab';
+import { type DrillRequest, drillProject } from '@netreel/project';
+import { MILLISECOND, SECOND } from '@netreel/sim';
+import { ROOT } from '../../support/command.js';
+import type { ProjectFolder } from './folder.js';
+
+const SETTINGS = { lastingNs: 3 * SECOND, withinNs: 20 * SECOND, delayNs: 100 * MILLISECOND };
+
+export async function drillFolder(
+  { path, env }: ProjectFolder,
+  request: Partial<DrillRequest> = {},
+) {
+  const lines: string[] = [];
+  const context = {
+    paths: pathsOf(ROOT, env),
+    notice: () => {},
+    progress: (line: string) => lines.push(line),
+  };
+  const { report, facts } = await drillProject(
+    context,
+    { ...SETTINGS, file: join(path, 'netreel.yaml'), ...request },
+    { isRemote: false, openPool: localPool },
+  );
+  return { ...report, lines, facts };
+}

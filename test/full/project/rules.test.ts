@@ -1,0 +1,67 @@
+// Drills the pair of projects of each rule, and keeps their saved facts true. `pnpm facts` saves
+// them anew.
+
+import { resolve } from 'node:path';
+import { type CellFacts, judgeVariant } from '@netreel/drill';
+import { SECOND } from '@netreel/sim';
+import { temporaryFolder } from '../../support/command.js';
+import { EXAMPLE_IDS, exampleOf, saveFacts, savedFacts } from '../../support/drill/examples.js';
+import { drillFolder } from './drill-folder.js';
+import { ProjectFolder } from './folder.js';
+
+const top = temporaryFolder();
+
+function requestOf(command: string) {
+  const option = (name: string) => new RegExp(`--${name} (\\S+)`).exec(command)![1]!;
+  return {
+    services: [option('service')],
+    faults: [option('fault')],
+    lastingNs: parseInt(option('lasting')) * SECOND,
+    withinNs: parseInt(option('within')) * SECOND,
+  };
+}
+
+function fieldsOf(value: unknown, path = ''): string[] {
+  if (typeof value !== 'object' || value === null) return [`${path}: ${typeof value}`];
+  return Object.entries(value).flatMap(([key, each]) =>
+    fieldsOf(each, Array.isArray(value) ? `${path}[]` : `${path}.${key}`),
+  );
+}
+
+/**
+ * Most changes of the simulator move some moment by a microsecond, so facts are compared by their
+ * fields and their judgement.
+ */
+function essenceOf(facts: CellFacts) {
+  const { variant, cell, causes } = judgeVariant(facts);
+  const requests = cell.requests.map(({ timeline }) => timeline);
+  return {
+    variant,
+    causes,
+    cell: { ...cell, requests, faultAt: 0, logs: [], losses: [] },
+    fields: [...new Set(fieldsOf(JSON.parse(JSON.stringify(facts))))].sort(),
+  };
+}
+
+test.each(EXAMPLE_IDS)('%s is found, and not in the mended project', async (rule) => {
+  const example = exampleOf(rule);
+  const request = requestOf(example.command);
+  const folder = new ProjectFolder(top, example.failing);
+  const failing = await drillFolder(folder, request);
+  const mended = await drillFolder(new ProjectFolder(top, example.mended), request);
+  expect(failing.findings).toMatchObject([{ rule, service: example.service }]);
+  expect([mended.verdict, mended.findings]).toEqual(['held', []]);
+
+  const { severity, override, trial } = failing.findings[0]!;
+  expect(failing.verdict).toBe(severity === 'failure' ? 'failed' : 'held');
+  expect(trial).toEqual(override && { helps: true, passed: 1, uncovered: [] });
+  if (override && 'compose.yaml' in example.failing) {
+    folder.write({ 'compose.override.yaml': folder.read(resolve(failing.overrideFile!)) });
+    expect(await drillFolder(folder, request)).toMatchObject({ verdict: 'held', findings: [] });
+  }
+
+  if (process.env['WRITE_FACTS']) saveFacts(rule, { failing: failing.facts, mended: mended.facts });
+  const saved = savedFacts(rule);
+  expect(failing.facts.map(essenceOf)).toEqual(saved.failing.map(essenceOf));
+  expect(mended.facts.map(essenceOf)).toEqual(saved.mended.map(essenceOf));
+});

@@ -1,0 +1,124 @@
+// The drill's judges and rules, on saved facts. test/full/project/rules.test.ts keeps those true.
+
+import {
+  type CellFacts,
+  RULES,
+  findingsOf,
+  hasFailed,
+  judgeVariant,
+  supersedes,
+} from '@netreel/drill';
+import { EXAMPLE_IDS, exampleOf, savedFacts } from '../../support/drill/examples.js';
+
+const rulesOf = (facts: CellFacts) => judgeVariant(facts).causes.map(({ rule }) => rule);
+const failedFacts = (id: string) =>
+  savedFacts(id).failing.find((facts) => rulesOf(facts).includes(id))!;
+const withRun = (facts: CellFacts, change: Partial<CellFacts['run']>) => ({
+  ...facts,
+  run: { ...facts.run, ...change },
+});
+
+function accepting(facts: CellFacts, rule: string, service: string, more = {}): CellFacts {
+  return {
+    ...facts,
+    plan: { ...facts.plan, accepted: [{ rule, service, reason: 'known', ...more }] },
+  };
+}
+
+function withContainer(facts: CellFacts, service: string, change: object): CellFacts {
+  return withRun(facts, {
+    containers: facts.run.containers.map((each) =>
+      each.service === service ? { ...each, ...change } : each,
+    ),
+  });
+}
+
+function withFailingRequests(facts: CellFacts): CellFacts {
+  return withRun(facts, {
+    workloads: facts.run.workloads.map(({ load, ...rest }) => ({
+      ...rest,
+      load: { ...load!, reasons: ['HTTP 500'], requests: load!.requests.map(() => -1) },
+    })),
+  });
+}
+
+const EXITED = { status: 'exited', exitCode: 1, restartPolicy: 'no' };
+
+it('every rule has a pair of projects, and supersedes only other rules', () => {
+  expect(RULES.map(({ id }) => id)).toEqual(EXAMPLE_IDS);
+  expect(EXAMPLE_IDS).toEqual(
+    expect.arrayContaining(RULES.flatMap((each) => each.supersedes ?? [])),
+  );
+  expect(EXAMPLE_IDS.filter((id) => supersedes(id, id))).toEqual([]);
+});
+
+describe.each(EXAMPLE_IDS)('%s', (rule) => {
+  const { service, evidence } = exampleOf(rule);
+
+  it('is the only finding of its project', () => {
+    const findings = findingsOf(savedFacts(rule).failing.map(judgeVariant));
+    expect(findings).toMatchObject([{ rule, service }]);
+    expect(findings[0]!.evidence.join('\n')).toContain(evidence);
+    const [{ severity, title, override }] = findings as [(typeof findings)[0]];
+    expect({ severity, title, override }).toMatchSnapshot();
+  });
+
+  it('leaves the mended project without findings', () => {
+    const { mended } = savedFacts(rule);
+    expect(mended).not.toHaveLength(0);
+    expect(mended.flatMap(rulesOf)).toEqual([]);
+  });
+
+  it('can be accepted', () => {
+    const judged = savedFacts(rule).failing.map((facts) =>
+      judgeVariant(accepting(facts, rule, service)),
+    );
+    expect(findingsOf(judged)).toMatchObject([{ rule, accepted: 'known' }]);
+    expect(judged.filter(({ cell }) => hasFailed(cell) && !cell.isAccepted)).toEqual([]);
+  });
+});
+
+it('a rule warns in a cell that passes, and its finding is a failure if another cell fails', () => {
+  const facts = failedFacts('lost-namespace');
+  const passing = judgeVariant(withRun(facts, { workloads: facts.control.workloads }));
+  expect(passing).toMatchObject({
+    cell: { state: 'unaffected' },
+    causes: [{ rule: 'lost-namespace', severity: 'warning' }],
+  });
+  expect(findingsOf([passing, judgeVariant(facts)])).toMatchObject([{ severity: 'failure' }]);
+});
+
+it('a sidecar is not blamed while the owner of its network is down', () => {
+  expect(rulesOf(withContainer(failedFacts('lost-namespace'), 'vpn', EXITED))).toEqual([
+    'no-restart-policy',
+  ]);
+});
+
+it.each(['data-outside-volume', 'duplicate-write'])('%s does not explain an outage', (rule) => {
+  expect(rulesOf(withFailingRequests(failedFacts(rule)))).toEqual(['unexplained', rule]);
+});
+
+describe('an accepted finding', () => {
+  it('hides no failure of a service that does not depend on it', () => {
+    const facts = withContainer(failedFacts('dead-consumer'), 'web', EXITED);
+    expect(rulesOf(facts)).toEqual(['no-restart-policy']);
+    const accepted = accepting(facts, 'no-restart-policy', 'web');
+    expect(rulesOf(accepted)).toEqual(['dead-consumer', 'no-restart-policy']);
+    expect(judgeVariant(accepted).cell.isAccepted).toBeUndefined();
+  });
+
+  it('hides no failing requests that do not reach its service', () => {
+    const facts = withFailingRequests(failedFacts('dead-consumer'));
+    expect(rulesOf(accepting(facts, 'dead-consumer', 'worker'))).toContain('unexplained');
+  });
+
+  it.each([
+    ['crash-loop', 'web', { faults: ['kill'] }, true],
+    ['crash-loop', 'web', { faults: ['disk'] }, undefined],
+    ['crash-loop', 'db', {}, undefined],
+    ['unexplained', 'web', {}, undefined],
+  ])('needs its rule, service and column: %s, %s, %j', (rule, service, more, isAccepted) => {
+    const facts = accepting(failedFacts('crash-loop'), rule, service, more);
+    expect(judgeVariant(facts).cell.isAccepted).toBe(isAccepted);
+  });
+});
