@@ -8,7 +8,7 @@ import type { RunResult, RunTask, ScenarioRunner } from '@netreel/queue';
 import { readScenarioFile } from '@netreel/scenario';
 import type { StepResult } from '@netreel/world';
 import { caveatLines } from '../report/caveats.js';
-import { junitXml } from '../report/junit.js';
+import { runJunit } from '../report/run-junit.js';
 import { failureLines } from '../report/outcome.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
@@ -112,7 +112,7 @@ async function summarize(context: CommandContext, entries: readonly Entry[], opt
         ({ file, ...(ended instanceof UserError ? { error: ended.message } : resultJson(ended)) })) })}\n`);
   }
   context.exit(status);
-  await writeReport(context, status, options.junit, () => junitXml(entries.map(({ file, ended }) =>
+  await writeReport(context, status, options.junit, () => runJunit(entries.map(({ file, ended }) =>
     (ended instanceof UserError ? { name: file, error: ended.message }
       : { name: file, outcome: ended.outcome, reproduce: reproduceLine(file, ended.outcome, options) }))));
   if (options.html !== undefined) for (const { writePage } of entries) await writePage?.(options.html, status);

@@ -8,7 +8,7 @@ import { type RunObserver, conductAndRecord, runAndRecord } from '@netreel/lab';
 import { missedFolders, sharing } from '@netreel/share';
 import type { RunResult } from '@netreel/queue';
 import { type Variables, readScenarioFile } from '@netreel/scenario';
-import { junitXml } from '../report/junit.js';
+import { runJunit } from '../report/run-junit.js';
 import { outcomeLines } from '../report/outcome.js';
 import { stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
@@ -78,7 +78,7 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   if (options.json === true) context.out(`${JSON.stringify(resultJson(ran))}\n`);
   const status = outcome.verdict === 'held' ? EXIT.held : EXIT.failed;
   context.exit(status);
-  await writeReport(context, status, options.junit, () => junitXml([{ name: scenario.name, outcome, reproduce }]));
+  await writeReport(context, status, options.junit, () => runJunit([{ name: scenario.name, outcome, reproduce }]));
   await writeReport(context, status, options.html,
     () => runPage(context, file, scenario, outcome, results, options));
 }

@@ -3,7 +3,7 @@
 
 import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import type { ItemChange, MapChange, MapItem } from '@netreel/views';
-import { escaped } from '../report/junit.js';
+import { escaped } from '../report/markup.js';
 import { htmlPage } from '../report/page.js';
 import { FILM_SCRIPT } from './film-script.js';
 import { FILM_STATE } from './film-state.js';

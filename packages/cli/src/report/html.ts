@@ -7,7 +7,7 @@ import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
 import { type CaveatGroup, anomalyLines, describeCaveat } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import type { CheckOutcome, Outcome, Paths } from '@netreel/lab';
-import { escaped } from './junit.js';
+import { escaped } from './markup.js';
 import { htmlPage } from './page.js';
 import { STYLE } from './style.js';
 import { headline, outputOf } from './steps.js';

@@ -1,67 +1,66 @@
-// The checks of a run as JUnit XML, which build servers show.
+// Writes JUnit XML, which build servers show.
 
-import type { Outcome } from '@netreel/lab';
-import { anomalyLines, describeCaveat } from '@netreel/views';
+import { escaped } from './markup.js';
 
-interface RunSuite { readonly name: string; readonly outcome: Outcome; readonly reproduce: string }
-/** A scenario that has no result. */
-interface ErrorSuite { readonly name: string; readonly error: string }
-
-export function junitXml(suites: readonly (RunSuite | ErrorSuite)[]): string {
-  const outcomes = suites.flatMap((suite) => ('outcome' in suite ? [suite.outcome] : []));
-  const checks = outcomes.flatMap((outcome) => outcome.checks);
-  const errors = suites.length - outcomes.length;
-  const seconds = (outcomes.reduce((sum, { wallMs }) => sum + wallMs, 0) / 1000).toFixed(3);
-  return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites tests="${checks.length + errors}" failures="${checks.filter(({ held }) => !held).length}"${
-      errors === 0 ? '' : ` errors="${errors}"`} time="${seconds}">`,
-    ...suites.flatMap((suite) => ('outcome' in suite ? runSuite(suite) : errorSuite(suite))),
-    '</testsuites>',
-    '',
-  ].join('\n');
+export interface TestSuite {
+  readonly name: string;
+  readonly cases: readonly TestCase[];
+  readonly wallMs?: number;
+  readonly properties?: readonly (readonly [name: string, value: string | number])[];
+  readonly output?: string;
 }
 
-function errorSuite({ name, error }: ErrorSuite): string[] {
-  return [
-    `  <testsuite name="${escaped(name)}" tests="1" failures="0" errors="1" time="0">`,
-    `    <testcase classname="${escaped(name)}" name="the scenario runs">`,
-    `      <error message="${escaped(error.split('\n')[0]!)}">${escaped(error)}</error>`,
-    '    </testcase>',
-    '  </testsuite>',
-  ];
+export interface TestCase {
+  readonly name: string;
+  /** The body of a failure or an error; otherwise the case's output. */
+  readonly text?: string;
+  /** Absent for a case that passed. */
+  readonly result?: { readonly element: 'failure' | 'error' | 'skipped'; readonly message: string };
 }
 
-function runSuite({ name, outcome, reproduce }: RunSuite): string[] {
-  const { checks } = outcome;
-  const failed = checks.filter(({ held }) => !held).length;
-  const seconds = (outcome.wallMs / 1000).toFixed(3);
-  const caveats = (outcome.caveats ?? []).map((caveat) => describeCaveat(caveat));
-  const cases = checks.map((check) => {
-    const head = `    <testcase classname="${escaped(name)}" name="${escaped(check.name)}"`;
-    if (check.held) return `${head}/>`;
-    const text = [check.detail, ...(check.anomaly === undefined ? [] : anomalyLines(check.anomaly)),
-      ...(check.because ?? []).map((line) => `because ${line}`), reproduce].join('\n');
-    return `${head}>\n      <failure message="${escaped(check.detail.split('\n')[0]!)}">${escaped(text)}</failure>\n` +
-      '    </testcase>';
-  });
-  return [
-    `  <testsuite name="${escaped(name)}" tests="${checks.length}" failures="${failed}" time="${seconds}">`,
-    '    <properties>',
-    ...Object.entries({ run: outcome.run, seed: outcome.seed, history: outcome.history }).map(([key, value]) =>
-      `      <property name="${key}" value="${escaped(String(value))}"/>`),
-    ...caveats.map((caveat) => `      <property name="caveat" value="${escaped(caveat)}"/>`),
-    '    </properties>',
-    ...cases,
-    ...(caveats.length === 0 ? []
-      : [`    <system-out>The verdict does not cover:\n${escaped(caveats.join('\n'))}</system-out>`]),
-    '  </testsuite>',
-  ];
+type Attributes = Readonly<Record<string, string | number | undefined>>;
+
+export function junitXml(suites: readonly TestSuite[], wallMs: number): string {
+  const totals = totalsOf(suites.flatMap(({ cases }) => cases), wallMs);
+  const root = parent('testsuites', totals, suites.flatMap(suiteLines));
+  return ['<?xml version="1.0" encoding="UTF-8"?>', ...root, ''].join('\n');
 }
 
-const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+function suiteLines({ name, cases, wallMs, properties, output }: TestSuite): string[] {
+  const listed = properties?.map(([key, value]) => leaf('property', { name: key, value }));
+  return parent('testsuite', { name, ...totalsOf(cases, wallMs) }, [
+    ...(listed === undefined ? [] : parent('properties', {}, listed)),
+    ...cases.flatMap((each) => parent('testcase', { classname: name, name: each.name }, bodyOf(each))),
+    ...outputLines(output),
+  ]);
+}
 
-/** For XML and HTML; characters that XML cannot hold at all are left out. */
-export function escaped(text: string): string {
-  return text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '').replace(/[&<>"]/g, (each) => ESCAPES[each]!);
+function bodyOf({ text, result }: TestCase): string[] {
+  if (result === undefined) return outputLines(text);
+  const attributes = { message: result.message.split('\n')[0] };
+  return result.element === 'skipped' ? [leaf('skipped', attributes), ...outputLines(text)]
+    : [leaf(result.element, attributes, text)];
+}
+
+const outputLines = (text = ''): string[] => (text === '' ? [] : [leaf('system-out', {}, text)]);
+
+function totalsOf(cases: readonly TestCase[], wallMs: number | undefined): Attributes {
+  const count = (element: string): number =>
+    cases.filter(({ result }) => result?.element === element).length;
+  return { tests: cases.length, failures: count('failure'), errors: count('error') || undefined,
+    skipped: count('skipped'), time: wallMs === undefined ? undefined : (wallMs / 1000).toFixed(3) };
+}
+
+function parent(name: string, attributes: Attributes, children: readonly string[]): string[] {
+  if (children.length === 0) return [leaf(name, attributes)];
+  return [`<${tag(name, attributes)}>`, ...children.map((line) => `  ${line}`), `</${name}>`];
+}
+
+function leaf(name: string, attributes: Attributes, text = ''): string {
+  return `<${tag(name, attributes)}${text === '' ? '/>' : `>${escaped(text)}</${name}>`}`;
+}
+
+function tag(name: string, attributes: Attributes): string {
+  const given = Object.entries(attributes).filter(([, value]) => value !== undefined);
+  return [name, ...given.map(([key, value]) => `${key}="${escaped(String(value))}"`)].join(' ');
 }

@@ -1,6 +1,6 @@
 // The frame of every page that is written: one file that needs nothing beside it, by day and by night.
 
-import { escaped } from './junit.js';
+import { escaped } from './markup.js';
 
 const PAGE_STYLE = `
 :root { --page: #f7f6f3; --card: #fff; --ink: #22252b; --quiet: #6d717a; }

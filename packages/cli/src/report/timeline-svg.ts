@@ -4,7 +4,7 @@ import { describeFault } from '@netreel/host';
 import { endOfFault } from '@netreel/lab';
 import { type LabSpec, type SimTime, formatTime } from '@netreel/sim';
 import type { FaultStep, StepResult } from '@netreel/world';
-import { escaped } from './junit.js';
+import { escaped } from './markup.js';
 import { headline } from './steps.js';
 
 const WIDTH = 1160;

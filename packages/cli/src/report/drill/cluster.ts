@@ -1,7 +1,7 @@
 // The picture of a swarm on a drill's page: its nodes with their tasks, and its single points of failure.
 
 import { type DrillReport, hasFailed } from '@netreel/project';
-import { escaped } from '../junit.js';
+import { escaped } from '../markup.js';
 
 type Node = DrillReport['nodes'][number];
 

@@ -7,7 +7,7 @@ import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, SEVERITY_MARK
   verdictWords } from '@netreel/project';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
 import { describeCaveat } from '@netreel/views';
-import { escaped } from '../junit.js';
+import { escaped } from '../markup.js';
 import { htmlPage } from '../page.js';
 import { STYLE } from '../style.js';
 import { visible } from '../visible.js';
