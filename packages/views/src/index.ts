@@ -13,6 +13,7 @@ export { type AnswerPattern, type ClientsPlan, OPERATION_PLACEHOLDERS, type Oper
   type VisitPlan, formEncoded, pageFields, usesPlaceholder } from '@netreel/programs';
 export { HISTORY_CHECKS, LAB_CHECKS } from './lab-checks.js';
 export { CaveatCollector, describeCaveat, mergeCaveats, standInsOf } from './caveats.js';
+export { summariseCaveats } from './caveat-summary.js';
 export type { CaveatGroup } from './caveats.js';
 export { tableDifferences } from './table-differences.js';
 export { Judge, judgeHistory } from './judge.js';

@@ -1,7 +1,9 @@
 // What a verdict does not cover, as lines of a report, and as the check that --strict adds.
 
 import type { Outcome } from '@netreel/lab';
-import { type CaveatGroup, describeCaveat } from '@netreel/views';
+import { type CaveatGroup, describeCaveat, summariseCaveats } from '@netreel/views';
+import { escaped } from './markup.js';
+import { visible } from './visible.js';
 
 /** The name of the check that --strict adds. */
 export const STRICT = '--strict';
@@ -12,10 +14,24 @@ const SUBJECTS_PER_LINE = 5;
 /** No lines for no caveats. */
 export function caveatLines(caveats: readonly CaveatGroup[] = []): string[] {
   if (caveats.length === 0) return [];
-  return ['! The verdict does not cover:',
-    ...caveats.slice(0, LINES_MAX).map((caveat) => `    ${describeCaveat(caveat, SUBJECTS_PER_LINE)}`),
-    ...(caveats.length > LINES_MAX ? [`    and ${caveats.length - LINES_MAX} more, which --json lists`] : [])];
+  const lines = summariseCaveats(caveats, SUBJECTS_PER_LINE);
+  const more = lines.length - LINES_MAX;
+  return ['! The verdict does not cover:', ...lines.slice(0, LINES_MAX).map((line) => `    ${line}`),
+    ...(more > 0 ? [`    and ${more} more, which --json lists`] : [])];
 }
+
+/** A page's section. Where its summary leaves something out, its details have every caveat. */
+export function caveatSection(caveats: readonly CaveatGroup[] = [], notes: readonly string[] = []): string {
+  const summary = [...notes, ...summariseCaveats(caveats)];
+  if (summary.length === 0) return '';
+  const all = caveats.map((caveat) => describeCaveat(caveat));
+  const details = all.every((line) => summary.includes(line)) ? ''
+    : `<details><summary>All caveats</summary>${list(all)}</details>`;
+  return `<section><h2>What the verdict does not cover</h2>${list(summary)}${details}</section>`;
+}
+
+const list = (lines: readonly string[]): string =>
+  `<ul class="caveats">${lines.map((line) => `<li>${escaped(visible(line))}</li>`).join('')}</ul>`;
 
 /** The outcome with one more check, which fails if there is any caveat. */
 export function judgedStrictly(outcome: Outcome): Outcome {

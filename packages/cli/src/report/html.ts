@@ -4,9 +4,10 @@
 import { type EmbeddedConsole, embeddedConsole } from '@netreel/console';
 import type { SearchRecord } from '@netreel/explore';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
-import { type CaveatGroup, anomalyLines, describeCaveat } from '@netreel/views';
+import { anomalyLines } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import type { CheckOutcome, Outcome, Paths } from '@netreel/lab';
+import { caveatSection } from './caveats.js';
 import { escaped } from './markup.js';
 import { htmlPage } from './page.js';
 import { STYLE } from './style.js';
@@ -101,11 +102,6 @@ function failure({ name, detail, at, because = [], anomaly }: CheckOutcome): str
     : `<div data-anomaly="${escaped(name)}"><pre>${escaped(anomalyLines(anomaly).join('\n'))}</pre></div>`;
   return `<article class="failure"><h3>${escaped(name)}${when}</h3><p>${escaped(detail)}</p>${operations}${
     chain}</article>`;
-}
-
-function caveatSection(caveats: readonly CaveatGroup[] = []): string {
-  return caveats.length === 0 ? '' : `<section><h2>What the verdict does not cover</h2><ul class="caveats">${
-    caveats.map((caveat) => `<li>${escaped(describeCaveat(caveat))}</li>`).join('')}</ul></section>`;
 }
 
 const OUTPUT_MAX = 4000;

@@ -1,7 +1,7 @@
 // Runs as JUnit XML: a suite for each scenario, and a test case for each check.
 
 import type { CheckOutcome, Outcome } from '@netreel/lab';
-import { anomalyLines, describeCaveat } from '@netreel/views';
+import { anomalyLines, describeCaveat, summariseCaveats } from '@netreel/views';
 import { type TestCase, type TestSuite, junitXml } from './junit.js';
 
 interface Ran { readonly name: string; readonly outcome: Outcome; readonly reproduce: string }
@@ -20,7 +20,7 @@ function errorSuite({ name, error }: Refused): TestSuite {
 
 function runSuite({ name, outcome, reproduce }: Ran): TestSuite {
   const { run, seed, history, wallMs, checks, caveats = [] } = outcome;
-  const lines = caveats.map((caveat) => describeCaveat(caveat));
+  const lines = summariseCaveats(caveats);
   return { name, wallMs, cases: checks.map((check) => caseOf(check, reproduce)),
     properties: [...Object.entries({ run, seed, history }),
       ...caveats.map((caveat) => ['caveat', describeCaveat(caveat)] as const)],

@@ -1,6 +1,6 @@
 // What `init` says: what runs for each service, which requests it has chosen, and what the user has to do.
 
-import { describeCaveat } from '@netreel/views';
+import { summariseCaveats } from '@netreel/views';
 import { SCENARIO_FILE } from '../context.js';
 import { counted } from '../drill/words.js';
 import { type Fidelity, simulatedFidelity } from '../images/fidelity.js';
@@ -103,6 +103,6 @@ function trialAdvice({ trial, requests, services, obstacle }: Inspection): strin
     ...plain.map(({ name }) => `${name} gets only connections, as no usual path gave a status below 400; `
       + 'put a URL into its workload'),
     ...(requests.length === 0 ? [`No requests were found; add a workload to ${SCENARIO_FILE} before a drill`] : []),
-    ...caveats.map((caveat) => describeCaveat(caveat, SUBJECTS_SHOWN)),
+    ...summariseCaveats(caveats, SUBJECTS_SHOWN),
   ];
 }

@@ -2,7 +2,7 @@
 
 import { type Cell, type DrillReport, changeOf, consoleLineOf, failsDrill, storyOf, toneOf, unnoticedWords,
   imitationWords } from '@netreel/project';
-import { describeCaveat } from '@netreel/views';
+import { summariseCaveats } from '@netreel/views';
 import { type TestCase, type TestSuite, junitXml } from '../junit.js';
 import { findingLines } from './terminal.js';
 
@@ -13,7 +13,7 @@ export function drillJunit(report: DrillReport): string {
     return cell !== undefined ? caseOf(report, cell)
       : { name: fault, result: { element: 'skipped', message: 'the drill was interrupted' } };
   })]);
-  const remarks = [...report.notes, ...report.caveats.map((caveat) => describeCaveat(caveat))];
+  const remarks = [...report.notes, ...summariseCaveats(report.caveats)];
   if (remarks.length > 0) {
     const element = report.strict && report.caveats.length > 0 ? 'failure' : 'skipped';
     suites.push(['coverage', [{ name: 'what the verdict does not cover', text: remarks.join('\n'),

@@ -6,7 +6,7 @@ import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, SEVERITY_MARK
   describeImage, findingParts, harmOf, hasFailed, headlineOf, imitationWords, roughly, sectionsOf, storyOf, toneOf,
   verdictWords } from '@netreel/project';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
-import { describeCaveat } from '@netreel/views';
+import { caveatSection } from '../caveats.js';
 import { escaped } from '../markup.js';
 import { htmlPage } from '../page.js';
 import { STYLE } from '../style.js';
@@ -45,11 +45,10 @@ ${matrix(report, first)}
 ${clusterPicture(report)}
 ${report.findings.map((finding) => findingCard(report, finding)).join('\n')}
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
-${list('Compared with the baseline', 'changes', changes.map(({ service, fault, kind, detail }) =>
+${list('Compared with the baseline', changes.map(({ service, fault, kind, detail }) =>
     `${service}, ${fault} (${kind}): ${detail}`))}
-${list('Images', 'changes', report.images.map((each) => `${each.service}: ${describeImage(each)}`))}
-${list('What the verdict does not cover', 'caveats',
-    [...report.notes, ...report.caveats.map((caveat) => describeCaveat(caveat))])}
+${list('Images', report.images.map((each) => `${each.service}: ${describeImage(each)}`))}
+${caveatSection(report.caveats, report.notes)}
 ${shown.length === 0 ? '' : '<div id="console" hidden></div>'}
 </main>
 ${shown.length === 0 ? '' : embedded.scripts}`);
@@ -153,7 +152,7 @@ function evidence(heading: string, rows: readonly (readonly string[])[]): string
     rows.map((row) => `<li>${row.map((part) => `<span>${part}</span>`).join('')}</li>`).join('\n')}</ol>`;
 }
 
-function list(heading: string, kind: string, lines: readonly string[]): string {
-  return lines.length === 0 ? '' : `<section><h2>${heading}</h2><ul class="${kind}">${
+function list(heading: string, lines: readonly string[]): string {
+  return lines.length === 0 ? '' : `<section><h2>${heading}</h2><ul class="changes">${
     lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul></section>`;
 }
