@@ -16,7 +16,7 @@ const LOW_LEVEL: readonly RegExp[] = [
 /** Sentences of three parts. Those that differ only in the middle one say one thing. */
 const FORMS: readonly RegExp[] = [
   /^(a stand-in ran for )(.+)()$/,
-  /^(\S+ (?:setting|command) |sysctl |node |curl |)(\S+)( has no effect)$/,
+  /^(\S+ (?:setting|command) |sysctl |node |curl |)([^,]+)( has no effect)$/,
   /^(\S+ did not install )(.+)()$/,
   /^()(\S+)( is not simulated, and did nothing)$/,
   /^()(.+)( is outside the project, so the hosts lack its files)$/,

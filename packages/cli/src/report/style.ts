@@ -30,6 +30,7 @@ svg a:hover rect, svg a:focus rect { stroke: var(--text); stroke-width: 1.5; }
 .failure h3 { margin: 0 0 4px; font-size: 16px; } .failure p { margin: 0; }
 .caveats { background: var(--panel); border: 1px solid var(--warn); border-radius: 8px; margin: 0;
   padding: 14px 18px 14px 36px; overflow-wrap: anywhere; }
+.caveats + details > summary { margin: 8px 0; }
 .because { margin: 10px 0 0; padding-left: 22px; color: var(--muted); font-size: 13.5px; }
 .when { color: var(--muted); font-size: 13px; font-weight: 400; font-variant-numeric: tabular-nums; margin-left: 12px; }
 .steps { list-style: none; margin: 0; padding: 0; }
