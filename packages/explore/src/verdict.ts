@@ -116,5 +116,5 @@ function troubleOf(result: StepResult | undefined): string | undefined {
 
 /** The start of a text, without its numbers and ids. */
 export function withoutNumbers(text: string): string {
-  return text.replace(/\b[0-9a-z]*\d[0-9a-z.]*\b/g, '…').slice(0, 80);
+  return text.replace(/\b[0-9a-z]*\d[0-9a-z.]*\b/g, '…').replace(/^(.{79}).{2,}/s, '$1…');
 }

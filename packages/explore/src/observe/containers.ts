@@ -93,4 +93,8 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
 }
 
 /** A failed check names its cause at the end, after a stack trace or curl's progress meter. */
-const lastLineOf = (output: string): string => output.trim().split(/[\r\n]/).at(-1)!.trim().slice(0, OUTPUT_MAX);
+/** The ellipsis lets a report recognise a secret that was cut. */
+function lastLineOf(output: string): string {
+  const line = output.trim().split(/[\r\n]/).at(-1)!.trim();
+  return line.length > OUTPUT_MAX ? `${line.slice(0, OUTPUT_MAX)}…` : line;
+}
