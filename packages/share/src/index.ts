@@ -2,4 +2,5 @@ export { missedFolders } from './missed.js';
 export { type Sharer, liveSharing, presentFolders, shareElsewhere, shareNamed, sharing } from './share.js';
 export { type HandedFiles, filesForThreads, takeFiles } from './threads.js';
 export { Redaction } from './redaction.js';
+export { ReportRedaction } from './report-redaction.js';
 export { describeSecrets } from './secrets.js';

@@ -4,15 +4,10 @@
 
 import { type Listed, bundleHead, contentHash, keptBundle, keptBytes, listingOf } from '@netreel/protocol';
 import type { LabSpec } from '@netreel/sim';
+import { labSecrets } from './secret-values.js';
 import { secretFiles } from './secrets.js';
+import { spellingsOf } from './spellings.js';
 
-/** A shorter value would also be found where it means something else. */
-const VALUE_LENGTH_MIN = 8;
-const SECRET_NAME = /key|secret|token|pass|pwd|auth|credential|private|salt|dsn/i;
-const SETTING = /([\w.-]+)["']?[ \t]*[=:][ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|([^\s"'][^\n]*?)(?=[ \t]+#|[ \t\r]*$))/gm;
-const URL_PASSWORD = /:\/\/[^\s:/@]*:([^\s/]+)@/g;
-/** A line that is one long word: a part of a PEM key, or a token by itself. */
-const BARE_VALUE = /^[\w+/.~-]{8,}={0,2}(?=\r?$)/gm;
 const BASE64 = /^[A-Za-z0-9+/]{12,}={0,2}$/;
 
 export class Redaction {
@@ -22,18 +17,15 @@ export class Redaction {
   private readonly replacements = new Map<string, string>();
 
   /** The folders' bundles must be in memory. */
-  constructor({ sharedFolders: folders = [], privateVariables = {} }: LabSpec) {
+  constructor(lab: LabSpec) {
+    const folders = lab.sharedFolders ?? [];
     const masks = new Map<string, Buffer>();
-    const values = Object.values(privateVariables).filter((value) => value.length >= VALUE_LENGTH_MIN)
-      .flatMap((value) => [value, ...valuesIn(value)]);
     for (const { digest } of secretFiles(folders)) {
-      const content = Buffer.from(keptBytes(digest));
-      masks.set(digest, Buffer.alloc(content.length, '*'));
+      masks.set(digest, Buffer.alloc(keptBytes(digest).length, '*'));
       this.replacements.set(digest, contentHash(masks.get(digest)!));
-      values.push(...valuesIn(content.toString()));
     }
     for (const { digest } of folders) this.rebundle(digest, masks);
-    for (const value of values.flatMap(spellingsOf).sort((a, b) => b.length - a.length)) {
+    for (const value of labSecrets(lab).flatMap(spellingsOf).sort((a, b) => b.length - a.length)) {
       this.replacements.set(value, '*'.repeat(Buffer.byteLength(value)));
     }
   }
@@ -80,17 +72,4 @@ export class Redaction {
     this.replacements.set(digest, head.digest);
     this.bundles.set(head.digest, Buffer.concat([head.bytes, ...contents.values()]));
   }
-}
-
-/** A value as it is, in JSON, and in the compose file of a scenario's hosts, which has every $ doubled. */
-function spellingsOf(value: string): readonly string[] {
-  const inJson = JSON.stringify(value).slice(1, -1);
-  return [value, inJson, inJson.replaceAll('$', '$$$$')];
-}
-
-function valuesIn(text: string): readonly string[] {
-  const settings = [...text.matchAll(SETTING)].filter(([, name]) => SECRET_NAME.test(name!))
-    .map(([, , double, single, plain]) => double ?? single ?? plain!);
-  return [...settings, ...[...text.matchAll(URL_PASSWORD)].map(([, password]) => password!),
-    ...text.match(BARE_VALUE) ?? []].filter((value) => value.length >= VALUE_LENGTH_MIN);
 }

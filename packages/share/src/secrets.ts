@@ -28,13 +28,18 @@ const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY[A-Z ]*-----(\s|\\r|\\n)+[A-Za
 const KEY_FILE_BYTES_MAX = 32_768;
 const NAMED_MAX = 10;
 
-/** Packages in `node_modules` are public, and are not looked at. The folders' bundles must be in memory. */
-export function secretFiles(folders: readonly SharedFolder[]): readonly SecretFile[] {
+/**
+ * Packages in `node_modules` are public, and are not looked at. The folders' bundles must be in memory.
+ * `declared`: paths on the hosts that are secret however they look.
+ */
+export function secretFiles(folders: readonly SharedFolder[], declared: readonly string[] = []):
+  readonly SecretFile[] {
   // A folder can have several paths on the hosts.
-  const distinct = folders.filter(({ digest }, place) =>
-    folders.findIndex((each) => each.digest === digest) === place);
+  const distinct = folders.filter(({ digest, path }, place) =>
+    declared.some((each) => each.startsWith(path)) || folders.findIndex((each) => each.digest === digest) === place);
   return distinct.flatMap(({ path, source = path, digest }) =>
-    [...filesOf(listingOf(keptBundle(digest)!), '')].filter(([name, content]) => looksSecret(source + name, content))
+    [...filesOf(listingOf(keptBundle(digest)!), '')]
+      .filter(([name, content]) => declared.includes(posix.join(path, name)) || looksSecret(source + name, content))
       .map(([name, content]) => ({ path: posix.join(path, name), digest: content })));
 }
 

@@ -42,4 +42,4 @@ export type { Shrinking } from './search/shrink.js';
 export { repairs } from './search/repair.js';
 export { STEP_CALLS_FROM } from './operator.js';
 export { HostEngines } from './host-engines.js';
-export type { DeployedService, Deployment } from './scenario/deployment.js';
+export type { DeployedService, Deployment, ProjectSettings } from './scenario/deployment.js';

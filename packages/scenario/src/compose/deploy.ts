@@ -7,6 +7,7 @@ import type { CommandStep, DeployedService, Deployment, Step } from '@netreel/wo
 import type { ScenarioSource } from '../position.js';
 import type { ScenarioShape } from '../shape.js';
 import { hostsOf, type Placement, place } from './placement.js';
+import { settingsOf } from './settings.js';
 import { type ComposeShape, projectKeyOf } from './shape.js';
 import { SNAPSHOT_FILE, type Snapshot } from './snapshot.js';
 import { spreadProject } from './spread.js';
@@ -82,7 +83,8 @@ export function deployedOf(source: ScenarioSource, shape: ScenarioShape, snapsho
   return { steps: [{ ...steps[0]!, title: titleOf(snapshot) }, ...steps.slice(1)],
     files: { ...shape.files, [file]: text },
     lab: Object.keys(privateVariables).length === 0 ? {} : { privateVariables },
-    deployment: { project: project.name, stepCount: steps.length, order, services } };
+    deployment: { project: project.name, stepCount: steps.length, order, services,
+      settings: settingsOf(snapshot, shape) } };
 }
 
 export function withPublished(source: ScenarioSource, snapshot: Snapshot, publish: ComposeShape['publish'] = {}):

@@ -4,6 +4,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
+import { parseEnv } from 'node:util';
 import { COMPOSE_FILES, type ComposeProject, imageOf, type LoadedProject, loadProject, type ProjectFiles, ComposeError,
   withOverride } from '@netreel/compose';
 import { EXIT, UserError, pathError } from '@netreel/errors';
@@ -33,6 +34,8 @@ export interface Snapshot {
   readonly variables: readonly string[];
   /** Those of them whose values the project holds, without `HOME` and Compose's own settings. */
   readonly privateVariables?: Readonly<Record<string, string>>;
+  /** The variables of `envFiles` whose values the project holds. The files need not be shared. */
+  readonly fileVariables?: readonly (readonly [name: string, value: string])[];
   readonly warnings: readonly string[];
 }
 
@@ -102,6 +105,7 @@ export function readProject(shape: Selection, folder: string, environment: NodeJ
       ...(stack && { stack: { version: stack.version, unsharedBinds: [...paths.unsharedBinds] } }),
       files: loaded.files.map((file) => relative(loaded.folder, file)),
       envFiles: [...loaded.envFiles].map((file) => relative(loaded.folder, file)),
+      fileVariables: [...loaded.envFiles].flatMap((file) => usedVariablesOf(file, paths.project)),
       onDemand: active.inactive.filter((name) => !loaded.inactive.includes(name)), variables: [...variables].sort(),
       privateVariables: privateOf([...variables].sort(), environment, paths.project), warnings: loaded.warnings };
     return { snapshot, projectFolder: loaded.folder };
@@ -109,6 +113,11 @@ export function readProject(shape: Selection, folder: string, environment: NodeJ
     if (!(error instanceof ComposeError)) throw pathError(error, 'read') ?? error;
     throw new UserError(EXIT.wrong, error.message.replaceAll(`${process.cwd()}/`, ''));
   }
+}
+
+function usedVariablesOf(file: string, project: ComposeProject): [string, string][] {
+  const variables = kindOf(file) === 'file' ? parseEnv(readFileSync(file, 'utf8')) as NodeJS.ProcessEnv : {};
+  return Object.entries(privateOf(Object.keys(variables), variables, project));
 }
 
 function privateOf(names: readonly string[], environment: NodeJS.ProcessEnv, project: ComposeProject):

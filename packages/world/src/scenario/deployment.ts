@@ -31,4 +31,14 @@ export interface Deployment {
   readonly order: readonly string[];
   /** So many of the scenario's first steps deploy it. */
   readonly stepCount: number;
+  readonly settings: ProjectSettings;
+}
+
+/** What reports have to know of a project to mask its secrets. */
+export interface ProjectSettings {
+  /** Its variables, and each other text of its files with its key. */
+  readonly values: readonly (readonly [name: string, value: string])[];
+  /** The contents of its `secrets`, and the paths on the hosts of those that are files. */
+  readonly secrets: readonly string[];
+  readonly secretFiles: readonly string[];
 }

@@ -1,0 +1,110 @@
+// Finds secrets in a text: whole, encoded, or cut where a line was shortened.
+
+import { URL_PASSWORD, leadsToPassword, passwordsIn } from './password-places.js';
+import { VALUE_LENGTH_MIN } from './secret-values.js';
+import { encodingsOf, spellingsOf } from './spellings.js';
+
+export type Span = readonly [start: number, end: number];
+
+/** A spelling is indexed by so many characters at each of its ends. Fewer tell nothing. */
+const ANCHOR = 4;
+/** A beginning or an end of this length is a secret's even without a sign of a cut. */
+const FRAGMENT_MIN = 16;
+const CONTEXT = 24;
+/** The letter or digit that ends an escape or a colour is no part of the next word. */
+const BEFORE_WORD = /(^|[^a-z\d]|\\[nrt]|\\u[\da-f]{4}|%[\da-f]{2}|\[[\d;]*m| -[a-z])$/i;
+const BASIC_AUTH = /\bBasic ([A-Za-z\d+/]{4,}={0,2})/dg;
+
+interface Anchor {
+  readonly spelling: string;
+  readonly offset: number;
+}
+
+export class SecretSearch {
+  private readonly anchors = new Map<string, Anchor[]>();
+  /** These are secret only in a password's place. A mask elsewhere would give them away. */
+  private readonly ordinary: string[] = [];
+
+  /** `isOrdinary`: whether a value also occurs with another meaning, as `postgres` does. */
+  constructor(values: readonly string[], isOrdinary: (value: string) => boolean) {
+    for (const value of values) {
+      const isDistinct = value.length >= ANCHOR && !isOrdinary(value);
+      for (const spelling of spellingsOf(value)) {
+        if (isDistinct) this.add(spelling);
+        else this.ordinary.push(spelling);
+      }
+      // A workload counts its reasons of failure with an N for each number.
+      const derived = [...encodingsOf(value), ...(isDistinct ? [value.replace(/\d+/g, 'N')] : [])];
+      for (const each of derived) if (each.length >= VALUE_LENGTH_MIN) this.add(each);
+    }
+  }
+
+  /** In no order; spans can overlap. */
+  spansIn(text: string): Span[] {
+    return [...this.distinctIn(text), ...this.ordinaryIn(text), ...credentialsIn(text)];
+  }
+
+  private add(spelling: string): void {
+    for (const offset of [0, spelling.length - ANCHOR]) {
+      const key = spelling.slice(offset, offset + ANCHOR);
+      if (!this.anchors.has(key)) this.anchors.set(key, []);
+      this.anchors.get(key)!.push({ spelling, offset });
+    }
+  }
+
+  private* distinctIn(text: string): Generator<Span> {
+    if (this.anchors.size === 0) return;
+    for (let at = 0; at + ANCHOR <= text.length; at++) {
+      for (const anchor of this.anchors.get(text.slice(at, at + ANCHOR)) ?? []) {
+        const span = matchAround(text, at, anchor);
+        if (isSecret(text, span, anchor)) yield span;
+      }
+    }
+  }
+
+  private* ordinaryIn(text: string): Generator<Span> {
+    let places: ReadonlySet<number> | undefined;
+    for (const value of this.ordinary) {
+      for (let at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1)) {
+        if (!endsWord(text, at + value.length)) continue;
+        places ??= new Set(passwordsIn(text).map(({ start }) => start));
+        if (places.has(at) || leadsToPassword(before(text, at))) yield [at, at + value.length];
+      }
+    }
+  }
+}
+
+/** The longest part of a spelling that the text has around its anchor. */
+function matchAround(text: string, at: number, { spelling, offset }: Anchor): Span {
+  const agrees = (place: number): boolean =>
+    text[place] !== undefined && text[place] === spelling[place - at + offset];
+  let [start, end] = [at, at + ANCHOR];
+  while (agrees(start - 1)) start--;
+  while (agrees(end)) end++;
+  return [start, end];
+}
+
+function isSecret(text: string, [start, end]: Span, { spelling, offset }: Anchor): boolean {
+  if (end - start === spelling.length) {
+    return spelling.length >= VALUE_LENGTH_MIN
+      || (BEFORE_WORD.test(before(text, start)) && endsWord(text, end));
+  }
+  // The bundle is read as Latin-1, so a pattern names the ellipsis by its code.
+  const isCut = offset === 0 ? /^\\?(\u2026|\.{3})/.test(text.slice(end, end + ANCHOR))
+    : /(\u2026|\.{3})$/.test(before(text, start));
+  // A URL or a path shares its ends with harmless ones.
+  return isCut || (end - start >= FRAGMENT_MIN && !/^\/|:\/\//.test(spelling));
+}
+
+/** The password of a URL and the value of Basic authentication are secret, known or not. */
+function credentialsIn(text: string): Span[] {
+  const logins = [...text.matchAll(BASIC_AUTH)]
+    .filter(([, data]) => /^[ -~]*:\P{Cc}*$/u.test(Buffer.from(data!, 'base64').toString()));
+  // In JSON, a URL with a port can be followed by another field with an @.
+  const urls = [...text.matchAll(URL_PASSWORD)].filter(([, found]) => !/^\d+\\*["',?]/.test(found!));
+  return [...urls, ...logins].map(({ indices }) => indices![1]!);
+}
+
+const before = (text: string, at: number): string => text.slice(Math.max(0, at - CONTEXT), at);
+
+const endsWord = (text: string, at: number): boolean => !/[a-z\d]/i.test(text[at] ?? '');
