@@ -24,9 +24,16 @@ export interface EmbeddedConsole {
   readonly scripts: string;
 }
 
-/** Without `hasTraffic` the runs are not re-executed, and their maps show no traffic. */
+interface EmbedOptions {
+  /** Takes the secrets out of what the page will hold. */
+  readonly mask: (data: ReportData) => ReportData;
+  readonly searches?: readonly SearchRecord[];
+  /** If false, the runs are not re-executed, and their maps show no traffic. */
+  readonly hasTraffic?: boolean;
+}
+
 export async function embeddedConsole(paths: Paths, runs: readonly string[],
-  searches: readonly SearchRecord[] = [], { hasTraffic = true } = {}): Promise<EmbeddedConsole> {
+  { mask, searches = [], hasTraffic = true }: EmbedOptions): Promise<EmbeddedConsole> {
   const snapshots: RunSnapshot[] = [];
   await withJournal(paths, {}, () => undefined, async (journal) => {
     for (const run of runs) {
@@ -36,7 +43,7 @@ export async function embeddedConsole(paths: Paths, runs: readonly string[],
     }
   });
   const file = (name: string): string => readFileSync(join(paths.root, 'dist', 'console', name), 'utf8');
-  const data = gzipSync(JSON.stringify({ runs: snapshots, searches } satisfies ReportData)).toString('base64');
+  const data = gzipSync(JSON.stringify(mask({ runs: snapshots, searches }))).toString('base64');
   return { theme: file('theme.css'),
     scripts: `<script type="text/plain" id="data">${data}</script>\n<script>${file('report.js')}</script>` };
 }

@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { composeElsewhere } from '@netreel/scenario';
-import { shareElsewhere } from '@netreel/share';
+import { type ReportRedaction, shareElsewhere } from '@netreel/share';
 import { quirks } from '@netreel/sim';
 import { scheduleLines, scheduleOf } from './finding-lines.js';
 import type { FindingRecord } from './search-record.js';
@@ -15,11 +15,13 @@ export class FindingWriter {
 
   /** `scenario`: the file that is searched. */
   constructor(private readonly folder: string, private readonly scenario: string,
-    private readonly written: WrittenScenario) {}
+    private readonly written: WrittenScenario, private readonly redaction: ReportRedaction) {}
 
   write(finding: Finding): FindingRecord {
-    const { failure, run, seed, drawn, trial, causes, after, shrinkRuns, unfinished } = finding;
-    const name = this.nameOf(finding);
+    // The failure's words become the name of the file, which reports show.
+    const failure = this.redaction.mask(finding.failure);
+    const { run, seed, drawn, trial, causes, after, shrinkRuns, unfinished } = finding;
+    const name = this.nameOf({ ...finding, failure });
     const file = resolve(this.folder, `${name}.yaml`);
     const bugs = causes.map((bug) => ({ name: bug, source: quirks[bug].source, description: quirks[bug].faithful }));
     const content = movedTo(file, this.scenario, this.written.with(trial, seed), this.written.files);

@@ -1,7 +1,7 @@
 // A scenario file as a test.
 
 import { fileWord, runAndRecord, shellWord } from '@netreel/lab';
-import { sharing } from '@netreel/share';
+import { ReportRedaction, sharing } from '@netreel/share';
 import { readScenarioFile } from '@netreel/scenario';
 import { failedChecks } from './failures.js';
 import { warn } from './options.js';
@@ -54,9 +54,10 @@ export async function runScenario(file: string, { seed, vars }: { readonly seed?
 Promise<ScenarioOutcome> {
   const paths = nearestPlaces();
   const { scenario, text } = readScenarioFile(file, seed, sharing({ paths, notice: warn }), { vars: asTexts(vars) });
-  const outcome = await runAndRecord({ paths, notice: () => undefined }, scenario, text,
-    { result: () => undefined, notice: () => undefined });
-  if (outcome.verdict === 'failed') throw new ScenarioFailed(file, outcome, vars);
+  const redaction = new ReportRedaction(scenario);
+  const outcome = redaction.mask(await runAndRecord({ paths, notice: () => undefined }, scenario, text,
+    { result: () => undefined, notice: () => undefined }));
+  if (outcome.verdict === 'failed') throw new ScenarioFailed(file, outcome, redaction.mask(vars));
   keepNewest(paths, outcome.run);
   return outcome;
 }

@@ -53,7 +53,7 @@ function lastObject<T>({ stdout, stderr }: CommandResult): T {
 function Finding({ search, finding }: { readonly search: string; readonly finding: FindingRecord }) {
   const { name, check, detail, at, bugs, scheduleLines, file, scenario } = finding;
   const recorded = useSignal(finding.recordedRun);
-  const words = useSignal<readonly string[]>(['run', backend.isReport ? `${name}.yaml` : file]);
+  const words = useSignal<readonly string[]>(['run', backend.isReport && scenario !== '' ? `${name}.yaml` : file]);
   const isBusy = useSignal(false);
   const points = useSignal<readonly Likelihood[]>([]);
   const isThere = runs.value.runs.some(({ run }) => run === recorded.value);
@@ -87,7 +87,8 @@ function Finding({ search, finding }: { readonly search: string; readonly findin
       {!backend.isReport && <>
         <button disabled={isBusy.value} onClick={runAgain}>{t('runIt')}</button>
         <button disabled={isBusy.value || !isThere} onClick={estimate}>{t('whenLikely')}</button></>}
-      <button onClick={() => download(`${name}.yaml`, scenario)}>{t('saveScenario')}</button>
+      {scenario === '' ? <span class="muted">{t('scenarioLeftOut')}</span>
+        : <button onClick={() => download(`${name}.yaml`, scenario)}>{t('saveScenario')}</button>}
       {isBusy.value && <progress aria-label={t('running')} />}
       <code class="muted">{written(words.value)}</code>
     </div>

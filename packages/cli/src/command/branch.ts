@@ -3,9 +3,10 @@
 import { BackgroundIndex, type Outcome, type ReplayPlan, createRun, evaluate, forkedOperator, keepBuild, outcomeOf,
   sharedPast, simulate, untrustedChecks, withCauses, withoutChecks } from '@netreel/lab';
 import { type RunFork, threadedJournal } from '@netreel/runtime';
+import { ReportRedaction } from '@netreel/share';
 import type { CaveatGroup } from '@netreel/views';
 import { outcomeLines } from '../report/outcome.js';
-import { stepPrinter } from '../report/steps.js';
+import { maskedResult, stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
 import { type TrustOptions, checksText, isTrusted } from './trust.js';
 
@@ -21,7 +22,8 @@ export async function recordBranch(context: CommandContext, plan: ReplayPlan, op
   const forks = [...manifest.forks ?? [], ...(fork === undefined ? [] : [fork])];
   const write = options.json === true ? context.err : context.out;
   const { operator, results, scenario, abandon } = forkedOperator(plan, forks,
-    (result) => { if (result.endedAt >= (fork?.at ?? 0)) printer.result(result); });
+    (result) => { if (result.endedAt >= (fork?.at ?? 0)) printer.result(maskedResult(result, redaction)); });
+  const redaction: ReportRedaction = new ReportRedaction({ ...scenario, lab });
   const skipped = scenario === undefined ? new Map<string, string>() : await refusedChecks(context, plan, options);
   const steps = (scenario?.steps.length ?? 0) + forks.reduce((sum, each) => sum + each.add.length, 0);
   const printer = stepPrinter(context, steps, options.json);
@@ -43,8 +45,9 @@ export async function recordBranch(context: CommandContext, plan: ReplayPlan, op
     const outcome = outcomeOf(made, 'embedded', checks, { ...lived, caveats, wallMs: Date.now() - startedMs });
     await files.finish(made.run, outcome as never);
     await index.finish();
-    write(`${outcomeLines(outcome).join('\n')}\n`);
-    return outcome;
+    const masked = redaction.mask(outcome);
+    write(`${outcomeLines(masked).join('\n')}\n`);
+    return masked;
   } finally {
     await files.close();
   }

@@ -8,7 +8,7 @@ import type { CommandContext } from './context.js';
 import type { DrillCommandOptions } from './drill.js';
 
 /** Records the runs that `--record` asks for. A cell whose run cannot be recorded keeps its result. */
-export async function withRuns(context: CommandContext, { lab, report, scenarios, files }: FinishedDrill,
+export async function withRuns(context: CommandContext, { lab, report, scenarios, files, redaction }: FinishedDrill,
   options: DrillCommandOptions, signal: AbortSignal): Promise<readonly Cell[]> {
   // A run that gave no verdict may never end.
   const isWanted = (cell: Cell): boolean => cell.state !== 'unfinished'
@@ -34,7 +34,8 @@ export async function withRuns(context: CommandContext, { lab, report, scenarios
       show();
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
-      if (!signal.aborted) progress.tell(`netreel: ${service}, ${fault} was not recorded: ${error.message}`);
+      const reason = redaction.mask(error.message);
+      if (!signal.aborted) progress.tell(`netreel: ${service}, ${fault} was not recorded: ${reason}`);
     }
   })).finally(() => runner.close());
   progress.end();

@@ -5,10 +5,12 @@ import { EXIT, mustBeWritable } from '@netreel/errors';
 import { type DrillReport, type DrillRequest, type FinishedDrill, SEVERITY_MARKS, drillProject, failsDrill }
   from '@netreel/project';
 import type { Variables } from '@netreel/scenario';
+import type { ReportRedaction } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
 import { drillJunit } from '../report/drill/junit.js';
 import { drillMarkdown } from '../report/drill/markdown.js';
 import { explanationLines, headLines, tableLines } from '../report/drill/terminal.js';
+import { maskedConsole } from '../report/masked-console.js';
 import { ProgressLine, bar, timeLeft } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { withRuns } from './drill-runs.js';
@@ -54,11 +56,11 @@ export async function drillCommand(context: CommandContext, file: string | undef
   const interrupt = (): void => control.abort();
   try {
     const drill = await runDrill(context, file, options, control.signal, () => process.once('SIGINT', interrupt));
-    const { report, folder } = drill;
+    const { report } = drill;
     const table = tableLines(report, context.colour && options.json !== true, process.stdout.columns || Infinity);
     (options.json === true ? context.raw.err : context.raw.out)(`${[...headLines(report), ...table].join('\n')}\n`);
     const cells = await withRuns(context, drill, options, control.signal);
-    await conclude(context, { ...report, cells, wallMs: Date.now() - startedMs }, folder, options);
+    await conclude(context, { ...drill, report: { ...report, cells, wallMs: Date.now() - startedMs } }, options);
   } finally {
     process.off('SIGINT', interrupt);
   }
@@ -104,7 +106,7 @@ async function runDrill(context: CommandContext, file: string | undefined, optio
 }
 
 /** Prints what follows the table, and writes the reports. */
-async function conclude(context: CommandContext, report: DrillReport, folder: string,
+async function conclude(context: CommandContext, { report, folder, redaction }: FinishedDrill,
   options: DrillCommandOptions): Promise<void> {
   const write = options.json === true ? context.err : context.out;
   const status = report.interrupted ? EXIT.interrupted : report.verdict === 'held' ? EXIT.held : EXIT.failed;
@@ -118,16 +120,18 @@ async function conclude(context: CommandContext, report: DrillReport, folder: st
   if (!isBaseline) await writeReport(context, status, table, () => json);
   await writeReport(context, status, options.junit, () => drillJunit(report));
   await writeReport(context, status, options.markdown, () => drillMarkdown(report));
-  await writeReport(context, status, page, () => pageOf(context, report));
+  await writeReport(context, status, page, () => pageOf(context, report, redaction));
   write(`page     ${page}\n${isBaseline ? '' : `table    ${table}\n`}`);
   if (options.json === true) context.out(json);
 }
 
-async function pageOf({ paths }: CommandContext, report: DrillReport): Promise<string> {
+async function pageOf({ paths }: CommandContext, report: DrillReport, redaction: ReportRedaction): Promise<string> {
   const [{ embeddedConsole }, { drillPage }] =
     await Promise.all([import('@netreel/console'), import('../report/drill/page.js')]);
   const failedFirst = [...report.cells.filter((cell) => failsDrill(report, cell)), ...report.cells];
   const runs = [...new Set(failedFirst.flatMap(({ run }) => run ?? []))].slice(0, SHOWN_RUNS_MAX);
   // Traffic on the map would cost one more execution of each run.
-  return drillPage(report, await embeddedConsole(paths, runs, [], { hasTraffic: false }), runs);
+  const embedded = await embeddedConsole(paths, runs,
+    { hasTraffic: false, mask: (data) => maskedConsole(data, redaction) });
+  return drillPage(report, embedded, runs);
 }

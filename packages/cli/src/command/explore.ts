@@ -9,7 +9,7 @@ import { FindingWriter, ResultCache, Search, SearchLog, WrittenScenario, finding
 import { EXIT, mustBeWritable, writeUserFile } from '@netreel/errors';
 import { ScenarioText, type Variables, readScenarioFile, scenarioOf } from '@netreel/scenario';
 import { buildKey } from '@netreel/lab';
-import { sharing } from '@netreel/share';
+import { ReportRedaction, sharing } from '@netreel/share';
 import { caveatLines } from '../report/caveats.js';
 import { coverageLines, coverageWords, repeatLines } from '../report/findings.js';
 import { ProgressLine, bar } from '../report/progress.js';
@@ -52,6 +52,7 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     readScenarioFile(file, undefined, sharing(context), { override: options.engine, vars: options.var },
       options.images).text);
   const scenario = scenarioOf(source);
+  const redaction = new ReportRedaction(scenario);
   const written = new WrittenScenario(source, scenario.lab);
   if (written.ensureChecks()) context.notice(`${file} lists no checks under always: using all built-in checks`);
   const slug = slugOf(scenario.name) || 'scenario';
@@ -80,30 +81,33 @@ export async function exploreCommand(context: CommandContext, file: string, opti
     },
     shrinking: ({ check, trouble }, tries) => {
       pace.rest();
-      progress.show(() => `shrinking a failure, run ${tries}: ${check}: ${trouble}`);
+      progress.show(() => redaction.mask(`shrinking a failure, run ${tries}: ${check}: ${trouble}`));
     } }, { fixedBugs: options.fixed ?? [], asFound: !options.shrink, unguided: !options.guidance,
     stopAtFirst: options.first === true,
     timeMs: options.time && options.time * 1000, runTimeMs: options.runTime && options.runTime * 1000 });
   try {
-    const budget = await search.prepare(source, context.notice);
-    const writer = new FindingWriter(options.out ?? join(context.paths.home, 'found', slug), file, written);
+    const budget = await search.prepare(source, redaction.before(context.notice));
+    const writer = new FindingWriter(options.out ?? join(context.paths.home, 'found', slug), file, written,
+      redaction);
     await search.run(budget, { from: options.seed, count: options.runs }, async (finding) => {
       progress.end();
       const record = options.record ? await withRecordedRun(context, writer.write(finding)) : writer.write(finding);
       log.add(record);
       // The recorded run may have named a busy program.
       progress.end();
-      write(`${[...findingLines(finding), ...repeatLines(record)].join('\n')}\n\n`);
+      write(`${[...findingLines(redaction.mask(finding, ['causes'])), ...repeatLines(record)].join('\n')}\n\n`);
       pace.rest();
     });
     log.write(interrupted ? 'interrupted' : 'finished');
     progress.end();
     const isRefused = options.strict === true && search.caveats.length > 0;
-    for (const line of endingLines(search, pace, interrupted)) write(`${line}\n`);
+    for (const line of endingLines(search, pace, interrupted)) write(`${redaction.mask(line)}\n`);
     if (isRefused) write('✗ --strict: the runs have caveats\n');
-    if (options.json === true) context.out(`${JSON.stringify(asJson(search, pace, interrupted, log))}\n`);
+    if (options.json === true) context.out(jsonLine(asJson(search, pace, interrupted, log), redaction));
     context.exit(interrupted ? EXIT.interrupted : search.findings.length > 0 || isRefused ? EXIT.failed : EXIT.held);
-    if (options.html !== undefined) await writeHtml(context, options.html, log.id);
+    if (options.html !== undefined) await writeHtml(context, options.html, log.id, redaction);
+  } catch (error) {
+    redaction.rethrow(error);
   } finally {
     process.off('SIGINT', interrupt);
     cache.flush();
@@ -152,6 +156,9 @@ function endingLines(search: Search, pace: Pace, interrupted: boolean): string[]
     `${search.runs} runs, ${pace.rate()} a second${interrupted ? ', interrupted' : ''}`];
 }
 
+const jsonLine = (report: unknown, redaction: ReportRedaction): string =>
+  `${JSON.stringify(redaction.mask(report, ['search', 'causes']))}\n`;
+
 function asJson(search: Search, pace: Pace, interrupted: boolean, log: SearchLog): unknown {
   const { findings, coverage, caveats, runs } = search;
   const { sometimes, ...covered } = coverage;
@@ -163,7 +170,8 @@ function asJson(search: Search, pace: Pace, interrupted: boolean, log: SearchLog
     }) };
 }
 
-async function writeHtml({ paths }: CommandContext, file: string, search: string): Promise<void> {
+async function writeHtml({ paths }: CommandContext, file: string, search: string,
+  redaction: ReportRedaction): Promise<void> {
   const { searchReport } = await import('../report/html.js');
-  writeUserFile(file, await searchReport(paths, readSearch(paths.home, search)!));
+  writeUserFile(file, await searchReport(paths, readSearch(paths.home, search)!, redaction));
 }

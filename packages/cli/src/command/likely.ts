@@ -6,6 +6,7 @@ import { netreelLine, runWords, readReplayPlan, type JournalChoice, withRun, typ
   untrustedChecks, withoutStepNumber } from '@netreel/lab';
 import { threadPool, futuresBudget, likelihoods, WrittenScenario } from '@netreel/explore';
 import { ScenarioText, scenarioOf } from '@netreel/scenario';
+import { ReportRedaction } from '@netreel/share';
 import { likelihoodLines, likelihoodSvg, steepest } from '../report/likelihood.js';
 import { ProgressLine, bar } from '../report/progress.js';
 import type { CommandContext } from './context.js';
@@ -30,12 +31,17 @@ export async function likelyCommand(context: CommandContext, reference: string, 
         'likely needs a run of a scenario file');
     }
     const outcome = await journal.summary(run) as unknown as Outcome | undefined;
-    const check = options.check ?? outcome?.checks.find(({ held }) => !held)?.name;
-    if (check === undefined) throw new UserError(EXIT.wrong, `no check of ${run} failed; say which one with --check`);
+    const asked = options.check ?? outcome?.checks.find(({ held }) => !held)?.name;
+    if (asked === undefined) throw new UserError(EXIT.wrong, `no check of ${run} failed; say which one with --check`);
     const untrusted = untrustedChecks(context.paths, manifest);
     if (untrusted.size > 0) await mustTrust(checksText(run, untrusted), options);
     const source = new ScenarioText(run, manifest.scenario, { seed: manifest.seed });
-    const { lab } = scenarioOf(source, manifest.seed);
+    const scenario = scenarioOf(source, manifest.seed);
+    const { lab } = scenario;
+    const redaction = new ReportRedaction(scenario);
+    const shown = redaction.mask(asked);
+    // The user may have copied the name from a report.
+    const check = outcome?.checks.find(({ name }) => name === asked || redaction.mask(name) === asked)?.name ?? asked;
     const written = new WrittenScenario(source, lab);
     // What came long after it failed tells nothing of how that came about.
     const failedAt = outcome?.checks.find(({ name }) => name === check)?.at ?? Infinity;
@@ -57,7 +63,7 @@ export async function likelyCommand(context: CommandContext, reference: string, 
         });
       progress.end();
       const write = options.json === true ? context.err : context.out;
-      write(`How likely ${check} was to fail, by the moment at which the futures branch off:\n\n` +
+      write(`How likely ${shown} was to fail, by the moment at which the futures branch off:\n\n` +
         `${likelihoodLines(points).join('\n')}\n`);
       const rise = steepest(points);
       if (rise !== undefined) {
@@ -65,8 +71,8 @@ export async function likelyCommand(context: CommandContext, reference: string, 
         write(`\nIt became likely between ${from} and ${to}: ${
           netreelLine('replay', ...runWords(run), '--from', from!, '--to', to!)}\n`);
       }
-      if (options.svg !== undefined) writeUserFile(options.svg, likelihoodSvg(points, `${manifest.name}: ${check}`));
-      if (options.json === true) context.out(`${JSON.stringify({ run, check, points })}\n`);
+      if (options.svg !== undefined) writeUserFile(options.svg, likelihoodSvg(points, `${manifest.name}: ${shown}`));
+      if (options.json === true) context.out(`${JSON.stringify({ run, check: shown, points })}\n`);
     } finally {
       await pool.close();
     }

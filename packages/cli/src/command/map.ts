@@ -1,6 +1,7 @@
 // netreel map: what is where in a lab, at one moment in the terminal, or all its moments as a page to go through.
 
 import type { Journal } from '@netreel/runtime';
+import { ReportRedaction } from '@netreel/share';
 import { type LabSpec, NEVER, type SimTime } from '@netreel/sim';
 import { type HostMap, type MapChange, MapWatch, hostMap } from '@netreel/views';
 import { mustBeWritable, writeUserFile } from '@netreel/errors';
@@ -41,12 +42,13 @@ async function hostsAt({ lab, seeker }: OpenedRun, at: SimTime): Promise<HostMap
 
 async function filmOf(journal: Journal, run: string, lab: LabSpec, upTo: SimTime): Promise<Film> {
   const film = new Film(run, lab);
+  const redaction = new ReportRedaction({ lab });
   const watch = new MapWatch(lab);
   const roots = new Roots(lab.nodes.length);
   const add = (change: MapChange | undefined): void => {
     if (change === undefined) return;
     const { cause } = change;
-    film.add(change, cause === undefined ? undefined : roots.of(cause.node, cause.sequence));
+    film.add(redaction.mask(change), redaction.mask(cause && roots.of(cause.node, cause.sequence)));
   };
   for await (const batch of recordsInOrder(journal, run, lab, { upTo })) {
     for (const placed of batch) {

@@ -3,7 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { mustBeWritable, EXIT, UserError } from '@netreel/errors';
-import { missedFolders, sharing } from '@netreel/share';
+import { ReportRedaction, missedFolders, sharing } from '@netreel/share';
 import type { RunResult, RunTask, ScenarioRunner } from '@netreel/queue';
 import { readScenarioFile } from '@netreel/scenario';
 import type { StepResult } from '@netreel/world';
@@ -11,16 +11,24 @@ import { caveatLines } from '../report/caveats.js';
 import { runJunit } from '../report/run-junit.js';
 import { failureLines } from '../report/outcome.js';
 import { ProgressLine, bar } from '../report/progress.js';
+import { maskedResult } from '../report/steps.js';
 import type { CommandContext } from './context.js';
 import { tellOfLeavingSecrets } from './leaving.js';
 import type { RunOptions } from './run.js';
-import { judged, reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
+import { reported, reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
 import { openRunner } from './runner.js';
 import { scenarioFiles } from './scenario-files.js';
+
+interface ReadScenario {
+  readonly task: RunTask;
+  readonly redaction: ReportRedaction;
+}
 
 interface Entry {
   readonly file: string;
   readonly ended: RunResult | UserError;
+  /** The command that repeats the run, if there was one. */
+  readonly reproduce?: string;
   readonly writePage?: (folder: string, status: number) => Promise<void>;
 }
 
@@ -42,7 +50,7 @@ export async function runBatch(context: CommandContext, names: readonly string[]
       : await runTask(beside, runner, file, task, options);
     line.end();
     // An interruption or an outage ends all remaining files with one error.
-    if (!printed.has(entry.ended)) write(`${entryLines(entry, options).join('\n    ')}\n`);
+    if (!printed.has(entry.ended)) write(`${entryLines(entry).join('\n    ')}\n`);
     printed.add(entry.ended);
     done++;
     line.show(() => `${bar(done / files.length)} ${done}/${files.length} scenarios`);
@@ -52,14 +60,15 @@ export async function runBatch(context: CommandContext, names: readonly string[]
   await summarize(context, entries, options, Date.now() - startedMs);
 }
 
-function readTask(context: CommandContext, file: string, options: RunOptions): RunTask | UserError {
+function readTask(context: CommandContext, file: string, options: RunOptions): ReadScenario | UserError {
   const { seed, mode, html } = options;
   try {
     const { scenario, text } = readScenarioFile(file, seed, sharing(context),
       { override: options.engine, vars: options.var }, options.images);
     missedFolders(file, scenario).forEach(context.notice);
     tellOfLeavingSecrets(context, scenario.lab, options);
-    return { kind: 'run', name: scenario.name, lab: scenario.lab, text, mode, steps: html !== undefined };
+    return { redaction: new ReportRedaction(scenario),
+      task: { kind: 'run', name: scenario.name, lab: scenario.lab, text, mode, steps: html !== undefined } };
   } catch (error) {
     return asUserError(error);
   }
@@ -70,26 +79,28 @@ function asUserError(error: unknown): UserError {
   throw error;
 }
 
-async function runTask(context: CommandContext, runner: ScenarioRunner, file: string, task: RunTask,
-  options: RunOptions): Promise<Entry> {
+async function runTask(context: CommandContext, runner: ScenarioRunner, file: string,
+  { task, redaction }: ReadScenario, options: RunOptions): Promise<Entry> {
   const results: StepResult[] = [];
   const ended = await runner.run(task, (progress) => {
-    if (progress.type === 'step') results.push(progress.result);
-    else if (progress.type === 'notice') context.notice(`${file}: ${progress.text}`);
-  }).then((result) => judged(result, options), asUserError);
+    if (progress.type === 'step') results.push(maskedResult(progress.result, redaction));
+    else if (progress.type === 'notice') context.notice(`${file}: ${redaction.mask(progress.text)}`);
+  }).catch(redaction.rethrow).then((result) => reported(result, options, redaction), asUserError);
   if (ended instanceof UserError) return { file, ended };
-  return { file, ended, writePage: (folder, status) => writeReport(context, status,
-    join(folder, `${ended.outcome.run}.html`),
-    () => runPage(context, file, task, ended.outcome, results, options)) };
+  const { outcome } = ended;
+  const reproduce = reproduceLine(file, outcome, options, redaction);
+  return { file, ended, reproduce, writePage: (folder, status) => writeReport(context, status,
+    join(folder, `${outcome.run}.html`),
+    () => runPage(context, { ...task, outcome, results, reproduce }, redaction)) };
 }
 
-function entryLines({ file, ended }: Entry, options: RunOptions): string[] {
+function entryLines({ file, ended, reproduce = '' }: Entry): string[] {
   if (ended instanceof UserError) return [`! ${file}`, ...ended.message.split('\n')];
   const { outcome, worker } = ended;
   const head = `${file}  ${(outcome.wallMs / 1000).toFixed(1)} s${worker === undefined ? '' : ` on ${worker}`}`;
   return outcome.verdict === 'held' ? [`✓ ${head}`, ...caveatLines(outcome.caveats)]
     : [`✗ ${head}`, ...caveatLines(outcome.caveats), ...failureLines(outcome),
-      `again    ${reproduceLine(file, outcome, options)}`, `run      ${outcome.run}`];
+      `again    ${reproduce}`, `run      ${outcome.run}`];
 }
 
 function statusOf(ended: Entry['ended']): number {
@@ -112,8 +123,8 @@ async function summarize(context: CommandContext, entries: readonly Entry[], opt
         ({ file, ...(ended instanceof UserError ? { error: ended.message } : resultJson(ended)) })) })}\n`);
   }
   context.exit(status);
-  await writeReport(context, status, options.junit, () => runJunit(entries.map(({ file, ended }) =>
+  await writeReport(context, status, options.junit, () => runJunit(entries.map(({ file, ended, reproduce = '' }) =>
     (ended instanceof UserError ? { name: file, error: ended.message }
-      : { name: file, outcome: ended.outcome, reproduce: reproduceLine(file, ended.outcome, options) }))));
+      : { name: file, outcome: ended.outcome, reproduce }))));
   if (options.html !== undefined) for (const { writePage } of entries) await writePage?.(options.html, status);
 }

@@ -3,8 +3,9 @@
 import { writeUserFile, EXIT, UserError } from '@netreel/errors';
 import { type Outcome, fileWord, netreelLine } from '@netreel/lab';
 import type { RunResult } from '@netreel/queue';
-import type { Scenario, StepResult } from '@netreel/world';
+import type { ReportRedaction } from '@netreel/share';
 import { STRICT, judgedStrictly } from '../report/caveats.js';
+import type { ReportedRun } from '../report/html.js';
 import type { CommandContext } from './context.js';
 
 /** The options of `run` that change its lab. */
@@ -15,24 +16,26 @@ interface LabChoices {
 }
 
 export const reproduceLine = (file: string, { seed, checks }: Outcome,
-  { engine, images = [], var: vars = {} }: LabChoices): string =>
+  { engine, images = [], var: vars = {} }: LabChoices, redaction: ReportRedaction): string =>
   netreelLine('run', fileWord(file), '--seed', String(seed), ...(engine === undefined ? [] : ['--engine', engine]),
     ...images.flatMap((choice) => ['--images', choice]),
-    ...Object.entries(vars).flatMap(([name, value]) => ['--var', `${name}=${value}`]),
+    ...Object.entries(vars).flatMap(([name, value]) => ['--var', redaction.mask(`${name}=${value}`)]),
     ...(checks.at(-1)?.name === STRICT ? ['--strict'] : []));
 
-/** The result as the user asked to have it judged. */
-export const judged = (result: RunResult, { strict }: { readonly strict?: boolean }): RunResult =>
-  (strict === true ? { ...result, outcome: judgedStrictly(result.outcome) } : result);
+/** The result for all reports: masked, and judged as the user asked. */
+export function reported(result: RunResult, { strict }: { readonly strict?: boolean },
+  redaction: ReportRedaction): RunResult {
+  const outcome = redaction.mask(result.outcome);
+  return { ...result, outcome: strict === true ? judgedStrictly(outcome) : outcome };
+}
 
 export const resultJson = ({ outcome, ...where }: RunResult): object => ({ ...outcome, ...where });
 
 /** The page embeds the console if the run is in the home folder. */
-export async function runPage({ paths }: CommandContext, file: string, { name, lab }: Pick<Scenario, 'name' | 'lab'>,
-  outcome: Outcome, results: readonly StepResult[], choices: LabChoices): Promise<string> {
-  return (await import('../report/html.js')).htmlReport(paths,
-    { name, lab, outcome, reproduce: reproduceLine(file, outcome, choices),
-      results: [...results].sort((a, b) => a.index - b.index) });
+export async function runPage({ paths }: CommandContext, run: ReportedRun,
+  redaction: ReportRedaction): Promise<string> {
+  const results = [...run.results].sort((a, b) => a.index - b.index);
+  return (await import('../report/html.js')).htmlReport(paths, { ...run, results }, redaction);
 }
 
 /** A report that cannot be written decides the exit status only if `status` is success. */

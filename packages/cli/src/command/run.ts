@@ -5,15 +5,15 @@ import type { EngineVersion } from '@netreel/sim';
 import type { Scenario, StepResult } from '@netreel/world';
 import { mustBeWritable, EXIT } from '@netreel/errors';
 import { type RunObserver, conductAndRecord, runAndRecord } from '@netreel/lab';
-import { missedFolders, sharing } from '@netreel/share';
+import { ReportRedaction, missedFolders, sharing } from '@netreel/share';
 import type { RunResult } from '@netreel/queue';
 import { type Variables, readScenarioFile } from '@netreel/scenario';
 import { runJunit } from '../report/run-junit.js';
 import { outcomeLines } from '../report/outcome.js';
-import { stepPrinter } from '../report/steps.js';
+import { maskedResult, stepPrinter } from '../report/steps.js';
 import type { CommandContext } from './context.js';
 import { tellOfLeavingSecrets } from './leaving.js';
-import { judged, reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
+import { reported, reproduceLine, resultJson, runPage, writeReport } from './run-report.js';
 import type { OnOptions } from './submit.js';
 
 export interface RunOptions extends OnOptions {
@@ -62,16 +62,19 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   const write = options.json === true ? context.err : context.out;
   const steps = stepPrinter(context, scenario.steps.length, options.json);
   const results: StepResult[] = [];
-  const ran = judged(await execute(context, scenario, text, options, {
+  const redaction = new ReportRedaction(scenario);
+  const ran = reported(await execute(context, scenario, text, options, {
     ...steps,
-    result: (result) => {
+    notice: redaction.before(steps.notice),
+    result: (raw) => {
+      const result = maskedResult(raw, redaction);
       results.push(result);
       steps.result(result);
-    } }), options);
+    } }).catch(redaction.rethrow), options, redaction);
   // Steps may have fetched images that are newer than the lab.
   share.chooseDate?.({ lab: scenario.lab, text, mayAdvance: false, projectImages: [] });
   const { outcome, worker, store } = ran;
-  const reproduce = reproduceLine(file, outcome, options);
+  const reproduce = reproduceLine(file, outcome, options, redaction);
   write(`${outcomeLines(outcome, reproduce).join('\n')}\n`);
   if (worker !== undefined) write(`worker   ${worker}\n`);
   if (store !== undefined) write(`store    ${store}\n`);
@@ -80,7 +83,7 @@ async function runOne(context: CommandContext, file: string, options: RunOptions
   context.exit(status);
   await writeReport(context, status, options.junit, () => runJunit([{ name: scenario.name, outcome, reproduce }]));
   await writeReport(context, status, options.html,
-    () => runPage(context, file, scenario, outcome, results, options));
+    () => runPage(context, { ...scenario, outcome, results, reproduce }, redaction));
 }
 
 async function execute(context: CommandContext, scenario: Scenario, text: string, options: RunOptions,

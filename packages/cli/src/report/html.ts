@@ -3,12 +3,14 @@
 
 import { type EmbeddedConsole, embeddedConsole } from '@netreel/console';
 import type { SearchRecord } from '@netreel/explore';
+import type { ReportRedaction } from '@netreel/share';
 import { type LabSpec, MILLISECOND, type SimTime } from '@netreel/sim';
 import { anomalyLines } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
 import type { CheckOutcome, Outcome, Paths } from '@netreel/lab';
 import { caveatSection } from './caveats.js';
 import { escaped } from './markup.js';
+import { maskedConsole } from './masked-console.js';
 import { htmlPage } from './page.js';
 import { STYLE } from './style.js';
 import { headline, outputOf } from './steps.js';
@@ -26,13 +28,15 @@ export interface ReportedRun {
 /** A search report holds the runs of so many findings. */
 const RUNS_MAX = 10;
 
-export async function htmlReport(paths: Paths, report: ReportedRun): Promise<string> {
+/** `report` is masked already; `redaction` is for the run that the page embeds. */
+export async function htmlReport(paths: Paths, report: ReportedRun, redaction: ReportRedaction): Promise<string> {
   const { name, lab, results, outcome, reproduce } = report;
   const failed = outcome.checks.filter(({ held }) => !held);
   const held = outcome.checks.length - failed.length;
   const verdict = outcome.verdict === 'held' ? 'All checks held'
     : `${failed.length} of ${outcome.checks.length} checks failed`;
-  return reportPage(await embeddedConsole(paths, [outcome.run]), { kind: 'run', name, verdict, state: outcome.verdict,
+  const embedded = await embeddedConsole(paths, [outcome.run], { mask: (data) => maskedConsole(data, redaction) });
+  return reportPage(embedded, { kind: 'run', name, verdict, state: outcome.verdict,
     table: { 'virtual time': shortTime(outcome.virtualNs), 'wall time': `${(outcome.wallMs / 1000).toFixed(1)} s`,
       seed: outcome.seed, records: outcome.events, frames: outcome.frames, run: outcome.run } }, `
 ${failed.length === 0 ? '' : `<section><h2>What failed</h2>${failed.map(failure).join('')}</section>`}
@@ -49,17 +53,19 @@ ${KEY}
 <p class="hash">${escaped(outcome.history)}</p></section>`);
 }
 
-export async function searchReport(paths: Paths, search: SearchRecord): Promise<string> {
-  const { name, findings, runs, runsPerSecond, seed, id } = search;
+export async function searchReport(paths: Paths, search: SearchRecord, redaction: ReportRedaction): Promise<string> {
+  const { name, findings, runs, runsPerSecond, seed, id, caveats } = redaction.mask(search);
   const recorded = findings.flatMap(({ recordedRun }) => recordedRun ?? []).slice(0, RUNS_MAX);
   const plain = findings.map(({ check, detail, bugs, scheduleLines, anomaly }) => failure({ name: check, held: false,
     detail, ...(anomaly === undefined ? {} : { anomaly }),
     because: [...scheduleLines, ...bugs.map((bug) => `known bug ${bug.name}: ${bug.description}`)] }));
-  return reportPage(await embeddedConsole(paths, recorded, [search]), { kind: 'search', name,
+  const embedded = await embeddedConsole(paths, recorded,
+    { searches: [search], mask: (data) => maskedConsole(data, redaction) });
+  return reportPage(embedded, { kind: 'search', name,
     state: findings.length === 0 ? 'held' : 'failed',
     verdict: findings.length === 0 ? 'No run failed' : `${findings.length} finding${findings.length === 1 ? '' : 's'}`,
     table: { runs, 'runs a second': runsPerSecond, seed, search: id } },
-  `${caveatSection(search.caveats)}<div id="console"></div><noscript><h2>Findings</h2>${plain.join('')}</noscript>`);
+  `${caveatSection(caveats)}<div id="console"></div><noscript><h2>Findings</h2>${plain.join('')}</noscript>`);
 }
 
 interface Heading {

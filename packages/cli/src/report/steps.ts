@@ -1,6 +1,7 @@
 // What each step showed, as it happens: its title, the command, what came out, whether it was as expected.
 
 import { describeFault } from '@netreel/host';
+import type { ReportRedaction } from '@netreel/share';
 import { formatTime, writeDuration } from '@netreel/sim';
 import { readableLoad } from '@netreel/views';
 import type { StepResult } from '@netreel/world';
@@ -64,6 +65,11 @@ export function headline(result: StepResult): string {
     case 'phase': return `phase: ${step.name}`;
     case 'check': return `check: ${step.checks.map((check) => check.name).join(', ')}`;
   }
+}
+
+/** A workload's record is put into words first, as a mask could make it unreadable. */
+export function maskedResult(result: StepResult, redaction: ReportRedaction): StepResult {
+  return redaction.mask({ ...result, stdout: outputOf(result), stderr: '' });
 }
 
 /** What it printed, as people read it. */

@@ -7,7 +7,7 @@ import { FindingWriter, Search, type WorkerPool, WrittenScenario, fastPool, slug
 import { withPinnedImages } from '@netreel/guests';
 import { fileWord, machineFor, shellWord } from '@netreel/lab';
 import { ScenarioText, type ScenarioSource, readScenarioFile, scenarioOf } from '@netreel/scenario';
-import { sharing } from '@netreel/share';
+import { ReportRedaction, sharing } from '@netreel/share';
 import { millisecondsOf, nanosecondsOf } from '../duration.js';
 import { warn } from '../options.js';
 import { nearestPlaces } from '../recording.js';
@@ -22,6 +22,8 @@ interface Subject {
   readonly source: ScenarioSource;
   readonly written: WrittenScenario;
   readonly pool: WorkerPool;
+  /** Absent for a function, whose secrets are not known. */
+  readonly redaction?: ReportRedaction;
   report(finding: Shrunk): Promise<Finding>;
 }
 
@@ -62,7 +64,8 @@ function checkOptions(subject: unknown, options: ExploreOptions): void {
 
 async function searched(subject: Subject, { runs = 100, seed = 1, stopAtFirst = true, time }: ExploreOptions):
 Promise<ExploreOutcome> {
-  const { source, written, pool } = subject;
+  const { source, written, pool, redaction } = subject;
+  const mask = <T>(value: T): T => redaction?.mask(value) ?? value;
   const search = new Search(written, { pool, cache: undefined, isOver: () => false, isInterrupted: () => false,
     ran: () => undefined, shrinking: () => undefined },
   { stopAtFirst, timeMs: time === undefined ? undefined : millisecondsOf(nanosecondsOf('time', time)) });
@@ -71,28 +74,34 @@ Promise<ExploreOutcome> {
   try {
     const budget = await search.prepare(source, (note) => notes.push(note));
     await search.run(budget, { from: seed, count: runs }, async (each) => findings.push(await subject.report(each)));
+  } catch (error) {
+    redaction?.rethrow(error);
+    throw error;
   } finally {
     await pool.close();
   }
   if (findings.length > 0) throw new ExploreFailed(findings, search.runs);
-  search.lateLines().forEach(warn);
+  mask(search.lateLines()).forEach(warn);
   const { sometimes } = search.coverage;
-  return { runs: search.runs, notes: [...notes, ...search.lateLines()], caveats: search.caveats,
-    neverReached: Object.keys(sometimes).filter((name) => !sometimes[name]) };
+  return mask({ runs: search.runs, notes: [...notes, ...search.lateLines()], caveats: search.caveats,
+    neverReached: Object.keys(sometimes).filter((name) => !sometimes[name]) });
 }
 
 function fileSubject(file: string, { vars }: ExploreOptions): Subject {
   const context = { paths: nearestPlaces(), notice: warn };
   const { text } = readScenarioFile(file, undefined, sharing(context), { vars: asTexts(vars) });
   const source = new ScenarioText(file, text);
-  const { lab, name } = scenarioOf(source);
+  const scenario = scenarioOf(source);
+  const { lab, name } = scenario;
+  const redaction = new ReportRedaction(scenario);
   const written = new WrittenScenario(source, lab);
   written.ensureChecks();
   machineFor(lab);
-  const writer = new FindingWriter(join(context.paths.home, 'found', slugOf(name) || 'scenario'), file, written);
-  return { source, written, pool: fastPool(lab, () => undefined), async report(finding) {
+  const writer = new FindingWriter(join(context.paths.home, 'found', slugOf(name) || 'scenario'), file, written,
+    redaction);
+  return { source, written, redaction, pool: fastPool(lab, () => undefined), async report(finding) {
     const record = await withRecordedRun(context, writer.write(finding));
-    return findingOf(finding, `npx --no netreel run ${shellWord(fileWord(relative(process.cwd(), record.file)))}`,
-      record.recordedRun);
+    return findingOf(redaction.mask(finding, ['causes']),
+      `npx --no netreel run ${shellWord(fileWord(relative(process.cwd(), record.file)))}`, record.recordedRun);
   } };
 }

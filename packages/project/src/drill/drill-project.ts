@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type WorkerPool, slugOf } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/images';
 import { netreelLine } from '@netreel/lab';
-import { missedFolders } from '@netreel/share';
+import { ReportRedaction, missedFolders } from '@netreel/share';
 import type { LabSpec } from '@netreel/sim';
 import type { ProjectContext } from '../context.js';
 import { findingsOf } from '../findings/causes.js';
@@ -15,6 +15,7 @@ import { withFiles } from './cell-files.js';
 import { withDependence } from './cell.js';
 import { compareTables } from './compare.js';
 import { type DrillHost, type DrillResult, runDrill } from './drill.js';
+import { maskDrill } from './mask.js';
 import { type DrillReport, reportOf } from './report.js';
 import { type DrillRequest, type PreparedDrill, prepareDrill } from './request.js';
 import type { Written } from './subject.js';
@@ -29,6 +30,8 @@ export interface DrillRunner extends Omit<DrillHost, 'pool'> {
 
 export interface FinishedDrill {
   readonly report: DrillReport;
+  /** Has masked the report. The runs that a page embeds need it too. */
+  readonly redaction: ReportRedaction;
   readonly lab: LabSpec;
   /** Holds the scenarios of the cells. */
   readonly folder: string;
@@ -50,7 +53,9 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     const imageWarnings = options.project === undefined || runner.isRemote ? []
       : await requireImages(context, options.project, lab.images, file);
     if (options.full === undefined) context.progress?.(hintOf(prepared));
-    const result = await execute(prepared, runner);
+    const redaction = new ReportRedaction(scenario);
+    const result = await execute(prepared,
+      { ...runner, found: (cause) => runner.found?.(maskDrill(redaction, cause)) }).catch(redaction.rethrow);
     const folder = join(context.paths.home, 'drills', slugOf(name) || 'scenario');
     const judged = withFiles(result, written, folder);
     const remedied = await tryRemedies(context, prepared, findingsOf(judged, options.project), folder,
@@ -61,8 +66,9 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     const table: DrillTable = { name, seed: written.seed, lastingNs, delayNs, withinNs, services, faults, rows, images,
       cells: withDependence(judged.map(cellOfVariants), needed), ...remedied, caveats,
       nodes, notes: [...imageWarnings, ...notes] };
+    const masked = maskDrill(redaction, table);
     return { lab, folder, files: written.files, scenarios: judged.map((variants) => worstOf(variants).run?.content),
-      report: reportOf(table, saved && compareTables(saved, table), strict) };
+      redaction, report: reportOf(masked, saved && compareTables(maskDrill(redaction, saved), masked), strict) };
   });
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Flow } from '@netreel/explore';
 import { type FailureKind, type Outcome, runAndRecord } from '@netreel/lab';
 import { composeElsewhere, readScenarioFile } from '@netreel/scenario';
-import { sharing } from '@netreel/share';
+import { ReportRedaction, sharing } from '@netreel/share';
 import { type CaveatGroup, readLoad, standInsOf } from '@netreel/views';
 import type { Deployment, StepResult } from '@netreel/world';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
@@ -55,21 +55,24 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
     const environment = { ...process.env, ...Object.fromEntries(recording?.secrets ?? []) };
     const { scenario, text } = readScenarioFile(file, undefined, sharing(context), { environment },
       imageOptions.length > 0 ? imageOptions : undefined);
+    const redaction = new ReportRedaction(scenario);
     const results: StepResult[] = [];
     const missedNames: string[] = [];
     const outcome = await runAndRecord(context, scenario, text,
-      { notice: context.notice, computed: meter.computed, began: watch.began,
+      { notice: redaction.before(context.notice), computed: meter.computed, began: watch.began,
         committed: (commit) => { missedNames.push(...missedNamesIn(commit)); },
         result: (result) => { results.push(result); } });
-    const { run, caveats = [] } = outcome;
+    const { run, caveats = [] } = redaction.mask(outcome, ['name']);
     const deployment = scenario.compose!;
-    const failure = failureOf(deployment, outcome, results);
+    const failure = redaction.mask(failureOf(deployment, outcome, results));
+    const answers = [...failure === undefined ? probes.answers(results) : []]
+      .map(([endpoint, each]) => [endpoint, { ...each, failure: redaction.mask(each.failure) }] as const);
     const standIns = deployment.services.filter(({ name, containers }) =>
       standInsOf(caveats, [...containers, ...tasksIn(caveats, `${deployment.project}_${name}`)]).length > 0);
     return { run, caveats, failure, missedNames, standIns: standIns.map(({ name }) => name),
       startTimesNs: failure === undefined ? meter.times(results) : new Map(),
-      answers: failure === undefined ? probes.answers(results) : new Map(),
-      recorded: recordedOf(results), flows: watch.flows() };
+      answers: new Map(answers),
+      recorded: redaction.mask(recordedOf(results)), flows: watch.flows() };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
