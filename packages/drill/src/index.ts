@@ -23,7 +23,8 @@ export { type TargetChoice, columnsOf, isNeeded, targetsOf } from './plan/target
 export { type Variant, faultMoment } from './plan/variant.js';
 export { type SavedCell, compareTables } from './report/compare.js';
 export { findingParts, markOf } from './report/finding-words.js';
-export { type DrillReport, changeOf, failsDrill, reportOf } from './report/report.js';
+export { type DrillReport, changeOf, failsDrill, isOpenWarning, reportOf }
+  from './report/report.js';
 export { type Cell, type DrillTable, failsUnaccepted, hasFailed, roughly } from './report/table.js';
 export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, imitationWords,
   sectionsOf, storyOf, toneOf, unnoticedWords, verdictWords } from './report/words.js';

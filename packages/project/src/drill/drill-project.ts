@@ -5,7 +5,7 @@ import { type CellFacts, type DrillReport, type DrillTable, PRESETS, type Writte
   compareTables, findingsOf, reportOf, unusedAcceptances, worstOf } from '@netreel/drill';
 import { type WorkerPool, slugOf } from '@netreel/explore';
 import { withPinnedImages } from '@netreel/images';
-import { missedFolders } from '@netreel/share';
+import { ReportRedaction, missedFolders } from '@netreel/share';
 import type { LabSpec } from '@netreel/sim';
 import type { ProjectContext } from '../context.js';
 import { requireImages } from '../images/require.js';
@@ -13,6 +13,7 @@ import { readBaseline } from './baseline.js';
 import { withFiles } from './cell-files.js';
 import { type DrillHost, type DrillResult, runDrill } from './drill.js';
 import { locationOf } from './location.js';
+import { maskDrill } from './mask.js';
 import { tryRemedies } from './remedies.js';
 import { type DrillRequest, type PreparedDrill, prepareDrill } from './request.js';
 
@@ -24,6 +25,8 @@ export interface DrillRunner extends Omit<DrillHost, 'pool'> {
 
 export interface FinishedDrill {
   readonly report: DrillReport;
+  /** Has masked the report. The runs that a page embeds need it too. */
+  readonly redaction: ReportRedaction;
   readonly lab: LabSpec;
   /** Holds the scenarios of the cells. */
   readonly folder: string;
@@ -50,7 +53,9 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
       context.progress?.('For redeploys, idle times, start orders and more, '
         + `write \`drill: { preset: full }\` in ${file}.`);
     }
-    const result = await execute(prepared, runner);
+    const redaction = new ReportRedaction(scenario);
+    const result = await execute(prepared,
+      { ...runner, found: (cause) => runner.found?.(maskDrill(redaction, cause)) }).catch(redaction.rethrow);
     const folder = join(context.paths.home, 'drills', slugOf(name) || 'scenario');
     const judged = withFiles(result, written, folder);
     const findings = findingsOf(judged.flat())
@@ -63,9 +68,10 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
     const table: DrillTable = { name, seed: written.seed, lastingNs, delayNs, withinNs, services, faults, rows, images,
       cells: cellsOf(judged, rows), ...remedied, caveats,
       nodes, notes: [...imageWarnings, ...notes, ...unused] };
+    const masked = maskDrill(redaction, table);
     return { lab, folder, files: written.files, scenarios: judged.map((variants) => worstOf(variants).scenario),
       facts: judged.flat().flatMap(({ facts }) => facts ?? []),
-      report: reportOf(table, saved && compareTables(saved, table), strict) };
+      redaction, report: reportOf(masked, saved && compareTables(maskDrill(redaction, saved), masked), strict) };
   });
 }
 
