@@ -28,6 +28,7 @@ steps:
 `;
 const GUESTS = `name: guests
 hosts: 1
+share: ./web.yaml
 steps:
   - host1: docker run --rm python:3 python -c 'print(6 * 7)'
   - host1: docker run --rm node:20 node -p "crypto.generateKeyPairSync('ed25519').publicKey.export({format:'jwk'})"
@@ -100,7 +101,7 @@ describe('the kept build', () => {
     expect(anyway.stdout).not.toContain('Node.js');
   });
 
-  it('finds PostgreSQL, Python and koffi', async () => {
+  it('finds PostgreSQL, Python, koffi and shared files', async () => {
     expect(await call(['verify', 'guests'])).toMatchObject({ status: 0 });
   });
 

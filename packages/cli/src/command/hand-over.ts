@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { EXIT, UserError } from '@netreel/errors';
 import { type JournalChoice, OtherBuildError, describeBuild, keptBuildOf, manifestOf, shellWord, untrustedChecks,
   withRun } from '@netreel/lab';
-import type { RunManifest } from '@netreel/runtime';
+import { type RunManifest, bundlesOf } from '@netreel/runtime';
 import type { CommandContext } from './context.js';
 import { type TrustOptions, checksText, mustTrust } from './trust.js';
 
@@ -32,7 +32,7 @@ export async function handToPath(context: CommandContext, line: CommandLine, pat
     const checks = untrustedChecks(context.paths, manifest);
     if (checks.size > 0) await mustTrust(checksText(manifest.run, checks), line.options);
   }
-  launch(context, root, line, manifest.run, line.options.trust === true && version !== UNGUARDED.version);
+  launch(context, root, line, manifest, line.options.trust === true && version !== UNGUARDED.version);
   return true;
 }
 
@@ -54,7 +54,7 @@ export async function handToKeptBuild(context: CommandContext, line: CommandLine
   }
   // A kept build is a bundle and has no compiled packages.
   delete process.env['NETREEL_UNBUNDLED'];
-  launch(context, root, line, run, line.options.trust === true || build.isReceived);
+  launch(context, root, line, manifest, line.options.trust === true || build.isReceived);
 }
 
 /** `path`: a checkout, a package, its launcher, or a project that has the package installed. */
@@ -78,12 +78,17 @@ function wordsOf({ name, reference: typed, rest }: CommandLine, reference: strin
   return [name, typed.endsWith('.reel') || typed.includes('/') ? typed : reference, ...rest];
 }
 
-function launch({ paths }: CommandContext, root: string, line: CommandLine, run: string, trust: boolean): void {
+function launch({ paths }: CommandContext, root: string, line: CommandLine, manifest: RunManifest,
+  trust: boolean): void {
+  const { run } = manifest;
   const { redis } = line.options;
+  const fileIn = ({ runs }: typeof paths): string => join(runs, `${run}.reel`);
+  const holder = redis !== undefined ? undefined
+    : [paths, paths.beside ?? paths].find((each) => existsSync(fileIn(each)));
   // The other build gets the run's file: it may not be able to read the newer runs of the home.
-  const file = redis !== undefined ? undefined
-    : [paths, paths.beside ?? paths].map(({ runs }) => join(runs, `${run}.reel`)).find((each) => existsSync(each));
-  process.env['NETREEL_HOME'] = paths.home;
+  // Shared folders lie outside that file, so a run that has any is passed by its name and home.
+  const file = holder && bundlesOf(manifest).length === 0 ? fileIn(holder) : undefined;
+  process.env['NETREEL_HOME'] = (file === undefined ? holder ?? paths : paths).home;
   // `--store` overrides this variable, and is not passed on.
   if (redis === undefined) delete process.env['NETREEL_JOURNAL'];
   process.argv.splice(2, Infinity, ...wordsOf(line, file ?? run), ...(trust ? ['--trust'] : []));
