@@ -8,6 +8,7 @@ import { passThrough } from './command.mjs';
 import { checkNode, preparePackages } from './packages.mjs';
 import { root } from './places.mjs';
 import { installPackages } from '../../test/full/node-packages/install.mjs';
+import { overBudget, saveAsUsual } from '../../test/support/jest/cpu-budget.cjs';
 import { cpuSeconds, readMeasurements } from '../../test/support/jest/cpu-time.cjs';
 import { unexpectedSkips } from '../../test/support/jest/skips.mjs';
 import { prepareServers } from './servers.mjs';
@@ -35,11 +36,13 @@ function choosesFiles(args) {
   return positionals.length > 0 || ['all', 'selectProjects', 'testPathPatterns'].some((name) => name in values);
 }
 
-function printCpuTimes(log, setUpSeconds) {
+function printCpuTimes(measurements, setUpSeconds) {
   console.log('The test files that took the most CPU time:');
-  for (const { testPath, seconds } of readMeasurements(log).slice(0, FILES_SHOWN)) {
-    console.log(`${seconds.toFixed(1).padStart(7)} s  ${relative(root, testPath)}`);
+  for (const { file, seconds } of measurements.slice(0, FILES_SHOWN)) {
+    console.log(`${seconds.toFixed(1).padStart(7)} s  ${file}`);
   }
+  // The budgets are those of the samples that CI runs.
+  if (!process.env.TEST_EXHAUSTIVE) for (const line of overBudget(measurements)) console.log(`! ${line}`);
   if (process.platform !== 'linux') return;
   const minutes = (seconds) => (seconds / 60).toFixed(1);
   console.log(`CPU time: ${minutes(cpuSeconds())} minutes, of which set-up took ${minutes(setUpSeconds)}`);
@@ -69,7 +72,10 @@ try {
   const status = await passThrough(process.execPath,
     [HEAP_FLAG, jest, '--json', `--outputFile=${report}`, ...workers, ...words, ...selection],
     { cwd: root, env: { ...process.env, TEST_CPU_LOG: cpuLog } });
-  printCpuTimes(cpuLog, setUpSeconds);
+  const measurements = readMeasurements(cpuLog)
+    .map(({ testPath, seconds }) => ({ file: relative(root, testPath), seconds }));
+  printCpuTimes(measurements, setUpSeconds);
+  if (process.env.WRITE_CPU_TIMES) saveAsUsual(measurements);
   const result = JSON.parse(readFileSync(report, 'utf8'));
   passed = result.numPassedTests;
   skipped = result.numPendingTests + result.numTodoTests;

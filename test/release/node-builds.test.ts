@@ -1,15 +1,18 @@
 // Nothing of the machine enters a history. Runs are verified in another folder, time zone and locale, by each Node.js
-// in `.netreel/nodes`, which `.ci/run` installs. One of them is another build of the version that runs this test.
+// in `.netreel/nodes`, which `.ci/install` fills. One of them is another build of the version that runs this test.
 
 import { execFile, execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Outcome } from '@netreel/lab';
 import { ROOT, TOUR, lastObject, netreel, temporaryFolder } from '../support/command.js';
+import { IS_EXHAUSTIVE } from './extent.js';
 
 const NODES = join(ROOT, '.netreel', 'nodes');
-const nodes = (existsSync(NODES) ? readdirSync(NODES) : []).map((name) => join(NODES, name, 'bin', 'node'))
-  .filter((node) => existsSync(node));
+const majors = existsSync(NODES) ? readdirSync(NODES).sort() : [];
+const nodes = majors
+  .filter((major) => IS_EXHAUSTIVE || major === majors.at(-1) || process.version.startsWith(`v${major}.`))
+  .map((major) => join(NODES, major, 'bin', 'node')).filter((node) => existsSync(node));
 const versionOf = (node: string) => execFileSync(node, ['--version'], { encoding: 'utf8' });
 const folder = temporaryFolder();
 const home = join(folder, 'home');

@@ -1,4 +1,4 @@
-// Netreel on the other supported versions of Node.js: those in `.netreel/nodes/VERSION/bin`, which `.ci/run` installs.
+// Netreel on the other supported versions of Node.js, which `.ci/install` puts into `.netreel/nodes/VERSION/bin`.
 
 import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Outcome } from '@netreel/lab';
 import { JEST, ROOT, temporaryFolder } from '../support/command.js';
+import { IS_EXHAUSTIVE } from './extent.js';
 
 const FOLDER = join(ROOT, '.netreel', 'nodes');
 const nodeOf = (version: string): string => join(FOLDER, version, 'bin', 'node');
@@ -13,13 +14,16 @@ const versions = (existsSync(FOLDER) ? readdirSync(FOLDER) : [])
   .filter((version) => existsSync(nodeOf(version)) && !process.versions.node.startsWith(`${version}.`));
 if (versions.length === 0) process.stderr.write('no Node in .netreel/nodes: runs on other versions are skipped\n');
 
+const OF_BINDINGS = 'packages/nodejs/src/bindings/table';
 /** What depends on the internals of Node.js. */
-const OF_PROGRAMS = ['packages/nodejs/src/bindings/table', 'test/full/nodejs/secure', 'test/full/nodejs/endings',
+const OF_PROGRAMS = [OF_BINDINGS, 'test/full/nodejs/secure', 'test/full/nodejs/endings',
   'packages/testkit/test/node-beside', 'test/full/nodejs/interrupt', 'test/full/nodejs/isolation',
   'test/full/nodejs/uncaught',
   'test/full/guests/contract'];
 /** In a process of its own: Node.js 24 can abort when it collects a session of its server that got broken frames. */
 const OF_HTTP2 = ['packages/nodejs/src/http2/flaws'];
+const JEST_RUNS = IS_EXHAUSTIVE ? [OF_PROGRAMS, OF_HTTP2] : [[OF_BINDINGS], OF_HTTP2];
+const MODES = IS_EXHAUSTIVE ? ['embedded', 'processes'] : ['embedded'];
 
 async function historyOn(node: string, mode: string, home: string): Promise<string> {
   const { stdout } = await promisify(execFile)(node, [join(ROOT, 'netreel'), 'run', join(ROOT, 'tour.yaml'), '--json',
@@ -34,13 +38,13 @@ async function historyOn(node: string, mode: string, home: string): Promise<stri
   let expected: string;
   beforeAll(async () => { expected = await historyOn(process.execPath, 'embedded', home); });
 
-  it.each(versions.flatMap((version) => [[version, 'embedded'], [version, 'processes']] as const))(
+  it.each(versions.flatMap((version) => MODES.map((mode) => [version, mode] as const)))(
     '%s records the same history of the tour, %s', async (version, mode) => {
       expect(await historyOn(nodeOf(version), mode, home)).toBe(expected);
     });
 
   it.each(versions)('%s passes the tests of users\' programs', async (version) => {
-    for (const files of [OF_PROGRAMS, OF_HTTP2]) {
+    for (const files of JEST_RUNS) {
       const { stderr } = await promisify(execFile)(nodeOf(version),
         [...JEST, '--runInBand', ...files], { cwd: ROOT });
       expect(stderr).toContain(`Test Suites: ${files.length} passed`);

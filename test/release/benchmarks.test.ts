@@ -1,10 +1,11 @@
 // Benchmarks run rarely and have no types, so a change of the product would break them unnoticed.
 
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join, parse } from 'node:path';
+import { IS_EXHAUSTIVE } from './extent.js';
 
-const BENCH = join(__dirname, '../../bench');
+const BENCH = join(__dirname, '../bench');
 
 /** One or a few cheap variants of each. All of them would take a quarter of an hour. */
 const SAMPLES = {
@@ -40,12 +41,23 @@ const SAMPLES = {
 };
 /** These measure other programs, which may be missing. */
 const PEERS = ['linux-tcp', 'yardstick'];
+const SMOKE = 'udp-tunnel';
+const sampled = Object.entries(SAMPLES).filter(([name]) => IS_EXHAUSTIVE || name === SMOKE);
 
 it('has a sample of every benchmark', () => {
   expect(Object.keys(SAMPLES)).toEqual(readdirSync(join(BENCH, 'cases')).map((file) => parse(file).name).sort());
 });
 
-it.each(Object.entries(SAMPLES))('%s gives figures', (name, variants) => {
+it('every benchmark loads, and has the variants of its sample', () => {
+  const script = `const cases = await Promise.all(process.argv.slice(1).map((name) => import(name)));
+    process.stdout.write(JSON.stringify(cases.map(({ variants }) => variants)));`;
+  const files = Object.keys(SAMPLES).map((name) => `./cases/${name}.mjs`);
+  const json = execFileSync(process.execPath, ['--input-type=module', '-e', script, ...files],
+    { cwd: BENCH, encoding: 'utf8', env: process.env });
+  expect(JSON.parse(json)).toEqual(Object.values(SAMPLES).map((sample) => expect.arrayContaining(sample)));
+});
+
+it.each(sampled)('%s gives figures', (name, variants) => {
   const words = ['--quick', '--repeats', '1', '--only', name, ...variants.flatMap((each) => ['--variant', each])];
   const { stdout } = spawnSync(process.execPath, [join(BENCH, 'run.mjs'), ...words],
     { encoding: 'utf8', env: process.env });
