@@ -33,7 +33,7 @@ export { type Acceptance, DRILL_FAULT_NAMES, drillShape } from './drill-shape.js
 export { type HarBody, type HarEntry, type HarHeader, type HarRequest, type HarResponse,
   headerOf } from './har/entry.js';
 export { REQUESTS_IN_SEQUENCE_MAX } from './request-shape.js';
-export { SECRETS_FILE, readSecrets } from './secrets.js';
+export { SECRETS_FILE, SECRET_PREFIX, readSecrets } from './secrets.js';
 export { readHar, readHarFile } from './har/read.js';
 export { authorityCertificate, issue } from './certificate/authority.js';
 export { privateCredentials } from './certificate/private.js';

@@ -132,7 +132,8 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   })));
   const clients = new Clients(project, [...requests.map(({ endpoint }) => endpoint), ...recording?.endpoints ?? []]);
   storeSecrets(recording?.secrets ?? new Map());
-  create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, recording, trial?.startTimesNs, stubs));
+  create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, recording, trial?.startTimesNs, stubs,
+    trial?.traffic));
   return { project, cluster, services: services.map((each) => afterTrial(each, trial)), obstacle, trial, requests,
     recording, stubs };
 }

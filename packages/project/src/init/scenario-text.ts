@@ -7,6 +7,7 @@ import type { ClusterPlan } from './cluster-plan.js';
 import type { Recording } from './har/recording.js';
 import { NO_STUBS, stubLines } from './outside-stubs.js';
 import { type Clients, type Requests, answerCommand, publishKey, targetKeys } from './requests.js';
+import type { Traffic } from './traffic.js';
 
 /** The keys that the scenario shares with the trial before it. */
 export interface LabKeys {
@@ -36,7 +37,8 @@ const flow = (value: unknown): string =>
 const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
 
 export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Clients, requests: readonly Requests[],
-  recording: Recording | undefined, startTimesNs: ReadonlyMap<string, number> = new Map(), stubs = NO_STUBS): string {
+  recording: Recording | undefined, startTimesNs: ReadonlyMap<string, number> = new Map(), stubs = NO_STUBS,
+  traffic: readonly Traffic[] = []): string {
   const placement = project.services.map(({ name, hosts }) =>
     `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`);
   const { publish } = publishKey([...requests.map(({ endpoint }) => endpoint), ...recording?.endpoints ?? []]);
@@ -69,15 +71,20 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     ...asked ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.']
       : ['  # No port was found to send requests to, and netreel drill needs some, such as:',
         '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }'],
+    ...traffic.flatMap(({ setUp }) => stepLines(setUp)),
     ...requests.map(({ name, endpoint, path, rate }) => `  - workload: ${flow({ name,
       ...targetKeys(endpoint, path), rate: recording ? '1/s' : rate, for: LASTING })}`),
     ...recording ? recordedLines(recording) : [],
+    ...traffic.flatMap(({ workloads }) => stepLines(workloads.map((each) => ({ workload: { ...each, for: LASTING } })))),
     `  - wait: ${LASTING}`,
     ...asked ? ['  - use: answers'] : [],
+    ...traffic.flatMap(({ checks }) => stepLines(checks)),
     '  # Your own test goes here. It must exit with 0 after every fault.',
     `  # - ${keys.cluster ? 'router: curl -fsS http://NODE:PORT/your/page' : testExample(project, requests)}`,
   ].join('\n')}\n`;
 }
+
+const stepLines = (steps: readonly object[]): string[] => steps.map((step) => `  - ${flow(step)}`);
 
 function recordedLines({ workload: { name, ...keys } }: Recording): string[] {
   const document = new Document([{ workload: { name, for: LASTING, ...keys } }], { version: '1.1' });

@@ -16,6 +16,8 @@ import { FlowWatch } from './reach.js';
 import { type Answers, type Clients, type Endpoint, publishKey } from './requests.js';
 import type { LabKeys } from './scenario-text.js';
 import type { StartMeter } from './start-times.js';
+import type { Traffic } from './traffic.js';
+import { type LabScript, TrialLab } from './trial-lab.js';
 
 export interface Trial {
   readonly run: string;
@@ -26,6 +28,7 @@ export interface Trial {
   readonly answers: ReadonlyMap<Endpoint, Answers>;
   /** What came of the requests of a HAR file. */
   readonly recorded: { readonly load: Load | undefined; readonly failure: string | undefined } | undefined;
+  readonly traffic: readonly Traffic[];
   readonly flows: readonly Flow[];
   /** The services for which a stand-in ran. */
   readonly standIns: readonly string[];
@@ -43,7 +46,7 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
   const watch = new FlowWatch();
   const waits = endpoints.map((endpoint) => clients.step(endpoint, waitCommand(endpoint, endpoints)));
   const steps = [...clients.setUp(), ...(waits.length === 0 ? [] : [{ together: waits }]),
-    ...(recording ? recordedSteps(recording) : []), ...probes.steps(), ...meter.steps()];
+    ...(recording ? recordedSteps(recording) : []), ...probes.steps()];
   mkdirSync(context.paths.home, { recursive: true });
   const folder = mkdtempSync(join(context.paths.home, 'init-'));
   try {
@@ -56,12 +59,17 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
     const { scenario, text } = readScenarioFile(file, undefined, sharing(context), { environment },
       imageOptions.length > 0 ? imageOptions : undefined);
     const redaction = new ReportRedaction(scenario);
-    const results: StepResult[] = [];
+    const lab = new TrialLab(scenario, text, new Map());
+    const { results } = lab;
+    const traffic: Traffic[] = [];
+    const script = (function* (): LabScript<void> {
+      yield* lab.run(...meter.steps());
+    })();
     const missedNames: string[] = [];
-    const outcome = await runAndRecord(context, scenario, text,
+    const outcome = await runAndRecord(context, lab.scenario, text,
       { notice: redaction.before(context.notice), computed: meter.computed, began: watch.began,
         committed: (commit) => { missedNames.push(...missedNamesIn(commit)); },
-        result: (result) => { results.push(result); } });
+        result: (result) => lab.advance(script, result) });
     const { run, caveats = [] } = redaction.mask(outcome, ['name']);
     const deployment = scenario.compose!;
     const failure = redaction.mask(failureOf(deployment, outcome, results));
@@ -69,7 +77,7 @@ export async function tryProject(context: ProjectContext, keys: LabKeys, imageOp
       .map(([endpoint, each]) => [endpoint, { ...each, failure: redaction.mask(each.failure) }] as const);
     const standIns = deployment.services.filter(({ name, containers }) =>
       standInsOf(caveats, [...containers, ...tasksIn(caveats, `${deployment.project}_${name}`)]).length > 0);
-    return { run, caveats, failure, missedNames, standIns: standIns.map(({ name }) => name),
+    return { run, traffic, caveats, failure, missedNames, standIns: standIns.map(({ name }) => name),
       startTimesNs: failure === undefined ? meter.times(results) : new Map(),
       answers: new Map(answers),
       recorded: redaction.mask(recordedOf(results)), flows: watch.flows() };

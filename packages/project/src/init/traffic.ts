@@ -1,0 +1,25 @@
+// What one source of requests adds to a new scenario.
+
+import type { Endpoint } from './requests.js';
+
+/** The keys of a workload, without `for`. */
+export interface WrittenWorkload {
+  readonly name: string;
+  readonly [key: string]: unknown;
+}
+
+export interface Traffic {
+  /** Stands above its workloads. */
+  readonly comment: string;
+  /** Steps before all workloads, which the cells of a drill share. */
+  readonly setUp: readonly object[];
+  readonly workloads: readonly WrittenWorkload[];
+  /** Steps that have to succeed after every fault. */
+  readonly checks: readonly object[];
+  /** Where it sends to. These endpoints get no bare connections. */
+  readonly endpoints: readonly Endpoint[];
+  /** The values of its workloads' `secrets`. */
+  readonly secrets: ReadonlyMap<string, string>;
+  /** What the user has to know or do. */
+  readonly notes: readonly string[];
+}

@@ -1,0 +1,61 @@
+// A lab whose next steps follow from the results of the earlier ones. Its run is recorded as any other.
+
+import { ScenarioData, ScenarioText, SECRET_PREFIX, scenarioOf } from '@netreel/scenario';
+import type { SimTime } from '@netreel/sim';
+import type { Scenario, Step, StepResult } from '@netreel/world';
+
+/** Yields steps, and gets their results when all of them have ended. */
+export type LabScript<T> = Generator<readonly Step[], T, readonly StepResult[]>;
+
+export class TrialLab {
+  /** Its steps grow while it runs. */
+  readonly scenario: Scenario;
+  readonly results: StepResult[] = [];
+  private readonly steps: Step[];
+  private readonly content: { readonly steps: object[] };
+  private readonly files: Readonly<Record<string, string>>;
+  private readCount: number;
+  private awaitedFrom = 0;
+  private endedAt: SimTime = 0;
+
+  /** `text` is that of `scenario`. Later steps may name the `secrets`. */
+  constructor(scenario: Scenario, text: string, secrets: ReadonlyMap<string, string>) {
+    const { value, carried } = new ScenarioText(scenario.name, text);
+    const { lab } = scenario;
+    const privateVariables = { ...lab.privateVariables, ...Object.fromEntries(secrets) };
+    const secretFiles = [...secrets].map(([name, secret]) => [SECRET_PREFIX + name, secret]);
+    this.steps = [...scenario.steps];
+    this.scenario = { ...scenario, steps: this.steps, lab: { ...lab, privateVariables } };
+    this.content = value as { steps: object[] };
+    this.files = Object.fromEntries([...carried, ...secretFiles]);
+    this.readCount = scenario.steps.length;
+  }
+
+  /** Runs steps as a scenario writes them. Workloads among them run beside the others. */
+  *run(...written: readonly object[]): LabScript<readonly StepResult[]> {
+    const content = { ...this.content, steps: [...this.content.steps, ...written] };
+    const steps = scenarioOf(new ScenarioData(content, this.files)).steps.slice(this.readCount);
+    this.content.steps.push(...written);
+    this.readCount += steps.length;
+    return steps.length === 0 ? [] : yield steps;
+  }
+
+  /** Runs one line on a host or the router. Unlike `run`, it does not read the scenario again. */
+  *command(host: string, command: string): LabScript<StepResult> {
+    const [result] = yield [{ kind: 'command', line: 0, title: '', background: false, host, command }];
+    return result!;
+  }
+
+  /** Takes each result of the run. `script` begins when the scenario's own steps have ended. */
+  advance(script: LabScript<void>, result: StepResult): void {
+    const { results, steps, scenario } = this;
+    results.push(result);
+    this.endedAt = Math.max(this.endedAt, result.endedAt);
+    if (results.length < steps.length) return;
+    const next = script.next(results.slice(this.awaitedFrom).sort((a, b) => a.index - b.index));
+    if (next.done) return;
+    this.awaitedFrom = steps.length;
+    // No step waits for a workload by itself.
+    steps.push(...next.value.map((step) => ({ ...step, at: this.endedAt + scenario.thinkTimeNs })));
+  }
+}
