@@ -1,11 +1,11 @@
 // The result of a trial as JSON: its failures, and the signatures that tell kinds of failure apart.
 
+import type { Observation } from '@netreel/drill';
 import type { SimTime } from '@netreel/sim';
 import type { Anomaly } from '@netreel/checkers';
 import type { CaveatGroup, Judgement } from '@netreel/views';
 import { type Ending, type Moment, type Scenario, type StepResult, mismatchesOf } from '@netreel/world';
 import { type FailureKind, evaluateSteps, withoutStepNumber } from '@netreel/lab';
-import type { Observation } from './observe/watch.js';
 import { type FaultSpan, longestWait } from './fault-span.js';
 import type { Features } from './guidance/probe.js';
 import type { Inventory } from './inventory.js';
@@ -116,5 +116,5 @@ function troubleOf(result: StepResult | undefined): string | undefined {
 
 /** The start of a text, without its numbers and ids. */
 export function withoutNumbers(text: string): string {
-  return text.replace(/\b[0-9a-z]*\d[0-9a-z.]*\b/g, '…').slice(0, 80);
+  return text.replace(/\b[0-9a-z]*\d[0-9a-z.]*\b/g, '…').replace(/^(.{79}).{2,}/s, '$1…');
 }

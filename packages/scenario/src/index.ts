@@ -1,5 +1,7 @@
 export { problemsOf } from './checked.js';
 export { readClockTime } from './date.js';
+export { type DrillPreset, NEWEST_GENERATION, SETTING_EFFECTS, drillPresetOf, labSettingsOf }
+  from './defaults.js';
 export { draw } from './draw.js';
 export { exploreOf, readBudget } from './explore-budget.js';
 export { hostNames } from './expand.js';
@@ -27,11 +29,11 @@ export { composeElsewhere, projectKeyOf } from './compose/shape.js';
 export { composeFileIn, stackFileIn } from './compose/snapshot.js';
 export { type ProjectSummary, type ServiceSummary, summariseProject } from './compose/summary.js';
 export { hasOperations, readCheckedWorkload } from './workload-shape.js';
-export { DRILL_FAULT_NAMES, type DrillShape, drillShape } from './drill-shape.js';
+export { type Acceptance, DRILL_FAULT_NAMES, drillShape } from './drill-shape.js';
 export { type HarBody, type HarEntry, type HarHeader, type HarRequest, type HarResponse,
   headerOf } from './har/entry.js';
 export { REQUESTS_IN_SEQUENCE_MAX } from './request-shape.js';
-export { SECRETS_FILE, readSecrets } from './secrets.js';
+export { SECRETS_FILE, SECRET_PREFIX, readSecrets } from './secrets.js';
 export { readHar, readHarFile } from './har/read.js';
 export { authorityCertificate, issue } from './certificate/authority.js';
 export { privateCredentials } from './certificate/private.js';

@@ -1,12 +1,13 @@
 // The text of the scenario that `netreel init` writes.
 
-import type { ProjectSummary } from '@netreel/scenario';
+import { NEWEST_GENERATION, type ProjectSummary } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { Document, stringify, visit } from 'yaml';
 import type { ClusterPlan } from './cluster-plan.js';
 import type { Recording } from './har/recording.js';
 import { NO_STUBS, stubLines } from './outside-stubs.js';
 import { type Clients, type Requests, answerCommand, publishKey, targetKeys } from './requests.js';
+import type { Traffic } from './traffic.js';
 
 /** The keys that the scenario shares with the trial before it. */
 export interface LabKeys {
@@ -23,6 +24,7 @@ export interface LabKeys {
   readonly 'outside'?: object;
 }
 
+export const DEFAULTS_COMMENT = 'netreel init --update moves to the newest';
 export const LASTING = '30s';
 export const ASSUMED_START = '100ms';
 /** A swarm's virtual addresses forget a connection after 15 minutes. */
@@ -35,7 +37,8 @@ const flow = (value: unknown): string =>
 const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
 
 export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Clients, requests: readonly Requests[],
-  recording: Recording | undefined, startTimesNs: ReadonlyMap<string, number> = new Map(), stubs = NO_STUBS): string {
+  recording: Recording | undefined, startTimesNs: ReadonlyMap<string, number> = new Map(), stubs = NO_STUBS,
+  traffic: readonly Traffic[] = []): string {
   const placement = project.services.map(({ name, hosts }) =>
     `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`);
   const { publish } = publishKey([...requests.map(({ endpoint }) => endpoint), ...recording?.endpoints ?? []]);
@@ -45,6 +48,7 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     '# netreel drill                   tries each service against each fault',
     '# netreel explore netreel.yaml    searches combinations of faults',
     `name: ${flow(keys.name)}`,
+    `defaults: ${NEWEST_GENERATION}   # ${DEFAULTS_COMMENT}`,
     `engine: ${keys.engine}`,
     `images: ${keys.images}${keys.images === 'real' ? '' : '   # imitations; real runs your own images'}`,
     `image-lookup: ${keys['image-lookup']}   # your Docker engine, then Netreel's store, then the registry`,
@@ -59,7 +63,7 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     'start-times:   # how long each service computes until it is ready',
     ...project.services.filter(({ isJob }) => !isJob).map(({ name }) => startLine(name, startTimesNs.get(name))),
     `drill: { idle: ${keys.cluster ? CLUSTER_IDLE : '11m'} }   `
-      + '# all faults; idle is the longest time without requests to survive',
+      + '# the longest time without requests to survive',
     ...asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : [],
     '',
     'steps:',
@@ -67,15 +71,20 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
     ...asked ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.']
       : ['  # No port was found to send requests to, and netreel drill needs some, such as:',
         '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }'],
+    ...traffic.flatMap(({ setUp }) => stepLines(setUp)),
     ...requests.map(({ name, endpoint, path, rate }) => `  - workload: ${flow({ name,
       ...targetKeys(endpoint, path), rate: recording ? '1/s' : rate, for: LASTING })}`),
     ...recording ? recordedLines(recording) : [],
+    ...traffic.flatMap(({ workloads }) => stepLines(workloads.map((each) => ({ workload: { ...each, for: LASTING } })))),
     `  - wait: ${LASTING}`,
     ...asked ? ['  - use: answers'] : [],
+    ...traffic.flatMap(({ checks }) => stepLines(checks)),
     '  # Your own test goes here. It must exit with 0 after every fault.',
     `  # - ${keys.cluster ? 'router: curl -fsS http://NODE:PORT/your/page' : testExample(project, requests)}`,
   ].join('\n')}\n`;
 }
+
+const stepLines = (steps: readonly object[]): string[] => steps.map((step) => `  - ${flow(step)}`);
 
 function recordedLines({ workload: { name, ...keys } }: Recording): string[] {
   const document = new Document([{ workload: { name, for: LASTING, ...keys } }], { version: '1.1' });

@@ -2,12 +2,12 @@
 // in the console.
 
 import type { EmbeddedConsole } from '@netreel/console';
-import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, SEVERITY_MARKS, type Tone, changeOf, consoleLineOf,
-  describeImage, findingParts, harmOf, hasFailed, headlineOf, imitationWords, roughly, sectionsOf, storyOf, toneOf,
-  verdictWords } from '@netreel/project';
+import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, type Tone, changeOf,
+  consoleLineOf, describeImage, findingParts, harmOf, hasFailed, headlineOf, imitationWords, markOf,
+  roughly, sectionsOf, storyOf, toneOf, verdictWords } from '@netreel/drill';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
-import { describeCaveat } from '@netreel/views';
-import { escaped } from '../junit.js';
+import { caveatSection } from '../caveats.js';
+import { escaped } from '../markup.js';
 import { htmlPage } from '../page.js';
 import { STYLE } from '../style.js';
 import { visible } from '../visible.js';
@@ -25,7 +25,7 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
   const { name, cells, seed, lastingNs, withinNs, changes = [] } = report;
   const verdict = verdictWords(report);
   const imitations = imitationWords(report);
-  const worstFirst = (['bad', 'hurt', 'good', 'unknown'] as const)
+  const worstFirst = (['bad', 'accepted', 'hurt', 'good', 'unknown'] as const)
     .flatMap((tone) => cells.filter((cell) => toneOf(cell) === tone));
   const first = cells.find((cell) => changeOf(report, cell)?.kind === 'worse') ?? worstFirst[0];
   const tones = (Object.keys(MARKS) as Tone[]).filter((tone) => cells.some((cell) => toneOf(cell) === tone))
@@ -45,11 +45,10 @@ ${matrix(report, first)}
 ${clusterPicture(report)}
 ${report.findings.map((finding) => findingCard(report, finding)).join('\n')}
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>
-${list('Compared with the baseline', 'changes', changes.map(({ service, fault, kind, detail }) =>
+${list('Compared with the baseline', changes.map(({ service, fault, kind, detail }) =>
     `${service}, ${fault} (${kind}): ${detail}`))}
-${list('Images', 'changes', report.images.map((each) => `${each.service}: ${describeImage(each)}`))}
-${list('What the verdict does not cover', 'caveats',
-    [...report.notes, ...report.caveats.map((caveat) => describeCaveat(caveat))])}
+${list('Images', report.images.map((each) => `${each.service}: ${describeImage(each)}`))}
+${caveatSection(report.caveats, report.notes)}
 ${shown.length === 0 ? '' : '<div id="console" hidden></div>'}
 </main>
 ${shown.length === 0 ? '' : embedded.scripts}`);
@@ -89,13 +88,15 @@ function findingCard(report: DrillReport, finding: Finding): string {
     .map((cell) => `<a href="#${idOf(report, cell)}">${text(`${cell.service} ${cell.fault}`)}</a>`);
   const parts = findingParts(finding).map(([label, lines]) => {
     const shown = lines.map(text).join('<br>');
+    const withCode = shown.replace(/`([^`]+)`/g, '<code>$1</code>');
     const special: Readonly<Record<string, string>> = { cells: links.join(', '), open: `<code>${shown}</code>`,
-      remedy: shown.replace(/`([^`]+)`/g, '<code>$1</code>') };
+      output: `<pre>${shown}</pre>`, remedy: withCode, rule: withCode };
     return `<dt>${label}</dt><dd>${special[label] ?? shown}</dd>`;
   });
-  const { severity, title } = finding;
-  return `<section class="finding ${severity === 'failure' ? 'bad' : 'hurt'}">
-<h2><span class="badge">${SEVERITY_MARKS[severity]}</span> ${text(title)}</h2><dl>${parts.join('')}</dl></section>`;
+  const { severity, accepted, title } = finding;
+  const tone: Tone = severity === 'failure' ? 'bad' : 'hurt';
+  return `<section class="finding ${accepted === undefined ? tone : 'accepted'}">
+<h2><span class="badge">${markOf(finding)}</span> ${text(title)}</h2><dl>${parts.join('')}</dl></section>`;
 }
 
 function variantRows({ variants = [] }: Cell): string[][] {
@@ -153,7 +154,7 @@ function evidence(heading: string, rows: readonly (readonly string[])[]): string
     rows.map((row) => `<li>${row.map((part) => `<span>${part}</span>`).join('')}</li>`).join('\n')}</ol>`;
 }
 
-function list(heading: string, kind: string, lines: readonly string[]): string {
-  return lines.length === 0 ? '' : `<section><h2>${heading}</h2><ul class="${kind}">${
+function list(heading: string, lines: readonly string[]): string {
+  return lines.length === 0 ? '' : `<section><h2>${heading}</h2><ul class="changes">${
     lines.map((line) => `<li>${text(line)}</li>`).join('')}</ul></section>`;
 }
