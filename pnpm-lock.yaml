@@ -867,6 +867,9 @@ importers:
       '@netreel/world':
         specifier: workspace:*
         version: link:../world
+      htmlparser2:
+        specifier: 10.0.0
+        version: 10.0.0
       tar-stream:
         specifier: 3.1.7
         version: 3.1.7

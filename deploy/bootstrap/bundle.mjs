@@ -123,7 +123,7 @@ export async function bundle() {
     entryPoints: Object.fromEntries([['library', join(root, LIBRARY)],
       ...Object.entries(STARTED).map(([name, file]) => [`code-${name}`, join(root, file)])]),
     bundle: true, splitting: true, format: 'esm', chunkNames: 'chunk-[hash]', platform: 'node', target: TARGET,
-    plugins: [sources, named, withoutPrograms, asCommonJs, withoutDom], minifySyntax: true, legalComments: 'eof',
+    plugins: [sources, named, withoutPrograms, asCommonJs], minifySyntax: true, legalComments: 'eof',
     // All but koffi are optional parts of BullMQ that Netreel does not use.
     external: ['koffi', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
     logLevel: 'error', sourcemap: 'external', sourcesContent: false,

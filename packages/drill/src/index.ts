@@ -1,5 +1,6 @@
 export { type Control, STEADY_NS, controlOf, fittedTo, isWanted, warmupFor }
   from './facts/control.js';
+export { peersOf } from './facts/conversations.js';
 export { type CellFacts, type RunFacts, type Timing, describeCheck } from './facts/facts.js';
 export { type Fidelity, describeImage, serviceImagesOf } from './facts/images.js';
 export { SHOWN_WARMUP_NS, SLOT_NS } from './facts/requests.js';
@@ -7,11 +8,13 @@ export { isRunning } from './facts/services.js';
 export { longestReplacementNs } from './facts/tasks.js';
 export { type Cause, UNEXPLAINED, isOpenFailure, keyOf, mustBeRule, ruleOf, supersedes }
   from './judge/causes.js';
+export { drillCoverageOf } from './judge/coverage.js';
 export { type Finding, type RemedyTrial, findingsOf, unusedAcceptances } from './judge/findings.js';
 export type { Rule } from './judge/rule.js';
 export { type JudgedVariant, cellsOf, judgeVariant, skippedVariant, unfinishedVariant, worstOf }
   from './judge/variants.js';
 export { type Flow, FlowTally } from './observe/flows.js';
+export { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from './observe/reach.js';
 export { DrillWatch, type Observation, type WatchOrder } from './observe/watch.js';
 export { faultOf } from './plan/columns/index.js';
 export { type Conditions, withConditions } from './plan/conditions.js';
@@ -22,10 +25,13 @@ export { type DrillFaultName, type DrillPlan, type DrillSettings, type Subject, 
 export { type TargetChoice, columnsOf, isNeeded, targetsOf } from './plan/targets.js';
 export { type Variant, faultMoment } from './plan/variant.js';
 export { type SavedCell, compareTables } from './report/compare.js';
+export { type CoveredService, type ServiceCoverage, coverageLines, coverageOf, describeCoverage,
+  nextStepLines, testsWrites } from './report/coverage.js';
 export { findingParts, markOf } from './report/finding-words.js';
-export { type DrillReport, changeOf, failsDrill, isOpenWarning, reportOf }
+export { type DrillReport, changeOf, failsDrill, isOpenWarning, reportOf, testedNothing }
   from './report/report.js';
 export { type Cell, type DrillTable, failsUnaccepted, hasFailed, roughly } from './report/table.js';
 export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, imitationWords,
-  sectionsOf, storyOf, toneOf, unnoticedWords, verdictWords } from './report/words.js';
+  sectionsOf, storyOf, toneOf, unnoticedWords, verdictToneOf, verdictWords }
+  from './report/words.js';
 export { RULES } from './rules/index.js';

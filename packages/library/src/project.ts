@@ -32,6 +32,16 @@ export interface InitOptions {
   readonly swarm?: boolean;
   /** A HAR file whose requests the scenario repeats. */
   readonly har?: string;
+  /** The file of the API's OpenAPI document, if the application serves none. */
+  readonly openapi?: string;
+  /** Command lines of curl that the scenario repeats. */
+  readonly requests?: readonly string[];
+  /** `USER:PASSWORD` of an account that the project's environment does not name. */
+  readonly login?: string;
+  /** Fields of all requests, each as `NAME: VALUE`. */
+  readonly headers?: readonly string[];
+  /** With false, only front pages and health checks get requests. */
+  readonly visit?: boolean;
   readonly ci?: 'github';
 }
 
@@ -69,6 +79,8 @@ export interface DrillOutcome {
   readonly verdict: 'held' | 'failed';
   /** What ran for each service. */
   readonly images: readonly { readonly service: string; readonly image: string; readonly kind: string }[];
+  /** `state` is `written`, `read`, `not-reached` or `unknown`. */
+  readonly coverage: readonly { readonly service: string; readonly state: string; readonly nextStep?: string }[];
   /** One for each cause, the worst first. `accepted` is the reason under the scenario's `drill.accept`. */
   readonly findings: readonly { readonly rule: string; readonly severity: 'failure' | 'warning';
     readonly service: string; readonly title: string; readonly evidence: readonly string[];
@@ -89,10 +101,12 @@ export class DrillFailed extends Error {
 
 /** Writes `netreel.yaml` into the working folder, for a Compose project. It overwrites nothing. */
 export async function init(options: InitOptions = {}): Promise<InitOutcome> {
-  const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, swarm, har, ci, ...rest } = options;
+  const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, swarm, har, ci,
+    openapi, requests, login, headers, visit, ...rest } = options;
   refuseUnknown(rest);
   const { written, inspection, notes } = await inNearestHome((context) =>
-    initProject(context, { files, images, trial, profiles, envFiles, hosts, swarm, har, ci }));
+    initProject(context, { files, images, trial, profiles, envFiles, hosts, swarm, har, ci,
+      openapi, requests, login, headers, visit }));
   if (inspection === undefined) return { written, services: [], advice: notes };
   return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...notes] };
 }

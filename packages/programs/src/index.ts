@@ -45,3 +45,6 @@ export { substituted } from './program/text/envsubst.js';
 export { searching } from './program/text/pattern.js';
 export { errorText } from './usage.js';
 export { LATE } from './program/load/reasons.js';
+export type { ExchangePlan, ExchangeRecord } from './program/load/exchange.js';
+export { CookieJar } from './program/load/http/cookies.js';
+export { parseAddress } from './program/http/address.js';

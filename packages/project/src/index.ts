@@ -6,3 +6,4 @@ export { type ServiceReport, adviceOf, isReady, serviceReports } from './init/re
 export { repositoryTop } from './init/repository.js';
 export { selectProject } from './init/selection.js';
 export { updateScenario } from './init/update.js';
+export { initCoverageOf } from './init/coverage.js';

@@ -11,12 +11,13 @@ interface Defaults {
   /** The settings that are on. */
   readonly lab: readonly LabSetting[];
   readonly drill: DrillPreset;
+  readonly failsUntested: boolean;
 }
 
 /** A released row never changes. A new default needs a new row. */
 const GENERATIONS: Readonly<Record<number, Defaults>> = {
-  1: { drill: 'basic', lab: [] },
-  2: { drill: 'full',
+  1: { drill: 'basic', failsUntested: false, lab: [] },
+  2: { drill: 'full', failsUntested: true,
     lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'] },
 };
 
@@ -46,7 +47,7 @@ export const defaultsKeys = {
 /** The keys that decide a scenario's settings. */
 const decidingKeys = z.object({
   ...defaultsKeys,
-  'drill': z.looseObject({ preset: drillShape.shape.preset }).nullish(),
+  'drill': drillShape.pick({ 'preset': true, 'fail-untested': true }).loose().nullish(),
   'start-times': z.unknown().optional(),
   'stack': z.unknown().optional(),
 });
@@ -63,10 +64,16 @@ export function drillPresetOf(scenario: unknown): DrillPreset {
   return keys.drill?.preset ?? defaultsOf(keys).drill;
 }
 
+export function failsUntested(scenario: unknown): boolean {
+  const keys = decidingKeys.parse(scenario);
+  return keys.drill?.['fail-untested'] ?? defaultsOf(keys).failsUntested;
+}
+
 /** In a file without `defaults`, the keys that came with generation 2 each imply their part of it. */
 function defaultsOf(keys: z.output<typeof decidingKeys>): Defaults {
   const impliedBy = (key: unknown) => GENERATIONS[keys.defaults ?? (key === undefined ? 1 : 2)]!;
   // Accepting a finding must not change the drill that found it.
   const drill = Object.keys(keys.drill ?? {}).join() === 'accept' ? undefined : keys.drill;
-  return { lab: impliedBy(keys['start-times'] ?? keys.stack).lab, drill: impliedBy(drill).drill };
+  return { lab: impliedBy(keys['start-times'] ?? keys.stack).lab, drill: impliedBy(drill).drill,
+    failsUntested: GENERATIONS[keys.defaults ?? 1]!.failsUntested };
 }

@@ -27,6 +27,8 @@ export const drillShape = z.strictObject({
     .default(11 * MINUTE).describe('The long time without requests, with the preset full (default: 11m)'),
   remedies: flag.optional()
     .describe('Whether changes of the Compose file are tried (default: true with the preset full)'),
+  'fail-untested': flag.optional()
+    .describe('Whether a drill fails in which no cell tested anything (default: as the key defaults says)'),
   accept: z.array(acceptance).default([]).describe('Findings that stay visible, and fail nothing'),
 });
 

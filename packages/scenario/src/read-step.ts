@@ -13,7 +13,7 @@ import { UnknownName } from './mistakes.js';
 import type { ScenarioSource } from './position.js';
 import { checkList, lines, reachShape, stepOptions } from './shape.js';
 import { choices, didYouMean } from './similar.js';
-import { secretsOf, workloadShape, workloadStep } from './workload-shape.js';
+import { secretsOf, visitShape, visitStep, workloadShape, workloadStep } from './workload-shape.js';
 import { strangeSpaceIn } from './yaml-problem.js';
 
 const OPTION_KEYS: ReadonlySet<string> = new Set(Object.keys(stepOptions.shape));
@@ -72,7 +72,7 @@ export class StepReader {
       ...(options.at === undefined ? {} : { at: options.at }) };
     const at = [...path, action];
     // A host may have been called so before there was such a step.
-    const act = ['seed', 'upgrade'].includes(action) && this.known.hosts.includes(action) ? undefined
+    const act = ['seed', 'upgrade', 'visit'].includes(action) && this.known.hosts.includes(action) ? undefined
       : this.acts[action];
     if (act === undefined) return [this.command(at, head, options, action, step[action])];
     const strange = COMMAND_OPTIONS.find((key) => options[key] !== undefined && !OPTIONS_OF[action]?.includes(key));
@@ -128,6 +128,7 @@ export class StepReader {
     together: (path, head, value) => this.together(path, head, value),
     upgrade: (path, head, value) => this.upgrades(path, head, value),
     workload: (path, head, value) => [this.workload(path, head, value)],
+    visit: (path, head, value) => [this.visit(path, head, value)],
     reachable: (path, head, value, options) => this.reached(path, head, value, options, true),
     unreachable: (path, head, value, options) => this.reached(path, head, value, options, false),
   };
@@ -229,6 +230,12 @@ export class StepReader {
     return { ...head, ...workloadStep(this.source, path, workload, host, container) };
   }
 
+  private visit(path: Path, head: Head, value: unknown): Step {
+    const visit = checked(this.source, path, visitShape, value);
+    Object.assign(this.secrets, secretsOf(this.source, path, visit));
+    return { ...head, ...visitStep(this.source, path, visit, ...this.placed([...path, 'from'], visit.from)) };
+  }
+
   /** A ping from each to each. Ports are probed instead if one is named, or a sender that cannot ping. */
   private reached(path: Path, head: Head, value: unknown, options: Options, wanted: boolean): Step[] {
     const { from, to, port } = checked(this.source, path, reachShape, value);
@@ -275,4 +282,4 @@ export class StepReader {
 
 const nameOf = (target: string): string => target.slice(target.indexOf('/') + 1);
 
-const WORDS = 'fault, lift, seed, wait, phase, check, together, upgrade, workload, reachable, unreachable';
+const WORDS = 'fault, lift, seed, wait, phase, check, together, upgrade, workload, visit, reachable, unreachable';

@@ -7,7 +7,7 @@ import { faultShape } from './fault-shape.js';
 import { operationShape } from './operation-shape.js';
 import { requestsShape } from './request-shape.js';
 import { checkList, alwaysShape, happeningShape, lines, reachShape, scenarioShape, stepOptions } from './shape.js';
-import { workloadShape } from './workload-shape.js';
+import { visitShape, workloadShape } from './workload-shape.js';
 
 type JsonSchema = Record<string, unknown>;
 
@@ -51,16 +51,15 @@ const STEPS = { type: 'array', items: { $ref: '#/definitions/step' } };
 const VALUES = { type: 'object', description: 'Variables, used as ${NAME}' };
 
 /** All operations have one shape, which the schema holds once. */
-function workloadSchema(): JsonSchema {
+function workloadSchema(shape: z.ZodType): JsonSchema {
   const operation = { $ref: '#/definitions/operation' };
-  const { properties, ...schema } = written(workloadShape) as { properties: Record<string, JsonSchema> };
+  const { properties, ...schema } = written(shape) as { properties: Record<string, JsonSchema> };
   const shared = Object.entries(properties).map(([key, { description }]): [string, JsonSchema] => {
     if (key === 'operations') return [key, { type: 'object', additionalProperties: operation, description }];
     if (REQUEST_KEYS.includes(key)) return [key, { $ref: '#/definitions/requests', description }];
     return [key, OPERATION_KEYS.includes(key) ? { ...operation, description } : properties[key]!];
   });
-  return { ...schema, properties: Object.fromEntries(shared),
-    description: 'Requests at a steady rate, or clients whose history is checked; it runs in the background' };
+  return { ...schema, properties: Object.fromEntries(shared) };
 }
 
 function stepSchema(): JsonSchema {
@@ -78,7 +77,9 @@ function stepSchema(): JsonSchema {
       check: { ...written(checkList), description: 'Checks that must hold after waiting for within' },
       together: { ...STEPS, description: 'Steps that run concurrently; the next one waits for all' },
       upgrade: { ...written(upgradeShape), description: 'Hosts, and the engine version that each gets in place' },
-      workload: workloadSchema(),
+      workload: { ...workloadSchema(workloadShape),
+        description: 'Requests at a steady rate, or clients whose history is checked; it runs in the background' },
+      visit: { ...workloadSchema(visitShape), description: 'Requests that are sent once, such as an installer\'s' },
       reachable: { ...written(reachShape), description: 'Containers that reach each other' },
       unreachable: { ...written(reachShape), description: 'Containers that must not reach each other' },
       each: { type: 'object', description: 'Steps for each value: { host: hosts, n: 1 to 3 }' },

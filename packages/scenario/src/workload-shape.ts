@@ -49,6 +49,9 @@ export const workloadShape = z.strictObject({
   ...clientsKeys,
 });
 
+export const visitShape = workloadShape.pick({ from: true, to: true, via: true, timeout: true, requests: true })
+  .extend(sessionKeys);
+
 export const availabilityShape = z.strictObject({
   of: text.describe('Name of a workload'),
   atLeast: share.default(1_000_000).describe('Share of requests that must succeed (default: 100%)'),
@@ -79,6 +82,15 @@ export function workloadStep(source: ScenarioSource, path: Path, workload: Workl
     background: true, expect: {}, workload: { name, lastsNs, container, ...(check === undefined ? {} : { check }) } };
 }
 
+/** The step `visit`: a workload's requests, sent once. The next step waits for it. */
+export function visitStep(source: ScenarioSource, path: Path, visit: z.output<typeof visitShape>, host: string,
+  container: string): Omit<CommandStep, 'line' | 'title'> {
+  const workload = { ...visit, name: `visit-${String(path.at(-2))}`, rate: '1/s', for: SECOND };
+  const command = `${steadyLoad(workload, (under, problem) => source.error([...path, ...under], problem))} --once`;
+  return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
+    label: `visit ${visit.to![0]!}, from ${visit.from}`, background: false, expect: { exit: 0 } };
+}
+
 /** Such a workload also reads and checks at its end. Any other only sends requests. */
 export const hasOperations = (workload: object): boolean => firstKeyOf(workload, clientsKeys) !== undefined;
 
@@ -86,7 +98,8 @@ const firstKeyOf = (workload: object, keys: object): string | undefined =>
   Object.entries(workload).find(([key, value]) => Object.hasOwn(keys, key) && value !== undefined)?.[0];
 
 /** The values of a workload's secrets. */
-export function secretsOf(source: ScenarioSource, path: Path, { secrets = [] }: Workload): Record<string, string> {
+export function secretsOf(source: ScenarioSource, path: Path, { secrets = [] }: Pick<Workload, 'secrets'>):
+  Record<string, string> {
   return Object.fromEntries(secrets.map((name) => {
     const value = source.textOf(SECRET_PREFIX + name);
     if (value !== undefined) return [name, value];

@@ -4,3 +4,4 @@ export { type HandedFiles, filesForThreads, takeFiles } from './threads.js';
 export { Redaction } from './redaction.js';
 export { ReportRedaction } from './report-redaction.js';
 export { describeSecrets } from './secrets.js';
+export { encodingsOf } from './spellings.js';

@@ -48,3 +48,4 @@ export { type ServiceItem, ServicePicture, balancedServices } from './map/servic
 export { MapWatch } from './map/map-watch.js';
 export type { MapChange } from './map/map-watch.js';
 export { derivedState } from './derived-state.js';
+export { CookieJar, type ExchangePlan, type ExchangeRecord, parseAddress } from '@netreel/programs';

@@ -1,8 +1,9 @@
 // netreel init: writes the scenario of a Compose project, and says what it has found.
 
+import { describeCoverage, testsWrites } from '@netreel/drill';
 import { netreelLine } from '@netreel/lab';
-import { type InitResult, SCENARIO_FILE, type ServiceReport, adviceOf, initProject, isReady, serviceReports }
-  from '@netreel/project';
+import { type InitResult, SCENARIO_FILE, type ServiceReport, adviceOf, initProject, isReady, serviceReports,
+  initCoverageOf } from '@netreel/project';
 import { ProgressLine } from '../report/progress.js';
 import type { CommandContext } from './context.js';
 import { projectContext } from './project-context.js';
@@ -16,12 +17,18 @@ export interface InitOptions {
   readonly hosts?: number;
   readonly swarm?: boolean;
   readonly har?: string;
+  readonly visit?: boolean;
+  readonly login?: string;
+  readonly header?: readonly string[];
+  readonly openapi?: string;
+  readonly request?: readonly string[];
   readonly ci?: 'github';
 }
 
 export async function initCommand(context: CommandContext, files: readonly string[], options: InitOptions):
   Promise<void> {
-  const request = { ...options, files, profiles: options.profile, envFiles: options.envFile };
+  const request = { ...options, files, profiles: options.profile, envFiles: options.envFile,
+    headers: options.header, requests: options.request };
   const progress = ProgressLine.withBusyPrograms(context);
   const result = await initProject(await projectContext(context), request)
     .finally(() => progress.end());
@@ -29,18 +36,22 @@ export async function initCommand(context: CommandContext, files: readonly strin
 }
 
 function paragraphsOf({ written, inspection, notes }: InitResult): string[] {
-  const wrote = `Wrote ${new Intl.ListFormat('en-GB').format(written)}.`;
+  const coverage = inspection === undefined ? [] : initCoverageOf(inspection);
+  const gap = coverage.length === 0 || testsWrites(coverage) ? '' : ' It tests no write.';
+  const wrote = `Wrote ${new Intl.ListFormat('en-GB').format(written)}.${gap}`;
   const next = `${wrote} Next: ${netreelLine('drill')}`;
   if (inspection === undefined) {
     return [marked(notes), written.includes(SCENARIO_FILE) ? next : `${wrote} ${SCENARIO_FILE} is as it was.`];
   }
-  const table = columns([['SERVICE', 'HOST', 'RUNS AS', '', 'REQUESTS'], ...serviceReports(inspection).map(rowOf)]);
+  const table = columns([['SERVICE', 'HOST', 'RUNS AS', '', 'COVERED', 'REQUESTS'],
+    ...serviceReports(inspection).map(rowOf)]);
   return [`\n${table.trimEnd()}`, marked([...adviceOf(inspection), ...notes]),
     isReady(inspection) ? next : wrote];
 }
 
-const rowOf = ({ name, hosts, kind, detail, urls }: ServiceReport): string[] =>
-  [name, hosts.join(', '), kind === 'runtime' ? 'your code' : kind, detail, urls.join(', ')];
+const rowOf = ({ name, hosts, kind, detail, urls, coverage }: ServiceReport): string[] =>
+  [name, hosts.join(', '), kind === 'runtime' ? 'your code' : kind, detail,
+    coverage ? describeCoverage(coverage) : '', urls.join(', ')];
 
 const marked = (notes: readonly string[]): string =>
   notes.map((note) => `! ${note.replaceAll('\n', '\n  ')}`).join('\n');

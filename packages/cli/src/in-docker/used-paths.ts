@@ -13,7 +13,7 @@ import { scenarioFiles } from '../command/scenario-files.js';
 import type { UsedPaths } from './mounts.js';
 
 /** Every other option that takes a `<file>` or a `<folder>` writes it. */
-const INPUT_OPTIONS = new Set(['--env-file', '--har', '--baseline', '--images']);
+const INPUT_OPTIONS = new Set(['--env-file', '--har', '--openapi', '--baseline', '--images']);
 
 export function usedPaths(context: CommandContext, command: Command): UsedPaths {
   const read = [...command.args];

@@ -20,10 +20,16 @@ export function addInit(program: Command, context: CommandContext): void {
     .option('--swarm', 'deploy the files as a stack on a swarm (default: if their names or keys say so)')
     .option('--no-swarm', 'run the files as a Compose project')
     .option('--har <file>', 'repeat the requests that a browser\'s network tab has saved')
+    .option('--openapi <file>', 'the API\'s description, if the application serves none')
+    .option('--request <line>', 'also send this command line of curl; repeatable', repeated)
+    .option('--login <user:password>', 'an account that the project\'s environment does not name')
+    .option('--header <field>', 'send NAME: VALUE, such as an API\'s token, with all requests; repeatable', repeated)
+    .option('--no-visit', 'ask only for front pages and health checks, instead of exploring the application')
     .option('--no-trial', 'guess the requests, instead of starting the project once to see what answers')
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github']))
     .addOption(new Option('--update', 'move netreel.yaml, or the named scenario, to the newest defaults')
-      .conflicts(['profile', 'envFile', 'images', 'hosts', 'swarm', 'har', 'trial', 'ci']))
+      .conflicts(['profile', 'envFile', 'images', 'hosts', 'swarm', 'har', 'trial', 'ci',
+        'openapi', 'request', 'login', 'header', 'visit']))
     .action(async (files: string[], options: InitOptions & { update?: true }) => (options.update
       ? (await import('../command/init-update.js')).updateCommand(context, files)
       : (await import('../command/init.js')).initCommand(context, files, options)));

@@ -54,6 +54,7 @@ export function headline(result: StepResult): string {
       if (step.workload !== undefined && (step.workload.check !== undefined || step.command.includes(' --visit '))) {
         return `workload ${step.workload.name}, from ${step.workload.container || step.host}`;
       }
+      if (step.label !== undefined) return step.label;
       return `${step.host} $ ${step.command}${step.background ? ' &' : ''}`;
     case 'fault':
       return `fault: ${step.rules.map(describeFault).join('; ')}${

@@ -91,8 +91,13 @@ export const hasFinished = ({ status, exitCode }: ContainerState): boolean =>
  * checks take.
  */
 export function fittedTo(timing: Timing, { workloads, containers, waitAt }: RunFacts): Timing {
+  // One workload has to see every fault. The others, such as costly writes, only have to show a
+  // recovery.
+  const hasFast = workloads.some(
+    ({ load }) => load !== undefined && load.intervalNs <= timing.lastingNs,
+  );
+  const mostNs = hasFast ? STEADY_NS : Math.min(timing.lastingNs, STEADY_NS);
   for (const { name, load } of workloads) {
-    const mostNs = Math.min(timing.lastingNs, STEADY_NS);
     if (load === undefined || load.intervalNs <= mostNs) continue;
     throw new UserError(
       EXIT.wrong,

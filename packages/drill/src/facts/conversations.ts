@@ -43,3 +43,8 @@ export function longestGapNs(moments: readonly SimTime[], from: SimTime, until: 
 
 export const bothRun = (run: RunFacts, { client, server }: Pair): boolean =>
   [client, server].every((service) => containersOf(run, service).some(isRunning));
+
+export const peersOf = (pairs: readonly Pair[], service: string): string[] =>
+  pairs.flatMap(({ client, server }) =>
+    client === service ? server : server === service ? client : [],
+  );

@@ -26,7 +26,7 @@ export function dependentsOf(subject: Subject, service: string): Dependents {
   return { services, workloads: workloads.map(({ name }) => name) };
 }
 
-function needsOf({ control, plan }: Subject): Pair[] {
+export function needsOf({ control, plan }: Pick<Subject, 'control' | 'plan'>): Pair[] {
   const { containers } = control;
   const declared = plan.services.flatMap(({ name, settings }) =>
     Object.keys(settings.depends_on ?? {}).map((server) => ({ client: name, server })),

@@ -39,7 +39,13 @@ export interface Flow extends Connection {
 }
 
 interface Contact extends Pick<Flow, 'address' | 'port'> {
-  readonly kind: 'attempts' | 'exchanges' | 'acks' | 'arrivals';
+  readonly kind: 'attempts' | 'exchanges' | 'acks' | 'arrivals' | 'requests';
+  readonly payload?: Buffer;
+}
+
+export interface DataListener {
+  /** Data for the service `to`. At a server's end of a connection, the sender is not known. */
+  data(at: SimTime, from: string | undefined, to: string, payload: Buffer): void;
 }
 
 /** Moments that are closer than this are kept as one. */
@@ -57,14 +63,15 @@ export class FlowTally {
   /** The keys of that kind at which a connection has arrived in time. */
   private readonly accepting = new Set<string>();
 
-  constructor(private readonly fold: () => LabFold) {}
+  constructor(private readonly fold: () => LabFold, private readonly listener?: DataListener) {}
 
   /** Takes a frame on an interface of a container. Only the client's end counts it. */
   see(node: number, netns: string, isSent: boolean, { buffer, start, end }: FrameBytes, at: SimTime): void {
     const bytes = Buffer.from(buffer.buffer, buffer.byteOffset + start, end - start);
     const contact = contactOf(bytes, isSent, (port) => this.listens(node, netns, port));
     if (contact === undefined) return;
-    const { kind, address, port } = contact;
+    const { kind, address, port, payload } = contact;
+    if (kind === 'requests') return this.listener?.data(at, undefined, tenantOf(this.fold(), node, netns), payload!);
     if (kind === 'arrivals') return this.arrive(node, netns, port, at);
     const peerMac = bytes.readUIntBE(isSent ? ETHERNET.TARGET : ETHERNET.SOURCE, MAC_BYTES);
     const key = `${node} ${netns} ${peerMac} ${address} ${port}`;
@@ -75,7 +82,11 @@ export class FlowTally {
       this.flows.set(key, client === '' ? undefined
         : { client, ...peer, address, port, attempts: [], exchanges: [], acks: [] });
     }
-    const times = this.flows.get(key)?.[kind];
+    const flow = this.flows.get(key);
+    if (flow && payload) {
+      this.listener?.data(at, isSent ? flow.client : flow.server, isSent ? flow.server : flow.client, payload);
+    }
+    const times = flow?.[kind];
     if (times !== undefined && at - (times.at(-1) ?? -Infinity) >= GRAIN_NS) times.push(at);
   }
 
@@ -119,10 +130,11 @@ function contactOf(bytes: Buffer, isSent: boolean, listens: (port: number) => bo
   const address = isIpv4 ? bytes.readUInt32BE(packet + (isSent ? IPV4.TARGET : IPV4.SOURCE)) : 0;
   const isOpening = (bytes[segment + TCP.FLAGS]! & (TCP_FLAG.syn | TCP_FLAG.ack)) === TCP_FLAG.syn;
   if (isOpening) return isSent ? { kind: 'attempts', address, port } : { kind: 'arrivals', address, port: localPort };
-  const hasData = bytes.length > segment + tcpHeaderBytes(bytes, segment);
+  const payload = bytes.subarray(segment + tcpHeaderBytes(bytes, segment));
+  if (payload.length > 0 && !listens(localPort)) return { kind: 'exchanges', address, port, payload };
+  if (payload.length > 0) return isSent ? undefined : { kind: 'requests', address, port, payload };
   const isAck = !isSent && bytes[segment + TCP.FLAGS] === TCP_FLAG.ack;
-  if (!(hasData || isAck) || listens(localPort)) return undefined;
-  return { kind: hasData ? 'exchanges' : 'acks', address, port };
+  return isAck && !listens(localPort) ? { kind: 'acks', address, port } : undefined;
 }
 
 /** The connections that containers have open as clients, with or without traffic. */

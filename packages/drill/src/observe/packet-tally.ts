@@ -4,7 +4,7 @@ import { SANDBOXES } from '@netreel/host';
 import { type PacketObserver, TracingObserver } from '@netreel/lab';
 import type { FrameBytes, SimTime } from '@netreel/sim';
 import { type LabFold, Names, compileFilter } from '@netreel/views';
-import { FlowTally } from './flows.js';
+import { type DataListener, FlowTally } from './flows.js';
 
 /** Packets that were lost in one place for one reason. */
 export interface PacketLoss {
@@ -39,14 +39,16 @@ const isLookup = compileFilter(['dst', 'host', '127.0.0.11']) as Filter;
 
 export class PacketTally implements PacketObserver {
   faultedPackets = 0;
-  readonly flows = new FlowTally(() => this.fold());
+  readonly flows: FlowTally;
   /** By node and network namespace. */
   private readonly active = new Map<string, { hasPackets: boolean; hasLookups: boolean }>();
   /** By node, place and reason. Only the first packet of each group is traced. */
   private readonly groups = new Map<string, { readonly tracer: TracingObserver; count: number }>();
 
   /** Activity is counted before `activeUntil`. */
-  constructor(private readonly fold: () => LabFold, private readonly activeUntil: SimTime) {}
+  constructor(private readonly fold: () => LabFold, private readonly activeUntil: SimTime, listener?: DataListener) {
+    this.flows = new FlowTally(fold, listener);
+  }
 
   frame(node: number, direction: 'in' | 'out', link: Parameters<PacketObserver['frame']>[2], frame: FrameBytes,
     { at }: Moment): void {

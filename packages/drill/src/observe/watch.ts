@@ -10,6 +10,7 @@ import { type Connection, type Flow, type Refusal, openConnections } from './flo
 import { type LogLine, lastLinesOf, newLogLines } from './logs.js';
 import { type OutsideObservation, OutsideWatch } from './outside.js';
 import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
+import { type Reach, ReachLog } from './reach.js';
 import { type Stop, watchStops } from './stops.js';
 import { type SwarmState, hasPower, swarmOf } from './swarm.js';
 import { type FolderWrites, WriteTally } from './writes.js';
@@ -23,6 +24,8 @@ export interface WatchOrder {
   readonly lastingNs: number;
   /** The moment of the fault's first step, if the run has one. */
   readonly from?: SimTime | undefined;
+  /** Asks what each workload reaches. `writers` are names of workloads; `uniqueText` is for `ReachLog`. */
+  readonly reach?: { readonly writers: readonly string[]; readonly uniqueText: string };
 }
 
 /** A workload that began before the wait. */
@@ -33,6 +36,7 @@ export interface ObservedWorkload {
   readonly startedAt: SimTime;
   /** Absent if the workload gave no result for each request. */
   readonly load?: NonNullable<ReturnType<typeof readLoad>>;
+  readonly reach?: Reach;
 }
 
 /** What a run showed. Containers, logs and losses are those at the end of the wait, before any later step. */
@@ -79,8 +83,11 @@ export class DrillWatch {
   private readonly writes = new WriteTally();
   private readonly stops: Stop[] = [];
   private seen: Omit<Observation, 'workloads' | 'failedOutput'> | undefined;
+  private readonly reach: ReachLog | undefined;
 
-  constructor(private readonly order: WatchOrder, private readonly lab: WatchedLab) {}
+  constructor(private readonly order: WatchOrder, private readonly lab: WatchedLab) {
+    this.reach = order.reach && new ReachLog(() => this.fold(), order.reach.uniqueText);
+  }
 
   /** Called before each window, with the time of the next work. */
   before(next: SimTime): void {
@@ -97,11 +104,13 @@ export class DrillWatch {
   observation(): Observation | undefined {
     this.before(this.lab.world.until);
     if (this.seen === undefined) return undefined;
-    const { waitAt } = this.seen;
+    const { waitAt, faultAt } = this.seen;
     const workloads = [...this.lab.results].sort((a, b) => a.index - b.index).flatMap(({ step, startedAt, stdout }) => {
       if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
       const load = readLoad(stdout);
-      return [{ name: step.workload.name, host: step.host, startedAt, ...(load === undefined ? {} : { load }) }];
+      const { name } = step.workload;
+      const reach = load && this.reach?.ofWorkload(load, this.order.reach!.writers.includes(name), faultAt);
+      return [{ name, host: step.host, startedAt, ...(load && { load }), ...(reach && { reach }) }];
     });
     const failed = this.lab.results.find(({ step, complaints }) =>
       step.kind === 'command' && step.workload === undefined && complaints.length > 0);
@@ -111,10 +120,12 @@ export class DrillWatch {
 
   private begin(wait: StepResult): void {
     const faultAt = Math.ceil((wait.startedAt + this.order.warmupNs) / GRAIN_NS) * GRAIN_NS;
-    const tally = new PacketTally(() => this.fold(), faultAt + this.order.lastingNs);
+    const tally = new PacketTally(() => this.fold(), faultAt + this.order.lastingNs, this.reach);
     const { maker, world } = this.lab;
     const from = this.order.from ?? faultAt;
-    maker.onActivity = ({ at, container, file }) => {
+    maker.onActivity = (activity) => {
+      const { at, container, file } = activity;
+      this.reach?.activity(activity);
       if (file !== undefined && at >= from) this.writes.see(container, file.call, file.path);
     };
     this.begun = { wait, faultAt, tally, outside: new OutsideWatch(maker, world), unwatch: [

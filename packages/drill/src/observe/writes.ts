@@ -11,7 +11,7 @@ export interface FolderWrites {
 }
 
 const FOLDERS_MAX = 1000;
-const NO_DATA = /\.(log|out|err|pid|lock|pyc)$/;
+export const NO_DATA = /\.(log|out|err|pid|lock|pyc)$/;
 
 export class WriteTally {
   private readonly folders = new Map<string, FolderWrites>();

@@ -1,6 +1,7 @@
 // The verdict of a drill.
 
 import type { Finding } from '../judge/findings.js';
+import { serviceOfRow } from '../plan/subject.js';
 import type { CellChange } from './compare.js';
 import { type Cell, type DrillTable, failsUnaccepted, isUntested } from './table.js';
 
@@ -19,16 +20,28 @@ export interface DrillReport extends DrillTable {
 export function reportOf(
   table: DrillTable,
   changes: readonly CellChange[] | undefined,
-  strict: boolean,
+  { strict, failsUntested }: { readonly strict: boolean; readonly failsUntested: boolean },
 ): DrillReport {
   const { cells, caveats, findings } = table;
   const rules = { strict, ...(changes && { changes }) };
   const interrupted = missingCells(table) > 0;
   const isFailed =
     interrupted
+    || (failsUntested && testedNothing(table))
     || cells.some((cell) => failsDrill(rules, cell))
     || (strict && (caveats.length > 0 || findings.some(isOpenWarning)));
   return { verdict: isFailed ? 'failed' : 'held', interrupted, wallMs: 0, ...rules, ...table };
+}
+
+/** A fault that no caller noticed has tested something if requests reach its service. */
+export function testedNothing({ cells, coverage }: DrillTable): boolean {
+  const isReached = (row: string): boolean =>
+    coverage.some(
+      ({ service, state }) => service === serviceOfRow(row) && ['read', 'written'].includes(state),
+    );
+  return cells.every(
+    (cell) => isUntested(cell) || (cell.state === 'unnoticed' && !isReached(cell.service)),
+  );
 }
 
 export const missingCells = ({ rows, cells }: DrillTable): number =>

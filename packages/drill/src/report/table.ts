@@ -10,6 +10,7 @@ import type { LogLine } from '../observe/logs.js';
 import type { PacketLoss } from '../observe/packet-tally.js';
 import type { ClusterNode } from '../plan/host-targets.js';
 import type { DrillFaultName, DrillSettings, TargetKind } from '../plan/subject.js';
+import type { ServiceCoverage } from './coverage.js';
 
 export type CellState =
   /** No request failed, although requests depend on the service. */
@@ -106,6 +107,8 @@ export interface DrillTable extends DrillSettings {
   readonly nodes: readonly ClusterNode[];
   /** What ran for each service, also for those without a row. */
   readonly images: readonly ServiceImage[];
+  /** What the requests did to each service. */
+  readonly coverage: readonly ServiceCoverage[];
   /** By row, then by fault. An interrupted drill lacks some. */
   readonly cells: readonly Cell[];
   /** One for each cause, the worst first. */

@@ -4,7 +4,9 @@ import { netreelLine, runWords } from '@netreel/lab';
 import { describeImage } from '../facts/images.js';
 import { totalOf } from '../facts/requests.js';
 import { type TargetKind, isOfService, serviceOfRow } from '../plan/subject.js';
-import { type DrillReport, failsStrictly, isOpenWarning, missingCells } from './report.js';
+import { testsWrites } from './coverage.js';
+import { type DrillReport, failsStrictly, isOpenWarning, missingCells, testedNothing }
+  from './report.js';
 import { type Cell, type DrillTable, hasFailed, isUntested, roughly } from './table.js';
 
 /** A longer name of another service does not fit into a cell. */
@@ -149,6 +151,11 @@ export function consoleLineOf({ run, file }: Pick<Cell, 'run' | 'file'>): string
     : file && netreelLine('console', file);
 }
 
+export function verdictToneOf(report: DrillReport): Tone {
+  if (report.verdict === 'failed') return 'bad';
+  return testedNothing(report) ? 'unknown' : 'good';
+}
+
 /** The verdict in one line. */
 export function verdictWords(report: DrillReport): string {
   const { cells, changes, findings, interrupted } = report;
@@ -164,12 +171,13 @@ export function verdictWords(report: DrillReport): string {
   const warnings = findings.filter(isOpenWarning).length;
   const accepted = findings.filter((each) => each.accepted !== undefined).length;
   return [
-    main,
+    testedNothing(report) && !interrupted ? 'No cell tested anything' : main,
     warnings > 0 && counted(warnings, 'warning'),
     accepted > 0 && counted(accepted, 'accepted finding'),
     unknown > 0 && `${unknown} showed little or nothing`,
     isRefused && '--strict refuses what is untested',
     interrupted && `interrupted with ${missingCells(report)} to go`,
+    !testsWrites(report.coverage) && 'no write was tested',
   ]
     .filter(Boolean)
     .join('; ');

@@ -62,16 +62,17 @@ export function drillProject(context: ProjectContext, request: DrillRequest, run
       .map((each) => ({ ...each, location: options.project && locationOf(options.project, each) }));
     const remedied = await tryRemedies(context, prepared, findings, folder,
       (mended) => execute(mended, { ...runner, found: () => undefined }));
-    const { services, faults, rows, nodes, images, notes, caveats } = result;
+    const { services, faults, rows, nodes, images, notes, caveats, coverage } = result;
     const isWhole = !(request.services ?? request.excluded ?? request.faults) && !runner.signal?.aborted;
     const unused = isWhole ? unusedAcceptances(options.plan.accepted, findings) : [];
     const table: DrillTable = { name, seed: written.seed, lastingNs, delayNs, withinNs, services, faults, rows, images,
-      cells: cellsOf(judged, rows), ...remedied, caveats,
+      cells: cellsOf(judged, rows), ...remedied, caveats, coverage,
       nodes, notes: [...imageWarnings, ...notes, ...unused] };
     const masked = maskDrill(redaction, table);
+    const changes = saved && compareTables(maskDrill(redaction, saved), masked);
     return { lab, folder, files: written.files, scenarios: judged.map((variants) => worstOf(variants).scenario),
       facts: judged.flat().flatMap(({ facts }) => facts ?? []),
-      redaction, report: reportOf(masked, saved && compareTables(maskDrill(redaction, saved), masked), strict) };
+      redaction, report: reportOf(masked, changes, { strict, failsUntested: options.failsUntested }) };
   });
 }
 

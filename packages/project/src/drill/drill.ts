@@ -1,8 +1,8 @@
 // A drill: each service and host under each fault. A cell is a function of the scenario and its seed, whatever runs it.
 
 import { type Cause, type Cell, type Control, type DrillFaultName, type DrillPlan, type DrillTable,
-  type Subject, clusterNodesOf, columnsOf, isOfService, isWanted, keyOf, serviceImagesOf,
-  servicesOf, targetsOf } from '@netreel/drill';
+  type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf,
+  serviceImagesOf, servicesOf, targetsOf } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import type { WorkerPool } from '@netreel/explore';
 import { DRILL_FAULT_NAMES, type ProjectSummary } from '@netreel/scenario';
@@ -15,6 +15,7 @@ export interface DrillOptions extends RunOptions {
   readonly plan: DrillPlan;
   readonly project: ProjectSummary | undefined;
   readonly triesRemedies: boolean;
+  readonly failsUntested: boolean;
   readonly columns: readonly DrillFaultName[];
   /** The columns that the command line has chosen. */
   readonly faults?: readonly DrillFaultName[] | undefined;
@@ -33,7 +34,7 @@ export interface DrillHost {
 }
 
 export interface DrillResult extends
-  Pick<DrillTable, 'services' | 'faults' | 'rows' | 'nodes' | 'images' | 'notes' | 'caveats'> {
+  Pick<DrillTable, 'services' | 'faults' | 'rows' | 'nodes' | 'images' | 'notes' | 'caveats' | 'coverage'> {
   /** The variants of each cell that is done. */
   readonly judged: readonly (readonly VariantRun[])[];
 }
@@ -65,6 +66,7 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
     ...targets.filter(({ kind }) => kind === 'service' || kind === 'outside')]);
   return { services: [...services].map(({ name }) => name), images: serviceImagesOf(drilled, caveats), caveats,
     faults: faults.filter((fault) => rows.some((row) => row.faults.includes(fault))),
+    coverage: drillCoverageOf({ control, plan }, judged.flat(), script.clients),
     nodes: clusterNodesOf(control, options),
     notes: [...notes, ...startTimeNotes(control, plan)],
     rows: rows.map((row) => ({ name: row.target.name, kind: row.target.kind, faults: row.faults })), judged };

@@ -57,7 +57,8 @@ function lineNaming(file: string, host: string): number | undefined {
 
 function lineOfKey(file: string, parent: readonly string[], name: string | undefined): number | undefined {
   const lineCounter = new LineCounter();
-  const mapping = parseDocument(readTextFile(file), { lineCounter, schema: 'failsafe' }).getIn(parent);
+  const options = { lineCounter, schema: 'failsafe', uniqueKeys: false };
+  const mapping = parseDocument(readTextFile(file), options).getIn(parent);
   const key = (isMap(mapping) ? mapping.items : []).map((item) => item.key).filter(isScalar)
     .find(({ value }) => value === name);
   return key?.range ? lineCounter.linePos(key.range[0]).line : undefined;

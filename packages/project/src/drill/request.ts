@@ -7,8 +7,8 @@ import { EXIT, UserError } from '@netreel/errors';
 import { WrittenScenario } from '@netreel/explore';
 import { netreelLine } from '@netreel/lab';
 import { DRILL_FAULT_NAMES, ScenarioText, type Variables, composeFileIn, didYouMean, drillPresetOf,
-  drillShape, exploreShape, projectKeyOf, readScenarioFile, scenarioOf, summariseProject }
-  from '@netreel/scenario';
+  drillShape, exploreShape, failsUntested, projectKeyOf, readScenarioFile, scenarioOf,
+  summariseProject } from '@netreel/scenario';
 import { sharing } from '@netreel/share';
 import type { EngineVersion } from '@netreel/sim';
 import type { Scenario } from '@netreel/world';
@@ -58,7 +58,7 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
     services: project?.services.map(({ name, settings }) => ({ name, settings })) ?? [] };
   const options: DrillOptions = { ...request, hosts, plan, project, faults,
     columns: faults ?? shape.faults ?? preset.faults, services: request.services ?? targets,
-    triesRemedies: shape.remedies ?? preset.triesRemedies };
+    triesRemedies: shape.remedies ?? preset.triesRemedies, failsUntested: failsUntested(source.value) };
   return { file, scenario, options, script };
 }
 

@@ -6,6 +6,7 @@ import { type Conditions, type Control, type DrillSettings, type RunFacts, SHOWN
 import { EXIT, UserError } from '@netreel/errors';
 import type { Failure, Verdict, WorkerPool } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
+import { isWriting, uniqueTextOf } from '../writes.js';
 import { DrillScript, type Injection } from './script.js';
 
 export interface Run {
@@ -88,8 +89,10 @@ export class DrillRuns {
     Promise<Verdict> {
     const { pool, signal, script } = this;
     const limitMs = this.options.runTimeMs ?? this.limitMs * Math.max(1, lastingNs / USUAL_FAULT_NS);
+    const writers = script.workloads.filter(isWriting).map(({ name }) => String(name));
+    const reach = from === undefined && { reach: { writers, uniqueText: uniqueTextOf(script.workloads) } };
     const job = { scenario: content, files: script.written.files, limitMs, setupSteps: script.setupSteps,
-      drill: { waitIndex: script.waitIndex, warmupNs, lastingNs, from } };
+      drill: { waitIndex: script.waitIndex, warmupNs, lastingNs, from, ...reach } };
     const report = await Promise.race([this.interrupted, pool.run(job, () => signal?.aborted !== true)]);
     if (report === undefined) throw new Interrupted();
     if ('refused' in report) throw new UserError(EXIT.wrong, `the scenario cannot be drilled: ${report.refused}`);

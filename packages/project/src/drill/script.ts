@@ -28,6 +28,7 @@ export class DrillScript {
   readonly waitIndex: number;
   /** The number of written steps before the first workload, which all runs share. */
   readonly setupSteps: number;
+  readonly workloads: readonly Written[];
   private readonly before: readonly WrittenStep[];
   private readonly after: readonly WrittenStep[];
   /** Later steps and final checks come no sooner than the scenario's own wait says. */
@@ -50,6 +51,7 @@ export class DrillScript {
     const content = written.with(written.trial, written.seed);
     const setUp = { ...content, steps: this.before, meanwhile: [], availability: [] };
     this.waitIndex = scenarioOf(new ScenarioData(setUp, written.files)).steps.length;
+    this.workloads = this.before.map(workloadOf).filter((each) => each !== undefined);
     this.isSteady = !this.before.some((step) => hasOperations(workloadOf(step) ?? {}));
     const isUsed = this.after.length > 0 || meanwhile.length > 0 || FINAL_CHECKS.some((key) => key in content)
       || !this.isSteady;

@@ -12,25 +12,29 @@ import { imitationOptions, missingOf } from '../images/require.js';
 import { type ResolvedService, resolveServices } from '../images/resolve.js';
 import { type ClusterPlan, HOSTS_MAX, planCluster } from './cluster-plan.js';
 import { fromScenario, isScenarioFile } from './from-scenario.js';
-import { type Recording, recordingOf } from './har/recording.js';
+import { type Recording, recordingOf, trafficOf } from './har/recording.js';
 import { storeSecrets } from './har/secrets.js';
 import { withHostNames } from './host-names.js';
-import { NO_STUBS, type Stubs, tryWithStubs } from './outside-stubs.js';
-import { Clients, type Requests, endpointsOf, guessedAnswers, requestsOf } from './requests.js';
+import { NO_STUBS, type Stubs } from './outside-stubs.js';
+import { Clients, type Requests, endpointsOf } from './requests.js';
 import { type LabKeys, scenarioText } from './scenario-text.js';
 import { selectProject } from './selection.js';
 import { stackEndpointsOf } from './stack-endpoints.js';
 import { StartMeter } from './start-times.js';
-import { type Trial, tryProject } from './trial.js';
+import { type Survey, guessesOf, surveyProject } from './survey.js';
+import type { Traffic } from './traffic.js';
+import { type HintOptions, type Hints, hasHints, readHints } from './visitor/hints.js';
 import { githubWorkflow, workflowPath } from './workflow.js';
 
-export interface InitRequest {
+export interface InitRequest extends HintOptions {
   /** Compose or stack files as with `-f`, one folder, or a scenario of `clone`. */
   readonly files: readonly string[];
   readonly profiles?: readonly string[] | undefined;
   readonly envFiles?: readonly string[] | undefined;
   readonly images: 'real' | 'simulated';
   readonly trial: boolean;
+  /** With false, the trial asks only for front pages and health checks. */
+  readonly visit?: boolean | undefined;
   /** The project is spread over so many; by default it has one. */
   readonly hosts?: number | undefined;
   /** Whether the files are a stack. By default their names and keys tell. */
@@ -48,9 +52,10 @@ export interface Inspection {
   readonly services: readonly ResolvedService[];
   /** Why real images, which the scenario asks for, cannot run on this machine. */
   readonly obstacle: string | undefined;
-  readonly trial: Trial | undefined;
+  readonly trial: Survey | undefined;
   readonly stubs: Stubs;
   readonly requests: readonly Requests[];
+  readonly traffic: readonly Traffic[];
   readonly recording: Recording | undefined;
 }
 
@@ -72,8 +77,8 @@ export async function initProject(context: ProjectContext, request: InitRequest)
   const taken = [...written, ...(request.ci === undefined ? [] : [workflowPath()])].find(exists);
   if (taken !== undefined) throw new UserError(EXIT.wrong, `${taken} exists, and init overwrites nothing`);
   const hasChoices = request.files.length > 0 || (request.profiles ?? request.envFiles ?? request.har) !== undefined;
-  if (keepsScenario && hasChoices) {
-    context.notice(`the workflow takes the project of ${SCENARIO_FILE}; files and profiles named here have no effect`);
+  if (keepsScenario && (hasChoices || hasHints(request))) {
+    context.notice(`the workflow takes the project of ${SCENARIO_FILE}; files and options for one have no effect`);
   }
   const isScenario = !keepsScenario && request.files.length === 1 && isScenarioFile(request.files[0]!);
   const ownNotes = isScenario ? await writeFromScenario(context, request) : [];
@@ -87,7 +92,8 @@ export async function initProject(context: ProjectContext, request: InitRequest)
 
 async function writeFromScenario(context: ProjectContext, request: InitRequest): Promise<string[]> {
   const { files, images, trial, profiles, envFiles, hosts, swarm, har } = request;
-  if (images !== 'real' || !trial || (profiles ?? envFiles ?? hosts ?? swarm ?? har) !== undefined) {
+  if (images !== 'real' || !trial || hasHints(request)
+    || (profiles ?? envFiles ?? hosts ?? swarm ?? har) !== undefined) {
     context.notice(`${files[0]!} has its own hosts and images; the options for a project have no effect`);
   }
   const { text, notes } = await withPinnedImages(() => fromScenario(context, files[0]!));
@@ -100,6 +106,7 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   if (!Number.isInteger(hosts) || hosts < 1 || hosts > HOSTS_MAX) {
     throw new UserError(EXIT.wrong, `expected 1 to ${HOSTS_MAX} hosts, not ${hosts}`);
   }
+  const hints = hintsOf(request);
   const { project, settings } = selectProject(context, request);
   const cluster = project.selection.isStack ? planCluster(project.services, request.hosts) : undefined;
   if (project.services.length === 0) throw new UserError(EXIT.wrong, 'no service would start; choose a --profile');
@@ -115,27 +122,30 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const keys: LabKeys = { 'name': project.name, 'engine': ENGINE, 'images': wantsReal ? 'real' : 'any',
     'began': { earliest: new Date().toISOString().split('T')[0]! }, 'share-owner': projectOwner(),
     'image-lookup': 'engine-first', settings, cluster };
-  let trial: Trial | undefined;
-  let stubs = NO_STUBS;
+  let trial: Survey | undefined;
   if (request.trial) {
     context.progress?.('Starting it, to see what answers and how long each start takes (--no-trial skips this)');
-    const imitated = imitationOptions(project, images === undefined ? services : missingOf(services));
+    const imageOptions = imitationOptions(project, images === undefined ? services : missingOf(services));
     const real = services.filter(({ status }) => ['found', 'buildable'].includes(status.kind));
-    const meter = () => new StartMeter(real, cluster && { name: project.name, manager: cluster.hosts[0]! });
-    ({ trial, stubs } = await tryWithStubs(context, project, endpoints, (outside) => tryProject(context,
-      { ...keys, outside }, imitated, new Clients(project, endpoints), endpoints, meter(), recording)));
+    const newMeter = () => new StartMeter(real, cluster && { name: project.name, manager: cluster.hosts[0]! });
+    trial = await surveyProject(context, { project, keys, imageOptions, endpoints, recording, hints, newMeter,
+      clients: new Clients(project, endpoints) });
   }
-  const requests = requestsOf(new Map([...endpoints, ...trial?.answers.keys() ?? []].map((endpoint) => {
-    // A stand-in answers every path, which says nothing about the real program.
-    const isGuessed = wantsReal && trial?.standIns.includes(endpoint.service) === true;
-    return [endpoint, (isGuessed ? undefined : trial?.answers.get(endpoint)) ?? guessedAnswers(endpoint)];
-  })));
-  const clients = new Clients(project, [...requests.map(({ endpoint }) => endpoint), ...recording?.endpoints ?? []]);
-  storeSecrets(recording?.secrets ?? new Map());
-  create(SCENARIO_FILE, scenarioText(project, keys, clients, requests, recording, trial?.startTimesNs, stubs,
-    trial?.traffic));
-  return { project, cluster, services: services.map((each) => afterTrial(each, trial)), obstacle, trial, requests,
-    recording, stubs };
+  const inspection: Inspection = { project, cluster, obstacle, trial, recording,
+    services: services.map((each) => afterTrial(each, trial)), stubs: trial?.stubs ?? NO_STUBS,
+    requests: trial?.requests ?? guessesOf(endpoints, new Map()),
+    traffic: [...(recording ? [trafficOf(recording)] : []), ...trial?.traffic ?? []] };
+  storeSecrets(new Map(inspection.traffic.flatMap(({ secrets }) => [...secrets])));
+  create(SCENARIO_FILE, scenarioText(inspection, keys));
+  return inspection;
+}
+
+/** A recorded visit sets the application up in its own way, and so takes the visitor's place. */
+function hintsOf(request: InitRequest): Hints | undefined {
+  if (request.trial && request.visit !== false && request.har === undefined) return readHints(request);
+  if (!hasHints(request)) return undefined;
+  throw new UserError(EXIT.wrong, '--login, --header, --openapi and --request are for the visitor, '
+    + 'which does not run with --har, --no-visit or --no-trial');
 }
 
 /** Outside Linux, Docker's virtual machine hides the owner, so that of a usual Linux checkout is taken. */
@@ -145,7 +155,7 @@ export function projectOwner(): string {
 }
 
 /** After one failed build, the user's engine had better build all images. */
-function afterTrial(service: ResolvedService, trial: Trial | undefined): ResolvedService {
+function afterTrial(service: ResolvedService, trial: Survey | undefined): ResolvedService {
   if (service.status.kind !== 'buildable' || trial?.failure?.kind !== 'no-image') return service;
   const reason = trial.failure.service === service.name ? 'the lab cannot build it' : 'your engine has not built it';
   return { ...service, status: { kind: 'missing', reason } };

@@ -4,7 +4,7 @@ import type { ProjectSummary } from '@netreel/scenario';
 import type { Commit } from '@netreel/sim';
 import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import type { Endpoint } from './requests.js';
-import type { Trial } from './trial.js';
+import type { TrialRun } from './trial.js';
 
 export interface Stubs {
   readonly names: readonly string[];
@@ -24,28 +24,32 @@ const LOCAL_NAME = /\.(internal|local|localhost|localdomain|lab|invalid|[^a-z.][
 export const missedNamesIn = ({ records }: Commit): string[] =>
   records.flatMap(({ body }) => (body.type === 'OutsideNameMissed' && 'name' in body ? [String(body.name)] : []));
 
-/** Repeats the trial with placeholders, until it meets no new name. `run` gets the key `outside`. */
-export async function tryWithStubs(context: ProjectContext, project: ProjectSummary, endpoints: readonly Endpoint[],
-  run: (outside: object) => Promise<Trial>): Promise<{ readonly trial: Trial; readonly stubs: Stubs }> {
-  let trial = await run({});
-  let names: string[] = [];
+interface Tried extends Pick<TrialRun<unknown>, 'failure' | 'missedNames'> {
+  /** Grows with what has worked. */
+  readonly success: number;
+}
+
+const placeholdersFor = (names: readonly string[]): object =>
+  Object.fromEntries(names.map((name) => [name, PLACEHOLDER]));
+
+/** Repeats a trial with more placeholders than `known`, until it meets no new name. `run` gets the key `outside`. */
+export async function tryWithStubs<T extends Tried>(context: ProjectContext, project: ProjectSummary,
+  endpoints: readonly Endpoint[], known: Stubs, run: (outside: object) => Promise<T>):
+  Promise<{ readonly trial: T; readonly stubs: Stubs }> {
+  let { names } = known;
+  let trial = await run(placeholdersFor(names));
   // The names that a failed build has asked for are those of package registries.
   for (let round = 0; round < RETRIALS_MAX && trial.failure?.kind !== 'no-image'; round++) {
     const added = trial.missedNames.filter((name) => isOutside(project, endpoints, name))
-      .slice(0, NAMES_MAX - names.length);
+      .filter((name) => !known.harmful.includes(name)).slice(0, NAMES_MAX - names.length);
     if (added.length === 0) break;
     context.progress?.(`Starting it again, with answers from ${added.join(', ')}`);
     const all = [...names, ...added].sort();
-    const next = await run(Object.fromEntries(all.map((name) => [name, PLACEHOLDER])));
-    if (successOf(next) < successOf(trial)) return { trial, stubs: { names, harmful: added } };
+    const next = await run(placeholdersFor(all));
+    if (next.success < trial.success) return { trial, stubs: { names, harmful: [...known.harmful, ...added] } };
     [trial, names] = [next, all];
   }
-  return { trial, stubs: { names, harmful: [] } };
-}
-
-function successOf({ failure, answers, recorded }: Trial): number {
-  if (failure !== undefined) return -1;
-  return [...answers.values()].flatMap(({ paths }) => paths).length + Number(recorded?.failure === undefined);
+  return { trial, stubs: { ...known, names } };
 }
 
 /** Docker passes on the name of a container that is not running yet, too. */

@@ -34,7 +34,7 @@ export function waitCommand(endpoint: Endpoint, all: readonly Endpoint[]): strin
   const lacksName = site === undefined && all.some((each) => each.site && each.service === endpoint.service);
   const answers = retried((isTls ?? isHttp) === true && !lacksName ? PATIENCE_SECONDS : 2, test);
   const lines = [retried(PATIENCE_SECONDS, `${connects} && break`),
-    ...(pathsToTry(endpoint).length === 0 ? [] : [`${connects} && ${answers}`]), 'exit 0'];
+    ...(isHttp === false && !isTls ? [] : [`${connects} && ${answers}`]), 'exit 0'];
   return `sh -c '${lines.join('; ')}'`;
 }
 

@@ -1,11 +1,12 @@
 // What `init` says: what runs for each service, which requests it has chosen, and what the user has to do.
 
-import { type Fidelity, counted } from '@netreel/drill';
+import { type Fidelity, type ServiceCoverage, counted } from '@netreel/drill';
 import { summariseCaveats } from '@netreel/views';
 import { SCENARIO_FILE } from '../context.js';
 import { simulatedFidelity } from '../images/fidelity.js';
 import { imitationOffer, missingAdvice, missingOf } from '../images/require.js';
 import type { ResolvedService } from '../images/resolve.js';
+import { initCoverageOf } from './coverage.js';
 import type { Inspection } from './init-project.js';
 import { stubAdvice } from './outside-stubs.js';
 import { requestAdvice } from './request-advice.js';
@@ -18,6 +19,8 @@ export interface ServiceReport {
   /** Words that follow the kind, such as `of nginx:1.27`. */
   readonly detail: string;
   readonly urls: readonly string[];
+  /** Absent for a job, and without a trial. */
+  readonly coverage: ServiceCoverage | undefined;
 }
 
 const SUBJECTS_SHOWN = 3;
@@ -25,10 +28,12 @@ const OUTPUT_LINES_SHOWN = 14;
 const SOURCES = { engine: 'your engine', store: 'the image store', registry: 'its registry' } as const;
 
 export function serviceReports(inspection: Inspection): ServiceReport[] {
+  const coverage = initCoverageOf(inspection);
   return inspection.services.map((service) => {
     const { name, hosts } = service;
     const own = inspection.requests.filter(({ endpoint }) => servedBy(endpoint) === name);
     return { name, hosts: inspection.cluster ? ['swarm'] : [...new Set(hosts)], ...fidelityOf(service, inspection),
+      coverage: coverage.find((each) => each.service === name),
       urls: own.map(({ endpoint, path }) => urlOf(endpoint, path)) };
   });
 }
@@ -46,9 +51,14 @@ function fidelityOf({ name, image, build, status }: ResolvedService, { trial }: 
 }
 
 /** Whether a plain `netreel drill` can follow. */
-export const isReady = ({ services, obstacle, trial, requests }: Inspection): boolean => obstacle === undefined
-  && missingOf(services).length === 0 && trial?.failure === undefined && requests.length > 0
-  && trial?.recorded?.failure === undefined;
+export function isReady(inspection: Inspection): boolean {
+  const { services, obstacle, trial } = inspection;
+  return obstacle === undefined && missingOf(services).length === 0 && trial?.failure === undefined
+    && hasWorkloads(inspection) && trial?.recorded?.failure === undefined;
+}
+
+const hasWorkloads = ({ requests, traffic }: Pick<Inspection, 'requests' | 'traffic'>): boolean =>
+  requests.length > 0 || traffic.some(({ workloads }) => workloads.length > 0);
 
 /** Each entry is one matter. Its later lines belong to the first. */
 export function adviceOf(inspection: Inspection): string[] {
@@ -83,7 +93,7 @@ function imageAdvice(inspection: Inspection): string[] {
     `To run the real images, write \`images: real\` in ${SCENARIO_FILE}.`];
 }
 
-function trialAdvice({ trial, requests, services, obstacle }: Inspection): string[] {
+function trialAdvice({ trial, requests, traffic, services, obstacle }: Inspection): string[] {
   if (trial === undefined) return ['The requests are guesses, as no trial has checked them'];
   const again = `To have them checked, remove ${SCENARIO_FILE} and run init again.`;
   const isImitated = obstacle !== undefined || missingOf(services).length > 0;
@@ -92,8 +102,8 @@ function trialAdvice({ trial, requests, services, obstacle }: Inspection): strin
     return [[`The project did not start (run ${trial.run}):`, ...output.map((line) => `  ${line}`),
       `The requests are therefore guesses. ${again}`].join('\n')];
   }
-  const asked = new Set(requests.map(({ endpoint }) => endpoint.service));
-  const closed = [...trial.answers.keys()].filter(({ service, site }) => !site && !asked.has(service));
+  const open = new Set([...trial.answers].filter(([, { accepts }]) => accepts).map(([{ service }]) => service));
+  const closed = [...trial.answers.keys()].filter(({ service, site }) => !site && !open.has(service));
   const plain = requests.filter(({ endpoint, path }) => path === undefined && endpoint.isHttp === true);
   // The table has the stand-ins.
   const caveats = trial.caveats.filter(({ kind }) => kind !== 'stand-in');
@@ -102,7 +112,8 @@ function trialAdvice({ trial, requests, services, obstacle }: Inspection): strin
     ...closed.map((endpoint) => `${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`),
     ...plain.map(({ name }) => `${name} gets only connections, as no usual path gave a status below 400; `
       + 'put a URL into its workload'),
-    ...(requests.length === 0 ? [`No requests were found; add a workload to ${SCENARIO_FILE} before a drill`] : []),
+    ...(hasWorkloads({ requests, traffic }) ? []
+      : [`No requests were found; add a workload to ${SCENARIO_FILE} before a drill`]),
     ...summariseCaveats(caveats, SUBJECTS_SHOWN),
   ];
 }

@@ -16,6 +16,8 @@ export interface Endpoint {
   readonly port: number;
   /** The hosts that get the connections in turn; `host` is then only the name in the URL. */
   readonly via?: readonly string[];
+  /** The origin in its URLs, if the application insists on another than `host` and `port`. */
+  readonly origin?: string;
   /** The network on which the client reaches it; undefined if the router does. */
   readonly network: string | undefined;
   /** The container's port, if only the lab publishes it. */
@@ -60,7 +62,7 @@ const DEBUGGERS = new Set([2345, 5005, 5678, 9003, 9229, 9230, 35729]);
 const USUAL_HTTP = /^(?:80|[345]00\d|4200|5173|80\d\d|8888)$/;
 const HEALTH_URL = /(?:^|[\s"']|http:\/\/)(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?(\/[\w./-]*)?(?=$|[\s"'?;|])/;
 const USUAL_PATHS = ['/health', '/healthz', '/api/health', '/actuator/health', '/ready', '/ping', '/status'];
-const PORTS_PER_SERVICE = 4;
+const PORTS_PER_SERVICE = 16;
 const LAB_PORTS_FROM = 18_000;
 
 /** The published ports. Where a project has none, the ports that its containers name to a proxy, check or expose. */
@@ -95,8 +97,9 @@ export function publishKey(endpoints: readonly Endpoint[]): { publish?: Record<s
 
 function publishedOf(service: ServiceSummary): readonly Endpoint[] {
   if (service.settings.network_mode === 'host') return unpublishedOf(service);
-  const ports = (service.settings.ports ?? [])
-    .filter(({ protocol, target }) => protocol === 'tcp' && !DEBUGGERS.has(target));
+  const all = (service.settings.ports ?? []).filter(({ protocol }) => protocol === 'tcp');
+  // A debugger would stop its program for a client. A service's only port is seldom a debugger's.
+  const ports = all.filter(({ target }) => all.length === 1 || !DEBUGGERS.has(target));
   return [...new Map(ports.map((port) => [port.target, port])).values()].flatMap((port): Endpoint[] => {
     const { host_ip: address = '0.0.0.0', published = '', target, app_protocol: protocol } = port;
     const { isTls: isUsualTls, ...usual } = endpointOf(service, target);
@@ -138,7 +141,7 @@ function healthOf({ settings }: ServiceSummary): { readonly port: number; readon
 /** The paths that a trial asks for, the most telling first. */
 export function pathsToTry(endpoint: Endpoint): readonly string[] {
   const { isHttp, isTls, healthPath } = endpoint;
-  if (isHttp === false && !isTls) return [];
+  if (isHttp === false && !isTls) return ['/'];
   const front = frontPathOf(endpoint);
   return [...new Set([front, healthPath ?? front, ...USUAL_PATHS.map((path) => front.replace(/\/$/, '') + path)])];
 }
@@ -160,7 +163,7 @@ export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Re
   const open = [...sites, ...others];
   const names = new Set<string>();
   const named = (wish: string): string => {
-    let name = wish.replace(/[^\w-]/g, '-').replace(/^(?=[^a-z])/i, 'to-');
+    let name = workloadName(wish);
     while (names.has(name)) name += '-2';
     names.add(name);
     return name;
@@ -180,6 +183,8 @@ export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Re
   });
 }
 
+export const workloadName = (wish: string): string => wish.replace(/[^\w-]/g, '-').replace(/^(?=[^a-z])/i, 'to-');
+
 function worthOf({ isTls, site }: Endpoint, { paths, redirectsToHttps }: Answers): number {
   if (paths.length === 0) return 0;
   if (redirectsToHttps) return 1;
@@ -187,8 +192,8 @@ function worthOf({ isTls, site }: Endpoint, { paths, redirectsToHttps }: Answers
 }
 
 /** The URL of a path at an endpoint. */
-export const urlOf = ({ host, port, isTls }: Endpoint, path: string | undefined): string =>
-  (path === undefined ? `tcp://${host}:${port}` : `${isTls ? 'https' : 'http'}://${host}:${port}${path}`);
+export const urlOf = ({ host, port, isTls, origin }: Endpoint, path: string | undefined): string =>
+  (path === undefined ? `tcp://${host}:${port}` : (origin ?? `${isTls ? 'https' : 'http'}://${host}:${port}`) + path);
 
 export const clientOf = ({ network }: Endpoint): string => (network === undefined ? 'router' : CLIENT);
 

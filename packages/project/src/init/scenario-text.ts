@@ -4,10 +4,9 @@ import { NEWEST_GENERATION, type ProjectSummary } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { Document, stringify, visit } from 'yaml';
 import type { ClusterPlan } from './cluster-plan.js';
-import type { Recording } from './har/recording.js';
-import { NO_STUBS, stubLines } from './outside-stubs.js';
-import { type Clients, type Requests, answerCommand, publishKey, targetKeys } from './requests.js';
-import type { Traffic } from './traffic.js';
+import type { Inspection } from './init-project.js';
+import { stubLines } from './outside-stubs.js';
+import { Clients, type Requests, answerCommand, publishKey, targetKeys } from './requests.js';
 
 /** The keys that the scenario shares with the trial before it. */
 export interface LabKeys {
@@ -36,12 +35,13 @@ const flow = (value: unknown): string =>
   stringify(value, { collectionStyle: 'flow', lineWidth: 0, version: '1.1', blockQuote: false }).trimEnd();
 const stepLine = (step: Record<string, string>): string => stringify(step, { lineWidth: 0 }).trimEnd();
 
-export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Clients, requests: readonly Requests[],
-  recording: Recording | undefined, startTimesNs: ReadonlyMap<string, number> = new Map(), stubs = NO_STUBS,
-  traffic: readonly Traffic[] = []): string {
+export function scenarioText({ project, requests, recording, traffic, trial, stubs }: Inspection, keys: LabKeys):
+  string {
+  const endpoints = [...requests.map(({ endpoint }) => endpoint), ...traffic.flatMap((each) => each.endpoints)];
+  const clients = new Clients(project, endpoints);
   const placement = project.services.map(({ name, hosts }) =>
     `    ${flow(name)}: ${flow(new Set(hosts).size === 1 ? hosts[0] : hosts)}`);
-  const { publish } = publishKey([...requests.map(({ endpoint }) => endpoint), ...recording?.endpoints ?? []]);
+  const { publish } = publishKey(endpoints);
   const asked = requests.length > 0;
   return `${[
     '# netreel run netreel.yaml        runs the project without faults',
@@ -61,40 +61,41 @@ export function scenarioText(project: ProjectSummary, keys: LabKeys, clients: Cl
       : ['  placement:   # services that share a volume need the same host', ...placement],
     ...stubLines(stubs),
     'start-times:   # how long each service computes until it is ready',
-    ...project.services.filter(({ isJob }) => !isJob).map(({ name }) => startLine(name, startTimesNs.get(name))),
+    ...project.services.filter(({ isJob }) => !isJob)
+      .map(({ name }) => startLine(name, trial?.startTimesNs.get(name))),
     `drill: { idle: ${keys.cluster ? CLUSTER_IDLE : '11m'} }   `
       + '# the longest time without requests to survive',
     ...asked ? ['', 'templates:', '  answers:', ...requests.flatMap(answerStep(clients))] : [],
     '',
     'steps:',
     ...clients.setUp().map((step) => `  - ${stepLine(step)}`),
-    ...asked ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.']
+    ...stepLines('Sets the application up, once for all faults.', traffic.flatMap(({ setUp }) => setUp)),
+    ...asked ? ['  - use: answers', '  # Steady requests. They show most if their paths use the other services.'] : [],
+    ...asked || traffic.some(({ workloads }) => workloads.length > 0) ? []
       : ['  # No port was found to send requests to, and netreel drill needs some, such as:',
         '  # - workload: { name: web, from: router, to: "http://host1:8080/", rate: 5/s, for: 30s }'],
-    ...traffic.flatMap(({ setUp }) => stepLines(setUp)),
     ...requests.map(({ name, endpoint, path, rate }) => `  - workload: ${flow({ name,
       ...targetKeys(endpoint, path), rate: recording ? '1/s' : rate, for: LASTING })}`),
-    ...recording ? recordedLines(recording) : [],
-    ...traffic.flatMap(({ workloads }) => stepLines(workloads.map((each) => ({ workload: { ...each, for: LASTING } })))),
+    ...traffic.flatMap(({ comment, workloads }) =>
+      stepLines(comment, workloads.map(({ name, ...rest }) => ({ workload: { name, for: LASTING, ...rest } })))),
     `  - wait: ${LASTING}`,
     ...asked ? ['  - use: answers'] : [],
-    ...traffic.flatMap(({ checks }) => stepLines(checks)),
+    ...stepLines('These must succeed after every fault.', traffic.flatMap(({ checks }) => checks)),
     '  # Your own test goes here. It must exit with 0 after every fault.',
     `  # - ${keys.cluster ? 'router: curl -fsS http://NODE:PORT/your/page' : testExample(project, requests)}`,
   ].join('\n')}\n`;
 }
 
-const stepLines = (steps: readonly object[]): string[] => steps.map((step) => `  - ${flow(step)}`);
-
-function recordedLines({ workload: { name, ...keys } }: Recording): string[] {
-  const document = new Document([{ workload: { name, for: LASTING, ...keys } }], { version: '1.1' });
-  visit(document, { Collection(_, node) {
+function stepLines(comment: string, steps: readonly object[]): string[] {
+  if (steps.length === 0) return [];
+  const document = new Document(steps, { version: '1.1', aliasDuplicateObjects: false });
+  visit(document, { Collection(_, node, parents) {
     const json = JSON.stringify(node.toJSON());
-    node.flow = json.length < FLOW_LENGTH_MAX && !json.includes('"http":');
+    // The list and its steps stay blocks.
+    node.flow = parents.length > 2 && json.length < FLOW_LENGTH_MAX && !json.includes('"http":');
   } });
   const text = document.toString({ lineWidth: 0, blockQuote: false, doubleQuotedAsJSON: true, directives: false });
-  return ['# What the browser did. Each visit sends all requests, in their order.', ...text.trimEnd().split('\n')]
-    .map((line) => `  ${line}`);
+  return [`# ${comment}`, ...text.trimEnd().split('\n')].map((line) => `  ${line}`);
 }
 
 const clusterLines = ({ hosts, swarm }: ClusterPlan): string[] => [

@@ -23,3 +23,6 @@ export interface Traffic {
   /** What the user has to know or do. */
   readonly notes: readonly string[];
 }
+
+export const NO_TRAFFIC: Traffic =
+  { comment: '', setUp: [], workloads: [], checks: [], endpoints: [], secrets: new Map(), notes: [] };

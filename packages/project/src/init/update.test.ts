@@ -55,7 +55,8 @@ it.each([
   ['drill: {}\nrising-source-ports: false\ntask-stop-delay: true',
     ['random-restart-order: false', 'runtime-start-delay: false']],
 ])('names what changes for %j', (keys, undoing) => {
-  expect(update(`hosts: 1\n${keys}`).changes.map(({ undo }) => undo)).toEqual(undoing);
+  expect(update(`hosts: 1\n${keys}`).changes.map(({ undo }) => undo))
+    .toEqual([...undoing, 'drill: { fail-untested: false }']);
 });
 
 it('names the keys of init that a project lacks', () => {

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { EXIT, UserError } from '@netreel/errors';
 import { NEWEST_GENERATION, SETTING_EFFECTS, ScenarioText, drillPresetOf, labSettingsOf,
-  projectKeyOf, readScenarioFile, readTextFile } from '@netreel/scenario';
+  failsUntested, projectKeyOf, readScenarioFile, readTextFile } from '@netreel/scenario';
 import { LAB_SETTINGS } from '@netreel/sim';
 import { rewriteFile } from './rewrite-file.js';
 import { DEFAULTS_COMMENT } from './scenario-text.js';
@@ -51,11 +51,14 @@ export function updateScenario(file: string): Update {
 
 function changesBetween(before: object, after: object): Update['changes'] {
   const [wereOn, areOn] = [labSettingsOf(before), labSettingsOf(after)];
-  const ofLab = LAB_SETTINGS.filter((name) => wereOn.includes(name) !== areOn.includes(name))
+  const others = LAB_SETTINGS.filter((name) => wereOn.includes(name) !== areOn.includes(name))
     .map((name) => ({ effect: `${areOn.includes(name) ? '' : 'No longer: '}${SETTING_EFFECTS[name]}`,
       undo: `${name}: ${wereOn.includes(name)}` }));
+  if (failsUntested(after) && !failsUntested(before)) {
+    others.push({ effect: 'A drill fails if no cell tests anything', undo: 'drill: { fail-untested: false }' });
+  }
   const [oldPreset, preset] = [drillPresetOf(before), drillPresetOf(after)];
-  if (preset === oldPreset) return ofLab;
+  if (preset === oldPreset) return others;
   const effect = `The drill has the faults and variants of the ${preset} preset`;
-  return [{ effect, undo: `drill: { preset: ${oldPreset} }` }, ...ofLab];
+  return [{ effect, undo: `drill: { preset: ${oldPreset} }` }, ...others];
 }

@@ -35,6 +35,8 @@ export interface CommandStep extends StepHead {
   readonly host: string;
   /** As typed: `docker …`, or a shell line for the host itself. */
   readonly command: string;
+  /** What reports show in place of a command that the user has not written. */
+  readonly label?: string;
   readonly background: boolean;
   /** The next step begins at the same moment. */
   readonly abreast?: boolean;

@@ -1,7 +1,7 @@
 // A drill as JUnit XML: a suite for each service, and a test case for each fault.
 
 import { type Cell, type DrillReport, changeOf, consoleLineOf, failsDrill, imitationWords,
-  isOpenWarning, storyOf, toneOf, unnoticedWords } from '@netreel/drill';
+  isOpenWarning, storyOf, toneOf, unnoticedWords, coverageLines, testedNothing } from '@netreel/drill';
 import { summariseCaveats } from '@netreel/views';
 import { type TestCase, type TestSuite, junitXml } from '../junit.js';
 import { findingLines } from './terminal.js';
@@ -18,6 +18,10 @@ export function drillJunit(report: DrillReport): string {
     const element = report.strict && report.caveats.length > 0 ? 'failure' : 'skipped';
     suites.push(['coverage', [{ name: 'what the verdict does not cover', text: remarks.join('\n'),
       result: { element, message: remarks[0]! } }]]);
+  }
+  if (report.verdict === 'failed' && !report.interrupted && testedNothing(report)) {
+    suites.push(['drill', [{ name: 'some cell tests something', text: coverageLines(report.coverage).join('\n'),
+      result: { element: 'failure', message: 'no cell tested anything' } }]]);
   }
   const named = suites.map(([service, cases]) => ({ name: `${report.name}.${service}`, cases }));
   return junitXml([...imitationSuites(report), ...named], report.wallMs);

@@ -4,7 +4,8 @@
 import type { EmbeddedConsole } from '@netreel/console';
 import { type Cell, type DrillReport, type Finding, LEGEND, MARKS, type Tone, changeOf,
   consoleLineOf, describeImage, findingParts, harmOf, hasFailed, headlineOf, imitationWords, markOf,
-  roughly, sectionsOf, storyOf, toneOf, verdictWords } from '@netreel/drill';
+  roughly, sectionsOf, storyOf, toneOf, verdictWords,
+  coverageLines, verdictToneOf } from '@netreel/drill';
 import { MILLISECOND, SECOND, writeDuration } from '@netreel/sim';
 import { caveatSection } from '../caveats.js';
 import { escaped } from '../markup.js';
@@ -33,7 +34,7 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
   return htmlPage(`${name}: ${verdict}`, embedded.theme + STYLE + DRILL_STYLE, `<header>
 <p class="eyebrow">Netreel drill</p>
 <h1>${text(name)}</h1>
-<p class="verdict ${report.verdict}">${verdict}</p>
+<p class="verdict ${verdictToneOf(report) === 'unknown' ? 'unknown' : report.verdict}">${verdict}</p>
 ${imitations === undefined ? '' : `<p class="imitations">${text(imitations)}.</p>`}
 <p class="method">Each service met each fault in a simulated network, under steady requests. A fault lasted ${
   writeDuration(lastingNs)}, and the system then had ${roughly(withinNs)} to recover by itself. Seed ${seed}.</p>
@@ -42,6 +43,7 @@ ${imitations === undefined ? '' : `<p class="imitations">${text(imitations)}.</p
 ${matrix(report, first)}
 <p class="legend">${tones.join('')}</p>
 <p class="legend"><span>Requests over time:</span>${stripKey(cells.flatMap(({ requests }) => requests))}</p>
+${list('What the requests do', coverageLines(report.coverage))}
 ${clusterPicture(report)}
 ${report.findings.map((finding) => findingCard(report, finding)).join('\n')}
 <div class="details">${cells.map((cell) => details(report, cell, cell === first, shown)).join('\n')}</div>

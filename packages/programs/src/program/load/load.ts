@@ -5,6 +5,7 @@ import { MICROSECOND, type Operation } from '@netreel/sim';
 import { runClientProcesses } from './clients/in-process.js';
 import { readClientsPlan } from './clients/plan.js';
 import { Deadline } from './deadline.js';
+import { exchange } from './exchange.js';
 import { LOAD_USAGE, type LoadPlan, readPlan } from './plan.js';
 import { type LoadRecord, describeLoad, summarise } from './record.js';
 import { LATE } from './reasons.js';
@@ -16,6 +17,7 @@ export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
     return 0;
   }
   if (argv.length === 3 && argv[1] === '--clients') return yield* clients(sys, argv[2]!);
+  if (argv.length === 3 && argv[1] === '--exchange') return yield* exchange(sys, argv[2]!);
   const plan = readPlan(argv);
   if (typeof plan === 'string') {
     sys.stderr(`load: ${plan}\n\n${LOAD_USAGE}`);

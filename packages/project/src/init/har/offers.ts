@@ -59,11 +59,11 @@ function jsonOffers(text: string, wanted: ReadonlySet<string>): Offer[] {
       }
     }
   };
-  walk(parsed(text));
+  walk(parseJson(text));
   return offers;
 }
 
-function parsed(text: string): unknown {
+export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -3,6 +3,7 @@
 import { EXIT, UserError } from '@netreel/errors';
 import { type HarEntry, REQUESTS_IN_SEQUENCE_MAX } from '@netreel/scenario';
 import { type Endpoint, clientOf } from '../requests.js';
+import { NO_TRAFFIC, type Traffic } from '../traffic.js';
 import { withPasswordFields } from './password-fields.js';
 import { PHASES, phasesOf } from './phases.js';
 import { Secrets } from './secrets.js';
@@ -66,6 +67,11 @@ export function recordingOf(file: string, entries: readonly HarEntry[], endpoint
     notes.push(`${file} has no login, and the browser's cookies are not sent; record in a private window`);
   }
   return { workload, endpoints: used.map(({ endpoint }) => endpoint), secrets: secrets.used, notes };
+}
+
+export function trafficOf({ workload, endpoints, secrets, notes }: Recording): Traffic {
+  return { ...NO_TRAFFIC, workloads: [workload], endpoints, secrets, notes,
+    comment: 'What the browser did. Each visit sends all requests, in their order.' };
 }
 
 /** A read counts once between two writes. A page counts again after another page, as it may hold a form. */

@@ -28,7 +28,8 @@ export class Secrets {
   private readonly sought: readonly Slot[];
 
   /** `stored`: the secrets of other scenarios, whose names are taken. */
-  constructor(exchanges: readonly Exchange[], private readonly stored: ReadonlyMap<string, string>) {
+  constructor(exchanges: readonly Exchange[], private readonly stored: ReadonlyMap<string, string>,
+    private readonly prefix = 'HAR') {
     const cookies = exchanges.flatMap(({ request }) => pairsOf(headerOf(request, 'cookie') ?? ''))
       .filter(({ value }) => isOpaque(value)).map(({ value }): Slot => ({ part: 'header', name: 'cookie', value }));
     const all = [...cookies, ...exchanges.flatMap(({ request }) => slotsOf(request)).filter(isSecret)];
@@ -52,7 +53,8 @@ export class Secrets {
   private placeholderOf(slot: Slot): Piece {
     const known = [...this.used].find(([, value]) => value === slot.value)?.[0];
     const words = slot.part === 'path' ? '' : wordsOf(slot.name);
-    const stem = `HAR_${isPassword(slot) ? 'password' : words || 'token'}`.toUpperCase().replaceAll(' ', '_');
+    const stem = `${this.prefix}_${isPassword(slot) ? 'password' : words || 'token'}`
+      .toUpperCase().replaceAll(' ', '_');
     const placeholder = known
       ?? freeName(stem, (name) => this.used.has(name) || (this.stored.get(name) ?? slot.value) !== slot.value);
     this.used.set(placeholder, slot.value);

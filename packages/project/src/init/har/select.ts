@@ -10,6 +10,8 @@ export interface RecordedRequest extends HarRequest {
 export interface Exchange extends HarEntry {
   readonly request: RecordedRequest;
   readonly response: HarResponse;
+  /** Its answer has to hold the unique text of an earlier write. */
+  readonly showsUniqueText?: boolean;
 }
 
 const BODY_LENGTH_MAX = 65_536;
@@ -17,7 +19,8 @@ const BODY_LENGTH_MAX = 65_536;
 const ANSWER_LENGTH_MAX = 16 * 1_048_576;
 const STATIC_KINDS = /^(?:script|style(?:sheet)?|image|font|media|audio|video|(?:text)?track|manifest|\w*worker)$/;
 const STATIC_TYPES = /^(?:image|font|audio|video)\/|css|(?:java|ecma)script|wasm|font/;
-const STATIC_PATHS = /\.(?:css|m?js|map|png|jpe?g|gif|svg|ico|webp|avif|woff2?|[ot]tf|eot|mp[34]|webm|webmanifest)$/i;
+export const STATIC_PATHS =
+  /\.(?:css|m?js|map|png|jpe?g|gif|svg|ico|webp|avif|woff2?|[ot]tf|eot|mp[34]|webm|webmanifest)$/i;
 const BACKGROUND_KINDS = /^(?:ping|preflight|prefetch|websocket|eventsource|csp.*|report)$/;
 const BACKGROUND_PATHS = /\/(?:socket\.io|sockjs[\w-]*|__webpack_hmr|\.well-known\/appspecific)\b/;
 

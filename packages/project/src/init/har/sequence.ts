@@ -30,9 +30,9 @@ export class Sequence {
   /** Chrome's default export has no Cookie and Authorization fields. */
   private readonly isSanitized: boolean;
 
-  /** `prefixOf` a URL stands before its path. */
+  /** `prefixOf` a URL stands before its path. Each `uniqueText` becomes `$id`. */
   constructor(exchanges: readonly Exchange[], private readonly secrets: Secrets,
-    private readonly prefixOf: (url: URL) => string) {
+    private readonly prefixOf: (url: URL) => string, private readonly uniqueText?: RegExp) {
     this.isSanitized = !exchanges.some(hasCredentials);
     const cookies = scriptCookiesOf(exchanges);
     const slots = [...exchanges.flatMap(({ request }) => slotsOf(request)),
@@ -60,7 +60,7 @@ export class Sequence {
     if (cookie !== '') headers['cookie'] = cookie;
     const target = redirect === undefined ? literal(this.prefixOf(url)) + path : `$${this.saved(redirect)}`;
     return { http: `${request.method} ${target}`, ...(Object.keys(headers).length > 0 && { headers }), ...content,
-      ok: expectedStatus(exchange) };
+      ok: exchange.showsUniqueText ? [exchange.response.status, '$id'] : expectedStatus(exchange) };
   }
 
   /** The redirect that led to a URL with an id or a query. */
@@ -76,6 +76,8 @@ export class Sequence {
   private replace(slot: Slot, exchange: Exchange): readonly Piece[] {
     if (slot.part === 'header' && UNIQUE_HEADER.test(slot.name)) return [{ placeholder: 'uuid' }];
     if (isPassword(slot)) return this.secrets.hide(slot);
+    const value = this.uniqueText?.exec(slot.value)?.[0];
+    if (value !== undefined) return this.secrets.hide(slot, [{ value, placeholder: () => ({ placeholder: 'id' }) }]);
     const source = this.sources.find(slot, exchange);
     return source ? [{ placeholder: this.saved(source) }] : this.secrets.hide(slot, this.savedParts(slot));
   }

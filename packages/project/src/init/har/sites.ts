@@ -23,7 +23,7 @@ export function sitesOf(exchanges: readonly Exchange[], endpoints: readonly Endp
   const main = known.length > 0 ? undefined : mostVisited(exchanges).replace(/^www\./, '');
   const own = main === undefined ? known : urls.filter(({ hostname }) => `.${hostname}`.endsWith(`.${main}`));
   return new Map(own.flatMap((recorded) => {
-    const [endpoint] = [...web].sort((a, b) => fitOf(b, recorded) - fitOf(a, recorded));
+    const endpoint = bestEndpoint(web, recorded);
     if (endpoint === undefined) return [];
     const url = new URL(recorded);
     // The port that the browser used speaks the browser's protocol.
@@ -31,6 +31,9 @@ export function sitesOf(exchanges: readonly Exchange[], endpoints: readonly Endp
     return [[recorded.origin, { url, endpoint }]];
   }));
 }
+
+export const bestEndpoint = (endpoints: readonly Endpoint[], url: URL): Endpoint | undefined =>
+  [...endpoints].sort((a, b) => fitOf(b, url) - fitOf(a, url))[0];
 
 const hasName = ({ site, host }: Endpoint, url: URL): boolean => site !== undefined && host === url.hostname;
 

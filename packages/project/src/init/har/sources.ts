@@ -12,7 +12,7 @@ export interface Source extends Place {
 
 const CONTEXT_LENGTH = 40;
 const PAGING = /page|limit|offset|size|count|step|quantity|qty|amount|version/;
-const ACCESS_TOKEN = /"(?:access(?:_?token)?|auth_?token|token|jwt)"\s*:\s*"([^"]+)"/i;
+export const ACCESS_TOKEN = /"(?:access(?:_?token)?|auth_?token|token|jwt)"\s*:\s*"([^"]+)"/i;
 const LONG_WORD = /[\w-]{8,}/g;
 
 export class Sources {

@@ -18,7 +18,8 @@ export interface Template {
 }
 
 /** The client sets these itself, or they only concern a browser's cache and connection. */
-const DROPPED_HEADERS = new RegExp('^(?:host|connection|keep-alive|te|upgrade.*|content-length|transfer-encoding|'
+export const DROPPED_HEADERS = new RegExp(
+  '^(?:host|connection|keep-alive|te|upgrade.*|content-length|transfer-encoding|'
   + 'expect|cookie|accept-.*|user-agent|sec-.*|if-(?!match).*|range|cache-control|pragma|priority|dnt|alt-used|'
   + 'proxy-.*|trace(?:parent|state)|baggage|sentry-trace|.*[^\\w-].*)$');
 const PLAIN_HEADERS = ['accept', 'content-type', 'origin'];

@@ -1,0 +1,52 @@
+// What the requests of a drill have covered.
+
+import { standInsOf } from '@netreel/views';
+import { runningOf } from '../facts/control.js';
+import { peersOf } from '../facts/conversations.js';
+import { isFelt } from '../facts/requests.js';
+import { byService } from '../facts/services.js';
+import { serviceIn } from '../facts/tasks.js';
+import type { ContainerState } from '../observe/containers.js';
+import { type Subject, serviceOfRow } from '../plan/subject.js';
+import { type CoveredService, type ServiceCoverage, coverageOf } from '../report/coverage.js';
+import { needsOf } from './dependents.js';
+import type { JudgedVariant } from './variants.js';
+
+/**
+ * `clients` send the requests. A service whose own fault reached a caller is needed, even if no TCP
+ * traffic shows it.
+ */
+export function drillCoverageOf(
+  { control, plan }: Pick<Subject, 'control' | 'plan'>,
+  variants: readonly JudgedVariant[],
+  clients: readonly string[],
+): ServiceCoverage[] {
+  const running = runningOf(control).filter(
+    ({ names }) => !names.some((name) => clients.includes(name)),
+  );
+  const pairs = needsOf({ control, plan });
+  const services = [...byService(running)].map(([name, containers]): CoveredService => {
+    const [{ host, netns, mounts, ports }] = containers as [ContainerState];
+    const owner = running.find(
+      (each) => each.hasOwnNetwork && each.host === host && each.netns === netns,
+    );
+    return {
+      name,
+      networkOwner: owner?.service,
+      hasVolume: mounts.some(({ type }) => type === 'volume'),
+      isStandIn: standInsOf(control.caveats, containers).length > 0,
+      publishedPort: ports[0]?.hostPort ?? serviceIn(control, name)?.ports[0]?.published,
+      peers: peersOf(pairs, name),
+    };
+  });
+  const felt = variants
+    .filter(
+      ({ cell, variant }) =>
+        isFelt(cell.requests) && !variant.poweredOff && cell.doubts.length === 0,
+    )
+    .map(({ cell }) => serviceOfRow(cell.service));
+  return coverageOf(services, [
+    ...control.workloads.flatMap(({ reach }) => reach ?? []),
+    { reached: felt, written: [] },
+  ]);
+}

@@ -1,0 +1,144 @@
+// Which services a request reaches, and which of them it writes to. Computing takes no virtual
+// time, so what a service sends while a request is under way is nearly always caused by it.
+
+import type { NodeMaker } from '@netreel/host';
+import { MICROSECOND, MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+import { requestsOf } from '../facts/requests.js';
+import { isScratch } from '../facts/storage.js';
+import { serviceOf } from './containers.js';
+import type { DataListener } from './flows.js';
+import type { ObservedWorkload } from './watch.js';
+import { NO_DATA } from './writes.js';
+
+export interface Reach {
+  readonly reached: readonly string[];
+  /** The services that got a write's unique text, or changed a file for it. */
+  readonly written: readonly string[];
+  /** The services that changed a file. */
+  readonly stored: readonly string[];
+  /** Counts segments and file calls, which unlike CPU time are equal in every run. */
+  readonly cost: number;
+}
+
+export interface SentRequest {
+  readonly sentAt: SimTime;
+  readonly endedAt: SimTime;
+  readonly isWrite: boolean;
+}
+
+interface Contact {
+  readonly at: SimTime;
+  readonly service: string;
+  /**
+   * An `arrival` is data at one of the service's ports; a `message` comes `from` a known service.
+   */
+  readonly kind: 'arrival' | 'message' | 'file';
+  readonly from?: string;
+  readonly hasText?: boolean;
+}
+
+/** A worker that polls its queue gets a write's text within this time after the answer. */
+export const WRITE_LINGER_NS = 2 * SECOND;
+/** A service may act on a request for this long after the answer. */
+export const READ_LINGER_NS = 20 * MILLISECOND;
+/** Requests of several workloads that are due together arrive this close to each other. */
+const TOGETHER_NS = 200 * MICROSECOND;
+/** Fewer of a workload's requests than this share meet a health check or a poll by chance. */
+const SHARE_MIN = 1 / 4;
+const CONTACTS_MAX = 1_000_000;
+
+export class ReachLog implements DataListener {
+  private readonly contacts: Contact[] = [];
+  private readonly uniqueText: RegExp | undefined;
+
+  /** `uniqueText`: the source of an expression that finds the texts of writes. */
+  constructor(
+    private readonly fold: () => LabFold,
+    uniqueText: string,
+  ) {
+    this.uniqueText = uniqueText === '' ? undefined : new RegExp(uniqueText);
+  }
+
+  data(at: SimTime, from: string | undefined, service: string, payload: Buffer): void {
+    const hasText = this.uniqueText?.test(payload.toString('latin1')) === true;
+    this.add(
+      from === undefined
+        ? { kind: 'arrival', at, service, hasText }
+        : { kind: 'message', at, from, service, hasText },
+    );
+  }
+
+  readonly activity: NonNullable<NodeMaker['onActivity']> = ({ at, host, container, file }) => {
+    if (file?.call !== 'write' || isScratch(file.path) || NO_DATA.test(file.path)) return;
+    const row = this.fold().host(host)?.engine.containersByName.get(container);
+    if (row !== undefined) this.add({ kind: 'file', at, service: serviceOf(row) });
+  };
+
+  ofRequest({ sentAt, endedAt, isWrite }: SentRequest): Reach {
+    const contacts = this.between(sentAt, endedAt + (isWrite ? WRITE_LINGER_NS : READ_LINGER_NS));
+    const entry = contacts.find(({ kind, at }) => kind === 'arrival' && at <= endedAt);
+    const busyUntil = new Map<string | undefined, SimTime>();
+    const [written, stored] = [new Set<string>(), new Set<string>()];
+    let cost = 0;
+    for (const { kind, at, service, from, hasText } of entry ? contacts : []) {
+      const isCaused =
+        kind === 'arrival'
+          ? at <= entry!.at + TOGETHER_NS
+          : at <= (busyUntil.get(from ?? service) ?? -1);
+      if (!isCaused && !(isWrite && hasText)) continue;
+      cost++;
+      if (kind === 'file') stored.add(service);
+      else busyUntil.set(service, Math.max(at, endedAt) + READ_LINGER_NS);
+      if (kind === 'file' || hasText) written.add(service);
+    }
+    const reached = [...busyUntil.keys()].filter((each) => each !== undefined);
+    if (!isWrite || entry === undefined) return { reached, written: [], stored: [], cost };
+    return {
+      reached,
+      written: written.size > 0 ? [...written] : [entry.service],
+      stored: [...stored],
+      cost,
+    };
+  }
+
+  /** What the requests that were answered from `from` on usually reach. */
+  ofWorkload(load: NonNullable<ObservedWorkload['load']>, isWrite: boolean, from: SimTime): Reach {
+    const all = requestsOf(load, from)
+      .filter(({ failure }) => failure === undefined)
+      .map(({ dueAt, latencyNs }) =>
+        this.ofRequest({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite }),
+      );
+    const usual = (key: 'reached' | 'written' | 'stored'): string[] =>
+      [...new Set(all.flatMap((each) => each[key]))].filter(
+        (service) =>
+          all.filter((each) => each[key].includes(service)).length >= SHARE_MIN * all.length,
+      );
+    return {
+      reached: usual('reached'),
+      written: usual('written'),
+      stored: usual('stored'),
+      cost: all.at(-1)?.cost ?? 0,
+    };
+  }
+
+  /** Hosts execute a window in turn, so a contact can be a little earlier than the last ones. */
+  private add(contact: Contact): void {
+    if (contact.service === '' || this.contacts.length >= CONTACTS_MAX) return;
+    this.contacts.splice(this.indexAfter(contact.at), 0, contact);
+  }
+
+  private between(from: SimTime, until: SimTime): Contact[] {
+    return this.contacts.slice(this.indexAfter(from - 1), this.indexAfter(until));
+  }
+
+  private indexAfter(at: SimTime): number {
+    let [low, high] = [0, this.contacts.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.contacts[middle]!.at <= at) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}

@@ -1,0 +1,246 @@
+// The trials of `init`. The first lets the visitor explore. Unless that has changed nothing, a
+// second one begins with empty volumes again, and proves what the scenario will do.
+
+import type { Reach } from '@netreel/drill';
+import { type ProjectSummary, SECRETS_FILE, readSecrets } from '@netreel/scenario';
+import { readLoad } from '@netreel/views';
+import type { ProjectContext } from '../context.js';
+import { isWriting } from '../writes.js';
+import { type Recording, VISIT_SECONDS } from './har/recording.js';
+import { isWrite } from './har/select.js';
+import { NO_STUBS, type Stubs, tryWithStubs } from './outside-stubs.js';
+import { type Load, Probes, firstFailure } from './probes.js';
+import { type Answers, type Endpoint, type Requests, guessedAnswers, requestsOf, servedBy }
+  from './requests.js';
+import { StartMeter } from './start-times.js';
+import type { Traffic } from './traffic.js';
+import { type LabScript, TrialLab } from './trial-lab.js';
+import { type TrialPlan, type TrialRun, type TrialView, tryProject } from './trial.js';
+import { type Visited, isAccepted } from './visitor/browser.js';
+import { type Candidates, candidatesOf } from './visitor/candidates.js';
+import { Chooser } from './visitor/choice.js';
+import type { Hints } from './visitor/hints.js';
+import { visitSites } from './visitor/visitor.js';
+
+export interface SurveyPlan extends Omit<TrialPlan, 'secrets' | 'computed'> {
+  readonly project: ProjectSummary;
+  readonly recording: Recording | undefined;
+  /** Undefined keeps the visitor away. */
+  readonly hints: Hints | undefined;
+  newMeter(): StartMeter;
+}
+
+export interface Survey extends Omit<TrialRun<unknown>, 'result'>, Findings {
+  /** Empty after a failure. */
+  readonly answers: ReadonlyMap<Endpoint, Answers>;
+  /** What came of the requests of a HAR file. */
+  readonly recorded:
+    { readonly load: Load | undefined; readonly failure: string | undefined } | undefined;
+  readonly stubs: Stubs;
+}
+
+interface Findings {
+  readonly requests: readonly Requests[];
+  readonly traffic: readonly Traffic[];
+  readonly reaches: readonly Reach[];
+  /** Of the services with real images. */
+  readonly startTimesNs: ReadonlyMap<string, number>;
+}
+
+interface Explored extends Pick<Survey, 'answers' | 'recorded'> {
+  readonly guesses: readonly Requests[];
+  /** Of the guesses, and of the requests of a HAR file. */
+  readonly reaches: readonly Reach[];
+  readonly candidates: Candidates;
+  readonly needs: readonly string[];
+  /** The names that only pages asked for which answered all the same. */
+  readonly spareNames: readonly string[];
+  readonly isChanged: boolean;
+}
+
+export async function surveyProject(context: ProjectContext, plan: SurveyPlan): Promise<Survey> {
+  const { project, endpoints, keys, recording } = plan;
+  const trial = <T>(
+    outside: object,
+    secrets: TrialPlan['secrets'],
+    scriptOf: (view: TrialView, meter: StartMeter) => LabScript<T>,
+  ) => {
+    const meter = plan.newMeter();
+    return tryProject(
+      context,
+      { ...plan, keys: { ...keys, outside }, secrets, computed: meter.computed },
+      (view) => scriptOf(view, meter),
+    );
+  };
+  const first = await tryWithStubs(context, project, endpoints, NO_STUBS, async (outside) => {
+    const ran = await trial(outside, recording?.secrets ?? new Map(), function* (view, meter) {
+      const explored = yield* explore(context, plan, view);
+      return {
+        ...explored,
+        findings: explored.isChanged ? undefined : yield* conclude(view, explored, meter),
+      };
+    });
+    const missedNames = ran.missedNames.filter((name) => !ran.result?.spareNames.includes(name));
+    // Where the visitor got through, the second trial shows what the chosen requests call.
+    const hasWritten = ran.result?.candidates.all.some(({ action }) => action.kind === 'write');
+    return { ...ran, missedNames: hasWritten ? [] : missedNames, success: successOf(ran.result) };
+  });
+  const explored = first.trial.result;
+  const unproven = {
+    requests: guessesOf(endpoints, new Map()),
+    traffic: [],
+    reaches: [],
+    startTimesNs: new Map(),
+  };
+  if (explored === undefined)
+    return {
+      ...first.trial,
+      ...unproven,
+      answers: new Map(),
+      recorded: undefined,
+      stubs: first.stubs,
+    };
+  const { answers, recorded, findings } = explored;
+  if (findings !== undefined) {
+    return { ...first.trial, ...findings, answers, recorded, stubs: first.stubs };
+  }
+  context.progress?.('Starting it anew, to check that the chosen requests can be repeated');
+  const second = await tryWithStubs(context, project, endpoints, first.stubs, async (outside) => {
+    const ran = await trial(outside, explored.candidates.secrets, (view, meter) =>
+      conclude(view, explored, meter),
+    );
+    return { ...ran, success: ran.result?.reaches.length ?? -1 };
+  });
+  return {
+    ...second.trial,
+    ...(second.trial.result ?? unproven),
+    answers,
+    recorded,
+    stubs: second.stubs,
+  };
+}
+
+/** An endpoint without `answers` is taken to answer as its port suggests. */
+export function guessesOf(
+  endpoints: readonly Endpoint[],
+  answers: ReadonlyMap<Endpoint, Answers>,
+): readonly Requests[] {
+  return requestsOf(
+    new Map(
+      [...endpoints, ...answers.keys()].map((each) => [
+        each,
+        answers.get(each) ?? guessedAnswers(each),
+      ]),
+    ),
+  );
+}
+
+function successOf(explored: Explored | undefined): number {
+  if (explored === undefined) return -1;
+  return (
+    [...explored.answers.values()].flatMap(({ paths }) => paths).length
+    + Number(explored.recorded?.failure === undefined)
+  );
+}
+
+function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): LabScript<Explored> {
+  const { endpoints, recording, keys, hints } = plan;
+  const { lab, log, missedNames, mask } = view;
+  const recorded = recording && mask(yield* tryRecording(lab, recording));
+  const probes = new Probes(endpoints);
+  const probed = [...probes.answers(yield* lab.run(...probes.steps()))];
+  const answers = new Map(
+    probed.map(([endpoint, each]) => [endpoint, { ...each, failure: mask(each.failure) }]),
+  );
+  // A stand-in answers every path, which says nothing about the real program.
+  const standIns = view.standIns();
+  const real = new Map([...answers].filter(([{ service }]) => !standIns.includes(service)));
+  const guesses = guessesOf(endpoints, keys.images === 'real' ? real : answers);
+  const spareNames: string[] = [];
+  let [knownNames, isChanged] = [missedNames.length, false];
+  const onExchange = (exchange: Visited): void => {
+    if (isAccepted(exchange) && !isWrite(exchange))
+      spareNames.push(...missedNames.slice(knownNames));
+    knownNames = missedNames.length;
+    isChanged ||= isWrite(exchange);
+  };
+  const tell = (line: string): void => context.progress?.(mask(line));
+  const visits = hints
+    ? yield* visitSites({ ...plan, lab, log, hints, tell, onExchange }, webSitesOf(real, guesses))
+    : [];
+  const candidates = candidatesOf(visits, readSecrets(SECRETS_FILE));
+  const unvisited = guesses.filter(
+    ({ endpoint }) => !candidates.all.some(({ site }) => site.endpoint === endpoint),
+  );
+  const loads = unvisited.flatMap(
+    ({ endpoint, path }) => answers.get(endpoint)?.loads?.get(path) ?? [],
+  );
+  const reaches = [
+    ...loads.map((load) => log.ofWorkload(load, false, 0)),
+    ...(recorded?.load ? [log.ofWorkload(recorded.load, isWriting(recording!.workload), 0)] : []),
+  ];
+  const needs = visits.flatMap(({ browser, needs: own }) =>
+    own.map((need) => mask(`${servedBy(browser.site.endpoint)}: ${need}`)),
+  );
+  // A lab gets its secrets at its start.
+  return {
+    answers,
+    recorded,
+    guesses,
+    reaches,
+    candidates,
+    needs,
+    spareNames,
+    isChanged: isChanged || candidates.secrets.size > 0,
+  };
+}
+
+/** The endpoints that speak HTTP. Of the ways to one route of a proxy, only the best counts. */
+function webSitesOf(
+  answers: ReadonlyMap<Endpoint, Answers>,
+  guesses: readonly Requests[],
+): Map<Endpoint, Answers> {
+  const isSameRoute = (a: Endpoint, b: Endpoint): boolean =>
+    a !== b && a.site !== undefined && a.host === b.host && a.site.path === b.site?.path;
+  return new Map(
+    [...answers].filter(
+      ([endpoint, { paths, failure, redirectsToHttps }]) =>
+        (paths.length > 0 || failure?.startsWith('HTTP '))
+        && !redirectsToHttps
+        && !guesses.some((guess) => isSameRoute(endpoint, guess.endpoint)),
+    ),
+  );
+}
+
+/** The second visit shows whether the requests can be repeated. */
+function* tryRecording(lab: TrialLab, { workload }: Recording): LabScript<Survey['recorded']> {
+  const [result] = yield* lab.run(
+    { workload: { ...workload, rate: '30/m', for: '4s' } },
+    { wait: `${VISIT_SECONDS}s` },
+  );
+  const load = readLoad(result!.stdout);
+  return { load, failure: load === undefined ? result!.stderr.trim() : firstFailure(load) };
+}
+
+function* conclude(
+  { lab, log, mask }: TrialView,
+  explored: Explored,
+  meter: StartMeter,
+): LabScript<Findings> {
+  const choice = yield* new Chooser(lab, log, explored.candidates).choose(explored.guesses);
+  const traffic = [
+    { ...choice.traffic, notes: [...explored.needs, ...mask(choice.traffic.notes)] },
+  ];
+  const asked = traffic.flatMap(({ endpoints }) => endpoints);
+  const requests = choice.requests.filter(
+    ({ endpoint, path }) =>
+      path !== undefined || !asked.some(({ service }) => service === endpoint.service),
+  );
+  yield* lab.run(...meter.steps());
+  return {
+    requests,
+    traffic,
+    reaches: [...explored.reaches, ...choice.reaches],
+    startTimesNs: meter.times(lab.results),
+  };
+}

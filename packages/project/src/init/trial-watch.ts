@@ -1,0 +1,59 @@
+// Watches a trial while it runs: the traffic between services, the names that the lab lacks, and
+// its stand-ins.
+
+import { FlowTally, ReachLog } from '@netreel/drill';
+import { type PacketObserver, type RunObserver, watchPackets } from '@netreel/lab';
+import { CaveatCollector, type LabFold, liveLab, standInsOf } from '@netreel/views';
+import type { Scenario } from '@netreel/world';
+import { idPattern } from '../writes.js';
+import { RECORDED_WORKLOAD } from './har/recording.js';
+import { missedNamesIn } from './outside-stubs.js';
+import { WRITE_SUFFIX } from './visitor/action.js';
+
+export class TrialWatch {
+  readonly log = new ReachLog(
+    () => this.fold!(),
+    [WRITE_SUFFIX, RECORDED_WORKLOAD].map(idPattern).join('|'),
+  );
+  readonly flows = new FlowTally(() => this.fold!(), this.log);
+  readonly missedNames: string[] = [];
+  private readonly caveats: CaveatCollector;
+  private fold: (() => LabFold) | undefined;
+
+  constructor(private readonly scenario: Scenario) {
+    this.caveats = new CaveatCollector(scenario.lab);
+  }
+
+  readonly began: NonNullable<RunObserver['began']> = (maker, world) => {
+    this.fold = () => liveLab(world.lab, maker.nodes);
+    maker.onActivity = this.log.activity;
+    const observer: PacketObserver = {
+      frame: (node, direction, { name, netns }, frame, { at }) => {
+        if (name === 'lo' || netns === 'host') return;
+        this.flows.see(node, netns, direction === 'out', frame, at);
+      },
+      lost: () => undefined,
+      faulted: () => undefined,
+    };
+    watchPackets(maker, world, observer, 0);
+  };
+
+  readonly committed: NonNullable<RunObserver['committed']> = (commit, node) => {
+    this.missedNames.push(...missedNamesIn(commit));
+    this.caveats.see(commit, node);
+  };
+
+  standIns(): string[] {
+    const caveats = this.caveats.groups();
+    const { services, project } = this.scenario.compose!;
+    const tasksOf = (service: string) =>
+      caveats
+        .flatMap(({ containers = [] }) => containers)
+        .filter(({ name }) => name.startsWith(`${project}_${service}.`));
+    return services
+      .filter(
+        ({ name, containers }) => standInsOf(caveats, [...containers, ...tasksOf(name)]).length > 0,
+      )
+      .map(({ name }) => name);
+  }
+}

@@ -1,0 +1,87 @@
+// Gets into an API: by its own login and sign-up, by a token, or by Basic authentication.
+
+import { textOf } from '../har/select.js';
+import { ACCESS_TOKEN } from '../har/sources.js';
+import { wordsOf } from '../har/values.js';
+import type { LabScript } from '../trial-lab.js';
+import { describeRequest } from './action.js';
+import { ApiRequest } from './api-request.js';
+import { type Outgoing, type Visited, isAccepted, isSuccess, statusOf } from './browser.js';
+import { type Account, MADE_UP, accountOf, basicAuthorization } from './credentials.js';
+import { type Filler, accountFiller, loginFiller } from './field-values.js';
+import { ApiDocument, type ApiOperation } from './openapi.js';
+import { Visit } from './visit.js';
+
+const LOGIN = /\b(log ?in|sign ?in|tokens?|sessions?|auth\w*)\b/;
+const SIGN_UP = /\b(sign ?up|regist\w*|setup|install)\b|\b(users?|accounts?)$/;
+const OTHER = /reset|recover|change|forgot|refresh|verify|validate|confirm/;
+const OPERATIONS_MAX = 2;
+
+/** `denied`: an exchange that needs credentials. Returns whether the browser has some now. */
+export function* enterApi(
+  visit: Visit,
+  document: ApiDocument,
+  denied: Visited,
+): LabScript<boolean> {
+  const { browser, credentials } = visit;
+  const requestFor = (operation: ApiOperation, fill: Filler): Outgoing =>
+    new ApiRequest(document, fill).for(operation, apiUrl(visit, operation.path));
+  const withPassword = document.operations.filter(
+    (each) =>
+      each.method === 'POST'
+      && !each.path.includes('{')
+      && !OTHER.test(each.path)
+      && requestFor(each, loginFiller(accountOf('user', 'PASSWORD'))).body?.includes('PASSWORD'),
+  );
+  const signUps = withPassword.filter(({ path }) => SIGN_UP.test(wordsOf(path)));
+  const logins = withPassword
+    .filter((each) => LOGIN.test(wordsOf(each.path)) && !signUps.includes(each))
+    .slice(0, OPERATIONS_MAX);
+  const headersFor = (token: string): Record<string, string>[] => [
+    { authorization: `Bearer ${token}` },
+    ...document.keyHeaders.map((name) => ({ [name]: token })),
+    { authorization: `Token ${token}` },
+  ];
+
+  function* logIn(account: Account): LabScript<boolean> {
+    for (const operation of logins) {
+      for (const user of new Set([account.user, account.email])) {
+        const answer = yield* browser.send(
+          requestFor(operation, loginFiller({ ...account, user })),
+        );
+        const token = ACCESS_TOKEN.exec(textOf(answer))?.[1];
+        // Without a token, the session is in a cookie.
+        if (
+          !isAccepted(answer)
+          || !(yield* visit.authorize(denied, [...(token ? headersFor(token) : []), {}]))
+        )
+          continue;
+        visit.loggedIn([answer]);
+        return true;
+      }
+    }
+    return yield* visit.authorize(denied, [basicAuthorization(account)]);
+  }
+
+  browser.forgetCookies();
+  visit.login = [];
+  for (const account of visit.accounts) if (yield* logIn(account)) return true;
+  if (yield* visit.authorize(denied, credentials.tokens.flatMap(headersFor))) return true;
+  for (const operation of signUps.slice(0, OPERATIONS_MAX)) {
+    const answer = yield* browser.send(
+      requestFor(operation, accountFiller(MADE_UP, credentials.database)),
+    );
+    if (!isSuccess(answer)) continue;
+    visit.registered([answer], MADE_UP);
+    if (yield* logIn(MADE_UP)) return true;
+  }
+  visit.needs.length = 0;
+  visit.needLogin(`${describeRequest(denied)} (status ${statusOf(denied)})`, true);
+  return false;
+}
+
+/** A proxy may serve the API below a path of which its document knows nothing. */
+export function apiUrl(visit: Visit, path: string): URL {
+  const { pathname, origin } = visit.browser.site.url;
+  return new URL(origin + (path.startsWith(pathname) ? '' : pathname.replace(/\/$/, '')) + path);
+}

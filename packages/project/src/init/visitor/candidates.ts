@@ -1,0 +1,94 @@
+// Turns what the visitor has found into workloads, by the code that a HAR file's requests pass.
+
+import { withPasswordFields } from '../har/password-fields.js';
+import { PHASES, type Phases } from '../har/phases.js';
+import { Secrets } from '../har/secrets.js';
+import type { Exchange } from '../har/select.js';
+import { Sequence } from '../har/sequence.js';
+import { type Site, viaOf } from '../har/sites.js';
+import { clientOf } from '../requests.js';
+import { type Action, UNIQUE_TEXT } from './action.js';
+import { RESTART_SECONDS } from './entrance.js';
+import { Visit } from './visit.js';
+
+export interface Candidate {
+  readonly action: Action;
+  readonly site: Site;
+  /** The keys of a workload that say what it sends where. */
+  readonly keys: Readonly<Record<string, unknown>>;
+  /** Set for a read that needs only its URL. */
+  readonly plainPath: string | undefined;
+}
+
+export interface Candidates {
+  /** Steps that set the application up. */
+  readonly setUp: readonly object[];
+  readonly all: readonly Candidate[];
+  readonly secrets: ReadonlyMap<string, string>;
+}
+
+/** `stored`: the secrets whose names are taken. */
+export function candidatesOf(
+  visits: readonly Visit[],
+  stored: ReadonlyMap<string, string>,
+): Candidates {
+  const secrets = new Map<string, string>();
+  function keysOf(site: Site, given: Partial<Phases<Exchange>>): Record<string, unknown> {
+    const phases = { setup: [], login: [], requests: [], ...given };
+    const all = PHASES.flatMap((phase) => phases[phase]);
+    const exchanges = withPasswordFields(all, all);
+    const own = new Secrets(exchanges, new Map([...stored, ...secrets]), 'VISITOR');
+    const { written } = new Sequence(exchanges, own, () => '', UNIQUE_TEXT);
+    for (const [name, value] of own.used) secrets.set(name, value);
+    const lists = PHASES.map(
+      (phase) =>
+        [
+          phase,
+          phases[phase].flatMap((each) => written.get(exchanges[all.indexOf(each)]!) ?? []),
+        ] as const,
+    );
+    return {
+      from: clientOf(site.endpoint),
+      to: `${site.url.origin}/`,
+      via: viaOf([site]),
+      redirects: false,
+      ...(own.used.size > 0 && { secrets: [...own.used.keys()] }),
+      ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)),
+    };
+  }
+  const setUp = visits.flatMap(({ browser: { site }, setUps }) =>
+    setUps.flatMap((requests) => [
+      { visit: { timeout: '1m', ...keysOf(site, { requests }) } },
+      { wait: `${RESTART_SECONDS}s` },
+    ]),
+  );
+  const all = visits.flatMap(({ browser: { site }, actions }) =>
+    shortList(actions).map((action) => ({
+      action,
+      site,
+      plainPath: plainPathOf(action),
+      keys: keysOf(site, { login: action.login, requests: action.exchanges }),
+    })),
+  );
+  return { setUp, all: all.filter(({ keys }) => 'requests' in keys), secrets };
+}
+
+/** A read counts once, as it was last seen: its first answer may have filled a cache. */
+function shortList(actions: readonly Action[]): Action[] {
+  const keyOf = (action: Action): unknown =>
+    action.kind === 'read' && !action.isGiven
+      ? `${action.login.length} ${action.exchanges[0]!.request.url.href}`
+      : action;
+  return [...new Map(actions.map((action) => [keyOf(action), action])).values()];
+}
+
+/** Only a path that a shell line can hold as it is. */
+function plainPathOf({ kind, login, exchanges, isGiven }: Action): string | undefined {
+  const { url, headers } = exchanges[0]!.request;
+  const isPlain =
+    kind === 'read'
+    && !isGiven
+    && login.length === 0
+    && headers.every(({ name }) => ['accept', 'cookie'].includes(name));
+  return isPlain && /^[\w./-]+$/.test(url.pathname) ? url.pathname : undefined;
+}

@@ -1,0 +1,217 @@
+// Chooses the fewest and cheapest requests that reach the most services. Each has to prove itself
+// as a workload, in a lab that has only been set up.
+
+import { type Reach, ReachLog } from '@netreel/drill';
+import { isClusterHost } from '@netreel/sim';
+import { readLoad } from '@netreel/views';
+import { type Site, viaOf } from '../har/sites.js';
+import { firstFailure } from '../probes.js';
+import { type Endpoint, type Requests, servedBy, targetKeys, workloadName } from '../requests.js';
+import { NO_TRAFFIC, type Traffic, type WrittenWorkload } from '../traffic.js';
+import { type LabScript, TrialLab } from '../trial-lab.js';
+import { type Action, describeRequest, mainExchangeOf } from './action.js';
+import type { Candidate, Candidates } from './candidates.js';
+import { SIDE_WORK, wordsOfUrl } from './frontier.js';
+
+export interface Choice {
+  /** The cheap reads that measure availability. */
+  readonly requests: readonly Requests[];
+  readonly traffic: Traffic;
+  readonly reaches: readonly Reach[];
+}
+
+type Kind = Action['kind'];
+
+/** A drill needs a request at least every five seconds. The times are those of a proof. */
+const PACE = {
+  read: { keys: { rate: '1/s' }, for: '5s' },
+  write: { keys: { rate: '15/m', timeout: '3s' }, for: '24s' },
+} as const;
+const PROOFS_MAX = { plain: 3, read: 6, write: 8 } as const;
+/** The front page is kept unless another is this many times cheaper. */
+const FRONT_FACTOR = 3;
+/** The application's own work is preferred to a write that is up to this many times cheaper. */
+const SIDE_WORK_FACTOR = 10;
+
+const goalsOf = (kind: Kind, { reached, written, stored }: Reach): string[] => [
+  ...reached.map((each) => `reach ${each}`),
+  ...(kind === 'read'
+    ? []
+    : [...written.map((each) => `write ${each}`), ...stored.map((each) => `store ${each}`)]),
+];
+
+export class Chooser {
+  private readonly met = new Set<string>();
+  private readonly reaches: Reach[] = [];
+  private readonly chosen: { readonly workload: WrittenWorkload; readonly site: Site }[] = [];
+  private readonly notes: string[] = [];
+  private proofs = 0;
+
+  constructor(
+    private readonly lab: TrialLab,
+    private readonly log: ReachLog,
+    private readonly candidates: Candidates,
+  ) {}
+
+  /** `guesses`: for each service, the first path that answered before any set-up. */
+  *choose(guesses: readonly Requests[]): LabScript<Choice> {
+    const hosts = this.lab.scenario.lab.nodes.filter(isClusterHost).map(({ name }) => name);
+    const { all, secrets } = this.candidates;
+    // Without a sync, a power loss right after the set-up would undo it.
+    const setUp =
+      this.candidates.setUp.length === 0
+        ? []
+        : [...this.candidates.setUp, ...hosts.map((host) => ({ [host]: 'sync' }))];
+    const failed = (yield* this.lab.run(...setUp)).find(({ exit }) => exit !== 0);
+    if (failed !== undefined) {
+      const notes = [
+        `The visitor's set-up worked once, and is left out as it fails in a new lab: ${failed.stderr.trim()}`,
+      ];
+      return { requests: guesses, traffic: { ...NO_TRAFFIC, notes }, reaches: [] };
+    }
+    const requests: Requests[] = [];
+    for (const guess of guesses) {
+      const best = yield* this.bestPlainRead(
+        guess,
+        guesses.find(({ endpoint }) => endpoint === guess.endpoint) !== guess,
+      );
+      if (
+        best
+        && !requests.some(({ endpoint, path }) => endpoint === best.endpoint && path === best.path)
+      )
+        requests.push(best);
+    }
+    const names = new Set(requests.map(({ name }) => name));
+    yield* this.cover('read', names);
+    for (const given of all.filter(({ action }) => action.isGiven)) yield* this.take(given, names);
+    yield* this.cover('write', names);
+    const workloads = this.chosen.map(({ workload }) => workload);
+    const text = JSON.stringify([setUp, workloads]);
+    const traffic = {
+      comment:
+        'What the visitor found. Each visit sends all requests, in their order; $id is new each time.',
+      setUp,
+      workloads,
+      checks: [],
+      notes: this.notes,
+      endpoints: this.chosen.map(({ site }) => site.endpoint),
+      secrets: new Map([...secrets].filter(([name]) => text.includes(`"${name}"`))),
+    };
+    return { requests, traffic, reaches: this.reaches };
+  }
+
+  /** Undefined if no read of the endpoint holds after the set-up. */
+  private *bestPlainRead(guess: Requests, isSecond: boolean): LabScript<Requests | undefined> {
+    const { endpoint } = guess;
+    const own = this.candidates.all.filter(
+      ({ site, plainPath }) => site.endpoint === endpoint && plainPath !== undefined,
+    );
+    if (own.length === 0) return guess;
+    const costOf = ({ action, plainPath }: Candidate): number =>
+      action.reach.cost / (plainPath === guess.path ? FRONT_FACTOR : 1);
+    const ranked = isSecond
+      ? []
+      : own.sort(
+          (a, b) =>
+            b.action.reach.reached.length - a.action.reach.reached.length || costOf(a) - costOf(b),
+        );
+    const { url } = own[0]!.site;
+    // A site may answer only under the name that the visitor used.
+    const named: Endpoint = {
+      ...endpoint,
+      origin: url.origin,
+      via: viaOf([own[0]!.site]) as string[],
+    };
+    for (const path of new Set([
+      ...ranked.slice(0, PROOFS_MAX.plain).map((each) => each.plainPath),
+      ...(guess.path ? [guess.path] : []),
+    ])) {
+      for (const each of [endpoint, named]) {
+        const reach = yield* this.prove('read', guess.name, {
+          ...targetKeys(each, path),
+          rate: '5/s',
+          for: '1600ms',
+        });
+        if (typeof reach === 'string') continue;
+        this.meet('read', reach);
+        return { ...guess, endpoint: each, path };
+      }
+    }
+    return undefined;
+  }
+
+  /** Takes the candidate that meets the most open goals, until none meets any. */
+  private *cover(kind: Kind, names: Set<string>): LabScript<void> {
+    const open = new Set(
+      this.candidates.all.filter(({ action }) => action.kind === kind && !action.isGiven),
+    );
+    const gainOf = ({ action }: Candidate): number =>
+      goalsOf(kind, action.reach).filter((goal) => !this.met.has(goal)).length;
+    const failures = new Map<Candidate, string>();
+    while (failures.size < PROOFS_MAX[kind]) {
+      const [best] = [...open]
+        .filter((each) => gainOf(each) > 0)
+        .sort((a, b) => gainOf(b) - gainOf(a) || costOf(a) - costOf(b));
+      if (best === undefined) break;
+      open.delete(best);
+      const failure = yield* this.take(best, names);
+      if (failure !== undefined) failures.set(best, failure);
+    }
+    const [, note] =
+      [...failures].find(([each, failure]) => failure !== '' && gainOf(each) > 0) ?? [];
+    if (note !== undefined) this.notes.push(note);
+  }
+
+  /** Returns why the candidate is not taken; the empty text if it adds nothing. */
+  private *take(
+    { action, site, keys }: Candidate,
+    names: Set<string>,
+  ): LabScript<string | undefined> {
+    const { kind, isGiven } = action;
+    const stem = workloadName(servedBy(site.endpoint));
+    const reach = yield* this.prove(kind, stem, {
+      ...keys,
+      ...PACE[kind].keys,
+      for: PACE[kind].for,
+    });
+    if (typeof reach === 'string') {
+      const failure = `${describeRequest(mainExchangeOf(action))} worked once, and is left out as it fails when repeated: ${reach}`;
+      if (isGiven)
+        this.notes.push(`--request ${failure}\nWrite $id where a value has to be unique.`);
+      return failure;
+    }
+    if (!isGiven && goalsOf(kind, reach).every((goal) => this.met.has(goal))) return '';
+    this.meet(kind, reach);
+    let name = `${stem}-${kind}`;
+    for (let number = 2; names.has(name); number++) name = `${stem}${number}-${kind}`;
+    names.add(name);
+    this.chosen.push({ site, workload: { name, ...PACE[kind].keys, ...keys } });
+    return undefined;
+  }
+
+  private meet(kind: Kind, reach: Reach): void {
+    this.reaches.push(reach);
+    for (const goal of goalsOf(kind, reach)) this.met.add(goal);
+  }
+
+  /**
+   * What the workload reaches, or why it fails. Its name is at least as long as the final one, and
+   * so is its `$id`.
+   */
+  private *prove(kind: Kind, stem: string, keys: object): LabScript<Reach | string> {
+    const [result] = yield* this.lab.run({
+      workload: { name: `${stem}${++this.proofs}-${kind}`, ...keys },
+    });
+    const load = readLoad(result!.stdout);
+    if (load === undefined) return result!.stderr.trim();
+    if (load.redirect !== undefined) return 'it is redirected';
+    // The first request also logs in, and fills caches.
+    return firstFailure(load) ?? this.log.ofWorkload(load, kind === 'write', load.beganAt + 1);
+  }
+}
+
+function costOf({ action }: Candidate): number {
+  const isSideWork = SIDE_WORK.test(wordsOfUrl(mainExchangeOf(action).request.url));
+  const isDoubtful = action.kind === 'write' ? !action.isReadBack : action.login.length > 0;
+  return action.reach.cost * SIDE_WORK_FACTOR ** (Number(isSideWork) + Number(isDoubtful));
+}

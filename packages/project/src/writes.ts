@@ -1,0 +1,42 @@
+// Which workloads write, and by which texts their writes are recognised in traffic.
+
+import { hasOperations } from '@netreel/scenario';
+import { encodingsOf } from '@netreel/share';
+
+type Workload = Readonly<Record<string, unknown>>;
+
+/** The end of a `$uuid`. */
+const UUID = '-4[\\da-f]{3}-8[\\da-f]{3}-[\\da-f]{12}';
+/** A shorter piece of base64 occurs by chance. */
+const ENCODED_LENGTH_MIN = 7;
+
+export function isWriting(workload: Workload): boolean {
+  const requests = [workload['requests'] ?? []].flat() as (string | { readonly http: string })[];
+  return (
+    hasOperations(workload)
+    || requests.some((each) =>
+      /^\s*(POST|PUT|PATCH|DELETE)\s/.test(typeof each === 'string' ? each : each.http),
+    )
+  );
+}
+
+/** The source of an expression; empty if no workload has a unique text. */
+export function uniqueTextOf(workloads: readonly Workload[]): string {
+  return workloads
+    .filter(isWriting)
+    .flatMap((workload) => {
+      const uses = (name: string): boolean =>
+        new RegExp(`\\$\\{?${name}\\b`).test(JSON.stringify(workload));
+      return [
+        ...(uses('id') ? [idPattern(String(workload['name']))] : []),
+        ...(uses('uuid') ? [UUID] : []),
+      ];
+    })
+    .join('|');
+}
+
+/** Finds the `$id` of a workload whose name ends so. Queues often carry it in base64. */
+export function idPattern(name: string): string {
+  const encoded = encodingsOf(`${name}-`).filter(({ length }) => length >= ENCODED_LENGTH_MIN);
+  return [`${name}-\\d`, ...encoded.map((each) => each.replaceAll('+', '\\+'))].join('|');
+}
