@@ -5,7 +5,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, readdirSync, renameS
   writeFileSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { basename, join } from 'node:path';
-import { AT_ONCE, toScript, withLateBuiltins } from './scripts.mjs';
+import { AT_ONCE, toAscii, toScript, withLateBuiltins } from './scripts.mjs';
 import { NOTICES_FILE, noticesOf } from './notices.mjs';
 import { withoutIndexes } from './origins.mjs';
 import { root } from './places.mjs';
@@ -102,12 +102,19 @@ const asCommonJs = {
   },
 };
 
-/** The index of htmlparser2 imports libraries for a DOM, whose unused tables every lab would build at its start. */
-const withoutDom = {
-  name: 'without-dom',
+/**
+ * The index of htmlparser2 imports libraries for a DOM, which build large tables when they load.
+ * Each importer gets its own copy of the index, so a lab, which only parses, loads none of them.
+ */
+const ownIndex = {
+  name: 'own-index',
   setup(build) {
-    build.onResolve({ filter: /^htmlparser2$/ }, ({ path, importer }) =>
-      ({ path: join(createRequire(importer).resolve(path), '..', '..', 'esm', 'Parser.js') }));
+    build.onResolve({ filter: /^htmlparser2$/ }, async ({ path, kind, importer, resolveDir }) => {
+      // The call below comes here again, without an importer.
+      if (importer === '') return undefined;
+      const found = await build.resolve(path, { kind, resolveDir });
+      return { ...found, suffix: `?${basename(importer)}`, sideEffects: false };
+    });
   },
 };
 
@@ -123,7 +130,7 @@ export async function bundle() {
     entryPoints: Object.fromEntries([['library', join(root, LIBRARY)],
       ...Object.entries(STARTED).map(([name, file]) => [`code-${name}`, join(root, file)])]),
     bundle: true, splitting: true, format: 'esm', chunkNames: 'chunk-[hash]', platform: 'node', target: TARGET,
-    plugins: [sources, named, withoutPrograms, asCommonJs], minifySyntax: true, legalComments: 'eof',
+    plugins: [sources, named, withoutPrograms, asCommonJs, ownIndex], minifySyntax: true, legalComments: 'eof',
     // All but koffi are optional parts of BullMQ that Netreel does not use.
     external: ['koffi', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
     logLevel: 'error', sourcemap: 'external', sourcesContent: false,
@@ -173,7 +180,8 @@ async function writeScripts(outputFiles, folder, transform) {
   const bytesOf = new Map(outputFiles.map(({ path, contents }) => [path, Buffer.from(contents)]));
   await Promise.all(outputFiles.filter(({ path }) => path.endsWith('.js')).map(async ({ path, text }) => {
     const mapUrl = `data:application/json;base64,${bytesOf.get(`${path}.map`).toString('base64')}`;
-    const { code, map } = await transform(`${toScript(text)}//# sourceMappingURL=${mapUrl}\n`,
+    const script = toScript(await toAscii(text, transform));
+    const { code, map } = await transform(`${script}//# sourceMappingURL=${mapUrl}\n`,
       { format: 'cjs', platform: 'node', target: TARGET, minifyWhitespace: true, legalComments: 'eof',
         sourcemap: 'external', sourcesContent: false });
     writeFileSync(join(folder, basename(path)), withLateBuiltins(code));

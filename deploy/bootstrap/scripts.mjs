@@ -31,6 +31,25 @@ export function toScript(text) {
   throw new Error(`the bundler cannot rewrite ${script.slice(left.index, left.index + 80).split('\n')[0]}`);
 }
 
+const NOT_ASCII = /[\u0080-\uffff]/g;
+
+/**
+ * The loader reads scripts as Latin-1. esbuild escapes other characters than ASCII, except in
+ * regular expressions and in tagged templates, whose raw text an escape would change.
+ */
+export async function toAscii(text, transform) {
+  if (text.search(NOT_ASCII) < 0) return text;
+  const [all, outsideTemplates] = await Promise.all([true, false].map(async (keepsTemplates) => {
+    const { code } = await transform(text, { supported: { 'template-literal': keepsTemplates } });
+    return code.match(NOT_ASCII)?.join('');
+  }));
+  if (all !== outsideTemplates) {
+    throw new Error(`a tagged template must be ASCII, but one has some of ${all}`);
+  }
+  return text.replace(/\\\\|\\?([\u0080-\uffff])/g, (pair, unit) =>
+    (unit === undefined ? pair : `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`));
+}
+
 const builtinImports = new Rewrite("import of Node's own modules");
 const BUILTIN = /\bvar (import_node_\w+)=require\("node:([\w/]+)"\);/g;
 

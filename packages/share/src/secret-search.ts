@@ -89,9 +89,8 @@ function isSecret(text: string, [start, end]: Span, { spelling, offset }: Anchor
     return spelling.length >= VALUE_LENGTH_MIN
       || (BEFORE_WORD.test(before(text, start)) && endsWord(text, end));
   }
-  // The bundle is read as Latin-1, so a pattern names the ellipsis by its code.
-  const isCut = offset === 0 ? /^\\?(\u2026|\.{3})/.test(text.slice(end, end + ANCHOR))
-    : /(\u2026|\.{3})$/.test(before(text, start));
+  const isCut = offset === 0 ? /^\\?(…|\.{3})/.test(text.slice(end, end + ANCHOR))
+    : /(…|\.{3})$/.test(before(text, start));
   // A URL or a path shares its ends with harmless ones.
   return isCut || (end - start >= FRAGMENT_MIN && !/^\/|:\/\//.test(spelling));
 }

@@ -1,7 +1,8 @@
 // The rewrites of the bundler, on what the installed esbuild really prints.
 
+import { isAscii } from 'node:buffer';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -60,4 +61,17 @@ it('the build fails if a rewrite matches nothing, and names it', () => {
 
 it.each(['import * as all from "./chunk-A1.js";', '$atOnce(Promise.resolve())'])('the build fails on %s', (text) => {
   expect(run('scripts.mjs', `it.toScript(${JSON.stringify(text)});`)).toMatch(/^the bundler cannot rewrite/);
+});
+
+it('regular expressions keep their meaning in Latin-1, and a tagged template is refused', () => {
+  const asLoaded = (text: string) => run('scripts.mjs', `const { transform } = await import('esbuild');
+    const script = await it.toAscii(${JSON.stringify(text)}, transform);
+    console.log(eval(Buffer.from(script).latin1Slice()).every((each) => each.test('µ😀')));`);
+  expect(asLoaded('[/^µ/, /^\\µ/, /^[\\\\µ]/, /^.[😀]$/u]')).toBe('true');
+  expect(asLoaded('String.raw`µ`')).toMatch(/^a tagged template must be ASCII/);
+});
+
+it('the scripts of the bundle are ASCII', () => {
+  const scripts = readdirSync(join(ROOT, 'dist')).filter((name) => name.endsWith('.js'));
+  expect(scripts.filter((name) => !isAscii(readFileSync(join(ROOT, 'dist', name))))).toEqual([]);
 });

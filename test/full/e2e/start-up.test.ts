@@ -71,3 +71,10 @@ it('has the constants of the build in place, not in variables that a chunk would
   const files = Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs));
   expect(files.filter((file) => file.startsWith('<define:'))).toEqual([]);
 });
+
+it('a lab loads the HTML parser without the libraries for a DOM', () => {
+  const files = loadedBy(['services/host-agent/src/main.ts', command('run')])
+    .flatMap(({ inputs }) => Object.keys(inputs));
+  const packages = new Set(files.map(packageOf));
+  expect([...packages].filter((name) => /^(htmlparser2|dom)/.test(name))).toEqual(['htmlparser2']);
+});
