@@ -2,7 +2,7 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { composeElsewhere } from '@netreel/scenario';
+import { UPLOAD_PREFIX, composeElsewhere } from '@netreel/scenario';
 import { type ReportRedaction, shareElsewhere } from '@netreel/share';
 import { quirks } from '@netreel/sim';
 import { scheduleLines, scheduleOf } from './finding-lines.js';
@@ -56,7 +56,8 @@ type Content = ReturnType<WrittenScenario['with']>;
 export function movedTo(copy: string, source: string, content: Content, files: WrittenScenario['files']): Content {
   const { shared: _shared, share, compose, stack, ...rest } = content;
   const text = JSON.stringify(rest);
-  const named = Object.entries(files).filter(([path]) => text.includes(JSON.stringify(path).slice(0, -1)));
+  const named = Object.entries(files)
+    .filter(([path]) => text.includes(JSON.stringify(path.replace(UPLOAD_PREFIX, '')).slice(0, -1)));
   return { ...rest, ...(share === undefined ? {} : { share: shareElsewhere(share, source, copy) }),
     ...(compose === undefined ? {} : { compose: composeElsewhere(compose, source, copy) }),
     ...(stack === undefined ? {} : { stack: composeElsewhere(stack, source, copy) }),

@@ -27,7 +27,7 @@ export { PERCENTILES, describeFailures, describeLoad, loadWithin, summarise, wor
 export type { LoadRecord, Percentile } from './program/load/record.js';
 export { formEncoded } from './program/load/http/fill.js';
 export { type AnswerPattern, PLACEHOLDER, type RequestPlan, type RequestTemplate, type SessionPlan, type ValuePlace,
-  type ValueSource, type VisitPlan } from './program/load/http/plan.js';
+  type Upload, type ValueSource, type VisitPlan } from './program/load/http/plan.js';
 export { pageFields } from './program/load/http/page-fields.js';
 export { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, type Transport,
   usesPlaceholder } from './program/load/clients/plan.js';

@@ -74,7 +74,8 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
   const plan = { name, data, targets, keys, clients, roundNs: Math.max(1, intervalNs) * clients, forNs: written.for,
     timeoutNs: written.timeout, recoverNs: written.recover ?? 30 * SECOND, isBase64: written.encoding === 'base64' };
   const hasSessions = SESSION_KEYS.some((key) => written[key] !== undefined)
-    || operationsOf(written).some(({ given: { before, form } }) => (before ?? form) !== undefined);
+    || operationsOf(written).some(({ given: { before, form, multipart, upload } }) =>
+      (before ?? form ?? multipart ?? upload) !== undefined);
   const sessions = hasSessions ? new SessionReader(written, 'operations', mistake) : undefined;
   const operations = operationsOf(written).map(({ path, type, given: each }) => {
     let found = operationPlanOf(type, each, written, data);

@@ -21,6 +21,7 @@ export { type DateQuestion, type ShareFolders, type WantedFolder, shareShape } f
 export { didYouMean } from './similar.js';
 export { readDuration, readSize } from './spelling.js';
 export { isFlag, readPort } from './values.js';
+export { UPLOAD_PREFIX, type WrittenFile } from './upload-shape.js';
 export { mediaTypeOf } from './media-type.js';
 export { readTextFile } from './text-file.js';
 export { defaultEngine } from './engine-shape.js';

@@ -37,7 +37,8 @@ export function transportOf(type: string, written: WrittenOperation, defaults: R
   const { http, run, call, body } = written;
   if ([http, run, call].filter((each) => each !== undefined).length !== 1) return 'give one of http, run and call';
   if (http === undefined && (body ?? written.headers) !== undefined) return 'body and headers belong to http';
-  const stray = (['form', 'redirects', 'before'] as const).find((key) => written[key] !== undefined);
+  const stray = (['form', 'multipart', 'upload', 'redirects', 'before'] as const)
+    .find((key) => written[key] !== undefined);
   if (http === undefined && stray !== undefined) return `${stray} belongs to http`;
   if (run !== undefined) return { kind: 'command', line: run };
   if (call !== undefined) {

@@ -31,6 +31,7 @@ import { type ScenarioShape, scenarioShape } from './shape.js';
 import type { ShareFolders } from './share.js';
 import { choices, didYouMean } from './similar.js';
 import { isAbsent, readTextFile } from './text-file.js';
+import { UPLOAD_PREFIX, readUpload } from './upload-shape.js';
 import { checkTotals } from './totals.js';
 
 /** What is chosen for a scenario file from outside. */
@@ -60,6 +61,10 @@ export function readScenarioFile(file: string, seed?: number, share?: ShareFolde
     if (name.startsWith(SECRET_PREFIX)) {
       const secret = findSecret(name.slice(SECRET_PREFIX.length), file, environment);
       return secret === undefined ? undefined : { name, text: secret };
+    }
+    if (name.startsWith(UPLOAD_PREFIX)) {
+      const content = readUpload(name.slice(UPLOAD_PREFIX.length), file);
+      return content === undefined ? undefined : { name, text: content };
     }
     return hars.has(name) ? { name, text: source.included.get(name) ?? hars.get(name)!() } : beside(name, from);
   };

@@ -3,6 +3,7 @@
 import { type AnswerPattern, PLACEHOLDER, type RequestPlan, type RequestTemplate, type ValuePlace, type ValueSource,
   formEncoded } from '@netreel/views';
 import { z } from 'zod';
+import { type ReadFile, uploadKeys, uploadsOf } from './upload-shape.js';
 import { flag, text, word } from './values.js';
 
 const REQUEST = /^(?:([A-Z]+)\s+)?(\S+:\/\/\S+|[/$]\S*)(?:\s+([^]*))?$/;
@@ -69,6 +70,7 @@ export const requestKeys = {
   body: text.or(z.record(z.string(), z.unknown())).or(z.array(z.unknown())).optional()
     .describe('The body of the request: a text, or a mapping that is sent as JSON'),
   form: z.record(z.string(), text.or(z.array(text))).optional().describe('The fields of a form, in place of body'),
+  ...uploadKeys,
   headers: headers.optional().describe('Header fields of the request'),
   redirects: flag.optional().describe('Whether redirects are followed'),
 };
@@ -97,6 +99,7 @@ export interface RequestDefaults {
   readonly headers?: Readonly<Record<string, string>> | undefined;
   readonly redirects?: boolean | undefined;
   readonly encoding?: string | undefined;
+  readonly readFile?: ReadFile;
 }
 
 /** A string says what is wrong. */
@@ -120,10 +123,17 @@ export function templateOf(written: WrittenRequest, defaults: RequestDefaults): 
   const given = typeof body === 'object' ? jsonOf(body, defaults.encoding === 'base64') : body ?? inLine;
   if (given !== undefined && form !== undefined) return 'give one of body and form';
   const content = form === undefined ? given : formOf(form);
-  if (method === undefined && content !== undefined) return 'a request with a body needs a method, such as POST';
-  const fields = [defaults.headers, form && { 'Content-Type': 'application/x-www-form-urlencoded' }, written.headers]
-    .flatMap((each) => Object.entries(each ?? {}));
-  return { method: method ?? 'GET', url,
+  const bodies = [content, written.multipart, written.upload].filter((each) => each !== undefined);
+  if (bodies.length > 1) return 'give one of body, form, multipart and upload';
+  if (method === undefined && bodies.length > 0) return 'a request with a body needs a method, such as POST';
+  const uploads = uploadsOf(written, defaults.readFile);
+  if (typeof uploads === 'string') return uploads;
+  const type = form ? 'application/x-www-form-urlencoded' : uploads.upload?.type;
+  const fields = [defaults.headers, type ? { 'Content-Type': type } : undefined, written.headers]
+    .flatMap((each) => Object.entries(each ?? {}))
+    // The type of a multipart form names its boundary, which the client chooses.
+    .filter(([name]) => !uploads.multipart || name.toLowerCase() !== 'content-type');
+  return { method: method ?? 'GET', url, ...uploads,
     headers: Object.fromEntries(new Map(fields.map((field) => [field[0].toLowerCase(), field])).values()),
     ...(content !== undefined && { body: content }), ...(redirects !== undefined && { redirects }) };
 }

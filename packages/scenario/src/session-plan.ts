@@ -78,9 +78,10 @@ export class SessionReader {
   }
 
   private check(path: readonly PropertyKey[], request: RequestTemplate, known: ReadonlySet<string>): void {
-    const { url, body = '' } = request;
+    const { url, body = '', multipart = [], upload } = request;
+    const parts = multipart.flatMap(({ field, name = '', text = '' }) => [field, name, text]);
     if (this.kind === 'operations' && url.startsWith('/')) throw this.mistake(path, WHOLE_URL);
-    this.checkPlaceholders(path, [url, body, ...Object.values(request.headers)], known);
+    this.checkPlaceholders(path, [url, body, ...parts, upload?.text ?? '', ...Object.values(request.headers)], known);
   }
 
   private checkPlaceholders(path: readonly PropertyKey[], texts: readonly string[], known: ReadonlySet<string>): void {

@@ -8,7 +8,7 @@ import { type Path, checked } from './checked.js';
 import { clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
 import { ScenarioData, type ScenarioSource } from './position.js';
 import { isCheckFile } from './own-check.js';
-import { requestsShape } from './request-shape.js';
+import { type RequestDefaults, requestsShape } from './request-shape.js';
 import { SECRETS_FILE, SECRET_PREFIX } from './secrets.js';
 import { type Mistake, SessionReader, sessionKeys, viaShape } from './session-plan.js';
 import { readRate } from './spelling.js';
@@ -61,16 +61,17 @@ export const availabilityShape = z.strictObject({
   until: duration.optional().describe('Count only requests before this time'),
 });
 
-type Workload = z.output<typeof workloadShape>;
+type Workload = z.output<typeof workloadShape> & RequestDefaults;
 
 /** As many as the program `load` sends at a time. */
 const REQUESTS_MAX = 50_000;
 const RATE_UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR };
 
 /** The step of the workload at `path`. It goes on beside the steps, and has to come to its end. */
-export function workloadStep(source: ScenarioSource, path: Path, workload: Workload, host: string, container: string):
+export function workloadStep(source: ScenarioSource, path: Path, written: Workload, host: string, container: string):
   Omit<CommandStep, 'line' | 'title'> {
   const mistake: Mistake = (under, problem) => source.error([...path, ...under], problem);
+  const workload = { ...written, readFile: source.textOf.bind(source) };
   const { name, model = '' } = workload;
   const lastsNs = workload.for + (workload.pause?.for ?? 0) + (workload.slow ?? 0);
   const intervalNs = intervalOf(workload, mistake);
@@ -85,7 +86,8 @@ export function workloadStep(source: ScenarioSource, path: Path, workload: Workl
 /** The step `visit`: a workload's requests, sent once. The next step waits for it. */
 export function visitStep(source: ScenarioSource, path: Path, visit: z.output<typeof visitShape>, host: string,
   container: string): Omit<CommandStep, 'line' | 'title'> {
-  const workload = { ...visit, name: `visit-${String(path.at(-2))}`, rate: '1/s', for: SECOND };
+  const workload = { ...visit, name: `visit-${String(path.at(-2))}`, rate: '1/s', for: SECOND,
+    readFile: source.textOf.bind(source) };
   const command = `${steadyLoad(workload, (under, problem) => source.error([...path, ...under], problem))} --once`;
   return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
     label: `visit ${visit.to![0]!}, from ${visit.from}`, background: false, expect: { exit: 0 } };

@@ -2,6 +2,7 @@
 
 import { isUtf8 } from 'node:buffer';
 import { EXIT, UserError } from '@netreel/errors';
+import { multipartBody } from '@netreel/views';
 import { z } from 'zod';
 import { problemsOf } from '../checked.js';
 import { readTextFile } from '../text-file.js';
@@ -15,7 +16,8 @@ const TOKEN = /^[\w!#$%&'*+.^`|~-]+$/;
 const FORM = 'application/x-www-form-urlencoded';
 
 const optionalText = z.string().nullish();
-const pairs = z.array(z.object({ name: z.string(), value: z.string().or(z.number()).nullish() })).nullish();
+const pairs = z.array(z.object({ name: z.string(), value: z.string().or(z.number()).nullish(),
+  fileName: optionalText, contentType: optionalText })).nullish();
 const content = z.object({ mimeType: optionalText, text: optionalText, encoding: optionalText, params: pairs,
   _file: optionalText });
 const responseShape = z.object({ status: z.number().nullish(), headers: pairs, content: content.nullish(),
@@ -123,6 +125,11 @@ function bodyOf({ mimeType, text, encoding, params, _file: file }: z.output<type
   const type = mimeType ?? '';
   const attached = file && !text ? files.read(file) : undefined;
   if (attached !== undefined) return binaryBody(type, attached);
+  if (!text && params?.length && type.startsWith('multipart/form-data')) {
+    const form = multipartBody(params.map(({ name, value, fileName, contentType }) => ({ field: name,
+      name: fileName ?? undefined, type: contentType ?? undefined, text: String(value ?? '') })));
+    return binaryBody(form.type, Buffer.from(form.text));
+  }
   const written = !text && params && type.startsWith(FORM) ? formOf(params) : text;
   if (typeof written !== 'string') return undefined;
   if (encoding !== 'base64') return { mimeType: type, text: written, get bytes() { return Buffer.from(written); } };

@@ -10,6 +10,7 @@ import { Secrets } from './secrets.js';
 import { type Exchange, isPage, isWrite, omissionOf } from './select.js';
 import { Sequence, hasCredentials } from './sequence.js';
 import { type Site, sitesOf, viaOf } from './sites.js';
+import { uploadNotes } from './uploads.js';
 
 export interface Recording {
   /** The keys of the workload, without `for`. */
@@ -61,6 +62,7 @@ export function recordingOf(file: string, entries: readonly HarEntry[], endpoint
     ...(setup.length > 0 && { setup }), ...(login.length > 0 && { login }), requests,
   };
   const notes = [`Took ${sequence.written.size} of the ${entries.length} requests in ${file}${omitted.words()}`,
+    ...uploadNotes(file, exchanges),
     ...[...sequence.staleTokens].map((name) => `No answer in ${file} has the value of "${name}", so it is sent as `
       + 'recorded; say under `save` where it comes from')];
   if (setup.length + login.length === 0 && hasCredentials(exchanges[0]!)) {

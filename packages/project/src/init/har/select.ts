@@ -1,6 +1,7 @@
 // Which entries of a HAR file are worth sending again.
 
 import { type HarEntry, type HarRequest, type HarResponse, headerOf } from '@netreel/scenario';
+import { BODY_LENGTH_MAX, partsOf } from './uploads.js';
 
 export interface RecordedRequest extends HarRequest {
   /** The names that the recorded pages give to their inputs for passwords. */
@@ -14,7 +15,6 @@ export interface Exchange extends HarEntry {
   readonly showsUniqueText?: boolean;
 }
 
-const BODY_LENGTH_MAX = 65_536;
 /** A workload reads no more of an answer. */
 const ANSWER_LENGTH_MAX = 16 * 1_048_576;
 const STATIC_KINDS = /^(?:script|style(?:sheet)?|image|font|media|audio|video|(?:text)?track|manifest|\w*worker)$/;
@@ -56,8 +56,9 @@ export function omissionOf(entry: HarEntry): string | undefined {
   const redirect = redirectOf({ ...entry, response });
   const isUpgrade = url.protocol === 'http:' && redirect?.protocol === 'https:' && redirect.pathname === url.pathname;
   if (isUpgrade) return 'redirected to HTTPS';
+  if (partsOf(request) !== undefined) return undefined;
   const isLost = !body?.text && (Boolean(body?.bytes.length) || Number(headerOf(request, 'content-length')) > 0);
   const text = body?.text ?? '';
-  const isUpload = isLost || text.length > BODY_LENGTH_MAX || /; filename="[^"]|\0/.test(text);
-  return isUpload ? 'with a file, or a body that is missing, binary or over 64 kB' : undefined;
+  const isUnusable = isLost || text.length > BODY_LENGTH_MAX || /; filename="[^"]|\0/.test(text);
+  return isUnusable ? 'with a body that is missing, cut off, binary or over 64 kB' : undefined;
 }

@@ -1,9 +1,10 @@
 // Writes a recorded request as a workload takes it, with placeholders for the values that a caller chooses.
 
 import { unescape as decoded } from 'node:querystring';
-import { type HarRequest, headerOf } from '@netreel/scenario';
+import { type HarRequest, type WrittenFile, headerOf, mediaTypeOf } from '@netreel/scenario';
 import { formEncoded } from '@netreel/views';
 import type { RecordedRequest } from './select.js';
+import { type SentPart, partsOf } from './uploads.js';
 import { type Slot, isPassword } from './values.js';
 
 /** A text, or the name of a placeholder. */
@@ -14,7 +15,12 @@ export interface Template {
   /** With the query. */
   readonly path: string;
   readonly headers: Record<string, string>;
-  readonly content: { readonly body?: string; readonly form?: Record<string, string> };
+  readonly content: {
+    readonly body?: string;
+    readonly form?: Record<string, string>;
+    readonly multipart?: object;
+    readonly upload?: WrittenFile;
+  };
 }
 
 /** The client sets these itself, or they only concern a browser's cache and connection. */
@@ -24,6 +30,8 @@ export const DROPPED_HEADERS = new RegExp(
   + 'proxy-.*|trace(?:parent|state)|baggage|sentry-trace|.*[^\\w-].*)$');
 const PLAIN_HEADERS = ['accept', 'content-type', 'origin'];
 const JSON_TOKEN = /("(?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*")(\s*:)?|-?\d[\d.eE+-]*|[{}]/g;
+/** A scenario draws the value of a mapping with the key `random`. */
+const KEY = /^(?!random$|__proto__$)[\w.[\]-]+$/;
 const MULTIPART_FIELD = /(; name="([^"]*)"\r?\n(?:[^\r\n]+\r?\n)*\r?\n)([^]*?)(?=\r?\n--)/g;
 
 export const literal = (text: string): string => text.replaceAll('$', '$$$$');
@@ -81,6 +89,8 @@ function contentOf(request: RecordedRequest, replace: Replace): Template['conten
   const { text = '', mimeType = '' } = request.body ?? {};
   const type = headerOf(request, 'content-type') ?? mimeType;
   const field = (name: string, value: string): string => written(replace({ part: 'form', name, value }), value);
+  const parts = partsOf(request);
+  if (parts !== undefined) return uploadsOf(parts, request, replace);
   if (text === '') return {};
   if (isJson(text)) return { body: jsonText(text, request, replace) };
   if (/multipart/i.test(type)) {
@@ -88,10 +98,32 @@ function contentOf(request: RecordedRequest, replace: Replace): Template['conten
   }
   if (!/urlencoded/i.test(type)) return { body: field('', text) };
   const pairs = [...new URLSearchParams(text)];
-  // A scenario draws the value of a mapping with the key `random`.
-  const names = new Set(pairs.map(([name]) => name).filter((name) => /^(?!random$|__proto__$)[\w.[\]-]+$/.test(name)));
+  const names = new Set(pairs.map(([name]) => name).filter((name) => KEY.test(name)));
   if (names.size < pairs.length || pairs.join().includes('\ufffd')) return { body: pairsText(text, 'form', replace) };
   return { form: Object.fromEntries(pairs.map(([name, value]) => [name, field(name, value)])) };
+}
+
+function uploadsOf(parts: readonly SentPart[], request: RecordedRequest, replace: Replace):
+  Template['content'] {
+  const filled = (name: string, value: string): string =>
+    written(replace({ part: 'form', name, value }), value);
+  const fileOf = ({ field = '', name, type, content, substitute }: SentPart): WrittenFile => {
+    const head = { ...(name !== undefined && { name: filled('filename', name) }),
+      ...(type !== undefined && type !== (name && mediaTypeOf(name)) && { type }) };
+    if (typeof content !== 'string') return { ...head, base64: content.toString('base64') };
+    if (substitute !== undefined) return { ...head, text: content };
+    if (content.includes('PRIVATE KEY')) return { ...head, text: filled('private key', content) };
+    const isTyped = type?.includes('json') && isJson(content);
+    return { ...head, text: isTyped ? jsonText(content, request, replace) : filled(field, content) };
+  };
+  if (parts.length === 1 && parts[0]!.field === undefined) return { upload: fileOf(parts[0]!) };
+  const pairs = parts.map((part) => {
+    const file = fileOf(part);
+    return [literal(part.field!), Object.keys(file).join() === 'text' ? file.text : file] as const;
+  });
+  // A mapping holds no name twice, and moves numbers to its front.
+  const names = new Set(pairs.map(([name]) => name).filter((name) => KEY.test(name) && /\D/.test(name)));
+  return { multipart: names.size < pairs.length ? pairs : Object.fromEntries(pairs) };
 }
 
 function isJson(text: string): boolean {

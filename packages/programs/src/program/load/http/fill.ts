@@ -1,7 +1,9 @@
 // Puts values into a request, each encoded for the place where it stands.
 
-import { bytesOf } from '@netreel/process';
-import { PLACEHOLDER, type RequestTemplate } from './plan.js';
+import { bytesOf, textOf } from '@netreel/process';
+import { fromBase64 } from '../../bytes/base64.js';
+import { multipartBody } from './multipart.js';
+import { PLACEHOLDER, type RequestTemplate, type Upload } from './plan.js';
 import { contentTypeOf } from './transport.js';
 
 /** `before`: the template up to the placeholder. */
@@ -34,10 +36,21 @@ export function filledText(text: string, values: ReadonlyMap<string, string>, en
 
 export function filledRequest(template: RequestTemplate, values: ReadonlyMap<string, string>): RequestTemplate {
   const fill = (text: string, encode: Encoder): string => filledText(text, values, encode);
-  const { url, headers, body } = template;
+  const { url, body, multipart, upload } = template;
+  const form = multipart && multipartBody(multipart.map((part) => ({ type: part.type,
+    field: fill(part.field, unchanged), name: part.name && fill(part.name, unchanged),
+    text: contentOf(part, values) })));
+  const headers = { ...template.headers, ...(form && { 'Content-Type': form.type }) };
   return { ...template, url: urlEncoded(fill(url, inUrl)),
     headers: Object.fromEntries(Object.entries(headers).map(([name, text]) => [name, fill(text, inHeader)])),
-    ...(body !== undefined && { body: fill(body, bodyEncoder(template)) }) };
+    ...(body !== undefined && { body: fill(body, bodyEncoder(template)) }),
+    ...(form && { body: form.text }), ...(upload && { body: contentOf(upload, values) }) };
+}
+
+/** `textOf` keeps bytes that are no UTF-8. */
+function contentOf({ type = '', text = '', base64 }: Upload, values: ReadonlyMap<string, string>): string {
+  if (base64 !== undefined) return textOf(fromBase64(base64));
+  return filledText(text, values, /json/i.test(type) ? inJson : unchanged);
 }
 
 function bodyEncoder({ headers, body = '' }: RequestTemplate): Encoder {

@@ -20,12 +20,23 @@ export interface ValueSource {
   readonly place?: ValuePlace;
 }
 
+/** A file, or a field of a multipart form. It has one of `text` and `base64`. */
+export interface Upload {
+  readonly name?: string | undefined;
+  readonly type?: string | undefined;
+  readonly text?: string | undefined;
+  readonly base64?: string | undefined;
+}
+
 /** Its texts may hold placeholders. */
 export interface RequestTemplate {
   readonly method: string;
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string;
+  /** Each of these becomes the body when the placeholders are filled. */
+  readonly multipart?: readonly (Upload & { readonly field: string })[];
+  readonly upload?: Upload;
   /** If absent, only those are followed which say that nothing was done yet. */
   readonly redirects?: boolean;
 }
