@@ -6,4 +6,4 @@ engine: 28
 images: any
 compose: .
 steps:
-  - workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 9s }
+  - workload: { name: count, from: router, to: "tcp://host1:6379", send: INCR n, rate: 2/s, for: 9s }

@@ -60,7 +60,7 @@ export function nameOf(result: StepResult): string {
   const { step } = result;
   if (step.title !== '') return step.title;
   switch (step.kind) {
-    case 'command': return step.workload === undefined ? `${step.host}: ${step.command}`
+    case 'command': return step.workload === undefined ? step.label ?? `${step.host}: ${step.command}`
       : `workload ${step.workload.name}`;
     case 'fault': return `fault ${step.rules.map((rule) => rule.id).join(', ')}`;
     case 'lift': return `lift ${step.ids.join(', ')}`;

@@ -37,7 +37,7 @@ type Act = (path: Path, head: Head, value: unknown, options: Options) => Step[];
 /** Options that not every step has. */
 const COMMAND_OPTIONS = ['background', 'expect', 'within', 'save'] as const;
 const OPTIONS_OF: Readonly<Record<string, readonly string[]>> = { check: ['within'], reachable: ['within'],
-  unreachable: ['within'] };
+  unreachable: ['within'], visit: ['within'] };
 
 /** What to write where YAML cut a command off. */
 const COMMENT_BEGINS =
@@ -128,7 +128,8 @@ export class StepReader {
     together: (path, head, value) => this.together(path, head, value),
     upgrade: (path, head, value) => this.upgrades(path, head, value),
     workload: (path, head, value) => [this.workload(path, head, value)],
-    visit: (path, head, value) => [this.visit(path, head, value)],
+    visit: (path, head, value, { within }) =>
+      [{ ...this.visit(path, head, value), ...(within && { withinNs: within }) }],
     reachable: (path, head, value, options) => this.reached(path, head, value, options, true),
     unreachable: (path, head, value, options) => this.reached(path, head, value, options, false),
   };
@@ -230,7 +231,7 @@ export class StepReader {
     return { ...head, ...workloadStep(this.source, path, workload, host, container) };
   }
 
-  private visit(path: Path, head: Head, value: unknown): Step {
+  private visit(path: Path, head: Head, value: unknown): CommandStep {
     const visit = checked(this.source, path, visitShape, value);
     Object.assign(this.secrets, secretsOf(this.source, path, visit));
     return { ...head, ...visitStep(this.source, path, visit, ...this.placed([...path, 'from'], visit.from)) };

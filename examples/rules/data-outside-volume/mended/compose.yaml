@@ -1,24 +1,10 @@
 services:
-  web:
-    image: nginx
-    restart: always
-    ports: ["8080:80"]
   db:
     image: redis:7
     restart: always
+    ports: ["6379:6379"]
     working_dir: /srv/db
     command: redis-server --appendonly yes
     volumes: [data:/srv/db]
-  writer:
-    image: redis:7
-    restart: always
-    command:
-      - sh
-      - -c
-      - |
-        while true; do
-          redis-cli -h db incr n
-          sleep 1
-        done
 volumes:
   data: {}

@@ -24,3 +24,6 @@ export function dataOf(
       && (type === 'volume' || own.some(({ folder }) => isBelow(folder, target))),
   );
 }
+
+/** A service that syncs this often under the requests stores what they bring. */
+export const STEADY_SYNCS = 3;

@@ -93,3 +93,12 @@ export function onLossyUpdate(
     return match(facts, swarmServiceOf(facts)!, loss);
   };
 }
+
+export function namedVolume(service: string, folder: string): Pick<Match, 'remedy' | 'override'> {
+  const source = `${service}-saved`;
+  const volumes = [{ type: 'volume', source, target: folder }];
+  return {
+    remedy: `mount a named volume at ${folder}`,
+    override: { service: { volumes }, volumes: { [source]: {} } },
+  };
+}

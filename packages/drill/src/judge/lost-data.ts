@@ -2,7 +2,7 @@
 
 import type { CellFacts, RunFacts } from '../facts/facts.js';
 import { isRunning } from '../facts/services.js';
-import { dataOf, isBelow, isScratch } from '../facts/storage.js';
+import { STEADY_SYNCS, dataOf, isBelow, isScratch } from '../facts/storage.js';
 import { hostsOfTasks } from '../facts/tasks.js';
 import type { ContainerState } from '../observe/containers.js';
 import type { Judge, Symptom } from './symptom.js';
@@ -15,9 +15,6 @@ export interface Move {
   /** False if the user's nodes may share that folder, which the lab's nodes do not. */
   readonly isLocal: boolean;
 }
-
-/** A service that syncs this often under the requests stores what they bring. */
-const STEADY_SYNCS = 3;
 
 export const judgeRemovedData: Judge = (facts) => {
   const lost = lostDataOf(facts);

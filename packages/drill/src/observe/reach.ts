@@ -15,7 +15,10 @@ export interface Reach {
   readonly reached: readonly string[];
   /** The services that got a write's unique text, or changed a file for it. */
   readonly written: readonly string[];
-  /** The services that changed a file. */
+  /**
+   * The services that changed a file, and as `SERVICE/own` those with a file that is named by the
+   * text.
+   */
   readonly stored: readonly string[];
   /** Counts segments and file calls, which unlike CPU time are equal in every run. */
   readonly cost: number;
@@ -72,7 +75,8 @@ export class ReachLog implements DataListener {
   readonly activity: NonNullable<NodeMaker['onActivity']> = ({ at, host, container, file }) => {
     if (file?.call !== 'write' || isScratch(file.path) || NO_DATA.test(file.path)) return;
     const row = this.fold().host(host)?.engine.containersByName.get(container);
-    if (row !== undefined) this.add({ kind: 'file', at, service: serviceOf(row) });
+    const hasText = this.uniqueText?.test(file.path) === true;
+    if (row !== undefined) this.add({ kind: 'file', at, service: serviceOf(row), hasText });
   };
 
   ofRequest({ sentAt, endedAt, isWrite }: SentRequest): Reach {
@@ -88,6 +92,7 @@ export class ReachLog implements DataListener {
           : at <= (busyUntil.get(from ?? service) ?? -1);
       if (!isCaused && !(isWrite && hasText)) continue;
       cost++;
+      if (kind === 'file' && hasText) stored.add(`${service}/own`);
       if (kind === 'file') stored.add(service);
       else busyUntil.set(service, Math.max(at, endedAt) + READ_LINGER_NS);
       if (kind === 'file' || hasText) written.add(service);

@@ -1,3 +1,4 @@
+import { namedVolume } from '../judge/evidence.js';
 import type { Rule } from '../judge/rule.js';
 import { ofKind } from '../judge/symptom.js';
 
@@ -22,11 +23,6 @@ export const rule: Rule = {
     const volumes = target.containers[0]!.mounts.filter(({ type }) => type === 'volume').map(
       (each) => each.target,
     );
-    const source = `${service}-saved`;
-    const override = {
-      service: { volumes: [{ type: 'volume', source, target: folder }] },
-      volumes: { [source]: {} },
-    };
     return [
       {
         service,
@@ -38,7 +34,7 @@ export const rule: Rule = {
         ],
         ...(folder === '/'
           ? { remedy: 'let it write into a volume' }
-          : { remedy: `mount a volume at ${folder}`, override }),
+          : namedVolume(service, folder)),
       },
     ];
   },

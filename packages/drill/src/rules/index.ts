@@ -2,6 +2,7 @@
 
 import type { Rule } from '../judge/rule.js';
 import { rule as addressTaken } from './address-taken.js';
+import { rule as anonymousVolume } from './anonymous-volume.js';
 import { rule as crashLoop } from './crash-loop.js';
 import { rule as cutRequests } from './cut-requests.js';
 import { rule as dataOutsideVolume } from './data-outside-volume.js';
@@ -34,6 +35,7 @@ import { rule as updateGap } from './update-gap.js';
 
 export const RULES: readonly Rule[] = [
   addressTaken,
+  anonymousVolume,
   crashLoop,
   cutRequests,
   dataOutsideVolume,

@@ -22,14 +22,17 @@ export interface Substitution {
 
 const isSecret = (slot: Slot): boolean => isPassword(slot) || isToken(slot);
 
+export const nameWordsOf = ({ part, name }: Slot): string => (part !== 'path' && wordsOf(name)) || 'token';
+const recordedWords = (slot: Slot): string => `har ${isPassword(slot) ? 'password' : nameWordsOf(slot)}`;
+
 export class Secrets {
   /** The values that the requests need, by the names of their placeholders. */
   readonly used = new Map<string, string>();
   private readonly sought: readonly Slot[];
 
-  /** `stored`: the secrets of other scenarios, whose names are taken. */
+  /** `stored`: the secrets of other scenarios, whose names are taken. `wordsFor` names a secret. */
   constructor(exchanges: readonly Exchange[], private readonly stored: ReadonlyMap<string, string>,
-    private readonly prefix = 'HAR') {
+    private readonly wordsFor = recordedWords) {
     const cookies = exchanges.flatMap(({ request }) => pairsOf(headerOf(request, 'cookie') ?? ''))
       .filter(({ value }) => isOpaque(value)).map(({ value }): Slot => ({ part: 'header', name: 'cookie', value }));
     const all = [...cookies, ...exchanges.flatMap(({ request }) => slotsOf(request)).filter(isSecret)];
@@ -52,9 +55,7 @@ export class Secrets {
 
   private placeholderOf(slot: Slot): Piece {
     const known = [...this.used].find(([, value]) => value === slot.value)?.[0];
-    const words = slot.part === 'path' ? '' : wordsOf(slot.name);
-    const stem = `${this.prefix}_${isPassword(slot) ? 'password' : words || 'token'}`
-      .toUpperCase().replaceAll(' ', '_');
+    const stem = this.wordsFor(slot).toUpperCase().replaceAll(' ', '_');
     const placeholder = known
       ?? freeName(stem, (name) => this.used.has(name) || (this.stored.get(name) ?? slot.value) !== slot.value);
     this.used.set(placeholder, slot.value);

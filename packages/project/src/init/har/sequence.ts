@@ -12,6 +12,7 @@ import { type Slot, embeddedValues, isFormToken, isOpaque, isPassword, wordsOf }
 /** The long form of a workload's request. */
 export interface WrittenRequest {
   readonly http: string;
+  headers?: Record<string, string>;
   save?: Record<string, string>;
   readonly [key: string]: unknown;
 }

@@ -13,6 +13,7 @@ export interface Slot {
 }
 
 const PASSWORD = /passw|passphrase|passcode|pwd|\b(?:pass|pw|psw|pin|kennwort|senha|contrasena|mdp|passe)\b/;
+const ABOUT_PASSWORD = /\b(?:algorithm|policy|length|strength)$/;
 const FORM_TOKEN = /[cx]srf|nonce|authenticity|verification token|viewstate|eventvalidation|^token$/;
 const CREDENTIAL = /token|secret|credential|authoriz|authentic|signature|apikey|session|sessid|card number/;
 const CREDENTIAL_WORD = /\b(?:auth|bearer|jwt|t?otp|sid|sig|cv[cv]|(?:api|access|private) key)\b/;
@@ -30,7 +31,7 @@ export const wordsOf = (name: string): string =>
 const isNamed = ({ part, name, value }: Slot, ...patterns: readonly RegExp[]): boolean =>
   part !== 'path' && !/^(?:|[01]|on|true|false)$/.test(value) && patterns.some((each) => each.test(wordsOf(name)));
 
-export const isPassword = (slot: Slot): boolean => isNamed(slot, PASSWORD)
+export const isPassword = (slot: Slot): boolean => (isNamed(slot, PASSWORD) && !isNamed(slot, ABOUT_PASSWORD))
   || (slot.part !== 'path' && slot.value !== '' && slot.passwordFields?.has(slot.name) === true);
 /** Such a token is valid only in the session that got it. */
 export const isFormToken = (slot: Slot): boolean => isNamed(slot, FORM_TOKEN);

@@ -13,6 +13,8 @@ export interface Action {
   readonly reach: Reach;
   /** Of a write: its text came back on a page. */
   readonly isReadBack?: boolean;
+  /** Of a write: how many were found before it. The visitor tries the likeliest main work first. */
+  readonly rank?: number;
   /** The user has asked for it. */
   readonly isGiven?: boolean;
 }

@@ -2,12 +2,14 @@
 
 import { withPasswordFields } from '../har/password-fields.js';
 import { PHASES, type Phases } from '../har/phases.js';
-import { Secrets } from '../har/secrets.js';
+import { Secrets, nameWordsOf } from '../har/secrets.js';
 import type { Exchange } from '../har/select.js';
-import { Sequence } from '../har/sequence.js';
+import { Sequence, type WrittenRequest } from '../har/sequence.js';
 import { type Site, viaOf } from '../har/sites.js';
+import type { Slot } from '../har/values.js';
 import { clientOf } from '../requests.js';
 import { type Action, UNIQUE_TEXT } from './action.js';
+import { MADE_UP } from './credentials.js';
 import { RESTART_SECONDS } from './entrance.js';
 import { Visit } from './visit.js';
 
@@ -37,7 +39,7 @@ export function candidatesOf(
     const phases = { setup: [], login: [], requests: [], ...given };
     const all = PHASES.flatMap((phase) => phases[phase]);
     const exchanges = withPasswordFields(all, all);
-    const own = new Secrets(exchanges, new Map([...stored, ...secrets]), 'VISITOR');
+    const own = new Secrets(exchanges, new Map([...stored, ...secrets]), secretWords);
     const { written } = new Sequence(exchanges, own, () => '', UNIQUE_TEXT);
     for (const [name, value] of own.used) secrets.set(name, value);
     const lists = PHASES.map(
@@ -47,18 +49,20 @@ export function candidatesOf(
           phases[phase].flatMap((each) => written.get(exchanges[all.indexOf(each)]!) ?? []),
         ] as const,
     );
+    const headers = takeSharedHeaders([...written.values()]);
     return {
       from: clientOf(site.endpoint),
       to: `${site.url.origin}/`,
       via: viaOf([site]),
       redirects: false,
       ...(own.used.size > 0 && { secrets: [...own.used.keys()] }),
+      ...(Object.keys(headers).length > 0 && { headers }),
       ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)),
     };
   }
   const setUp = visits.flatMap(({ browser: { site }, setUps }) =>
     setUps.flatMap((requests) => [
-      { visit: { timeout: '1m', ...keysOf(site, { requests }) } },
+      { visit: { timeout: '1m', ...keysOf(site, { requests }) }, within: '1m' },
       { wait: `${RESTART_SECONDS}s` },
     ]),
   );
@@ -71,6 +75,21 @@ export function candidatesOf(
     })),
   );
   return { setUp, all: all.filter(({ keys }) => 'requests' in keys), secrets };
+}
+
+const secretWords = (slot: Slot): string =>
+  `visitor ${slot.value === MADE_UP.password ? 'new password' : nameWordsOf(slot)}`;
+
+/** Removes the headers that all requests have alike, and returns them. */
+function takeSharedHeaders(requests: readonly WrittenRequest[]): Record<string, string> {
+  const shared = Object.entries(requests[0]?.headers ?? {}).filter(([name, value]) =>
+    requests.every(({ headers }) => headers?.[name] === value),
+  );
+  for (const request of requests) {
+    for (const [name] of shared) delete request.headers![name];
+    if (Object.keys(request.headers ?? {}).length === 0) delete request.headers;
+  }
+  return Object.fromEntries(shared);
 }
 
 /** A read counts once, as it was last seen: its first answer may have filled a cache. */

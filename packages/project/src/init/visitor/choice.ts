@@ -107,13 +107,14 @@ export class Chooser {
       ({ site, plainPath }) => site.endpoint === endpoint && plainPath !== undefined,
     );
     if (own.length === 0) return guess;
-    const costOf = ({ action, plainPath }: Candidate): number =>
-      action.reach.cost / (plainPath === guess.path ? FRONT_FACTOR : 1);
+    const priceOf = (each: Candidate): number =>
+      costOf(each) / (each.plainPath === guess.path ? FRONT_FACTOR : 1);
     const ranked = isSecond
       ? []
       : own.sort(
           (a, b) =>
-            b.action.reach.reached.length - a.action.reach.reached.length || costOf(a) - costOf(b),
+            b.action.reach.reached.length - a.action.reach.reached.length
+            || priceOf(a) - priceOf(b),
         );
     const { url } = own[0]!.site;
     // A site may answer only under the name that the visitor used.
@@ -211,7 +212,12 @@ export class Chooser {
 }
 
 function costOf({ action }: Candidate): number {
-  const isSideWork = SIDE_WORK.test(wordsOfUrl(mainExchangeOf(action).request.url));
+  const words = wordsOfUrl(mainExchangeOf(action).request.url);
+  const isSideWork = SIDE_WORK.test(words) || /log ?in|sign ?(in|up)/.test(words);
   const isDoubtful = action.kind === 'write' ? !action.isReadBack : action.login.length > 0;
-  return action.reach.cost * SIDE_WORK_FACTOR ** (Number(isSideWork) + Number(isDoubtful));
+  return (
+    action.reach.cost
+    * (1 + (action.rank ?? 0))
+    * SIDE_WORK_FACTOR ** (Number(isSideWork) + Number(isDoubtful))
+  );
 }

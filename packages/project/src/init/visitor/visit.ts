@@ -82,7 +82,11 @@ export class Visit {
   wrote(exchanges: readonly Visited[], readBack: Visited | undefined, isOwnPage: boolean): void {
     const last = readBack ? [{ ...readBack, showsUniqueText: isOwnPage }] : [];
     const isReadBack = readBack !== undefined;
-    this.actions.push({ ...actionOf([...exchanges, ...last], this.login), isReadBack });
+    this.actions.push({
+      ...actionOf([...exchanges, ...last], this.login),
+      isReadBack,
+      rank: this.writes.length,
+    });
     this.tell(
       `wrote by ${describeRequest(exchanges.at(-1)!)}${readBack ? `, and read it back by ${describeRequest(readBack)}` : ''}`,
     );
