@@ -6,6 +6,7 @@ export type { LineVariables, PlainWord, SyntaxFlaw } from './shell/survey.js';
 export { parseCommands } from './shell/parse.js';
 export type { Word as ShellWord } from './shell/syntax.js';
 export { type FormPart, multipartBody } from './program/load/http/multipart.js';
+export type { StreamPlan, StreamVisit } from './program/load/stream/plan.js';
 export { matchingFiles } from './shell/glob.js';
 export { compileFilter } from './program/tcpdump/filter.js';
 export type { FrameFilter } from './program/tcpdump/filter.js';

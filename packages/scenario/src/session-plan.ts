@@ -56,6 +56,11 @@ export class SessionReader {
     return plans;
   }
 
+  /** Texts that are filled after the login, when the values named in `saved` are known too. */
+  checkTexts(path: readonly string[], texts: readonly string[], saved: readonly string[]): void {
+    this.checkPlaceholders(path, texts, new Set([...this.known, ...saved]));
+  }
+
   private read(under: readonly string[], requests: readonly WrittenRequest[], known: Set<string>): RequestPlan[] {
     return requests.map((request, index) => {
       const path = requests.length > 1 ? [...under, index] : under;

@@ -1,7 +1,7 @@
 // Workloads and how well they have to be answered, as a scenario writes them.
 
 import { HOUR, MINUTE, SECOND, writeDuration } from '@netreel/sim';
-import { type ClientsPlan, PERCENTILES, type Percentile, type VisitPlan } from '@netreel/views';
+import { type ClientsPlan, PERCENTILES, type Percentile, type StreamVisit, type VisitPlan } from '@netreel/views';
 import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { type Path, checked } from './checked.js';
@@ -12,10 +12,11 @@ import { type RequestDefaults, requestsShape } from './request-shape.js';
 import { SECRETS_FILE, SECRET_PREFIX } from './secrets.js';
 import { type Mistake, SessionReader, sessionKeys, viaShape } from './session-plan.js';
 import { readRate } from './spelling.js';
+import { httpUrlOf, isWebSocketUrl, streamPlanOf, streamShape } from './stream-shape.js';
 import { duration, flag, names, share, text, word } from './values.js';
 
 const EXPECTED_TARGET = 'expected a target, such as http://web/ or tcp://redis:6379';
-const ADDRESS = /^(https?:\/\/|tcp:\/\/[^/]+:\d+)/;
+const ADDRESS = /^((?:http|ws)s?:\/\/|tcp:\/\/[^/]+:\d+)/;
 
 const latency = duration.optional().describe('Highest allowed latency at this percentile');
 
@@ -24,7 +25,7 @@ export const workloadShape = z.strictObject({
     .describe('Name that availability and results refer to'),
   from: word.describe('The container or host that sends the requests'),
   to: names.refine((all) => all.every((each) => !/[\s'"]/.test(each)), EXPECTED_TARGET).optional()
-    .describe('An http://, https:// or tcp:// URL; with operations, the values of $target'),
+    .describe('An http://, https://, ws://, wss:// or tcp:// URL; with operations, the values of $target'),
   rate: z.string().transform((given, context) => {
     const rate = readRate(given);
     if (rate !== undefined) return rate;
@@ -45,6 +46,7 @@ export const workloadShape = z.strictObject({
   via: viaShape.optional().describe('Hosts that get the connections in turn, or such hosts for each host of a URL'),
   'keep-alive': flag.optional().describe('Use HTTP connections again (default: false)'),
   requests: requestsShape.optional().describe('Requests that are sent in their order each time (default: GET of to)'),
+  stream: streamShape.optional().describe('A WebSocket or event stream, on which a message must arrive each time'),
   ...sessionKeys,
   ...clientsKeys,
 });
@@ -127,7 +129,7 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
-  for (const key of ['send', 'pause', 'slow', 'requests'] as const) {
+  for (const key of ['send', 'pause', 'slow', 'requests', 'stream'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -152,7 +154,9 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
   const [to] = targets as [string];
   if (targets.length > 1) throw mistake(['to'], 'several targets need operations, such as read and write');
   if (!ADDRESS.test(to)) throw mistake(['to'], EXPECTED_TARGET);
-  const httpKey = firstKeyOf(workload, { ...sessionKeys, requests: requestsShape });
+  const httpKey = firstKeyOf(workload, { ...sessionKeys, requests: requestsShape, stream: streamShape });
+  const hasStream = workload.stream !== undefined || isWebSocketUrl(to);
+  if (hasStream && send !== undefined) throw mistake(['send'], 'a message is written as stream: { send: TEXT }');
   if (to.startsWith('tcp:')) {
     if (httpKey !== undefined) throw mistake([httpKey], `${httpKey} belongs to HTTP`);
     if (keepsAlive) throw mistake(['keep-alive'], 'keep-alive belongs to HTTP');
@@ -165,8 +169,9 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
     via && `--via ${via.join(',')}`,
     keepsAlive && '--keep-alive',
     slow && `--slow ${writeDuration(slow)}`,
-    /[&;()<>|$`*?\\#~]/.test(to) ? inQuotes(to) : to,
-    httpKey && `--visit ${inQuotes(JSON.stringify(visitPlanOf(workload, to, mistake)))}`,
+    /[&;()<>|$`*?\\#~]/.test(to) ? inQuotes(httpUrlOf(to)) : httpUrlOf(to),
+    (hasStream || httpKey)
+      && `--visit ${inQuotes(JSON.stringify((hasStream ? streamVisitOf : visitPlanOf)(workload, to, mistake)))}`,
   ].filter(Boolean).join(' ');
 }
 
@@ -174,6 +179,14 @@ function visitPlanOf(workload: Workload, to: string, mistake: Mistake): VisitPla
   const { name, redirects = false, requests = [{ http: to, redirects }] } = workload;
   const sessions = new SessionReader(workload, 'steady', mistake);
   return { name, ...sessions.plan, requests: sessions.sequence(['requests'], requests) };
+}
+
+function streamVisitOf(workload: Workload, to: string, mistake: Mistake): StreamVisit {
+  const sessions = new SessionReader(workload, 'steady', mistake);
+  const requests = sessions.sequence(['requests'], workload.requests ?? []);
+  const saved = requests.flatMap(({ save }) => Object.keys(save));
+  return { name: workload.name, ...sessions.plan, requests,
+    stream: streamPlanOf(workload.stream ?? {}, to, sessions, saved, mistake) };
 }
 
 /** A text as one word of a shell. */

@@ -34,7 +34,7 @@ function workloadWith(
   const { to, via } = workload;
   if (typeof to !== 'string' || !URL.canParse(to)) return workload;
   const { protocol, port } = new URL(to);
-  const isUnbalanced = unbalancedPorts.includes(Number(port) || (protocol === 'https:' ? 443 : 80));
+  const isUnbalanced = unbalancedPorts.includes(Number(port) || (/^(https|wss):/.test(protocol) ? 443 : 80));
   const manner = {
     ...(slowNs && { slow: writeDuration(slowNs) }),
     ...(keepsAlive && { 'keep-alive': true }),

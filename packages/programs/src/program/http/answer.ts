@@ -112,6 +112,7 @@ export class AnswerReader {
   private framingOf(head: Pick<HttpHead, 'status' | 'field'>, headOnly: boolean): Framing {
     const length = head.field('content-length');
     if (length !== undefined && /^\d+$/.test(length)) this.length = Number(length);
+    if (head.status === 101) return { kind: 'close' };
     if (headOnly || head.status === 204 || head.status === 304) return { kind: 'none' };
     if (/chunked/i.test(head.field('transfer-encoding') ?? '')) return { kind: 'chunked' };
     return this.length === undefined ? { kind: 'close' } : { kind: 'length', left: this.length };

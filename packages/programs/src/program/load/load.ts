@@ -31,6 +31,7 @@ export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
     return 1;
   }
   const record = yield* new Load(sys, plan, requester).run();
+  requester.close();
   sys.stdout(plan.json ? `${JSON.stringify({ ...summarise(record), ...record })}\n` : describeLoad(record));
   return 0;
 }
@@ -53,6 +54,7 @@ function* once(sys: Sys, plan: LoadPlan): Operation<number> {
     const requester = new Requester(sys, { ...plan, via: hosts });
     const failure = (yield* requester.setUp())
       ?? (yield* requester.send(sys, 1, new Deadline(sys.now() + timeoutNs, slowNs)));
+    requester.close();
     if (failure === undefined) return 0;
     failures.push(`load: ${[target.text, ...hosts].join(' via ')}: ${failure}\n`);
   }

@@ -10,16 +10,20 @@ import { Sessions } from './http/sessions.js';
 import { HttpTransport } from './http/transport.js';
 import type { LoadPlan } from './plan.js';
 import { inWords } from './reasons.js';
+import { hasStream } from './stream/plan.js';
+import { StreamClient } from './stream/stream-client.js';
 
 export class Requester {
   /** Where the last plain request was redirected to. */
   redirect: string | undefined;
   private readonly transport: HttpTransport;
   private readonly sessions: Sessions;
+  private readonly stream: StreamClient | undefined;
 
   constructor(owner: Sys, private readonly plan: LoadPlan) {
     this.transport = new HttpTransport(owner, plan);
     this.sessions = new Sessions(owner, this.transport, plan.visit, plan.target);
+    if (hasStream(plan.visit)) this.stream = new StreamClient(owner, this.sessions, plan.visit, plan.timeoutNs);
   }
 
   /** Why no request can be sent. */
@@ -27,11 +31,16 @@ export class Requester {
     return this.sessions.setUp(this.valuesOf(0));
   }
 
+  close(): void {
+    this.stream?.close();
+  }
+
   /** Why the request of this number failed; undefined when it was answered. */
   *send(sys: Sys, number: number, deadline: Deadline): Operation<string | undefined> {
     const { transport, plan } = this;
     const { target, visit } = plan;
     if (target.scheme === 'tcp') return yield* overTcp(sys, transport.dialer, plan, deadline);
+    if (this.stream) return yield* this.stream.ask(sys, this.valuesOf(number), deadline);
     if (visit !== undefined) {
       return yield* this.sessions.use(sys, visit.name, this.valuesOf(number), deadline,
         (session) => session.sendAll(sys, visit.requests, deadline));

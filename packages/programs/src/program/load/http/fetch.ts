@@ -31,13 +31,10 @@ export function* fetchAnswer(sys: Sys, first: HttpRequest, options: Fetch): Oper
   for (let request = first, redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
     const { address } = request;
     if (!/^https?$/.test(address.scheme)) return { reason: 'Not an HTTP address', wasSent: redirects > 0 };
-    const field = cookies?.fieldFor(address, calendarAt(sys.wallTime()));
-    const reply = yield* transport.send(sys, field ? withCookies(request, field) : request, deadline);
+    const reply = yield* transport.send(sys, withCookies(sys, request, cookies), deadline);
     if ('reason' in reply) return { ...reply, wasSent: reply.wasSent || request.method !== first.method };
     const { status, lines } = reply.head;
-    for (const line of lines.filter((each) => /^set-cookie:/i.test(each))) {
-      cookies?.store(line.slice(line.indexOf(':') + 1), address, calendarAt(sys.wallTime()));
-    }
+    storeCookies(sys, lines, address, cookies);
     const location = REDIRECTS.includes(status) ? reply.head.field('location') : undefined;
     const redirect = location === undefined ? undefined : resolveAddress(address, location);
     if (redirect === undefined || !options.follows(status, redirect)) return { ...reply, address, redirect };
@@ -46,7 +43,16 @@ export function* fetchAnswer(sys: Sys, first: HttpRequest, options: Fetch): Oper
   return { reason: 'Too many redirects', wasSent: true };
 }
 
-function withCookies(request: HttpRequest, field: string): HttpRequest {
+export function storeCookies(sys: Sys, lines: readonly string[], address: HttpAddress,
+  cookies: CookieJar | undefined): void {
+  for (const line of lines.filter((each) => /^set-cookie:/i.test(each))) {
+    cookies?.store(line.slice(line.indexOf(':') + 1), address, calendarAt(sys.wallTime()));
+  }
+}
+
+export function withCookies(sys: Sys, request: HttpRequest, cookies: CookieJar | undefined): HttpRequest {
+  const field = cookies?.fieldFor(request.address, calendarAt(sys.wallTime()));
+  if (!field) return request;
   const [name = 'Cookie', own] = Object.entries(request.headers).find(([each]) => /^cookie$/i.test(each)) ?? [];
   return { ...request, headers: { ...request.headers, [name]: own === undefined ? field : `${own}; ${field}` } };
 }

@@ -34,6 +34,10 @@ export function filledText(text: string, values: ReadonlyMap<string, string>, en
   });
 }
 
+/** Some protocols put the number of a message's type before its JSON. */
+export const filledMessage = (text: string, values: ReadonlyMap<string, string>): string =>
+  filledText(text, values, /^\d*\s*[[{]/.test(text) ? inJson : unchanged);
+
 export function filledRequest(template: RequestTemplate, values: ReadonlyMap<string, string>): RequestTemplate {
   const fill = (text: string, encode: Encoder): string => filledText(text, values, encode);
   const { url, body, multipart, upload } = template;

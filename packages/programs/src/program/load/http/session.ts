@@ -1,16 +1,16 @@
 // One user of an application: its cookies, the values that it has saved, and the requests that it sends.
 
 import type { Sys } from '@netreel/process';
-import type { Operation } from '@netreel/sim';
-import { type HttpAddress, parseAddress, resolveAddress } from '../../http/address.js';
+import type { Operation, SimTime } from '@netreel/sim';
+import { type HttpAddress, originOf, parseAddress, resolveAddress } from '../../http/address.js';
 import { type NoAnswer, isMatch, shortened } from '../clients/answer.js';
 import type { Deadline } from '../deadline.js';
 import type { CookieJar } from './cookies.js';
-import { type Fetched, KEEP_METHOD, fetchAnswer } from './fetch.js';
+import { type Fetched, KEEP_METHOD, fetchAnswer, storeCookies, withCookies } from './fetch.js';
 import { filledRequest, filledText } from './fill.js';
 import type { AnswerPattern, RequestPlan, RequestTemplate } from './plan.js';
 import { savedValue } from './saved-value.js';
-import type { HttpRequest, HttpTransport } from './transport.js';
+import type { HttpRequest, HttpTransport, OpenAnswer } from './transport.js';
 
 /** RFC 9110 section 9.2.2. */
 const IDEMPOTENT = ['GET', 'HEAD', 'OPTIONS', 'PUT', 'DELETE'];
@@ -57,6 +57,20 @@ export class Session {
     if ('reason' in reply || reply.redirect === undefined || !isLogout(reply.redirect)) return reply;
     this.isLoggedIn = false;
     return { reason: 'Redirected to the login page', wasSent: true };
+  }
+
+  /** Asks for a stream, with the `fields` of its protocol. A string says why no answer began. */
+  *open(sys: Sys, template: RequestTemplate, fields: HttpRequest['headers'], until: () => SimTime):
+  Operation<OpenAnswer | string> {
+    const { method, url, headers: given } = filledRequest(template, this.values);
+    const address = resolveAddress(this.base!, url.replace(/^ws(?=s?:)/, 'http'));
+    if (address === undefined) return 'Not an HTTP address';
+    const all = Object.entries({ Origin: originOf(this.base!), ...given, ...fields });
+    const headers = Object.fromEntries(new Map(all.map((each) => [each[0].toLowerCase(), each])).values());
+    const request = { method, address, headers, body: undefined, isIdempotent: true, textLengthMax: 0 };
+    const answer = yield* this.transport.open(sys, withCookies(sys, request, this.cookies), until);
+    if (typeof answer !== 'string') storeCookies(sys, answer.head.lines, address, this.cookies);
+    return answer;
   }
 
   private filled(pattern: AnswerPattern): AnswerPattern {

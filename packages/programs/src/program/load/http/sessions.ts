@@ -65,6 +65,14 @@ export class Sessions {
     return result;
   }
 
+  /** The same user with the same cookies, for a visit that saves its own values. */
+  beside({ cookies, values: saved, isLoggedIn }: Session, values: Values): Session {
+    const session = new Session(this.transport, this.base, cookies, new Map(saved));
+    session.isLoggedIn = isLoggedIn;
+    this.assign(session, values);
+    return session;
+  }
+
   private newSession(): Session {
     const { cookies, values } = this.first;
     const own = this.plan.login.length > 0 ? cookies && new CookieJar() : cookies?.copy();

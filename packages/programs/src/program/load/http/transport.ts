@@ -2,12 +2,12 @@
 
 import type { StreamSocket } from '@netreel/kernel';
 import { type Sys, bytesOf } from '@netreel/process';
-import type { Operation } from '@netreel/sim';
+import { type Operation, SECOND, type SimTime } from '@netreel/sim';
 import { toBase64 } from '../../bytes/base64.js';
 import { type HttpAddress, originOf } from '../../http/address.js';
 import { AnswerReader, type HttpHead, type ReadFailure } from '../../http/answer.js';
 import type { NoAnswer } from '../clients/answer.js';
-import type { Deadline } from '../deadline.js';
+import { type Deadline, sendUntil } from '../deadline.js';
 import { Dialer, discard } from '../dialer.js';
 import { inWords } from '../reasons.js';
 import { BodyDecoder } from './body-decoder.js';
@@ -38,12 +38,21 @@ export interface HttpAnswer {
   readonly textProblem: string | undefined;
 }
 
+/** An answer whose body has yet to come. Its receiver closes the socket. */
+export interface OpenAnswer {
+  readonly head: HttpHead;
+  readonly reader: AnswerReader;
+  readonly socket: StreamSocket;
+}
+
 interface Broken {
   readonly failure: ReadFailure;
   readonly isBeforeAnswer: boolean;
 }
 
 const CLOSED: readonly ReadFailure[] = ['empty', 'ECONNRESET', 'EPIPE'];
+/** Chrome's TCP keep-alive, by which a client that only listens learns that its server is gone. */
+const KEEPALIVE_TIMES = { idleNs: 45 * SECOND, intervalNs: 45 * SECOND };
 
 export class HttpTransport {
   readonly dialer: Dialer;
@@ -62,14 +71,31 @@ export class HttpTransport {
       const wasStale = 'failure' in result && result.isBeforeAnswer && CLOSED.includes(result.failure);
       if (!wasStale || !request.isIdempotent) return replyOf(result);
     }
-    const socket = yield* this.connect(sys, request.address, deadline);
+    const socket = yield* this.connect(sys, request.address, deadline.at);
     if (typeof socket === 'string') return { reason: socket, wasSent: kept !== undefined };
     return replyOf(yield* this.exchange(sys, socket, request, deadline));
   }
 
-  private *connect(sys: Sys, address: HttpAddress, { at: until }: Deadline): Operation<StreamSocket | string> {
+  /** Sends a request on a connection of its own. A string says why no answer began. */
+  *open(sys: Sys, request: HttpRequest, until: () => SimTime): Operation<OpenAnswer | string> {
+    const socket = yield* this.connect(sys, request.address, until(), true);
+    if (typeof socket === 'string') return socket;
+    const reader = new AnswerReader(sys, socket, until);
+    const head = (yield* sendUntil(sys, socket, bytesOf(messageOf(request, true)), until()))
+      ?? (yield* reader.head(false, true));
+    if (typeof head !== 'string') return { head, reader, socket };
+    discard(sys, socket);
+    return inWords(head);
+  }
+
+  private *connect(sys: Sys, address: HttpAddress, until: SimTime, isHeld = false): Operation<StreamSocket | string> {
     const socket = yield* this.dialer.connect(sys, address, until);
-    if (typeof socket === 'string' || address.scheme !== 'https') return socket;
+    if (typeof socket === 'string') return socket;
+    if (isHeld) {
+      socket.keepaliveTimes = KEEPALIVE_TIMES;
+      socket.keepalive = true;
+    }
+    if (address.scheme !== 'https') return socket;
     return yield* startTls(sys, this.owner, socket, address.host, until);
   }
 
