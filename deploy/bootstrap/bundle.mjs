@@ -103,17 +103,19 @@ const asCommonJs = {
 };
 
 /**
- * The index of htmlparser2 imports libraries for a DOM, which build large tables when they load.
- * Each importer gets its own copy of the index, so a lab, which only parses, loads none of them.
+ * The index of htmlparser2 imports libraries for a DOM, which build large tables when they load. A
+ * lab only parses, so its ES build leaves them out, and whoever needs them gets the CommonJS build.
  */
-const ownIndex = {
-  name: 'own-index',
+const domApart = {
+  name: 'dom-apart',
   setup(build) {
-    build.onResolve({ filter: /^htmlparser2$/ }, async ({ path, kind, importer, resolveDir }) => {
+    build.onResolve({ filter: /^(htmlparser2|dom(handler|utils|elementtype))$/ }, async (args) => {
+      const { path, kind, importer, resolveDir } = args;
       // The call below comes here again, without an importer.
-      if (importer === '') return undefined;
-      const found = await build.resolve(path, { kind, resolveDir });
-      return { ...found, suffix: `?${basename(importer)}`, sideEffects: false };
+      if (importer === '' || kind !== 'import-statement') return undefined;
+      const needsDom = path === 'htmlparser2' && !importer.startsWith(join(root, 'packages', 'programs'));
+      const found = await build.resolve(path, { kind: needsDom ? 'require-call' : kind, resolveDir });
+      return { ...found, sideEffects: false };
     });
   },
 };
@@ -130,7 +132,7 @@ export async function bundle() {
     entryPoints: Object.fromEntries([['library', join(root, LIBRARY)],
       ...Object.entries(STARTED).map(([name, file]) => [`code-${name}`, join(root, file)])]),
     bundle: true, splitting: true, format: 'esm', chunkNames: 'chunk-[hash]', platform: 'node', target: TARGET,
-    plugins: [sources, named, withoutPrograms, asCommonJs, ownIndex], minifySyntax: true, legalComments: 'eof',
+    plugins: [sources, named, withoutPrograms, asCommonJs, domApart], minifySyntax: true, legalComments: 'eof',
     // All but koffi are optional parts of BullMQ that Netreel does not use.
     external: ['koffi', 'msgpackr-extract', 'pg', '@valkey/valkey-glide'],
     logLevel: 'error', sourcemap: 'external', sourcesContent: false,
