@@ -23,6 +23,9 @@ class Inbox {
   failure: string | undefined;
   changed = new Awaited<true>();
 
+  /** `session`: that of the last connection, which may have ended since. */
+  constructor(public session: Session | undefined) {}
+
   /** False if `until` comes before the next change. */
   *wait(sys: Sys, until: SimTime): Operation<boolean> {
     this.changed = new Awaited();
@@ -38,7 +41,6 @@ export class StreamClient {
   private connection: StreamConnection | undefined;
   /** Set while the connection is open and subscribed. */
   private session: Session | undefined;
-  private lastSession: Session | undefined;
   private needed = new Awaited<true>();
   private attempts = 0;
 
@@ -57,7 +59,7 @@ export class StreamClient {
     values: Readonly<Record<string, string>>,
     deadline: Deadline,
   ): Operation<string | undefined> {
-    const inbox = new Inbox();
+    const inbox = new Inbox(this.session);
     this.inboxes.add(inbox);
     this.holderPid ??= this.owner.fork((child) => this.hold(child), ['load', 'stream'], {
       input: '',
@@ -90,7 +92,7 @@ export class StreamClient {
   private *connected(sys: Sys, inbox: Inbox, deadline: Deadline): Operation<Session | string> {
     this.needed.resolve(true);
     if (this.session === undefined) yield* inbox.wait(sys, deadline.at);
-    return this.session ?? inbox.failure ?? LATE;
+    return inbox.session ?? inbox.failure ?? LATE;
   }
 
   /** The message may also come on the next connection, as one that the server repeats. */
@@ -104,9 +106,10 @@ export class StreamClient {
     do {
       const isFound = inbox.messages
         .splice(0)
-        .some((text) => isExpected(this.plan, own ?? this.lastSession!, text));
+        .some((text) => isExpected(this.plan, own ?? inbox.session!, text));
       if (isFound) return undefined;
-    } while (yield* inbox.wait(sys, deadline.at));
+      // The workload ends at its last deadline, and must have the reason by then.
+    } while (yield* inbox.wait(sys, deadline.at - 1));
     return inbox.failure ?? (this.session === undefined ? LATE : SILENT);
   }
 
@@ -137,7 +140,8 @@ export class StreamClient {
       session.isLoggedIn = false;
       return failure;
     }
-    this.session = this.lastSession = session;
+    this.session = session;
+    for (const inbox of this.inboxes) inbox.session = session;
     for (;;) {
       this.wakeAll();
       const message = yield* connection.receive(NEVER);
