@@ -35,3 +35,4 @@ export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, i
   sectionsOf, storyOf, toneOf, unnoticedWords, verdictToneOf, verdictWords }
   from './report/words.js';
 export { RULES } from './rules/index.js';
+export { lastLinesOf } from './observe/logs.js';

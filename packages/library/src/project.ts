@@ -32,6 +32,8 @@ export interface InitOptions {
   readonly swarm?: boolean;
   /** A HAR file whose requests the scenario repeats. */
   readonly har?: string;
+  /** A Compose service whose tests run during and after each fault. */
+  readonly test?: string;
   /** The file of the API's OpenAPI document, if the application serves none. */
   readonly openapi?: string;
   /** Command lines of curl that the scenario repeats. */
@@ -102,11 +104,11 @@ export class DrillFailed extends Error {
 /** Writes `netreel.yaml` into the working folder, for a Compose project. It overwrites nothing. */
 export async function init(options: InitOptions = {}): Promise<InitOutcome> {
   const { files = [], images = 'real', trial = true, profiles, envFiles, hosts, swarm, har, ci,
-    openapi, requests, login, headers, visit, ...rest } = options;
+    openapi, requests, login, headers, visit, test, ...rest } = options;
   refuseUnknown(rest);
   const { written, inspection, notes } = await inNearestHome((context) =>
     initProject(context, { files, images, trial, profiles, envFiles, hosts, swarm, har, ci,
-      openapi, requests, login, headers, visit }));
+      openapi, requests, login, headers, visit, test }));
   if (inspection === undefined) return { written, services: [], advice: notes };
   return { written, services: serviceReports(inspection), advice: [...adviceOf(inspection), ...notes] };
 }

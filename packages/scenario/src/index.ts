@@ -22,6 +22,7 @@ export { didYouMean } from './similar.js';
 export { readDuration, readSize } from './spelling.js';
 export { isFlag, readPort } from './values.js';
 export { UPLOAD_PREFIX, type WrittenFile } from './upload-shape.js';
+export { testCommand } from './test-workload.js';
 export { mediaTypeOf } from './media-type.js';
 export { readTextFile } from './text-file.js';
 export { defaultEngine } from './engine-shape.js';

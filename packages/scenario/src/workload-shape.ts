@@ -13,6 +13,7 @@ import { SECRETS_FILE, SECRET_PREFIX } from './secrets.js';
 import { type Mistake, SessionReader, sessionKeys, viaShape } from './session-plan.js';
 import { readRate } from './spelling.js';
 import { httpUrlOf, isWebSocketUrl, streamPlanOf, streamShape } from './stream-shape.js';
+import { testWorkloadOf } from './test-workload.js';
 import { duration, flag, names, share, text, word } from './values.js';
 
 const EXPECTED_TARGET = 'expected a target, such as http://web/ or tcp://redis:6379';
@@ -46,6 +47,7 @@ export const workloadShape = z.strictObject({
   via: viaShape.optional().describe('Hosts that get the connections in turn, or such hosts for each host of a URL'),
   'keep-alive': flag.optional().describe('Use HTTP connections again (default: false)'),
   requests: requestsShape.optional().describe('Requests that are sent in their order each time (default: GET of to)'),
+  test: word.optional().describe('A service among the tests of compose, which runs again and again on the host from'),
   stream: streamShape.optional().describe('A WebSocket or event stream, on which a message must arrive each time'),
   ...sessionKeys,
   ...clientsKeys,
@@ -77,6 +79,11 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
   const { name, model = '' } = workload;
   const lastsNs = workload.for + (workload.pause?.for ?? 0) + (workload.slow ?? 0);
   const intervalNs = intervalOf(workload, mistake);
+  if (written.test !== undefined) {
+    if (container !== '' || host === 'router') throw mistake(['from'], 'tests run on a host, such as host1');
+    return { kind: 'command', host, background: true, expect: {},
+      ...testWorkloadOf(source, written, intervalNs, mistake) };
+  }
   const file = model.replace(/#\w+$/, '');
   const { command, check } = hasOperations(workload)
     ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake)
@@ -129,7 +136,7 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
-  for (const key of ['send', 'pause', 'slow', 'requests', 'stream'] as const) {
+  for (const key of ['send', 'pause', 'slow', 'requests', 'stream', 'test'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);

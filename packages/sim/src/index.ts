@@ -64,7 +64,7 @@ export type { AssertionEvent } from './assertion.js';
 export type { Caveat, CaveatEvent, CaveatKind } from './caveat.js';
 export const { runOperation, suspended, startOperation } = task;
 export type { Suspension, Operation, OperationOwner, Running } from './task.js';
-export const { SPREAD_BRIDGE_LABEL, defineLab, isClusterHost } = lab;
+export const { SPREAD_BRIDGE_LABEL, TESTS_LABEL, defineLab, isClusterHost } = lab;
 export import Underlay = lab.Underlay;
 export type { NodeKind, NodeSpec, UnderlaySpec, InterfaceSpec, DaemonSettings, FlowCacheMode, LabSpec,
   SharedFolder, UnsyncedFate } from './lab.js';

@@ -153,6 +153,9 @@ export interface LabSpec {
 /** Marks an overlay network that replaces a bridge of a Compose project. It assigns addresses as the bridge would. */
 export const SPREAD_BRIDGE_LABEL = 'netreel.spread-bridge';
 
+/** Marks the containers of a project's tests, which are clients and no part of the system. */
+export const TESTS_LABEL = 'netreel.tests';
+
 export const isClusterHost = ({ kind, isOutside }: NodeSpec): boolean => kind === 'host' && isOutside !== true;
 
 /** Puts the nodes in their order and refuses labs that no window could separate. */

@@ -17,6 +17,7 @@ export interface InitOptions {
   readonly hosts?: number;
   readonly swarm?: boolean;
   readonly har?: string;
+  readonly test?: string;
   readonly visit?: boolean;
   readonly login?: string;
   readonly header?: readonly string[];

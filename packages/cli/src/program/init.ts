@@ -20,6 +20,7 @@ export function addInit(program: Command, context: CommandContext): void {
     .option('--swarm', 'deploy the files as a stack on a swarm (default: if their names or keys say so)')
     .option('--no-swarm', 'run the files as a Compose project')
     .option('--har <file>', 'repeat the requests that a browser\'s network tab has saved')
+    .option('--test <service>', 'run this Compose service\'s tests during and after each fault')
     .option('--openapi <file>', 'the API\'s description, if the application serves none')
     .option('--request <line>', 'also send this command line of curl; repeatable', repeated)
     .option('--login <user:password>', 'an account that the project\'s environment does not name')
@@ -29,7 +30,7 @@ export function addInit(program: Command, context: CommandContext): void {
     .addOption(new Option('--ci <service>', 'also write a job that runs netreel drill').choices(['github']))
     .addOption(new Option('--update', 'move netreel.yaml, or the named scenario, to the newest defaults')
       .conflicts(['profile', 'envFile', 'images', 'hosts', 'swarm', 'har', 'trial', 'ci',
-        'openapi', 'request', 'login', 'header', 'visit']))
+        'openapi', 'request', 'login', 'header', 'visit', 'test']))
     .action(async (files: string[], options: InitOptions & { update?: true }) => (options.update
       ? (await import('../command/init-update.js')).updateCommand(context, files)
       : (await import('../command/init.js')).initCommand(context, files, options)));

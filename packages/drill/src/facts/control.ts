@@ -5,7 +5,7 @@ import { EXIT, UserError } from '@netreel/errors';
 import { SECOND, writeDuration } from '@netreel/sim';
 import type { ContainerState } from '../observe/containers.js';
 import { type RunFacts, type Timing, describeCheck } from './facts.js';
-import { SHOWN_WARMUP_NS, endOf, lastFailure } from './requests.js';
+import { SHOWN_WARMUP_NS, endOf, lastFailure, readyAtOf } from './requests.js';
 import { byService, isRunning, serviceTrouble } from './services.js';
 
 /**
@@ -40,6 +40,8 @@ export function controlOf(run: RunFacts, isNeeded: IsNeeded): Control {
       );
     } else if (load.beganAt > warmupAt)
       problems.push(`the workload ${name} begins its requests too late`);
+    else if (readyAtOf(load) > run.faultAt)
+      problems.push(`the first run of the tests of ${name} ends too late`);
   }
   const wanted: Control['wanted'][number][] = [];
   const ignored: string[] = [];
@@ -133,7 +135,7 @@ export function warmupFor({ workloads, containers, waitAt }: RunFacts): number |
     if (load === undefined) continue;
     const overAt = lastFailure(load)?.overAt ?? 0;
     if (overAt > 0 && overAt > endOf(load) - STEADY_NS) return undefined;
-    readyAt = Math.max(readyAt, load.beganAt, overAt);
+    readyAt = Math.max(readyAt, readyAtOf(load), overAt);
   }
   return Math.ceil((readyAt - waitAt) / SECOND) * SECOND + SHOWN_WARMUP_NS;
 }

@@ -68,6 +68,12 @@ export function requestsOf(
 export const nextRequestAt = (load: Load, from: SimTime): SimTime | undefined =>
   requestsOf(load, from)[0]?.dueAt;
 
+/** When the workload is under way. Tests have to pass once before a fault. */
+export function readyAtOf(load: Load): SimTime {
+  const passed = load.isSerial && requestsOf(load, 0).find(({ failure }) => failure === undefined);
+  return passed ? passed.dueAt + passed.latencyNs : load.beganAt;
+}
+
 /** When the workload would have sent its next request. */
 export function endOf({ beganAt, intervalNs, requests, sentAt }: Load): SimTime {
   return sentAt === undefined
@@ -101,10 +107,12 @@ export function countRequests(
   // A request that is under way when the fault begins may fail too, and none fails in the warm-up
   // before it.
   const from = faultAt - SHOWN_WARMUP_NS;
-  const slowNs = slowestOf(requestsOf(usual, from)) * SLOW.factor + SLOW.marginNs;
+  const lengthNs = load.isSerial ? load.timeoutNs : (load.slowNs ?? 0);
+  const slowNs =
+    slowestOf(requestsOf(usual, load.isSerial ? 0 : from)) * SLOW.factor + SLOW.marginNs;
   // Long requests begin before the warm-up. Those that fail without the fault too are left out.
   const healthyAt = Math.min(from, lastFailure(usual)?.overAt ?? 0);
-  const requests = requestsOf(load, Math.max(healthyAt, from - (load.slowNs ?? 0)));
+  const requests = requestsOf(load, Math.max(healthyAt, from - lengthNs));
   const markOf = ({ failure, latencyNs }: Request): string => {
     if (failure !== undefined) return failure === TIMED_OUT_REASON ? 'h' : 'e';
     return latencyNs > slowNs ? 's' : '.';

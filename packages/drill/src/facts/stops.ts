@@ -23,6 +23,7 @@ export function stopsOf({ run, target, variant }: CellFacts): Stop[] {
 export function lostBefore(facts: CellFacts, at: number): number {
   const from = faultMoment(facts, facts.variant) - SECOND;
   return facts.run.workloads
+    .filter(({ load }) => !load?.isSerial)
     .flatMap(({ load }) => (load === undefined ? [] : requestsOf(load, from)))
     .filter(({ dueAt, failure }) => failure !== undefined && dueAt < at).length;
 }
@@ -41,6 +42,7 @@ export function lostByTask(facts: CellFacts, stop: Stop): number {
       [dueAt, dueAt + slowNs].some((each) => Math.abs(at - each) < MARGIN_NS),
     );
   return run.workloads
+    .filter(({ load }) => !load?.isSerial)
     .flatMap(({ load }) =>
       load ? requestsOf(load, stop.signalledAt - slowNs - load.timeoutNs) : [],
     )

@@ -23,7 +23,10 @@ export function dependentsOf(subject: Subject, service: string): Dependents {
   const workloads = control.workloads.filter(({ load }) =>
     serversAt(control, load?.target ?? '').some((each) => services.has(each)),
   );
-  return { services, workloads: workloads.map(({ name }) => name) };
+  const tests = control.workloads.filter(
+    ({ load, reach }) => load?.isSerial && reach?.reached.some((each) => services.has(each)),
+  );
+  return { services, workloads: [...workloads, ...tests].map(({ name }) => name) };
 }
 
 export function needsOf({ control, plan }: Pick<Subject, 'control' | 'plan'>): Pair[] {

@@ -2,7 +2,7 @@
 
 import { type ContainerRow, type ImageKind, imageKindOf } from '@netreel/engine';
 import { type HostNode, serviceNamesOf } from '@netreel/host';
-import { MINUTE, SECOND, type SimTime } from '@netreel/sim';
+import { MINUTE, SECOND, type SimTime, TESTS_LABEL } from '@netreel/sim';
 import { fatalLineOf } from './logs.js';
 
 /** A container that has a name of its own or belongs to a service. */
@@ -58,9 +58,10 @@ const COMMANDS_MAX = 2;
 
 export const serviceOf = ({ name, spec }: ContainerRow): string => serviceNamesOf(spec.labels)[0] ?? name;
 
-/** All named containers of a host, stopped ones included. */
+/** All named containers of a host, stopped ones included, without those of tests. */
 export function containersOf(host: string, live: HostNode, faultAt: SimTime): ContainerState[] {
-  return [...live.tables.engine.containers.values()].filter(({ name, spec }) => spec.madeUpName !== name)
+  return [...live.tables.engine.containers.values()]
+    .filter(({ name, spec }) => spec.madeUpName !== name && !(TESTS_LABEL in spec.labels))
     .map((row) => stateOf(host, row, live, faultAt));
 }
 

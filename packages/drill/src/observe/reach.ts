@@ -107,12 +107,25 @@ export class ReachLog implements DataListener {
     };
   }
 
+  /** What one run of the tests in the service `client` reaches. Only a file shows its writes. */
+  ofTests(client: string, startedAt: SimTime, endedAt: SimTime): Reach {
+    const [reached, stored] = [new Set([client]), new Set<string>()];
+    const contacts = this.between(startedAt, endedAt).filter(({ service }) => service !== client);
+    for (const { kind, service, from } of contacts) {
+      if (reached.has(from ?? service)) (kind === 'file' ? stored : reached).add(service);
+    }
+    reached.delete(client);
+    return { reached: [...reached], written: [...stored], stored: [...stored], cost: contacts.length };
+  }
+
   /** What the requests that were answered from `from` on usually reach. */
   ofWorkload(load: NonNullable<ObservedWorkload['load']>, isWrite: boolean, from: SimTime): Reach {
-    const all = requestsOf(load, from)
+    const all = requestsOf(load, load.isSerial ? from - load.timeoutNs : from)
       .filter(({ failure }) => failure === undefined)
       .map(({ dueAt, latencyNs }) =>
-        this.ofRequest({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite }),
+        load.isSerial
+          ? this.ofTests(load.target, dueAt, dueAt + latencyNs)
+          : this.ofRequest({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite }),
       );
     const usual = (key: 'reached' | 'written' | 'stored'): string[] =>
       [...new Set(all.flatMap((each) => each[key]))].filter(

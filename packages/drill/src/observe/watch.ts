@@ -115,7 +115,10 @@ export class DrillWatch {
     const failed = this.lab.results.find(({ step, complaints }) =>
       step.kind === 'command' && step.workload === undefined && complaints.length > 0);
     const failedOutput = failed ? [failed.stdout, failed.stderr].flatMap(lastLinesOf) : [];
-    return { ...this.seen, workloads, failedOutput };
+    // Like any other caller, the tests are no party to the conversations of the services.
+    const flows = this.seen.flows.filter(({ client }) =>
+      !workloads.some(({ load }) => load?.isSerial && load.target === client));
+    return { ...this.seen, flows, workloads, failedOutput };
   }
 
   private begin(wait: StepResult): void {

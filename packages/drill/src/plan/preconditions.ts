@@ -15,7 +15,7 @@ export function withoutOwnNetwork({ target }: Subject): string | undefined {
 
 export function hostSendsRequests({ target, control }: Subject): string | undefined {
   const hosts = target.kind === 'cluster' ? votersOf(control) : hostsOf(target);
-  const sender = control.workloads.find(({ host }) => hosts.includes(host));
+  const sender = control.workloads.find(({ host, load }) => hosts.includes(host) && !load?.isSerial);
   return (
     sender
     && `the requests of ${sender.name} are sent on ${sender.host}, and would end with it; `

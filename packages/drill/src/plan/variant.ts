@@ -86,5 +86,7 @@ export function faultMoment({ control }: Subject, { lastingNs, offsetNs = 0 }: V
   if (lastingNs > 0) return faultAt + offsetNs;
   const load = workloads.find((each) => each.load !== undefined)?.load;
   const dueAt = load && nextRequestAt(load, faultAt + MILLISECOND);
-  return dueAt === undefined ? faultAt : (Math.floor(dueAt / MILLISECOND) - 1) * MILLISECOND;
+  // Tests that are due later are running now.
+  if (dueAt === undefined || (load!.isSerial && dueAt > faultAt + load!.intervalNs)) return faultAt;
+  return (Math.floor(dueAt / MILLISECOND) - 1) * MILLISECOND;
 }

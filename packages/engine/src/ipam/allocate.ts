@@ -12,11 +12,11 @@ export interface Allocation {
 }
 
 /** The address wanted, or the lowest free one: a gap is filled before the end is extended. 0 without IPv4. */
-export function allocate(network: NetworkRow, wanted: string): Allocation | Refusal {
+export function allocate(network: NetworkRow, wanted: string, takesHighest = false): Allocation | Refusal {
   if (network.ipam.withoutIpv4 === true) return { address: 0, prefix: 0 };
   if (wanted !== '') return allocateWanted(network, wanted);
   for (const [place, pool] of network.ipam.pools.entries()) {
-    const address = network.free[place]?.[0];
+    const address = network.free[place]?.at(takesHighest ? -1 : 0);
     if (address !== undefined) return { address, prefix: pool.prefix };
   }
   return noneLeft(network);

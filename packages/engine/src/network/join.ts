@@ -2,7 +2,7 @@
 
 import { IPV6_UNSPECIFIED, inSubnet, isLinkLocalIpv6, parseAddress, parseIpv4, parseIpv6,
   parseMac } from '@netreel/wire';
-import { type Operation, SPREAD_BRIDGE_LABEL } from '@netreel/sim';
+import { type Operation, SPREAD_BRIDGE_LABEL, TESTS_LABEL } from '@netreel/sim';
 import type { EngineCore } from '../core.js';
 import { shortId } from '../container/lookup.js';
 import { networkOfMode } from '../container/mode.js';
@@ -223,7 +223,9 @@ function ownAddress(core: EngineCore, row: ContainerRow, network: NetworkRow, co
   if (task !== undefined && task.address !== 0) return { address: task.address, prefix: task.prefix, ...NO_IPV6 };
   if (core.port.isUsedUp?.(network.name) === true && config.ipv4Address === '') return noneLeft(network);
   if (network.driver === 'overlay' || isPluginDriver(network.driver)) return undefined;
-  return allocateBoth(network, config, core.port.profile().has('ipv6-off-takes-no-address') && hasIpv6Off(row));
+  // Tests that start during a fault must not take the address of a service that is down.
+  return allocateBoth(network, config, core.port.profile().has('ipv6-off-takes-no-address') && hasIpv6Off(row),
+    TESTS_LABEL in row.spec.labels);
 }
 
 function* askAddress(core: EngineCore, row: ContainerRow, network: NetworkRow, endpoint: string,
@@ -236,15 +238,16 @@ function* askAddress(core: EngineCore, row: ContainerRow, network: NetworkRow, e
   }
   if (network.driver !== 'overlay') return allocateBoth(network, config);
   // The store returns the address that an owner still holds, so a container gets its own back after a power loss.
-  const owner = SPREAD_BRIDGE_LABEL in network.labels ? row.id : endpoint;
+  const holder = SPREAD_BRIDGE_LABEL in network.labels ? row.id : endpoint;
+  const owner = TESTS_LABEL in row.spec.labels ? `${TESTS_LABEL} ${holder}` : holder;
   const answer = fromStore(yield* core.port.store.takeAddress(network.id, owner, parseIpv4(config.ipv4Address)));
   return isRefusal(answer) ? answer : { address: answer.value.address, prefix: prefixOf(network,
     answer.value.address), ...NO_IPV6 };
 }
 
-function allocateBoth(network: NetworkRow, config: EndpointConfig, isIpv6Off = false):
+function allocateBoth(network: NetworkRow, config: EndpointConfig, isIpv6Off = false, takesHighest = false):
 (Allocation & Allocation6) | Refusal {
-  const four = allocate(network, config.ipv4Address);
+  const four = allocate(network, config.ipv4Address, takesHighest);
   if (isRefusal(four)) return four;
   const six = isIpv6Off ? NO_IPV6 : allocate6(network, config.ipv6Address);
   if (isRefusal(six)) return six;

@@ -55,7 +55,8 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
   const { lastingNs, delayNs, withinNs } = request;
   const plan: DrillPlan = { lastingNs, delayNs, withinNs, preset, idleNs: shape.idle,
     canPause: script.isSteady, accepted: shape.accept, startTimesNs: scenario.lab.startTimes ?? {},
-    services: project?.services.map(({ name, settings }) => ({ name, settings })) ?? [] };
+    services: project?.services.filter(({ name }) => !project.selection.tests?.includes(name))
+      .map(({ name, settings }) => ({ name, settings })) ?? [] };
   const options: DrillOptions = { ...request, hosts, plan, project, faults,
     columns: faults ?? shape.faults ?? preset.faults, services: request.services ?? targets,
     triesRemedies: shape.remedies ?? preset.triesRemedies, failsUntested: failsUntested(source.value) };

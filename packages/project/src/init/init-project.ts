@@ -16,6 +16,7 @@ import { type Recording, recordingOf, trafficOf } from './har/recording.js';
 import { storeSecrets } from './har/secrets.js';
 import { withHostNames } from './host-names.js';
 import { NO_STUBS, type Stubs } from './outside-stubs.js';
+import { untriedTests } from './own-tests.js';
 import { Clients, type Requests, endpointsOf } from './requests.js';
 import { type LabKeys, scenarioText } from './scenario-text.js';
 import { selectProject } from './selection.js';
@@ -41,6 +42,8 @@ export interface InitRequest extends HintOptions {
   readonly swarm?: boolean | undefined;
   /** A HAR file with requests to repeat. */
   readonly har?: string | undefined;
+  /** A Compose service that runs the team's tests. */
+  readonly test?: string | undefined;
   readonly ci?: 'github' | undefined;
 }
 
@@ -76,7 +79,8 @@ export async function initProject(context: ProjectContext, request: InitRequest)
   const written = keepsScenario ? [] : [SCENARIO_FILE];
   const taken = [...written, ...(request.ci === undefined ? [] : [workflowPath()])].find(exists);
   if (taken !== undefined) throw new UserError(EXIT.wrong, `${taken} exists, and init overwrites nothing`);
-  const hasChoices = request.files.length > 0 || (request.profiles ?? request.envFiles ?? request.har) !== undefined;
+  const hasChoices = request.files.length > 0
+    || (request.profiles ?? request.envFiles ?? request.har ?? request.test) !== undefined;
   if (keepsScenario && (hasChoices || hasHints(request))) {
     context.notice(`the workflow takes the project of ${SCENARIO_FILE}; files and options for one have no effect`);
   }
@@ -93,7 +97,7 @@ export async function initProject(context: ProjectContext, request: InitRequest)
 async function writeFromScenario(context: ProjectContext, request: InitRequest): Promise<string[]> {
   const { files, images, trial, profiles, envFiles, hosts, swarm, har } = request;
   if (images !== 'real' || !trial || hasHints(request)
-    || (profiles ?? envFiles ?? hosts ?? swarm ?? har) !== undefined) {
+    || (profiles ?? envFiles ?? hosts ?? swarm ?? har ?? request.test) !== undefined) {
     context.notice(`${files[0]!} has its own hosts and images; the options for a project have no effect`);
   }
   const { text, notes } = await withPinnedImages(() => fromScenario(context, files[0]!));
@@ -134,7 +138,7 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
   const inspection: Inspection = { project, cluster, obstacle, trial, recording,
     services: services.map((each) => afterTrial(each, trial)), stubs: trial?.stubs ?? NO_STUBS,
     requests: trial?.requests ?? guessesOf(endpoints, new Map()),
-    traffic: [...(recording ? [trafficOf(recording)] : []), ...trial?.traffic ?? []] };
+    traffic: [...(recording ? [trafficOf(recording)] : []), ...trial?.traffic ?? [untriedTests(project)]] };
   storeSecrets(new Map(inspection.traffic.flatMap(({ secrets }) => [...secrets])));
   create(SCENARIO_FILE, scenarioText(inspection, keys));
   return inspection;
@@ -142,6 +146,8 @@ async function writeScenario(context: ProjectContext, request: InitRequest): Pro
 
 /** A recorded visit sets the application up in its own way, and so takes the visitor's place. */
 function hintsOf(request: InitRequest): Hints | undefined {
+  // Tests may rely on being the only ones who sign up and write.
+  if (request.test !== undefined && !hasHints(request)) return undefined;
   if (request.trial && request.visit !== false && request.har === undefined) return readHints(request);
   if (!hasHints(request)) return undefined;
   throw new UserError(EXIT.wrong, '--login, --header, --openapi and --request are for the visitor, '

@@ -54,7 +54,8 @@ function fidelityOf({ name, image, build, status }: ResolvedService, { trial }: 
 export function isReady(inspection: Inspection): boolean {
   const { services, obstacle, trial } = inspection;
   return obstacle === undefined && missingOf(services).length === 0 && trial?.failure === undefined
-    && hasWorkloads(inspection) && trial?.recorded?.failure === undefined;
+    && hasWorkloads(inspection) && trial?.recorded?.failure === undefined
+    && !inspection.traffic.some(({ isBroken }) => isBroken);
 }
 
 const hasWorkloads = ({ requests, traffic }: Pick<Inspection, 'requests' | 'traffic'>): boolean =>

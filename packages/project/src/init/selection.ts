@@ -45,11 +45,14 @@ export function selectProject({ notice }: ProjectContext, request: InitRequest):
   return compose;
 }
 
-function readAs(key: 'compose' | 'stack', { files, profiles, envFiles, hosts }: InitRequest): SelectedProject {
+function readAs(key: 'compose' | 'stack', { files, profiles, envFiles, hosts, test }: InitRequest): SelectedProject {
   if (key === 'stack' && profiles !== undefined) throw new UserError(EXIT.wrong, 'a stack has no profiles');
+  if (key === 'stack' && test !== undefined) {
+    throw new UserError(EXIT.wrong, '--test takes a service of a Compose project; add --no-swarm');
+  }
   // With the folder, Compose's own rules apply, such as COMPOSE_FILE in .env.
   const settings = { files: files.length > 1 ? files : files[0] ?? '.', ...(profiles && { profiles }),
-    ...(envFiles && { 'env-file': envFiles }) };
+    ...(envFiles && { 'env-file': envFiles }), ...(test !== undefined && { tests: test }) };
   const project = summariseProject({ [key]: settings }, '.', process.env, hosts);
   // Networks and built images are named after the project, so its name must not follow that of another checkout.
   return { project, settings: { ...settings, project: project.name } };

@@ -9,6 +9,7 @@ import { isWriting } from '../writes.js';
 import { type Recording, VISIT_SECONDS } from './har/recording.js';
 import { isWrite } from './har/select.js';
 import { NO_STUBS, type Stubs, tryWithStubs } from './outside-stubs.js';
+import { tryTests, unlessVacuous, untriedTests } from './own-tests.js';
 import { type Load, Probes, firstFailure } from './probes.js';
 import { type Answers, type Endpoint, type Requests, guessedAnswers, requestsOf, servedBy }
   from './requests.js';
@@ -77,7 +78,7 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
       const explored = yield* explore(context, plan, view);
       return {
         ...explored,
-        findings: explored.isChanged ? undefined : yield* conclude(view, explored, meter),
+        findings: explored.isChanged ? undefined : yield* conclude(plan, view, explored, meter),
       };
     });
     const missedNames = ran.missedNames.filter((name) => !ran.result?.spareNames.includes(name));
@@ -88,7 +89,7 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
   const explored = first.trial.result;
   const unproven = {
     requests: guessesOf(endpoints, new Map()),
-    traffic: [],
+    traffic: [untriedTests(project)],
     reaches: [],
     startTimesNs: new Map(),
   };
@@ -107,7 +108,7 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
   context.progress?.('Starting it anew, to check that the chosen requests can be repeated');
   const second = await tryWithStubs(context, project, endpoints, first.stubs, async (outside) => {
     const ran = await trial(outside, explored.candidates.secrets, (view, meter) =>
-      conclude(view, explored, meter),
+      conclude(plan, view, explored, meter),
     );
     return { ...ran, success: ran.result?.reaches.length ?? -1 };
   });
@@ -223,10 +224,12 @@ function* tryRecording(lab: TrialLab, { workload }: Recording): LabScript<Survey
 }
 
 function* conclude(
-  { lab, log, mask }: TrialView,
+  { project }: SurveyPlan,
+  view: TrialView,
   explored: Explored,
   meter: StartMeter,
 ): LabScript<Findings> {
+  const { lab, log, mask } = view;
   const choice = yield* new Chooser(lab, log, explored.candidates).choose(explored.guesses);
   const traffic = [
     { ...choice.traffic, notes: [...explored.needs, ...mask(choice.traffic.notes)] },
@@ -236,11 +239,14 @@ function* conclude(
     ({ endpoint, path }) =>
       path !== undefined || !asked.some(({ service }) => service === endpoint.service),
   );
+  const tried = yield* tryTests(view, project);
   yield* lab.run(...meter.steps());
+  const startTimesNs = meter.times(lab.results);
+  const tests = yield* unlessVacuous(view, project, tried);
   return {
     requests,
-    traffic,
-    reaches: [...explored.reaches, ...choice.reaches],
-    startTimesNs: meter.times(lab.results),
+    traffic: [...traffic, tests],
+    reaches: [...explored.reaches, ...choice.reaches].concat(tests.reach ?? []),
+    startTimesNs,
   };
 }

@@ -22,6 +22,8 @@ export interface Traffic {
   readonly secrets: ReadonlyMap<string, string>;
   /** What the user has to know or do. */
   readonly notes: readonly string[];
+  /** The notes say what has to be mended before a drill. */
+  readonly isBroken?: true;
 }
 
 export const NO_TRAFFIC: Traffic =

@@ -17,6 +17,7 @@ const settings = z.strictObject({
     .describe('A file with its override file, a folder, or a list of files as with -f (default: .)'),
   project: word.optional().describe('Name of the project (default: its name:, else its folder\'s)'),
   profiles: words.optional().describe('Profiles to enable'),
+  tests: words.optional().describe('Services that run tests. They are not started, but what they depend on is'),
   'env-file': words.optional().describe('Files with variables, instead of .env'),
   environment: z.record(z.string(), text).optional().describe('Variables for interpolation, before all others'),
   placement: z.record(z.string(), words).optional()

@@ -6,7 +6,7 @@ import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { parseEnv } from 'node:util';
 import { COMPOSE_FILES, type ComposeProject, imageOf, type LoadedProject, loadProject, type ProjectFiles, ComposeError,
-  withOverride } from '@netreel/compose';
+  mapNamed, withOverride } from '@netreel/compose';
 import { EXIT, UserError, pathError } from '@netreel/errors';
 import { checked } from '../checked.js';
 import type { ScenarioSource } from '../position.js';
@@ -30,6 +30,8 @@ export interface Snapshot {
   readonly images: readonly string[];
   /** Services that only `docker compose run` starts. */
   readonly onDemand: readonly string[];
+  /** Those of them that run tests. */
+  readonly tests?: readonly string[];
   /** The variables that this machine's environment supplied. */
   readonly variables: readonly string[];
   /** Those of them whose values the project holds, without `HOME` and Compose's own settings. */
@@ -93,26 +95,41 @@ export function readProject(shape: Selection, folder: string, environment: NodeJ
     const load = (wanted: readonly string[]): LoadedProject => loadProject({ ...choice, wanted,
       name: shape.project, profiles: shape.profiles, envFiles, environment: lookUp }, DISK);
     const stack = shape.isStack ? loadStack(choice.files!, envFiles ?? [], shape.project, lookUp, DISK) : undefined;
-    const active = stack ?? load([]);
+    const { tests = [] } = shape;
+    const active = stack ?? load(tests);
+    for (const name of tests) checkTests(active, name);
     const runs = lines.filter((line) => line.includes('docker compose') && /\srun\s/.test(line));
     const named = new Set(runs.flatMap((line) => line.split(/[\s;]+/)));
     const wanted = active.inactive.filter((name) => named.has(name));
-    const loaded = wanted.length === 0 ? active : load(wanted);
+    const loaded = wanted.length === 0 ? active : load([...tests, ...wanted]);
     const paths = new HostPaths(loaded, kindOf);
     const images = Object.entries(loaded.project.services).flatMap(([name, { pre_start: hooks = [] }]) =>
       [...new Set([imageOf(loaded.project, name), ...hooks.flatMap(({ image }) => image || [])])]);
-    const snapshot = { project: paths.project, used: paths.used, images,
+    const snapshot = { project: withOneOfEach(paths.project, tests), used: paths.used, images,
       ...(stack && { stack: { version: stack.version, unsharedBinds: [...paths.unsharedBinds] } }),
       files: loaded.files.map((file) => relative(loaded.folder, file)),
       envFiles: [...loaded.envFiles].map((file) => relative(loaded.folder, file)),
       fileVariables: [...loaded.envFiles].flatMap((file) => usedVariablesOf(file, paths.project)),
-      onDemand: active.inactive.filter((name) => !loaded.inactive.includes(name)), variables: [...variables].sort(),
+      onDemand: [...tests, ...active.inactive.filter((name) => !loaded.inactive.includes(name))],
+      ...(tests.length > 0 && { tests }), variables: [...variables].sort(),
       privateVariables: privateOf([...variables].sort(), environment, paths.project), warnings: loaded.warnings };
     return { snapshot, projectFolder: loaded.folder };
   } catch (error) {
     if (!(error instanceof ComposeError)) throw pathError(error, 'read') ?? error;
     throw new UserError(EXIT.wrong, error.message.replaceAll(`${process.cwd()}/`, ''));
   }
+}
+
+function checkTests({ project: { services } }: LoadedProject, name: string): void {
+  const dependent = Object.keys(services).find((each) => Object.hasOwn(services[each]!.depends_on ?? {}, name));
+  if (dependent !== undefined) throw new ComposeError(`${name} cannot be the tests, as ${dependent} depends on it`);
+}
+
+/** Some projects keep their tests from starting by `replicas: 0`. They need a host all the same. */
+function withOneOfEach(project: ComposeProject, names: readonly string[]): ComposeProject {
+  const services = mapNamed(project.services, (service, name) =>
+    (names.includes(name) ? { ...service, scale: 1, deploy: { ...service.deploy, replicas: 1 } } : service));
+  return { ...project, services };
 }
 
 function usedVariablesOf(file: string, project: ComposeProject): [string, string][] {

@@ -2,7 +2,7 @@
 
 import { type ComposeProject, type ComposeService, imageOf, isJob, mapNamed } from '@netreel/compose';
 import { isRealName, STAND_IN_LABEL } from '@netreel/engine';
-import { type LabImages, SPREAD_BRIDGE_LABEL } from '@netreel/sim';
+import { type LabImages, SPREAD_BRIDGE_LABEL, TESTS_LABEL } from '@netreel/sim';
 import { hostsOf, type Placement } from './placement.js';
 import type { Snapshot } from './snapshot.js';
 import { tiesOf, usesEngine } from './ties.js';
@@ -23,7 +23,8 @@ export function spreadProject(snapshot: Snapshot, placement: Placement, images: 
         .map((tie) => `${tie.services.join(', ')} ${tie.reason}, but their containers are on several hosts`),
       ...isSpread && usesEngine(service) ? ['the Docker socket shows only the containers of one host'] : []];
     // A stand-in finds out that it is a job from the containers beside it, which may now be elsewhere.
-    const labels = { ...(isSpread && isJob(project, name) && { [STAND_IN_LABEL]: 'job' }), ...service.labels };
+    const labels = { ...(isSpread && isJob(project, name) && { [STAND_IN_LABEL]: 'job' }), ...service.labels,
+      ...(snapshot.tests?.includes(name) && { [TESTS_LABEL]: 'true' }) };
     return { ...service, ...imageChoice(project, name, images), labels,
       'profiles': onDemand.includes(name) ? [ON_DEMAND] : [],
       'x-netreel-hosts': placement.get(name)!, 'x-netreel-caveats': caveats };

@@ -67,7 +67,7 @@ export function summariseProject(scenario: unknown, folder: string, environment:
       const settings = project.services[name]!;
       const networks = Object.keys(settings.networks ?? {}).map((key) => project.networks[key]!);
       return { name, settings, hosts, image: imageOf(project, name),
-        isJob: selection.isStack ? isStackJob(settings) : isJob(project, name),
+        isJob: selection.isStack ? isStackJob(settings) : isJob(project, name) || snapshot.onDemand.includes(name),
         startRank: order.findIndex((action) => action.kind === 'start' && action.services.includes(name)),
         containers: hosts.map((_, index) => containerNameOf(project, name, index + 1)),
         networks: networks.map((each) => each.name),

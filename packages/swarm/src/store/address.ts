@@ -1,6 +1,6 @@
 // Deciding about addresses: take and release.
 
-import { SPREAD_BRIDGE_LABEL } from '@netreel/sim';
+import { SPREAD_BRIDGE_LABEL, TESTS_LABEL } from '@netreel/sim';
 import type { StoreEvent } from '../events.js';
 import type { Decision, DecisionContext } from './decide.js';
 import { swarmId } from './identity.js';
@@ -35,7 +35,8 @@ export function takeAddress(tables: StoreTables, body: StoreBodies['TakeAddress'
     return { events: [again], answer: { ok: true, value: { address: held.address } } };
   }
   const isBridge = SPREAD_BRIDGE_LABEL in row.spec.labels;
-  const address = wanted ?? (isBridge ? nextBridgeAddress(row, forHost) : nextAddress(row));
+  const takesHighest = forHost || owner.startsWith(TESTS_LABEL);
+  const address = wanted ?? (isBridge ? nextBridgeAddress(row, takesHighest) : nextAddress(row));
   if (address === undefined || !isAvailable(row, address)) {
     return { events: [], answer: neverAttached(wanted === null
       ? `no available IPv4 addresses on network ${row.id}` : `address wanted on network ${row.id} is not available`) };

@@ -43,12 +43,12 @@ export function nextAddress(row: StoreNetworkRow, claimed: ReadonlySet<Ipv4> = N
 
 /**
  * The next address of a network that replaces a bridge: the lowest free one, as on the bridge. Hosts have no address
- * of their own on a bridge, so they take the highest.
+ * of their own on a bridge, so they take the highest, and so do tests.
  */
-export function nextBridgeAddress(row: StoreNetworkRow, forHost: boolean): Ipv4 | undefined {
+export function nextBridgeAddress(row: StoreNetworkRow, takesHighest: boolean): Ipv4 | undefined {
   for (const pool of row.pools) {
     for (let offset = 0; offset <= pool.last - pool.first; offset++) {
-      const address = forHost ? pool.last - offset : pool.first + offset;
+      const address = takesHighest ? pool.last - offset : pool.first + offset;
       if (isFree(row, pool, address)) return address;
     }
   }

@@ -6,6 +6,7 @@ import { hostFileChange, lineWith } from '@netreel/host';
 import { HostEngines } from '../host-engines.js';
 import { type Operator, type Order, isLastAnswer, isOfHostFiles } from '../operator.js';
 import { complaintsAbout } from './expect.js';
+import { RepeatedTests, awaitsTests } from './repeated-tests.js';
 import { type CommandResult, type Session, openSession } from './session.js';
 import type { CommandStep, Scenario, Step, StepResult } from './spec.js';
 import { TypistFiles } from './typist-files.js';
@@ -28,8 +29,9 @@ const QUIET: ReadonlySet<Step['kind']> = new Set(['wait', 'phase', 'gather', 'ch
 
 /** A background command nobody expects anything of may run for ever. */
 const mustEnd = (step: CommandStep): boolean => !step.background || step.expect !== undefined;
-/** Whether a step that gathers waits for it. */
-const isAwaited = (step: CommandStep): boolean => mustEnd(step) && step.workload === undefined;
+/** Whether the step `next` waits for a command that runs in the background. */
+const awaits = (next: Step | undefined, step: CommandStep): boolean =>
+  (next?.kind === 'gather' ? mustEnd(step) && step.workload === undefined : awaitsTests(next, step));
 
 export class ScenarioOperator implements Operator {
   /** In the order in which the steps ended. */
@@ -160,7 +162,7 @@ export class ScenarioOperator implements Operator {
   private nextStepAt(): SimTime {
     const step = this.scenario.steps[this.next];
     if (step === undefined || this.freeAt === NEVER) return NEVER;
-    if (step.kind === 'gather' && [...this.running.values()].some(({ step: each }) => isAwaited(each))) return NEVER;
+    for (const { step: each } of this.running.values()) if (awaits(step, each)) return NEVER;
     return step.at !== undefined && step.at > this.freeAt ? step.at : this.freeAt;
   }
 
@@ -189,7 +191,8 @@ export class ScenarioOperator implements Operator {
   }
 
   private limitOf({ startedAt, step }: Running): SimTime {
-    return startedAt + this.scenario.stepLimitNs + (step.workload?.lastsNs ?? 0);
+    const { workload } = step;
+    return startedAt + this.scenario.stepLimitNs + (workload?.lastsNs ?? 0) + 2 * (workload?.test?.timeoutNs ?? 0);
   }
 
   private giveUpOn(until: SimTime): void {
@@ -242,7 +245,10 @@ export class ScenarioOperator implements Operator {
     const node = this.nodeIndexes.get(step.host);
     assert(node !== undefined, `the scenario was read with a host that it does not have: ${step.host}`);
     const line = lineWith(step.command, (name) => this.saved.get(name));
-    const session = openSession(line, () => ++this.calls, true, this.engines.profileOf(node).api, this.files.on(node));
+    const open = (): Session =>
+      openSession(line, () => ++this.calls, true, this.engines.profileOf(node).api, this.files.on(node));
+    const { workload } = step;
+    const session = workload?.test ? new RepeatedTests(workload.test, workload.lastsNs, open) : open();
     const running: Running = { step, index, node, startedAt: at, firstAt, session };
     this.running.set(index, running);
     this.goOn(running, session.start(at), at);
@@ -270,7 +276,7 @@ export class ScenarioOperator implements Operator {
     if (step.save !== undefined) this.saved.set(step.save, result.stdout.replace(/\n+$/, ''));
     const freeAt = at + this.distanceNs + this.scenario.thinkTimeNs;
     // Whoever gathers goes on behind the last one.
-    const gathers = this.scenario.steps[this.next]?.kind === 'gather' && isAwaited(step) && this.freeAt < freeAt;
+    const gathers = awaits(this.scenario.steps[this.next], step) && this.freeAt < freeAt;
     if (!step.background || gathers) this.freeAt = freeAt;
     this.report({ step, index, startedAt: running.firstAt, endedAt: at, ...result, complaints });
   }

@@ -55,10 +55,20 @@ export interface Workload {
   readonly name: string;
   /** How long it sends requests. The first and final reads of a checked workload come on top. */
   readonly lastsNs: number;
+  /** Set if the command is one run of tests, which the operator repeats. */
+  readonly test?: TestPlan;
   /** The container in which it runs, on the step's host; empty for that host itself. */
   readonly container: string;
   /** Set for a workload with operations. */
   readonly check?: WorkloadCheck;
+}
+
+export interface TestPlan {
+  readonly service: string;
+  /** The least time between the starts of two runs. Runs never overlap. */
+  readonly intervalNs: number;
+  readonly timeoutNs: number;
+  readonly pause?: { readonly afterNs: number; readonly forNs: number };
 }
 
 /** What the history of a workload's clients must be. */

@@ -12,6 +12,8 @@ export interface LoadRecord {
   readonly timeoutNs: number;
   /** How long the client held each request back, which neither its timeout nor its latency counts. */
   readonly slowNs?: number;
+  /** Each request is one run of the tests in the service `target`, and waits for the one before. */
+  readonly isSerial?: true;
   /** Where the target redirects to, if that was not followed. */
   readonly redirect?: string;
   /** Why requests failed. */
