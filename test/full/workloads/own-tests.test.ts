@@ -53,12 +53,7 @@ test(
     const { statesOf, netreel } = project(ASK, { restart: 'always', profiles: ['test'] });
     expect(
       statesOf('--exclude web --fault freeze --fault power-loss --fault idle --lasting 15s'),
-    ).toEqual([
-      'db freeze recovered',
-      'db idle unaffected',
-      'host1 idle unaffected',
-      'host1 power-loss recovered',
-    ]);
+    ).toEqual(['db freeze recovered', 'host1 power-loss recovered', 'host1 idle unaffected']);
     expect(netreel('run netreel.yaml --json')).toContain('"verdict":"held"');
   },
   SLOW_MS,
@@ -75,13 +70,13 @@ test(
 );
 
 test(
-  'long tests count as harmed, and are not run during a pause',
+  'long tests count as harmed, and fail no cell',
   () => {
     const { said, statesOf } = project(`for i in $$(seq 30); do timeout 1 ${ASK}; sleep 1; done`);
     expect(said).toMatch(/take 3\ds\. A fault meets only a part/);
     expect(statesOf('--service db --fault freeze --fault idle')).toEqual([
       'db freeze recovered',
-      'db idle unaffected',
+      'host1 idle unaffected',
     ]);
   },
   SLOW_MS,

@@ -63,7 +63,7 @@ beforeAll(() => {
 }, SLOW_MS);
 
 test(
-  'uploads arrive byte for byte, and a recording needs their files no more',
+  'uploads arrive byte for byte, and travel with cells and recordings',
   () => {
     const digest = createHash('sha256').update(PHOTO).digest('hex');
     const files = [{ file: 'a.png' }, { name: '$id.txt', text: '--NetreelFormBoundary $$ $id' }];
@@ -78,7 +78,9 @@ test(
     const run = () => failuresOf([workload('files', { requests, for: '1s' })], [{ of: 'files' }]);
     writeFileSync(join(folder, 'a.png'), PHOTO);
     expect(run()).toEqual([]);
+    netreel('drill a.yaml --fault delay --lasting 1s --record none --parallel 1');
     rmSync(join(folder, 'a.png'));
+    expect(netreel('run home/drills/a/web-delay.yaml')).toMatchObject({ status: 0, stderr: '' });
     expect(netreel('verify last').status).toBe(0);
     expect(run().join()).toContain('no file "a.png" beside the scenario');
   },

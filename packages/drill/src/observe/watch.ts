@@ -13,6 +13,7 @@ import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
 import { type Reach, ReachLog } from './reach.js';
 import { type Stop, watchStops } from './stops.js';
 import { type SwarmState, hasPower, swarmOf } from './swarm.js';
+import { withoutTests } from './without-tests.js';
 import { type FolderWrites, WriteTally } from './writes.js';
 
 /** When the fault of a run holds. A run without a fault is watched over the same time. */
@@ -115,10 +116,8 @@ export class DrillWatch {
     const failed = this.lab.results.find(({ step, complaints }) =>
       step.kind === 'command' && step.workload === undefined && complaints.length > 0);
     const failedOutput = failed ? [failed.stdout, failed.stderr].flatMap(lastLinesOf) : [];
-    // Like any other caller, the tests are no party to the conversations of the services.
-    const flows = this.seen.flows.filter(({ client }) =>
-      !workloads.some(({ load }) => load?.isSerial && load.target === client));
-    return { ...this.seen, flows, workloads, failedOutput };
+    const tests = workloads.flatMap(({ load }) => (load?.isSerial ? load.target : []));
+    return { ...this.seen, ...withoutTests(this.seen, tests), workloads, failedOutput };
   }
 
   private begin(wait: StepResult): void {

@@ -50,7 +50,8 @@ export function* tryTests(view: TrialView, project: ProjectSummary): LabScript<O
   }
   if (first.exit !== 0) {
     return unproven(
-      `The tests of ${name} ${failureOf(first)}\nThe lab begins with empty volumes, and has no internet. Mend that, ${AGAIN}.`,
+      `The tests of ${name} ${failureOf(first)}\n`
+        + `The lab begins with empty volumes, and has no internet. Mend that, ${AGAIN}.`,
     );
   }
   const second = yield* runTests(view, service);
@@ -68,7 +69,8 @@ export function* tryTests(view: TrialView, project: ProjectSummary): LabScript<O
   });
   if (second.exit !== 0) {
     return once(
-      `When repeated, they ${failureOf(second)}\nTo run them during faults too, give them new data in each run, ${AGAIN}.`,
+      `When repeated, they ${failureOf(second)}\n`
+        + `To run them during faults too, give them new data in each run, ${AGAIN}.`,
     );
   }
   if (lengthNs > REPEATED_MAX_NS) {
@@ -76,7 +78,9 @@ export function* tryTests(view: TrialView, project: ProjectSummary): LabScript<O
       `They take ${seconds}s, and traffic during a fault may take ${writeDuration(REPEATED_MAX_NS)}`,
     );
   }
-  const note = `The tests of ${name} take ${seconds}s. A fault meets only a part of them, and a recovery can take up to one run longer than the drill says`;
+  const note =
+    `The tests of ${name} take ${seconds}s. A fault meets only a part of them, `
+    + 'and a recovery can take up to one run longer than the drill says';
   return { ...tests, notes: lengthNs > STEADY_NS ? [note] : [] };
 }
 

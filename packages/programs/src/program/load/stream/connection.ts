@@ -16,6 +16,8 @@ import { FrameDecoder, OPCODE, acceptsKey, encodeFrame } from './websocket.js';
 
 const KEY_BYTES = 16;
 const MASK_BYTES = 4;
+/** The status 1000. */
+const NORMAL_CLOSURE = Uint8Array.of(0x03, 0xe8);
 
 /** The process `sys` reads from it and closes it. Any process may send. */
 export class StreamConnection {
@@ -95,7 +97,11 @@ export class StreamConnection {
   }
 
   close(): void {
-    if (this.writerPid !== undefined) this.sys.kill(this.writerPid, 'SIGKILL');
+    if (this.writerPid !== undefined) {
+      // Servers log an error if a client leaves without this frame.
+      if (this.ending === undefined) this.sendFrame(OPCODE.close, NORMAL_CLOSURE);
+      this.sys.kill(this.writerPid, 'SIGKILL');
+    }
     if (this.answer !== undefined) discard(this.sys, this.answer.socket);
     this.answer = this.writerPid = undefined;
   }
