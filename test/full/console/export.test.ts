@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ROOT } from '../../support/command.js';
 import { blocksOf } from '../../support/markdown.js';
 import { isInstalled, terminal } from '../../support/terminal.js';
 
@@ -37,4 +38,11 @@ it('an exported session does the same again', async () => {
     docker port box; docker inspect -f "{{.HostConfig.Tmpfs}} {{.State.Status}}" odd
     docker node inspect -f {{.Spec.Labels}} host2; docker service ls'`);
   expect(state).toMatch(/^typed\n.*A=it's \$x\n.*:81\n.*scratch.* running\n.*zone:b.*api .* 0\/0.*web .*\/3/s);
+});
+
+it('the export of a library\'s lab, which has no scenario, keeps its settings', async () => {
+  await type(`export NETREEL_HOME=$PWD/of-library
+    node -e 'require(process.argv[1]).startLab({ defaults: 2 }).then((lab) => lab.end())' '${ROOT}/dist/library.js'
+    ./netreel export last --scenario library.yaml`);
+  expect(readFileSync(join(folder, 'library.yaml'), 'utf8')).toContain('rising-source-ports: true');
 });
