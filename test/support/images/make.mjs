@@ -44,7 +44,10 @@ function recipeOf(name) {
 }
 
 let foreignOptions;
-const aptOptions = () => (IS_FOREIGN ? foreignOptions ??= arm64Packages('bookworm', join(CACHE, 'bookworm')) : []);
+/** Debian's container images turn apt's index off, and each call then parses all lists again. */
+const OWN_OPTIONS = ['-o', `Dir::Cache::pkgcache=${join(CACHE, 'packages.bin')}`];
+const aptOptions = () =>
+  (IS_FOREIGN ? foreignOptions ??= arm64Packages('bookworm', join(CACHE, 'bookworm')) : OWN_OPTIONS);
 
 /** The image's folder, and what an image on top of it needs to know. */
 function made(name) {
@@ -135,7 +138,7 @@ function addFiles(recipe, root, work) {
 /** Links statically, as most images of Go services do. */
 function compileGo(source, target, work) {
   installConda(join(work, 'go'), 'go-nocgo');
-  run('env', ['CGO_ENABLED=0', 'GOTOOLCHAIN=local', `GOCACHE=${join(work, 'go-cache')}`, `GOARCH=${ARCHITECTURE}`,
+  run('env', ['CGO_ENABLED=0', 'GOTOOLCHAIN=local', `GOCACHE=${join(CACHE, 'go-cache')}`, `GOARCH=${ARCHITECTURE}`,
     join(work, 'go/bin/go'), 'build', '-trimpath', '-o', target, source]);
 }
 
