@@ -15,6 +15,7 @@ import * as releases from './engines/releases.js';
 import * as fold from './fold.js';
 import * as idMap from './id-map.js';
 import * as lab from './lab.js';
+import * as labSettings from './lab-settings.js';
 import * as labImages from './lab-images.js';
 import * as labOutside from './lab-outside.js';
 import * as machine from './machine.js';
@@ -103,4 +104,5 @@ export const { SPIN_GAP_NS } = spinWatch;
 export type { LabOutside, OutsideAnswer, OutsideListener, OutsideService, RecordedAnswer,
   RequestPattern } from './lab-outside.js';
 export const { serviceNamed } = labOutside;
-export { LAB_SETTINGS, type LabSetting, hasSetting, settingsOf } from './lab-settings.js';
+export type { LabSetting } from './lab-settings.js';
+export const { LAB_SETTINGS, hasSetting, settingsOf } = labSettings;
