@@ -3,9 +3,9 @@
 
 const { relative } = require('node:path');
 const { default: Sequencer } = require('@jest/test-sequencer');
-const { usualSecondsOf } = require('./cpu-budget.cjs');
+const { expectedSecondsOf } = require('./cpu-budget.cjs');
 
-const secondsOf = ({ path, context }) => usualSecondsOf(relative(context.config.rootDir, path));
+const secondsOf = ({ path, context }) => expectedSecondsOf(relative(context.config.rootDir, path));
 
 module.exports = class extends Sequencer {
   sort(tests) {
