@@ -3,6 +3,10 @@ export { resolve, reverseLookUp, reverseName } from './dns/resolver.js';
 export { nameInHosts, readResolvConf } from './dns/resolv-conf.js';
 export { plainCommand, syntaxFlaw, variablesOf } from './shell/survey.js';
 export type { LineVariables, PlainWord, SyntaxFlaw } from './shell/survey.js';
+export { parseCommands } from './shell/parse.js';
+export type { Word as ShellWord } from './shell/syntax.js';
+export { type FormPart, multipartBody } from './program/load/http/multipart.js';
+export type { StreamPlan, StreamVisit } from './program/load/stream/plan.js';
 export { matchingFiles } from './shell/glob.js';
 export { compileFilter } from './program/tcpdump/filter.js';
 export type { FrameFilter } from './program/tcpdump/filter.js';
@@ -24,7 +28,7 @@ export { PERCENTILES, describeFailures, describeLoad, loadWithin, summarise, wor
 export type { LoadRecord, Percentile } from './program/load/record.js';
 export { formEncoded } from './program/load/http/fill.js';
 export { type AnswerPattern, PLACEHOLDER, type RequestPlan, type RequestTemplate, type SessionPlan, type ValuePlace,
-  type ValueSource, type VisitPlan } from './program/load/http/plan.js';
+  type Upload, type ValueSource, type VisitPlan } from './program/load/http/plan.js';
 export { pageFields } from './program/load/http/page-fields.js';
 export { type ClientsPlan, OPERATION_PLACEHOLDERS, type OperationPlan, type Transport,
   usesPlaceholder } from './program/load/clients/plan.js';

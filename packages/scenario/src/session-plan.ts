@@ -56,6 +56,11 @@ export class SessionReader {
     return plans;
   }
 
+  /** Texts that are filled after the login, when the values named in `saved` are known too. */
+  checkTexts(path: readonly string[], texts: readonly string[], saved: readonly string[]): void {
+    this.checkPlaceholders(path, texts, new Set([...this.known, ...saved]));
+  }
+
   private read(under: readonly string[], requests: readonly WrittenRequest[], known: Set<string>): RequestPlan[] {
     return requests.map((request, index) => {
       const path = requests.length > 1 ? [...under, index] : under;
@@ -78,9 +83,10 @@ export class SessionReader {
   }
 
   private check(path: readonly PropertyKey[], request: RequestTemplate, known: ReadonlySet<string>): void {
-    const { url, body = '' } = request;
+    const { url, body = '', multipart = [], upload } = request;
+    const parts = multipart.flatMap(({ field, name = '', text = '' }) => [field, name, text]);
     if (this.kind === 'operations' && url.startsWith('/')) throw this.mistake(path, WHOLE_URL);
-    this.checkPlaceholders(path, [url, body, ...Object.values(request.headers)], known);
+    this.checkPlaceholders(path, [url, body, ...parts, upload?.text ?? '', ...Object.values(request.headers)], known);
   }
 
   private checkPlaceholders(path: readonly PropertyKey[], texts: readonly string[], known: ReadonlySet<string>): void {

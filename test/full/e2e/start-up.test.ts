@@ -36,11 +36,11 @@ const command = (name: string): string => `packages/cli/src/command/${name}.ts`;
 
 describe.each([
   ['every command', [BEGIN], 22, ['cli', 'errors', 'lab']],
-  ['--help', [BEGIN, PROGRAM], 225, ['cli', 'commander', 'errors', 'kept-builds', 'lab', 'runtime', 'scenario',
+  ['--help', [BEGIN, PROGRAM], 230, ['cli', 'commander', 'errors', 'kept-builds', 'lab', 'runtime', 'scenario',
     'sim']],
   ['docker HOST ps', [BEGIN, command('docker')], 375, ['cli', 'compose', 'docker-api', 'docker-cli', 'docker-socket',
     'engine', 'errors', 'lab', 'patterns', 'sim']],
-  ['ls', [BEGIN, PROGRAM, command('ls')], 330, ['cli', 'commander', 'engine', 'errors', 'kept-builds', 'lab',
+  ['ls', [BEGIN, PROGRAM, command('ls')], 335, ['cli', 'commander', 'engine', 'errors', 'kept-builds', 'lab',
     'protocol', 'run-store', 'runtime', 'scenario', 'sim']],
 ])('%s', (_, sources, kilobytes, packages) => {
   const loaded = loadedBy(sources);
@@ -70,4 +70,11 @@ it('events reads histories and loads no simulated hosts', () => {
 it('has the constants of the build in place, not in variables that a chunk would take before they are set', () => {
   const files = Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs));
   expect(files.filter((file) => file.startsWith('<define:'))).toEqual([]);
+});
+
+it('a lab loads the HTML parser without the libraries for a DOM', () => {
+  const files = loadedBy(['services/host-agent/src/main.ts', command('run')])
+    .flatMap(({ inputs }) => Object.keys(inputs));
+  const packages = new Set(files.map(packageOf));
+  expect([...packages].filter((name) => /^(htmlparser2|dom)/.test(name))).toEqual(['htmlparser2']);
 });
