@@ -54,7 +54,9 @@ test(
     expect(
       statesOf('--exclude web --fault freeze --fault power-loss --fault idle --lasting 15s'),
     ).toEqual(['db freeze recovered', 'host1 power-loss recovered', 'host1 idle unaffected']);
-    expect(netreel('run netreel.yaml --json')).toContain('"verdict":"held"');
+    expect(netreel('drill --service db --fault kill --record none --parallel 1')).toContain(
+      'can fall between two of their runs',
+    );
   },
   SLOW_MS,
 );

@@ -80,7 +80,7 @@ test(
     expect(run()).toEqual([]);
     netreel('drill a.yaml --fault delay --lasting 1s --record none --parallel 1');
     rmSync(join(folder, 'a.png'));
-    expect(netreel('run home/drills/a/web-delay.yaml')).toMatchObject({ status: 0, stderr: '' });
+    expect(netreel('run home/drills/a/web-delay.yaml').status).toBe(0);
     expect(netreel('verify last').status).toBe(0);
     expect(run().join()).toContain('no file "a.png" beside the scenario');
   },

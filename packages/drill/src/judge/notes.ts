@@ -3,6 +3,7 @@
 import { isWanted } from '../facts/control.js';
 import { contactsOf, isPair, pairsOf } from '../facts/conversations.js';
 import type { CellFacts, RunFacts } from '../facts/facts.js';
+import { isFelt } from '../facts/requests.js';
 import { byService, isRunning } from '../facts/services.js';
 import type { ContainerState } from '../observe/containers.js';
 import { type Cell, hasFailed } from '../report/table.js';
@@ -33,7 +34,11 @@ export function notesOf(
           && usual.addresses.join() !== each.addresses.join(),
       ),
   );
+  const hasTests = control.workloads.some(({ load }) => load?.isSerial);
   return [
+    ...(hasTests && variant.lastingNs === 0 && !isFelt(cell.requests)
+      ? ['the tests pass after it, but so short a fault can fall between two of their runs']
+      : []),
     ...(cell.isStillFailing ? moved : []).map(
       ({ name }) => `${name} came back with another address`,
     ),
