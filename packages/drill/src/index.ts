@@ -14,6 +14,7 @@ export type { Rule } from './judge/rule.js';
 export { type JudgedVariant, cellsOf, judgeVariant, skippedVariant, unfinishedVariant, worstOf }
   from './judge/variants.js';
 export { type Flow, FlowTally } from './observe/flows.js';
+export { lastLinesOf } from './observe/logs.js';
 export { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from './observe/reach.js';
 export { DrillWatch, type Observation, type WatchOrder } from './observe/watch.js';
 export { faultOf } from './plan/columns/index.js';
@@ -35,4 +36,3 @@ export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, i
   sectionsOf, storyOf, toneOf, unnoticedWords, verdictToneOf, verdictWords }
   from './report/words.js';
 export { RULES } from './rules/index.js';
-export { lastLinesOf } from './observe/logs.js';

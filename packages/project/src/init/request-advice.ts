@@ -1,4 +1,5 @@
-// What `init` says about its requests: where they come from, whether they work, and which services they reach.
+// What `init` says about its requests: where they come from, whether they work, and which services
+// they reach.
 
 import { nextStepLines } from '@netreel/drill';
 import { SECRETS_FILE } from '@netreel/scenario';
@@ -6,38 +7,64 @@ import { SCENARIO_FILE } from '../context.js';
 import { initCoverageOf } from './coverage.js';
 import type { Inspection } from './init-project.js';
 import { frontPathOf, servedBy, urlOf } from './requests.js';
+import { MADE_UP_SECRET } from './visitor/candidates.js';
 
-export const requestAdvice = (inspection: Inspection): string[] =>
-  [...trafficAdvice(inspection), ...recordingAdvice(inspection), ...siteAdvice(inspection),
-    ...nextStepLines(initCoverageOf(inspection))];
+export const requestAdvice = (inspection: Inspection): string[] => [
+  ...trafficAdvice(inspection),
+  ...recordingAdvice(inspection),
+  ...siteAdvice(inspection),
+  ...nextStepLines(initCoverageOf(inspection)),
+];
 
 function trafficAdvice({ traffic }: Inspection): string[] {
   const notes = traffic.flatMap((each) => each.notes);
   const secrets = traffic.flatMap((each) => [...each.secrets.keys()]);
-  return secrets.length === 0 ? notes : [...notes,
-    `${SECRETS_FILE}, which Git ignores, has ${secrets.join(', ')}; on other machines, set each in the environment`];
+  return secrets.length === 0
+    ? notes
+    : [
+        ...notes,
+        `${SECRETS_FILE}, which Git ignores, has ${secrets.join(', ')}; on other machines, set each in the environment`
+          + (secrets.includes(MADE_UP_SECRET)
+            ? `\n${MADE_UP_SECRET} is made up: any password that the application accepts will do`
+            : ''),
+      ];
 }
 
 function recordingAdvice({ trial }: Inspection): string[] {
   const { failure, load } = trial?.recorded ?? {};
   if (failure === undefined) return [];
-  const remedy = (load?.requests[0] ?? -1) >= 0
-    ? `They worked once. In ${SCENARIO_FILE}, put $id into each value that has to be unique.`
-    : `The lab begins with empty volumes: record the sign-up too, or mend the workload in ${SCENARIO_FILE}.`;
+  const remedy =
+    (load?.requests[0] ?? -1) >= 0
+      ? `They worked once. In ${SCENARIO_FILE}, put $id into each value that has to be unique.`
+      : `The lab begins with empty volumes: record the sign-up too, or mend the workload in ${SCENARIO_FILE}.`;
   return [`The recorded requests fail in the lab: ${failure}\n${remedy}`];
 }
 
 function siteAdvice({ requests, trial, traffic }: Inspection): string[] {
-  const answers = [...trial?.answers ?? []];
-  const redirected = requests.filter(({ endpoint }) => trial?.answers.get(endpoint)?.redirectsToHttps);
-  const served = requests.filter((each) => each.path !== undefined && !redirected.includes(each))
-    .map(({ endpoint }) => endpoint).concat(traffic.flatMap(({ endpoints }) => endpoints))
+  const answers = [...(trial?.answers ?? [])];
+  const redirected = requests.filter(
+    ({ endpoint }) => trial?.answers.get(endpoint)?.redirectsToHttps,
+  );
+  const served = requests
+    .filter((each) => each.path !== undefined && !redirected.includes(each))
+    .map(({ endpoint }) => endpoint)
+    .concat(traffic.flatMap(({ endpoints }) => endpoints))
     .flatMap((endpoint) => [endpoint.service, servedBy(endpoint)]);
-  const failed = answers.filter(([endpoint, { accepts, failure }]) => (endpoint.site ?? endpoint.isTls) !== undefined
-    && accepts && failure !== undefined && !served.includes(servedBy(endpoint)));
+  const failed = answers.filter(
+    ([endpoint, { accepts, failure }]) =>
+      (endpoint.site ?? endpoint.isTls) !== undefined
+      && accepts
+      && failure !== undefined
+      && !served.includes(servedBy(endpoint)),
+  );
   return [
-    ...failed.map(([endpoint, { failure }]) => `${urlOf(endpoint, frontPathOf(endpoint))} fails: ${failure!}`),
-    ...redirected.map(({ name }) => `${name} gets only a redirect to HTTPS, which does not answer. `
-      + 'No ACME server issues certificates in a lab; Caddy makes its own with the option local_certs'),
+    ...failed.map(
+      ([endpoint, { failure }]) => `${urlOf(endpoint, frontPathOf(endpoint))} fails: ${failure!}`,
+    ),
+    ...redirected.map(
+      ({ name }) =>
+        `${name} gets only a redirect to HTTPS, which does not answer. `
+        + 'No ACME server issues certificates in a lab; Caddy makes its own with the option local_certs',
+    ),
   ];
 }

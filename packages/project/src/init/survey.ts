@@ -21,7 +21,7 @@ import { type Visited, isAccepted } from './visitor/browser.js';
 import { type Candidates, candidatesOf } from './visitor/candidates.js';
 import { Chooser } from './visitor/choice.js';
 import type { Hints } from './visitor/hints.js';
-import { visitSites } from './visitor/visitor.js';
+import { unusedHints, visitSites } from './visitor/visitor.js';
 
 export interface SurveyPlan extends Omit<TrialPlan, 'secrets' | 'computed'> {
   readonly project: ProjectSummary;
@@ -183,7 +183,7 @@ function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): L
   const needs = visits.flatMap(({ browser, needs: own }) =>
     own.map((need) => mask(`${servedBy(browser.site.endpoint)}: ${need}`)),
   );
-  // A lab gets its secrets at its start.
+  if (hints) needs.push(...mask(unusedHints(hints, visits)));
   return {
     answers,
     recorded,
@@ -192,6 +192,7 @@ function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): L
     candidates,
     needs,
     spareNames,
+    // A lab gets its secrets at its start.
     isChanged: isChanged || candidates.secrets.size > 0,
   };
 }

@@ -139,7 +139,10 @@ export class ApiExplorer {
       usesExamples,
     ).for(operation, apiUrl(visit, place.path));
     const answer = yield* this.send(request);
-    if (!isSuccess(answer)) return false;
+    if (!isSuccess(answer)) {
+      visit.refusedWrite ??= answer;
+      return false;
+    }
     const list = apiUrl(visit, place.path);
     const hasText = `${request.url.href} ${request.body}`.includes(text);
     const pages = [...this.ownPagesOf(operation, answer), list].map((url) => ({

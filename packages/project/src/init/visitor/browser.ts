@@ -10,7 +10,7 @@ import { CookieJar, type ExchangePlan, type ExchangeRecord, parseAddress } from 
 import type { StepResult } from '@netreel/world';
 import { HEADER_TOKENS } from '../har/conventions.js';
 import { parseJson } from '../har/offers.js';
-import { type Exchange, isWrite, redirectOf } from '../har/select.js';
+import { type Exchange, isWrite, redirectOf, textOf } from '../har/select.js';
 import { type Site, viaOf } from '../har/sites.js';
 import { Clients } from '../requests.js';
 import { type LabScript, TrialLab } from '../trial-lab.js';
@@ -48,6 +48,12 @@ export const isSuccess = (exchange: Exchange): boolean =>
 export const isAccepted = (exchange: Exchange): boolean =>
   statusOf(exchange) >= 200 && statusOf(exchange) < 400;
 export const isDenied = (exchange: Exchange): boolean => [401, 403].includes(statusOf(exchange));
+
+/** Such as `the status 500`. */
+export const describeAnswer = (exchange: Exchange): string =>
+  statusOf(exchange) === 0
+    ? `no answer (${textOf(exchange).trim()})`
+    : `the status ${statusOf(exchange)}`;
 
 export class Browser {
   /** Sent with every request, such as `authorization`. */

@@ -77,6 +77,9 @@ export function candidatesOf(
   return { setUp, all: all.filter(({ keys }) => 'requests' in keys), secrets };
 }
 
+/** The name under which the password of the visitor's own account is stored. */
+export const MADE_UP_SECRET = 'VISITOR_NEW_PASSWORD';
+
 const secretWords = (slot: Slot): string =>
   `visitor ${slot.value === MADE_UP.password ? 'new password' : nameWordsOf(slot)}`;
 

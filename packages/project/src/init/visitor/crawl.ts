@@ -65,7 +65,8 @@ function* tryForm(visit: Visit, first: Form, referrer: URL | undefined): LabScri
     if (form === undefined) return;
     const text = browser.uniqueText();
     const answer = yield* browser.send(filled(form, text, isThorough));
-    if (isAccepted(answer) && (yield* keepIfWrite(visit, form, answer, text, referrer))) return;
+    if (!isAccepted(answer)) visit.refusedWrite ??= answer;
+    else if (yield* keepIfWrite(visit, form, answer, text, referrer)) return;
   }
 }
 

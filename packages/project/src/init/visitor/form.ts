@@ -1,5 +1,6 @@
 // Fills a form in, and makes the request that a browser would send.
 
+import { multipartBody } from '@netreel/views';
 import { wordsOf } from '../har/values.js';
 import type { Outgoing } from './browser.js';
 import type { Filler } from './field-values.js';
@@ -7,7 +8,6 @@ import { AS_BROWSER, type Control, type Form } from './page.js';
 
 export type Part = readonly [name: string, value: string, fileName?: string];
 
-const BOUNDARY = 'netreel-boundary';
 const UNTYPED = ['hidden', 'submit', 'checkbox', 'radio', 'select', 'file'];
 
 export const typedControls = ({ controls }: Form): Control[] =>
@@ -69,13 +69,8 @@ export function encodeForm(
       body: new URLSearchParams(pairs).toString(),
     };
   }
-  const texts = parts.map(([name, value, fileName]) => {
-    const file =
-      fileName === undefined ? '' : `; filename="${fileName}"\r\nContent-Type: text/plain`;
-    return `--${BOUNDARY}\r\nContent-Disposition: form-data; name="${name}"${file}\r\n\r\n${value}\r\n`;
-  });
-  return {
-    contentType: `multipart/form-data; boundary=${BOUNDARY}`,
-    body: `${texts.join('')}--${BOUNDARY}--\r\n`,
-  };
+  const { type, text } = multipartBody(
+    parts.map(([field, value, name]) => ({ field, name, type: name && 'text/plain', text: value })),
+  );
+  return { contentType: type, body: text };
 }

@@ -2,6 +2,7 @@
 
 import { EXIT, UserError } from '@netreel/errors';
 import type { HarRequest } from '@netreel/scenario';
+import { readCurlLine } from '../curl-line.js';
 import { type Account, accountOf } from './credentials.js';
 import { ApiDocument, readApiFile } from './openapi.js';
 
@@ -44,6 +45,6 @@ export function readHints({ login, headers = [], openapi, requests = [] }: HintO
     account: user === undefined ? undefined : accountOf(user, password),
     headers: Object.fromEntries(fields),
     document: openapi === undefined ? undefined : readApiFile(openapi),
-    requests: requests.flatMap(() => []),
+    requests: requests.map(readCurlLine),
   };
 }

@@ -21,6 +21,8 @@ export class Visit {
   readonly actions: Action[] = [];
   /** What kept the visitor out, each with the option that helps. */
   readonly needs: string[] = [];
+  /** The first attempt to write that the site did not take. */
+  refusedWrite: Visited | undefined;
   readonly accounts: Account[];
   /** The URLs in its pages that may lead to an OpenAPI document. */
   readonly documentUrls = new Set<string>();

@@ -2,15 +2,15 @@
 // application.
 
 import type { HarRequest, ProjectSummary } from '@netreel/scenario';
-import { redirectOf, textOf } from '../har/select.js';
+import { redirectOf } from '../har/select.js';
 import { bestEndpoint } from '../har/sites.js';
 import { DROPPED_HEADERS } from '../har/template.js';
 import { type Answers, type Endpoint, frontPathOf, servedBy, urlOf } from '../requests.js';
 import type { LabScript } from '../trial-lab.js';
 import { actionOf, describeRequest } from './action.js';
 import { ApiExplorer, findDocument } from './api.js';
-import { Browser, type Outgoing, REQUESTS_MAX, type Surroundings, type Visited, isAccepted,
-  isDenied, statusOf } from './browser.js';
+import { Browser, type Outgoing, REQUESTS_MAX, type Surroundings, type Visited, describeAnswer,
+  isAccepted, isDenied } from './browser.js';
 import { crawl } from './crawl.js';
 import { credentialsOf } from './credentials.js';
 import { enter } from './entrance.js';
@@ -71,6 +71,24 @@ export function* visitSites(
   return visits;
 }
 
+/** What the user has given for a site that did not answer. */
+export function unusedHints(hints: Hints, visits: readonly Visit[]): string[] {
+  const endpoints = visits.map(({ browser }) => browser.site.endpoint);
+  const hasOthers =
+    (hints.account ?? hints.document ?? Object.keys(hints.headers)[0]) !== undefined;
+  return [
+    ...hints.requests
+      .filter(({ url }) => bestEndpoint(endpoints, url) === undefined)
+      .map(
+        ({ method, url }) =>
+          `--request ${method} ${url.pathname} is left out, as no service answers at ${url.host}`,
+      ),
+    ...(hasOthers && visits.length === 0
+      ? ['--login, --header and --openapi have no effect, as no real service answers over HTTP']
+      : []),
+  ];
+}
+
 /** Applications know themselves by the address that their user types. */
 function* browserFor(surroundings: Surroundings, endpoint: Endpoint): LabScript<Browser> {
   const { site, host, port, publishedPort } = endpoint;
@@ -104,6 +122,13 @@ function* explore(
   const document = given ?? (visit.coversAll ? undefined : yield* findDocument(visit));
   if (document !== undefined) yield* new ApiExplorer(visit, document).explore();
   if (requests.length > 0) yield* sendGiven(visit, requests);
+  const { refusedWrite, writes, needs } = visit;
+  if (refusedWrite !== undefined && writes.length + needs.length === 0) {
+    needs.push(
+      `${describeRequest(refusedWrite)} got ${describeAnswer(refusedWrite)} for made-up values; `
+        + "give a request that works to init --request 'curl …'",
+    );
+  }
 }
 
 /**
@@ -131,7 +156,7 @@ function* sendGiven(visit: Visit, requests: readonly HarRequest[]): LabScript<vo
     if (isDenied(answer)) answer = yield* browser.send(without(/^authorization$|[cx]srf/));
     if (!isAccepted(answer)) {
       visit.needs.push(
-        `--request ${describeRequest(answer)} is left out, as it got ${statusOf(answer) === 0 ? `no answer: ${textOf(answer)}` : `the status ${statusOf(answer)}`}`,
+        `--request ${describeRequest(answer)} is left out, as it got ${describeAnswer(answer)}`,
       );
     } else exchanges.push(answer);
   }
