@@ -6,11 +6,12 @@ import { SCENARIO_FILE } from '../context.js';
 import { simulatedFidelity } from '../images/fidelity.js';
 import { imitationOffer, missingAdvice, missingOf } from '../images/require.js';
 import type { ResolvedService } from '../images/resolve.js';
+import { closedEndpointsOf } from './closed-ports.js';
 import { initCoverageOf } from './coverage.js';
 import type { Inspection } from './init-project.js';
 import { stubAdvice } from './outside-stubs.js';
 import { requestAdvice } from './request-advice.js';
-import { servedBy, urlOf } from './requests.js';
+import { frontPathOf, servedBy, urlOf } from './requests.js';
 
 export interface ServiceReport {
   readonly name: string;
@@ -103,16 +104,16 @@ function trialAdvice({ trial, requests, traffic, services, obstacle }: Inspectio
     return [[`The project did not start (run ${trial.run}):`, ...output.map((line) => `  ${line}`),
       `The requests are therefore guesses. ${again}`].join('\n')];
   }
-  const open = new Set([...trial.answers].filter(([, { accepts }]) => accepts).map(([{ service }]) => service));
-  const closed = [...trial.answers.keys()].filter(({ service, site }) => !site && !open.has(service));
   const plain = requests.filter(({ endpoint, path }) => path === undefined && endpoint.isHttp === true);
   // The table has the stand-ins.
   const caveats = trial.caveats.filter(({ kind }) => kind !== 'stand-in');
   return [
     ...(isImitated ? [`The requests were tried on imitations, not on the real images. ${again}`] : []),
-    ...closed.map((endpoint) => `${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`),
-    ...plain.map(({ name }) => `${name} gets only connections, as no usual path gave a status below 400; `
-      + 'put a URL into its workload'),
+    ...closedEndpointsOf(trial.answers).map((endpoint) =>
+      [`${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`,
+        ...trial.logs?.get(endpoint.service) ?? []].join('\n  ')),
+    ...plain.map(({ name, endpoint }) => `${name} gets only connections, as no usual path gave a status below 400 `
+      + `(${frontPathOf(endpoint)}: ${trial.answers.get(endpoint)?.failure ?? 'no answer'}); put a URL into its workload`),
     ...(hasWorkloads({ requests, traffic }) ? []
       : [`No requests were found; add a workload to ${SCENARIO_FILE} before a drill`]),
     ...summariseCaveats(caveats, SUBJECTS_SHOWN),

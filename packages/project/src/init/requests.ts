@@ -59,6 +59,8 @@ const OTHER_PROTOCOLS = new Set([21, 22, 25, 53, 389, 443, 465, 587, 636, 1025, 
   5432, 5671, 5672, 6379, 8443, 8883, 9042, 9092, 9443, 11211, 26379, 27017, 50051]);
 const USUAL_HTTPS = new Set([443, 4443, 8443, 9443]);
 const DEBUGGERS = new Set([2345, 5005, 5678, 9003, 9229, 9230, 35729]);
+/** Applications listen on these too. */
+const NOT_ONLY_DEBUGGERS = new Set([5005, 5678, 9003]);
 const USUAL_HTTP = /^(?:80|[345]00\d|4200|5173|80\d\d|8888)$/;
 const HEALTH_URL = /(?:^|[\s"']|http:\/\/)(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?::(\d+))?(\/[\w./-]*)?(?=$|[\s"'?;|])/;
 const USUAL_PATHS = ['/health', '/healthz', '/api/health', '/actuator/health', '/ready', '/ping', '/status'];
@@ -98,8 +100,9 @@ export function publishKey(endpoints: readonly Endpoint[]): { publish?: Record<s
 function publishedOf(service: ServiceSummary): readonly Endpoint[] {
   if (service.settings.network_mode === 'host') return unpublishedOf(service);
   const all = (service.settings.ports ?? []).filter(({ protocol }) => protocol === 'tcp');
-  // A debugger would stop its program for a client. A service's only port is seldom a debugger's.
-  const ports = all.filter(({ target }) => all.length === 1 || !DEBUGGERS.has(target));
+  // A debugger would stop its program for a client.
+  const ports = all.filter(({ target }) =>
+    !DEBUGGERS.has(target) || (all.length === 1 && NOT_ONLY_DEBUGGERS.has(target)));
   return [...new Map(ports.map((port) => [port.target, port])).values()].flatMap((port): Endpoint[] => {
     const { host_ip: address = '0.0.0.0', published = '', target, app_protocol: protocol } = port;
     const { isTls: isUsualTls, ...usual } = endpointOf(service, target);

@@ -6,6 +6,7 @@ import { type ProjectSummary, SECRETS_FILE, readSecrets } from '@netreel/scenari
 import { readLoad } from '@netreel/views';
 import type { ProjectContext } from '../context.js';
 import { isWriting } from '../writes.js';
+import { logsOfClosed } from './closed-ports.js';
 import { type Recording, VISIT_SECONDS } from './har/recording.js';
 import { isWrite } from './har/select.js';
 import { NO_STUBS, type Stubs, tryWithStubs } from './outside-stubs.js';
@@ -34,6 +35,8 @@ export interface SurveyPlan extends Omit<TrialPlan, 'secrets' | 'computed'> {
 export interface Survey extends Omit<TrialRun<unknown>, 'result'>, Findings {
   /** Empty after a failure. */
   readonly answers: ReadonlyMap<Endpoint, Answers>;
+  /** Of the services that accepted no connection. */
+  readonly logs?: ReadonlyMap<string, readonly string[]> | undefined;
   /** What came of the requests of a HAR file. */
   readonly recorded:
     { readonly load: Load | undefined; readonly failure: string | undefined } | undefined;
@@ -48,7 +51,7 @@ interface Findings {
   readonly startTimesNs: ReadonlyMap<string, number>;
 }
 
-interface Explored extends Pick<Survey, 'answers' | 'recorded'> {
+interface Explored extends Pick<Survey, 'answers' | 'logs' | 'recorded'> {
   readonly guesses: readonly Requests[];
   /** Of the guesses, and of the requests of a HAR file. */
   readonly reaches: readonly Reach[];
@@ -101,9 +104,9 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
       recorded: undefined,
       stubs: first.stubs,
     };
-  const { answers, recorded, findings } = explored;
+  const { answers, logs, recorded, findings } = explored;
   if (findings !== undefined) {
-    return { ...first.trial, ...findings, answers, recorded, stubs: first.stubs };
+    return { ...first.trial, ...findings, answers, logs, recorded, stubs: first.stubs };
   }
   context.progress?.('Starting it anew, to check that the chosen requests can be repeated');
   const second = await tryWithStubs(context, project, endpoints, first.stubs, async (outside) => {
@@ -116,6 +119,7 @@ export async function surveyProject(context: ProjectContext, plan: SurveyPlan): 
     ...second.trial,
     ...(second.trial.result ?? unproven),
     answers,
+    logs,
     recorded,
     stubs: second.stubs,
   };
@@ -153,6 +157,7 @@ function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): L
   const answers = new Map(
     probed.map(([endpoint, each]) => [endpoint, { ...each, failure: mask(each.failure) }]),
   );
+  const logs = yield* logsOfClosed(view, plan.project, answers);
   // A stand-in answers every path, which says nothing about the real program.
   const standIns = view.standIns();
   const real = new Map([...answers].filter(([{ service }]) => !standIns.includes(service)));
@@ -186,6 +191,7 @@ function* explore(context: ProjectContext, plan: SurveyPlan, view: TrialView): L
   if (hints) needs.push(...mask(unusedHints(hints, visits)));
   return {
     answers,
+    logs,
     recorded,
     guesses,
     reaches,

@@ -8,11 +8,12 @@ import { type Visited, isAccepted, statusOf } from './browser.js';
 import { type Account, MADE_UP, basicAuthorization } from './credentials.js';
 import { accountFiller, loginFiller } from './field-values.js';
 import { passwordCount, submission, typedControls } from './form.js';
-import { Frontier, kindOfUrl } from './frontier.js';
+import { Frontier, kindOfUrl, wordsOfUrl } from './frontier.js';
 import { type Form, openPage, pageOf } from './page.js';
 import { Visit } from './visit.js';
 
 const DOOR = /\b(log ?[io]n|sign ?(in|up)|regist\w*|install\w*|setup|join|admin|account|session)\b/;
+const LOGIN = /\b(log ?[io]n|sign ?in)\b/;
 const INSTALLER = /\b(install\w*|set ?up|wizard|onboarding|initiali\w*)\b/;
 const SIGN_UP = /\b(sign ?up|regist\w*|join|create)\b/;
 /** Many applications link to none of their logins. */
@@ -81,7 +82,7 @@ export function* passChallenge(visit: Visit, denied: Visited): LabScript<boolean
 function* lookAround(visit: Visit): LabScript<Form[]> {
   const { browser } = visit;
   const doors = USUAL_DOORS.map((path) => visit.urlOf(path));
-  const frontier = new Frontier([...visit.starts, ...doors], DOOR);
+  const frontier = new Frontier([...visit.starts, ...visit.doors, ...doors], DOOR);
   const forms: Form[] = [];
   visit.actions.length = 0;
   browser.forgetCookies();
@@ -109,7 +110,7 @@ function* register(visit: Visit, first: Form): LabScript<boolean> {
     const chain = yield* browser.follow(
       submission(form, accountFiller(MADE_UP, credentials.database)),
     );
-    const { forms } = pageOf(browser, chain.at(-1)!);
+    const { forms, links } = pageOf(browser, chain.at(-1)!);
     const isShownAgain = forms.some((each) => signatureOf(each) === signatureOf(form));
     if (!isAccepted(chain[0]!) || isShownAgain) break;
     const proposed = typedControls(form).find(
@@ -125,6 +126,7 @@ function* register(visit: Visit, first: Form): LabScript<boolean> {
     // An installer may restart its server.
     yield* browser.pause(RESTART_SECONDS);
     visit.registered(exchanges, account);
+    visit.doors.push(...links.filter((url) => LOGIN.test(wordsOfUrl(url))).slice(0, 1));
     return true;
   }
   visit.needs.push(

@@ -24,6 +24,8 @@ export class Visit {
   /** The first attempt to write that the site did not take. */
   refusedWrite: Visited | undefined;
   readonly accounts: Account[];
+  /** The logins to which the last page of a set-up has linked. */
+  readonly doors: URL[] = [];
   /** The URLs in its pages that may lead to an OpenAPI document. */
   readonly documentUrls = new Set<string>();
 

@@ -2,20 +2,20 @@
 // application.
 
 import type { HarRequest, ProjectSummary } from '@netreel/scenario';
-import { redirectOf } from '../har/select.js';
 import { bestEndpoint } from '../har/sites.js';
 import { DROPPED_HEADERS } from '../har/template.js';
-import { type Answers, type Endpoint, frontPathOf, servedBy, urlOf } from '../requests.js';
+import { type Answers, type Endpoint, servedBy } from '../requests.js';
 import type { LabScript } from '../trial-lab.js';
 import { actionOf, describeRequest } from './action.js';
 import { ApiExplorer, findDocument } from './api.js';
-import { Browser, type Outgoing, REQUESTS_MAX, type Surroundings, type Visited, describeAnswer,
-  isAccepted, isDenied } from './browser.js';
+import { type Outgoing, REQUESTS_MAX, type Surroundings, type Visited, describeAnswer, isAccepted,
+  isDenied } from './browser.js';
 import { crawl } from './crawl.js';
 import { credentialsOf } from './credentials.js';
 import { enter } from './entrance.js';
 import type { Hints } from './hints.js';
 import { ApiDocument } from './openapi.js';
+import { browserFor } from './site-name.js';
 import { Visit } from './visit.js';
 
 export interface Exploration extends Surroundings {
@@ -44,7 +44,7 @@ export function* visitSites(
   const endpoints = [...answers.keys()];
   const goals = project.services.filter(({ isJob }) => !isJob).map(({ name }) => name);
   for (const [endpoint, { paths }] of answers) {
-    const browser = yield* browserFor(surroundings, endpoint);
+    const browser = yield* browserFor(surroundings, endpoint, project.services);
     const { url } = browser.site;
     const starts = [url, ...paths.map((path) => new URL(path, url))];
     const credentials = credentialsOf(
@@ -87,29 +87,6 @@ export function unusedHints(hints: Hints, visits: readonly Visit[]): string[] {
       ? ['--login, --header and --openapi have no effect, as no real service answers over HTTP']
       : []),
   ];
-}
-
-/** Applications know themselves by the address that their user types. */
-function* browserFor(surroundings: Surroundings, endpoint: Endpoint): LabScript<Browser> {
-  const { site, host, port, publishedPort } = endpoint;
-  const url = new URL(
-    urlOf(
-      { ...endpoint, host: site ? host : 'localhost', port: publishedPort || port },
-      frontPathOf(endpoint),
-    ),
-  );
-  const browser = new Browser(surroundings, { url, endpoint });
-  const target = redirectOf(yield* browser.send({ url }));
-  if (
-    target === undefined
-    || target.origin === url.origin
-    || target.protocol !== url.protocol
-    || !/^\w[\w.-]*$/.test(target.hostname)
-  )
-    return browser;
-  const renamed = new Browser(surroundings, { url: new URL(url.pathname, target), endpoint });
-  const answer = yield* renamed.send({ url: target });
-  return isAccepted(answer) && redirectOf(answer)?.href !== target.href ? renamed : browser;
 }
 
 function* explore(
