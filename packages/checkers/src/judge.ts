@@ -8,7 +8,7 @@ import { findLostWrites } from './lost-writes.js';
 import type { KnownType, Model } from './models.js';
 
 /** The checks of a history, by the names that scenarios use. */
-export const WORKLOAD_CHECKS = ['linearizable', 'no-lost-writes', 'conserved-sum'] as const;
+export const WORKLOAD_CHECKS = ['linearizable', 'no-lost-writes', 'conserved-sum', 'liveness'] as const;
 
 export interface HistoryQuestion {
   readonly check: typeof WORKLOAD_CHECKS[number];
@@ -22,7 +22,8 @@ export function judgeClientHistory({ data, keys, operations: recorded, unfinishe
   // Messages need not name the only key, which the operations may not even use.
   const operations = keys.length > 1 || model !== undefined ? recorded : recorded.map(withoutKey);
   const found = check === 'linearizable' ? findNonLinearizable(operations, model ?? data as KnownType)
-    : check === 'no-lost-writes' ? findLostWrites(operations) : findChangedSum(operations, total);
+    : check === 'no-lost-writes' ? findLostWrites(operations)
+      : check === 'conserved-sum' ? findChangedSum(operations, total) : undefined;
   if (unfinished === undefined) return found;
   const cut = unfinished.indexOf(': ');
   const kind = unfinished.slice(0, cut);

@@ -83,7 +83,11 @@ export class RouterNode implements Behaviour {
     assert(socket.bind(0, DNS_PORT) === undefined, 'the router found its DNS port taken');
     const listener = kernel.sockets(HOST_NETNS).tcpListener();
     assert(listener.bind(0, DNS_PORT) === undefined, 'the router found its DNS port taken');
-    const names = new Map([['router.lab', spec.address], ['outside.lab', OUTSIDE_ADDRESS],
+    // A container has no other way to name a host, whose published ports an outside client needs.
+    const { nodes } = machine.lab;
+    const hosts = nodes.some(({ isOutside }) => isOutside) ? nodes.filter(({ kind }) => kind === 'host') : [];
+    const names = new Map([...hosts.map(({ name, address }) => [`${name.toLowerCase()}.lab`, address] as const),
+      ['router.lab', spec.address], ['outside.lab', OUTSIDE_ADDRESS],
       ...openUserMachine(kernel, this.outside, machine.lab)]);
     new DnsServer({
       socket, listener, zone: { get: (name) => names.get(name) ?? this.services.resolve(name) },

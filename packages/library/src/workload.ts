@@ -59,7 +59,7 @@ export interface WorkloadOptions {
   readonly operations?: { readonly [type: string]: WorkloadOperation };
   readonly model?: Model<unknown>;
   /** By default it follows from the operations. */
-  readonly check?: 'linearizable' | 'no-lost-writes' | 'conserved-sum';
+  readonly check?: 'linearizable' | 'no-lost-writes' | 'conserved-sum' | 'liveness';
   /** The sum of all balances. */
   readonly total?: number;
   /** How many keys or accounts there are, or their names: 1 by default. */

@@ -48,6 +48,7 @@ export { logTime } from './program/stream/log-time.js';
 export { substituted } from './program/text/envsubst.js';
 export { searching } from './program/text/pattern.js';
 export { errorText } from './usage.js';
+export { type Question, type Turn, flawOfTurns, wordsOfTurns } from './program/load/tcp/plan.js';
 export { LATE } from './program/load/reasons.js';
 export type { ExchangePlan, ExchangeRecord } from './program/load/exchange.js';
 export { CookieJar } from './program/load/http/cookies.js';

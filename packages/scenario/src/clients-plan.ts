@@ -42,6 +42,7 @@ export const clientsKeys = {
 
 type Written = z.output<z.ZodObject<typeof clientsKeys>> & WrittenSession & { readonly name: string;
   readonly for: number; readonly timeout: number; readonly to?: readonly string[] | undefined;
+  readonly pause?: { readonly after: number; readonly for: number } | undefined;
   readonly via?: readonly string[] | undefined; readonly 'keep-alive'?: boolean | undefined };
 
 /** What each built-in operation works on, and the placeholders without which it cannot do its job. */
@@ -58,8 +59,8 @@ export const OPERATION_KEYS: readonly string[] = ['read', ...Object.keys(CHANGES
 /** The checks that fit each data type, the default first. */
 const CHECKS_OF: Readonly<Record<DataType, readonly WorkloadCheck['name'][]>> = {
   register: ['linearizable'], custom: ['linearizable'], accounts: ['conserved-sum'],
-  set: ['no-lost-writes', 'linearizable'], list: ['no-lost-writes', 'linearizable'],
-  counter: ['no-lost-writes', 'linearizable'],
+  set: ['no-lost-writes', 'linearizable', 'liveness'], list: ['no-lost-writes', 'linearizable', 'liveness'],
+  counter: ['no-lost-writes', 'linearizable', 'liveness'],
 };
 
 /** `intervalNs`: from one operation of any client to the next, on average. */
@@ -93,13 +94,16 @@ export function clientsPlanOf(written: Written, intervalNs: number, mistake: Mis
   if (targets.length > 0 && !operations.some((each) => usesPlaceholder(each, 'target'))) {
     throw mistake(['to'], 'no operation uses $target');
   }
-  const { via, 'keep-alive': keepsAlive } = written;
+  const { via, pause, 'keep-alive': keepsAlive } = written;
+  const hasCommand = operations.some(({ transport }) => transport.kind === 'command');
   const unused = (['via', 'keep-alive', 'redirects', ...SESSION_KEYS] as const)
-    .find((key) => written[key] !== undefined);
+    .find((key) => written[key] !== undefined && !(key === 'secrets' && hasCommand));
   if (unused !== undefined && !operations.some(({ transport }) => transport.kind === 'http')) {
     throw mistake([unused], `${unused} belongs to HTTP requests, and no operation is one`);
   }
   return { ...plan, operations, ...(via && { via }), ...(keepsAlive && { keepsAlive }),
+    ...(pause && { pause: { afterNs: pause.after, forNs: pause.for } }),
+    ...(written.check === 'liveness' && { mayForget: true }),
     ...(sessions && { session: sessions.plan }) };
 }
 

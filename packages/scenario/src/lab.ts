@@ -88,7 +88,7 @@ class Topology {
   }
 
   private outsideHost(subnet: Subnet): NodeSpec[] {
-    if (!hasContainers(this.shape.outside)) return [];
+    if (!hasContainers(this.shape.outside) && !this.shape['outside-host']) return [];
     if (Object.hasOwn(this.shape.hosts, OUTSIDE_HOST)) {
       throw this.source.error(['hosts'], `${OUTSIDE_HOST} is the host of outside services; choose another name`);
     }

@@ -170,7 +170,8 @@ export function scenarioOf(source: ScenarioSource, seed?: number): Scenario {
   const deployed = mistakes.attempt(() => setUpOf(source, shape, images));
   // The steps may name the project's services.
   if (deployed === undefined) mistakes.raise();
-  const reader = new StepReader(source, knownOf(hosts, shape.outside), deployed?.deployment);
+  const known = { ...knownOf(hosts, shape.outside), ...(shape['outside-host'] && { outsideHost: OUTSIDE_HOST }) };
+  const reader = new StepReader(source, known, deployed?.deployment);
   const read = (key: string, given: readonly Record<string, unknown>[], how: 'read' | 'readMeanwhile'): Step[] =>
     given.flatMap((step, index) => mistakes.attempt(() => reader[how]([key, index], step)) ?? []);
   const steps = [...deployed?.steps ?? [], ...read('steps', shape.steps, 'read')];

@@ -121,6 +121,8 @@ export const scenarioShape = z.strictObject({
   compose: composeShape.optional()
     .describe('A Compose project to deploy before the steps: a file, a folder, a list of files, or settings'),
   outside: outsideShape.optional().describe('Services outside the lab, such as a payment API, by host name'),
+  'outside-host': flag.optional()
+    .describe('Adds the host internet, for clients. It is in no project or swarm, and no drill hits it'),
   swarm: swarmShape.optional().describe('Forms a swarm of all hosts before the steps: true, or settings'),
   stack: stackShape.optional()
     .describe('A stack to deploy on that swarm before the steps: a file, a folder, a list of files, or settings'),

@@ -8,6 +8,7 @@ import { type Path, checked } from './checked.js';
 import { clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
 import { ScenarioData, type ScenarioSource } from './position.js';
 import { isCheckFile } from './own-check.js';
+import { questionKeys, questionOf, wordsOfQuestion } from './question-shape.js';
 import { type RequestDefaults, requestsShape } from './request-shape.js';
 import { SECRETS_FILE, SECRET_PREFIX } from './secrets.js';
 import { type Mistake, SessionReader, sessionKeys, viaShape } from './session-plan.js';
@@ -39,6 +40,7 @@ export const workloadShape = z.strictObject({
     .describe('How long each request may take (default: 1s)'),
   send: text.refine((line) => !line.includes('\n'), 'one line, without a line break').optional()
     .describe('For tcp: a line to send; any reply counts as success'),
+  ...questionKeys,
   pause: z.strictObject({
     after: duration.describe('Time from the first request to the pause'),
     for: duration.describe('Its length, which the workload\'s own for does not count'),
@@ -88,8 +90,12 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
   const { command, check } = hasOperations(workload)
     ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake)
     : { command: steadyLoad(workload, mistake), check: undefined };
+  const { to: targets = [], send, exchange, run } = workload;
+  const isBare = targets[0]?.startsWith('tcp:') && (send ?? exchange ?? run) === undefined;
   return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
-    background: true, expect: {}, workload: { name, lastsNs, container, ...(check === undefined ? {} : { check }) } };
+    background: true, expect: {},
+    workload: { name, lastsNs, container, ...(check ? { check } : isBare && { isBare }),
+      ...(check && targets.length > 0 && { targets }) } };
 }
 
 /** The step `visit`: a workload's requests, sent once. The next step waits for it. */
@@ -136,7 +142,7 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
-  for (const key of ['send', 'pause', 'slow', 'requests', 'stream', 'test'] as const) {
+  for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -161,7 +167,9 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
   const [to] = targets as [string];
   if (targets.length > 1) throw mistake(['to'], 'several targets need operations, such as read and write');
   if (!ADDRESS.test(to)) throw mistake(['to'], EXPECTED_TARGET);
-  const httpKey = firstKeyOf(workload, { ...sessionKeys, requests: requestsShape, stream: streamShape });
+  const question = questionOf(workload, to, mistake);
+  const httpKey = firstKeyOf({ ...workload, ...(workload.run && { secrets: undefined }) },
+    { ...sessionKeys, requests: requestsShape, stream: streamShape });
   const hasStream = workload.stream !== undefined || isWebSocketUrl(to);
   if (hasStream && send !== undefined) throw mistake(['send'], 'a message is written as stream: { send: TEXT }');
   if (to.startsWith('tcp:')) {
@@ -179,6 +187,7 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
     /[&;()<>|$`*?\\#~]/.test(to) ? inQuotes(httpUrlOf(to)) : httpUrlOf(to),
     (hasStream || httpKey)
       && `--visit ${inQuotes(JSON.stringify((hasStream ? streamVisitOf : visitPlanOf)(workload, to, mistake)))}`,
+    question && wordsOfQuestion(question).map(inQuotes).join(' '),
   ].filter(Boolean).join(' ');
 }
 

@@ -17,7 +17,7 @@ export { mismatchesOf } from './scenario/expect.js';
 export type { AlwaysCheck, CheckStep, CommandStep, Expectation, FaultStep, GatherStep, Happening, LiftStep, NamedCheck,
   ReachExpectation,
   PhaseStep, Availability, Scenario, Step, StepResult, TextMatch, WaitStep,
-  WorkloadCheck } from './scenario/spec.js';
+  Workload, WorkloadCheck } from './scenario/spec.js';
 export { LiveOperator } from './live-operator.js';
 export type { Heard } from './live-operator.js';
 export { asWritten, bare, endOf, inOrderOfTime, isSeed, momentOf, pinned, shifted, undoOf,

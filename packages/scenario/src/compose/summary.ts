@@ -1,7 +1,7 @@
 // What `init` and the drill need to know of a Compose project.
 
 import { readFileSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename, posix, resolve } from 'node:path';
 import { type BuildOutline, outlineBuild } from '@netreel/engine';
 import { type ComposeService, containerNameOf, imageOf, isJob, replicasOf, startOrder } from '@netreel/compose';
 import { UserError } from '@netreel/errors';
@@ -29,6 +29,8 @@ export interface ServiceSummary {
   readonly isJob: boolean;
   /** The paths on this machine of what it binds. */
   readonly binds: readonly string[];
+  /** The paths on this machine of its secrets, by their paths in the container. */
+  readonly secretFiles: Readonly<Record<string, string>>;
   /** Undefined without a Dockerfile that the lab can read. */
   readonly build: BuildOutline | undefined;
 }
@@ -73,7 +75,8 @@ export function summariseProject(scenario: unknown, folder: string, environment:
         networks: networks.map((each) => each.name),
         hasOverlay: networks.some(({ driver }) => driver === 'overlay'),
         isInternal: networks.every(({ internal, driver = 'bridge' }) => internal === true || driver !== 'bridge'),
-        build: buildOf(snapshot, settings), binds: bindsOf(snapshot, settings) };
+        build: buildOf(snapshot, settings), binds: bindsOf(snapshot, settings),
+        secretFiles: secretFilesOf(snapshot, settings) };
     });
   return { name: project.name, files: files.map((file) => basename(file)), services, hostCount, warnings, selection,
     stackVersion: snapshot.stack?.version,
@@ -95,6 +98,12 @@ function ownNameOf(selection: Selection, folder: string, environment: NodeJS.Pro
 
 function bindsOf({ used }: Snapshot, { volumes = [] }: ComposeService): string[] {
   return used.filter(({ place: path }) => volumes.some(({ source }) => source === path)).map(({ source }) => source);
+}
+
+function secretFilesOf({ used, project }: Snapshot, { secrets = [] }: ComposeService): Record<string, string> {
+  return Object.fromEntries(secrets.flatMap(({ source, target = source }) =>
+    used.filter(({ place: path, isFile }) => isFile && path === project.secrets[source]?.file)
+      .map((file) => [posix.resolve('/run/secrets', target), file.source])));
 }
 
 function buildOf({ used }: Snapshot, { build }: ComposeService): BuildOutline | undefined {

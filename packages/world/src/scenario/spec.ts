@@ -59,6 +59,10 @@ export interface Workload {
   readonly test?: TestPlan;
   /** The container in which it runs, on the step's host; empty for that host itself. */
   readonly container: string;
+  /** It only connects, and asks nothing. */
+  readonly isBare?: true;
+  /** The values of `$target` in its operations. */
+  readonly targets?: readonly string[];
   /** Set for a workload with operations. */
   readonly check?: WorkloadCheck;
 }
@@ -73,7 +77,7 @@ export interface TestPlan {
 
 /** What the history of a workload's clients must be. */
 export interface WorkloadCheck {
-  readonly name: 'linearizable' | 'no-lost-writes' | 'conserved-sum';
+  readonly name: 'linearizable' | 'no-lost-writes' | 'conserved-sum' | 'liveness';
   /** The user's model: `FILE#EXPORT`, and the text of that file. */
   readonly model?: { readonly name: string; readonly source: string };
   /** The sum of all balances. */

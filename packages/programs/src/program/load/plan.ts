@@ -5,6 +5,7 @@ import { parseOptions } from '../../usage.js';
 import { type HttpAddress, parseAddress } from '../http/address.js';
 import { type VisitPlan, readVisitPlan } from './http/plan.js';
 import type { ConnectionPlan } from './http/transport.js';
+import { type Question, readCommandQuestion, readTurns } from './tcp/plan.js';
 
 export interface LoadPlan extends ConnectionPlan {
   readonly target: HttpAddress;
@@ -15,6 +16,7 @@ export interface LoadPlan extends ConnectionPlan {
   readonly pause: { readonly afterNs: number; readonly forNs: number } | undefined;
   /** What a request over plain TCP says; without, a connection is answer enough. */
   readonly line: string | undefined;
+  readonly question: Question | undefined;
   /** Undefined for a plain GET. */
   readonly visit: VisitPlan | undefined;
   readonly slowNs: number;
@@ -22,7 +24,8 @@ export interface LoadPlan extends ConnectionPlan {
   readonly json: boolean;
 }
 
-export const LOAD_USAGE = `Usage: load [OPTIONS] http[s]://HOST[:PORT][/PATH] | tcp://HOST:PORT
+export const LOAD_USAGE = `Usage: load [OPTIONS] http[s]://HOST[:PORT][/PATH]
+       load [OPTIONS] tcp://HOST:PORT [send BYTES | expect EXPRESSION]...
 
 Sends requests at a steady rate, and tells how they went.
 
@@ -42,14 +45,15 @@ Sends requests at a steady rate, and tells how they went.
 const REQUESTS_MAX = 50_000;
 const UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR };
 const LONG_OPTIONS = { 'rate': 'r', 'for': 'f', 'timeout': 't', 'send': 's', 'pause': 'p', 'via': 'v',
-  'keep-alive': 'k', 'slow': 'w', 'once': '1', 'visit': 'V', 'json': 'j' };
+  'keep-alive': 'k', 'slow': 'w', 'once': '1', 'visit': 'V', 'json': 'j', 'ask': 'a' };
 
 /** A string says what is wrong. */
 export function readPlan(argv: readonly string[]): LoadPlan | string {
-  const parsed = parseOptions(argv, 'jk1', 'rftspvwV', true, LONG_OPTIONS);
+  const parsed = parseOptions(argv, 'jk1', 'rftspvwVa', true, LONG_OPTIONS);
   if (typeof parsed === 'string') return parsed;
   const { values, flags, rest } = parsed;
-  if (rest.length !== 1) return 'one address is wanted';
+  const words = rest[0]?.startsWith('tcp:') ? rest.slice(1) : [];
+  if (rest.length !== 1 + words.length) return 'one address is wanted';
   const target = parseAddress(rest[0]!);
   if (target === undefined || !['http', 'https', 'tcp'].includes(target.scheme) || target.port === 0) {
     return `'${rest[0]!}' is no address of http, nor one of tcp with its port`;
@@ -68,7 +72,9 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   if (values.has('p') && pause === undefined) return 'a pause is written as 10s+5m';
   const visit = values.has('V') ? readVisitPlan(values.get('V')!) : undefined;
   if (values.has('V') && visit === undefined) return '--visit takes the plan that a workload of a scenario makes';
+  const question = words.length > 0 ? readTurns(words) : readCommandQuestion(values.get('a'));
+  if (typeof question === 'string') return question;
   return { target: { ...target, text: rest[0]! }, intervalNs, count, timeoutNs, line: values.get('s'),
     pause, via: values.get('v')?.split(',') ?? [], keepsAlive: flags.has('k'), slowNs, isOnce: flags.has('1'),
-    visit, json: flags.has('j') };
+    visit, question, json: flags.has('j') };
 }

@@ -100,6 +100,7 @@ export class Audit {
 
   /** False if waiting may still bring the target up to date. */
   private isComplete({ key, result }: ClientOperation): boolean {
+    if (this.plan.mayForget) return true;
     const done = this.recorder.operations.filter((each) => each.key === key && each.outcome === 'ok');
     const first = done.find(({ phase }) => phase === 'first')!.result;
     const changes = done.filter(({ type }) => type !== 'read');

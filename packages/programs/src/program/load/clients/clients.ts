@@ -60,7 +60,7 @@ class Clients {
 
   /** One operation in each round, unless the previous one still waits. Every other round on average is a burst. */
   private *work(runtime: ClientRuntime, client: number, beganAt: SimTime): Operation<void> {
-    const { plan: { roundNs, forNs, keys, targets }, rounds } = this;
+    const { plan: { roundNs, forNs, keys, targets, pause }, rounds } = this;
     const draws = new RandomStream(this.seed, `client/${client}`);
     const choices = this.choicesOf(client);
     let target = (client - 1) % Math.max(1, targets.length);
@@ -68,9 +68,10 @@ class Clients {
       const isBurst = rounds.at(2 * round) % 2 === 0;
       const spreadUs = Math.ceil((isBurst ? Math.min(BURST_NS, roundNs) : roundNs) / MICROSECOND);
       const dueNs = round * roundNs + draws.below(Math.min(spreadUs, 0x1_0000_0000)) * MICROSECOND;
-      if (dueNs >= forNs || beganAt + (round + 1) * roundNs <= runtime.now()) continue;
+      const originAt = beganAt + (pause !== undefined && dueNs >= pause.afterNs ? pause.forNs : 0);
+      if (dueNs >= forNs || originAt + (round + 1) * roundNs <= runtime.now()) continue;
       // A client's operations never touch in time, so their order is plain from the history.
-      yield* runtime.sleep(Math.max(MICROSECOND, beganAt + dueNs - runtime.now()));
+      yield* runtime.sleep(Math.max(MICROSECOND, originAt + dueNs - runtime.now()));
       const key = isBurst ? rounds.at(2 * round + 1) % keys.length : draws.below(keys.length);
       const done = yield* this.operate(runtime, client, this.generator.draw(draws, choices, key), target);
       if (done.outcome !== 'ok' && done.reason !== DECLINED && targets.length > 1) {

@@ -35,7 +35,7 @@ function runtimeOf(sys: Sys, plan: ClientsPlan, functions: FunctionHost, session
       if (transport.kind === 'function') return functions.call(sys, transport, call, until);
       if (transport.kind === 'http') return byHttp(sys, sessions, plan, transport, call, until);
       const values = placeholdersOf(call, plan);
-      return byCommand(sys, fillPlaceholders(transport.line, (name) => values[name]!), until);
+      return byCommand(sys, fillPlaceholders(transport.line, (name) => values[name]!), until, plan.session?.secrets);
     },
     * together(tasks) {
       const children = tasks.map((task) => sys.fork(function* (own) {

@@ -45,6 +45,10 @@ export interface ClientsPlan extends ConnectionPlan {
   /** Each client begins one operation in each round. */
   readonly roundNs: number;
   readonly forNs: number;
+  /** No operation begins in this time, which `forNs` does not count. */
+  readonly pause?: { readonly afterNs: number; readonly forNs: number };
+  /** The final reads do not wait for acknowledged changes. */
+  readonly mayForget?: true;
   readonly timeoutNs: number;
   /** How long the first and the final reads are retried. */
   readonly recoverNs: number;
