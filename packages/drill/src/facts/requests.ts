@@ -9,6 +9,8 @@ type Load = NonNullable<ObservedWorkload['load']>;
 /** The requests of one workload from the fault on. */
 export interface RequestCounts {
   readonly workload: string;
+  /** The workload only connects, and asks nothing. */
+  readonly isBare?: true;
   readonly sent: number;
   /** Requests that were refused or answered with an error. */
   readonly errors: number;
@@ -175,3 +177,7 @@ export const failedCountOf = (requests: readonly RequestCounts[]): number =>
 /** Whether any request failed or was slow. */
 export const isFelt = (requests: readonly RequestCounts[]): boolean =>
   requests.some(({ errors, hangs, slow }) => errors + hangs + slow > 0);
+
+/** The same without bare connections. */
+export const isFeltByRequests = (requests: readonly RequestCounts[]): boolean =>
+  isFelt(requests.filter(({ isBare }) => !isBare));

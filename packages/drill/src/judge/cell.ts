@@ -9,6 +9,7 @@ import { faultOf } from '../plan/columns/index.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import { type Variant, faultMoment } from '../plan/variant.js';
 import { type Cell, type CellState, hasFailed } from '../report/table.js';
+import { bareConnectionDoubt } from './bare-connections.js';
 import { judgeCalls } from './calls.js';
 import { judgeDocker } from './docker.js';
 import { judgeMoves, judgeRemovedData } from './lost-data.js';
@@ -173,5 +174,6 @@ function doubtsOf(facts: CellFacts, requests: readonly RequestCounts[]): Doubt[]
     doubts.push({ text: 'no workload gave a result for each request, so callers were not seen' });
   }
   const miss = isFelt(requests) ? undefined : faultOf(facts).doubt?.(facts);
-  return miss === undefined ? doubts : [...doubts, miss];
+  const doubt = miss ?? bareConnectionDoubt(facts, requests);
+  return doubt === undefined ? doubts : [...doubts, doubt];
 }

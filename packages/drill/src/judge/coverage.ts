@@ -3,7 +3,7 @@
 import { standInsOf } from '@netreel/views';
 import { runningOf } from '../facts/control.js';
 import { peersOf } from '../facts/conversations.js';
-import { isFelt } from '../facts/requests.js';
+import { isFeltByRequests } from '../facts/requests.js';
 import { byService } from '../facts/services.js';
 import { serviceIn } from '../facts/tasks.js';
 import type { ContainerState } from '../observe/containers.js';
@@ -42,7 +42,7 @@ export function drillCoverageOf(
   const felt = variants
     .filter(
       ({ cell, variant }) =>
-        isFelt(cell.requests) && !variant.poweredOff && cell.doubts.length === 0,
+        isFeltByRequests(cell.requests) && !variant.poweredOff && cell.doubts.length === 0,
     )
     .map(({ cell }) => serviceOfRow(cell.service));
   return coverageOf(services, [

@@ -1,9 +1,9 @@
 // What cannot work without a service, as far as the run without faults shows.
 
-import type { Control } from '../facts/control.js';
 import { type Pair, connectionsOf } from '../facts/conversations.js';
+import { serversOf } from '../facts/servers.js';
 import { isRunning } from '../facts/services.js';
-import { type Subject, servicesOf } from '../plan/subject.js';
+import type { Subject } from '../plan/subject.js';
 
 export interface Dependents {
   /** The service itself, and those that need it directly or through others. */
@@ -20,8 +20,8 @@ export function dependentsOf(subject: Subject, service: string): Dependents {
   for (const needed of services) {
     for (const { client, server } of needs) if (server === needed) services.add(client);
   }
-  const workloads = control.workloads.filter(({ load }) =>
-    serversAt(control, load?.target ?? '').some((each) => services.has(each)),
+  const workloads = control.workloads.filter((workload) =>
+    serversOf(control, workload).some((each) => services.has(each)),
   );
   const tests = control.workloads.filter(
     ({ load, reach }) => load?.isSerial && reach?.reached.some((each) => services.has(each)),
@@ -43,20 +43,4 @@ export function needsOf({ control, plan }: Pick<Subject, 'control' | 'plan'>): P
         .map(({ service: server }) => ({ client, server })),
     );
   return [...connectionsOf(control), ...declared, ...shared];
-}
-
-/** The services that have the URL's name, or publish its port. */
-function serversAt({ containers, swarm }: Control, url: string): string[] {
-  if (!URL.canParse(url)) return [];
-  const { hostname, port, protocol } = new URL(url);
-  const named = containers.filter(({ names }) => names.includes(hostname));
-  if (named.length > 0) return servicesOf({ containers: named });
-  const number = Number(port) || (protocol === 'https:' ? 443 : 80);
-  const publishers = containers.filter(({ ports }) =>
-    ports.some(({ hostPort }) => hostPort === number),
-  );
-  const balanced =
-    swarm?.services.filter(({ ports }) => ports.some(({ published }) => published === number))
-    ?? [];
-  return [...servicesOf({ containers: publishers }), ...balanced.map(({ name }) => name)];
 }

@@ -56,16 +56,18 @@ export function recoveryNsOf(facts: CellFacts): number {
 export function requestCountsOf(facts: CellFacts): RequestCounts[] {
   const { variant } = facts;
   const idleNs = variant.isIdle ? variant.lastingNs : 0;
-  return loadsOf(facts).flatMap(({ workload, load, usual }) =>
-    load ? [countRequests(workload, load, usual, faultMoment(facts, variant), idleNs)] : [],
-  );
+  return loadsOf(facts).flatMap(({ workload, load, usual, isBare }) => {
+    const counts =
+      load && countRequests(workload, load, usual, faultMoment(facts, variant), idleNs);
+    return counts ? [{ ...counts, ...(isBare && { isBare }) }] : [];
+  });
 }
 
 /** The results of each workload in both runs. */
 function loadsOf({ run, control }: CellFacts) {
-  return control.workloads.flatMap(({ name: workload, load: usual }) => {
+  return control.workloads.flatMap(({ name: workload, load: usual, isBare }) => {
     const load = run.workloads.find(({ name }) => name === workload)?.load;
-    return usual === undefined ? [] : [{ workload, load, usual }];
+    return usual === undefined ? [] : [{ workload, load, usual, isBare }];
   });
 }
 

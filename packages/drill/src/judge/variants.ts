@@ -1,7 +1,7 @@
 // From the variants of all cells to the cells of the table.
 
 import type { CellFacts } from '../facts/facts.js';
-import { isFelt, totalOf } from '../facts/requests.js';
+import { isFeltByRequests, totalOf } from '../facts/requests.js';
 import { faultOf } from '../plan/columns/index.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import type { Variant } from '../plan/variant.js';
@@ -90,7 +90,7 @@ export function cellsOf(
   const worst = judged.map(worstOf);
   const needed = new Set([
     ...worst
-      .filter(({ cell, variant }) => isFelt(cell.requests) && !variant.poweredOff)
+      .filter(({ cell, variant }) => isFeltByRequests(cell.requests) && !variant.poweredOff)
       .map(({ cell }) => cell.service),
     ...rows.filter((row) => !isOfService(row)).map(({ name }) => name),
   ]);
@@ -98,7 +98,7 @@ export function cellsOf(
     const whole = isRedundant ? serviceOfRow(service) : service;
     return (
       state === 'unaffected'
-      && !isFelt(requests)
+      && !isFeltByRequests(requests)
       && !needed.has(whole)
       && worst.some(({ cell }) => cell.service === whole && !cell.isRedundant)
     );

@@ -4,7 +4,7 @@ import type { HostNode, NodeMaker } from '@netreel/host';
 import { watchPackets } from '@netreel/lab';
 import { MILLISECOND, type SimTime, isClusterHost } from '@netreel/sim';
 import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
-import type { StepResult, World } from '@netreel/world';
+import type { StepResult, Workload, World } from '@netreel/world';
 import { type ContainerState, containersOf } from './containers.js';
 import { type Connection, type Flow, type Refusal, openConnections } from './flows.js';
 import { type LogLine, lastLinesOf, newLogLines } from './logs.js';
@@ -29,7 +29,7 @@ export interface WatchOrder {
 }
 
 /** A workload that began before the wait. */
-export interface ObservedWorkload {
+export interface ObservedWorkload extends Pick<Workload, 'isBare' | 'targets'> {
   readonly name: string;
   /** The host or router that sent its requests. */
   readonly host: string;
@@ -108,9 +108,10 @@ export class DrillWatch {
     const workloads = [...this.lab.results].sort((a, b) => a.index - b.index).flatMap(({ step, startedAt, stdout }) => {
       if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
       const load = readLoad(stdout);
-      const { name } = step.workload;
+      const { name, isBare, targets } = step.workload;
       const reach = load && this.reach?.ofWorkload(load, this.order.reach!.writers.includes(name), faultAt);
-      return [{ name, host: step.host, startedAt, ...(load && { load }), ...(reach && { reach }) }];
+      return [{ name, host: step.host, startedAt, ...(load && { load }), ...(reach && { reach }),
+        ...(isBare && { isBare }), ...(targets && { targets }) }];
     });
     const failed = this.lab.results.find(({ step, complaints }) =>
       step.kind === 'command' && step.workload === undefined && complaints.length > 0);

@@ -1,6 +1,7 @@
 // What a variant changes in the scenario beside its fault. It is compared with a run that has the
 // same changes.
 
+import { hasOperations } from '@netreel/scenario';
 import { type Json, type QuirkName, writeDuration } from '@netreel/sim';
 import type { Written } from './subject.js';
 
@@ -32,7 +33,7 @@ function workloadWith(
   { unbalancedPorts = [], slowNs, keepsAlive }: Conditions,
 ): Written {
   const { to, via } = workload;
-  if (typeof to !== 'string' || !URL.canParse(to)) return workload;
+  if (typeof to !== 'string' || !URL.canParse(to) || hasOperations(workload)) return workload;
   const { protocol, port } = new URL(to);
   const isUnbalanced = unbalancedPorts.includes(Number(port) || (/^(https|wss):/.test(protocol) ? 443 : 80));
   const manner = {

@@ -39,8 +39,6 @@ export interface DrillPlan extends DrillSettings {
   readonly preset: Preset;
   /** The long time without requests. */
   readonly idleNs: number;
-  /** Whether all workloads only send requests, and so can pause. */
-  readonly canPause: boolean;
   /** Empty without a Compose project or a stack. */
   readonly services: readonly DeclaredService[];
   readonly startTimesNs: Readonly<Record<string, number>>;

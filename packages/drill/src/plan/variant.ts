@@ -3,8 +3,9 @@
 
 import { MILLISECOND, type SimTime, writeDuration } from '@netreel/sim';
 import { nextRequestAt } from '../facts/requests.js';
+import { serversOf } from '../facts/servers.js';
 import type { Conditions } from './conditions.js';
-import type { Subject, Written } from './subject.js';
+import { type Subject, type Written, servicesOf } from './subject.js';
 
 export type Effect =
   /** The row's processes end once, without warning. */
@@ -81,10 +82,19 @@ export function lasting(
  * When a fault begins. A crash comes just before a request, or a quick restart could fall between
  * two.
  */
-export function faultMoment({ control }: Subject, { lastingNs, offsetNs = 0 }: Variant): SimTime {
+export function faultMoment(
+  { control, target }: Subject,
+  { lastingNs, offsetNs = 0 }: Variant,
+): SimTime {
   const { workloads, faultAt } = control;
   if (lastingNs > 0) return faultAt + offsetNs;
-  const load = workloads.find((each) => each.load !== undefined)?.load;
+  // A server without HTTP is often reached by its own workload alone.
+  const own = workloads.filter(
+    (each) =>
+      !each.load?.target.startsWith('http')
+      && serversOf(control, each).some((service) => servicesOf(target).includes(service)),
+  );
+  const load = [...own, ...workloads].find((each) => each.load !== undefined)?.load;
   const dueAt = load && nextRequestAt(load, faultAt + MILLISECOND);
   // Tests that are due later are running now.
   if (dueAt === undefined || (load!.isSerial && dueAt > faultAt + load!.intervalNs)) return faultAt;

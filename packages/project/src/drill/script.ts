@@ -20,8 +20,8 @@ const FINAL_CHECKS = ['eventually', 'never', 'availability'];
 export class DrillScript {
   /** The containers and hosts that send the requests. */
   readonly clients: readonly string[];
-  /** Whether all workloads only send requests, and so can pause. */
-  readonly isSteady: boolean;
+  /** Whether any workload is without operations. */
+  readonly hasSteadyWorkload: boolean;
   /** Whether the scenario brings faults of its own. */
   readonly hasOwnFaults: boolean;
   /** The index of the fault's wait among the steps of a run, which include those that deploy a project. */
@@ -52,9 +52,9 @@ export class DrillScript {
     const setUp = { ...content, steps: this.before, meanwhile: [], availability: [] };
     this.waitIndex = scenarioOf(new ScenarioData(setUp, written.files)).steps.length;
     this.workloads = this.before.map(workloadOf).filter((each) => each !== undefined);
-    this.isSteady = !this.before.some((step) => hasOperations(workloadOf(step) ?? {}));
+    this.hasSteadyWorkload = !this.workloads.every(hasOperations);
     const isUsed = this.after.length > 0 || meanwhile.length > 0 || FINAL_CHECKS.some((key) => key in content)
-      || !this.isSteady;
+      || this.workloads.some(hasOperations);
     this.leastWaitNs = isUsed ? longestNs : 0;
     this.clients = [...steps, ...meanwhile].flatMap((step) => workloadOf(step)?.['from'] ?? [])
       .map((from) => String(from).replace(/^.*\//, ''));

@@ -64,7 +64,7 @@ async function isFeasible(
   { conditions }: Variant,
 ): Promise<boolean> {
   if (conditions?.slowNs === undefined && conditions?.keepsAlive === undefined) return true;
-  if (!runs.script.isSteady) return false;
+  if (!runs.script.hasSteadyWorkload) return false;
   const { facts } = await runs.run(control.timing, [], conditions);
   return facts !== undefined && runs.controlOf(facts).problems.length === 0;
 }

@@ -28,18 +28,13 @@ export const restarts: Column = {
 export const idle: Column = {
   service: {
     plain: idleRestart,
-    obstacle: cannotPause,
     skipReason: withoutClients,
     doubt: withoutTraffic,
   },
   replica: WHOLE_SERVICE_ONLY,
-  host: { plain: longIdle, obstacle: cannotPause, doubt: withoutTraffic },
-  cluster: { plain: longIdle, obstacle: cannotPause },
+  host: { plain: longIdle, doubt: withoutTraffic },
+  cluster: { plain: longIdle },
 };
-
-function cannotPause({ plan }: Subject): string | undefined {
-  return plan.canPause ? undefined : 'a workload with operations cannot pause';
-}
 
 const hasRestartLimit = (subject: Subject): boolean =>
   (swarmServiceOf(subject)?.restart.attemptsMax ?? 0) > 0
