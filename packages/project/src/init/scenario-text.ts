@@ -1,6 +1,6 @@
 // The text of the scenario that `netreel init` writes.
 
-import { NEWEST_GENERATION, type ProjectSummary } from '@netreel/scenario';
+import { NEWEST_GENERATION, OUTSIDE_HOST, type ProjectSummary } from '@netreel/scenario';
 import { writeDuration } from '@netreel/sim';
 import { Document, stringify, visit } from 'yaml';
 import type { ClusterPlan } from './cluster-plan.js';
@@ -59,6 +59,8 @@ export function scenarioText({ project, requests, recording, traffic, trial, stu
     ...publish === undefined ? [] : [`  publish: ${flow(publish)}   # only in the lab, so that requests reach them`],
     ...project.hostCount === 1 || keys.cluster ? []
       : ['  placement:   # services that share a volume need the same host', ...placement],
+    ...traffic.some(({ setUp }) => setUp.some((step) => OUTSIDE_HOST in step))
+      ? [`outside-host: true   # clients run on ${OUTSIDE_HOST}, which no fault hits`] : [],
     ...stubLines(stubs),
     'start-times:   # how long each service computes until it is ready',
     ...project.services.filter(({ isJob }) => !isJob)

@@ -2,7 +2,7 @@
 // second one begins with empty volumes again, and proves what the scenario will do.
 
 import type { Reach } from '@netreel/drill';
-import { type ProjectSummary, SECRETS_FILE, readSecrets } from '@netreel/scenario';
+import { SECRETS_FILE, readSecrets } from '@netreel/scenario';
 import { readLoad } from '@netreel/views';
 import type { ProjectContext } from '../context.js';
 import { isWriting } from '../writes.js';
@@ -13,6 +13,7 @@ import { tryTests, unlessVacuous, untriedTests } from './own-tests.js';
 import { type Load, Probes, firstFailure } from './probes.js';
 import { type Answers, type Endpoint, type Requests, guessedAnswers, requestsOf, servedBy }
   from './requests.js';
+import { askServers } from './servers/ask-servers.js';
 import { StartMeter } from './start-times.js';
 import type { Traffic } from './traffic.js';
 import { type LabScript, TrialLab } from './trial-lab.js';
@@ -24,7 +25,6 @@ import type { Hints } from './visitor/hints.js';
 import { unusedHints, visitSites } from './visitor/visitor.js';
 
 export interface SurveyPlan extends Omit<TrialPlan, 'secrets' | 'computed'> {
-  readonly project: ProjectSummary;
   readonly recording: Recording | undefined;
   /** Undefined keeps the visitor away. */
   readonly hints: Hints | undefined;
@@ -225,20 +225,32 @@ function* tryRecording(lab: TrialLab, { workload }: Recording): LabScript<Survey
 }
 
 function* conclude(
-  { project }: SurveyPlan,
+  { project, clients }: SurveyPlan,
   view: TrialView,
   explored: Explored,
   meter: StartMeter,
 ): LabScript<Findings> {
-  const { lab, log, mask } = view;
+  const { lab, log, mask, serverSecrets, standIns } = view;
   const choice = yield* new Chooser(lab, log, explored.candidates).choose(explored.guesses);
+  const open = [...explored.answers].filter(
+    ([{ service }, { accepts }]) => accepts && !standIns().includes(service),
+  );
+  const pages = choice.requests.filter(({ path }) => path !== undefined);
+  const servers = yield* askServers(lab, project, new Map(open), {
+    clients,
+    secrets: serverSecrets,
+    visited: [...pages.map(({ endpoint }) => endpoint), ...choice.traffic.endpoints],
+  });
   const traffic = [
     { ...choice.traffic, notes: [...explored.needs, ...mask(choice.traffic.notes)] },
+    servers,
   ];
   const asked = traffic.flatMap(({ endpoints }) => endpoints);
   const requests = choice.requests.filter(
     ({ endpoint, path }) =>
-      path !== undefined || !asked.some(({ service }) => service === endpoint.service),
+      path === undefined
+        ? !asked.some(({ service }) => service === endpoint.service)
+        : !servers.endpoints.includes(endpoint),
   );
   const tried = yield* tryTests(view, project);
   yield* lab.run(...meter.steps());
@@ -247,7 +259,7 @@ function* conclude(
   return {
     requests,
     traffic: [...traffic, tests],
-    reaches: [...explored.reaches, ...choice.reaches].concat(tests.reach ?? []),
+    reaches: [...explored.reaches, ...choice.reaches, servers.reach].concat(tests.reach ?? []),
     startTimesNs,
   };
 }

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Flow, ReachLog } from '@netreel/drill';
 import { type FailureKind, type Outcome, type RunObserver, runAndRecord } from '@netreel/lab';
-import { NEWEST_GENERATION, composeElsewhere, readScenarioFile } from '@netreel/scenario';
+import { NEWEST_GENERATION, type ProjectSummary, composeElsewhere, readScenarioFile } from '@netreel/scenario';
 import { ReportRedaction, sharing } from '@netreel/share';
 import type { CaveatGroup } from '@netreel/views';
 import type { Deployment, Scenario, StepResult } from '@netreel/world';
@@ -12,10 +12,12 @@ import { type ProjectContext, SCENARIO_FILE } from '../context.js';
 import { waitCommand } from './probes.js';
 import { Clients, type Endpoint, publishKey } from './requests.js';
 import type { LabKeys } from './scenario-text.js';
+import { ServerSecrets } from './servers/secrets.js';
 import { type LabScript, TrialLab } from './trial-lab.js';
 import { TrialWatch } from './trial-watch.js';
 
 export interface TrialPlan {
+  readonly project: ProjectSummary;
   readonly keys: LabKeys;
   /** Values of `--images`. */
   readonly imageOptions: readonly string[];
@@ -28,6 +30,7 @@ export interface TrialPlan {
 /** What a script can see of its lab. */
 export interface TrialView {
   readonly lab: TrialLab;
+  readonly serverSecrets: ServerSecrets;
   readonly log: ReachLog;
   /** The names that were looked up so far, and that nothing in the lab has. */
   readonly missedNames: readonly string[];
@@ -58,7 +61,8 @@ export async function tryProject<T>(
 ): Promise<TrialRun<T>> {
   const { scenario, text } = readTrial(context, plan);
   const deployment = scenario.compose!;
-  const lab = new TrialLab(scenario, text, plan.secrets);
+  const serverSecrets = new ServerSecrets(plan.project, new ReportRedaction(scenario));
+  const lab = new TrialLab(scenario, text, new Map([...plan.secrets, ...serverSecrets.all]));
   const redaction = new ReportRedaction(lab.scenario);
   const watch = new TrialWatch(lab.scenario);
   const { log, missedNames } = watch;
@@ -72,6 +76,7 @@ export async function tryProject<T>(
       return;
     result = yield* scriptOf({
       lab,
+      serverSecrets,
       log,
       missedNames,
       standIns: () => watch.standIns(),
@@ -123,6 +128,7 @@ function readTrial(
       ...shared,
       name: `${keys.name}-init`,
       defaults: NEWEST_GENERATION,
+      'outside-host': true,
       steps,
       ...place,
     };

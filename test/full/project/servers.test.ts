@@ -1,0 +1,111 @@
+// Servers that speak no HTTP, from init to the drill's verdicts.
+
+import { temporaryFolder } from '../../support/command.js';
+import { testImageStore } from '../../support/images/store.js';
+import { drillFolder } from './drill-folder.js';
+import { ProjectFolder } from './folder.js';
+
+const top = temporaryFolder();
+const TIME_MS = 600_000;
+const DURABLE = '--appendonly yes --appendfsync always';
+
+const projectOf = (services: object, more = {}) =>
+  new ProjectFolder(top, { 'compose.yaml': JSON.stringify({ services, ...more }) });
+const redis = (port: number, command: string) => ({
+  image: 'redis:7',
+  restart: 'always',
+  ports: [`${port}:6379`],
+  command: `redis-server ${command}`,
+});
+
+it(
+  'checks writes where a server promises to keep them, and nowhere else',
+  async () => {
+    const folder = projectOf({
+      db: redis(7001, DURABLE),
+      cache: redis(7002, '--requirepass sesame'),
+    });
+    const { stdout } = await folder.netreel('init --images simulated');
+    expect(stdout.match(/\w+ may lose writes/g)).toEqual(['cache may lose writes']);
+    expect(folder.read('netreel.yaml')).not.toContain('sesame');
+    const { cells } = await drillFolder(folder, {
+      services: ['host1'],
+      faults: ['power-loss', 'idle'],
+    });
+    expect(cells.map(({ state }) => state)).toEqual(['recovered', 'unaffected']);
+    expect(Math.max(...cells[1]!.requests.map(({ sent }) => sent))).toBeLessThan(60);
+    expect(Math.min(...cells[1]!.requests.map(({ sent }) => sent))).toBeGreaterThan(0);
+
+    folder.write({ 'compose.yaml': folder.read('compose.yaml').replace(DURABLE, '') });
+    const lossy = await drillFolder(folder, { services: ['db', 'cache'], faults: ['kill'] });
+    expect(lossy.cells[0]!.failedChecks).toMatchObject([{ check: 'no-lost-writes of db-writes' }]);
+    expect(lossy.cells[1]!.requests[1]).toMatchObject({ workload: 'cache-answers', errors: 1 });
+  },
+  TIME_MS,
+);
+
+it(
+  'recognises real servers on any port, and gives replicas one workload',
+  async () => {
+    const unknown = (port: number, test: string) => ({
+      image: 'test/busybox',
+      ports: [`${port}:7`],
+      command: 'nc -ll -p 7 -e /bin/echo ready',
+      healthcheck: { test, interval: '1s' },
+      init: true,
+    });
+    const real = (port: number, command: string) => ({
+      ...redis(port, command),
+      image: 'test/redis',
+    });
+    const folder = projectOf(
+      {
+        copy: real(7001, '--replicaof main 6379'),
+        main: real(7002, '--repl-diskless-sync-delay 0'),
+        locked: real(7003, '--user default on ">unknown"'),
+        filed: {
+          ...real(7004, '--user default on ">sesame" ~* +@all'),
+          secrets: ['key'],
+          environment: { REDIS_PASSWORD_FILE: '/run/secrets/key' },
+        },
+        bus: { image: 'test/nats', command: '-p 5432', ports: ['5432:5432'] },
+        checked: unknown(7005, 'nc localhost 7 | grep ready'),
+        idle: unknown(7006, 'true'),
+      },
+      { secrets: { key: { file: 'key.txt' } } },
+    );
+    folder.write({ 'key.txt': 'sesame\n' });
+    folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('busybox', 'redis', 'nats');
+    const { stdout } = await folder.netreel('init');
+    expect(stdout).toContain('bus answers as NATS');
+    expect(stdout).toMatch(/locked answers as Redis, but gets no writes: .*NOAUTH/);
+    expect(stdout).toContain('idle gets only bare connections, which prove nothing');
+    const scenario = folder.read('netreel.yaml');
+    expect(scenario.match(/\w+-(writes|health)\b/g)).toEqual([
+      'checked-health',
+      'copy-writes',
+      'filed-writes',
+    ]);
+    expect(scenario).toContain('to: [ host1.lab:7002, host1.lab:7001 ]');
+    expect(scenario).toContain('- host1: sync');
+  },
+  TIME_MS,
+);
+
+it(
+  'doubts a service that gets only bare connections, also beside HTTP requests',
+  async () => {
+    const steps = [
+      { host1: 'docker run -d --name web -p 80:80 nginx' },
+      { host1: 'docker run -d --name store -p 81:80 nginx' },
+      ...['http://host1/', 'tcp://host1:80', 'tcp://host1:81'].map((to, place) => ({
+        workload: { name: `w${place}`, from: 'router', to, rate: '1/s', for: '10s' },
+      })),
+    ];
+    const folder = new ProjectFolder(top, { 'netreel.yaml': JSON.stringify({ hosts: 1, steps }) });
+    const { cells } = await drillFolder(folder, { faults: ['freeze', 'delay'] });
+    const doubted = cells.filter(({ doubts }) => doubts.some((each) => each.includes('bare')));
+    expect(doubted.map(({ service }) => service)).toEqual(['store', 'store']);
+  },
+  TIME_MS,
+);
