@@ -375,9 +375,6 @@ importers:
       '@netreel/drill':
         specifier: workspace:*
         version: link:../drill
-      '@netreel/engine':
-        specifier: workspace:*
-        version: link:../engine
       '@netreel/errors':
         specifier: workspace:*
         version: link:../errors
@@ -408,9 +405,6 @@ importers:
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
-      '@netreel/wire':
-        specifier: workspace:*
-        version: link:../wire
       '@netreel/world':
         specifier: workspace:*
         version: link:../world
@@ -861,9 +855,6 @@ importers:
       '@netreel/views':
         specifier: workspace:*
         version: link:../views
-      '@netreel/wire':
-        specifier: workspace:*
-        version: link:../wire
       '@netreel/world':
         specifier: workspace:*
         version: link:../world

@@ -17,7 +17,7 @@ export { type Flow, FlowTally } from './observe/flows.js';
 export { lastLinesOf } from './observe/logs.js';
 export { READ_LINGER_NS, type Reach, ReachLog, WRITE_LINGER_NS } from './observe/reach.js';
 export { DrillWatch, type Observation, type WatchOrder } from './observe/watch.js';
-export { faultOf } from './plan/columns/index.js';
+export { faultOf } from './plan/columns/all.js';
 export { type Conditions, withConditions } from './plan/conditions.js';
 export { clusterNodesOf } from './plan/host-targets.js';
 export { PRESETS } from './plan/presets.js';
@@ -35,4 +35,4 @@ export { type Cell, type DrillTable, failsUnaccepted, hasFailed, roughly } from 
 export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, imitationWords,
   sectionsOf, storyOf, toneOf, unnoticedWords, verdictToneOf, verdictWords }
   from './report/words.js';
-export { RULES } from './rules/index.js';
+export { RULES } from './rules/all.js';

@@ -4,7 +4,7 @@ import { parseAllDocuments, visit } from 'yaml';
 
 /** The text with `mask` applied to each of its values. */
 export function maskedScenario(text: string, mask: (value: string) => string): string {
-  const documents = parseAllDocuments(text);
+  const documents = parseAllDocuments(text, { uniqueKeys: false });
   if (documents.some(({ errors }) => errors.length > 0)) return text;
   let isChanged = false;
   for (const document of documents) {

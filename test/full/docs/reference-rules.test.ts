@@ -12,7 +12,7 @@ import { code, expectGenerated, pageText, table } from '../../support/markdown.j
 const SOURCES = 'packages/drill/src/rules';
 const ids = readdirSync(join(ROOT, SOURCES))
   .map((name) => name.replace('.ts', ''))
-  .filter((name) => name !== 'index')
+  .filter((name) => name !== 'all')
   .sort();
 
 const load = async (id: string): Promise<Rule> =>
@@ -48,7 +48,7 @@ function changeOf(cwd: string, name: string): string {
 it('the list has every rule', () => {
   const nameOf = (id: string) => id.replace(/-(.)/g, (_, letter) => letter.toUpperCase());
   const imports = ids.map((id) => `import { rule as ${nameOf(id)} } from './${id}.js';`);
-  expectFile(`${SOURCES}/index.ts`, [
+  expectFile(`${SOURCES}/all.ts`, [
     '// pnpm reference generates this list from the files beside it.',
     ["import type { Rule } from '../judge/rule.js';", ...imports].join('\n'),
     `export const RULES: readonly Rule[] = [\n${ids.map((id) => `  ${nameOf(id)},\n`).join('')}];`,

@@ -45,7 +45,7 @@ test('init takes a HAR file, whose user logs in again after a restart, and no re
   const { folder, netreel, read } = project('recorded', { 'a.har': harWith(PASSWORD) });
   const { stdout } = netreel('init --images simulated --har a.har');
   expect(stdout).toMatch(/web .* https:\/\/notes.test:443\/\n/);
-  expect(stdout).toMatch(/The requests reach web, index\n +No request depends on cache[^]*Next: /);
+  expect(stdout).toMatch(/index .* (read|written)\ncache .* not reached\n[^]*Next: /);
   expect(statSync(join(folder, '.netreel/secrets.yaml')).mode & 0o777).toBe(0o600);
   expect(read('.netreel/.gitignore')).toBe('*\n');
 

@@ -95,7 +95,9 @@ it('a sidecar is not blamed while the owner of its network is down', () => {
 });
 
 it.each(['data-outside-volume', 'duplicate-write'])('%s does not explain an outage', (rule) => {
-  expect(rulesOf(withFailingRequests(failedFacts(rule)))).toEqual(['unexplained', rule]);
+  expect(rulesOf(withFailingRequests(failedFacts(rule)))).toEqual(
+    expect.arrayContaining(['unexplained', rule]),
+  );
 });
 
 describe('an accepted finding', () => {

@@ -18,7 +18,7 @@ services:
             .write('PING\r\n', (error) => {
               if (error) {
                 link = undefined;
-                console.log('Error: connection lost');
+                console.error('Error: connection lost');
                 out.writeHead(500).end();
               }
             });

@@ -6,7 +6,7 @@ import { type Acceptance, didYouMean } from '@netreel/scenario';
 import { containersOf } from '../facts/services.js';
 import { type DrillFaultName, serviceOfRow, servicesOf } from '../plan/subject.js';
 import type { Cell, CellState } from '../report/table.js';
-import { RULES } from '../rules/index.js';
+import { RULES } from '../rules/all.js';
 import { type JudgedRun, failuresAmong } from './cell.js';
 import { dependentsOf } from './dependents.js';
 import { errorLines } from './evidence.js';

@@ -5,7 +5,7 @@ import { wantedCountOf } from '../facts/control.js';
 import { type CellFacts, describeCheck } from '../facts/facts.js';
 import { type RequestCounts, failedCountOf, isFelt } from '../facts/requests.js';
 import type { Doubt } from '../plan/column.js';
-import { faultOf } from '../plan/columns/index.js';
+import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import { type Variant, faultMoment } from '../plan/variant.js';
 import { type Cell, type CellState, hasFailed } from '../report/table.js';

@@ -4,6 +4,7 @@ import { standInsOf } from '@netreel/views';
 import { runningOf } from '../facts/control.js';
 import { peersOf } from '../facts/conversations.js';
 import { isFeltByRequests } from '../facts/requests.js';
+import { serversOf } from '../facts/servers.js';
 import { byService } from '../facts/services.js';
 import { serviceIn } from '../facts/tasks.js';
 import type { ContainerState } from '../observe/containers.js';
@@ -45,8 +46,12 @@ export function drillCoverageOf(
         isFeltByRequests(cell.requests) && !variant.poweredOff && cell.doubts.length === 0,
     )
     .map(({ cell }) => serviceOfRow(cell.service));
+  // The final reads of a checked workload find its writes on all its targets.
+  const audited = control.workloads
+    .filter(({ targets, reach }) => targets !== undefined && reach?.written.length)
+    .flatMap((each) => serversOf(control, each));
   return coverageOf(services, [
     ...control.workloads.flatMap(({ reach }) => reach ?? []),
-    { reached: felt, written: [] },
+    { reached: felt, written: audited },
   ]);
 }

@@ -2,7 +2,7 @@
 
 import type { CellFacts } from '../facts/facts.js';
 import { isFeltByRequests, totalOf } from '../facts/requests.js';
-import { faultOf } from '../plan/columns/index.js';
+import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import type { Variant } from '../plan/variant.js';
 import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted,

@@ -45,7 +45,7 @@ interface Contact extends Pick<Flow, 'address' | 'port'> {
 
 export interface DataListener {
   /** Data for the service `to`. At a server's end of a connection, the sender is not known. */
-  data(at: SimTime, from: string | undefined, to: string, payload: Buffer): void;
+  data(at: SimTime, from: string | undefined, to: string, payload: Buffer, isToClient?: boolean): void;
 }
 
 /** Moments that are closer than this are kept as one. */
@@ -84,7 +84,8 @@ export class FlowTally {
     }
     const flow = this.flows.get(key);
     if (flow && payload) {
-      this.listener?.data(at, isSent ? flow.client : flow.server, isSent ? flow.server : flow.client, payload);
+      if (isSent) this.listener?.data(at, flow.client, flow.server, payload);
+      else this.listener?.data(at, flow.server, flow.client, payload, true);
     }
     const times = flow?.[kind];
     if (times !== undefined && at - (times.at(-1) ?? -Infinity) >= GRAIN_NS) times.push(at);

@@ -13,7 +13,9 @@ import { NO_DATA } from './writes.js';
 
 export interface Reach {
   readonly reached: readonly string[];
-  /** The services that got a write's unique text, or changed a file for it. */
+  /**
+   * The services that got a write's unique text, changed a file for it, or queued or took its job.
+   */
   readonly written: readonly string[];
   /**
    * The services that changed a file, and as `SERVICE/own` those with a file that is named by the
@@ -39,6 +41,7 @@ interface Contact {
   readonly kind: 'arrival' | 'message' | 'file';
   readonly from?: string;
   readonly hasText?: boolean;
+  readonly isToClient?: boolean;
 }
 
 /** A worker that polls its queue gets a write's text within this time after the answer. */
@@ -63,12 +66,18 @@ export class ReachLog implements DataListener {
     this.uniqueText = uniqueText === '' ? undefined : new RegExp(uniqueText);
   }
 
-  data(at: SimTime, from: string | undefined, service: string, payload: Buffer): void {
+  data(
+    at: SimTime,
+    from: string | undefined,
+    service: string,
+    payload: Buffer,
+    isToClient = false,
+  ): void {
     const hasText = this.uniqueText?.test(payload.toString('latin1')) === true;
     this.add(
       from === undefined
         ? { kind: 'arrival', at, service, hasText }
-        : { kind: 'message', at, from, service, hasText },
+        : { kind: 'message', at, from, service, hasText, isToClient },
     );
   }
 
@@ -83,14 +92,19 @@ export class ReachLog implements DataListener {
     const contacts = this.between(sentAt, endedAt + (isWrite ? WRITE_LINGER_NS : READ_LINGER_NS));
     const entry = contacts.find(({ kind, at }) => kind === 'arrival' && at <= endedAt);
     const busyUntil = new Map<string | undefined, SimTime>();
-    const [written, stored] = [new Set<string>(), new Set<string>()];
+    const [written, stored, polling] = [new Set<string>(), new Set<string>(), new Set<string>()];
     let cost = 0;
-    for (const { kind, at, service, from, hasText } of entry ? contacts : []) {
+    for (const { kind, at, service, from, hasText, isToClient } of entry ? contacts : []) {
       const isCaused =
         kind === 'arrival'
           ? at <= entry!.at + TOGETHER_NS
           : at <= (busyUntil.get(from ?? service) ?? -1);
-      if (!isCaused && !(isWrite && hasText)) continue;
+      // A server's data for a client that is not involved is a job, unless that client has just
+      // asked.
+      const isToIdle = isToClient && !busyUntil.has(service);
+      if (!isCaused && from !== undefined && !isToClient) polling.add(from);
+      if ((!isCaused || (isToIdle && polling.has(service))) && !(isWrite && hasText)) continue;
+      if (isToIdle) written.add(from!).add(service);
       cost++;
       if (kind === 'file' && hasText) stored.add(`${service}/own`);
       if (kind === 'file') stored.add(service);
@@ -99,12 +113,7 @@ export class ReachLog implements DataListener {
     }
     const reached = [...busyUntil.keys()].filter((each) => each !== undefined);
     if (!isWrite || entry === undefined) return { reached, written: [], stored: [], cost };
-    return {
-      reached,
-      written: written.size > 0 ? [...written] : [entry.service],
-      stored: [...stored],
-      cost,
-    };
+    return { reached, written: [...written], stored: [...stored], cost };
   }
 
   /** What one run of the tests in the service `client` reaches. Only a file shows its writes. */
@@ -115,7 +124,12 @@ export class ReachLog implements DataListener {
       if (reached.has(from ?? service)) (kind === 'file' ? stored : reached).add(service);
     }
     reached.delete(client);
-    return { reached: [...reached], written: [...stored], stored: [...stored], cost: contacts.length };
+    return {
+      reached: [...reached],
+      written: [...stored],
+      stored: [...stored],
+      cost: contacts.length,
+    };
   }
 
   /** What the requests that were answered from `from` on usually reach. */

@@ -109,8 +109,10 @@ export class DrillWatch {
     const workloads = [...this.lab.results].sort((a, b) => a.index - b.index).flatMap(({ step, startedAt, stdout }) => {
       if (step.kind !== 'command' || step.workload === undefined || startedAt > waitAt) return [];
       const load = readLoad(stdout);
-      const { name, isBare, targets } = step.workload;
-      const reach = load && this.reach?.ofWorkload(load, this.order.reach!.writers.includes(name), faultAt);
+      const { name, isBare, targets, check } = step.workload;
+      const seen = load && this.reach?.ofWorkload(load, this.order.reach!.writers.includes(name), faultAt);
+      // A checked workload proves its writes by reading, also if no text or file shows them.
+      const reach = check && seen?.written.length === 0 ? { ...seen, written: seen.reached.slice(0, 1) } : seen;
       return [{ name, host: step.host, startedAt, ...(load && { load }), ...(reach && { reach }),
         ...(isBare && { isBare }), ...(targets && { targets }) }];
     });

@@ -6,7 +6,7 @@ import { type Control, hasFinished, runningOf } from '../facts/control.js';
 import type { RunFacts } from '../facts/facts.js';
 import { byService } from '../facts/services.js';
 import type { ContainerState } from '../observe/containers.js';
-import { COLUMNS } from './columns/index.js';
+import { COLUMNS } from './columns/all.js';
 import { allHostTargetsOf, hostTargetsOf } from './host-targets.js';
 import type { Preset } from './presets.js';
 import { type DrillFaultName, type Target, hostsOf, serviceOfRow, servicesOf } from './subject.js';

@@ -51,7 +51,9 @@ export const rule: Rule = {
                 + 'and runs on without it',
               ...errorLinesOf(facts, client),
             ],
-            remedy: `let ${client} retry, or exit so that it is restarted; Docker ignores depends_on at a boot or a restart`,
+            remedy:
+              `let ${client} retry, or exit so that it is restarted; `
+              + 'Docker ignores depends_on at a boot or a restart',
           },
         ];
       });

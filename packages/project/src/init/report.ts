@@ -35,8 +35,13 @@ export function serviceReports(inspection: Inspection): ServiceReport[] {
     const own = inspection.requests.filter(({ endpoint }) => servedBy(endpoint) === name);
     return { name, hosts: inspection.cluster ? ['swarm'] : [...new Set(hosts)], ...fidelityOf(service, inspection),
       coverage: coverage.find((each) => each.service === name),
-      urls: own.map(({ endpoint, path }) => urlOf(endpoint, path)) };
+      urls: own.length > 0 ? own.map(({ endpoint, path }) => urlOf(endpoint, path)) : otherUrlsOf(inspection, name) };
   });
+}
+
+function otherUrlsOf({ traffic }: Inspection, service: string): string[] {
+  const endpoints = traffic.flatMap((each) => each.endpoints).filter((each) => servedBy(each) === service);
+  return [...new Set(endpoints.map((each) => urlOf(each, each.isHttp ? frontPathOf(each) : undefined)))];
 }
 
 function fidelityOf({ name, image, build, status }: ResolvedService, { trial }: Inspection):
@@ -113,7 +118,8 @@ function trialAdvice({ trial, requests, traffic, services, obstacle }: Inspectio
       [`${endpoint.service} accepted no connection at ${urlOf(endpoint, undefined)}`,
         ...trial.logs?.get(endpoint.service) ?? []].join('\n  ')),
     ...plain.map(({ name, endpoint }) => `${name} gets only connections, as no usual path gave a status below 400 `
-      + `(${frontPathOf(endpoint)}: ${trial.answers.get(endpoint)?.failure ?? 'no answer'}); put a URL into its workload`),
+      + `(${frontPathOf(endpoint)}: ${trial.answers.get(endpoint)?.failure ?? 'no answer'}); `
+      + 'put a URL into its workload'),
     ...(hasWorkloads({ requests, traffic }) ? []
       : [`No requests were found; add a workload to ${SCENARIO_FILE} before a drill`]),
     ...summariseCaveats(caveats, SUBJECTS_SHOWN),

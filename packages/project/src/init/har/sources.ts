@@ -92,7 +92,7 @@ const endingsOf = (text: string): string[] => (text.match(LONG_WORD) ?? []).map(
 function idSource({ part, name, value }: Slot, offers: readonly Source[]): Source | undefined {
   const isNumber = /^[1-9]\d*$/.test(value);
   const mayBeId = part === 'path' || isIdName(name) || (part === 'query' && isNumber && !PAGING.test(name));
-  if (!mayBeId || ['', '0'].includes(value)) return undefined;
+  if (!mayBeId || value === '' || (value === '0' && part !== 'path')) return undefined;
   const subject = wordsOf(name).replace(/ ?\b(?:ids?|pk)$/, '').replace(/(?:ies|es|s|y)$/, '');
   const related = offers.filter(({ exchange, place, name: key }) => isIdName(key) && (isNumber || isWrite(exchange))
     && wordsOf(`${place} ${exchange.request.url.pathname}`).includes(subject));

@@ -81,7 +81,8 @@ export function* enterApi(
 }
 
 /** A proxy may serve the API below a path of which its document knows nothing. */
-export function apiUrl(visit: Visit, path: string): URL {
+export function apiUrl(visit: Visit, written: string, prefix = visit.apiPrefix): URL {
+  const path = prefix + written;
   const { pathname, origin } = visit.browser.site.url;
   return new URL(origin + (path.startsWith(pathname) ? '' : pathname.replace(/\/$/, '')) + path);
 }

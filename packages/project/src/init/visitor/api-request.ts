@@ -56,7 +56,7 @@ export class ApiRequest {
       0,
     );
     if (!mediaType.includes('form')) {
-      return { contentType: mediaType, body: isJson ? JSON.stringify(value) : String(value) };
+      return { contentType: mediaType, body: isJson ? JSON.stringify(value ?? {}) : String(value) };
     }
     const properties = objectOf(this.flattened(schema)['properties']);
     const parts = Object.entries(objectOf(value)).map(([name, each]): Part =>

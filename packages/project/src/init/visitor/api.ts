@@ -35,6 +35,7 @@ const USUAL_DOCUMENTS = [
   'docs',
   'api',
 ];
+const USUAL_PREFIXES = ['', '/api', '/api/v1', '/v1'];
 const GUESSES_MAX = 25;
 const READS_MAX = 6;
 const WRITES_MAX = 16;
@@ -81,6 +82,7 @@ export class ApiExplorer {
     const reads = operations.filter(
       ({ method, path }) => method === 'GET' && !PARAMETER.test(path),
     );
+    visit.apiPrefix = yield* this.findPrefix(reads.filter(({ path }) => path !== '/').slice(0, 2));
     for (const operation of reads.slice(0, READS_MAX)) {
       visit.see({
         exchange: yield* this.send(
@@ -99,6 +101,20 @@ export class ApiExplorer {
       if (visit.hasEnough(earlier)) return;
       if (!(yield* this.tryWrite(operation, false))) yield* this.tryWrite(operation, true);
     }
+  }
+
+  /** The server of a single-page application answers unknown paths with its page. */
+  private *findPrefix(reads: readonly ApiOperation[]): LabScript<string> {
+    for (const prefix of USUAL_PREFIXES) {
+      for (const { path } of reads) {
+        const answer = yield* this.visit.browser.send({ url: apiUrl(this.visit, path, prefix) });
+        const isUnknown =
+          statusOf(answer) === 404
+          || (isSuccess(answer) && answer.response.mediaType.includes('html'));
+        if (!isUnknown) return prefix;
+      }
+    }
+    return '';
   }
 
   /** An API has the most operations for what it is about. */

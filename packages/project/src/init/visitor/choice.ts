@@ -37,7 +37,11 @@ const goalsOf = (kind: Kind, { reached, written, stored }: Reach): string[] => [
   ...reached.map((each) => `reach ${each}`),
   ...(kind === 'read'
     ? []
-    : [...written.map((each) => `write ${each}`), ...stored.map((each) => `store ${each}`)]),
+    : [
+        'any write',
+        ...written.map((each) => `write ${each}`),
+        ...stored.map((each) => `store ${each}`),
+      ]),
 ];
 
 export class Chooser {
@@ -176,7 +180,9 @@ export class Chooser {
       for: PACE[kind].for,
     });
     if (typeof reach === 'string') {
-      const failure = `${describeRequest(mainExchangeOf(action))} worked once, and is left out as it fails when repeated: ${reach}`;
+      const failure =
+        `${describeRequest(mainExchangeOf(action))} worked once, `
+        + `and is left out as it fails when repeated: ${reach}`;
       if (isGiven)
         this.notes.push(`--request ${failure}\nWrite $id where a value has to be unique.`);
       return failure;

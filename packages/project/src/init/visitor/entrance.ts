@@ -130,7 +130,8 @@ function* register(visit: Visit, first: Form): LabScript<boolean> {
     return true;
   }
   visit.needs.push(
-    `the form at ${form.action.pathname} refused made-up values; record a visit that passes it, and give that to init --har`,
+    `the form at ${form.action.pathname} refused made-up values; `
+      + 'record a visit that passes it, and give that to init --har',
   );
   return false;
 }

@@ -13,11 +13,15 @@ export interface Link {
 }
 
 /** Such a request ends the session or undoes work. */
-export const HARMFUL =
-  /\b((log|sign) ?(out|off)|delete|destroy|remove|trash|flush|purge|revoke|deactivate|disable|reset|restart|shutdown|quit|upgrade)\b/;
+export const HARMFUL = new RegExp(
+  '\\b((log|sign) ?(out|off)|delete|destroy|remove|trash|flush|purge|revoke|deactivate|disable|'
+    + 'reset|restart|shutdown|quit|upgrade)\\b',
+);
 /** These words belong to an application's administration rather than its work. */
-export const SIDE_WORK =
-  /setting|option|pref|profile|config|password|plugin|theme|customi|update|edit|import|export|migrat|token|\bkeys?\b|\bauth|oauth|\busers?\b|invit|role|hook|integration|\bhelp|about/;
+export const SIDE_WORK = new RegExp(
+  'setting|option|pref|profile|config|password|plugin|theme|customi|update|edit|import|export|'
+    + 'migrat|token|oauth|invit|role|hook|integration|about|\\b(key|user|group)s?\\b|\\b(auth|help)',
+);
 export const CREATES = /\b(new|create|add|compose|write|upload|submit)\b/;
 
 export const wordsOfUrl = ({ pathname, search }: URL): string => wordsOf(pathname + search);

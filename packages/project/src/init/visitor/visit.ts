@@ -24,6 +24,8 @@ export class Visit {
   /** The first attempt to write that the site did not take. */
   refusedWrite: Visited | undefined;
   readonly accounts: Account[];
+  /** The path below which its API is mounted, as far as the API's document omits it. */
+  apiPrefix = '';
   /** The logins to which the last page of a set-up has linked. */
   readonly doors: URL[] = [];
   /** The URLs in its pages that may lead to an OpenAPI document. */
@@ -91,9 +93,8 @@ export class Visit {
       isReadBack,
       rank: this.writes.length,
     });
-    this.tell(
-      `wrote by ${describeRequest(exchanges.at(-1)!)}${readBack ? `, and read it back by ${describeRequest(readBack)}` : ''}`,
-    );
+    const read = readBack ? `, and read it back by ${describeRequest(readBack)}` : '';
+    this.tell(`wrote by ${describeRequest(exchanges.at(-1)!)}${read}`);
   }
 
   registered(exchanges: readonly Exchange[], account: Account): void {

@@ -2,6 +2,7 @@
 // application.
 
 import type { HarRequest, ProjectSummary } from '@netreel/scenario';
+import { isWrite } from '../har/select.js';
 import { bestEndpoint } from '../har/sites.js';
 import { DROPPED_HEADERS } from '../har/template.js';
 import { type Answers, type Endpoint, servedBy } from '../requests.js';
@@ -118,6 +119,7 @@ function* sendGiven(visit: Visit, requests: readonly HarRequest[]): LabScript<vo
   const filled = (written: string): string =>
     written.replace(/(\$|%24)((id|uuid)\b|\{(id|uuid)\})/g, text);
   const exchanges: Visited[] = [];
+  const earlierNeeds = visit.needs.length;
   for (const { method, url, headers, body } of requests) {
     const without = (names: RegExp): Outgoing => ({
       method,
@@ -137,6 +139,7 @@ function* sendGiven(visit: Visit, requests: readonly HarRequest[]): LabScript<vo
       );
     } else exchanges.push(answer);
   }
+  if (exchanges.some(isWrite)) visit.needs.splice(0, earlierNeeds);
   if (exchanges.length > 0)
     visit.actions.push({ ...actionOf(exchanges, visit.login), isGiven: true });
 }

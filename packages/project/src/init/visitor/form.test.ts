@@ -1,0 +1,56 @@
+import { MADE_UP, credentialsOf } from './credentials.js';
+import { accountFiller, contentFiller } from './field-values.js';
+import { submission } from './form.js';
+import { pageOf } from './page.js';
+
+const page = (text: string) =>
+  pageOf({ resolve: (reference, base) => new URL(reference, base) }, {
+    request: { url: new URL('http://site/a/b?c') },
+    response: { mediaType: 'text/html', body: { text } },
+  } as never);
+const sent = (controls: string, fill = contentFiller('T')) =>
+  submission(page(`<form method=post id=f>${controls}</form>`).forms[0]!, fill).body;
+const credentials = (environment: object) =>
+  credentialsOf([{ name: 'one', settings: { environment } }] as never, [], undefined);
+
+test('links count from the base, and none is taken from a comment or a script', () => {
+  const { links, forms } =
+    page(`<base href=/x/y/><A HREF=" ../z?a=1&amp;b=2 "></A><!-- <a href=no> -->
+    <script>'<a href=no>'</script><form method=POST></form><form action=search></form>`);
+  expect(links.map(String)).toEqual(['http://site/x/z?a=1&b=2']);
+  expect(forms.map(({ action }) => action.href)).toEqual(['http://site/a/b?c']);
+});
+
+test.each([
+  ['<input name=title><input name=trap><input name=a required disabled>', 'title=T&trap='],
+  [
+    '<input name=title value=kept><input type=email name=a required>',
+    'title=kept&a=T%40example.com',
+  ],
+  ['<select name=a required><option value="">-<option>one</select>', 'a=one'],
+  ['<input type=checkbox name=a><input type=checkbox name=terms>', 'terms=on'],
+  ['<input type=radio name=a value=1><input type=radio name=a value=2 checked>', 'a=2'],
+  ['<button name=do value=x>Delete</button><button name=do value=y>Save</button>', 'do=y'],
+  ['</form><textarea form=f name=a></textarea>', 'a=T'],
+])('%s is sent as %s', (controls, body) => {
+  expect(sent(controls)).toBe(body);
+});
+
+test("an installer gets the project's database, whose password is no account", () => {
+  const { database, accounts } = credentials({ POSTGRES_USER: 'app', POSTGRES_PASSWORD: 'word' });
+  const controls =
+    '<input name=db_host value=localhost:5432><input name=db_user><input name=dbPass>';
+  expect(sent(controls, accountFiller(MADE_UP, database))).toBe(
+    'db_host=one%3A5432&db_user=app&dbPass=word',
+  );
+  expect(accounts).toEqual([]);
+});
+
+test.each([
+  [{ SMTP_USER: 'no', ADMIN_USERNAME: 'ann', ADMIN_PASSWORD: 'word' }, 'ann'],
+  [{ FIRST_SUPERUSER: 'ann', FIRST_SUPERUSER_PASSWORD: 'word' }, 'ann'],
+  [{ PGADMIN_DEFAULT_EMAIL: 'a@b.test', PGADMIN_DEFAULT_PASSWORD: 'word' }, 'a@b.test'],
+  [{ WEB_PASS: 'word' }, 'admin'],
+])('%j is the account of %s', (environment, user) => {
+  expect(credentials(environment).accounts).toMatchObject([{ user, password: 'word' }]);
+});

@@ -1,0 +1,124 @@
+// The visitor of `init` in a real Node.js application, and what a drill then covers.
+
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ROOT, temporaryFolder } from '../../support/command.js';
+
+const KEY = 'key-of-the-board';
+const top = temporaryFolder();
+jest.setTimeout(600_000);
+
+function project(services: object, options: string[] = []) {
+  const cwd = mkdtempSync(join(top, 'project-'));
+  const env = { ...process.env, NETREEL_HOME: join(cwd, 'home') };
+  const netreel = (line: string, more: string[] = []) =>
+    spawnSync(process.execPath, [join(ROOT, 'netreel'), ...line.split(' '), ...more], {
+      cwd,
+      env,
+      encoding: 'utf8',
+    });
+  cpSync(join(__dirname, 'board'), join(cwd, 'app'), { recursive: true });
+  writeFileSync(
+    join(cwd, 'compose.yaml'),
+    JSON.stringify({ name: 'board', services, volumes: { data: {} } }),
+  );
+  const { stdout, stderr } = netreel('init --images simulated', options);
+  const file = join(cwd, 'netreel.yaml');
+  return { netreel, file, said: stderr + stdout, scenario: () => readFileSync(file, 'utf8') };
+}
+
+const board = (environment: object, ...options: string[]) =>
+  project(
+    {
+      web: {
+        image: 'node:22',
+        command: 'node /app/server.mjs',
+        restart: 'always',
+        ports: ['8080:80'],
+        volumes: ['./app:/app', 'data:/data'],
+        environment,
+      },
+      worker: {
+        image: 'busybox',
+        command: 'sh -c "while :; do wget -qO- web:81 || sleep 1; done"',
+      },
+      cache: { image: 'redis' },
+    },
+    options,
+  );
+
+test('it passes an installer and a login, and its write works again after a crash', () => {
+  const { said, scenario, netreel } = board({ ALLOWED_HOSTS: 'board.test' });
+  expect(said).toMatch(
+    /web .* written +http:..board.test.*\nworker .* written\ncache .* not reached/,
+  );
+  expect(scenario()).toMatch(/- visit:[^]*POST \/install[^]*login:[^]*q: \$id[^]*ok: .*\$id/);
+  expect(scenario()).not.toMatch(/Made-up|reset/);
+  expect(netreel('verify last').status).toBe(0);
+  const { stdout } = netreel('drill --service web --fault kill --json --parallel 0');
+  expect(JSON.parse(stdout)).toMatchObject({
+    cells: [{ state: 'recovered' }],
+    coverage: expect.arrayContaining([
+      { service: 'web', state: 'written' },
+      { service: 'worker', state: 'written' },
+      { service: 'cache', state: 'not-reached', nextStep: expect.stringContaining('--request') },
+    ]),
+  });
+});
+
+test('it writes to an API with the key of the environment, and chooses the same each time', () => {
+  const [first, second] = [1, 2].map(() =>
+    board({ FRONT: 'api', API_KEY: KEY })
+      .scenario()
+      .replace(/^began.*/m, ''),
+  );
+  expect(first).toMatch(
+    /x-key: \$VISITOR[^]*"title":"\$id","kind":"offer"[^]*GET \/v1\/notices\/\$/,
+  );
+  expect(first).not.toContain(KEY);
+  expect(second).toBe(first);
+});
+
+test('it names the option that lets it in', () => {
+  expect(board({ FRONT: 'api' }).said).toMatch(
+    /GET \/v1\/notices \(status 401\) needs credentials.*--header[^]*It tests no write/,
+  );
+  const { said, scenario } = board(
+    { FRONT: 'api' },
+    '--header',
+    `X-Key: ${KEY}`,
+    '--openapi',
+    'app/openapi.yaml',
+  );
+  expect(said).toMatch(/worker .* written/);
+  expect(said + scenario()).not.toContain(KEY);
+});
+
+test('it takes the lines of curl that work, and follows a job without a unique text', () => {
+  const lines = ['offer', 'other'].flatMap((kind) => [
+    '--request',
+    `curl https://board.test/v1/notices -H 'X-Key: ${KEY}' --json '{"title":"a","kind":"${kind}"}'`,
+  ]);
+  const { said, scenario } = board({ FRONT: 'api' }, ...lines);
+  expect(said).toMatch(/worker .* written[^]*is left out, as it got the status 422/);
+  expect(said).not.toContain('needs credentials');
+  expect(scenario()).toContain('"offer"');
+  expect(said + scenario()).not.toContain(KEY);
+});
+
+test('a drill that tests nothing says so, and fails only a new scenario', () => {
+  const { netreel, scenario, file } = board({}, '--no-visit');
+  const drill = () => netreel('drill --service cache --fault freeze --parallel 0');
+  const stdout = expect.stringMatching(/^[?✗] No cell tested anything.*no write was tested/m);
+  expect(drill()).toMatchObject({ status: 1, stdout });
+  writeFileSync(file, scenario().replace(/^defaults.*/m, ''));
+  expect(drill()).toMatchObject({ status: 0, stdout });
+});
+
+test('a service that accepts no connection shows its log', () => {
+  const web = { image: 'busybox', command: 'sh -c "echo no licence; sleep 1d"', ports: ['80:80'] };
+  expect(project({ web }, ['--login', 'ann:word']).said).toMatch(
+    /web accepted no connection.*\n +no licence[^]*--login.* no effect/,
+  );
+});
