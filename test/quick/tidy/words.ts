@@ -34,7 +34,8 @@ export function checkText(path: string, text: string): string[] {
 /** Complaints about file and folder names. */
 export function checkPath(path: string): string[] {
   // That rule is about the managers of a swarm.
-  return path.replace('too-few-managers', '').split('/').flatMap((part) => emptyWordOf(basename(part).replace(/\..*$/, '')))
+  return path.replace('too-few-managers', '').split('/')
+    .flatMap((part) => emptyWordOf(basename(part).replace(/\..*$/, '')))
     .map((word) => `${path}: ${JSON.stringify(word)} says nothing; name it by what it does`);
 }
 

@@ -63,6 +63,7 @@ export function* enterApi(
     return yield* visit.authorize(denied, [basicAuthorization(account)]);
   }
 
+  const [{ cookies }, { login }] = [browser, visit];
   browser.forgetCookies();
   visit.login = [];
   for (const account of visit.accounts) if (yield* logIn(account)) return true;
@@ -75,6 +76,8 @@ export function* enterApi(
     visit.registered([answer], MADE_UP);
     if (yield* logIn(MADE_UP)) return true;
   }
+  // The session of a form's login may still serve other requests.
+  [browser.cookies, visit.login] = [cookies, login];
   visit.needs.length = 0;
   visit.needLogin(`${describeRequest(denied)} (status ${statusOf(denied)})`, true);
   return false;

@@ -58,7 +58,7 @@ export const describeAnswer = (exchange: Exchange): string =>
 export class Browser {
   /** Sent with every request, such as `authorization`. */
   headers: Readonly<Record<string, string>> = {};
-  private cookies = new CookieJar();
+  cookies = new CookieJar();
   private now: ExchangeRecord['now'] | undefined;
   private count = 0;
 

@@ -99,6 +99,7 @@ function* explore(
   yield* crawl(visit);
   const document = given ?? (visit.coversAll ? undefined : yield* findDocument(visit));
   if (document !== undefined) yield* new ApiExplorer(visit, document).explore();
+  if (visit.coversAll) visit.needs.length = 0;
   if (requests.length > 0) yield* sendGiven(visit, requests);
   const { refusedWrite, writes, needs } = visit;
   if (refusedWrite !== undefined && writes.length + needs.length === 0) {
