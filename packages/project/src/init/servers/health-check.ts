@@ -2,7 +2,7 @@
 // service's container, which a fault may end.
 
 import { shellWord } from '@netreel/lab';
-import { OUTSIDE_HOST } from '@netreel/scenario';
+import { OUTSIDE_HOST, type ServiceSummary } from '@netreel/scenario';
 import { targetKeys } from '../requests.js';
 import type { WrittenWorkload } from '../traffic.js';
 import type { LabScript } from '../trial-lab.js';
@@ -11,6 +11,7 @@ import {
   CLIENT_TIMEOUT,
   type Server,
   type ServerTrial,
+  imageCommand,
   innerPortOf,
   seenByClient,
 } from './server-trial.js';
@@ -55,7 +56,7 @@ function* healthQuestion(trial: ServerTrial, server: Server): LabScript<HealthQu
   const { secrets } = trial;
   const line = healthLineOf(
     service,
-    service.settings.healthcheck?.test ?? (yield* testOfImage(trial, service.image)),
+    service.settings.healthcheck?.test ?? (yield* testOfImage(trial, service)),
   );
   if (line === undefined) return 'it has no health check';
   const isHidden = secrets.nameOf(line) !== undefined;
@@ -77,10 +78,10 @@ function* healthQuestion(trial: ServerTrial, server: Server): LabScript<HealthQu
     : `its health check does not work through that port (${failure})`;
 }
 
-function* testOfImage({ lab }: ServerTrial, image: string): LabScript<readonly string[]> {
+function* testOfImage({ lab }: ServerTrial, service: ServiceSummary): LabScript<readonly string[]> {
   const { exit, stdout } = yield* lab.command(
     OUTSIDE_HOST,
-    `docker pull -q ${shellWord(image)} >/dev/null && docker image inspect ${shellWord(image)}`,
+    `${imageCommand(service)}; docker image inspect ${shellWord(service.image)}`,
   );
   if (exit !== 0) return [];
   const [{ Config }] = JSON.parse(stdout) as [{ Config: { Healthcheck?: { Test?: string[] } } }];

@@ -58,14 +58,30 @@ export class ServerTrial {
     const name = `netreel-${server}`;
     const host = network === undefined ? OUTSIDE_HOST : `host${this.clients.hostCount}`;
     const options = `--name ${name}${network === undefined ? '' : ` --network ${network}`} --no-healthcheck`;
-    const start = {
-      [host]: `docker run -ditq ${options} --entrypoint sh ${shellWord(service.image)}`,
-    };
+    const run = `docker run -ditq ${options} --entrypoint sh ${shellWord(service.image)}`;
+    const start = { [host]: service.settings.build ? `${imageCommand(service)}; ${run}` : run };
     const [result] = yield* this.lab.run(start);
     return result!.exit === 0
       ? { name, host, start }
       : `no shell starts in its image: ${result!.stderr.trim().split('\n')[0]!}`;
   }
+}
+
+/**
+ * Gets a service's image onto a host. One that the lab has built is in no registry, so it is built
+ * again, without its arguments, which may be secrets.
+ */
+export function imageCommand({ image, settings: { build } }: ServiceSummary): string {
+  const commands = [
+    ['image', 'inspect', image],
+    ['pull', image],
+  ];
+  if (build?.dockerfile) {
+    const target = build.target ? ['--target', build.target] : [];
+    commands.push(['build', '-t', image, '-f', build.dockerfile, ...target, build.context]);
+  }
+  const lines = commands.map((words) => `docker ${words.map(shellWord).join(' ')}`);
+  return `(${lines.join(' || ')}) >/dev/null 2>&1`;
 }
 
 /** The endpoint as a client container names it. */
