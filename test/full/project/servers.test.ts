@@ -70,11 +70,15 @@ it(
         },
         bus: { image: 'test/nats', command: '-p 5432', ports: ['5432:5432'] },
         checked: unknown(7005, 'nc localhost 7 | grep ready'),
+        built: { ...unknown(7007, ''), image: undefined, healthcheck: undefined, build: '.' },
         idle: unknown(7006, 'true'),
       },
       { secrets: { key: { file: 'key.txt' } } },
     );
-    folder.write({ 'key.txt': 'sesame\n' });
+    folder.write({
+      'key.txt': 'sesame\n',
+      Dockerfile: 'FROM test/busybox\nHEALTHCHECK --interval=1s CMD nc localhost 7 | grep ready\n',
+    });
     folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('busybox', 'redis', 'nats');
     const { stdout } = await folder.netreel('init');
     expect(stdout).toContain('bus answers as NATS');
@@ -83,11 +87,68 @@ it(
     const scenario = folder.read('netreel.yaml');
     expect(scenario.match(/\w+-(writes|health)\b/g)).toEqual([
       'checked-health',
+      'built-health',
       'copy-writes',
       'filed-writes',
     ]);
     expect(scenario).toContain('to: [ host1.lab:7002, host1.lab:7001 ]');
     expect(scenario).toContain('- host1: sync');
+  },
+  TIME_MS,
+);
+
+it(
+  'writes retained messages, which a broker may lose',
+  async () => {
+    const image = 'eclipse-mosquitto';
+    const folder = projectOf({
+      broker: {
+        image,
+        restart: 'always',
+        ports: ['1883:1883'],
+        command: 'mosquitto -c /mosquitto-no-auth.conf',
+      },
+    });
+    const { stdout } = await folder.netreel('init --images simulated');
+    expect(stdout).toContain('broker may lose writes');
+    const { cells } = await drillFolder(folder, { services: ['broker'], faults: ['kill'] });
+    expect(cells.map(({ state }) => state)).toEqual(['recovered']);
+  },
+  TIME_MS,
+);
+
+it(
+  "writes through RabbitMQ's management API, and notices a policy that drops messages",
+  async () => {
+    const folder = projectOf({
+      queue: {
+        image: 'test/rabbitmq',
+        ports: ['5672:5672', '15672:15672'],
+        volumes: ['./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf', './all.json:/all.json'],
+        environment: {
+          RABBITMQ_ENABLED_PLUGINS: 'rabbitmq_management',
+          RABBITMQ_DEFAULT_USER: 'ann',
+          RABBITMQ_DEFAULT_PASS: 'sesame',
+          RABBITMQ_DEFAULT_VHOST: 'shop',
+        },
+      },
+    });
+    folder.write({
+      'rabbitmq.conf': 'load_definitions = /all.json\n',
+      'all.json': JSON.stringify({
+        vhosts: [{ name: 'shop' }],
+        users: [{ name: 'ann', password: 'sesame', tags: 'administrator' }],
+        permissions: [{ user: 'ann', vhost: 'shop', configure: '.*', write: '.*', read: '.*' }],
+        policies: [
+          { name: 'short', vhost: 'shop', pattern: '.*', definition: { 'max-length': 5 } },
+        ],
+      }),
+    });
+    folder.env['NETREEL_IMAGE_STORE'] = await testImageStore('rabbitmq');
+    const { stdout } = await folder.netreel('init');
+    expect(stdout).toMatch(/queue may lose writes.*policies/);
+    expect(stdout).not.toContain('gets no writes');
+    expect(folder.read('netreel.yaml')).toContain('Basic $CLIENT_QUEUE_PASSWORD');
   },
   TIME_MS,
 );

@@ -109,6 +109,7 @@ function* writeToAll(
 ): LabScript<{ writes: Writes[]; notes: string[] }> {
   const writes: Writes[] = [];
   const notes: string[] = [];
+  const unwritten = new Map<Recognised, string>();
   const open = new Set<Server>(servers);
   for (const server of servers) {
     if (!open.delete(server)) continue;
@@ -119,13 +120,19 @@ function* writeToAll(
         ? protocol.store
         : yield* writesOf(trial, protocol.store, server, peers);
     if (typeof found === 'string') {
-      notes.push(`${service.name} answers as ${protocol.name}, but gets no writes: ${found}`);
+      unwritten.set(server, found);
       continue;
     }
     writes.push(found);
     for (const member of found.members) open.delete(member);
     if (found.volatility)
       notes.push(`${service.name} may lose writes without failing a drill: ${found.volatility}`);
+  }
+  const written = namesOf(writes.flatMap(({ members }) => members));
+  for (const [{ service, protocol }, reason] of unwritten) {
+    // Another port of the service may stand in for a protocol that never takes writes.
+    if (typeof protocol.store === 'string' && written.includes(service.name)) continue;
+    notes.push(`${service.name} answers as ${protocol.name}, but gets no writes: ${reason}`);
   }
   return { writes, notes };
 }

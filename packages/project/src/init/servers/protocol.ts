@@ -35,13 +35,16 @@ export interface Login {
   readonly database?: string | undefined;
 }
 
-/** Each value is a word of a shell line, or empty. */
+/** Each value is a word of a shell line, or empty. For HTTP requests it has no quotes. */
 export type ShellLogin = Readonly<Record<keyof Login, string>>;
 
 export interface Operations {
   readonly add: string | object;
   readonly read: object;
   readonly encoding?: 'base64';
-  /** A shell line that succeeds if the server promises to keep each write, and what that takes. */
-  readonly durability?: { readonly test: string; readonly settings: string };
+  /**
+   * A shell line that succeeds if the server promises to keep each write, and what that takes. A
+   * text says why it never does.
+   */
+  readonly durability?: { readonly test: string; readonly settings: string } | string;
 }

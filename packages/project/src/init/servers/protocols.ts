@@ -192,7 +192,58 @@ export const PROTOCOLS: readonly Protocol[] = [
     questions: () => [
       [{ send: raw`AMQP\0\0\x09\x01`, expect: raw`^\x01\0\0....\0\n\0\n|^AMQP.\x01` }],
     ],
-    store: 'its image has no AMQP client',
+    store: "its image has no AMQP client; for RabbitMQ, publish the management plugin's port 15672",
+  },
+  {
+    name: "RabbitMQ's management API",
+    usualPort: 15672,
+    page: { path: '/', text: 'RabbitMQ Management' },
+    questions: () => [
+      [{ send: raw`GET /api/overview HTTP/1.0\r\n\r\n`, expect: 'realm="RabbitMQ Management"' }],
+    ],
+    store: {
+      // These are the requests of rabbitmqadmin, whose two versions share no syntax.
+      programs: [],
+      logins({ RABBITMQ_DEFAULT_USER: user, RABBITMQ_DEFAULT_PASS: password, ...others }) {
+        const credentials = base64(`${user ?? 'guest'}:${password ?? 'guest'}`);
+        const database = encodeURIComponent(others['RABBITMQ_DEFAULT_VHOST'] ?? '/');
+        return [{ password: (user ?? password) && credentials, database }];
+      },
+      operations(_, { password, database }) {
+        const headers = { Authorization: `Basic ${password || base64('guest:guest')}` };
+        const queue = `http://$target/api/queues/${database}/netreel`;
+        // Only a quorum queue syncs before it confirms. Each read counts as a delivery.
+        const settings = { 'x-queue-type': 'quorum', 'x-delivery-limit': 10_000 };
+        return {
+          add: {
+            before: [
+              { http: `PUT ${queue}`, headers, body: { durable: true, arguments: settings } },
+            ],
+            http: `POST http://$target/api/exchanges/${database}/amq.default/publish`,
+            headers,
+            body: {
+              routing_key: 'netreel',
+              payload: 'v$value',
+              payload_encoding: 'string',
+              properties: {},
+            },
+            ok: '"routed":true',
+          },
+          read: {
+            http: `POST ${queue}/get`,
+            headers,
+            body: { count: 10_000, ackmode: 'ack_requeue_true', encoding: 'auto' },
+            value: raw`/"payload":"v(\d+)"/g`,
+          },
+          durability: {
+            test:
+              `curl -fs -H "Authorization: ${headers.Authorization}" `
+              + `http://$target/api/policies/${database} | grep -vE "ttl|expires|max-length|limit"`,
+            settings: 'policies that keep all messages',
+          },
+        };
+      },
+    },
   },
   {
     name: 'MQTT',
@@ -204,7 +255,26 @@ export const PROTOCOLS: readonly Protocol[] = [
         { send: raw`\xe0\0` },
       ],
     ],
-    store: 'a broker does not promise to keep messages',
+    store: {
+      programs: ['mosquitto_pub'],
+      logins: () => [{}],
+      operations(program) {
+        // An application that subscribes to # gets no topic that begins with a dollar sign.
+        const topic = raw`-h $host -p $port -t \$/netreel/$key`;
+        const retain = (text: string) => `${program} ${topic}/${text} -m ${text} -q 1 -r`;
+        return {
+          add: `${SPLIT_TARGET} ${retain('$value')}`,
+          // Only its timeout ends a subscription, with the status 27 since version 2. The marker
+          // tells an empty broker from a silent one.
+          read: {
+            run: `${SPLIT_TARGET} ${retain('marker')} && mosquitto_sub ${topic}/+ -W 1`,
+            ok: ['exit 0', 'exit 27', '/^marker$/m'],
+            value: raw`/^\d+$/gm`,
+          },
+          durability: 'a broker acknowledges a retained message before it saves it',
+        };
+      },
+    },
   },
   {
     name: 'Kafka',

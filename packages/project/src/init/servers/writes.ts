@@ -49,11 +49,16 @@ export function* writesOf(
   for (const { user = '', password = '', database = '' } of store.logins(
     environmentOf(server.service),
   )) {
-    const { durability, read, ...operations } = store.operations(program, {
-      user: user && shellWord(user),
-      password: password && trial.secrets.word(password),
-      database: database && shellWord(database),
-    });
+    const { durability, read, ...operations } = store.operations(
+      program,
+      program === ''
+        ? { user, password: password && `$${trial.secrets.nameOf(password)!}`, database }
+        : {
+            user: user && shellWord(user),
+            password: password && trial.secrets.word(password),
+            database: database && shellWord(database),
+          },
+    );
     // Reads come only first and last, so that none keeps the client at a read-only replica.
     const keys = {
       timeout: CLIENT_TIMEOUT,
@@ -163,7 +168,7 @@ function* volatilityOf(
     (folder) => !SCRATCH_FOLDER.test(folder),
   );
   if (inMemory !== undefined) return `${inMemory} is a tmpfs`;
-  if (durability === undefined) return undefined;
+  if (typeof durability !== 'object') return durability;
   const failure = yield* trial.failureOf({
     from,
     to: `tcp://${target}`,
