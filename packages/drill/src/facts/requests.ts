@@ -11,6 +11,8 @@ export interface RequestCounts {
   readonly workload: string;
   /** The workload only connects, and asks nothing. */
   readonly isBare?: true;
+  /** The time between two requests, if it is over a second. Times come in steps of it. */
+  readonly intervalNs?: number | undefined;
   readonly sent: number;
   /** Requests that were refused or answered with an error. */
   readonly errors: number;
@@ -138,6 +140,7 @@ export function countRequests(
   );
   return {
     workload,
+    ...(load.intervalNs > SECOND && { intervalNs: load.intervalNs }),
     sent: requests.filter((each) => each.dueAt >= faultAt || markOf(each) !== '.').length,
     errors: count('e'),
     hangs: count('h'),

@@ -94,7 +94,12 @@ export function faultMoment(
       !each.load?.target.startsWith('http')
       && serversOf(control, each).some((service) => servicesOf(target).includes(service)),
   );
-  const load = [...own, ...workloads].find((each) => each.load !== undefined)?.load;
+  // A store may be reached only by a rare write.
+  const reaching = workloads.filter(({ reach }) =>
+    reach?.reached.some((service) => servicesOf(target).includes(service)),
+  );
+  const writers = reaching.every(({ reach }) => reach!.written.length > 0) ? reaching : [];
+  const load = [...own, ...writers, ...workloads].find((each) => each.load !== undefined)?.load;
   const dueAt = load && nextRequestAt(load, faultAt + MILLISECOND);
   // Tests that are due later are running now.
   if (dueAt === undefined || (load!.isSerial && dueAt > faultAt + load!.intervalNs)) return faultAt;

@@ -37,3 +37,12 @@ it('allows an accepted failure, and no other in its place', () => {
   expect(changeBetween({}, { ...failed, isAccepted: true })).toBeUndefined();
   expect(changeBetween({ ...failed, isAccepted: true }, failed)).toBe('worse');
 });
+
+it('allows one more failed request of a slow workload', () => {
+  const failing = (count: number) => ({
+    recoveryNs: (4 * count + 0.7) * SECOND,
+    requests: [{ workload: 'a', outageNs: 4 * count * SECOND, intervalNs: 4 * SECOND }],
+  });
+  expect(changeBetween(failing(0), failing(1))).toBeUndefined();
+  expect(changeBetween(failing(0), failing(2))).toBe('worse');
+});

@@ -9,7 +9,7 @@ export interface SavedCell extends Pick<Cell, 'service' | 'state' | 'isStillFail
   readonly fault: string;
   readonly isAccepted?: boolean | undefined;
   readonly recoveryNs?: number | undefined;
-  readonly requests: readonly Pick<RequestCounts, 'workload' | 'outageNs'>[];
+  readonly requests: readonly Pick<RequestCounts, 'workload' | 'outageNs' | 'intervalNs'>[];
   readonly troubled: readonly { readonly service: string }[];
   readonly silent?: readonly string[] | undefined;
   readonly failedChecks: readonly { readonly check: string }[];
@@ -92,13 +92,23 @@ function worsening(old: SavedCell, now: SavedCell): string | undefined {
   );
   if (check !== undefined) return `${check.check} now fails`;
   if (old.state === 'skipped' || old.state === 'unfinished') return undefined;
-  if (hasGrown(old.recoveryNs ?? Infinity, now.recoveryNs ?? 0, TOLERANCE.recoveryNs)) {
+  // A slight change can make one more request of a slow workload fail.
+  const intervalOf = (workload: string): number =>
+    old.requests.find((each) => each.workload === workload)?.intervalNs ?? 0;
+  const stepNs = Math.max(
+    0,
+    ...now.requests.map(({ workload, outageNs }) => (outageNs > 0 ? intervalOf(workload) : 0)),
+  );
+  if (hasGrown(old.recoveryNs ?? Infinity, now.recoveryNs ?? 0, TOLERANCE.recoveryNs + stepNs)) {
     return `it recovers after ${roughly(now.recoveryNs!)} instead of ${roughly(old.recoveryNs!)}`;
   }
   for (const { workload, outageNs } of now.requests) {
     const oldNs = old.requests.find((each) => each.workload === workload)?.outageNs ?? Infinity;
     // Where requests never came back, their outage is as long as the run was.
-    if ((old.isStillFailing && oldNs > 0) || !hasGrown(oldNs, outageNs, TOLERANCE.outageNs))
+    if (
+      (old.isStillFailing && oldNs > 0)
+      || !hasGrown(oldNs, outageNs, TOLERANCE.outageNs + intervalOf(workload))
+    )
       continue;
     return `requests of ${workload} fail for ${roughly(outageNs)} instead of ${roughly(oldNs)}`;
   }

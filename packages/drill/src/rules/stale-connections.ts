@@ -1,6 +1,7 @@
 import { SECOND } from '@netreel/sim';
 import { isPair, pairsOf } from '../facts/conversations.js';
 import { failedCountOf } from '../facts/requests.js';
+import { dependentsOf } from '../judge/dependents.js';
 import { errorLinesOf } from '../judge/evidence.js';
 import type { Rule } from '../judge/rule.js';
 import { servicesOf } from '../plan/subject.js';
@@ -22,13 +23,16 @@ export const rule: Rule = {
     if (!run.timing.isIdle || cell.state !== 'recovered') return [];
     const failed = failedCountOf(cell.requests);
     const resumedAt = cell.faultAt + cell.lastingNs - SECOND;
-    const renewed = pairsOf(control.connections).filter(
+    const all = pairsOf(control.connections).filter(
       (pair) =>
         servicesOf(target).includes(pair.server)
         && run.flows.some(
           (flow) => isPair(flow, pair) && flow.attempts.some((at) => at >= resumedAt),
         ),
     );
+    // A worker behind a queue renews its connections too, but no request waits for it.
+    const asked = all.filter(({ client }) => dependentsOf(facts, client).workloads.length > 0);
+    const renewed = asked.length > 0 ? asked : all;
     // Clients that renew a connection without harm print no error.
     const complaining = renewed.filter(({ client }) => errorLinesOf(facts, client).length > 0);
     return (complaining.length > 0 ? complaining : renewed).map(({ client, server }) => ({
