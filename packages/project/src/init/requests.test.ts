@@ -3,7 +3,8 @@ import { endpointsOf, guessedAnswers, requestsOf, Clients, urlOf } from './reque
 
 function projectOf(services: Readonly<Record<string, ServiceSummary['settings']>>): ProjectSummary {
   const summaries = Object.entries(services).map(([name, settings]) => ({ name, settings, image: settings.image ?? 'x',
-    hosts: ['host2'], networks: ['net'], isJob: false, build: undefined, binds: [], startRank: 0, containers: [],
+    hosts: ['host2'], networks: ['net'], isJob: false, build: undefined, binds: [], secretFiles: {},
+    startRank: 0, containers: [],
     isInternal: false, hasOverlay: false }));
   return { name: 'shop', files: [], hostCount: 2, warnings: [], services: summaries, isRenamed: false,
     selection: { files: '.', wait: false, isStack: false }, stackVersion: undefined,
