@@ -188,6 +188,10 @@ export function requestsOf(answers: ReadonlyMap<Endpoint, Answers>): readonly Re
 
 export const workloadName = (wish: string): string => wish.replace(/[^\w-]/g, '-').replace(/^(?=[^a-z])/i, 'to-');
 
+/** An error status is an answer in HTTP too. */
+export const speaksHttp = ({ paths, failure = '' }: Answers): boolean =>
+  paths.length > 0 || failure.startsWith('HTTP ');
+
 function worthOf({ isTls, site }: Endpoint, { paths, redirectsToHttps }: Answers): number {
   if (paths.length === 0) return 0;
   if (redirectsToHttps) return 1;

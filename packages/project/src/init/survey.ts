@@ -12,8 +12,8 @@ import { isWrite } from './har/select.js';
 import { NO_STUBS, type Stubs, tryWithStubs } from './outside-stubs.js';
 import { tryTests, unlessVacuous, untriedTests } from './own-tests.js';
 import { type Load, Probes, firstFailure } from './probes.js';
-import { type Answers, type Endpoint, type Requests, guessedAnswers, requestsOf, servedBy }
-  from './requests.js';
+import { type Answers, type Endpoint, type Requests, guessedAnswers, requestsOf, servedBy,
+  speaksHttp } from './requests.js';
 import { askServers } from './servers/ask-servers.js';
 import { StartMeter } from './start-times.js';
 import type { Traffic } from './traffic.js';
@@ -212,9 +212,9 @@ function webSitesOf(
     a !== b && a.site !== undefined && a.host === b.host && a.site.path === b.site?.path;
   return new Map(
     [...answers].filter(
-      ([endpoint, { paths, failure, redirectsToHttps }]) =>
-        (paths.length > 0 || failure?.startsWith('HTTP '))
-        && !redirectsToHttps
+      ([endpoint, own]) =>
+        speaksHttp(own)
+        && !own.redirectsToHttps
         && !guesses.some((guess) => isSameRoute(endpoint, guess.endpoint)),
     ),
   );

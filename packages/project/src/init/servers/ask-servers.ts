@@ -5,7 +5,8 @@ import { shellWord } from '@netreel/lab';
 import type { ProjectSummary } from '@netreel/scenario';
 import { wordsOfTurns } from '@netreel/views';
 import { freeName } from '../har/secrets.js';
-import { type Answers, type Clients, type Endpoint, targetKeys, urlOf } from '../requests.js';
+import { type Answers, type Clients, type Endpoint, speaksHttp, targetKeys, urlOf, workloadName }
+  from '../requests.js';
 import type { Traffic, WrittenWorkload } from '../traffic.js';
 import type { LabScript, TrialLab } from '../trial-lab.js';
 import { healthQuestions } from './health-check.js';
@@ -89,15 +90,14 @@ function serversOf(
   const names = new Set(['client']);
   return [...endpoints]
     .filter(([{ site }]) => site === undefined)
-    .map(([endpoint, { paths, failure = '' }]) => {
-      const stem = endpoint.service.replace(/[^\w-]/g, '-').replace(/^(?=[^a-z])/i, 'to-');
-      const name = freeName(stem, (each) => names.has(each));
+    .map(([endpoint, answers]) => {
+      const name = freeName(workloadName(endpoint.service), (each) => names.has(each));
       names.add(name);
       return {
         name,
         endpoint,
         service: services.find((each) => each.name === endpoint.service)!,
-        speaksHttp: paths.length > 0 || failure.startsWith('HTTP '),
+        speaksHttp: speaksHttp(answers),
       };
     });
 }
