@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { drillShape } from './drill-shape.js';
 import { flag, whole } from './values.js';
 
-export type DrillPreset = 'basic' | 'full';
+export type DrillPreset = 'basic' | 'full' | 'deep';
 
 interface Defaults {
   /** The settings that are on. */
@@ -18,6 +18,8 @@ interface Defaults {
 const GENERATIONS: Readonly<Record<number, Defaults>> = {
   1: { drill: 'basic', failsUntested: false, lab: [] },
   2: { drill: 'full', failsUntested: true,
+    lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'] },
+  3: { drill: 'deep', failsUntested: true,
     lab: ['rising-source-ports', 'random-restart-order', 'runtime-start-delay', 'task-stop-delay'] },
 };
 

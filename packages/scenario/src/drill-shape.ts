@@ -20,13 +20,14 @@ const acceptance = z.strictObject({
 });
 
 export const drillShape = z.strictObject({
-  preset: z.enum(['basic', 'full']).optional()
-    .describe('With full, there are all columns, variants, and rows for hosts (default: as the key defaults says)'),
+  preset: z.enum(['basic', 'full', 'deep']).optional()
+    .describe('With full, there are all columns, variants, and rows for hosts. With deep, the drill also looks for '
+      + 'lasting harm, in more variants (default: as the key defaults says)'),
   faults: faults.describe(`The columns, of ${DRILL_FAULT_NAMES.join(', ')} (default: those of the preset)`),
   idle: duration.refine((ns) => ns > 0 && ns <= 24 * HOUR, 'expected a time above 0, and at most 24h')
-    .default(11 * MINUTE).describe('The long time without requests, with the preset full (default: 11m)'),
+    .default(11 * MINUTE).describe('The long time without requests, unless the preset is basic (default: 11m)'),
   remedies: flag.optional()
-    .describe('Whether changes of the Compose file are tried (default: true with the preset full)'),
+    .describe('Whether changes of the Compose file are tried (default: true, unless the preset is basic)'),
   'fail-untested': flag.optional()
     .describe('Whether a drill fails in which no cell tested anything (default: as the key defaults says)'),
   accept: z.array(acceptance).default([]).describe('Findings that stay visible, and fail nothing'),

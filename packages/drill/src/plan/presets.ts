@@ -1,4 +1,4 @@
-// The two drills that the key `drill.preset` names.
+// The drills that the key `drill.preset` names.
 
 import { DRILL_FAULT_NAMES } from '@netreel/scenario';
 import type { DrillFaultName } from './subject.js';
@@ -16,9 +16,25 @@ export interface Preset {
   readonly judgesConversations: boolean;
   /** A swarm's quorum, volumes, restart delays and known bugs count. */
   readonly judgesSwarm: boolean;
+  /** Writes are followed and read back, and the recovered system is compared with the usual one. */
+  readonly judgesHarm: boolean;
+  /** Faults also come at each step of a write, during a start, and for minutes. */
+  readonly triesHardVariants: boolean;
 }
 
-export const PRESETS: Readonly<Record<'basic' | 'full', Preset>> = {
+const FULL: Preset = {
+  faults: DRILL_FAULT_NAMES,
+  hasAllRows: true,
+  triesVariants: true,
+  triesRemedies: true,
+  resetsConnections: true,
+  judgesConversations: true,
+  judgesSwarm: true,
+  judgesHarm: false,
+  triesHardVariants: false,
+};
+
+export const PRESETS: Readonly<Record<'basic' | 'full' | 'deep', Preset>> = {
   basic: {
     faults: [
       'kill',
@@ -40,14 +56,9 @@ export const PRESETS: Readonly<Record<'basic' | 'full', Preset>> = {
     resetsConnections: false,
     judgesConversations: false,
     judgesSwarm: false,
+    judgesHarm: false,
+    triesHardVariants: false,
   },
-  full: {
-    faults: DRILL_FAULT_NAMES,
-    hasAllRows: true,
-    triesVariants: true,
-    triesRemedies: true,
-    resetsConnections: true,
-    judgesConversations: true,
-    judgesSwarm: true,
-  },
+  full: FULL,
+  deep: { ...FULL, judgesHarm: true, triesHardVariants: true },
 };
