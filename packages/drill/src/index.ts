@@ -8,9 +8,11 @@ export { isRunning } from './facts/services.js';
 export { longestReplacementNs } from './facts/tasks.js';
 export { type Cause, UNEXPLAINED, isOpenFailure, keyOf, mustBeRule, ruleOf, supersedes }
   from './judge/causes.js';
+export { withContrast } from './judge/contrast.js';
 export { drillCoverageOf } from './judge/coverage.js';
 export { type Finding, type RemedyTrial, findingsOf, unusedAcceptances } from './judge/findings.js';
 export type { Rule } from './judge/rule.js';
+export { withOwnBlame } from './judge/shared-run.js';
 export { type JudgedVariant, cellsOf, judgeVariant, skippedVariant, unfinishedVariant, worstOf }
   from './judge/variants.js';
 export { type Flow, FlowTally } from './observe/flows.js';

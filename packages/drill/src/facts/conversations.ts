@@ -48,3 +48,24 @@ export const peersOf = (pairs: readonly Pair[], service: string): string[] =>
   pairs.flatMap(({ client, server }) =>
     client === service ? server : server === service ? client : [],
   );
+
+/** The services to which this one connects. */
+export const calledBy = (run: RunFacts, service: string): string[] =>
+  pairsOf(connectionsOf(run)).flatMap(({ client, server }) => (client === service ? server : []));
+
+/**
+ * Members of one cluster have one image. They connect to each other, or run one program on volumes
+ * at the same place.
+ */
+export function arePeers(run: RunFacts, one: string, other: string): boolean {
+  const [a, b] = [one, other].map((service) => containersOf(run, service)[0]);
+  if (a === undefined || a.image.id !== b?.image.id) return false;
+  if (calledBy(run, one).includes(other) && calledBy(run, other).includes(one)) return true;
+  const [first, second] = [a, b].map(({ commands }) => commands[0]?.[0]?.split(' ')[0]);
+  return (
+    first === second
+    && a.mounts.some(
+      ({ type, target }) => type === 'volume' && b.mounts.some((each) => each.target === target),
+    )
+  );
+}

@@ -14,6 +14,7 @@ export interface Timing {
   readonly lastingNs: number;
   /** No request is sent while the fault lasts. */
   readonly isIdle?: true;
+  readonly pause?: Variant['pause'];
   /** Requests after the fault. */
   readonly afterNs: number;
   /** After the last request: time for its answer, and for one more round of health checks. */

@@ -106,7 +106,7 @@ export function countRequests(
   load: Load,
   usual: Load,
   faultAt: SimTime,
-  idleNs: number,
+  pause: { readonly afterNs: number; readonly forNs: number },
 ): RequestCounts {
   // A request that is under way when the fault begins may fail too, and none fails in the warm-up
   // before it.
@@ -124,7 +124,8 @@ export function countRequests(
   const count = (mark: string): number => requests.filter((each) => markOf(each) === mark).length;
   const reasons = new Map<string, number>();
   const slots = new Array<number>(Math.max(0, Math.ceil((endOf(load) - from) / SLOT_NS))).fill(1);
-  slots.fill(0, SHOWN_WARMUP_NS / SLOT_NS, (SHOWN_WARMUP_NS + idleNs) / SLOT_NS);
+  const busyNs = SHOWN_WARMUP_NS + pause.afterNs;
+  slots.fill(0, busyNs / SLOT_NS, (busyNs + pause.forNs) / SLOT_NS);
   for (const request of requests) {
     if (request.failure !== undefined)
       reasons.set(request.failure, (reasons.get(request.failure) ?? 0) + 1);

@@ -1,5 +1,6 @@
 // Where services keep their data.
 
+import type { ContainerState } from '../observe/containers.js';
 import type { SwarmService } from '../observe/swarm.js';
 import type { RunFacts } from './facts.js';
 
@@ -27,3 +28,9 @@ export function dataOf(
 
 /** A service that syncs this often under the requests stores what they bring. */
 export const STEADY_SYNCS = 3;
+
+/** The innermost mount that holds a folder. */
+export const mountOf = ({ mounts }: ContainerState, folder: string) =>
+  mounts
+    .filter(({ target }) => isBelow(folder, target))
+    .sort((a, b) => b.target.length - a.target.length)[0];

@@ -45,16 +45,22 @@ export function causesOf(facts: JudgedRun): Cause[] {
     const severity = failures.some((each) => explains(rule, each)) ? 'failure' : 'warning';
     return rule
       .match(facts)
-      .map((match) => inContext(facts, { ...match, rule: rule.id, severity }));
+      .map(({ isRisk, ...match }) =>
+        inContext(facts, { ...match, rule: rule.id, severity: isRisk ? 'warning' : severity }),
+      );
   });
   const hides = (cause: Cause, other: Cause): boolean =>
     supersedes(cause.rule, other.rule)
+    && (cause.severity === 'failure' || other.severity === 'warning')
     && (other.severity === 'warning' || covers(facts, cause, other));
   const causes = matched.filter((cause) => !matched.some((other) => hides(other, cause)));
   const rest = failures.filter(
     (symptom) =>
       !causes.some(
-        (cause) => explains(ruleOf(cause.rule)!, symptom) && covers(facts, cause, symptom),
+        (cause) =>
+          cause.severity === 'failure'
+          && explains(ruleOf(cause.rule)!, symptom)
+          && covers(facts, cause, symptom),
       ),
   );
   if (rest.length === 0) return causes;

@@ -173,7 +173,9 @@ function doubtsOf(facts: CellFacts, requests: readonly RequestCounts[]): Doubt[]
   if (requests.length === 0) {
     doubts.push({ text: 'no workload gave a result for each request, so callers were not seen' });
   }
-  const miss = isFelt(requests) ? undefined : faultOf(facts).doubt?.(facts);
+  // Callers feel a restart whether or not the fault beside it hits anything.
+  const isHit = isFelt(requests) && facts.variant.coldStart === undefined;
+  const miss = isHit ? undefined : faultOf(facts).doubt?.(facts);
   const doubt = miss ?? bareConnectionDoubt(facts, requests);
   return doubt === undefined ? doubts : [...doubts, doubt];
 }

@@ -41,6 +41,7 @@ export function drillCoverageOf(
     };
   });
   const felt = variants
+    .filter(({ variant }) => !variant.isHard)
     .filter(
       ({ cell, variant }) =>
         isFeltByRequests(cell.requests) && !variant.poweredOff && cell.doubts.length === 0,

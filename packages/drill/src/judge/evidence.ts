@@ -13,8 +13,18 @@ import type { JudgedRun } from './cell.js';
 import type { Match, Rule } from './rule.js';
 import { ofKind } from './symptom.js';
 
-/** For each of these containers, the gravest of the lines that are new since the fault. */
-export function errorLines({ logs }: Cell, containers: readonly string[]): string[] {
+/** What clients log during any outage. */
+const OUTAGE_ERROR =
+  /connect|ECONN|EPIPE|broken pipe|timed? ?out|unreach|no route|ENOTFOUND|EAI_AGAIN|resol[vu]/i;
+
+/**
+ * For each of these containers, the gravest of the lines that are new since the fault. The errors
+ * of an outage that is over do not explain a failed check.
+ */
+export function errorLines(cell: Cell, containers: readonly string[]): string[] {
+  const logs = cell.logs.filter(
+    ({ text }) => cell.state !== 'check-failed' || !OUTAGE_ERROR.test(text),
+  );
   return containers.flatMap((name) => {
     const line = gravestLine(
       logs.filter(({ container }) => container === name).map(({ text }) => text),
@@ -94,11 +104,18 @@ export function onLossyUpdate(
   };
 }
 
-export function namedVolume(service: string, folder: string): Pick<Match, 'remedy' | 'override'> {
-  const source = `${service}-saved`;
-  const volumes = [{ type: 'volume', source, target: folder }];
+export function namedVolumes(
+  service: string,
+  folders: readonly string[],
+): Pick<Match, 'remedy' | 'override'> {
+  const volumes = folders.map((target, index) => ({
+    type: 'volume',
+    source: `${service}-saved${index === 0 ? '' : `-${index + 1}`}`,
+    target,
+  }));
+  const declared = Object.fromEntries(volumes.map(({ source }) => [source, {}]));
   return {
-    remedy: `mount a named volume at ${folder}`,
-    override: { service: { volumes }, volumes: { [source]: {} } },
+    remedy: `mount a named volume at ${folders.join(' and at ')}`,
+    override: { service: { volumes }, volumes: declared },
   };
 }

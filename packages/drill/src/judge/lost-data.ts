@@ -1,10 +1,10 @@
 // Notices data that was removed with a container, or left behind on a node.
 
-import type { CellFacts, RunFacts } from '../facts/facts.js';
+import type { CellFacts } from '../facts/facts.js';
+import { anonymousDataOf, layerDataOf } from '../facts/removed-data.js';
 import { isRunning } from '../facts/services.js';
-import { STEADY_SYNCS, dataOf, isBelow, isScratch } from '../facts/storage.js';
+import { dataOf } from '../facts/storage.js';
 import { hostsOfTasks } from '../facts/tasks.js';
-import type { ContainerState } from '../observe/containers.js';
 import type { Judge, Symptom } from './symptom.js';
 
 export interface Move {
@@ -17,13 +17,19 @@ export interface Move {
 }
 
 export const judgeRemovedData: Judge = (facts) => {
-  const lost = lostDataOf(facts);
-  if (lost === undefined) return { symptoms: [] };
-  const [service, folder] = [facts.target.name, lost.folder];
-  const text = `${service} saves files in ${folder}, which is in no volume and was removed`;
-  return lost.isCertain
-    ? { symptoms: [{ kind: 'lost-data', service, folder, text }] }
-    : { symptoms: [], notes: [text] };
+  const emptied = facts.variant.effect === 'down-up' ? anonymousDataOf(facts) : [];
+  const losses = [...layerDataOf(facts), ...emptied].map((data) => {
+    const [service, folder] = [data.container.service, data.folders[0]!];
+    const fate = emptied.includes(data)
+      ? 'whose anonymous volume was replaced by an empty one'
+      : 'which is in no volume and was removed';
+    const text = `${service} saves files in ${folder}, ${fate}`;
+    return { ...data, symptom: { kind: 'lost-data', service, folder, text } as const };
+  });
+  return {
+    symptoms: losses.filter(({ isCertain }) => isCertain).map(({ symptom }) => symptom),
+    notes: losses.filter(({ isCertain }) => !isCertain).map(({ symptom }) => symptom.text),
+  };
 };
 
 /**
@@ -53,44 +59,6 @@ export const judgeMoves: Judge = (facts) => {
     ),
   };
 };
-
-/**
- * A program syncs what it wants to keep. Caches also save at their stop, so that alone is a certain
- * loss only if the service has a volume and does not use it.
- */
-function lostDataOf({
-  variant,
-  target,
-  control,
-  run,
-}: CellFacts): { readonly folder: string; readonly isCertain: boolean } | undefined {
-  if (variant.effect !== 'replacement') return undefined;
-  const [container] = target.containers as [ContainerState];
-  const writesOf = ({ writes }: RunFacts) =>
-    writes.filter((each) => each.container === container.name);
-  const syncedInLayer = (each: RunFacts) =>
-    writesOf(each).filter(
-      ({ folder, syncs }) =>
-        syncs > 0
-        && !isScratch(folder)
-        && !container.mounts.some((mount) => isBelow(folder, mount.target)),
-    );
-  const synced = syncedInLayer(run).sort((a, b) => b.syncs - a.syncs);
-  if (synced.length === 0) return undefined;
-  const volumes = container.mounts.filter(({ type }) => type === 'volume');
-  const usesVolume = writesOf(run).some(({ folder }) =>
-    volumes.some((mount) => isBelow(folder, mount.target)),
-  );
-  const isSteady = syncedInLayer(control).some(({ syncs }) => syncs >= STEADY_SYNCS);
-  const busiest = synced[0]!.folder;
-  const parents = writesOf(run)
-    .map(({ folder }) => folder)
-    .filter((each) => each !== '/' && isBelow(busiest, each));
-  return {
-    folder: parents.sort()[0] ?? busiest,
-    isCertain: isSteady || (volumes.length > 0 && !usesVolume),
-  };
-}
 
 /**
  * Replicas on several nodes never had one volume, so only a service that ran on one node can leave

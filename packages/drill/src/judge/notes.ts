@@ -21,9 +21,13 @@ export function notesOf(
   const alsoHit = others(
     control.containers.filter((each) => isRunning(each) && hosts.includes(each.host)),
   );
+  const isPlanned = (service: string): boolean =>
+    variant.effect === 'down-up'
+    || variant.coldStart?.without === service
+    || variant.coldStart?.services.includes(service) === true;
   const restarted = others(
     run.containers.filter(({ startedAt }) => startedAt > run.faultAt),
-  ).filter((service) => !alsoHit.includes(service));
+  ).filter((service) => !alsoHit.includes(service) && !isPlanned(service));
   const moved = run.containers.filter(
     (each) =>
       isRunning(each)

@@ -55,10 +55,10 @@ export function recoveryNsOf(facts: CellFacts): number {
 
 export function requestCountsOf(facts: CellFacts): RequestCounts[] {
   const { variant } = facts;
-  const idleNs = variant.isIdle ? variant.lastingNs : 0;
+  const pause = variant.pause ?? { afterNs: 0, forNs: variant.isIdle ? variant.lastingNs : 0 };
   return loadsOf(facts).flatMap(({ workload, load, usual, isBare }) => {
     const counts =
-      load && countRequests(workload, load, usual, faultMoment(facts, variant), idleNs);
+      load && countRequests(workload, load, usual, faultMoment(facts, variant), pause);
     return counts ? [{ ...counts, ...(isBare && { isBare }) }] : [];
   });
 }

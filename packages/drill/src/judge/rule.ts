@@ -40,6 +40,19 @@ export interface Match {
   readonly remedy?: string;
   /** The service's key in the Compose file that the remedy is about. */
   readonly key?: string;
-  /** The remedy as a Compose file. */
-  readonly override?: { readonly service: Written; readonly volumes?: Written };
+  readonly override?: Override;
+  /** It tells of a risk, and explains nothing that went wrong in this run. */
+  readonly isRisk?: true;
+}
+
+/** A remedy as a Compose file. */
+export interface Override {
+  /** Keys of the service at fault. */
+  readonly service: Written;
+  /** Keys of any services, by their names. */
+  readonly services?: Written;
+  readonly volumes?: Written;
+  readonly networks?: Written;
+  /** What is left of the remedy if this change does not help. */
+  readonly otherwise?: string;
 }

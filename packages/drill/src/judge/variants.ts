@@ -6,7 +6,7 @@ import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import type { Variant } from '../plan/variant.js';
 import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted,
-  hasFailed } from '../report/table.js';
+  hasFailed, isUntested } from '../report/table.js';
 import { type Cause, causesOf, isOpenFailure, unexplained } from './causes.js';
 import { emptyCell, judgeRun } from './cell.js';
 
@@ -64,15 +64,18 @@ export function skippedVariant(subject: Subject): JudgedVariant | undefined {
 
 /**
  * The outage of a broken release would hide that of every good one, so it counts only if it has no
- * end.
+ * end. So does that of a hard variant, unless the cell has no other.
  */
 export function worstOf<Judged extends JudgedVariant>(variants: readonly Judged[]): Judged {
+  const isAllHard = variants.every(({ variant }) => variant.isHard);
   const counted = variants.filter(
-    ({ variant, cell }) => variant.release !== 'broken' || hasFailed(cell),
+    ({ variant, cell }) =>
+      hasFailed(cell) || isAllHard || (variant.release !== 'broken' && !variant.isHard),
   );
   return counted.sort(
     ({ cell: a }, { cell: b }) =>
       Number(failsUnaccepted(b)) - Number(failsUnaccepted(a))
+      || (isAllHard ? Number(isUntested(a)) - Number(isUntested(b)) : 0)
       || WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state)
       || (b.recoveryNs ?? 0) - (a.recoveryNs ?? 0)
       || totalOf(b.requests).outageNs - totalOf(a.requests).outageNs,

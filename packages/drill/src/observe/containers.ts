@@ -9,6 +9,7 @@ import { fatalLineOf } from './logs.js';
 export interface ContainerState {
   readonly name: string;
   readonly host: string;
+  readonly hostname: string;
   /** Its Compose or swarm service, else its name. */
   readonly service: string;
   /** All names by which a fault reaches it. */
@@ -77,6 +78,7 @@ function stateOf(host: string, row: ContainerRow, { tables, processes }: HostNod
   const image = tables.engine.images.get(spec.imageId);
   return { name, host, service: serviceOf(row), names: [name, ...services], owner, status, exitCode, startedAt,
     image: { name: spec.image, id: spec.imageId, kind: image === undefined ? 'imitation' : imageKindOf(image) },
+    hostname: spec.hostname,
     labels: Object.entries(spec.labels).map(([key, value]) => `${key}=${value}`),
     restartPolicy: spec.host.restartPolicy.name || 'no', hasOwnNetwork: !row.sharesNetns,
     restartLimit: spec.host.restartPolicy.maximumRetryCount, startError: row.error, netns: row.netns,

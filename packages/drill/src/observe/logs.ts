@@ -86,7 +86,7 @@ function wholeLines(pieces: ContainerRow['output']): { at: SimTime; text: string
 const shortened = (text: string): string => (text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text);
 
 /** A line without its numbers and ids. What could be an HTTP error status stays, as in an access log. */
-function shapeOf(text: string): string {
+export function shapeOf(text: string): string {
   return text.replace(/\b[\da-f]*\d[\da-f.:,-]*/gi, (number, place: number) =>
     (/^[45]\d\d$/.test(number) && /"\s?$|status\W*$|\|\s$/i.test(text.slice(Math.max(0, place - 12), place))
       ? number : '#'));

@@ -131,7 +131,7 @@ export class DrillWatch {
     maker.onActivity = (activity) => {
       const { at, container, file } = activity;
       this.reach?.activity(activity);
-      if (file !== undefined && at >= from) this.writes.see(container, file.call, file.path);
+      if (file !== undefined && at >= from) this.writes.see(container, file.call, file.path, at);
     };
     this.begun = { wait, faultAt, tally, outside: new OutsideWatch(maker, world), unwatch: [
       watchPackets(maker, world, tally, from),

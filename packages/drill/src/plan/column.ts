@@ -11,6 +11,8 @@ export interface Fault {
   plain(subject: Subject): Variant;
   /** The other variants that can end differently. `run` is that of the plain one. */
   variants?(subject: Subject, plain: Variant, run: RunFacts): Variant[];
+  /** Further variants that only the run of one of those calls for. */
+  followUps?(facts: CellFacts): Variant[];
   /** Its variants run under every preset. */
   readonly alwaysVaries?: true;
   /** Whether the row has this column. By default it has. */

@@ -1,6 +1,7 @@
 // What a cell is about.
 
-import { type Acceptance, DRILL_FAULT_NAMES, type ServiceSummary } from '@netreel/scenario';
+import { type Acceptance, DRILL_FAULT_NAMES, type ProjectSummary, type ServiceSummary }
+  from '@netreel/scenario';
 import type { Json } from '@netreel/sim';
 import type { Control } from '../facts/control.js';
 import type { ContainerState } from '../observe/containers.js';
@@ -41,6 +42,8 @@ export interface DrillPlan extends DrillSettings {
   readonly idleNs: number;
   /** Empty without a Compose project or a stack. */
   readonly services: readonly DeclaredService[];
+  /** The project's networks by their keys, each with its IPv4 subnet if it declares one. */
+  readonly networks?: ProjectSummary['networks'] | undefined;
   readonly startTimesNs: Readonly<Record<string, number>>;
   readonly accepted: readonly Acceptance[];
 }
@@ -61,6 +64,10 @@ export const hostsOf = ({ name, kind, containers }: Target): string[] =>
 
 export const longestGraceNs = ({ containers }: Target): number =>
   Math.max(0, ...containers.map(({ graceNs }) => graceNs));
+
+/** A swarm replaces a task that is stopped. */
+export const hasTasks = ({ containers }: Pick<Target, 'containers'>): boolean =>
+  containers.some(({ owner }) => owner === 'swarm');
 
 export const servicesOf = ({ containers }: Pick<Target, 'containers'>): string[] => [
   ...new Set(containers.map(({ service }) => service)),

@@ -1,7 +1,7 @@
 // The ways in which a fault happens. Judges and rules go by what a variant declares, and never by
 // its column.
 
-import { MILLISECOND, type SimTime, writeDuration } from '@netreel/sim';
+import { MILLISECOND, MINUTE, type SimTime, writeDuration } from '@netreel/sim';
 import { nextRequestAt } from '../facts/requests.js';
 import { serversOf } from '../facts/servers.js';
 import type { Conditions } from './conditions.js';
@@ -12,6 +12,8 @@ export type Effect =
   | 'crash'
   /** The row's containers are stopped and removed, and new ones take their place. */
   | 'replacement'
+  /** The same for the whole project, which also gets new anonymous volumes. */
+  | 'down-up'
   /** A node fails for good, without warning. */
   | 'node-loss'
   /** Calls to an outside service stay open. */
@@ -44,7 +46,18 @@ export interface Variant {
   readonly tailNs?: number;
   /** No request is sent while it lasts. */
   readonly isIdle?: true;
-  /** The time that a swarm needs to act on it: in a short run, and at the most. */
+  /** No request is sent in this part of it. */
+  readonly pause?: { readonly afterNs: number; readonly forNs: number };
+  /**
+   * It is a harder fault than its column's. It runs only if the system recovers from that, and the
+   * cell shows it only if it fails.
+   */
+  readonly isHard?: true;
+  /** These services start while that service or outside service is away. */
+  readonly coldStart?: { readonly services: readonly string[]; readonly without: string };
+  /** The workloads that are served during the same fault if the upstream DNS server answers. */
+  readonly servedWithDns?: readonly string[];
+  /** The time that Docker needs to act on it: in a short run, and at the most. */
   readonly reactionNs?: { readonly usual: number; readonly longest: number };
   /** The node that runs no task afterwards. */
   readonly goneHost?: string;
@@ -76,6 +89,15 @@ export function lasting(
     lastingNs,
     steps: [faultStep({ ...fault, id: 'drill' }, lastingNs)],
   };
+}
+
+/** Docker and many clients double their pause after each failure, Docker up to this time. */
+const BACK_OFF_MAX_NS = MINUTE;
+
+/** Adds the pause that may have begun just before the fault's end to the time for a recovery. */
+export function withBackOff(variant: Variant): Variant {
+  const longest = variant.lastingNs + Math.min(variant.lastingNs, BACK_OFF_MAX_NS);
+  return { ...variant, reactionNs: { usual: 0, longest } };
 }
 
 /**

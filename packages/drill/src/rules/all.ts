@@ -3,6 +3,8 @@
 import type { Rule } from '../judge/rule.js';
 import { rule as addressTaken } from './address-taken.js';
 import { rule as anonymousVolume } from './anonymous-volume.js';
+import { rule as blockingLookup } from './blocking-lookup.js';
+import { rule as coldCache } from './cold-cache.js';
 import { rule as crashLoop } from './crash-loop.js';
 import { rule as cutRequests } from './cut-requests.js';
 import { rule as dataOutsideVolume } from './data-outside-volume.js';
@@ -14,6 +16,7 @@ import { rule as ignoredStop } from './ignored-stop.js';
 import { rule as leftoverFile } from './leftover-file.js';
 import { rule as lostNamespace } from './lost-namespace.js';
 import { rule as movedFromVolume } from './moved-from-volume.js';
+import { rule as newDataFolder } from './new-data-folder.js';
 import { rule as noRestartPolicy } from './no-restart-policy.js';
 import { rule as noRollback } from './no-rollback.js';
 import { rule as noTimeout } from './no-timeout.js';
@@ -36,6 +39,8 @@ import { rule as updateGap } from './update-gap.js';
 export const RULES: readonly Rule[] = [
   addressTaken,
   anonymousVolume,
+  blockingLookup,
+  coldCache,
   crashLoop,
   cutRequests,
   dataOutsideVolume,
@@ -47,6 +52,7 @@ export const RULES: readonly Rule[] = [
   leftoverFile,
   lostNamespace,
   movedFromVolume,
+  newDataFolder,
   noRestartPolicy,
   noRollback,
   noTimeout,

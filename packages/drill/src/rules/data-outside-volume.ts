@@ -1,4 +1,5 @@
-import { namedVolume } from '../judge/evidence.js';
+import { layerDataOf } from '../facts/removed-data.js';
+import { namedVolumes } from '../judge/evidence.js';
 import type { Rule } from '../judge/rule.js';
 import { ofKind } from '../judge/symptom.js';
 
@@ -16,26 +17,27 @@ export const rule: Rule = {
       'Mount a named volume at the folder, or let the program write into the volume that it '
       + 'has. Copy the present files out first, with `docker cp`. The drill tries the volume.',
   },
-  match: ({ symptoms, target }) => {
-    const lost = ofKind(symptoms, 'lost-data').find(({ move }) => move === undefined);
-    if (lost === undefined) return [];
-    const { service, folder } = lost;
-    const volumes = target.containers[0]!.mounts.filter(({ type }) => type === 'volume').map(
-      (each) => each.target,
-    );
-    return [
-      {
-        service,
-        key: 'volumes',
-        title: `${service} loses its data at every redeploy`,
-        evidence: [
-          `it syncs files in ${folder}, which is removed with its container`,
-          volumes.length === 0 ? 'it has no volume' : `its volume is at ${volumes.join(', ')}`,
-        ],
-        ...(folder === '/'
-          ? { remedy: 'let it write into a volume' }
-          : namedVolume(service, folder)),
-      },
-    ];
+  match: (facts) => {
+    const losers = ofKind(facts.symptoms, 'lost-data')
+      .filter(({ move }) => move === undefined)
+      .map(({ service }) => service);
+    const emptied = facts.variant.effect === 'down-up';
+    return layerDataOf(facts)
+      .filter(({ container, isCertain }) => losers.includes(container.service) && (isCertain || !emptied))
+      .map(({ container: { service, mounts }, folders }) => {
+        const volumes = mounts.filter(({ type }) => type === 'volume').map((each) => each.target);
+        return {
+          service,
+          key: 'volumes',
+          title: `${service} loses its data at every redeploy`,
+          evidence: [
+            ...folders.map((each) => `it syncs files in ${each}, which is removed with its container`),
+            volumes.length === 0 ? 'it has no volume' : `its volume is at ${volumes.join(', ')}`,
+          ],
+          ...(folders.includes('/')
+            ? { remedy: 'let it write into a volume' }
+            : namedVolumes(service, folders)),
+        };
+      });
   },
 };

@@ -66,7 +66,7 @@ export const rule: Rule = {
               evidence: [`${killedAfter(stop)}, and had shown no reaction`, ...harm],
               remedy:
                 'handle the signal, or give it `init: true`: Linux drops signals that a first process does not handle',
-              override: { service: { init: true } },
+              override: { service: { init: true }, otherwise: 'handle the signal' },
             },
           ];
     }),

@@ -1,7 +1,10 @@
 import { posix } from 'node:path';
+import { isRunning } from '../facts/services.js';
+import type { JudgedRun } from '../judge/cell.js';
 import { crashedAtStart, exitLines } from '../judge/evidence.js';
 import type { Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
+import { gravestLine } from '../observe/logs.js';
 
 /** How servers name a file that marks a running instance. */
 const INSTANCE_FILE = /pid ?file|lock ?file|\.(pid|lock|sock)\b|already running|another instance/i;
@@ -25,19 +28,40 @@ export const rule: Rule = {
       + '`tmpfs` for folders such as `/run` and `/tmp`.',
   },
   match: (facts) =>
-    crashedAtStart(facts)
-      .filter(({ fatalLine = '' }) => INSTANCE_FILE.test(fatalLine) && IS_PRESENT.test(fatalLine))
-      .map((container) => {
-        const { service, fatalLine = '' } = container;
-        const folder = posix.dirname(INSTANCE_PATH.exec(fatalLine)?.[0] ?? '/');
+    failedStartsOf(facts)
+      .filter(({ line }) => INSTANCE_FILE.test(line) && IS_PRESENT.test(line))
+      .map(({ service, line, evidence }) => {
+        const path = INSTANCE_PATH.exec(line)?.[0];
+        const folder = posix.dirname(path ?? '/');
+        const otherwise = `remove ${path ?? 'that file'} before the server starts`;
         return {
           service,
           title: `${service} cannot start again: it finds the pid or lock file of its last run`,
-          evidence: exitLines(container),
-          remedy: 'keep that file on a tmpfs, or remove it before the server starts',
+          evidence,
+          remedy: `${otherwise}, or keep it on a tmpfs`,
           ...(RUNTIME_FOLDER.test(folder) && {
-            override: { service: { tmpfs: [`${folder}:mode=1777`] } },
+            override: { service: { tmpfs: [`${folder}:mode=1777`] }, otherwise },
           }),
         };
       }),
 };
+
+/** A container runs on without its server if a script or a supervisor is its first process. */
+function failedStartsOf(facts: JudgedRun): { service: string; line: string; evidence: string[] }[] {
+  const { run, cell } = facts;
+  const restarted = run.containers.filter(
+    (each) => cell.state === 'not-recovered' && isRunning(each) && each.startedAt > cell.faultAt,
+  );
+  return [
+    ...crashedAtStart(facts).map((container) => ({
+      service: container.service,
+      line: container.fatalLine ?? '',
+      evidence: exitLines(container),
+    })),
+    ...restarted.map(({ name, service }) => {
+      const lines = run.logs.filter(({ container }) => container === name).map(({ text }) => text);
+      const line = gravestLine(lines) ?? lines.at(-1) ?? '';
+      return { service, line, evidence: [`its container runs on, and logs: ${line}`] };
+    }),
+  ];
+}

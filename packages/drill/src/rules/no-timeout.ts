@@ -11,7 +11,7 @@ const LONG_WAIT_NS = 20 * SECOND;
 export const rule: Rule = {
   id: 'no-timeout',
   explains: OUTAGE,
-  supersedes: ['crash-loop'],
+  supersedes: ['crash-loop', 'cold-cache'],
   docs: {
     summary: 'A service waits for an outside service without a limit, or too long.',
     why:

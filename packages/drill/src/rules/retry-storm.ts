@@ -35,7 +35,7 @@ export const rule: Rule = {
 };
 
 function callCountsOf(facts: CellFacts): { client: string; count: number; usual: number }[] {
-  if (facts.variant.effect !== 'rejected-calls') return [];
+  if (facts.variant.effect !== 'rejected-calls' || facts.variant.coldStart) return [];
   const calls = byClient(callsUnderFault(facts, facts.run));
   return [...byClient(callsUnderFault(facts, facts.control))].map(
     ([client, { length: usual }]) => ({ client, usual, count: calls.get(client)?.length ?? 0 }),

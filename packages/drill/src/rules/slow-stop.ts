@@ -28,7 +28,10 @@ export const rule: Rule = {
           title: `${stop.service} is killed while it shuts down`,
           evidence: [`it logs: ${stop.reaction!}`, killedAfter(stop)],
           remedy: `give it \`stop_grace_period: ${grace}\`, or a stop_signal on which it does not wait for its clients`,
-          override: { service: { stop_grace_period: grace } },
+          override: {
+            service: { stop_grace_period: grace },
+            otherwise: 'give it a stop_signal on which it does not wait for its clients',
+          },
         };
       }),
 };

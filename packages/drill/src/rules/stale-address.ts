@@ -1,11 +1,20 @@
 import { formatIpv4 } from '@netreel/wire';
-import { bothRun, connectionsOf, isPair, pairsOf } from '../facts/conversations.js';
-import { requestsEndOf } from '../facts/facts.js';
+import { type Pair, arePeers, bothRun, connectionsOf, isPair, pairsOf }
+  from '../facts/conversations.js';
+import { type RunFacts, requestsEndOf } from '../facts/facts.js';
 import { containersOf } from '../facts/services.js';
+import type { JudgedRun } from '../judge/cell.js';
 import { errorLinesOf } from '../judge/evidence.js';
-import type { Rule } from '../judge/rule.js';
-import { OUTAGE } from '../judge/symptom.js';
+import { fixedAddresses } from '../judge/fixed-addresses.js';
+import type { Match, Rule } from '../judge/rule.js';
+import { OUTAGE, ofKind } from '../judge/symptom.js';
 import { hasFailed } from '../report/table.js';
+
+/** How these programs are told to look a name up again. */
+const SETTINGS = [
+  [/\b(nginx|openresty)\b/, "nginx's `resolver` and the name in a variable"],
+  [/\bhaproxy\b/, "HAProxy's `resolvers`"],
+] as const;
 
 export const rule: Rule = {
   id: 'stale-address',
@@ -16,51 +25,95 @@ export const rule: Rule = {
     why:
       'A container that starts takes the lowest free address, which need not be its last '
       + "one. Docker's DNS follows at once, but some programs look a name up only at their "
-      + 'start, as nginx and HAProxy do by default.',
+      + 'start, as nginx and HAProxy do by default. The members of a cluster may save each '
+      + "other's addresses.",
     remedy:
       'Let the client look the name up again every few seconds at 127.0.0.11. nginx needs a '
-      + '`resolver` and the name in a variable; HAProxy needs `resolvers`.',
+      + '`resolver` and the name in a variable; HAProxy needs `resolvers`. For other '
+      + 'programs the drill tries a fixed `ipv4_address` for the server.',
   },
   match: (facts) => {
     const { run, control } = facts;
     // Where all works, the old address may be that of another server which the client needs.
     if (!hasFailed(facts.cell)) return [];
-    const lateAt = requestsEndOf(run) - run.timing.afterNs / 2;
     return pairsOf(connectionsOf(control))
       .filter((pair) => bothRun(run, pair))
-      .flatMap(({ client, server }) => {
-        const now = containersOf(run, server).flatMap(({ addresses }) => addresses);
-        const before = containersOf(control, server).flatMap(({ addresses }) => addresses);
-        const late = run.flows.filter(
-          (flow) => flow.client === client && flow.attempts.some((at) => at >= lateAt),
-        );
-        const stale = late.find(
-          ({ address }) => before.includes(address) && !now.includes(address),
-        );
-        const hasFollowed = run.flows.some(
-          (flow) =>
-            flow.client === client
-            && flow.server === server
-            && !before.includes(flow.address)
-            && control.flows.some((usual) => isPair(usual, flow) && usual.port === flow.port),
-        );
-        return stale === undefined || hasFollowed
-          ? []
-          : [
-              {
-                service: client,
-                peer: server,
-                title: `${client} keeps the old address of ${server}`,
-                evidence: [
-                  `${client} still connects to ${formatIpv4(stale.address)}, which ${server} had before; `
-                    + `${server} now has ${now.map(formatIpv4).join(', ')}`,
-                  ...errorLinesOf(facts, client),
-                ],
-                remedy:
-                  `let ${client} look the name up again every few seconds at 127.0.0.11, as with nginx's \`resolver\` `
-                  + "or HAProxy's `resolvers`",
-              },
-            ];
+      .flatMap((pair) => {
+        const seen = staleUseOf(facts, pair);
+        if (seen === undefined) return [];
+        const { client, server } = pair;
+        const now = addressesOf(run, server).map(formatIpv4).join(', ');
+        const evidence = [
+          `${client} ${seen}, which ${server} had before; ${server} now has ${now}`,
+          ...errorLinesOf(facts, client),
+        ];
+        const describe = arePeers(control, client, server) ? ofCluster : ofClient;
+        return [{ ...describe(facts, pair), evidence }];
       });
   },
 };
+
+const addressesOf = (run: RunFacts, service: string): number[] =>
+  containersOf(run, service).flatMap(({ addresses }) => addresses);
+
+/** What the client does with the server's old address; undefined if it does not use it. */
+function staleUseOf({ run, control, symptoms }: JudgedRun, pair: Pair): string | undefined {
+  const { client, server } = pair;
+  const lateAt = requestsEndOf(run) - run.timing.afterNs / 2;
+  const before = addressesOf(control, server);
+  const old = before.filter((each) => !addressesOf(run, server).includes(each));
+  const ports = control.flows.filter((each) => isPair(each, pair)).map(({ port }) => port);
+  const hasFollowed = run.flows.some(
+    (flow) => isPair(flow, pair) && !before.includes(flow.address) && ports.includes(flow.port),
+  );
+  if (hasFollowed) return undefined;
+  const stale = run.flows.find(
+    (flow) =>
+      flow.client === client && old.includes(flow.address) && flow.attempts.some((at) => at >= lateAt),
+  );
+  if (stale !== undefined) return `still connects to ${formatIpv4(stale.address)}`;
+  // A member that finds another one or itself at a saved address may never try it again.
+  const isSilent = ofKind(symptoms, 'silence').some(({ silence }) => silence && isPair(silence, pair));
+  if (!isSilent || !arePeers(control, client, server)) return undefined;
+  return membersOf(control, client).flatMap((member) =>
+    old
+      .filter((each) => addressesOf(run, member).includes(each))
+      .map((each) => `no longer talks to ${server}: ${member} has taken ${formatIpv4(each)}`),
+  )[0];
+}
+
+function membersOf(control: JudgedRun['control'], member: string): string[] {
+  return control.wanted
+    .map(({ service }) => service)
+    .filter((each) => each === member || arePeers(control, member, each));
+}
+
+/** All pairs of a cluster make one finding. */
+function ofCluster(facts: JudgedRun, { client }: Pair): Omit<Match, 'evidence'> {
+  const members = membersOf(facts.control, client);
+  const override = fixedAddresses(facts, members);
+  const otherwise = 'let them know each other by name, and look it up for each connection';
+  return {
+    service: members[0]!,
+    key: 'networks',
+    title: `${members.join(', ')} keep each other's old addresses`,
+    remedy: override ? 'give each a fixed `ipv4_address`' : otherwise,
+    ...(override && { override: { ...override, otherwise } }),
+  };
+}
+
+function ofClient(facts: JudgedRun, { client, server }: Pair): Omit<Match, 'evidence'> {
+  const commands = containersOf(facts.control, client).flatMap((each) => each.commands.flat());
+  const setting = SETTINGS.find(([program]) => program.test(commands.join(' ')))?.[1];
+  const override = setting === undefined && fixedAddresses(facts, [server]);
+  const otherwise =
+    `let ${client} look the name up again `
+    + (setting ? `every few seconds at 127.0.0.11, with ${setting}` : 'for each connection');
+  return {
+    service: client,
+    peer: server,
+    title: `${client} keeps the old address of ${server}`,
+    remedy: override ? `${otherwise}, or give ${server} a fixed \`ipv4_address\`` : otherwise,
+    ...(override && { override: { ...override, otherwise } }),
+  };
+}

@@ -1,9 +1,10 @@
 import { STEADY_NS } from '../facts/control.js';
 import { bothRun, contactsOf, isPair, pairsOf } from '../facts/conversations.js';
 import { requestsEndOf } from '../facts/facts.js';
-import { containersOf } from '../facts/services.js';
+import { containersOf, isRunning } from '../facts/services.js';
+import type { JudgedRun } from '../judge/cell.js';
 import { errorLinesOf } from '../judge/evidence.js';
-import type { Rule } from '../judge/rule.js';
+import type { Match, Rule } from '../judge/rule.js';
 import { OUTAGE } from '../judge/symptom.js';
 import { roughly } from '../report/table.js';
 
@@ -21,41 +22,61 @@ export const rule: Rule = {
       + 'again.',
   },
   match: (facts) => {
-    const { run, cell } = facts;
-    const lateAt = requestsEndOf(run) - Math.max(run.timing.afterNs / 2, STEADY_NS);
-    if (cell.state !== 'not-recovered') return [];
-    return pairsOf(run.flows)
-      .filter((pair) => bothRun(run, pair))
-      .flatMap((pair) => {
-        const { client, server } = pair;
-        const startedAt = Math.max(...containersOf(run, client).map((each) => each.startedAt));
-        const contacts = contactsOf(run, pair).filter((at) => at > startedAt);
-        const wasServed = run.flows.some(
-          (flow) => isPair(flow, pair) && flow.exchanges.some((at) => at > startedAt),
-        );
-        if (
-          startedAt < cell.faultAt
-          || contacts.length === 0
-          || contacts.at(-1)! > lateAt
-          || wasServed
-        )
-          return [];
-        return [
-          {
-            service: client,
-            peer: server,
-            key: 'depends_on',
-            title: `${client} gives up if ${server} is not ready when it starts`,
-            evidence: [
-              `${client} last tried ${server} ${roughly(contacts.at(-1)! - startedAt)} after its start, in vain, `
-                + 'and runs on without it',
-              ...errorLinesOf(facts, client),
-            ],
-            remedy:
-              `let ${client} retry, or exit so that it is restarted; `
-              + 'Docker ignores depends_on at a boot or a restart',
-          },
-        ];
-      });
+    if (facts.cell.state !== 'not-recovered') return [];
+    const refused = triedInVain(facts);
+    return refused.length > 0 ? refused : startedWithout(facts);
   },
 };
+
+function triedInVain(facts: JudgedRun): Match[] {
+  const { run, cell } = facts;
+  const lateAt = requestsEndOf(run) - Math.max(run.timing.afterNs / 2, STEADY_NS);
+  return pairsOf(run.flows)
+    .filter((pair) => bothRun(run, pair))
+    .flatMap((pair) => {
+      const { client, server } = pair;
+      const startedAt = Math.max(...containersOf(run, client).map((each) => each.startedAt));
+      const lastAt = contactsOf(run, pair).at(-1) ?? 0;
+      const wasServed = run.flows.some(
+        (flow) => isPair(flow, pair) && flow.exchanges.some((at) => at > startedAt),
+      );
+      if (startedAt < cell.faultAt || lastAt <= startedAt || lastAt > lateAt || wasServed) return [];
+      const seen = `last tried ${server} ${roughly(lastAt - startedAt)} after its start, in vain`;
+      return [matchOf(facts, client, server, seen)];
+    });
+}
+
+/** No flow shows an attempt that ends at the lookup, or goes to an outside service. */
+function startedWithout(facts: JudgedRun): Match[] {
+  const { run, cell, variant } = facts;
+  if (variant.coldStart === undefined) return [];
+  const { services, without: server } = variant.coldStart;
+  const backAt = cell.faultAt + variant.lastingNs;
+  const hasGivenUp = (client: string): boolean => {
+    const calls = run.outside.calls.filter((each) => each.client === client && each.service === server);
+    const moments = [...contactsOf(run, { client, server }), ...calls.map(({ at }) => at)];
+    return (
+      (calls.length > 0 || bothRun(run, { client, server }))
+      && containersOf(run, client).some((each) => isRunning(each) && each.startedAt < backAt)
+      && moments.every((at) => at < backAt)
+    );
+  };
+  return services
+    .filter(hasGivenUp)
+    .map((client) => matchOf(facts, client, server, `has not tried ${server} since that is back`));
+}
+
+function matchOf(facts: JudgedRun, client: string, server: string, seen: string): Match {
+  return {
+    service: client,
+    peer: server,
+    key: 'depends_on',
+    title: `${client} gives up if ${server} is not ready when it starts`,
+    evidence: [`${client} ${seen}, and runs on without it`, ...errorLinesOf(facts, client)],
+    remedy:
+      `let ${client} retry, or exit so that it is restarted`
+      + (facts.run.outside.services.includes(server)
+        ? ''
+        : '; Docker ignores depends_on at a boot or a restart'),
+  };
+}

@@ -2,7 +2,7 @@
 
 import { type Cause, type Cell, type Control, type DrillFaultName, type DrillPlan, type DrillTable,
   type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf,
-  serviceImagesOf, servicesOf, targetsOf } from '@netreel/drill';
+  serviceImagesOf, servicesOf, targetsOf, withContrast } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import type { WorkerPool } from '@netreel/explore';
 import { DRILL_FAULT_NAMES, type ProjectSummary } from '@netreel/scenario';
@@ -59,7 +59,7 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
   const subjects = rows.flatMap(({ target, ...row }) => row.faults
     .filter((fault) => options.only?.some((each) => each.service === target.name && each.fault === fault) !== false)
     .map((fault): Subject => ({ target, fault, plan, control })));
-  const judged = await judgeAll(runs, subjects, host);
+  const judged = withContrast(await judgeAll(runs, subjects, host));
   const caveats = caveatsOf(control, judged.flat());
   const drilled = control.containers.filter(({ name }) => !script.clients.includes(name));
   const services = new Set([...rows.map(({ target }) => target).filter(isOfService),

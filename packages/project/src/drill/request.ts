@@ -54,7 +54,7 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
   const script = new DrillScript(new WrittenScenario(source, scenario.lab));
   const { lastingNs, delayNs, withinNs } = request;
   const plan: DrillPlan = { lastingNs, delayNs, withinNs, preset, idleNs: shape.idle,
-    accepted: shape.accept, startTimesNs: scenario.lab.startTimes ?? {},
+    accepted: shape.accept, startTimesNs: scenario.lab.startTimes ?? {}, networks: project?.networks,
     services: project?.services.filter(({ name }) => !project.selection.tests?.includes(name))
       .map(({ name, settings }) => ({ name, settings })) ?? [] };
   const options: DrillOptions = { ...request, hosts, plan, project, faults,

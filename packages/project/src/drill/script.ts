@@ -69,9 +69,10 @@ export class DrillScript {
       const workload = workloadOf(step);
       if (workload === undefined) return step;
       const leadNs = new Map(timing.leadsNs).get(String(workload['name'])) ?? 0;
-      if (!timing.isIdle) return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs) } };
-      const pause = { after: writeDuration(leadNs + timing.warmupNs), for: writeDuration(timing.lastingNs) };
-      return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs - timing.lastingNs), pause } };
+      const idle = timing.isIdle ? { afterNs: 0, forNs: timing.lastingNs } : timing.pause;
+      if (!idle) return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs) } };
+      const pause = { after: writeDuration(leadNs + timing.warmupNs + idle.afterNs), for: writeDuration(idle.forNs) };
+      return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs - idle.forNs), pause } };
     });
     const waitNs = Math.max(Math.ceil((requestsNs + timing.tailNs) / SECOND) * SECOND, this.leastWaitNs);
     const added = injections.map(({ at, step }) => ({ at: writeDuration(at), ...step }));

@@ -4,7 +4,7 @@
 import { type CellFacts, type JudgedVariant, STEADY_NS, type Subject, type Timing, UNEXPLAINED,
   type Variant, type Written, describeCheck, faultMoment, faultOf, hasFailed, isOpenFailure,
   isRunning, judgeVariant, longestReplacementNs, ruleOf, skippedVariant, supersedes,
-  unfinishedVariant } from '@netreel/drill';
+  unfinishedVariant, withOwnBlame } from '@netreel/drill';
 import type { QuirkName } from '@netreel/sim';
 import { bugBehind } from './known-bugs.js';
 import { DrillRuns, type Run } from './runs.js';
@@ -37,7 +37,9 @@ export async function runVariants(
   );
   const varies = plan.preset.triesVariants || fault.alwaysVaries;
   if (first.facts === undefined || isConclusive || !varies) return [first];
-  const variants = fault.variants?.(subject, first.variant, first.facts.run) ?? [];
+  const variants = (fault.variants?.(subject, first.variant, first.facts.run) ?? []).filter(
+    ({ isHard }) => !isHard || first.cell.state !== 'not-recovered',
+  );
   const results = await Promise.all(
     variants.map(async (each) =>
       (await isFeasible(runs, subject, each)) ? [await run(each)] : [],
@@ -49,7 +51,9 @@ export async function runVariants(
       ({ name }) =>
         `the variant ${name} is left out: the workloads do not run that way even without a fault`,
     );
-  return [first, ...results.flat()].map((each) => ({
+  const followUps = results.flat().flatMap(({ facts }) => (facts && fault.followUps?.(facts)) ?? []);
+  const all = [first, ...results.flat(), ...(await Promise.all(followUps.map(run)))];
+  return withOwnBlame(all).map((each) => ({
     ...each,
     cell: { ...each.cell, notes: [...each.cell.notes, ...notes] },
   }));
@@ -105,7 +109,8 @@ async function runVariant(
     ? variant.lastingNs
     : Math.max(plan.lastingNs, variant.lastingNs, graceNs, reactionNs.usual);
   const tailNs = Math.max(control.timing.tailNs, variant.tailNs ?? 0);
-  const shortTiming: Timing = { ...control.timing, lastingNs, tailNs, ...(isIdle && { isIdle }) };
+  const idling = isIdle ? { isIdle } : variant.pause && { pause: variant.pause };
+  const shortTiming: Timing = { ...control.timing, lastingNs, tailNs, ...idling };
   const short = judged(subject, variant, await runs.run(shortTiming, injections, conditions));
   if (isFinal(short)) return short;
   const afterNs = plan.withinNs + STEADY_NS;
@@ -115,7 +120,7 @@ async function runVariant(
   const long = control.swarm && judged(subject, variant, run);
   if (long !== undefined && !hasFailed(long.cell)) return long;
   // Idling is itself a fault, so the run that it is compared with has steady requests.
-  const usualTiming = isIdle ? { ...control.timing, afterNs } : timing;
+  const usualTiming = idling ? { ...control.timing, afterNs } : timing;
   const usual = await runs.run(usualTiming, [], conditions);
   const longControl = usual.facts && runs.controlOf(usual.facts);
   if (longControl?.problems.length === 0) {

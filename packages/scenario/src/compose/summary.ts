@@ -39,6 +39,8 @@ export interface ProjectSummary {
   readonly name: string;
   readonly files: readonly string[];
   readonly services: readonly ServiceSummary[];
+  /** By their keys. `subnet` is the first of IPv4 that the files declare. */
+  readonly networks: Readonly<Record<string, { readonly isExternal: boolean; readonly subnet?: string }>>;
   readonly hostCount: number;
   readonly warnings: readonly string[];
   /** The version of its files, if it is a stack. */
@@ -79,6 +81,10 @@ export function summariseProject(scenario: unknown, folder: string, environment:
         secretFiles: secretFilesOf(snapshot, settings) };
     });
   return { name: project.name, files: files.map((file) => basename(file)), services, hostCount, warnings, selection,
+    networks: Object.fromEntries(Object.entries(project.networks).map(([key, { external, ipam }]) => {
+      const subnet = ipam?.config?.find((each) => each.subnet?.includes('.'))?.subnet;
+      return [key, { isExternal: Boolean(external), ...(subnet && { subnet }) }];
+    })),
     stackVersion: snapshot.stack?.version,
     isRenamed: !selection.isStack && selection.project !== undefined
       && ownNameOf(selection, folder, environment) !== project.name,

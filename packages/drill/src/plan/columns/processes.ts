@@ -2,7 +2,9 @@
 
 import { SECOND } from '@netreel/sim';
 import { swarmServiceOf } from '../../facts/tasks.js';
+import { startsWithoutDependency } from '../cold-starts.js';
 import { type Column, WHOLE_SERVICE_ONLY, forServiceAndReplica } from '../column.js';
+import { longStops, withSilentUpstream } from '../long-stop.js';
 import { awaitedOf, withoutTraffic } from '../preconditions.js';
 import { otherOrders, slowStart } from '../starts.js';
 import { faultStep, lasting } from '../variant.js';
@@ -24,8 +26,11 @@ export const kill = forServiceAndReplica({
     return [
       ...awaitedOf(subject).map((service) => slowStart(subject, plain, service, SLOWER_NS)),
       ...otherOrders(subject, plain, run),
+      ...startsWithoutDependency(subject, run),
+      ...longStops(subject),
     ];
   },
+  followUps: withSilentUpstream,
   doubt: withoutTraffic,
 });
 

@@ -5,6 +5,7 @@ import { shellWord } from '@netreel/lab';
 import { SIMULATED_PREFIX, writeDuration } from '@netreel/sim';
 import { swarmServiceOf } from '../../facts/tasks.js';
 import { type Column, WHOLE_SERVICE_ONLY } from '../column.js';
+import { downAndUp } from '../down-up.js';
 import { awaitedOf, withoutTraffic } from '../preconditions.js';
 import { UPDATE_MAX_NS, rollingUpdate, updateVariants } from '../rolling-update.js';
 import { type Subject, hostsOf, longestGraceNs, servicesOf } from '../subject.js';
@@ -26,7 +27,8 @@ export const redeploy: Column = {
         ({ hasOwnNetwork, networks }) =>
           hasOwnNetwork && networks.some((each) => each.fixedAddress === ''),
       );
-      return canMove && awaitedOf(subject).length > 0 ? [recreation(subject, true)] : [];
+      const moved = canMove && awaitedOf(subject).length > 0 ? [recreation(subject, true)] : [];
+      return [...moved, ...downAndUp(subject)];
     },
     alwaysVaries: true,
     obstacle: obstacleToRedeploy,

@@ -1,0 +1,16 @@
+services:
+  web:
+    image: node:22
+    restart: always
+    ports: ["8080:80"]
+    command:
+      - node
+      - -e
+      - |
+        http.createServer(async (_, out) => {
+          await fetch('http://ads/').then((answer) => answer.text()).catch(() => {});
+          out.end('page');
+        }).listen(80);
+  ads:
+    image: nginx
+    restart: always

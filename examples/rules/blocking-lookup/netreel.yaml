@@ -1,0 +1,9 @@
+# netreel drill --service ads --fault kill --lasting 3s --within 20s
+# Evidence against ads: and none with a quick DNS server
+defaults: 3
+hosts: 1
+engine: 28
+images: any
+compose: .
+steps:
+  - workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 9s }

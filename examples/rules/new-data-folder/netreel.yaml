@@ -1,0 +1,9 @@
+# netreel drill --service db --fault redeploy --lasting 3s --within 20s
+# Evidence against db: that is its host name
+defaults: 3
+hosts: 1
+engine: 28
+images: any
+compose: .
+steps:
+  - workload: { name: count, from: router, to: "tcp://host1:6379", send: INCR n, rate: 2/s, for: 9s }

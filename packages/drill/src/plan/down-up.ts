@@ -1,0 +1,38 @@
+// The variant in which the whole Compose project is taken down and brought up again.
+
+import { shellWord } from '@netreel/lab';
+import { SECOND } from '@netreel/sim';
+import { hostSendsRequests } from './preconditions.js';
+import { type Subject, hostsOf, longestGraceNs, servicesOf, startTimeNs } from './subject.js';
+import { INSTANT_NS, type Variant } from './variant.js';
+
+/** It is equal for all rows, which therefore share its run. Compose knows only one host. */
+export function downAndUp(subject: Subject): Variant[] {
+  const { control, plan, target } = subject;
+  const containers = control.containers.filter(({ service }) =>
+    plan.services.some(({ name }) => name === service),
+  );
+  const project = { ...target, containers };
+  const [host, ...others] = hostsOf(project);
+  if (!plan.preset.triesHardVariants || others.length > 0 || hostSendsRequests(subject)) return [];
+  // With names, Compose leaves the networks, to which the scenario's tests may be attached.
+  const names = servicesOf(project).map(shellWord).join(' ');
+  const command = `docker compose down ${names} && docker compose up -d ${names}`;
+  const inTurnNs = containers.reduce(
+    (sum, { service, graceNs, health }) =>
+      sum + graceNs + startTimeNs(plan, service) + (health?.intervalNs ?? 0),
+    0,
+  );
+  return [
+    {
+      name: 'down-up',
+      action: 'the project is taken down and brought up again',
+      effect: 'down-up',
+      isHard: true,
+      lastingNs: INSTANT_NS,
+      graceNs: longestGraceNs(project),
+      reactionNs: { usual: 0, longest: Math.ceil(inTurnNs / SECOND) * SECOND },
+      steps: [{ afterNs: 0, step: { [host!]: command } }],
+    },
+  ];
+}

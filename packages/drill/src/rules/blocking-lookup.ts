@@ -1,0 +1,44 @@
+import { lateRequestsOf } from '../facts/late-requests.js';
+import type { Rule } from '../judge/rule.js';
+import { servicesOf } from '../plan/subject.js';
+
+export const rule: Rule = {
+  id: 'blocking-lookup',
+  explains: [],
+  docs: {
+    summary: 'A system does without a stopped service only while the upstream DNS server answers.',
+    why:
+      "Docker's DNS server does not know the name of a stopped container, and forwards the "
+      + 'question. Without an answer each lookup takes seconds, and a program that waits for it '
+      + 'misses its failover or its fallback.',
+    remedy:
+      'Give the service a fixed address, and let its clients use that instead of its name. Or '
+      + 'let them look the name up in the background, with a short timeout.',
+  },
+  match: (facts) => {
+    const { variant, run, target } = facts;
+    const failing = lateRequestsOf(facts).find(
+      ({ workload, sent, failures }) =>
+        variant.servedWithDns?.includes(workload) && failures.length > sent / 2,
+    );
+    if (failing === undefined) return [];
+    const { workload, sent, failures } = failing;
+    const { name } = target;
+    const containers = run.containers.filter((each) =>
+      run.activity.some(({ container, hasLookups }) => hasLookups && container === each.name),
+    );
+    return [
+      {
+        service: name,
+        key: 'networks',
+        title: `the system does without ${name} only while the upstream DNS server answers`,
+        evidence: [
+          `${failures.length} of the last ${sent} requests of ${workload} during the stop failed `
+            + `(${failures[0]!}), and none with a quick DNS server`,
+          `names were looked up by ${servicesOf({ containers }).join(', ')}`,
+        ],
+        remedy: `give ${name} a fixed address, and let its clients use that instead of its name`,
+      },
+    ];
+  },
+};
