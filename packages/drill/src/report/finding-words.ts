@@ -39,7 +39,7 @@ export function findingParts(
 
 function trialLines({ helps, passed, uncovered, obstacle }: RemedyTrial, count: number): string[] {
   if (obstacle !== undefined) return [`it could not be tried: ${obstacle}`];
-  if (!helps) return ['that change of the Compose file is not enough'];
+  if (!helps) return ['the usual change of the Compose file did not help, and is not advised'];
   const rest = passed < count ? `; another cause remains in ${count - passed}` : '';
   return [
     `with this, ${counted(passed, 'cell')} ${passed === 1 ? 'passes' : 'pass'}${rest}`,

@@ -2,9 +2,9 @@
 
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { type DrillTable, type Finding, type RemedyTrial, type Written, failsUnaccepted, keyOf }
-  from '@netreel/drill';
-import { UserError, writeUserFile } from '@netreel/errors';
+import { type DrillTable, type Finding, type RemedyTrial, UNEXPLAINED, type Written, failsUnaccepted,
+  keyOf, ruleOf } from '@netreel/drill';
+import { EXIT, UserError, writeUserFile } from '@netreel/errors';
 import { movedTo, writeScenario } from '@netreel/explore';
 import { type ProjectSummary, projectKeyOf } from '@netreel/scenario';
 import { stringify } from 'yaml';
@@ -26,22 +26,34 @@ export async function tryRemedies(context: ProjectContext, drill: PreparedDrill,
     && project?.services.some(({ name }) => name === service));
   if (!triesRemedies || tried.length === 0) return { findings };
   const [overrideFile, scenarioFile] = [join(folder, OVERRIDE_FILE), join(folder, SCENARIO_FILE)];
-  writeUserFile(overrideFile, overrideText(tried, project!));
   writeUserFile(scenarioFile, remediedScenario(drill, scenarioFile, folder));
-  let trialOf: (finding: Finding) => RemedyTrial;
-  try {
-    // The written scenario has the choices of the command line already.
-    const { lastingNs, delayNs, withinNs } = drill.options;
-    const mended = prepareDrill(context, { lastingNs, delayNs, withinNs, file: scenarioFile });
-    const plan = { ...drill.options.plan, services: mended.options.plan.services };
-    const options = { ...drill.options, plan, only: tried.flatMap(({ cells }) => cells) };
-    const result = await execute({ ...mended, options });
-    trialOf = (finding) => judgeRemedy(finding, findings, result);
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    trialOf = () => ({ helps: false, passed: 0, uncovered: [], obstacle: error.message });
-  }
-  const judged = findings.map((each) => (tried.includes(each) ? { ...each, trial: trialOf(each) } : each));
+  const results = new Map<Finding, Finding>();
+  const attempt = async (group: readonly Finding[]): Promise<void> => {
+    writeUserFile(overrideFile, overrideText(group, project!));
+    try {
+      // The written scenario has the choices of the command line already.
+      const { lastingNs, delayNs, withinNs } = drill.options;
+      const mended = prepareDrill(context, { lastingNs, delayNs, withinNs, file: scenarioFile });
+      const plan = { ...drill.options.plan, services: mended.options.plan.services };
+      const options = { ...drill.options, plan, only: group.flatMap(({ cells }) => cells) };
+      const result = await execute({ ...mended, options });
+      for (const each of group) {
+        const trial = judgeRemedy(each, findings, result);
+        results.set(each, { ...(trial.helps || trial.obstacle ? each : withoutOverride(each)), trial });
+      }
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      const breaksSystem = error.exit === EXIT.failed;
+      const trial = { helps: false, passed: 0, uncovered: [], obstacle: error.message };
+      for (const each of group) {
+        // A remedy that breaks the system must not cost the others their trial.
+        if (breaksSystem && group.length > 1) await attempt([each]);
+        else results.set(each, { ...(breaksSystem ? withoutOverride(each) : each), trial });
+      }
+    }
+  };
+  await attempt(tried);
+  const judged = findings.map((each) => results.get(each) ?? each);
   const helpful = judged.filter(({ trial }) => trial?.helps);
   if (helpful.length === 0) {
     for (const file of [overrideFile, scenarioFile]) rmSync(file);
@@ -51,15 +63,21 @@ export async function tryRemedies(context: ProjectContext, drill: PreparedDrill,
   return { findings: judged, overrideFile: relative('.', overrideFile) };
 }
 
+/** A change that did not help is not advised. */
+function withoutOverride({ override, remedy: _remedy, location, ...finding }: Finding): Finding {
+  const remedy = override!.otherwise;
+  return remedy === undefined ? finding : { ...finding, remedy, location };
+}
+
 function overrideText(findings: readonly Finding[], { stackVersion }: ProjectSummary): string {
-  const services = new Map<string, Written>();
-  for (const { service, override } of findings) {
-    services.set(service, merged(services.get(service) ?? {}, override!.service));
-  }
-  const volumes = findings.flatMap(({ override }) => Object.entries(override!.volumes ?? {}));
+  const filled = (mappings: Record<string, Written>): Written =>
+    Object.fromEntries(Object.entries(mappings).filter(([, each]) => Object.keys(each).length > 0));
+  const changes = findings.map(({ service: name, override }) => {
+    const { service, services = {}, volumes = {}, networks = {} } = override!;
+    return filled({ services: merged(filled({ [name]: service }), services), volumes, networks });
+  });
   // Docker merges only stack files of one version.
-  const content = { version: stackVersion, services: Object.fromEntries(services),
-    ...(volumes.length > 0 && { volumes: Object.fromEntries(volumes) }) };
+  const content = { version: stackVersion, ...changes.reduce(merged) };
   // The values are interpolated already.
   const text = stringify(content, { lineWidth: 0, version: '1.1' }).replaceAll('$', () => '$$');
   return `# Remedies that netreel drill has tried. Copy them into your Compose file.\n${text}`;
@@ -87,7 +105,10 @@ function judgeRemedy(finding: Finding, known: readonly Finding[], { judged }: Dr
     finding.cells.some(({ service, fault }) => service === first!.cell.service && fault === first!.cell.fault));
   const causes = new Map(own.flat().flatMap((variant) => variant.causes).map((cause) => [keyOf(cause), cause]));
   if (own.length < finding.cells.length) return { helps: false, passed: 0, uncovered: [], obstacle: 'interrupted' };
-  return { helps: !causes.has(keyOf(finding)),
-    passed: own.filter((variants) => !variants.some(({ cell }) => failsUnaccepted(cell))).length,
-    uncovered: [...causes.values()].filter((cause) => !known.some((each) => keyOf(each) === keyOf(cause))) };
+  const passed = own.filter((variants) => !variants.some(({ cell }) => failsUnaccepted(cell))).length;
+  const uncovered = [...causes.values()].filter((cause) => !known.some((each) => keyOf(each) === keyOf(cause)));
+  // The same failure may go on in a form that its rule does not recognise.
+  const isDisguised = passed === 0 && !ruleOf(finding.rule)?.isConclusive
+    && uncovered.some(({ rule }) => rule === UNEXPLAINED);
+  return { helps: !causes.has(keyOf(finding)) && !isDisguised, passed, uncovered };
 }
