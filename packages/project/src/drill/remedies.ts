@@ -64,8 +64,9 @@ export async function tryRemedies(context: ProjectContext, drill: PreparedDrill,
 }
 
 /** A change that did not help is not advised. */
-function withoutOverride({ override, remedy: _remedy, location, ...finding }: Finding): Finding {
+function withoutOverride({ override, location, ...finding }: Finding): Finding {
   const remedy = override!.otherwise;
+  delete finding.remedy;
   return remedy === undefined ? finding : { ...finding, remedy, location };
 }
 
