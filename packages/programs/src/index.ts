@@ -53,3 +53,4 @@ export { LATE } from './program/load/reasons.js';
 export type { ExchangePlan, ExchangeRecord } from './program/load/exchange.js';
 export { CookieJar } from './program/load/http/cookies.js';
 export { parseAddress } from './program/http/address.js';
+export { writingRequestOf } from './program/load/content/writes.js';

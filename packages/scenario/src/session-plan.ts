@@ -56,6 +56,11 @@ export class SessionReader {
     return plans;
   }
 
+  /** Requests that may use the values of `earlier` ones. */
+  after(earlier: readonly RequestPlan[], path: readonly string[], requests: readonly WrittenRequest[]): RequestPlan[] {
+    return this.read(path, requests, new Set([...this.known, ...earlier.flatMap(({ save }) => Object.keys(save))]));
+  }
+
   /** Texts that are filled after the login, when the values named in `saved` are known too. */
   checkTexts(path: readonly string[], texts: readonly string[], saved: readonly string[]): void {
     this.checkPlaceholders(path, texts, new Set([...this.known, ...saved]));

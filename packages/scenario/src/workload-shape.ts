@@ -1,7 +1,8 @@
 // Workloads and how well they have to be answered, as a scenario writes them.
 
 import { HOUR, MINUTE, SECOND, writeDuration } from '@netreel/sim';
-import { type ClientsPlan, PERCENTILES, type Percentile, type StreamVisit, type VisitPlan } from '@netreel/views';
+import { type ClientsPlan, PERCENTILES, type Percentile, type StreamVisit, type VisitPlan, writingRequestOf }
+  from '@netreel/views';
 import type { Availability, CommandStep, WorkloadCheck } from '@netreel/world';
 import { z } from 'zod';
 import { type Path, checked } from './checked.js';
@@ -9,6 +10,7 @@ import { clientsKeys, clientsPlanOf, workloadCheckOf } from './clients-plan.js';
 import { ScenarioData, type ScenarioSource } from './position.js';
 import { isCheckFile } from './own-check.js';
 import { questionKeys, questionOf, wordsOfQuestion } from './question-shape.js';
+import { contentKeys } from './read-back-shape.js';
 import { type RequestDefaults, requestsShape } from './request-shape.js';
 import { SECRETS_FILE, SECRET_PREFIX } from './secrets.js';
 import { type Mistake, SessionReader, sessionKeys, viaShape } from './session-plan.js';
@@ -51,6 +53,7 @@ export const workloadShape = z.strictObject({
   requests: requestsShape.optional().describe('Requests that are sent in their order each time (default: GET of to)'),
   test: word.optional().describe('A service among the tests of compose, which runs again and again on the host from'),
   stream: streamShape.optional().describe('A WebSocket or event stream, on which a message must arrive each time'),
+  ...contentKeys,
   ...sessionKeys,
   ...clientsKeys,
 });
@@ -90,11 +93,12 @@ export function workloadStep(source: ScenarioSource, path: Path, written: Worklo
   const { command, check } = hasOperations(workload)
     ? checkedWorkloadOf(workload, intervalNs, isCheckFile(file) ? source.textOf(file) : undefined, mistake)
     : { command: steadyLoad(workload, mistake), check: undefined };
-  const { to: targets = [], send, exchange, run } = workload;
+  const { to: targets = [], send, exchange, run, 'read-back': readBack } = workload;
   const isBare = targets[0]?.startsWith('tcp:') && (send ?? exchange ?? run) === undefined;
   return { kind: 'command', host, command: container === '' ? command : `docker exec ${container} ${command}`,
     background: true, expect: {},
     workload: { name, lastsNs, container, ...(check ? { check } : isBare && { isBare }),
+      ...(readBack && { readBackNs: readBack.for }), ...(readBack?.check && { checksReadBack: true }),
       ...(check && targets.length > 0 && { targets }) } };
 }
 
@@ -142,7 +146,8 @@ export function readCheckedWorkload(value: object, hasModel: boolean): CheckedWo
 
 function checkedWorkloadOf(workload: Workload, intervalNs: number, modelSource: string | undefined,
   mistake: Mistake): CheckedWorkload {
-  for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test'] as const) {
+  for (const key of ['send', 'exchange', 'run', 'local-port', 'slow', 'requests', 'stream', 'test', 'read-back',
+    'describe-answers'] as const) {
     if (workload[key] !== undefined) throw mistake([key], `${key} belongs to a workload without operations`);
   }
   const plan = clientsPlanOf(workload, intervalNs, mistake);
@@ -169,9 +174,13 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
   if (!ADDRESS.test(to)) throw mistake(['to'], EXPECTED_TARGET);
   const question = questionOf(workload, to, mistake);
   const httpKey = firstKeyOf({ ...workload, ...(workload.run && { secrets: undefined }) },
-    { ...sessionKeys, requests: requestsShape, stream: streamShape });
+    { ...sessionKeys, requests: requestsShape, stream: streamShape, 'read-back': contentKeys['read-back'] });
   const hasStream = workload.stream !== undefined || isWebSocketUrl(to);
   if (hasStream && send !== undefined) throw mistake(['send'], 'a message is written as stream: { send: TEXT }');
+  const contentKey = (['read-back', 'describe-answers'] as const).find((key) => workload[key]);
+  if (contentKey && (hasStream || to.startsWith('tcp:'))) {
+    throw mistake([contentKey], `${contentKey} belongs to HTTP without a stream`);
+  }
   if (to.startsWith('tcp:')) {
     if (httpKey !== undefined) throw mistake([httpKey], `${httpKey} belongs to HTTP`);
     if (keepsAlive) throw mistake(['keep-alive'], 'keep-alive belongs to HTTP');
@@ -183,6 +192,7 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
     pause && `--pause ${writeDuration(pause.after)}+${writeDuration(pause.for)}`,
     via && `--via ${via.join(',')}`,
     keepsAlive && '--keep-alive',
+    workload['describe-answers'] && '--describe',
     slow && `--slow ${writeDuration(slow)}`,
     /[&;()<>|$`*?\\#~]/.test(to) ? inQuotes(httpUrlOf(to)) : httpUrlOf(to),
     (hasStream || httpKey)
@@ -194,7 +204,17 @@ function steadyLoad(workload: Workload, mistake: Mistake): string {
 function visitPlanOf(workload: Workload, to: string, mistake: Mistake): VisitPlan {
   const { name, redirects = false, requests = [{ http: to, redirects }] } = workload;
   const sessions = new SessionReader(workload, 'steady', mistake);
-  return { name, ...sessions.plan, requests: sessions.sequence(['requests'], requests) };
+  const plan = { name, ...sessions.plan, requests: sessions.sequence(['requests'], requests) };
+  const readBack = workload['read-back'];
+  if (readBack === undefined) return plan;
+  if (writingRequestOf(plan.requests) === undefined) {
+    throw mistake(['read-back'], 'read-back needs a POST, PUT or PATCH with $uuid or $id in its URL or body');
+  }
+  const reads = sessions.after(plan.requests, ['read-back', 'requests'], readBack.requests ?? []);
+  if (reads.some(({ method, ok, save }) => method !== 'GET' || ok.length + Object.keys(save).length > 0)) {
+    throw mistake(['read-back', 'requests'], 'expected GET requests without ok and save');
+  }
+  return { ...plan, readBack: { forNs: readBack.for, requests: reads } };
 }
 
 function streamVisitOf(workload: Workload, to: string, mistake: Mistake): StreamVisit {

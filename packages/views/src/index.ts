@@ -30,7 +30,7 @@ export type { CapturedDevice } from './capture/device-capture.js';
 export { QUIET_KINDS, RECORD_KINDS, Timeline, kindOf, tellRecord } from './timeline/timeline.js';
 export type { TimelineLine } from './timeline/timeline.js';
 export { type Question, type Turn, flawOfTurns, wordsOfTurns } from '@netreel/programs';
-export { type FormPart, type ShellWord, type StreamPlan, type StreamVisit, type Upload, compileFilter,
+export { type FormPart, type ShellWord, type StreamPlan, type StreamVisit, type Upload, compileFilter, writingRequestOf,
   multipartBody, parseCommands } from '@netreel/programs';
 export { CommandResults, type RecordedCommand } from './command-results.js';
 export { Consequences, earliest } from './difference.js';

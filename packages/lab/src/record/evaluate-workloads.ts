@@ -4,8 +4,8 @@ import { EXIT, UserError } from '@netreel/errors';
 import { describeFault } from '@netreel/host';
 import { ownModel } from '@netreel/scenario';
 import { SECOND } from '@netreel/sim';
-import { type Anomaly, judgeClientHistory } from '@netreel/checkers';
-import { readClientHistory } from '@netreel/views';
+import { type Anomaly, judgeClientHistory, judgeReadBack } from '@netreel/checkers';
+import { readClientHistory, readLoad } from '@netreel/views';
 import type { Scenario, StepResult, WorkloadCheck } from '@netreel/world';
 import { endOfFault } from '../fault-span.js';
 import type { CheckOutcome } from '../outcome.js';
@@ -20,10 +20,11 @@ const DISTURBANCE = /\b(kill|stop|restart|pause|rm|disconnect|update|scale|reboo
 export function evaluateWorkloads(scenario: Scenario, results: readonly StepResult[]): CheckOutcome[] {
   return [...scenario.steps, ...scenario.meanwhile ?? []].flatMap((step): CheckOutcome[] => {
     const workload = step.kind === 'command' ? step.workload : undefined;
-    if (workload?.check === undefined) return [];
-    const name = `${workload.check.name} of ${workload.name}`;
+    const check: WorkloadCheck | undefined = workload?.checksReadBack ? { name: 'no-lost-writes' } : workload?.check;
+    if (workload === undefined || check === undefined) return [];
+    const name = `${check.name} of ${workload.name}`;
     const result = results.find(({ step: each }) => each.kind === 'command' && each.workload?.name === workload.name);
-    const anomaly = anomalyIn(result, workload.check);
+    const anomaly = anomalyIn(result, check);
     if (anomaly === undefined) return [{ name, held: true, detail: '' }];
     const at = anomaly.operations.find(({ isWrong }) => isWrong)?.end ?? result?.endedAt;
     return [{ name, held: false, detail: `${anomaly.kind}: ${anomaly.detail}`, ...(at === undefined ? {} : { at }),
@@ -34,6 +35,8 @@ export function evaluateWorkloads(scenario: Scenario, results: readonly StepResu
 function anomalyIn(result: StepResult | undefined, { name, model, total }: WorkloadCheck): Anomaly | undefined {
   const history = readClientHistory(result?.stdout ?? '');
   if (history === undefined) {
+    const readBack = readLoad(result?.stdout ?? '')?.readBack;
+    if (readBack !== undefined) return judgeReadBack(readBack);
     const why = result === undefined || result.exit < 0 ? 'did not come to their end'
       : `ended with exit status ${result.exit}`;
     return { kind: 'no history', detail: `the workload's clients ${why}`, operations: [] };

@@ -192,7 +192,8 @@ export class ScenarioOperator implements Operator {
 
   private limitOf({ startedAt, step }: Running): SimTime {
     const { workload } = step;
-    return startedAt + this.scenario.stepLimitNs + (workload?.lastsNs ?? 0) + 2 * (workload?.test?.timeoutNs ?? 0);
+    return startedAt + this.scenario.stepLimitNs + (workload?.lastsNs ?? 0) + (workload?.readBackNs ?? 0)
+      + 2 * (workload?.test?.timeoutNs ?? 0);
   }
 
   private giveUpOn(until: SimTime): void {

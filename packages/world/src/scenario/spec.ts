@@ -55,6 +55,9 @@ export interface Workload {
   readonly name: string;
   /** How long it sends requests. The first and final reads of a checked workload come on top. */
   readonly lastsNs: number;
+  /** How long it then reads its writes back, and whether a missing one fails the run. */
+  readonly readBackNs?: number;
+  readonly checksReadBack?: true;
   /** Set if the command is one run of tests, which the operator repeats. */
   readonly test?: TestPlan;
   /** The container in which it runs, on the step's host; empty for that host itself. */

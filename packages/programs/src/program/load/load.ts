@@ -30,8 +30,9 @@ export function* load(sys: Sys, argv: readonly string[]): Operation<number> {
     sys.stderr(`load: ${failure}\n`);
     return 1;
   }
-  const record = yield* new Load(sys, plan, requester).run();
+  const sent = yield* new Load(sys, plan, requester).run();
   requester.close();
+  const record = { ...sent, ...(yield* requester.contents(sys)) };
   sys.stdout(plan.json ? `${JSON.stringify({ ...summarise(record), ...record })}\n` : describeLoad(record));
   return 0;
 }

@@ -22,6 +22,7 @@ export interface LoadPlan extends ConnectionPlan {
   readonly slowNs: number;
   readonly isOnce: boolean;
   readonly json: boolean;
+  readonly describesAnswers: boolean;
 }
 
 export const LOAD_USAGE = `Usage: load [OPTIONS] http[s]://HOST[:PORT][/PATH]
@@ -45,11 +46,11 @@ Sends requests at a steady rate, and tells how they went.
 const REQUESTS_MAX = 50_000;
 const UNITS: Readonly<Record<string, number>> = { s: SECOND, m: MINUTE, h: HOUR };
 const LONG_OPTIONS = { 'rate': 'r', 'for': 'f', 'timeout': 't', 'send': 's', 'pause': 'p', 'via': 'v',
-  'keep-alive': 'k', 'slow': 'w', 'once': '1', 'visit': 'V', 'json': 'j', 'ask': 'a' };
+  'keep-alive': 'k', 'slow': 'w', 'once': '1', 'visit': 'V', 'json': 'j', 'ask': 'a', 'describe': 'd' };
 
 /** A string says what is wrong. */
 export function readPlan(argv: readonly string[]): LoadPlan | string {
-  const parsed = parseOptions(argv, 'jk1', 'rftspvwVa', true, LONG_OPTIONS);
+  const parsed = parseOptions(argv, 'jk1d', 'rftspvwVa', true, LONG_OPTIONS);
   if (typeof parsed === 'string') return parsed;
   const { values, flags, rest } = parsed;
   const words = rest[0]?.startsWith('tcp:') ? rest.slice(1) : [];
@@ -76,5 +77,5 @@ export function readPlan(argv: readonly string[]): LoadPlan | string {
   if (typeof question === 'string') return question;
   return { target: { ...target, text: rest[0]! }, intervalNs, count, timeoutNs, line: values.get('s'),
     pause, via: values.get('v')?.split(',') ?? [], keepsAlive: flags.has('k'), slowNs, isOnce: flags.has('1'),
-    visit, question, json: flags.has('j') };
+    visit, question, json: flags.has('j'), describesAnswers: flags.has('d') };
 }

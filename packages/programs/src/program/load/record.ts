@@ -1,6 +1,8 @@
 // What a load program measured, request by request, and what it says about it.
 
+import type { ReadBackRecord } from '@netreel/checkers';
 import { MILLISECOND, MICROSECOND, SECOND, type SimTime, writeDuration } from '@netreel/sim';
+import type { AnswerSummary } from './content/samples.js';
 
 /** What `load --json` prints, beside a summary for whoever wants no more. */
 export interface LoadRecord {
@@ -22,6 +24,8 @@ export interface LoadRecord {
   readonly requests: readonly number[];
   /** When each request was sent, in rising order; absent where they follow each other by `intervalNs`. */
   readonly sentAt?: readonly SimTime[];
+  readonly answers?: readonly AnswerSummary[];
+  readonly readBack?: ReadBackRecord;
 }
 
 export interface LoadSummary {

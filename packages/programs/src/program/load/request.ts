@@ -3,17 +3,25 @@
 import { type Sys, bytesOf } from '@netreel/process';
 import type { Operation } from '@netreel/sim';
 import { receiveSome } from '../stream/stream.js';
+import { ReadBack } from './content/read-back.js';
+import { AnswerSamples } from './content/samples.js';
+import { Write, type WritingRequest, writingRequestOf } from './content/writes.js';
 import type { Deadline } from './deadline.js';
 import { type Dialer, discard } from './dialer.js';
-import { fetchAnswer } from './http/fetch.js';
+import { type Fetched, fetchAnswer } from './http/fetch.js';
+import { PAGE_LENGTH_MAX, type Session } from './http/session.js';
 import { Sessions } from './http/sessions.js';
 import { HttpTransport } from './http/transport.js';
 import type { LoadPlan } from './plan.js';
 import { inWords } from './reasons.js';
+import type { LoadRecord } from './record.js';
 import { hasStream } from './stream/plan.js';
 import { StreamClient } from './stream/stream-client.js';
 import { CommandClient } from './tcp/command.js';
 import { exchange } from './tcp/exchange.js';
+
+/** Later writes are not read back. */
+const WRITES_MAX = 2000;
 
 export class Requester {
   /** Where the last plain request was redirected to. */
@@ -22,11 +30,16 @@ export class Requester {
   private readonly sessions: Sessions;
   private readonly command: CommandClient | undefined;
   private readonly stream: StreamClient | undefined;
+  private readonly samples: AnswerSamples | undefined;
+  private readonly writing: WritingRequest | undefined;
+  private readonly writes: Write[] = [];
 
   constructor(owner: Sys, private readonly plan: LoadPlan) {
     this.transport = new HttpTransport(owner, plan);
     this.sessions = new Sessions(owner, this.transport, plan.visit, plan.target);
-    const { question } = plan;
+    const { question, visit } = plan;
+    if (plan.describesAnswers) this.samples = new AnswerSamples();
+    this.writing = visit?.readBack && writingRequestOf(visit.requests);
     if (question && 'run' in question) this.command = new CommandClient(owner, this.transport.dialer, plan, question);
     if (hasStream(plan.visit)) this.stream = new StreamClient(owner, this.sessions, plan.visit, plan.timeoutNs);
   }
@@ -50,14 +63,43 @@ export class Requester {
     if (this.stream) return yield* this.stream.ask(sys, this.valuesOf(number), deadline);
     if (visit !== undefined) {
       return yield* this.sessions.use(sys, visit.name, this.valuesOf(number), deadline,
-        (session) => session.sendAll(sys, visit.requests, deadline));
+        (session) => this.visit(sys, session, number, deadline));
     }
+    const textLengthMax = this.samples ? PAGE_LENGTH_MAX : 0;
     const reply = yield* fetchAnswer(sys,
-      { method: 'GET', address: target, headers: {}, body: undefined, isIdempotent: true, textLengthMax: 0 },
+      { method: 'GET', address: target, headers: {}, body: undefined, isIdempotent: true, textLengthMax },
       { transport, deadline, cookies: undefined, follows: () => false });
     if ('reason' in reply) return reply.reason;
     this.redirect = reply.redirect?.text;
-    return reply.head.status < 400 ? undefined : `HTTP ${reply.head.status}`;
+    if (reply.head.status >= 400) return `HTTP ${reply.head.status}`;
+    this.samples?.see(0, `GET ${target.path.split('?')[0]!}`, reply, sys.now());
+    return undefined;
+  }
+
+  /** What the answers said, and what became of the writes. */
+  *contents(sys: Sys): Operation<Pick<LoadRecord, 'answers' | 'readBack'>> {
+    const { sessions, writes, samples, plan: { visit } } = this;
+    const readBack = visit?.readBack
+      && (yield* new ReadBack(sys, sessions, visit.name, writes, visit.login.length > 0).run(visit.readBack.forNs));
+    return { ...(samples && { answers: samples.summaries() }), ...(readBack && { readBack }) };
+  }
+
+  private *visit(sys: Sys, session: Session, number: number, deadline: Deadline): Operation<string | undefined> {
+    const { samples, writing, writes, plan } = this;
+    const { requests, readBack } = plan.visit!;
+    if (!samples && !writing) return yield* session.sendAll(sys, requests, deadline);
+    const write = writing && new Write(number, sys.trueNow(), session, writing, plan.target);
+    if (write && writes.length < WRITES_MAX) writes.push(write);
+    const failure = yield* session.sendAll(sys, requests, deadline, (place: number, answer: Fetched) => {
+      const request = requests[place]!;
+      samples?.see(place, `${request.method} ${request.url.replace(/^\w+:\/\/[^/]*|\?.*/g, '')}`, answer, sys.now());
+      write?.see(place, request, answer, sys.trueNow());
+    });
+    if (write === undefined) return failure;
+    if (failure === undefined) write.acknowledgedAt = sys.trueNow();
+    const reads = requests.slice(writing!.place).filter(({ method }) => method === 'GET');
+    write.end(requests[writing!.place]!, [...readBack!.requests, ...reads]);
+    return failure;
   }
 
   private valuesOf(number: number): Record<string, string> {

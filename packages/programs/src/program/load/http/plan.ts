@@ -61,6 +61,7 @@ export interface SessionPlan {
 export interface VisitPlan extends SessionPlan {
   readonly name: string;
   readonly requests: readonly RequestPlan[];
+  readonly readBack?: { readonly forNs: number; readonly requests: readonly RequestPlan[] };
 }
 
 /** `$name`, `${name}`, or `$$` for a dollar sign. */

@@ -14,7 +14,7 @@ import type { HttpRequest, HttpTransport, OpenAnswer } from './transport.js';
 
 /** RFC 9110 section 9.2.2. */
 const IDEMPOTENT = ['GET', 'HEAD', 'OPTIONS', 'PUT', 'DELETE'];
-const PAGE_LENGTH_MAX = 16 * 1_048_576;
+export const PAGE_LENGTH_MAX = 16 * 1_048_576;
 const LOGIN_PAGE = /^[^?]*\b(?:log|sign)[-_]?in(?:\.\w+|\/)?(?:\?|$)/i;
 
 export class Session {
@@ -26,15 +26,19 @@ export class Session {
     readonly cookies: CookieJar | undefined, readonly values: Map<string, string>) {}
 
   /** Sends requests in their order, up to the first that fails. Returns why it did. */
-  *sendAll(sys: Sys, requests: readonly RequestPlan[], deadline: Deadline): Operation<string | undefined> {
-    for (const request of requests) {
+  *sendAll(sys: Sys, requests: readonly RequestPlan[], deadline: Deadline,
+    onSuccess?: (place: number, answer: Fetched) => void): Operation<string | undefined> {
+    for (const [place, request] of requests.entries()) {
       const { method, url, ok, save } = request;
       const readsText = Object.keys(save).length > 0 || ok.some((pattern) => !('status' in pattern));
       const reply = yield* this.send(sys, filledRequest(request, this.values), deadline,
-        { isIdempotent: IDEMPOTENT.includes(method), textLengthMax: readsText ? PAGE_LENGTH_MAX : 0 });
+        { isIdempotent: IDEMPOTENT.includes(method), textLengthMax: readsText || onSuccess ? PAGE_LENGTH_MAX : 0 });
       if ('reason' in reply) return reply.reason;
       const problem = mismatchOf(ok.map((pattern) => this.filled(pattern)), reply) ?? this.save(request, reply);
-      if (problem === undefined) continue;
+      if (problem === undefined) {
+        onSuccess?.(place, reply);
+        continue;
+      }
       if (reply.head.status < 500) this.isLoggedIn = false;
       return shortened(`${reply.textProblem ?? problem} for ${method} ${url.replace(/^\w+:\/\/[^/]*/, '') || '/'}`);
     }

@@ -1,0 +1,92 @@
+// The writes of a steady workload and the pages that showed them afterwards, as histories of sets.
+
+import type { Anomaly } from './anomaly.js';
+import type { ClientOperation } from './history.js';
+import { findLostWrites } from './lost-writes.js';
+
+export interface SentWrite {
+  /** That of its visit, from 1. */
+  readonly number: number;
+  readonly text: string;
+  readonly sentAt: number;
+  /** Of the writing request, if that succeeded. */
+  readonly answer?: { readonly at: number; readonly status: number; readonly content: number };
+  /** When all requests of its visit had succeeded. */
+  readonly acknowledgedAt?: number;
+}
+
+/** The most that a page showed of one write. */
+export interface Reading {
+  readonly write: number;
+  /** When it first showed that. */
+  readonly at: number;
+  /** 0 without an answer. */
+  readonly status: number;
+  /** How often the page has the write's text. */
+  readonly count: number;
+  readonly content: number;
+}
+
+/** A list, or one kind of the writes' own pages. */
+export interface ReadPage {
+  /** Where its address came from. This names the same page in every run. */
+  readonly source: string;
+  /** For the first write. */
+  readonly path: string;
+  readonly isList: boolean;
+  readonly readings: readonly Reading[];
+}
+
+export interface ReadBackRecord {
+  /** When it read. */
+  readonly rounds: readonly (readonly [from: number, until: number])[];
+  readonly writes: readonly SentWrite[];
+  readonly pages: readonly ReadPage[];
+  /** The traits of answers, which each `content` is an index into. */
+  readonly contents: readonly (readonly string[])[];
+}
+
+/** Each page that shows a write has to show all acknowledged ones, once. */
+export function judgeReadBack({ writes, pages, rounds }: ReadBackRecord): Anomaly | undefined {
+  const showing = pages.filter(({ readings }) => readings.some(({ count }) => count > 0));
+  if (showing.length === 0) {
+    return {
+      kind: 'no final read',
+      operations: [],
+      detail: `no page shows any of ${writes.length} writes; name one under read-back.requests`,
+    };
+  }
+  for (const { path, readings } of showing) {
+    const counts = new Map(readings.map(({ write, count }) => [write, count]));
+    const shown = [...counts.values()].filter((count) => count > 0).sort((a, b) => a - b);
+    // A page may have the text of one write in several places.
+    const places = shown[(shown.length - 1) >> 1]!;
+    const asked = writes.filter(({ number }) => counts.has(number));
+    const result = asked.flatMap(({ number, text }) => {
+      const count = counts.get(number)!;
+      return new Array<string>(count && Math.max(1, Math.floor(count / places))).fill(text);
+    });
+    const anomaly = findLostWrites([
+      ...asked.map(({ text, sentAt, acknowledgedAt }): ClientOperation => ({
+        client: 1,
+        type: 'add',
+        value: text,
+        start: sentAt,
+        end: acknowledgedAt ?? sentAt,
+        outcome: acknowledgedAt === undefined ? 'unknown' : 'ok',
+      })),
+      {
+        client: 0,
+        type: 'read',
+        target: path,
+        phase: 'final',
+        start: rounds[0]![0],
+        end: rounds.at(-1)![1],
+        outcome: 'ok',
+        result,
+      },
+    ]);
+    if (anomaly !== undefined) return anomaly;
+  }
+  return undefined;
+}
