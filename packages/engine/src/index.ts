@@ -73,7 +73,7 @@ export type { FileCall, FileGate } from './file/gate.js';
 export { type DataOutcome, type PowerLossChoices, SECTOR_BYTES, type UnsyncedFile } from './file/unsynced.js';
 export { socketName } from './file/seen-files.js';
 export { unpacked } from './file/written.js';
-export { textIn } from './file/content.js';
+export { type FileContent, textIn } from './file/content.js';
 export { isKept, keepBundle, keptBundle, keptBundles, keptBytes, listingOf, type Listed } from './file/kept.js';
 export { findLayersWith, keepLayer, keptLayer, type LayerEntry, type LayerSource } from './file/kept-layer.js';
 export { type ImageAnswer, type RealImages, type StoredImage, fallsBackToImitation, isRealName }

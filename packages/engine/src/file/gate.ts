@@ -1,5 +1,7 @@
 // What faults and observers can do with the file calls of containers' programs. Calls on a tmpfs pass no gate.
 
+import type { FileContent } from './content.js';
+
 /** A call that changes or syncs something. */
 export type FileCall = 'create' | 'write' | 'truncate' | 'rename' | 'unlink' | 'fsync' | 'sync';
 
@@ -8,7 +10,7 @@ export interface FileGate {
   /** Why a call fails, in strerror(3)'s words. `needsRoom`: it makes a name, or a file longer. */
   refusal(container: string, needsRoom: boolean): string | undefined;
   /** The call is done. `path` is within `tree`. This may throw, to end the calling program. */
-  finished(container: string, call: FileCall, tree: string, path: string): void;
+  finished(container: string, call: FileCall, tree: string, path: string, written?: FileContent): void;
   /** How long a sync takes. */
   syncDelayNs(container: string): number;
   /** A program that cannot wait for its sync has made one: the container stands still instead. */

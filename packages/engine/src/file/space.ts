@@ -87,7 +87,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     if (node === undefined) disk.created(this, place, false);
     else if (place.pair.upper === undefined) this.markCopiedUp(place, disk.wallTime(), node);
     if (node !== undefined || lengthOf(content) > 0) disk.modified(this, place, before, isAppend ? Infinity : 0);
-    return this.finished(lengthOf(content) > 0 ? 'write' : node === undefined ? 'create' : 'truncate', place);
+    return this.finished(lengthOf(content) > 0 ? 'write' : node === undefined ? 'create' : 'truncate', place, content);
   }
 
   /** Adds to the end of a file, of which only what is new is recorded, and nothing when that is empty. */
@@ -119,7 +119,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     const before = sizeIn(content);
     if (this.isReal) {
       const piece = changedPart(content, at, bytes);
-      return this.patch(file, piece.at, piece.bytes, Math.max(before, at + bytes.length));
+      return this.patch(file, piece.at, piece.bytes, Math.max(before, at + bytes.length), bytes);
     }
     // A short text stays one as long as nothing but text comes to its end.
     if (typeof content === 'string' && at === before && before < TEXT_LENGTH_MAX && !this.isKept(file)
@@ -332,10 +332,11 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     this.copyUp(file);
     this.source.emit({ type: 'FileGrown', tree: place.tree, path: place.inner, added: packedText(text) });
     this.source.disk.modified(this, place, content, Infinity);
-    return this.finished('write', place);
+    return this.finished('write', place, text);
   }
 
-  private patch(file: Existing<FileNode>, at: number, bytes: Uint8Array, sizeBytes: number): string | undefined {
+  private patch(file: Existing<FileNode>, at: number, bytes: Uint8Array, sizeBytes: number, written = bytes):
+    string | undefined {
     const { place, node: { content } } = file;
     const { disk } = this.source;
     const refused = (this.isReal ? disk.sparseRoomFor(sizeBytes, bytes.length)
@@ -348,7 +349,7 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     this.source.emit({ type: 'FilePatched', tree: place.tree, path: place.inner, at, bytes: new Uint8Array(bytes),
       sizeBytes });
     disk.modified(this, place, content, sizeBytes);
-    return this.finished(bytes === NOTHING ? 'truncate' : 'write', place);
+    return this.finished(bytes === NOTHING ? 'truncate' : 'write', place, written);
   }
 
   private make(path: string, kind: Exclude<SeenNode['kind'], 'file'>, mode: number,
@@ -362,8 +363,8 @@ export class FileSpace extends SeenFiles<SpaceSource> {
     return this.finished('create', found.place);
   }
 
-  private finished(call: FileCall, { tree, inner }: Place): undefined {
-    this.disk.gateFor(this, tree)?.finished(this.writer!, call, tree, inner);
+  private finished(call: FileCall, { tree, inner }: Place, written?: FileContent): undefined {
+    this.disk.gateFor(this, tree)?.finished(this.writer!, call, tree, inner, written);
   }
 
   /** Brings a node of the tree below into the tree itself, where it can be changed. */

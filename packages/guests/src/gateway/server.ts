@@ -76,7 +76,7 @@ class Listener {
       }
       if (/websocket/i.test(incoming.headers.upgrade ?? '')) this.differs('it opens no WebSocket');
       const request = requestOf(incoming, this.node.buffer.Buffer.concat(chunks));
-      const call = this.router.admit({ ...caller, ...factsOf(this.service, request) });
+      const call = this.router.admit({ ...caller, ...factsOf(this.service, request) }, request);
       response.on('finish', () => call.end('answered', response.statusCode));
       response.on('close', () => call.end('abandoned'));
       if (call.failure === 'refuse') drop(call, response);

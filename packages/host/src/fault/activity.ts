@@ -1,6 +1,6 @@
 // What an observer hears of containers' programs. Observing changes nothing in a history.
 
-import { type ContainerRow, type FileCall, HOST_TREE, volumeTree } from '@netreel/engine';
+import { type ContainerRow, type FileCall, type FileContent, HOST_TREE, volumeTree } from '@netreel/engine';
 import type { SimTime } from '@netreel/sim';
 
 /** One file call that changes or syncs something, or one send on a TCP or UDP socket. */
@@ -13,7 +13,9 @@ export interface Activity {
   readonly kind: 'file' | 'send';
   /** The call and its path, such as `fsync /data/log`; or the peer's port and the first bytes, such as `80 GET /`. */
   readonly label: string;
-  readonly file?: { readonly call: FileCall; readonly path: string };
+  /** The bytes of both are valid only during the observer's call. */
+  readonly file?: { readonly call: FileCall; readonly path: string; readonly written?: FileContent | undefined };
+  readonly send?: { readonly localPort: number; readonly remotePort: number; readonly bytes: Uint8Array };
 }
 
 /** It runs inside the call that it hears of, and must not act on the lab. */

@@ -1,7 +1,7 @@
 // Faults that act on the calls of containers' programs: on their files, their sockets and their share of time. The
 // disk, the kernel and the process table are hooked only while a rule or an observer needs it.
 
-import type { ContainerRow, FileCall, FileGate } from '@netreel/engine';
+import type { ContainerRow, FileCall, FileContent, FileGate } from '@netreel/engine';
 import type { Cut, Impairment, SocketFaults } from '@netreel/kernel';
 import { errnoText } from '@netreel/process';
 import type { Machine, SimTime } from '@netreel/sim';
@@ -59,11 +59,11 @@ export class ProgramFaults implements FileGate, SocketFaults {
     return needsRoom && modes.includes('full') ? errnoText('ENOSPC') : undefined;
   }
 
-  finished(container: string, call: FileCall, tree: string, path: string): void {
+  finished(container: string, call: FileCall, tree: string, path: string, written?: FileContent): void {
     const [row] = this.rowsOf(container);
     if (row === undefined) return;
     if (this.observer !== undefined) {
-      const file = { call, path: pathInContainer(row, tree, path) };
+      const file = { call, path: pathInContainer(row, tree, path), written };
       this.observer({ at: this.machine.trueNow(), host: this.machine.name, container: row.name, kind: 'file', file,
         label: call === 'sync' ? call : `${call} ${file.path}` });
     }
@@ -104,11 +104,11 @@ export class ProgramFaults implements FileGate, SocketFaults {
     return Math.max(0, ...this.tenantsOf(netns).map(({ id }) => (this.stalls.get(id) ?? 0) - this.machine.now()));
   }
 
-  sent(netns: string, remotePort: number, bytes: Uint8Array): void {
+  sent(netns: string, localPort: number, remotePort: number, bytes: Uint8Array): void {
     const row = this.observer && this.tenantsOf(netns)[0];
     if (row === undefined) return;
     this.observer!({ at: this.machine.trueNow(), host: this.machine.name, container: row.name, kind: 'send',
-      label: sendLabel(remotePort, bytes) });
+      label: sendLabel(remotePort, bytes), send: { localPort, remotePort, bytes } });
   }
 
   private cutOf(rule: RuleOf<'stream'> | undefined): Cut | undefined {

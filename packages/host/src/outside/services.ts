@@ -22,7 +22,7 @@ const UNKNOWN_NAMES_MAX = 200;
 export class OutsideServices implements GatewayPort {
   readonly services: readonly OutsideService[];
   /** For onlookers alone. */
-  onCall: ((event: OutsideCallEvent) => void) | undefined = undefined;
+  onCall: ((event: OutsideCallEvent, content?: CallContent) => void) | undefined = undefined;
   private calls = 0;
   private readonly unknownNames = new Set<string>();
   /** Callers whose connection has just escaped a refusal, which its first request must not risk again. */
@@ -69,13 +69,13 @@ export class OutsideServices implements GatewayPort {
     return struck !== undefined;
   }
 
-  admit(call: GatewayCall): AdmittedCall {
+  admit(call: GatewayCall, content?: CallContent): AdmittedCall {
     if (serviceNamed(this.services, call.service)!.isPlaceholder) {
       this.caveat(call.service, 'stand-in', 'a placeholder answered; write the real answers under outside');
     }
     const wasAccepted = this.accepted.delete(callerOf(call));
     return this.record(call, this.strike(call.service, (failure) =>
-      (call.method === '' ? CONNECTION_FAILURES.includes(failure) : failure !== 'refuse' || !wasAccepted)));
+      (call.method === '' ? CONNECTION_FAILURES.includes(failure) : failure !== 'refuse' || !wasAccepted)), content);
   }
 
   caveat(service: string, kind: CaveatKind, detail: string): void {
@@ -94,22 +94,24 @@ export class OutsideServices implements GatewayPort {
     return undefined;
   }
 
-  private record(facts: GatewayCall, strike: Strike | undefined): AdmittedCall {
+  private record(facts: GatewayCall, strike: Strike | undefined, content?: CallContent): AdmittedCall {
     const call = ++this.calls;
     let hasEnded = false;
-    this.emit({ type: 'OutsideCalled', call, ...facts, fault: strike?.rule ?? '' });
+    this.emit({ type: 'OutsideCalled', call, ...facts, fault: strike?.rule ?? '' },
+      content && { target: content.target, body: content.body, failure: strike?.failure });
     return { failure: strike?.failure, delayNs: strike?.delayNs ?? 0, end: (ending, status = 0) => {
       if (!hasEnded) this.emit({ type: 'OutsideCallEnded', call, ending, status });
       hasEnded = true;
     } };
   }
 
-  private emit(event: OutsideCallEvent): void {
+  private emit(event: OutsideCallEvent, content?: CallContent): void {
     this.machine.emit(event);
-    this.onCall?.(event);
+    this.onCall?.(event, content);
   }
 }
 
+type CallContent = Parameters<GatewayPort['admit']>[1] & { readonly failure?: GatewayFailure | undefined };
 type Strike = EffectOf<'outside'> & { readonly rule: string };
 
 const callerOf = ({ service, address, port }: GatewayCall): string => `${service} ${address} ${port}`;

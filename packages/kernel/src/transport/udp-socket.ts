@@ -96,7 +96,7 @@ export class BoundUdpSocket implements UdpSocket {
       if (refusal !== undefined) return refusal;
     }
     // Docker's embedded DNS server has its sockets in the container's namespace.
-    if (this.localAddress !== EMBEDDED_DNS) this.udp.tellSent(port, payload);
+    if (this.localAddress !== EMBEDDED_DNS) this.udp.tellSent(this.localPort, port, payload);
     return source === undefined ? this.udp.send(this, address, port, payload)
       : this.udp.sendSlowly(this, address, port, payload, source);
   }

@@ -132,8 +132,8 @@ export class Udp implements NetworkErrorReceiver {
   }
 
   /** Tells an observer what a socket is about to send. */
-  tellSent(port: number, payload: Uint8Array): void {
-    this.core.socketFaults?.sent(this.netns, port, payload);
+  tellSent(localPort: number, port: number, payload: Uint8Array): void {
+    this.core.socketFaults?.sent(this.netns, localPort, port, payload);
   }
 
   /** Sends one datagram of a bound socket. */

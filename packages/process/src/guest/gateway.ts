@@ -34,6 +34,7 @@ export interface AdmittedCall {
 /** What the router gives to its gateway. */
 export interface GatewayPort {
   readonly services: readonly OutsideService[];
-  admit(call: GatewayCall): AdmittedCall;
+  /** `content` is for onlookers, and is not recorded. */
+  admit(call: GatewayCall, content?: { readonly target: string; readonly body: Uint8Array }): AdmittedCall;
   caveat(service: string, kind: Caveat['kind'], detail: string): void;
 }

@@ -30,7 +30,7 @@ export interface SocketFaults {
   /** How long data that is sent now stays in its socket. */
   heldNs(netns: string): number;
   /** A TCP or UDP socket has taken these bytes. */
-  sent(netns: string, remotePort: number, bytes: Uint8Array): void;
+  sent(netns: string, localPort: number, remotePort: number, bytes: Uint8Array): void;
 }
 
 /** The socket of an impaired connection. */
@@ -129,7 +129,7 @@ export class ImpairedStream {
       this.hold(this.faults?.heldNs(connection.side.netns) ?? 0);
       connection.sendRing.append(bytes, 0, count);
       this.count('out', cut, count);
-      this.faults?.sent(connection.side.netns, connection.remotePort, bytes.subarray(0, count));
+      this.faults?.sent(connection.side.netns, connection.localPort, connection.remotePort, bytes.subarray(0, count));
       pushOut(connection);
     }
     if (taken > left) {
