@@ -319,6 +319,9 @@ importers:
 
   packages/drill:
     dependencies:
+      '@netreel/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@netreel/engine':
         specifier: workspace:*
         version: link:../engine

@@ -38,3 +38,9 @@ export { LEGEND, MARKS, type Tone, consoleLineOf, counted, harmOf, headlineOf, i
   sectionsOf, storyOf, toneOf, unnoticedWords, verdictToneOf, verdictWords }
   from './report/words.js';
 export { RULES } from './rules/all.js';
+export { hasJobs } from './facts/trails.js';
+export { judgeRun } from './judge/cell.js';
+export { type SymptomKind, ofKind } from './judge/symptom.js';
+export type { TrailLine, TrailPair } from './judge/trail-evidence.js';
+export { SubscriptionLog } from './observe/subscriptions.js';
+export { writeNotes } from './report/write-notes.js';

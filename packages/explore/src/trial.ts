@@ -1,6 +1,6 @@
 // One trial of a search: a scenario that runs without a recorded history and is evaluated by the usual checks.
 
-import { DrillWatch } from '@netreel/drill';
+import { DrillWatch, SubscriptionLog } from '@netreel/drill';
 import { type Guests, NodeMaker } from '@netreel/host';
 import { type CutOffRows, CutOffs, labGuests } from '@netreel/guests';
 import { type AnyRecord, BrokenAssertion, type SimTime, Underlay, formatTime } from '@netreel/sim';
@@ -26,6 +26,7 @@ export type TrialOptions = Omit<Job, 'scenario' | 'files'>;
 /** What a trial is made with, beside its scenario. */
 export interface TrialParts {
   readonly branch?: Branch | undefined;
+  readonly drill?: Job['drill'];
   /** The recorded kills of the run whose past this trial repeats. */
   readonly cutOffs?: CutOffRows | undefined;
   /** For a lab that a function acts on: its operator, its guests, and the recorder of its history. */
@@ -62,6 +63,7 @@ export class TrialRun {
   private readonly caveats: CaveatCollector;
   readonly fold: LabFold;
   private probes: TrialProbes | undefined;
+  private readonly subscriptions = new SubscriptionLog();
   private readonly lookaheadNs: number;
 
   constructor(given: Scenario, private readonly parts: TrialParts = {}) {
@@ -74,6 +76,7 @@ export class TrialRun {
     this.guests = guests
       ?? labGuests(new CutOffs(cutOffs, cutOffs && branch?.at), undefined, cpuObserver(() => this.fold));
     const maker = this.maker = new NodeMaker(this.guests);
+    if (parts.drill?.harm) maker.onActivity = this.subscriptions.see;
     // `never` and `sometimes` can match any record. The other checks need few, so the rest are not created.
     const asksForRecords = sink !== undefined || (scenario.never?.length ?? 0) + (scenario.sometimes?.length ?? 0) > 0;
     this.caveats = new CaveatCollector(scenario.lab);
@@ -136,9 +139,11 @@ export class TrialRun {
 
   /** The limit of wall time counts from `startedMs`. */
   finish(options: TrialOptions, startedMs = performance.now()): Verdict {
-    const { world, maker, judge, operator: { results }, scenario } = this;
+    const { world, maker, judge, operator: { results }, scenario, subscriptions } = this;
     const probes = this.begin(options);
-    const watch = options.drill && new DrillWatch(options.drill, { world, maker, judge, results });
+    const first = scenario.steps.findIndex((step) => step.kind === 'command' && step.workload !== undefined);
+    const watch = options.drill && new DrillWatch(options.drill,
+      { world, maker, judge, results, subscriptions, workloadsAt: () => this.operator.earliestStartOf(first) });
     const verdict = this.judgeToEnd(options, startedMs, watch);
     const observation = watch?.observation();
     const caveats = this.caveats.groups();

@@ -1,7 +1,8 @@
 // Which workloads write, and by which texts their writes are recognised in traffic.
 
-import { hasOperations } from '@netreel/scenario';
+import { flag, hasOperations } from '@netreel/scenario';
 import { encodingsOf } from '@netreel/share';
+import { writingRequestOf } from '@netreel/views';
 
 type Workload = Readonly<Record<string, unknown>>;
 
@@ -19,6 +20,30 @@ export function isWriting(workload: Workload): boolean {
     )
   );
 }
+
+/** A steady workload whose answers have a content. */
+export const asksForPages = (workload: Workload): boolean =>
+  !hasOperations(workload)
+  && workload['stream'] === undefined
+  && /^https?:/.test(String(workload['to']));
+
+export function canReadBack(workload: Workload): boolean {
+  if (!asksForPages(workload) || isOff(workload['read-back'])) return false;
+  const requests = ([workload['requests'] ?? []].flat() as (string | Workload)[]).map((each) => {
+    const { http, body, form, multipart, upload }: Workload =
+      typeof each === 'string' ? { http: each } : each;
+    const url = String(http).trim();
+    return {
+      method: url.split(/\s/)[0]!,
+      url,
+      headers: {},
+      body: JSON.stringify([body, form, multipart, upload]),
+    };
+  });
+  return writingRequestOf(requests) !== undefined;
+}
+
+export const isOff = (value: unknown): boolean => flag.safeParse(value).data === false;
 
 /** The source of an expression; empty if no workload has a unique text. */
 export function uniqueTextOf(workloads: readonly Workload[]): string {

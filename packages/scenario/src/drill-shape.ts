@@ -26,6 +26,8 @@ export const drillShape = z.strictObject({
   faults: faults.describe(`The columns, of ${DRILL_FAULT_NAMES.join(', ')} (default: those of the preset)`),
   idle: duration.refine((ns) => ns > 0 && ns <= 24 * HOUR, 'expected a time above 0, and at most 24h')
     .default(11 * MINUTE).describe('The long time without requests, unless the preset is basic (default: 11m)'),
+  redelivery: duration.refine((ns) => ns <= 24 * HOUR, 'expected a time of at most 24h').default(65 * MINUTE)
+    .describe('How long a missing job is waited for, with the preset deep (default: 65m)'),
   remedies: flag.optional()
     .describe('Whether changes of the Compose file are tried (default: true, unless the preset is basic)'),
   'fail-untested': flag.optional()

@@ -52,7 +52,7 @@ export const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   'lab': [...PURE_BASE, 'patterns', 'docker-api', 'docker-cli', 'host', 'world', 'views', 'protocol', 'docker-socket',
     'runtime', 'scenario', 'nodejs', 'guests', 'debug', 'errors', 'native', 'outside', 'share', 'kept-builds', 'images',
     'reach', 'engine', 'checkers'],
-  'drill': [...PURE_BASE, 'engine', 'swarm', 'host', 'world', 'views', 'errors', 'scenario', 'lab'],
+  'drill': [...PURE_BASE, 'engine', 'swarm', 'host', 'world', 'views', 'errors', 'scenario', 'lab', 'checkers'],
   'explore': [...PURE_BASE, 'engine', 'host', 'guests', 'world', 'views', 'scenario', 'lab', 'errors', 'native',
     'share', 'reach', 'checkers', 'drill'],
   'project': [...PURE_BASE, 'engine', 'world', 'views', 'errors', 'images', 'scenario', 'share', 'lab', 'explore',

@@ -42,3 +42,7 @@ export function longestWaitsOf(facts: CellFacts): OutsideCall[] {
 
 export const callWords = ({ method, path }: OutsideCall): string =>
   method === '' ? 'a connection' : `${method} ${path}`;
+
+/** The method and the path, without ids. */
+export const routeOf = ({ method, path }: OutsideCall): string =>
+  `${method} ${path.replace(/[^/]*\d[^/]*/g, '*')}`;

@@ -7,6 +7,7 @@ import type { ContainerState } from '../observe/containers.js';
 import { type RunFacts, type Timing, describeCheck } from './facts.js';
 import { SHOWN_WARMUP_NS, endOf, lastFailure, readyAtOf } from './requests.js';
 import { byService, isRunning, serviceTrouble } from './services.js';
+import { settlingNs } from './trails.js';
 
 /**
  * A system counts as healthy once its requests have succeeded, and its containers have run, for
@@ -89,10 +90,11 @@ export const hasFinished = ({ status, exitCode }: ContainerState): boolean =>
   status === 'exited' && exitCode === 0;
 
 /**
- * `timing` with what a run has shown: when the workloads begin, and how long timeouts and health
- * checks take.
+ * `timing` with what a run has shown: when the workloads begin, and how long timeouts, health
+ * checks and jobs take.
  */
-export function fittedTo(timing: Timing, { workloads, containers, waitAt }: RunFacts): Timing {
+export function fittedTo(timing: Timing, run: RunFacts): Timing {
+  const { workloads, containers, waitAt } = run;
   // One workload has to see every fault. The others, such as costly writes, only have to show a
   // recovery.
   const hasFast = workloads.some(
@@ -116,6 +118,9 @@ export function fittedTo(timing: Timing, { workloads, containers, waitAt }: RunF
   return {
     ...timing,
     tailNs,
+    ...(timing.readBackNs && {
+      readBackNs: (Math.ceil((2 * settlingNs(run)) / SECOND) + 1) * SECOND,
+    }),
     leadsNs: workloads.map(({ name, startedAt }) => [
       name,
       Math.floor((waitAt - startedAt) / SECOND) * SECOND,

@@ -19,6 +19,8 @@ export interface Timing {
   readonly afterNs: number;
   /** After the last request: time for its answer, and for one more round of health checks. */
   readonly tailNs: number;
+  /** How long writes are read back after the last request. Absent unless the drill judges harm. */
+  readonly readBackNs?: number;
   /** How long before the wait each workload begins. */
   readonly leadsNs: readonly (readonly [workload: string, ns: number])[];
 }
@@ -42,11 +44,18 @@ export interface RunFacts extends Observation {
 export interface CellFacts extends Subject {
   readonly variant: Variant;
   readonly run: RunFacts;
+  /** Where harm is suspected: runs without a fault that have this run's timing, or other seeds. */
+  readonly sameTiming?: RunFacts | undefined;
+  readonly otherSeeds?: readonly RunFacts[];
+  /** Where writes are missing: this run with a longer read-back. */
+  readonly prolonged?: RunFacts | undefined;
   /** The known bug of Docker without which the variant passes. */
   readonly bug?: QuirkName | undefined;
 }
 
 export const requestsEndOf = ({ faultAt, timing }: RunFacts): SimTime =>
   faultAt + timing.lastingNs + timing.afterNs;
+
+export const isLostWrite = ({ detail }: FailedCheck): boolean => detail.startsWith('lost write:');
 
 export const describeCheck = ({ check, detail }: FailedCheck): string => `${check}: ${detail}`;

@@ -19,6 +19,8 @@ export interface RemovedData {
 const SHARED_FOLDER =
   /^\/(?!data$)[^/]*$|^\/(usr|home|opt)\/[^/]+$|^\/var\/(lib|opt|www(\/html)?)$|\/app$/;
 
+export const holdsPrograms = (folder: string): boolean => SHARED_FOLDER.test(folder);
+
 /** One container of each service that got new ones. */
 export function replacedOf({ variant, target, control }: CellFacts): ContainerState[] {
   if (variant.effect === 'replacement') return target.containers.slice(0, 1);

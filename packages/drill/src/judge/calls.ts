@@ -1,7 +1,8 @@
 // Notices clients of an outside service that hang for good, or repeat a write.
 
-import { callWords, callsTo, groupCalls, longestWaitsOf } from '../facts/calls.js';
+import { callWords, callsTo, groupCalls, longestWaitsOf, routeOf } from '../facts/calls.js';
 import type { CellFacts, RunFacts } from '../facts/facts.js';
+import type { TracedWrite } from '../facts/trails.js';
 import type { OutsideCall } from '../observe/outside.js';
 import type { Subject } from '../plan/subject.js';
 import { roughly } from '../report/table.js';
@@ -11,6 +12,8 @@ export interface RepeatedWrite {
   /** The first one without an answer. */
   readonly call: OutsideCall;
   readonly surplus: number;
+  /** Present if its text shows which write it was. */
+  readonly write?: TracedWrite;
 }
 
 /** Fewer further writes, or a smaller share of the unanswered ones, may be chance. */
@@ -68,7 +71,7 @@ function effectiveWrites(subject: Subject, run: RunFacts): Map<string, OutsideCa
     writes.filter(
       (each) => each.idempotencyKey === '' || byKey.get(each.idempotencyKey)![0] === each,
     ),
-    ({ client, method, path }) => `${client} ${method} ${path.replace(/[^/]*\d[^/]*/g, '*')}`,
+    (call) => `${call.client} ${routeOf(call)}`,
   );
 }
 

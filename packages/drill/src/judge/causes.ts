@@ -3,6 +3,7 @@
 import { EXIT, UserError } from '@netreel/errors';
 import { netreelLine } from '@netreel/lab';
 import { type Acceptance, didYouMean } from '@netreel/scenario';
+import { isLostWrite } from '../facts/facts.js';
 import { containersOf } from '../facts/services.js';
 import { type DrillFaultName, serviceOfRow, servicesOf } from '../plan/subject.js';
 import type { Cell, CellState } from '../report/table.js';
@@ -11,7 +12,7 @@ import { type JudgedRun, failuresAmong } from './cell.js';
 import { dependentsOf } from './dependents.js';
 import { errorLines } from './evidence.js';
 import type { Match, Rule } from './rule.js';
-import type { Symptom } from './symptom.js';
+import { OUTAGE, type Symptom } from './symptom.js';
 
 /** A warning fails no cell. */
 export type Severity = 'failure' | 'warning';
@@ -91,6 +92,10 @@ function explains(rule: Rule, { kind }: Symptom): boolean {
  * must hide no second failure, so it stands only for what depends on its service.
  */
 function covers(facts: JudgedRun, cause: Cause, effect: Symptom | Cause): boolean {
+  // To accept an outage is not to accept a loss of data.
+  const isLoss = 'check' in effect && isLostWrite(effect.check);
+  const isOutage = ruleOf(cause.rule)?.explains.every((kind) => OUTAGE.includes(kind));
+  if (cause.accepted !== undefined && isLoss && isOutage) return false;
   const isOfWholeSystem = containersOf(facts.control, cause.service).length === 0;
   if (cause.accepted === undefined || isOfWholeSystem) return true;
   const { services, workloads } = dependentsOf(facts, cause.service);
@@ -102,12 +107,19 @@ function covers(facts: JudgedRun, cause: Cause, effect: Symptom | Cause): boolea
   );
 }
 
-/** Adds the scenario's acceptance, and the output of its failed steps. */
-function inContext({ plan, fault, run }: JudgedRun, cause: Cause): Cause {
+/**
+ * Adds the scenario's acceptance, the output of its failed steps, and the harm that clients see.
+ */
+function inContext({ plan, fault, run, harms }: JudgedRun, cause: Cause): Cause {
   const acceptance = plan.accepted.find((each) => accepts(each, cause, fault));
   const output = cause.severity === 'failure' ? run.failedOutput : [];
+  const seen = failuresAmong(harms)
+    .filter(({ kind }) => cause.severity === 'failure' && kind !== 'repeated-write')
+    .map(({ text }) => text);
+  const isTold = seen.some((text) => cause.evidence.some((line) => line.includes(text)));
   return {
     ...cause,
+    evidence: [...(isTold || cause.trail ? [] : seen.slice(0, 1)), ...cause.evidence],
     ...(acceptance && { accepted: acceptance.reason }),
     ...(output.length > 0 && { output }),
   };

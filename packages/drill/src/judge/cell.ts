@@ -11,12 +11,14 @@ import { type Variant, faultMoment } from '../plan/variant.js';
 import { type Cell, type CellState, hasFailed } from '../report/table.js';
 import { bareConnectionDoubt } from './bare-connections.js';
 import { judgeCalls } from './calls.js';
+import { judgeChanges } from './changes.js';
 import { judgeDocker } from './docker.js';
 import { judgeMoves, judgeRemovedData } from './lost-data.js';
 import { notesOf } from './notes.js';
 import { judgeRequests, judgeServices, recoveryNsOf, requestCountsOf } from './recovery.js';
 import { judgeSilences } from './silences.js';
 import { type Judge, OUTAGE, type Symptom, ofKind } from './symptom.js';
+import { judgeWrites } from './writes.js';
 
 const judgeChecks: Judge = ({ run }) => ({
   symptoms: run.failedChecks.map((check) => ({ kind: 'check', check, text: describeCheck(check) })),
@@ -33,18 +35,30 @@ const JUDGES: readonly Judge[] = [
   judgeCalls,
   judgeMoves,
 ];
+/** These compare a system that has recovered. In any other, they would notice only the outage. */
+const HARM_JUDGES: readonly Judge[] = [judgeWrites, judgeChanges];
 
 /** What a rule sees. */
 export interface JudgedRun extends CellFacts {
   readonly cell: Cell;
   /** Empty unless the cell has failed. */
   readonly symptoms: readonly Symptom[];
+  /** The symptoms of lasting harm, also in a cell that has passed. */
+  readonly harms: readonly Symptom[];
 }
 
 export function judgeRun(facts: CellFacts): JudgedRun {
   const { run, variant } = facts;
-  const assessments = JUDGES.map((judge) => judge(facts));
-  const symptoms = assessments.flatMap((each) => each.symptoms);
+  const first = JUDGES.map((judge) => judge(facts));
+  const plain = first.flatMap((each) => each.symptoms);
+  const isBack = !failuresAmong(plain).some(({ kind }) => OUTAGE.includes(kind));
+  const second = isBack ? HARM_JUDGES.map((judge) => judge(facts)) : [];
+  const harms = withoutConsequences(
+    second.flatMap((each) => each.symptoms),
+    plain,
+  );
+  const assessments = [...first, ...second];
+  const symptoms = [...plain, ...harms];
   const reservations = assessments.flatMap((each) => each.reservations ?? []);
   const outcome = { ...fieldsOf(failuresAmong(symptoms)), requests: requestCountsOf(facts) };
   const isInconclusive = reservations.length > 0 && mayBeOfLab(symptoms, outcome, variant);
@@ -54,17 +68,35 @@ export function judgeRun(facts: CellFacts): JudgedRun {
     ...notesOf(facts, { ...outcome, state }),
     ...assessments.flatMap((each) => each.notes ?? []),
   ];
+  const lateNs = Math.max(...assessments.map((each) => each.lateNs ?? 0));
   const cell: Cell = {
     ...emptyCell(facts, variant, state, []),
     ...outcome,
     ...(outcome.problems.length === 0 && { recoveryNs: recoveryNsOf(facts) }),
+    ...(lateNs > 0 && { lateNs }),
     ...(doubts.length === 1 && doubts[0]!.isUsual && { needsNoDns: true }),
     doubts: [...doubts.map(({ text }) => text), ...reservations],
     notes: [...new Set(notes)],
     logs: run.logs,
     losses: run.losses,
   };
-  return { ...facts, cell, symptoms: hasFailed(cell) ? symptoms : [] };
+  return {
+    ...facts,
+    cell,
+    symptoms: hasFailed(cell) ? symptoms : [],
+    harms: isInconclusive ? [] : harms,
+  };
+}
+
+/** A system that has lost data also gives other answers. */
+function withoutConsequences(harms: readonly Symptom[], others: readonly Symptom[]): Symptom[] {
+  const hasLoss = failuresAmong([...harms, ...others]).some(
+    ({ kind }) => kind === 'harmed-write' || kind === 'lost-data',
+  );
+  const isCounted = ofKind(others, 'repeated-write').length > 0;
+  return harms.filter(
+    ({ kind }) => !(hasLoss && kind === 'change') && !(isCounted && kind === 'repeated-write'),
+  );
 }
 
 /** A cell that has no run to show. */
@@ -124,13 +156,22 @@ type Outcome = Pick<
   | 'silent'
   | 'lostFolder'
   | 'repeatsWrites'
+  | 'writeHarm'
+  | 'hasWrongAnswers'
   | 'requests'
 >;
 
 function fieldsOf(failures: readonly Symptom[]): Omit<Outcome, 'requests'> {
   const silent = [...new Set(ofKind(failures, 'silence').map(({ service }) => service))];
   const lost = ofKind(failures, 'lost-data');
-  const repeated = ofKind(failures, 'repeated-write');
+  const harmed = ofKind(failures, 'harmed-write');
+  const repeated = [
+    ...ofKind(failures, 'repeated-write'),
+    ...harmed.filter(({ harm }) => harm === 'doubled'),
+  ];
+  const unkept = harmed.flatMap(({ harm, text }) =>
+    harm === 'doubled' || harm === 'forgotten' ? [] : { harm, text },
+  );
   return {
     problems: failures.filter(({ kind }) => OUTAGE.includes(kind)).map(({ text }) => text),
     troubled: ofKind(failures, 'down')
@@ -140,10 +181,13 @@ function fieldsOf(failures: readonly Symptom[]): Omit<Outcome, 'requests'> {
     failedChecks: [
       ...ofKind(failures, 'check').map(({ check }) => check),
       ...lost.map(({ text }) => ({ check: 'data is kept', detail: text })),
+      ...unkept.map(({ text }) => ({ check: 'writes are kept', detail: text })),
       ...repeated.map(({ text }) => ({ check: 'writes arrive once', detail: text })),
     ],
     ...(silent.length > 0 && { silent }),
     ...(lost[0] && { lostFolder: lost[0].folder }),
+    ...(unkept[0] && { writeHarm: unkept[0].harm }),
+    ...(ofKind(failures, 'change').length > 0 && { hasWrongAnswers: true }),
     ...(repeated.length > 0 && { repeatsWrites: true }),
   };
 }

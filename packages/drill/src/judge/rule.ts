@@ -3,6 +3,7 @@
 import type { Written } from '../plan/subject.js';
 import type { JudgedRun } from './cell.js';
 import type { SymptomKind } from './symptom.js';
+import type { TrailPair } from './trail-evidence.js';
 
 export interface Rule {
   /** The name of its file, its page and its example. */
@@ -37,6 +38,7 @@ export interface Match {
   readonly peer?: string;
   readonly title: string;
   readonly evidence: readonly string[];
+  readonly trail?: TrailPair;
   readonly remedy?: string;
   /** The service's key in the Compose file that the remedy is about. */
   readonly key?: string;

@@ -2,8 +2,10 @@
 
 import type { CellFacts, FailedCheck } from '../facts/facts.js';
 import type { RepeatedWrite } from './calls.js';
+import type { Change } from './changes.js';
 import type { Move } from './lost-data.js';
 import type { Silence } from './silences.js';
+import type { HarmedWrites } from './writes.js';
 
 type Details =
   /** A service is down or unhealthy at the end. */
@@ -25,6 +27,9 @@ type Details =
       readonly folder: string;
       readonly move?: Move;
     }
+  /** The system answers again, and differs from the one without a fault. */
+  | ({ readonly kind: 'change' } & Change)
+  | ({ readonly kind: 'harmed-write' } & HarmedWrites)
   | ({ readonly kind: 'repeated-write'; readonly service: string } & RepeatedWrite);
 
 export type Symptom = Details & {
@@ -36,11 +41,12 @@ export type Symptom = Details & {
 export type SymptomKind = Symptom['kind'];
 
 /** The symptoms of a system that has not recovered. */
-export const OUTAGE: readonly SymptomKind[] = ['down', 'requests', 'stuck', 'silence'];
+export const OUTAGE: readonly SymptomKind[] = ['down', 'requests', 'stuck', 'silence', 'change'];
 
 export interface Assessment {
   readonly symptoms: readonly Symptom[];
   readonly notes?: readonly string[];
+  readonly lateNs?: number;
   /**
    * Ways in which the lab may differ from the user's system, and so fail requests and checks by
    * itself.

@@ -5,8 +5,8 @@ import { isFeltByRequests, totalOf } from '../facts/requests.js';
 import { faultOf } from '../plan/columns/all.js';
 import { type Subject, isOfService, serviceOfRow } from '../plan/subject.js';
 import type { Variant } from '../plan/variant.js';
-import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted,
-  hasFailed, isUntested } from '../report/table.js';
+import { type Cell, type CellState, type DrillTable, type VariantResult, failsUnaccepted, hasFailed,
+  isUntested } from '../report/table.js';
 import { type Cause, causesOf, isOpenFailure, unexplained } from './causes.js';
 import { emptyCell, judgeRun } from './cell.js';
 
@@ -90,10 +90,20 @@ export function cellsOf(
   judged: readonly (readonly JudgedVariant[])[],
   rows: DrillTable['rows'],
 ): Cell[] {
-  const worst = judged.map(worstOf);
+  const worst = judged.map((variants) => {
+    const { cell, variant } = worstOf(variants);
+    // During a stop of minutes, every job is late.
+    const lateNs = Math.max(
+      0,
+      ...variants.map((each) => (each.variant.pause ? 0 : (each.cell.lateNs ?? 0))),
+    );
+    return { variant, cell: { ...cell, ...(lateNs > 0 && { lateNs }) } };
+  });
+  const isNoticed = (cell: Cell): boolean =>
+    isFeltByRequests(cell.requests) || (cell.lateNs ?? cell.writeHarm) !== undefined;
   const needed = new Set([
     ...worst
-      .filter(({ cell, variant }) => isFeltByRequests(cell.requests) && !variant.poweredOff)
+      .filter(({ cell, variant }) => isNoticed(cell) && !variant.poweredOff)
       .map(({ cell }) => cell.service),
     ...rows.filter((row) => !isOfService(row)).map(({ name }) => name),
   ]);

@@ -3,8 +3,8 @@
 import type { ContainerRow } from '@netreel/engine';
 import { type FrameBytes, MILLISECOND, type SimTime } from '@netreel/sim';
 import type { LabFold } from '@netreel/views';
-import { ARP, ARP_OPERATION, ETHERNET, ETHERTYPE, IPV4, PROTOCOL, TCP, TCP_FLAG, ipv4HeaderBytes, mappedIpv4,
-  tcpHeaderBytes } from '@netreel/wire';
+import { ARP, ARP_OPERATION, ETHERNET, ETHERTYPE, IPV4, PROTOCOL, TCP, TCP_FLAG, ipv4HeaderBytes,
+  mappedIpv4, tcpHeaderBytes } from '@netreel/wire';
 import { serviceOf } from './containers.js';
 import { serviceAt } from './swarm.js';
 
@@ -45,7 +45,7 @@ interface Contact extends Pick<Flow, 'address' | 'port'> {
 
 export interface DataListener {
   /** Data for the service `to`. At a server's end of a connection, the sender is not known. */
-  data(at: SimTime, from: string | undefined, to: string, payload: Buffer, isToClient?: boolean): void;
+  data(at: SimTime, from: string | undefined, to: string, payload: Buffer, isToClient?: boolean, port?: number): void;
 }
 
 /** Moments that are closer than this are kept as one. */
@@ -71,7 +71,9 @@ export class FlowTally {
     const contact = contactOf(bytes, isSent, (port) => this.listens(node, netns, port));
     if (contact === undefined) return;
     const { kind, address, port, payload } = contact;
-    if (kind === 'requests') return this.listener?.data(at, undefined, tenantOf(this.fold(), node, netns), payload!);
+    if (kind === 'requests') {
+      return this.listener?.data(at, undefined, tenantOf(this.fold(), node, netns), payload!, false, port);
+    }
     if (kind === 'arrivals') return this.arrive(node, netns, port, at);
     const peerMac = bytes.readUIntBE(isSent ? ETHERNET.TARGET : ETHERNET.SOURCE, MAC_BYTES);
     const key = `${node} ${netns} ${peerMac} ${address} ${port}`;
@@ -84,8 +86,8 @@ export class FlowTally {
     }
     const flow = this.flows.get(key);
     if (flow && payload) {
-      if (isSent) this.listener?.data(at, flow.client, flow.server, payload);
-      else this.listener?.data(at, flow.server, flow.client, payload, true);
+      if (isSent) this.listener?.data(at, flow.client, flow.server, payload, false, port);
+      else this.listener?.data(at, flow.server, flow.client, payload, true, port);
     }
     const times = flow?.[kind];
     if (times !== undefined && at - (times.at(-1) ?? -Infinity) >= GRAIN_NS) times.push(at);
@@ -133,7 +135,7 @@ function contactOf(bytes: Buffer, isSent: boolean, listens: (port: number) => bo
   if (isOpening) return isSent ? { kind: 'attempts', address, port } : { kind: 'arrivals', address, port: localPort };
   const payload = bytes.subarray(segment + tcpHeaderBytes(bytes, segment));
   if (payload.length > 0 && !listens(localPort)) return { kind: 'exchanges', address, port, payload };
-  if (payload.length > 0) return isSent ? undefined : { kind: 'requests', address, port, payload };
+  if (payload.length > 0) return isSent ? undefined : { kind: 'requests', address, port: localPort, payload };
   const isAck = !isSent && bytes[segment + TCP.FLAGS] === TCP_FLAG.ack;
   return isAck && !listens(localPort) ? { kind: 'acks', address, port } : undefined;
 }

@@ -68,7 +68,7 @@ export function lastLinesOf(text: string): string[] {
 }
 
 /** A program may write one line in several pieces, or several lines at once. */
-function wholeLines(pieces: ContainerRow['output']): { at: SimTime; text: string }[] {
+export function wholeLines(pieces: ContainerRow['output']): { at: SimTime; text: string }[] {
   const lines: { at: SimTime; text: string }[] = [];
   const open = { stdout: undefined, stderr: undefined } as Record<string, (typeof lines)[number] | undefined>;
   for (const { at, stream, text } of pieces) {

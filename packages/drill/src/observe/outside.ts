@@ -1,11 +1,13 @@
 // The calls that outside services get, each with the service that made it.
 
 import { type ContainerRow, isRunning } from '@netreel/engine';
-import { HOST_NETNS, HostNode, type NodeMaker, type OutsideCallEvent, RouterNode } from '@netreel/host';
+import { HOST_NETNS, HostNode, type NodeMaker, type OutsideCallEvent, RouterNode }
+  from '@netreel/host';
 import { MILLISECOND, SECOND, type SimTime, serviceNamed } from '@netreel/sim';
 import { mappedIpv4 } from '@netreel/wire';
 import type { World } from '@netreel/world';
 import { serviceOf } from './containers.js';
+import { TrailLog } from './trails.js';
 
 type Called = Extract<OutsideCallEvent, { type: 'OutsideCalled' }>;
 
@@ -45,14 +47,18 @@ export class OutsideWatch {
   private readonly waiting = new Set<Followed>();
   private countAt = 0;
   private readonly abandoned: Followed[] = [];
-  private readonly router: RouterNode | undefined;
 
-  constructor(private readonly maker: NodeMaker, private readonly world: World) {
+  constructor(private readonly maker: NodeMaker, private readonly world: World, onRequest: TrailLog['call']) {
     const node = world.lab.nodes.findIndex(({ kind }) => kind === 'router');
     const router = maker.nodes.get(node);
     if (!(router instanceof RouterNode)) return;
-    this.router = router;
-    router.services.onCall = (event) => this.see(event, world.machines[node]!.now());
+    router.services.onCall = (event, content) => {
+      this.see(event, world.machines[node]!.now());
+      if (content === undefined) return;
+      const { target, body, failure } = content;
+      onRequest(this.followed.get(event.call)!.call, `${target} ${Buffer.from(body).toString('latin1')}`,
+        failure === undefined || failure === 'slow' || failure === 'lose-answer');
+    };
   }
 
   /** Called before each window. */
@@ -68,11 +74,10 @@ export class OutsideWatch {
     for (const each of this.waiting) each.processes = each.countProcesses();
   }
 
-  end(at: SimTime): OutsideObservation {
-    if (this.router !== undefined) this.router.services.onCall = undefined;
+  between(from: SimTime, at: SimTime): OutsideObservation {
     return { services: this.world.lab.outside?.services.map(({ name }) => name) ?? [],
-      calls: [...this.followed.values()]
-        .map(({ call }) => (call.ending === 'open' ? { ...call, waitedNs: at - call.at } : call)) };
+      calls: [...this.followed.values()].filter(({ call }) => call.at >= from)
+        .map(({ call }) => (call.ending === 'open' ? { ...call, waitedNs: at - call.at } : { ...call })) };
   }
 
   private see(event: OutsideCallEvent, at: SimTime): void {

@@ -1,17 +1,19 @@
 // Watches one run of a drill from inside its trial. Watching does not change the run.
 
-import type { HostNode, NodeMaker } from '@netreel/host';
+import { HostNode, type NodeMaker } from '@netreel/host';
 import { watchPackets } from '@netreel/lab';
 import { MILLISECOND, type SimTime, isClusterHost } from '@netreel/sim';
 import { type Judge, type LabFold, liveLab, readLoad } from '@netreel/views';
 import type { StepResult, Workload, World } from '@netreel/world';
 import { type ContainerState, containersOf } from './containers.js';
 import { type Connection, type Flow, type Refusal, openConnections } from './flows.js';
+import { type HarmObservation, type HarmOrder, HarmWatch } from './harm.js';
 import { type LogLine, lastLinesOf, newLogLines } from './logs.js';
 import { type OutsideObservation, OutsideWatch } from './outside.js';
 import { type Activity, type PacketLoss, PacketTally } from './packet-tally.js';
 import { type Reach, ReachLog } from './reach.js';
 import { type Stop, watchStops } from './stops.js';
+import { SubscriptionLog } from './subscriptions.js';
 import { type SwarmState, hasPower, swarmOf } from './swarm.js';
 import { withoutTests } from './without-tests.js';
 import { type FolderWrites, WriteTally } from './writes.js';
@@ -27,6 +29,7 @@ export interface WatchOrder {
   readonly from?: SimTime | undefined;
   /** Asks what each workload reaches. `writers` are names of workloads; `uniqueText` is for `ReachLog`. */
   readonly reach?: { readonly writers: readonly string[]; readonly uniqueText: string };
+  readonly harm?: HarmOrder;
 }
 
 /** A workload that began before the wait. */
@@ -64,12 +67,17 @@ export interface Observation {
   readonly commands: readonly Pick<StepResult, 'exit' | 'stderr'>[];
   /** The last lines of what the first step that failed has printed. */
   readonly failedOutput: readonly string[];
+  /** Its trails go on to the end of the run. */
+  readonly harm?: HarmObservation;
 }
 
 interface WatchedLab {
   readonly world: World;
   readonly maker: NodeMaker;
   readonly judge: Judge;
+  readonly subscriptions: SubscriptionLog;
+  /** No workload starts before this time. */
+  readonly workloadsAt: () => SimTime;
   /** Grows as steps end. */
   readonly results: readonly StepResult[];
 }
@@ -80,24 +88,29 @@ const GRAIN_NS = 100 * MILLISECOND;
 export class DrillWatch {
   private resultsSeen = 0;
   private begun: { readonly wait: StepResult; readonly faultAt: SimTime; readonly tally: PacketTally;
-    readonly outside: OutsideWatch; readonly unwatch: readonly (() => void)[] } | undefined;
+    readonly unwatch: readonly (() => void)[] } | undefined;
   private readonly writes = new WriteTally();
   private readonly stops: Stop[] = [];
   private seen: Omit<Observation, 'workloads' | 'failedOutput'> | undefined;
+  private readonly outside: OutsideWatch;
+  private harm: HarmWatch | undefined;
   private readonly reach: ReachLog | undefined;
 
   constructor(private readonly order: WatchOrder, private readonly lab: WatchedLab) {
+    this.outside = new OutsideWatch(lab.maker, lab.world, (...call) => this.harm?.trails?.call(...call));
     this.reach = order.reach && new ReachLog(() => this.fold(), order.reach.uniqueText);
   }
 
   /** Called before each window, with the time of the next work. */
   before(next: SimTime): void {
-    const { results } = this.lab;
+    const { results, workloadsAt } = this.lab;
+    if (this.order.harm && !this.harm && workloadsAt() <= next + GRAIN_NS) this.watchHarm(this.order.harm);
     while (this.begun === undefined && this.resultsSeen < results.length) {
       const result = results[this.resultsSeen++]!;
       if (result.index === this.order.waitIndex) this.begin(result);
     }
-    this.begun?.outside.before(next);
+    if (this.begun && !this.seen) this.outside.before(next);
+    this.harm?.before(next);
     if (this.begun !== undefined && next >= this.begun.wait.endedAt) this.look();
   }
 
@@ -120,7 +133,17 @@ export class DrillWatch {
       step.kind === 'command' && step.workload === undefined && complaints.length > 0);
     const failedOutput = failed ? [failed.stdout, failed.stderr].flatMap(lastLinesOf) : [];
     const tests = workloads.flatMap(({ load }) => (load?.isSerial ? load.target : []));
-    return { ...this.seen, ...withoutTests(this.seen, tests), workloads, failedOutput };
+    return { ...this.seen, ...withoutTests(this.seen, tests), workloads, failedOutput,
+      ...(this.harm && { harm: this.harm.end(workloads) }) };
+  }
+
+  private watchHarm(order: HarmOrder): void {
+    const { maker, world, subscriptions } = this.lab;
+    const parts = { fold: () => this.fold(), hosts: () => this.hosts(), subscriptions };
+    const harm = this.harm = new HarmWatch(order, parts, this.order.from);
+    maker.onActivity = (activity) => harm.activity(activity);
+    // Only the later watch of `begin` hears of the packets that faults drop.
+    watchPackets(maker, world, harm, 0);
   }
 
   private begin(wait: StepResult): void {
@@ -128,21 +151,24 @@ export class DrillWatch {
     const tally = new PacketTally(() => this.fold(), faultAt + this.order.lastingNs, this.reach);
     const { maker, world } = this.lab;
     const from = this.order.from ?? faultAt;
+    const { harm } = this;
+    harm?.schedule(wait.startedAt, faultAt + this.order.lastingNs);
     maker.onActivity = (activity) => {
       const { at, container, file } = activity;
+      harm?.activity(activity);
       this.reach?.activity(activity);
       if (file !== undefined && at >= from) this.writes.see(container, file.call, file.path, at);
     };
-    this.begun = { wait, faultAt, tally, outside: new OutsideWatch(maker, world), unwatch: [
+    this.begun = { wait, faultAt, tally, unwatch: [
       watchPackets(maker, world, tally, from),
-      () => { maker.onActivity = undefined; },
+      () => { maker.onActivity = harm && ((activity) => harm.activity(activity)); },
       ...this.hosts().map(({ node, live }) => watchStops(live, () => world.machines[node]!.now(), this.stops)),
     ] };
   }
 
   private look(): void {
     if (this.seen !== undefined) return;
-    const { wait, faultAt, tally, outside, unwatch } = this.begun!;
+    const { wait, faultAt, tally, unwatch } = this.begun!;
     const fold = this.fold();
     for (const each of unwatch) each();
     const { from = faultAt } = this.order;
@@ -151,7 +177,7 @@ export class DrillWatch {
       containers: this.hosts().flatMap(({ name, live }) => containersOf(name, live, from)),
       activity: tally.activity(), losses: tally.losses(), faultedPackets: tally.faultedPackets,
       flows: tally.flows.all(), connections: openConnections(fold), writes: this.writes.all(),
-      refusals: tally.flows.refusals, swarm: swarmOf(fold), outside: outside.end(wait.endedAt),
+      refusals: tally.flows.refusals, swarm: swarmOf(fold), outside: this.outside.between(wait.startedAt, wait.endedAt),
       logs: newLogLines(fold, wait.startedAt, faultAt),
       stops: this.stops.filter(({ signalledAt }) => signalledAt >= from),
       commands: commands.map(({ exit, stderr }) => ({ exit, stderr })) };

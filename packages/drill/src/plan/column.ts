@@ -13,6 +13,8 @@ export interface Fault {
   variants?(subject: Subject, plain: Variant, run: RunFacts): Variant[];
   /** Further variants that only the run of one of those calls for. */
   followUps?(facts: CellFacts): Variant[];
+  /** Variants that strike at each step of a write. They run in turn, until one fails. */
+  inWrite?(subject: Subject): Variant[];
   /** Its variants run under every preset. */
   readonly alwaysVaries?: true;
   /** Whether the row has this column. By default it has. */

@@ -40,6 +40,8 @@ export interface DrillPlan extends DrillSettings {
   readonly preset: Preset;
   /** The long time without requests. */
   readonly idleNs: number;
+  /** How long a missing job is waited for. */
+  readonly redeliveryNs: number;
   /** Empty without a Compose project or a stack. */
   readonly services: readonly DeclaredService[];
   /** The project's networks by their keys, each with its IPv4 subnet if it declares one. */

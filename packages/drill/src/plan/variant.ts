@@ -40,6 +40,8 @@ export interface Variant {
   readonly lastingNs: number;
   /** It begins this much later than the others. */
   readonly offsetNs?: number;
+  /** It begins at exactly this moment. */
+  readonly at?: SimTime;
   /** The longest time that its stop may take. Recovery counts from the end of that stop. */
   readonly graceNs?: number;
   /** The run goes on for at least this long after the last request. */
@@ -106,8 +108,9 @@ export function withBackOff(variant: Variant): Variant {
  */
 export function faultMoment(
   { control, target }: Subject,
-  { lastingNs, offsetNs = 0 }: Variant,
+  { lastingNs, offsetNs = 0, at }: Variant,
 ): SimTime {
+  if (at !== undefined) return at;
   const { workloads, faultAt } = control;
   if (lastingNs > 0) return faultAt + offsetNs;
   // A server without HTTP is often reached by its own workload alone.

@@ -74,7 +74,13 @@ export interface Cell {
   readonly lostNode?: string;
   /** It has failed, and the scenario accepts all its findings. */
   readonly isAccepted?: true;
-  /** An outside service has carried out a write twice. */
+  /** What became of acknowledged writes. */
+  readonly writeHarm?: 'missing' | 'damaged' | 'unfinished';
+  /** The longest time from an answer until its write arrived, in any variant, if that is unusual. */
+  readonly lateNs?: number;
+  /** Requests succeed, but their answers lack what they had. */
+  readonly hasWrongAnswers?: true;
+  /** A write was carried out twice. */
   readonly repeatsWrites?: true;
   /** Present if there were several. */
   readonly variants?: readonly VariantResult[];

@@ -11,6 +11,11 @@ import { type Cell, type DrillTable, hasFailed, isUntested, roughly } from './ta
 
 /** A longer name of another service does not fit into a cell. */
 const NAME_MAX = 9;
+const HARM_WORDS = {
+  missing: 'data lost',
+  damaged: 'data broken',
+  unfinished: 'job lost',
+} as const;
 
 /** How a cell is coloured. */
 export type Tone = 'good' | 'hurt' | 'bad' | 'accepted' | 'unknown' | 'none';
@@ -50,6 +55,7 @@ export function headlineOf(cell: Cell): string {
       return troubleWords(cell);
     case 'check-failed':
       if (cell.repeatsWrites) return 'writes twice';
+      if (cell.writeHarm) return HARM_WORDS[cell.writeHarm];
       return cell.lostFolder === undefined ? 'check failed' : 'data lost';
     case 'unfinished':
       return 'no verdict';
@@ -66,7 +72,14 @@ export function headlineOf(cell: Cell): string {
   }
 }
 
-function troubleWords({ service, troubled, isStillFailing, silent }: Cell): string {
+function troubleWords({
+  service,
+  troubled,
+  isStillFailing,
+  silent,
+  hasWrongAnswers,
+}: Cell): string {
+  if (hasWrongAnswers) return 'wrong answer';
   if (silent !== undefined) {
     return silent[0]!.length <= NAME_MAX ? `${silent[0]!} silent` : 'one is silent';
   }
@@ -87,7 +100,7 @@ export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** What callers saw, a few words for each kind of harm. */
-export function harmOf({ requests, variants = [] }: Cell): string[] {
+export function harmOf({ requests, variants = [], lateNs }: Cell): string[] {
   if (variants.some(hasFailed)) {
     return [`fails in ${variants.filter(hasFailed).length} of ${variants.length}`];
   }
@@ -95,6 +108,7 @@ export function harmOf({ requests, variants = [] }: Cell): string[] {
   const failed = [
     ...(errors > 0 ? [counted(errors, 'error')] : []),
     ...(hangs > 0 ? [`${hangs} hung`] : []),
+    ...(lateNs ? [`late: ${roughly(lateNs)}`] : []),
   ];
   return failed.length === 0 && slow > 0 ? [`slow: ${roughly(slowestNs)}`] : failed;
 }
@@ -134,6 +148,9 @@ export function storyOf(cell: Cell): string[] {
     ...after,
     ...(slow > 0
       ? [`${counted(slow, 'request')} answered slowly, in up to ${roughly(slowestNs)}`]
+      : []),
+    ...(cell.lateNs
+      ? [`writes arrived late, up to ${roughly(cell.lateNs)} after their answer`]
       : []),
     ...recovery,
     ...(state === 'unnoticed' && cell.doubts.length === 0 ? [unnoticedWords(service)] : []),

@@ -1,6 +1,10 @@
 // pnpm reference generates this list from the files beside it.
 
 import type { Rule } from '../judge/rule.js';
+import { rule as lostWrite } from './lost-write.js';
+import { rule as lostJob } from './lost-job.js';
+import { rule as changedAnswer } from './changed-answer.js';
+import { rule as lastingChange } from './lasting-change.js';
 import { rule as addressTaken } from './address-taken.js';
 import { rule as anonymousVolume } from './anonymous-volume.js';
 import { rule as blockingLookup } from './blocking-lookup.js';
@@ -38,6 +42,10 @@ import { rule as updateGap } from './update-gap.js';
 
 export const RULES: readonly Rule[] = [
   addressTaken,
+  lastingChange,
+  changedAnswer,
+  lostJob,
+  lostWrite,
   anonymousVolume,
   blockingLookup,
   coldCache,

@@ -5,8 +5,8 @@ import { OUTAGE } from '../judge/symptom.js';
 
 export const rule: Rule = {
   id: 'anonymous-volume',
-  explains: ['lost-data', ...OUTAGE],
-  supersedes: ['crash-loop'],
+  explains: ['lost-data', 'harmed-write', ...OUTAGE],
+  supersedes: ['crash-loop', 'lost-write', 'lost-job'],
   docs: {
     summary: 'A service keeps its data in a volume without a name.',
     why:

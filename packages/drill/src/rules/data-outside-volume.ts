@@ -5,7 +5,8 @@ import { ofKind } from '../judge/symptom.js';
 
 export const rule: Rule = {
   id: 'data-outside-volume',
-  explains: ['lost-data'],
+  explains: ['lost-data', 'harmed-write'],
+  supersedes: ['lost-write', 'lost-job'],
   docs: {
     summary: 'A service keeps data in its container, and loses it at every redeploy.',
     why:

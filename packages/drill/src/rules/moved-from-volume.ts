@@ -5,8 +5,8 @@ import { OUTAGE, ofKind } from '../judge/symptom.js';
 
 export const rule: Rule = {
   id: 'moved-from-volume',
-  explains: ['lost-data', ...OUTAGE],
-  supersedes: ['crash-loop'],
+  explains: ['lost-data', 'harmed-write', ...OUTAGE],
+  supersedes: ['crash-loop', 'lost-write', 'lost-job'],
   docs: {
     summary: 'A task moves to another node, and comes up with an empty volume.',
     why:

@@ -5,7 +5,8 @@ import type { Rule } from '../judge/rule.js';
 
 export const rule: Rule = {
   id: 'new-data-folder',
-  explains: ['lost-data'],
+  explains: ['lost-data', 'harmed-write'],
+  supersedes: ['lost-write', 'lost-job'],
   docs: {
     summary: 'A service begins a new data folder, and leaves the old one unused in its volume.',
     why:

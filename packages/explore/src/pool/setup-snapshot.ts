@@ -122,7 +122,7 @@ function alone(scenario: Scenario, job: Job, { aloneMs }: RunTimings): Report {
 
 /** Runs a job's set-up. If that exceeds the job's time or cannot be copied, the job ends here, with a report. */
 function snapshotOf(scenario: Scenario, job: Job, at: SimTime): Snapshot | Report {
-  const trial = new TrialRun({ ...scenario, meanwhile: [] });
+  const trial = new TrialRun({ ...scenario, meanwhile: [] }, { drill: job.drill });
   const firstWorkload = scenario.steps.findIndex((step) => step.kind === 'command' && step.workload !== undefined);
   const startedMs = performance.now();
   const isLate = (): boolean => performance.now() - startedMs > (job.limitMs ?? Infinity);

@@ -2,7 +2,7 @@
 
 import { type Cause, type Cell, type Control, type DrillFaultName, type DrillPlan, type DrillTable,
   type Subject, clusterNodesOf, columnsOf, drillCoverageOf, isOfService, isWanted, keyOf,
-  serviceImagesOf, servicesOf, targetsOf, withContrast } from '@netreel/drill';
+  serviceImagesOf, servicesOf, targetsOf, withContrast, writeNotes } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import type { WorkerPool } from '@netreel/explore';
 import { DRILL_FAULT_NAMES, type ProjectSummary } from '@netreel/scenario';
@@ -68,7 +68,7 @@ export async function runDrill(script: DrillScript, options: DrillOptions, host:
     faults: faults.filter((fault) => rows.some((row) => row.faults.includes(fault))),
     coverage: drillCoverageOf({ control, plan }, judged.flat(), script.clients),
     nodes: clusterNodesOf(control, options),
-    notes: [...notes, ...startTimeNotes(control, plan)],
+    notes: [...notes, ...startTimeNotes(control, plan), ...writeNotes(control)],
     rows: rows.map((row) => ({ name: row.target.name, kind: row.target.kind, faults: row.faults })), judged };
 }
 

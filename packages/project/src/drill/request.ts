@@ -53,7 +53,7 @@ export function prepareDrill(context: ProjectContext, request: DrillRequest): Pr
   const project = projectKeyOf(source.value) && summariseProject(source.value, dirname(file), process.env);
   const script = new DrillScript(new WrittenScenario(source, scenario.lab));
   const { lastingNs, delayNs, withinNs } = request;
-  const plan: DrillPlan = { lastingNs, delayNs, withinNs, preset, idleNs: shape.idle,
+  const plan: DrillPlan = { lastingNs, delayNs, withinNs, preset, idleNs: shape.idle, redeliveryNs: shape.redelivery,
     accepted: shape.accept, startTimesNs: scenario.lab.startTimes ?? {}, networks: project?.networks,
     services: project?.services.filter(({ name }) => !project.selection.tests?.includes(name))
       .map(({ name, settings }) => ({ name, settings })) ?? [] };

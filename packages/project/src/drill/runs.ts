@@ -1,12 +1,12 @@
 // Executes the runs of a drill, each only once, and finds the healthy one that all others are compared with.
 
 import { type Conditions, type Control, type DrillSettings, type RunFacts, SHOWN_WARMUP_NS,
-  STEADY_NS, type TargetChoice, type Timing, type Written, controlOf, describeCheck, fittedTo,
-  isNeeded, warmupFor, withConditions } from '@netreel/drill';
+  STEADY_NS, type Subject, type TargetChoice, type Timing, type Written, controlOf, describeCheck,
+  fittedTo, isNeeded, warmupFor, withConditions } from '@netreel/drill';
 import { EXIT, UserError } from '@netreel/errors';
 import type { Failure, Verdict, WorkerPool } from '@netreel/explore';
 import { SECOND } from '@netreel/sim';
-import { isWriting, uniqueTextOf } from '../writes.js';
+import { canReadBack, isWriting, uniqueTextOf } from '../writes.js';
 import { DrillScript, type Injection } from './script.js';
 
 export interface Run {
@@ -23,6 +23,8 @@ export interface RunOptions extends DrillSettings, TargetChoice {
 
 /** The requests of a short run go on for this long after the fault. */
 const SHORT_NS = 2 * STEADY_NS;
+/** A job that runs once a minute shows within this time. */
+const FIRST_READ_BACK_NS = 65 * SECOND;
 /** The most runs that look for a healthy start. */
 const CONTROLS_MAX = 4;
 /** Without a given limit, the first run may take `firstMs`, and later ones `factor` times what it took. */
@@ -38,7 +40,7 @@ export class DrillRuns {
   private readonly interrupted: Promise<undefined>;
   private limitMs: number;
 
-  constructor(readonly script: DrillScript, private readonly options: RunOptions,
+  constructor(readonly script: DrillScript, private readonly options: RunOptions & Pick<Subject, 'plan'>,
     private readonly pool: WorkerPool, private readonly signal: AbortSignal | undefined) {
     this.limitMs = options.runTimeMs ?? RUN_TIME.firstMs;
     this.interrupted = new Promise((resolve) => { signal?.addEventListener('abort', () => resolve(undefined)); });
@@ -49,9 +51,10 @@ export class DrillRuns {
    * that `cells` cells will need all make the first run, so that none has to set up afterwards.
    */
   async findControl(cells: number): Promise<Control> {
-    const { lastingNs, withinNs, runTimeMs } = this.options;
+    const { lastingNs, withinNs, runTimeMs, plan } = this.options;
+    const readBack = plan.preset.judgesHarm && { readBackNs: FIRST_READ_BACK_NS };
     let timing: Timing = { warmupNs: SHOWN_WARMUP_NS + SECOND, lastingNs,
-      afterNs: Math.min(SHORT_NS, withinNs + STEADY_NS), tailNs: 2 * SECOND, leadsNs: [] };
+      afterNs: Math.min(SHORT_NS, withinNs + STEADY_NS), tailNs: 2 * SECOND, leadsNs: [], ...readBack };
     const workers = this.pool.keepsSetups ? Math.min(this.pool.size, cells) : 1;
     for (let attempt = 1; ; attempt++) {
       const startedMs = performance.now();
@@ -64,7 +67,7 @@ export class DrillRuns {
       const { problems } = control;
       const fitted = fittedTo(timing, facts);
       const warmupNs = Math.max(warmupFor(facts) ?? Infinity, SHOWN_WARMUP_NS + SECOND);
-      const next = { ...fitted, warmupNs: Math.min(warmupNs, withinNs + SHOWN_WARMUP_NS) };
+      const next = { ...fitted, ...readBack, warmupNs: Math.min(warmupNs, withinNs + SHOWN_WARMUP_NS) };
       const hasLeads = fitted.leadsNs.every(([name, ns]) => ns === (new Map(timing.leadsNs).get(name) ?? 0));
       const isLast = attempt === CONTROLS_MAX || this.runs.has(JSON.stringify(this.script.content(next)));
       if (problems.length > 0) {
@@ -74,8 +77,9 @@ export class DrillRuns {
     }
   }
 
-  async run(timing: Timing, injections: readonly Injection[] = [], conditions?: Conditions): Promise<Run> {
-    const content = withConditions(this.script.content(timing, injections), conditions);
+  async run(timing: Timing, injections: readonly Injection[] = [], conditions?: Conditions, seed?: number):
+    Promise<Run> {
+    const content = withConditions(this.script.content(timing, injections, seed), conditions);
     const key = JSON.stringify(content);
     if (!this.runs.has(key)) this.runs.set(key, this.execute(content, timing, injections[0]?.at));
     const { observation, failures, caveats = [] } = await this.runs.get(key)!;
@@ -85,14 +89,16 @@ export class DrillRuns {
     return { content, failures, facts };
   }
 
-  private async execute(content: Written, { warmupNs, lastingNs }: Timing, from: number | undefined):
-    Promise<Verdict> {
+  private async execute(content: Written, timing: Timing, from: number | undefined): Promise<Verdict> {
+    const { warmupNs, lastingNs, afterNs, readBackNs = 0 } = timing;
     const { pool, signal, script } = this;
-    const limitMs = this.options.runTimeMs ?? this.limitMs * Math.max(1, lastingNs / USUAL_FAULT_NS);
+    const limitMs = this.options.runTimeMs ?? this.limitMs * Math.max(1, (lastingNs + readBackNs) / USUAL_FAULT_NS);
     const writers = script.workloads.filter(isWriting).map(({ name }) => String(name));
     const reach = from === undefined && { reach: { writers, uniqueText: uniqueTextOf(script.workloads) } };
+    const readers = script.workloads.filter(canReadBack).map(({ name }) => String(name));
+    const harm = readBackNs > 0 && { harm: { writers: readers, afterNs } };
     const job = { scenario: content, files: script.written.files, limitMs, setupSteps: script.setupSteps,
-      drill: { waitIndex: script.waitIndex, warmupNs, lastingNs, from, ...reach } };
+      drill: { waitIndex: script.waitIndex, warmupNs, lastingNs, from, ...reach, ...harm } };
     const report = await Promise.race([this.interrupted, pool.run(job, () => signal?.aborted !== true)]);
     if (report === undefined) throw new Interrupted();
     if ('refused' in report) throw new UserError(EXIT.wrong, `the scenario cannot be drilled: ${report.refused}`);

@@ -7,6 +7,7 @@ import { WrittenScenario, waitOf } from '@netreel/explore';
 import { ScenarioData, hasOperations, scenarioOf } from '@netreel/scenario';
 import { SECOND, type SimTime, writeDuration } from '@netreel/sim';
 import type { WrittenStep } from '@netreel/world';
+import { asksForPages, canReadBack, isOff } from '../writes.js';
 
 /** A step that a drill adds. */
 export interface Injection {
@@ -62,12 +63,13 @@ export class DrillScript {
   }
 
   /** The contents of a scenario file with this timing and these added steps. */
-  content(timing: Timing, injections: readonly Injection[] = []): Written {
-    const { trial, seed } = this.written;
+  content(timing: Timing, injections: readonly Injection[] = [], seed = this.written.seed): Written {
+    const { trial } = this.written;
     const requestsNs = timing.warmupNs + timing.lastingNs + timing.afterNs;
     const before = this.before.map((step) => {
-      const workload = workloadOf(step);
-      if (workload === undefined) return step;
+      const given = workloadOf(step);
+      if (given === undefined) return step;
+      const workload = withContentKeys(given, timing);
       const leadNs = new Map(timing.leadsNs).get(String(workload['name'])) ?? 0;
       const idle = timing.isIdle ? { afterNs: 0, forNs: timing.lastingNs } : timing.pause;
       if (!idle) return { ...step, workload: { ...workload, for: writeDuration(leadNs + requestsNs) } };
@@ -80,6 +82,25 @@ export class DrillScript {
       steps: [...before, { wait: writeDuration(waitNs), title: WAIT_TITLE }, ...this.after] }, seed);
     return Object.fromEntries(Object.entries(content).filter(([key]) => key !== 'explore' && key !== 'drill'));
   }
+}
+
+/** The workload's own check knows nothing of paging, so the drill judges the read-back. */
+function withContentKeys(workload: Written, { readBackNs }: Timing): Written {
+  if (readBackNs === undefined || !asksForPages(workload)) return workload;
+  const own = typeof workload['read-back'] === 'object' ? workload['read-back'] as Written : {};
+  const readBack = { ...own, for: writeDuration(readBackNs), check: false };
+  return { ...workload, 'describe-answers': !isOff(workload['describe-answers']),
+    ...(canReadBack(workload) && { 'read-back': readBack }) };
+}
+
+/** The same run, which `netreel run` then fails for these workloads' writes. */
+export function withCheckedReadBack(content: Written, names: readonly string[]): Written {
+  const steps = (content['steps'] as readonly WrittenStep[]).map((step) => {
+    const workload = workloadOf(step);
+    if (workload === undefined || !names.includes(String(workload['name']))) return step;
+    return { ...step, workload: { ...workload, 'read-back': { ...workload['read-back'] as Written, check: true } } };
+  });
+  return names.length === 0 ? content : { ...content, steps };
 }
 
 const workloadOf = (step: WrittenStep): Written | undefined => step['workload'] as Written | undefined;

@@ -2,12 +2,14 @@
 // not recovered by then and still could.
 
 import { type CellFacts, type JudgedVariant, STEADY_NS, type Subject, type Timing, UNEXPLAINED,
-  type Variant, type Written, describeCheck, faultMoment, faultOf, hasFailed, isOpenFailure,
-  isRunning, judgeVariant, longestReplacementNs, ruleOf, skippedVariant, supersedes,
-  unfinishedVariant, withOwnBlame } from '@netreel/drill';
-import type { QuirkName } from '@netreel/sim';
+  type Variant, type Written, describeCheck, failsUnaccepted, faultMoment, faultOf, hasFailed,
+  isOpenFailure, isRunning, judgeRun, judgeVariant, longestReplacementNs, ofKind, ruleOf,
+  skippedVariant, supersedes, unfinishedVariant, withOwnBlame } from '@netreel/drill';
+import { type QuirkName, SECOND } from '@netreel/sim';
+import { type Repeat, SOON_NS, readBackTimeOf, withComparisons } from './confirm-harm.js';
 import { bugBehind } from './known-bugs.js';
 import { DrillRuns, type Run } from './runs.js';
+import { withCheckedReadBack } from './script.js';
 
 export interface VariantRun extends JudgedVariant {
   /** Absent for a skipped cell. */
@@ -24,7 +26,7 @@ export async function runVariants(
 ): Promise<VariantRun[]> {
   const skipped = skippedVariant(subject);
   if (skipped !== undefined) return [skipped];
-  const plan = { ...subject.plan, withinNs: subject.plan.withinNs + longestReplacementNs(subject) };
+  let plan = { ...subject.plan, withinNs: subject.plan.withinNs + longestReplacementNs(subject) };
   const run = async (variant: Variant): Promise<VariantRun> => {
     const result = await runAndAttribute(runs, { ...subject, plan }, variant);
     onJudged(result);
@@ -37,6 +39,9 @@ export async function runVariants(
   );
   const varies = plan.preset.triesVariants || fault.alwaysVaries;
   if (first.facts === undefined || isConclusive || !varies) return [first];
+  // A cell that has lost a job for good need not wait as long again.
+  if (first.cell.writeHarm && failsUnaccepted(first.cell))
+    plan = { ...plan, redeliveryNs: Math.min(plan.redeliveryNs, SOON_NS) };
   const variants = (fault.variants?.(subject, first.variant, first.facts.run) ?? []).filter(
     ({ isHard }) => !isHard || first.cell.state !== 'not-recovered',
   );
@@ -51,8 +56,17 @@ export async function runVariants(
       ({ name }) =>
         `the variant ${name} is left out: the workloads do not run that way even without a fault`,
     );
-  const followUps = results.flat().flatMap(({ facts }) => (facts && fault.followUps?.(facts)) ?? []);
+  const followUps = results
+    .flat()
+    .flatMap(({ facts }) => (facts && fault.followUps?.(facts)) ?? []);
   const all = [first, ...results.flat(), ...(await Promise.all(followUps.map(run)))];
+  for (const variant of fault.inWrite?.(subject) ?? []) {
+    const isHarmed = all.some(
+      ({ cell, variant: { at } }) =>
+        failsUnaccepted(cell) && (at !== undefined || cell.state === 'check-failed'),
+    );
+    if (first.cell.state !== 'not-recovered' && !isHarmed) all.push(await run(variant));
+  }
   return withOwnBlame(all).map((each) => ({
     ...each,
     cell: { ...each.cell, notes: [...each.cell.notes, ...notes] },
@@ -101,21 +115,52 @@ async function runVariant(
   subject: Subject,
   variant: Variant,
 ): Promise<VariantRun> {
-  const { control, plan } = subject;
-  const { isIdle, graceNs = 0, conditions, reactionNs = { usual: 0, longest: 0 } } = variant;
   const at = faultMoment(subject, variant);
   const injections = variant.steps.map(({ afterNs, step }) => ({ at: at + afterNs, step }));
+  const execute = (timing: Timing): Promise<Run> =>
+    runs.run(timing, injections, variant.conditions);
+  const result = await runUntilRecovery(runs, subject, variant, execute);
+  if (result.facts?.run.harm === undefined) return result;
+  const facts = await withComparisons(runs, subject, result.facts, execute);
+  const misread = ofKind(judgeRun(facts).harms, 'harmed-write')
+    .filter(({ harm }) => harm === 'missing' || harm === 'doubled')
+    .map(({ writes }) => writes[0]!.workload);
+  return {
+    ...judgeVariant(facts),
+    facts,
+    scenario: withCheckedReadBack(result.scenario!, misread),
+  };
+}
+
+async function runUntilRecovery(
+  runs: DrillRuns,
+  subject: Subject,
+  variant: Variant,
+  execute: Repeat,
+): Promise<VariantRun> {
+  const { control, plan } = subject;
+  const { isIdle, graceNs = 0, conditions, reactionNs = { usual: 0, longest: 0 } } = variant;
+  const endNs =
+    variant.at === undefined
+      ? 0
+      : Math.ceil((variant.at + variant.lastingNs - control.faultAt) / SECOND) * SECOND;
   const lastingNs = isIdle
     ? variant.lastingNs
-    : Math.max(plan.lastingNs, variant.lastingNs, graceNs, reactionNs.usual);
+    : Math.max(plan.lastingNs, variant.lastingNs, graceNs, reactionNs.usual, endNs);
   const tailNs = Math.max(control.timing.tailNs, variant.tailNs ?? 0);
   const idling = isIdle ? { isIdle } : variant.pause && { pause: variant.pause };
-  const shortTiming: Timing = { ...control.timing, lastingNs, tailNs, ...idling };
-  const short = judged(subject, variant, await runs.run(shortTiming, injections, conditions));
+  const shortTiming: Timing = {
+    ...control.timing,
+    lastingNs,
+    tailNs,
+    ...idling,
+    ...readBackTimeOf(subject, variant),
+  };
+  const short = judged(subject, variant, await execute(shortTiming));
   if (isFinal(short)) return short;
   const afterNs = plan.withinNs + STEADY_NS;
   const timing = { ...shortTiming, lastingNs: Math.max(lastingNs, reactionNs.longest), afterNs };
-  const run = await runs.run(timing, injections, conditions);
+  const run = await execute(timing);
   // A swarm's cells differ in length, so each would need its own run without a fault.
   const long = control.swarm && judged(subject, variant, run);
   if (long !== undefined && !hasFailed(long.cell)) return long;
@@ -145,7 +190,9 @@ function judged(subject: Subject, variant: Variant, run: Run): VariantRun {
 function isFinal({ cell, causes, facts, variant }: VariantRun): boolean {
   if (facts === undefined || cell.state === 'check-failed') return true;
   const { isSettled, commands, containers } = facts.run;
-  if (cell.problems.length === 0) return isSettled;
+  if (cell.problems.length === 0) {
+    return isSettled && ofKind(judgeRun(facts).harms, 'change').length === 0;
+  }
   const isStopping = variant.graceNs !== undefined && commands.length === 0;
   const mayBeStarted = containers.some((each) => each.reachesEngine && isRunning(each));
   // Beside a service that may stay down, the others get their whole time to recover.

@@ -15,6 +15,7 @@ import { visible } from '../visible.js';
 import { requestChart, smallStrip, stripKey } from './chart.js';
 import { clusterPicture } from './cluster.js';
 import { DRILL_STYLE } from './style.js';
+import { TRAIL_STYLE, trailDiagrams } from './trail.js';
 
 const ROOMY_COLUMNS_MAX = 6;
 const BURST_GAP_NS = 10 * MILLISECOND;
@@ -31,7 +32,7 @@ export function drillPage(report: DrillReport, embedded: EmbeddedConsole, shown:
   const first = cells.find((cell) => changeOf(report, cell)?.kind === 'worse') ?? worstFirst[0];
   const tones = (Object.keys(MARKS) as Tone[]).filter((tone) => cells.some((cell) => toneOf(cell) === tone))
     .map((tone) => `<span>${badge(tone)} ${LEGEND[tone]}</span>`);
-  return htmlPage(`${name}: ${verdict}`, embedded.theme + STYLE + DRILL_STYLE, `<header>
+  return htmlPage(`${name}: ${verdict}`, embedded.theme + STYLE + DRILL_STYLE + TRAIL_STYLE, `<header>
 <p class="eyebrow">Netreel drill</p>
 <h1>${text(name)}</h1>
 <p class="verdict ${verdictToneOf(report) === 'unknown' ? 'unknown' : report.verdict}">${verdict}</p>
@@ -95,10 +96,11 @@ function findingCard(report: DrillReport, finding: Finding): string {
       output: `<pre>${shown}</pre>`, remedy: withCode, rule: withCode };
     return `<dt>${label}</dt><dd>${special[label] ?? shown}</dd>`;
   });
-  const { severity, accepted, title } = finding;
+  const { severity, accepted, title, trail } = finding;
   const tone: Tone = severity === 'failure' ? 'bad' : 'hurt';
   return `<section class="finding ${accepted === undefined ? tone : 'accepted'}">
-<h2><span class="badge">${markOf(finding)}</span> ${text(title)}</h2><dl>${parts.join('')}</dl></section>`;
+<h2><span class="badge">${markOf(finding)}</span> ${text(title)}</h2><dl>${parts.join('')}</dl>${
+  trail ? trailDiagrams(trail) : ''}</section>`;
 }
 
 function variantRows({ variants = [] }: Cell): string[][] {

@@ -7,6 +7,7 @@ import { awaitedOf, droppedNothing, withOneNode, withoutOwnNetwork, withoutTraff
   from '../preconditions.js';
 import type { Subject } from '../subject.js';
 import { type Variant, lasting } from '../variant.js';
+import { lostAnswersInWrite } from '../write-steps.js';
 
 /** No multiple of the usual periods of health checks and retries. */
 const OTHER_PHASE_NS = 1100 * MILLISECOND;
@@ -17,6 +18,7 @@ export const partition: Column = {
       const { name } = subject.target;
       return lasting(subject, `${name} is cut off from the network`, { isolate: name });
     },
+    inWrite: lostAnswersInWrite,
     variants(subject, plain) {
       if (awaitedOf(subject).length === 0) return [];
       const action = `${plain.action}, ${writeDuration(OTHER_PHASE_NS)} later`;

@@ -8,6 +8,7 @@ import { awaitedOf, hostSendsRequests, withoutTraffic } from '../preconditions.j
 import { otherOrders, slowStart } from '../starts.js';
 import { type Subject, hostsOf, servicesOf } from '../subject.js';
 import { type Variant, lasting } from '../variant.js';
+import { powerLossesInWrite } from '../write-steps.js';
 
 /** At a boot, all services compete for the disk. */
 const SLOWER_NS = 2 * SECOND;
@@ -15,6 +16,7 @@ const SLOW_SERVICES_MAX = 4;
 
 const ofHost: Fault = {
   plain: powerOff,
+  inWrite: powerLossesInWrite,
   variants(subject, plain, run) {
     // A connection that is made only at a start shows in the run with the boot.
     const servers = servicesOf(subject.target).filter((service) => hasClients(run, service));
@@ -31,7 +33,7 @@ const ofHost: Fault = {
 export const powerLoss: Column = {
   service: { ...ofHost, isListed: ({ hasAllRows }) => !hasAllRows },
   host: ofHost,
-  node: { ...shortAndLong(powerOff), obstacle: hostSendsRequests },
+  node: { ...shortAndLong(powerOff), inWrite: powerLossesInWrite, obstacle: hostSendsRequests },
 };
 
 function powerOff(subject: Subject, lastingNs?: number): Variant {

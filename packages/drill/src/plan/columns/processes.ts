@@ -8,6 +8,7 @@ import { longStops, withSilentUpstream } from '../long-stop.js';
 import { awaitedOf, withoutTraffic } from '../preconditions.js';
 import { otherOrders, slowStart } from '../starts.js';
 import { faultStep, lasting } from '../variant.js';
+import { crashesInWrite } from '../write-steps.js';
 
 /** A slow start outlasts the first repeat of a SYN, which hides a quicker restart from clients. */
 const SLOWER_NS = SECOND;
@@ -20,6 +21,7 @@ export const kill = forServiceAndReplica({
     lastingNs: 0,
     steps: [faultStep({ kill: name, id: 'drill' })],
   }),
+  inWrite: crashesInWrite,
   variants(subject, plain, run) {
     // The delay with which a swarm replaces a task is longer than that of a slow start.
     if (swarmServiceOf(subject)) return [];

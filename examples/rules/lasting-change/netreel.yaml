@@ -1,0 +1,10 @@
+# netreel drill --service redis --fault kill --lasting 3s --within 20s
+# Evidence against web: held a subscription at redis
+defaults: 3
+hosts: 1
+engine: 28
+images: any
+compose: .
+drill: { fail-untested: false }   # no request needs redis
+steps:
+  - workload: { name: web, from: router, to: "http://host1:8080/", rate: 2/s, for: 9s }

@@ -1,0 +1,23 @@
+services:
+  web:
+    image: node:22
+    restart: always
+    ports: ["8080:80"]
+    volumes: [jobs:/jobs]
+    command:
+      - node
+      - -e
+      - |
+        const mail = (text) => setTimeout(async () => {
+          const headers = { 'Idempotency-Key': text };
+          await fetch('https://mail.test/send', { method: 'POST', headers, body: text });
+        }, 1000);
+        http.createServer(({ method, url }, out) => {
+          const [, text] = url.split('=');
+          if (method === 'POST') {
+            mail(text);
+          }
+          out.writeHead(method === 'POST' ? 202 : 404).end();
+        }).listen(80);
+volumes:
+  jobs:

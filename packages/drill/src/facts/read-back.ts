@@ -1,0 +1,130 @@
+// Which writes a page has to show, and what it shows. The run without a fault tells paging and
+// expiry from a loss.
+
+import type { ReadBackRecord, ReadPage, Reading, SentWrite } from '@netreel/checkers';
+import type { SimTime } from '@netreel/sim';
+import { commonTraits, contentChange } from './traits.js';
+
+/** What is wrong with one write on one page. */
+export interface Misreading {
+  readonly write: number;
+  readonly source: string;
+  readonly kind: 'missing' | 'damaged' | 'doubled';
+  /** Such as `GET /items lacks it`. */
+  readonly words: string;
+}
+
+/** A page, and the readings of the acknowledged writes that it shows without a fault. */
+export interface UsualPage extends ReadPage {
+  readonly shown: readonly Reading[];
+  /** Which of the writes these are. */
+  readonly extent: 'all' | 'oldest' | 'newest' | 'some';
+}
+
+export function usualPagesOf({ writes, pages, contents }: ReadBackRecord): UsualPage[] {
+  const acknowledged = new Set(
+    writes.filter((each) => each.acknowledgedAt !== undefined).map(({ number }) => number),
+  );
+  return pages.flatMap((page) => {
+    const readings = page.readings
+      .filter(({ write }) => acknowledged.has(write))
+      .sort((a, b) => a.write - b.write);
+    // The page of a job may tell its state without its text.
+    const isShown = ({ count, status, content }: Reading): boolean =>
+      count > 0
+      || (!page.isList
+        && isSuccess(status)
+        && !page.source.startsWith('target')
+        && contents[content]!.some((each) => each.startsWith('.')));
+    const marks = readings.map((each) => Number(isShown(each))).join('');
+    const extent = !marks.includes('0')
+      ? 'all'
+      : /^1+0+$/.test(marks)
+        ? 'oldest'
+        : /^0+1+$/.test(marks)
+          ? 'newest'
+          : 'some';
+    return marks.includes('1') ? [{ ...page, shown: readings.filter(isShown), extent }] : [];
+  });
+}
+
+/** An answer that differs from the usual ones may be an error with a status of success. */
+export function acknowledgedOf(
+  usual: ReadBackRecord,
+  { writes, contents }: ReadBackRecord,
+): Set<number> {
+  const answers = usual.writes.flatMap(({ answer, acknowledgedAt }) =>
+    acknowledgedAt === undefined ? [] : [usual.contents[answer!.content]!],
+  );
+  const [always, ever] = [commonTraits(answers), [...new Set(answers)].flat()];
+  const isUsual = contents.map((traits) => contentChange(always, ever, traits) === undefined);
+  return new Set(
+    writes
+      .filter(
+        ({ answer, acknowledgedAt }) => acknowledgedAt !== undefined && isUsual[answer!.content],
+      )
+      .map(({ number }) => number),
+  );
+}
+
+/** Also of writes that were not acknowledged. A page that gave no answer says nothing. */
+export function misreadingsOf(
+  usual: ReadBackRecord,
+  now: ReadBackRecord,
+  faultAt: SimTime,
+): Misreading[] {
+  const writes = new Map(now.writes.map((each) => [each.number, each]));
+  return usualPagesOf(usual).flatMap((page) => {
+    const { source, shown } = page;
+    const readings = now.pages.find((each) => each.source === source)?.readings ?? [];
+    const counts = shown.map(({ count }) => count);
+    const [least, most] = [Math.min(...counts), Math.max(...counts)];
+    const contents = shown.map(({ content }) => usual.contents[content]!);
+    const [always, ever] = [commonTraits(contents), [...new Set(contents)].flat()];
+    return readings.flatMap(({ write, status, count, content }): Misreading[] => {
+      const wrong = (kind: Misreading['kind'], words: string): Misreading[] => [
+        { write, source, kind, words: `GET ${pathOf(page, usual)} ${words}` },
+      ];
+      if (isUnanswered(status)) return [];
+      if (page.isList && count >= 2 * most) {
+        return wrong('doubled', `shows it ${Math.floor(count / most)} times`);
+      }
+      if (!isSuccess(status) || (count === 0 && least > 0)) {
+        const words = isSuccess(status) ? 'lacks it' : `gives ${status}`;
+        return isDue(page, writes.get(write)!, readings, faultAt) ? wrong('missing', words) : [];
+      }
+      const change = contentChange(always, ever, now.contents[content]!);
+      return change?.isLoss && page.extent === 'all' ? wrong('damaged', change.words) : [];
+    });
+  });
+}
+
+/** The fault changes which writes fill a list of limited length, except within these bounds. */
+function isDue(
+  { extent, shown, isList }: UsualPage,
+  write: SentWrite,
+  readings: readonly Reading[],
+  faultAt: SimTime,
+): boolean {
+  if (extent === 'all') return true;
+  if (extent === 'some' || !shown.some((each) => each.write === write.number)) return false;
+  if (extent === 'oldest') return (write.acknowledgedAt ?? Infinity) <= faultAt;
+  const found = readings.filter(({ count }) => count > 0);
+  return !isList || (found.length < shown.length && write.sentAt <= faultAt) || found.length === 0;
+}
+
+const isSuccess = (status: number): boolean => status >= 200 && status < 300;
+
+/** A rate limit or a forgotten session is no loss of the write. */
+export const isUnanswered = (status: number): boolean => [0, 401, 429].includes(status);
+
+export function pathOf({ path, isList }: ReadPage, { writes }: ReadBackRecord): string {
+  const isOwn = (part: string): boolean =>
+    writes.some(({ text }) => part.includes(text)) || /^(?!v\d+$).*\d/.test(part);
+  return isList
+    ? path
+    : path
+        .split('/')
+        .map((part) => (isOwn(part) ? '*' : part))
+        .join('/');
+}

@@ -1,0 +1,131 @@
+// Where the trail of a harmed write breaks off.
+
+import type { SimTime } from '@netreel/sim';
+import type { CellFacts } from '../facts/facts.js';
+import { replacedOf } from '../facts/removed-data.js';
+import { containersOf } from '../facts/services.js';
+import { isScratch, mountOf } from '../facts/storage.js';
+import { type TracedWrite, forwardSteps, isCached, isReplication, placeOf, reaches, typicalWriteOf }
+  from '../facts/trails.js';
+import type { FileStep, TrailStep } from '../observe/trails.js';
+import { isOfService, servicesOf } from '../plan/subject.js';
+import { faultMoment } from '../plan/variant.js';
+import { knownServerOf } from './durability.js';
+
+export type Break = { readonly service: string }
+  & /** A server had it in no file when it ended. */
+  (
+    | { readonly kind: 'memory' }
+    | { readonly kind: 'unsynced' | 'removed' | 'rewritten'; readonly file: FileStep }
+    /** `next` is the step of the usual trail that never came. */
+    | { readonly kind: 'dropped' | 'unreplicated'; readonly next: TrailStep }
+    /** The trail is whole, or hidden. */
+    | { readonly kind: 'unseen' }
+  );
+
+export function breakOf(facts: CellFacts, write: TracedWrite): Break {
+  const { control, target } = facts;
+  const usual = typicalWriteOf(control, write.workload)?.steps ?? [];
+  const isLacking = (step: TrailStep): boolean =>
+    !write.steps.some((each) => reaches(each, placeOf(step)));
+  const next = forwardSteps(control, usual).find(
+    (step) => step.from !== '' && isLacking(step) && !isCached(step, usual),
+  );
+  const holders = holdersOf(write);
+  const loss = holders.flatMap((service) => storageBreakOf(facts, write, service) ?? [])[0];
+  const hasOwnWork =
+    next !== undefined
+    && next.from === loss?.service
+    && !(next.kind === 'message' && next.isToClient);
+  if (loss !== undefined && !(loss.kind === 'memory' && hasOwnWork)) return loss;
+  if (next !== undefined)
+    return {
+      kind: 'dropped',
+      service: next.kind === 'message' && next.isToClient ? next.to : next.from,
+      next,
+    };
+  const copy = usual.find(
+    (step) => step.kind === 'message' && isReplication(control, step) && isLacking(step),
+  );
+  if (copy !== undefined) return { kind: 'unreplicated', service: copy.from, next: copy };
+  const [ended] = holders.filter((service) => restartOf(facts, service) !== undefined);
+  return {
+    kind: 'unseen',
+    service: (isOfService(target) ? servicesOf(target)[0] : (ended ?? holders[0])) ?? target.name,
+  };
+}
+
+/** Whether its trail ended at a store, and no copy has outlived the fault. */
+export function isForgotten(facts: CellFacts, write: TracedWrite): boolean {
+  const { control } = facts;
+  const last = forwardSteps(control, write.steps).at(-1);
+  if (last === undefined || last.kind === 'call' || (last.kind === 'message' && last.isToClient)) {
+    return false;
+  }
+  const keeper = last.kind === 'file' ? last.from : last.to;
+  const copies = write.steps.flatMap((step) =>
+    step.kind === 'file'
+      ? step.from
+      : step.kind === 'call' || isReplication(control, step)
+        ? step.to
+        : [],
+  );
+  const isLostBy = (service: string): boolean =>
+    ![undefined, 'rewritten'].includes(storageBreakOf(facts, write, service)?.kind);
+  const isStore = copies.includes(keeper) || knownServerOf(control, keeper) !== undefined;
+  return isStore && [keeper, ...copies].every(isLostBy);
+}
+
+/** When the service started anew; undefined if it ran throughout. */
+export function restartOf({ run }: CellFacts, service: string): SimTime | undefined {
+  return containersOf(run, service).find(({ startedAt }) => startedAt > run.faultAt)?.startedAt;
+}
+
+/** The services that got the text, the last first. */
+const holdersOf = ({ steps }: TracedWrite): string[] =>
+  [
+    ...new Set(
+      steps.flatMap((step) => (step.kind === 'message' ? [step.from, step.to] : step.from)),
+    ),
+  ]
+    .filter(Boolean)
+    .reverse();
+
+function storageBreakOf(facts: CellFacts, write: TracedWrite, service: string): Break | undefined {
+  const { control, variant } = facts;
+  const restartAt = restartOf(facts, service);
+  const steps = write.steps.filter(({ at }) => at < (restartAt ?? Infinity));
+  const files = steps.filter((step) => step.kind === 'file').filter(({ from }) => from === service);
+  const rewrite = files.find(({ isRewrite }) => isRewrite);
+  const rewritten = rewrite && ({ kind: 'rewritten', service, file: rewrite } as const);
+  if (restartAt === undefined) {
+    return servicesOf(facts.target).includes(service) ? rewritten : undefined;
+  }
+  if (files.length === 0) {
+    const last = forwardSteps(control, steps)
+      .filter((step) => step.from === service || (step.kind === 'message' && step.to === service))
+      .at(-1);
+    const isKept =
+      last?.kind === 'message' && last.to === service && !last.isToClient && !isCached(last, steps);
+    return isKept ? { kind: 'memory', service } : undefined;
+  }
+  const container = replacedOf(facts).find((each) => each.service === service);
+  const isRemoved = ({ path }: FileStep): boolean => {
+    const mount = mountOf(container!, path);
+    return mount === undefined || (mount.isAnonymous && variant.effect === 'down-up');
+  };
+  // A database has a record in its log and in its table, and needs only one. An item needs all its
+  // files.
+  const lostOf = (isLost: (file: FileStep) => boolean): FileStep | undefined =>
+    files.find((file) => isLost(file) && file.path.includes(write.text) && !isScratch(file.path))
+    ?? (files.every(isLost) ? files[0] : undefined);
+  const removed = container && lostOf(isRemoved);
+  if (removed) return { kind: 'removed', service, file: removed };
+  const hadPower = !containersOf(control, service).some(({ host }) =>
+    variant.poweredOff?.includes(host),
+  );
+  const unsynced = hadPower
+    ? undefined
+    : lostOf(({ syncedAt = Infinity }) => syncedAt > faultMoment(facts, variant));
+  return rewritten ?? (unsynced && { kind: 'unsynced', service, file: unsynced });
+}

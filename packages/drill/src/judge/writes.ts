@@ -1,0 +1,283 @@
+// Notices acknowledged writes that are lost, damaged, left unfinished or carried out twice.
+
+import { SECOND } from '@netreel/sim';
+import { callWords } from '../facts/calls.js';
+import { type CellFacts, type RunFacts, requestsEndOf } from '../facts/facts.js';
+import { type Misreading, acknowledgedOf, isUnanswered, misreadingsOf, usualPagesOf }
+  from '../facts/read-back.js';
+import { type TracedWrite, destinationsOf, effectsAt, placeOf, reaches, readBackOf, trailLengthNs,
+  usualWritesOf, writersOf, writesOf } from '../facts/trails.js';
+import type { TrailStep } from '../observe/trails.js';
+import { faultMoment } from '../plan/variant.js';
+import { isForgotten } from './breaks.js';
+import type { Assessment, Judge, Symptom } from './symptom.js';
+
+/** Writes of one workload that came to the same harm. */
+export interface HarmedWrites {
+  readonly harm: Misreading['kind'] | 'unfinished' | 'forgotten';
+  readonly writes: readonly TracedWrite[];
+  /** For how long after the last request they were waited for. */
+  readonly waitedNs: number;
+}
+
+export const judgeWrites: Judge = (facts) => {
+  const all = writersOf(facts.control)
+    .filter((name) => writersOf(facts.run).includes(name))
+    .map((name) => new WriteAudit(facts, name).assess());
+  return {
+    symptoms: all.flatMap(({ symptoms }) => symptoms),
+    notes: all.flatMap(({ notes = [] }) => notes),
+    lateNs: Math.max(0, ...all.map(({ lateNs = 0 }) => lateNs)),
+  };
+};
+
+class WriteAudit {
+  /** The run without a fault whose requests are the most like this one's. */
+  private readonly usual: RunFacts;
+  /** The run that has waited longest. */
+  private readonly last: RunFacts;
+  private readonly writes: readonly TracedWrite[];
+  private readonly acknowledged: ReadonlySet<number>;
+
+  constructor(
+    private readonly facts: CellFacts,
+    private readonly workload: string,
+  ) {
+    const has = (run: RunFacts | undefined) => (run && readBackOf(run, workload) ? run : undefined);
+    this.usual = has(facts.sameTiming) ?? facts.control;
+    this.last = has(facts.prolonged) ?? facts.run;
+    this.writes = writesOf(this.last, workload);
+    this.acknowledged = acknowledgedOf(this.recordOf(this.usual), this.recordOf(this.last));
+  }
+
+  assess(): Assessment {
+    const [first, last] = [this.misreadingsIn(this.facts.run), this.misreadingsIn(this.last)];
+    const isAmong = (all: readonly Misreading[], { write, source }: Misreading): boolean =>
+      all.some((each) => each.write === write && each.source === source);
+    // While the drill waits, a write may expire or move on to a later state.
+    const lasting = last.filter((each) => each.kind === 'doubled' || isAmong(first, each));
+    const destinations = destinationsOf(this.facts.control, this.workload);
+    const symptoms = [
+      ...this.misread(lasting, destinations),
+      ...destinations.flatMap((step) => [...this.unfinished(step), ...this.repeated(step)]),
+      ...this.forgotten(),
+    ];
+    return {
+      symptoms,
+      notes: this.unread(),
+      lateNs: this.lateNs(
+        first.filter((each) => !isAmong(last, each)),
+        destinations,
+      ),
+    };
+  }
+
+  private misread(all: readonly Misreading[], destinations: readonly TrailStep[]): Symptom[] {
+    return (['missing', 'damaged', 'doubled'] as const).flatMap((harm) => {
+      const own = new Map(
+        all
+          .filter(({ kind }) => kind === harm)
+          .reverse()
+          .map((each) => [each.write, each]),
+      );
+      const wrong = this.writes.filter(({ number }) => own.has(number));
+      // A job that a restart has hastened has left the list of those that wait.
+      const counted = wrong.filter(
+        (write) =>
+          harm === 'doubled'
+          || (this.isAcknowledged(write) && !this.wentElsewhere(write, destinations)),
+      );
+      const wordsOf = ([first]: readonly TracedWrite[]): string => own.get(first!.number)!.words;
+      if (counted.length > 0)
+        return [
+          this.symptom(harm, counted, `${this.share(counted)} ${harm}: ${wordsOf(counted)}`, false),
+        ];
+      const half = wrong.filter((write) => !this.isAcknowledged(write) && this.isListed(write));
+      return half.length === 0
+        ? []
+        : [
+            this.symptom(
+              'damaged',
+              half,
+              `a write that failed is listed, but ${wordsOf(half)}`,
+              true,
+            ),
+          ];
+    });
+  }
+
+  private unfinished(destination: TrailStep): Symptom[] {
+    const { control } = this.facts;
+    const lacks = ({ allSteps }: TracedWrite): boolean =>
+      !allSteps.some((step) => reaches(step, placeOf(destination)));
+    const waiting = usualWritesOf(control, this.workload).filter(lacks).length;
+    const due = this.writes.filter(
+      ({ sentAt }) => waiting === 0 || sentAt < requestsEndOf(this.last) - this.last.timing.afterNs,
+    );
+    const all = destinationsOf(control, this.workload);
+    const short = due.filter((write) => lacks(write) && !this.wentElsewhere(write, all));
+    const promised = short.filter((write) => this.isAcknowledged(write));
+    const where = destination.kind === 'file' ? `a file of ${destination.from}` : destination.to;
+    if (promised.length > 0) {
+      return [
+        this.symptom(
+          'unfinished',
+          promised,
+          `${this.share(promised)} never passed on to ${where}`,
+          destination.kind !== 'call',
+        ),
+      ];
+    }
+    const half = short.filter((write) => this.isListed(write));
+    return half.length === 0
+      ? []
+      : [
+          this.symptom(
+            'unfinished',
+            half,
+            `a write that failed is listed, but never passed on to ${where}`,
+            true,
+          ),
+        ];
+  }
+
+  private repeated(destination: TrailStep): Symptom[] {
+    const place = placeOf(destination);
+    const counts = new Set(
+      usualWritesOf(this.facts.control, this.workload).map((each) => effectsAt(each, place).length),
+    );
+    // A call that carries old writes too has no usual number.
+    if (Math.max(...counts) === 0 || [...counts].filter(Boolean).length > 1) return [];
+    const surplusOf = (write: TracedWrite): number =>
+      Math.max(0, effectsAt(write, place).length - Math.max(...counts));
+    const write = this.writes.find((each) => surplusOf(each) > 0);
+    if (write === undefined) return [];
+    const { call } = effectsAt(write, place)[0]!;
+    const surplus = this.writes.reduce((sum, each) => sum + surplusOf(each), 0);
+    return [
+      {
+        kind: 'repeated-write',
+        service: call.client,
+        call,
+        surplus,
+        write,
+        text: `${call.client} has repeated ${callWords(call)}`,
+      },
+    ];
+  }
+
+  /** The trail decides for the writes that no page shows. */
+  private forgotten(): Symptom[] {
+    const readable = usualPagesOf(this.recordOf(this.usual)).flatMap(({ shown }) =>
+      shown.map(({ write }) => write),
+    );
+    const lost = this.writes.filter(
+      (write) =>
+        this.isAcknowledged(write)
+        && !readable.includes(write.number)
+        && isForgotten(this.facts, write),
+    );
+    return lost.length === 0
+      ? []
+      : [
+          this.symptom(
+            'forgotten',
+            lost,
+            `${this.share(lost)} in no file that outlived the fault, and no page would show that`,
+            true,
+          ),
+        ];
+  }
+
+  private lateNs(mended: readonly Misreading[], destinations: readonly TrailStep[]): number {
+    const { control } = this.facts;
+    const { pages } = this.recordOf(this.last);
+    const usualNs = 2 * trailLengthNs(control, this.workload) + SECOND;
+    const delays = this.writes
+      .filter((write) => this.isAcknowledged(write))
+      .map(({ number, steps, answer }) => {
+        const arrivals = destinations.flatMap(
+          (each) => steps.find((step) => reaches(step, placeOf(each))) ?? [],
+        );
+        const readings = mended
+          .filter(({ write }) => write === number)
+          .flatMap(
+            ({ source }) =>
+              pages
+                .find((each) => each.source === source)
+                ?.readings.find(({ write }) => write === number) ?? [],
+          );
+        // A trail has the exact moment, and a reading only that of its round.
+        return [arrivals, readings]
+          .map((all) => Math.max(...all.map(({ at }) => at - answer!.at)))
+          .find((ns) => ns > usualNs);
+      })
+      .filter((ns) => ns !== undefined);
+    return Math.max(0, ...delays);
+  }
+
+  private unread(): string[] {
+    const sources = usualPagesOf(this.recordOf(this.usual)).map(({ source }) => source);
+    const failed = this.recordOf(this.last).pages.some(
+      ({ source, readings }) =>
+        sources.includes(source) && readings.some(({ status }) => isUnanswered(status)),
+    );
+    return failed
+      ? [`not all writes of ${this.workload} could be read back: a page gave no answer, 401 or 429`]
+      : [];
+  }
+
+  private symptom(
+    harm: HarmedWrites['harm'],
+    writes: readonly TracedWrite[],
+    text: string,
+    isAdvisory: boolean,
+  ): Symptom {
+    return {
+      kind: 'harmed-write',
+      harm,
+      writes,
+      text,
+      isAdvisory,
+      waitedNs: this.last.timing.readBackNs!,
+    };
+  }
+
+  private share({ length }: readonly TracedWrite[]): string {
+    return `${length} of ${this.acknowledged.size} acknowledged writes of ${this.workload} ${length === 1 ? 'is' : 'are'}`;
+  }
+
+  /** An outside service that is no usual destination has carried it out, such as a fallback. */
+  private wentElsewhere({ steps }: TracedWrite, destinations: readonly TrailStep[]): boolean {
+    return steps.some(
+      (step) =>
+        step.kind === 'call'
+        && step.isCarriedOut
+        && step.call.isWrite
+        && !destinations.some((each) => placeOf(each) === placeOf(step)),
+    );
+  }
+
+  private isAcknowledged({ number }: TracedWrite): boolean {
+    return this.acknowledged.has(number);
+  }
+
+  private isListed({ number }: TracedWrite): boolean {
+    return this.recordOf(this.last).pages.some(
+      ({ isList, readings }) =>
+        isList && readings.some(({ write, count }) => write === number && count > 0),
+    );
+  }
+
+  private misreadingsIn(run: RunFacts): Misreading[] {
+    return misreadingsOf(
+      this.recordOf(this.usual),
+      this.recordOf(run),
+      faultMoment(this.facts, this.facts.variant),
+    );
+  }
+
+  private recordOf(run: RunFacts) {
+    return readBackOf(run, this.workload)!;
+  }
+}

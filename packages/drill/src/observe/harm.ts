@@ -1,0 +1,181 @@
+// Watches a run for lasting harm: the trails of its writes, and what the system is like at its end.
+
+import { type Activity, HostNode, SANDBOXES } from '@netreel/host';
+import type { PacketObserver } from '@netreel/lab';
+import { MILLISECOND, NEVER, SECOND, type SimTime } from '@netreel/sim';
+import type { LabFold } from '@netreel/views';
+import { requestsOf } from '../facts/requests.js';
+import { serviceOf } from './containers.js';
+import { FlowTally } from './flows.js';
+import { type Holding, holdingKey, holdingsOf } from './holdings.js';
+import { gravestLine, shapeOf, wholeLines } from './logs.js';
+import { ReachLog } from './reach.js';
+import { SubscriptionLog } from './subscriptions.js';
+import { TrailLog, type TrailStep } from './trails.js';
+import type { ObservedWorkload } from './watch.js';
+
+export interface HarmOrder {
+  /** The workloads that read their writes back. */
+  readonly writers: readonly string[];
+  /** From the end of the fault to the last request. */
+  readonly afterNs: number;
+}
+
+/** Error lines of one service that differ only in their numbers. */
+export interface ErrorLines {
+  readonly service: string;
+  readonly shape: string;
+  readonly text: string;
+  /** How many came in the last stretch. */
+  readonly count: number;
+  readonly lastAt: SimTime;
+}
+
+/** The last stretch of a run is the second half of the requests after its fault. */
+export interface HarmObservation {
+  /** Those of the last stretch. `isSteady`: at every look. */
+  readonly holdings: readonly (Holding & { readonly isSteady: boolean })[];
+  readonly errors: readonly ErrorLines[];
+  /** The services that all or any of a workload's requests reached in the last stretch. */
+  readonly reached: readonly {
+    readonly workload: string;
+    readonly byAll: readonly string[];
+    readonly byAny: readonly string[];
+  }[];
+  /** For each writer, in the order of its writes. */
+  readonly trails: Readonly<Record<string, readonly (readonly TrailStep[])[]>>;
+  readonly hidden: readonly string[];
+}
+
+interface WatchedParts {
+  readonly fold: () => LabFold;
+  readonly hosts: () => { name: string; live: HostNode }[];
+  readonly subscriptions: SubscriptionLog;
+}
+
+/** No multiple of the usual periods of requests and health checks. */
+const LOOK_NS = 930 * MILLISECOND;
+const ERRORS_MAX = 500;
+
+export class HarmWatch implements PacketObserver {
+  readonly trails: TrailLog | undefined;
+  private readonly flows: FlowTally;
+  private readonly reach: ReachLog;
+  private waitAt = NEVER;
+  private stretchAt = NEVER;
+  private endAt = NEVER;
+  private readonly holdings = new Map<string, { holding: Holding; looks: number }>();
+  private looks = 0;
+  private errors: ErrorLines[] | undefined;
+
+  /** It has to begin before the first workload. `from` is the moment of the fault. */
+  constructor(
+    private readonly order: HarmOrder,
+    private readonly parts: WatchedParts,
+    from = NEVER,
+  ) {
+    this.trails = order.writers.length === 0 ? undefined : new TrailLog(order.writers, from);
+    this.reach = new ReachLog(parts.fold, '');
+    this.flows = new FlowTally(parts.fold, {
+      data: (at, from, to, payload, isToClient, port) => {
+        this.trails?.data(at, from, to, payload, isToClient, port);
+        if (at >= this.stretchAt && at <= this.endAt)
+          this.reach.data(at, from, to, payload, isToClient);
+      },
+    });
+  }
+
+  schedule(waitAt: SimTime, faultEndAt: SimTime): void {
+    this.waitAt = waitAt;
+    this.endAt = faultEndAt + this.order.afterNs;
+    this.stretchAt = this.endAt - this.order.afterNs / 2;
+  }
+
+  readonly frame: PacketObserver['frame'] = (node, direction, { name, netns }, frame, { at }) => {
+    if (this.trails === undefined && at < this.stretchAt) return;
+    const isOfContainer = name !== 'lo' && netns !== 'host' && !SANDBOXES.test(netns);
+    if (isOfContainer) this.flows.see(node, netns, direction === 'out', frame, at);
+  };
+
+  readonly lost = (): void => undefined;
+  readonly faulted = (): void => undefined;
+
+  activity(activity: Activity): void {
+    const { host, container, file } = activity;
+    this.parts.subscriptions.see(activity);
+    const row =
+      file && this.trails && this.parts.fold().host(host)?.engine.containersByName.get(container);
+    if (row !== undefined) this.trails!.file(activity, serviceOf(row));
+  }
+
+  /** Called before each window. */
+  before(next: SimTime): void {
+    const { endAt } = this;
+    if (endAt === NEVER) return;
+    // Workloads end up to a second before their nominal end.
+    while (this.stretchAt + this.looks * LOOK_NS <= Math.min(next, endAt - SECOND)) this.look();
+    if (next >= endAt) this.errors ??= this.errorLines();
+  }
+
+  end(workloads: readonly ObservedWorkload[]): HarmObservation {
+    const reached = workloads.flatMap(({ name: workload, load }) => {
+      if (load?.answers === undefined) return [];
+      const all = requestsOf(load, this.stretchAt).map(
+        ({ dueAt, latencyNs }) =>
+          this.reach.ofRequest({ sentAt: dueAt, endedAt: dueAt + latencyNs, isWrite: false })
+            .reached,
+      );
+      const byAny = [...new Set(all.flat())];
+      return [
+        {
+          workload,
+          byAny,
+          byAll: byAny.filter(
+            (service) => all.length > 2 && all.every((each) => each.includes(service)),
+          ),
+        },
+      ];
+    });
+    const trails = workloads.flatMap(({ name, load }) =>
+      load?.readBack && this.trails
+        ? [[name, this.trails.trailsOf(load.readBack.writes)] as const]
+        : [],
+    );
+    return {
+      holdings: [...this.holdings.values()].map(({ holding, looks }) => ({
+        ...holding,
+        isSteady: looks === this.looks,
+      })),
+      errors: this.errors ?? [],
+      reached,
+      trails: Object.fromEntries(trails),
+      hidden: [...(this.trails?.hidden ?? [])],
+    };
+  }
+
+  private look(): void {
+    const all = holdingsOf(this.parts.hosts(), this.parts.subscriptions.all());
+    for (const [key, holding] of new Map(all.map((each) => [holdingKey(each), each]))) {
+      this.holdings.set(key, { holding, looks: (this.holdings.get(key)?.looks ?? 0) + 1 });
+    }
+    this.looks++;
+  }
+
+  private errorLines(): ErrorLines[] {
+    const found = new Map<string, ErrorLines>();
+    for (const row of this.parts
+      .hosts()
+      .flatMap(({ live }) => [...live.tables.engine.containers.values()])) {
+      const service = serviceOf(row);
+      for (const { at, text } of wholeLines(
+        row.output.filter((piece) => piece.at >= this.waitAt),
+      )) {
+        if (gravestLine([text]) === undefined) continue;
+        const shape = shapeOf(text);
+        const count = (found.get(`${service} ${shape}`)?.count ?? 0) + Number(at >= this.stretchAt);
+        found.set(`${service} ${shape}`, { service, shape, text, count, lastAt: at });
+      }
+    }
+    return [...found.values()].sort((a, b) => b.count - a.count).slice(0, ERRORS_MAX);
+  }
+}

@@ -1,0 +1,216 @@
+// Where the unique text of each write goes: to which services, files and outside calls.
+
+import type { SentWrite } from '@netreel/checkers';
+import { textIn } from '@netreel/engine';
+import type { Activity } from '@netreel/host';
+import { MILLISECOND, type SimTime } from '@netreel/sim';
+import type { DataListener } from './flows.js';
+import type { OutsideCall } from './outside.js';
+import { UniqueTexts } from './unique-texts.js';
+import { NO_DATA } from './writes.js';
+
+export interface MessageStep {
+  readonly kind: 'message';
+  readonly at: SimTime;
+  /** Empty for the workload. */
+  readonly from: string;
+  readonly to: string;
+  /** The server's. */
+  readonly port: number;
+  readonly isToClient: boolean;
+}
+
+export interface FileStep {
+  readonly kind: 'file';
+  readonly at: SimTime;
+  readonly from: string;
+  path: string;
+  /** Its number among the container's file calls of that moment, from 1. */
+  readonly call: number;
+  /** The call before it has emptied the file. */
+  readonly isRewrite: boolean;
+  syncedAt?: SimTime;
+  /** The text is not to be seen in it. The service wrote it right after it got the text. */
+  readonly isOpaque?: true;
+}
+
+export interface CallStep {
+  readonly kind: 'call';
+  readonly at: SimTime;
+  readonly from: string;
+  readonly to: string;
+  readonly call: OutsideCall;
+  /** False if a fault kept the outside service from acting. */
+  readonly isCarriedOut: boolean;
+}
+
+export type TrailStep = MessageStep | FileStep | CallStep;
+
+/** Redis and others write once a second. */
+const OPAQUE_NS = 1100 * MILLISECOND;
+const LIMITS = { steps: 200_000, filesOfText: 3 } as const;
+/** A text may lie across two segments. */
+const OVERLAP_BYTES = 64;
+/** The head of a TLS record with application data, or of gzip's stream, or HTTP's word for it. */
+const HIDING = {
+  TLS: /^170303/,
+  compression: /content-encoding: *(gzip|br|deflate|zstd)/i,
+} as const;
+
+/** Numbered files such as `000003.log` are the logs of databases. */
+const isData = (path: string): boolean =>
+  /\/\d+\.log$/.test(path) || !(NO_DATA.test(path) || /\/(dev|logs?|__pycache__)\//.test(path));
+
+export class TrailLog implements DataListener {
+  /** Says between which services a text could not be seen. */
+  readonly hidden = new Set<string>();
+  private readonly texts: UniqueTexts;
+  private readonly steps: { readonly text: string; readonly step: TrailStep }[] = [];
+  private readonly counts = new Map<string, number>();
+  private readonly overlaps = new Map<string, string>();
+  /** The first write of each service at each moment. */
+  private readonly writes = new Map<string, FileStep[]>();
+  /** By container and path. */
+  private readonly unsynced = new Map<string, FileStep[]>();
+  private readonly lastCalls = new Map<
+    string,
+    { at: SimTime; count: number; label: string; written: FileStep | undefined }
+  >();
+
+  /** A step that repeats is kept once before `faultAt`, and again after it. */
+  constructor(
+    workloads: readonly string[],
+    private readonly faultAt: SimTime,
+  ) {
+    this.texts = new UniqueTexts(workloads);
+  }
+
+  data(
+    at: SimTime,
+    sender: string | undefined,
+    to: string,
+    payload: Buffer,
+    isToClient = false,
+    port = 0,
+  ): void {
+    const from = sender ?? '';
+    if (to === '' || sender === '' || to === from) return;
+    const way = `${from} ${to} ${port} ${isToClient}`;
+    const own = payload.toString('latin1');
+    const overlap = this.overlaps.get(way) ?? '';
+    this.overlaps.set(way, own.slice(-OVERLAP_BYTES));
+    const earlier = this.texts.find(overlap);
+    const across = [...this.texts.find(overlap + own.slice(0, OVERLAP_BYTES))].filter(
+      (text) => !earlier.has(text),
+    );
+    for (const text of new Set([...this.texts.find(own), ...across])) {
+      this.add(
+        text,
+        { kind: 'message', at, from, to, port, isToClient },
+        way,
+        isToClient || at <= this.faultAt ? 1 : 2,
+      );
+    }
+    if (from === '' || isToClient) return;
+    if (HIDING.TLS.test(payload.toString('hex', 0, 3)))
+      this.hidden.add(`from ${from} to ${to}, by TLS`);
+    if (HIDING.compression.test(own)) this.hidden.add(`from ${from} to ${to}, by compression`);
+  }
+
+  file({ at, container, label, file }: Activity, from: string): void {
+    const { call, path, written = '' } = file!;
+    const before = this.lastCalls.get(container);
+    const last = {
+      at,
+      label,
+      count: before?.at === at ? before.count + 1 : 1,
+      written: before?.written,
+    };
+    this.lastCalls.set(container, last);
+    const key = `${container} ${path}`;
+    if (call === 'fsync' || call === 'sync') {
+      return this.sync(call === 'sync' ? [...this.unsynced.keys()] : [key], at);
+    }
+    // A rename does not name its source, which is as a rule the file that was just written.
+    if (call === 'rename' && last.written?.at === at) last.written.path = path;
+    if (call !== 'write' || !isData(path)) return;
+    const isRewrite = last.count > 1 && before!.label === `truncate ${path}`;
+    const step: FileStep = (last.written = {
+      kind: 'file',
+      at,
+      from,
+      path,
+      call: last.count,
+      isRewrite,
+    });
+    const writes = listIn(this.writes, from);
+    let isKept = writes.at(-1)?.at !== at && writes.length < LIMITS.steps;
+    if (isKept) writes.push(step);
+    const content = ArrayBuffer.isView(written)
+      ? Buffer.from(written.buffer, written.byteOffset, written.length).toString('latin1')
+      : textIn(written);
+    for (const text of new Set([...this.texts.find(path), ...this.texts.find(content)])) {
+      if (this.count(text, step, key) === 1 && this.add(text, step, from, LIMITS.filesOfText))
+        isKept = true;
+    }
+    if (isKept) listIn(this.unsynced, key).push(step);
+  }
+
+  call(call: OutsideCall, content: string, isCarriedOut: boolean): void {
+    const { at, client: from, service: to } = call;
+    for (const text of this.texts.find(content))
+      this.add(text, { kind: 'call', at, from, to, call, isCarriedOut }, '', Infinity);
+  }
+
+  /** The trail of each of a workload's writes. */
+  trailsOf(writes: readonly SentWrite[]): TrailStep[][] {
+    const trails = new Map(
+      writes.map(({ text, sentAt }) => [text, { sentAt, steps: [] as TrailStep[] }]),
+    );
+    for (const { text, step } of this.steps) {
+      const owners = UniqueTexts.readingsOf(text).map((each) => trails.get(each));
+      owners.find((each) => each !== undefined && each.sentAt <= step.at)?.steps.push(step);
+    }
+    return [...trails.values()].map(({ steps }) => {
+      // A server's end sees every request, without its sender. Only the first is the workload's.
+      const known = steps.sort(byTime).filter(({ from }, index) => from !== '' || index === 0);
+      return [...known, ...this.opaqueSteps(known)].sort(byTime);
+    });
+  }
+
+  /** The writes of the services that kept the text to themselves, and show it in no file. */
+  private opaqueSteps(steps: readonly TrailStep[]): FileStep[] {
+    const messages = steps.filter((step) => step.kind === 'message');
+    const arrivals = messages.filter((step) => messages.find(({ to }) => to === step.to) === step);
+    return arrivals.flatMap(({ at, to }) => {
+      const isSeen = steps.some(
+        (step) => step.from === to && (step.kind !== 'message' || !step.isToClient),
+      );
+      const write = isSeen ? undefined : this.writes.get(to)?.find((each) => each.at >= at);
+      return write && write.at <= at + OPAQUE_NS ? [{ ...write, isOpaque: true as const }] : [];
+    });
+  }
+
+  private sync(keys: readonly string[], at: SimTime): void {
+    for (const key of keys) {
+      for (const step of this.unsynced.get(key) ?? []) step.syncedAt = at;
+      this.unsynced.delete(key);
+    }
+  }
+
+  private add(text: string, step: TrailStep, place: string, most = 1): boolean {
+    const isNew = this.steps.length < LIMITS.steps && this.count(text, step, place) <= most;
+    if (isNew) this.steps.push({ text, step });
+    return isNew;
+  }
+
+  private count(text: string, { at }: TrailStep, place: string): number {
+    const key = `${text} ${place} ${at > this.faultAt}`;
+    return this.counts.set(key, (this.counts.get(key) ?? 0) + 1).get(key)!;
+  }
+}
+
+const byTime = (a: TrailStep, b: TrailStep): number => a.at - b.at;
+
+const listIn = <T>(lists: Map<string, T[]>, key: string): T[] =>
+  lists.get(key) ?? lists.set(key, []).get(key)!;

@@ -1,0 +1,231 @@
+// Variants that strike at each step of a write. Up to its fault a run equals the one without, so
+// that run's trail gives the exact moments.
+
+import { posix } from 'node:path';
+import { MILLISECOND, SECOND, type SimTime } from '@netreel/sim';
+import type { Control } from '../facts/control.js';
+import { requestsEndOf } from '../facts/facts.js';
+import { type TracedWrite, forwardSteps, typicalWriteOf, writersOf } from '../facts/trails.js';
+import type { CallStep, FileStep, MessageStep } from '../observe/trails.js';
+import { type Subject, hostsOf, servicesOf } from './subject.js';
+import { type Variant, faultStep } from './variant.js';
+
+interface Moment {
+  readonly service: string;
+  readonly at: SimTime;
+  readonly kind: 'answered' | 'emptied' | 'taken' | 'passed-on' | 'written' | 'stored' | 'received';
+  readonly words: string;
+  /** The fault waits for so many of the service's file calls, which all have one time. */
+  readonly fileCalls?: number;
+}
+
+/** The most telling first. */
+const CRASH_AT: readonly Moment['kind'][] = [
+  'answered',
+  'emptied',
+  'taken',
+  'passed-on',
+  'written',
+  'stored',
+  'received',
+];
+/** A power loss differs from crashes only in files, and in that all services end at once. */
+const POWER_LOSS_AT: readonly Moment['kind'][] = ['answered', 'written', 'stored', 'passed-on'];
+const VARIANTS_MAX = 8;
+const OFF_NS = SECOND;
+/** A server answers within this time of a step, and few clients retry sooner. */
+const ANSWER_NS = 5 * MILLISECOND;
+
+export function crashesInWrite(subject: Subject): Variant[] {
+  const { name } = subject.target;
+  return variantsAt(subject, CRASH_AT, ({ words, fileCalls }) => ({
+    action: `${name} crashes ${words}`,
+    effect: 'crash',
+    lastingNs: 0,
+    steps: [
+      faultStep({ kill: name, id: 'drill', ...(fileCalls && { 'after-file-calls': fileCalls }) }),
+    ],
+  }));
+}
+
+export function powerLossesInWrite(subject: Subject): Variant[] {
+  const hosts = hostsOf(subject.target);
+  return variantsAt(subject, POWER_LOSS_AT, ({ service, words, fileCalls }) => ({
+    action: `the power of ${hosts.join(', ')} fails ${words.replace(/\bit has\b/, () => `${service} has`)}`,
+    poweredOff: hosts,
+    lastingNs: OFF_NS,
+    steps: [
+      faultStep(
+        {
+          'power-loss': hosts,
+          id: 'drill',
+          ...(fileCalls && { container: service, 'after-file-calls': fileCalls }),
+        },
+        OFF_NS,
+      ),
+    ],
+  }));
+}
+
+/** The answer to a statement and that to its commit are lost in different variants. */
+export function lostAnswersInWrite(subject: Subject): Variant[] {
+  const { name } = subject.target;
+  return numbered(
+    struckWritesOf(subject).flatMap(({ steps }) => {
+      const requests = steps
+        .filter((step) => step.kind === 'message')
+        .filter(
+          ({ from, to, isToClient }) =>
+            from !== '' && !isToClient && servicesOf(subject.target).includes(to),
+        );
+      return requests.flatMap(({ at, from, to, port }) => {
+        const syncedAt =
+          steps
+            .filter((step) => step.kind === 'file')
+            .find((step) => step.from === to && step.at >= at)?.syncedAt ?? at;
+        const isCommit = syncedAt > at && syncedAt < at + 20 * ANSWER_NS;
+        return [at, ...(isCommit ? [syncedAt] : [])].map((moment): Variant => ({
+          name: 'lost-answer',
+          action: `${name} ${moment === at ? 'gets' : 'stores'} a write of ${from}, and its answer is lost`,
+          at: moment - 1,
+          isHard: true,
+          lastingNs: ANSWER_NS,
+          steps: [
+            faultStep(
+              { cut: 1, container: name, port, direction: 'out', times: 1, id: 'drill' },
+              ANSWER_NS,
+            ),
+          ],
+        }));
+      });
+    }),
+  );
+}
+
+function variantsAt(
+  subject: Subject,
+  kinds: readonly Moment['kind'][],
+  variantOf: (moment: Moment) => Omit<Variant, 'name'>,
+): Variant[] {
+  const moments = struckWritesOf(subject)
+    .flatMap((write) => momentsOf(subject.control, write))
+    .filter(({ service }) => servicesOf(subject.target).includes(service));
+  const ranked = kinds.flatMap((kind) => moments.filter((each) => each.kind === kind));
+  const distinct = ranked.filter(
+    (moment) =>
+      ranked.find(({ at, fileCalls }) => at === moment.at && fileCalls === moment.fileCalls)
+      === moment,
+  );
+  return numbered(
+    distinct.map((moment) => ({
+      ...variantOf(moment),
+      name: moment.kind,
+      at: moment.at,
+      isHard: true,
+    })),
+  );
+}
+
+function numbered(variants: readonly Variant[]): Variant[] {
+  return variants.slice(0, VARIANTS_MAX).map((variant, index) => {
+    const earlier = variants.slice(0, index).filter(({ name }) => name === variant.name).length;
+    return earlier === 0 ? variant : { ...variant, name: `${variant.name}-${earlier + 1}` };
+  });
+}
+
+/**
+ * One write of each workload. Steps after the last request would come at other times in a longer
+ * run.
+ */
+function struckWritesOf({ control, plan, target }: Subject): TracedWrite[] {
+  if (!plan.preset.triesHardVariants || target.kind === 'replica') return [];
+  return writersOf(control)
+    .flatMap((workload) => typicalWriteOf(control, workload) ?? [])
+    .map((write) => ({
+      ...write,
+      steps: write.steps.filter(({ at }) => at < requestsEndOf(control)),
+    }));
+}
+
+function momentsOf(control: Control, write: TracedWrite): Moment[] {
+  const { steps, workload } = write;
+  const answeredAt = write.acknowledgedAt!;
+  // A job that carries only an id leaves no trail in its queue and its worker.
+  const written = control.workloads.find(({ name }) => name === workload)?.reach?.written ?? [];
+  const services = new Set([
+    ...steps.map((step) => (step.kind === 'message' ? step.to : step.from)),
+    ...written,
+  ]);
+  const files = steps.filter((step) => step.kind === 'file');
+  return [
+    ...[...services].map((service): Moment => ({
+      service,
+      at: answeredAt + 1,
+      kind: 'answered',
+      words: 'right after a write is acknowledged',
+    })),
+    ...forwardSteps(control, steps).flatMap((step) =>
+      step.kind === 'file' || step.from === '' ? [] : aroundSend(step, answeredAt),
+    ),
+    ...files
+      .filter((step) => files.find(({ from }) => from === step.from) === step)
+      .flatMap(aroundWrite),
+  ];
+}
+
+function aroundSend(step: MessageStep | CallStep, answeredAt: SimTime): Moment[] {
+  const { at, from, to } = step;
+  const passedOn: Moment = {
+    service: from,
+    at: at + 1,
+    kind: 'passed-on',
+    words: `when it has passed a write on to ${to}`,
+  };
+  if (step.kind === 'message' && step.isToClient) {
+    return [
+      passedOn,
+      { service: to, at: at - 1, kind: 'taken', words: `as ${from} hands it a write` },
+    ];
+  }
+  const isJob = at - ANSWER_NS > answeredAt;
+  return [
+    passedOn,
+    { service: to, at: at + 1, kind: 'received', words: `as it gets a write from ${from}` },
+    {
+      service: from,
+      at: isJob ? at - ANSWER_NS : at - 1,
+      kind: isJob ? 'taken' : 'received',
+      words: `just before it passes a write on to ${to}`,
+    },
+  ];
+}
+
+function aroundWrite({ from: service, at, path, call, isRewrite, syncedAt }: FileStep): Moment[] {
+  const name = posix.basename(path);
+  const moments: Moment[] = [
+    {
+      service,
+      at: at - 1,
+      fileCalls: call,
+      kind: 'written',
+      words: `when it has written to ${name}`,
+    },
+  ];
+  if (isRewrite)
+    moments.push({
+      service,
+      at: at - 1,
+      fileCalls: call - 1,
+      kind: 'emptied',
+      words: `when it has emptied ${name}`,
+    });
+  if (syncedAt === at)
+    moments.push({
+      service,
+      at: at - 1,
+      fileCalls: call + 1,
+      kind: 'stored',
+      words: `when it has synced ${name}, before it answers`,
+    });
+  return moments;
+}

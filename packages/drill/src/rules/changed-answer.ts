@@ -1,0 +1,41 @@
+import { errorLinesOf } from '../judge/evidence.js';
+import type { Rule } from '../judge/rule.js';
+import { ofKind } from '../judge/symptom.js';
+import { roughly } from '../report/table.js';
+
+export const rule: Rule = {
+  id: 'changed-answer',
+  explains: ['change'],
+  supersedes: ['lasting-change'],
+  docs: {
+    summary: 'Requests succeed again, but their answers are not what they were.',
+    why:
+      'A program that meets an error may keep its result: an empty list in a cache, or a feature '
+      + 'that it has turned off. Content that is gone, or another state, fails the cell. Another '
+      + 'value in the same place is a warning.',
+    remedy:
+      'Keep no failure for good: try again at the next request, or after a short time. If the '
+      + 'answer may differ, give the workload `describe-answers: false`.',
+  },
+  match: (facts) => {
+    const changes = ofKind(facts.harms, 'change');
+    const answers = changes.filter(({ aspect }) => aspect === 'answer');
+    const worst = answers.find(({ isAdvisory }) => !isAdvisory) ?? answers[0];
+    if (worst === undefined) return [];
+    const { service, text, isAdvisory } = worst;
+    const others = changes.filter(({ aspect }) => aspect !== 'answer').map((each) => each.text);
+    return [
+      {
+        service,
+        title: `${service} answers again, but not as it does without the fault`,
+        evidence: [
+          `${text}, still ${roughly(facts.run.timing.afterNs)} after the fault`,
+          ...others,
+          ...errorLinesOf(facts, service),
+        ],
+        remedy: `let ${service} try again what failed, and not keep the result of the failure`,
+        ...(isAdvisory && { isRisk: true }),
+      },
+    ];
+  },
+};

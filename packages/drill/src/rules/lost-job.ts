@@ -1,0 +1,111 @@
+import { posix } from 'node:path';
+import { writeDuration } from '@netreel/sim';
+import { type TracedWrite, forwardSteps, typicalWriteOf } from '../facts/trails.js';
+import type { JudgedRun } from '../judge/cell.js';
+import type { Match, Rule } from '../judge/rule.js';
+import { answerWords, casesOf, endWords } from '../judge/trail-evidence.js';
+import type { TrailStep } from '../observe/trails.js';
+
+export const rule: Rule = {
+  id: 'lost-job',
+  explains: ['harmed-write'],
+  docs: {
+    summary: 'A write was accepted, and a later step of its work never happens.',
+    why:
+      'A service answers, or marks a job as done, before it has done the work. If it ends or '
+      + 'meets an error in between, nothing remembers the job. The drill first waits for a '
+      + 'redelivery, by default for 65 minutes. The finding is a warning if neither a page nor '
+      + 'an outside service shows the loss.',
+    remedy:
+      'Store the job before the answer, in the same transaction as its data. Acknowledge it only '
+      + 'after the work, and retry after an error. The work then needs an idempotency key.',
+  },
+  match: (facts) =>
+    casesOf(facts).flatMap(({ harm, text, write, cause, shared, waitedNs, isJob }) => {
+      if (harm === 'doubled' || !isJob) return [];
+      const { seen, ...match } =
+        cause.kind === 'dropped'
+          ? explanationOf(facts, write, cause.service, cause.next)
+          : unfinished(facts, write, cause.service);
+      const waited = `nothing had made up for it ${writeDuration(waitedNs)} after the last request`;
+      return [
+        {
+          ...match,
+          ...shared,
+          service: cause.service,
+          evidence: [text, [answerWords(write), ...seen].join('; '), waited],
+        },
+      ];
+    }),
+};
+
+type Explanation = Pick<Match, 'title' | 'remedy'> & { readonly seen: readonly string[] };
+
+function unfinished(facts: JudgedRun, write: TracedWrite, service: string): Explanation {
+  return {
+    title: `after a fault of ${service}, a job stays unfinished`,
+    seen: [`the fault hit ${service}`, ...endWords(facts, service, write.sentAt)],
+    remedy:
+      'let a job stay in its queue until it is done, and hand it out again if its worker ends or fails',
+  };
+}
+
+function explanationOf(
+  facts: JudgedRun,
+  write: TracedWrite,
+  service: string,
+  next: TrailStep,
+): Explanation {
+  if (next.kind === 'message' && next.isToClient) {
+    return {
+      title: `${service} never gets some of its work from ${next.from}`,
+      seen: [`${next.from} got the text, and ${service} never did`],
+      remedy: `let ${next.from} keep each message until ${service} has acknowledged it, and let ${service} subscribe again whenever it reconnects`,
+    };
+  }
+  const work =
+    next.kind === 'file'
+      ? `written it to ${posix.dirname(next.path)}`
+      : `passed it on to ${next.to}`;
+  const isTaking = (step: TrailStep): boolean =>
+    step.kind === 'message' && step.isToClient && step.to === service;
+  const usual = typicalWriteOf(facts.control, write.workload)!;
+  const isLater = next.at > usual.answer!.at;
+  const isWorker = forwardSteps(facts.control, usual.steps).some(isTaking);
+  const source = usual.steps.find(
+    (step) => isTaking(step) && step.at <= next.at && (isWorker || step.at > usual.acknowledgedAt!),
+  )?.from;
+  const taken = source === undefined ? undefined : write.steps.find(isTaking);
+  const end = endWords(facts, service, taken?.at ?? write.sentAt);
+  const seen = [
+    `${service} ${taken ? `took the text from ${taken.from}` : 'had the text'}, and had not ${work}`,
+    ...end,
+  ];
+  if (source !== undefined) {
+    return {
+      seen,
+      title: `${service} takes a job off ${source} before it has ${work}`,
+      remedy: `let it acknowledge or mark the job at ${source} only after it has ${work}, and retry after an error`,
+    };
+  }
+  if (write.answer === undefined) {
+    return {
+      seen,
+      title: `${service} stores a write, and may end before it has ${work}`,
+      remedy:
+        'let it store the pending step in the same transaction as the write, and do the step from there',
+    };
+  }
+  return isLater
+    ? {
+        seen,
+        title: `${service} answers before it has ${work}, and forgets that step`,
+        remedy:
+          'let it store the pending step before it answers, and retry the step until it succeeds',
+      }
+    : {
+        seen,
+        title: `${service} reports a success although it has not ${work}`,
+        remedy: 'let it answer with an error then, or store the step and retry it',
+      };
+}

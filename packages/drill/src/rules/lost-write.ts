@@ -1,0 +1,166 @@
+import { posix } from 'node:path';
+import { arePeers, calledBy } from '../facts/conversations.js';
+import { isLostWrite } from '../facts/facts.js';
+import { holdsPrograms } from '../facts/removed-data.js';
+import { requestsOf } from '../facts/requests.js';
+import { containersOf } from '../facts/services.js';
+import { isBelow, isScratch, mountOf } from '../facts/storage.js';
+import { writersOf, writesOf } from '../facts/trails.js';
+import { type Break, restartOf } from '../judge/breaks.js';
+import type { JudgedRun } from '../judge/cell.js';
+import { durabilityRemedy } from '../judge/durability.js';
+import { errorLinesOf, namedVolumes } from '../judge/evidence.js';
+import type { Match, Rule } from '../judge/rule.js';
+import { ofKind } from '../judge/symptom.js';
+import { answerWords, casesOf, endWords } from '../judge/trail-evidence.js';
+import type { ContainerState } from '../observe/containers.js';
+import type { FileStep } from '../observe/trails.js';
+import { counted } from '../report/words.js';
+
+export const rule: Rule = {
+  id: 'lost-write',
+  explains: ['harmed-write'],
+  docs: {
+    summary: 'A write was acknowledged, and is gone or damaged after the fault.',
+    why:
+      'An answer promises that the write is safe. A crash takes what is only in memory, a power '
+      + 'loss what is not synced, and a redeploy what is in no volume. The finding says where '
+      + 'the write was at that moment. It is a warning if no page shows such writes.',
+    remedy:
+      'Store and sync first, and answer then. Servers have an option for that, which the drill '
+      + 'tries where it fits on the command line. If such writes may be lost, accept the finding.',
+  },
+  match: (facts) => {
+    const traced = casesOf(facts)
+      .filter(({ harm, isJob }) => harm !== 'doubled' && !isJob)
+      .map(({ text, write, cause, shared }) => {
+        const { service } = cause;
+        const { seen, ...match } = explanationOf(facts, cause);
+        const story = [
+          answerWords(write),
+          seen,
+          ...endWords(facts, service, write.answer?.at ?? write.sentAt),
+        ];
+        const logs = cause.kind === 'unseen' ? errorLinesOf(facts, service) : [];
+        return { ...match, ...shared, service, evidence: [text, story.join('; '), ...logs] };
+      });
+    return [
+      ...ofCheckedWorkloads(facts).filter(
+        ({ service }) => !traced.some((each) => each.service === service && !each.isRisk),
+      ),
+      ...traced,
+    ];
+  },
+};
+
+type Explanation = Omit<Match, 'service' | 'evidence'> & { readonly seen: string };
+
+const inMemory = (service: string): string =>
+  `${service} acknowledges writes that it has only in memory`;
+const beforeSync = (service: string): string =>
+  `${service} acknowledges writes before it has synced them`;
+
+function explanationOf(facts: JudgedRun, cause: Break): Explanation {
+  const { service } = cause;
+  switch (cause.kind) {
+    case 'memory':
+      return {
+        title: inMemory(service),
+        seen: `${service} had the text only in memory`,
+        ...durabilityRemedy(facts, service),
+      };
+    case 'unsynced':
+      return {
+        title: beforeSync(service),
+        seen: `${service} had written ${cause.file.path}, and not synced it`,
+        ...durabilityRemedy(facts, service),
+      };
+    case 'rewritten':
+      return {
+        title: `${service} empties its data file before it writes it anew`,
+        seen: `${service} had it in ${cause.file.path}, which each write truncates`,
+        remedy:
+          'let it write a new file, sync that, rename it over the old one, and sync the folder',
+      };
+    case 'removed': {
+      const folder = dataFolderOf(facts, cause.file);
+      return {
+        title: `${service} keeps writes in files that go with its container`,
+        seen: `${service} had it in ${cause.file.path}, which is in no named volume`,
+        key: 'volumes',
+        ...(holdsPrograms(folder)
+          ? { remedy: 'let it write into a named volume' }
+          : namedVolumes(service, [folder])),
+      };
+    }
+    case 'unreplicated':
+      return {
+        title: `${service} acknowledges writes that its replica lacks`,
+        seen: `${service} never passed the text on to its replica`,
+        remedy:
+          'let a write wait until a replica has it, and let a primary without replicas refuse writes',
+      };
+    default:
+      return {
+        title: `after a fault of ${service}, acknowledged writes cannot be read as before`,
+        seen: 'its trail is the usual one, as far as it can be seen',
+      };
+  }
+}
+
+/** The anonymous volume, or else the folder above those that are named after a date or an item. */
+function dataFolderOf({ control }: JudgedRun, { from, path }: FileStep): string {
+  const others = writersOf(control)
+    .flatMap((name) => writesOf(control, name))
+    .flatMap(({ steps }) => steps)
+    .flatMap((step) =>
+      step.kind === 'file'
+      && step.from === from
+      && step.path.split('/').length === path.split('/').length
+        ? step.path
+        : [],
+    );
+  let folder = posix.dirname(path).replace(/\/\d+(\/.*)?$/, '') || '/';
+  const holdsAll = (): boolean => others.every((each) => isBelow(each, folder));
+  while (!holdsAll() && !holdsPrograms(posix.dirname(folder))) folder = posix.dirname(folder);
+  return mountOf(containersOf(control, from)[0]!, path)?.target ?? folder;
+}
+
+/** The values of a checked workload leave no trail, so the servers' file calls are the evidence. */
+function ofCheckedWorkloads(facts: JudgedRun): Match[] {
+  const { control, variant, symptoms } = facts;
+  return ofKind(symptoms, 'check')
+    .filter(({ check }) => control.harm && isLostWrite(check))
+    .flatMap(({ check, text }) => {
+      const { reach, load } =
+        control.workloads.find(({ name }) => check.check.endsWith(` of ${name}`)) ?? {};
+      const stores = (reach?.reached ?? []).filter(
+        (service) =>
+          restartOf(facts, service) !== undefined
+          && calledBy(control, service).length === 0
+          && !control.wanted.some(
+            (other) => other.service !== service && arePeers(control, service, other.service),
+          ),
+      );
+      return stores.flatMap((service): Match[] => {
+        const [container] = containersOf(control, service) as [ContainerState];
+        const written = control.writes.filter(
+          (each) => each.container === container.name && !isScratch(each.folder),
+        );
+        const syncs = written.reduce((sum, each) => sum + each.syncs, 0);
+        const isStored = reach!.stored.includes(service);
+        if (variant.graceNs !== undefined || (isStored && !variant.poweredOff)) return [];
+        const seen = isStored
+          ? `syncs its files ${counted(syncs, 'time')} for ${requestsOf(load!, control.faultAt).length} operations`
+          : 'changes no file for a write';
+        return [
+          {
+            service,
+            title: (isStored ? beforeSync : inMemory)(service),
+            evidence: [text, `without a fault, ${service} ${seen}`],
+            ...durabilityRemedy(facts, service),
+          },
+        ];
+      });
+    });
+}

@@ -1,0 +1,129 @@
+// The judges of lasting harm, on one shop with various habits.
+
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { stringify } from 'yaml';
+import { temporaryFolder } from '../../support/command.js';
+import { drillFolder } from './drill-folder.js';
+import { ProjectFolder } from './folder.js';
+
+const top = temporaryFolder();
+
+function shop(habits: string, keys = {}) {
+  const service = (role: string, ...volumes: string[]) => ({
+    image: 'node:22',
+    restart: 'always',
+    init: true,
+    command: `node /app/shop.cjs ${role}`,
+    environment: { HABITS: habits },
+    volumes: ['./app:/app:ro', ...volumes],
+  });
+  const services = {
+    web: { ...service('web'), ports: ['8080:80'] },
+    store: service('store', 'data:/data'),
+    ...(habits.includes('jobs') && { worker: service('worker') }),
+  };
+  const workload = {
+    name: 'orders',
+    from: 'router',
+    to: 'http://host1:8080/',
+    rate: '1/s',
+    for: '9s',
+    requests: 'POST /items $uuid',
+    ...keys,
+  };
+  return new ProjectFolder(top, {
+    'app/shop.cjs': readFileSync(join(__dirname, 'harm/shop.cjs'), 'utf8'),
+    'compose.yaml': stringify({ services, volumes: { data: {} } }),
+    'netreel.yaml': stringify({
+      defaults: 3,
+      hosts: 1,
+      engine: 28,
+      images: 'any',
+      compose: '.',
+      disk: { unsynced: 'lost' },
+      drill: { redelivery: '4m' },
+      ...(habits.includes('mail') && {
+        outside: { 'mail.test': { answers: { 'POST /send': {} } } },
+      }),
+      steps: [{ wait: '1s' }, { workload }],
+    }),
+  });
+}
+
+function drill(folder: ProjectFolder, cell: string) {
+  const [service, fault] = cell.split(' ');
+  return drillFolder(folder, { services: [service!], faults: [fault!] });
+}
+
+test.each([
+  [
+    'memory paging own-pages',
+    'store kill',
+    'failure lost-write store',
+    /\/items\/\* lacks it.*only in memory/,
+  ],
+  ['rewrite', 'store kill', 'failure lost-write store', /has emptied items.*each write truncates/],
+  ['no-sync', 'host1 power-loss', 'failure lost-write store', /not synced it; the power failed/],
+  ['no-sync no-list gzip', 'host1 power-loss', 'warning lost-write store', /no page would show/],
+  [
+    'no-sync no-volume',
+    'store redeploy',
+    'failure lost-write store',
+    /volume at \/var\/lib\/shop.*"helps":true/,
+  ],
+  ['swallow', 'store partition', 'failure lost-job web', /reports a success although/],
+  [
+    'retry',
+    'store partition',
+    'failure duplicate-write web',
+    /its answer is lost.*shows it 2 times/,
+  ],
+  ['jobs', 'worker kill', 'failure lost-job worker', /has .status taken for done/],
+  [
+    'jobs mail redeliver',
+    'worker kill',
+    'failure duplicate-write worker',
+    /POST \/send was carried out, .*came again/,
+  ],
+  ['first-start', 'web kill', 'warning lasting-change web', /no longer runs tail.*no scheduler/],
+])('a shop with %s is harmed by %s', async (habits, cell, finding, words) => {
+  const { findings } = await drill(shop(habits), cell);
+  expect(findings.map(({ severity, rule, service }) => `${severity} ${rule} ${service}`)).toEqual([
+    finding,
+  ]);
+  const { action, title, evidence, remedy, trial } = findings[0]!;
+  expect(JSON.stringify([action, title, evidence, remedy, trial])).toMatch(words);
+});
+
+test.each([
+  ['paging gzip', 'host1 power-loss', /pages show only 5 of.*hidden in the files of store/],
+  ['expiry', 'store kill', /pages show only/],
+  ['retry unique', 'store partition', /its answer is lost/],
+  ['error-as-200', 'store partition', /its answer is lost/],
+  ['random', 'web kill', /right after a write is acknowledged/],
+  ['jobs mail redeliver key', 'worker kill', /"unaffected".*"lateNs":20\d{10}\b/],
+])('a shop with %s survives %s', async (habits, cell, words) => {
+  const { findings, notes, cells } = await drill(shop(habits), cell);
+  expect(findings).toEqual([]);
+  expect(JSON.stringify([notes, cells])).toMatch(words);
+});
+
+test('the page draws the trail, and the file of the cell fails in the same way', async () => {
+  const folder = shop('memory');
+  const { stdout } = await folder.netreel(
+    'drill --service store --fault kill --record none --parallel 1 --json --html page.html',
+  );
+  const [finding] = JSON.parse(stdout.trim().split('\n').at(-1)!).findings;
+  expect(folder.read('page.html')).toMatch(/Without the fault.*port 5000.*With it.*store crashes/s);
+  const again = await folder.netreel(`run ${resolve(folder.path, finding.file)}`);
+  expect(again.status).toBe(1);
+  expect(again.stdout.replace(/\s+/g, ' ')).toContain(
+    `lacks ${/^\d+ of \d+/.exec(finding.evidence[0])![0]} acknowledged`,
+  );
+});
+
+test('read-back: false keeps the drill from judging writes', async () => {
+  const { findings } = await drill(shop('memory', { 'read-back': false }), 'store kill');
+  expect(findings).toEqual([]);
+});
